@@ -77,9 +77,10 @@ export class KvService {
   }
 
   /** Succeeds even if the key does not exist. */
-  remove(key: string, options: WriteOptions): Promise<Removed> {
+  async remove(key: string, options: WriteOptions): Promise<Removed> {
     checkKey(key);
-    return this.change({ type: 'remove', key }, options);
+    const { index, term, result } = await this.change({ type: 'remove', key }, options);
+    return { index, term, existed: result.existed };
   }
 
   /** Removes the first keys with a prefix, at most MAX_REMOVED. */
@@ -133,9 +134,19 @@ export class KvService {
   }
 
   /** @throws HttpError 412 if the condition is false */
-  private async change(command: KeyCommand, options: WriteOptions): Promise<Removed> {
+  private change(command: KeyCommand, options: WriteOptions): Promise<Proposed<KeyChanged>> {
     const { condition } = options;
-    if (typeof condition === 'function') return this.changeAfterRead(condition, command, options);
+    if (condition === undefined) return this.propose(command, options);
+    return typeof condition === 'function'
+      ? this.changeAfterRead(condition, command, options)
+      : this.changeIf(condition, command, options);
+  }
+
+  private async changeIf(
+    condition: Condition,
+    command: KeyCommand,
+    options: WriteOptions,
+  ): Promise<Proposed<KeyChanged>> {
     const change = await this.tryChange({ ...command, condition }, options);
     if ('found' in change) throw conditionFailed(command.key, change.found);
     return change;
@@ -146,7 +157,7 @@ export class KvService {
     holds: Precondition,
     command: KeyCommand,
     options: WriteOptions,
-  ): Promise<Removed> {
+  ): Promise<Proposed<KeyChanged>> {
     const { key } = command;
     if (options.key !== undefined) {
       // Each attempt is another command, but an idempotency key can only be used for one.
@@ -170,12 +181,12 @@ export class KvService {
   private async tryChange(
     command: KeyCommand,
     options: WriteOptions,
-  ): Promise<Removed | ConditionMissed> {
+  ): Promise<Proposed<KeyChanged> | ConditionMissed> {
     const { index, term, result } = await this.propose<KeyChanged | ConditionMissed>(
       command,
       options,
     );
-    return 'found' in result ? result : { index, term, existed: result.existed };
+    return 'found' in result ? result : { index, term, result };
   }
 
   /** The caller chooses `Result` according to the type of the command. */

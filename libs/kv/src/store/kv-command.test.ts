@@ -44,6 +44,13 @@ test('a byte order mark at the start of a key is preserved', () => {
   expect(decodeCommand(encodeCommand(removal))).toEqual(removal);
 });
 
+test('a key may contain the replacement character, but no invalid UTF-8', () => {
+  const removal: KvCommand = { type: 'remove', key: 'a\uFFFD' };
+  const bytes = encodeCommand(removal);
+  expect(decodeCommand(bytes)).toEqual(removal);
+  expect(() => decodeCommand(bytes.fill(0xff, bytes.length - 1))).toThrow('not valid UTF-8');
+});
+
 test('the error for a command of a later version names the version', () => {
   const bytes = encodeCommand({ type: 'remove', key: 'k' });
   bytes[0] = 9;

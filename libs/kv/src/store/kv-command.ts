@@ -1,4 +1,5 @@
 import { CannotApplyError } from '@quorate/raft';
+import { isUtf8 } from '../platform.js';
 
 /** A change to the store, as it is written to the Raft log. */
 export type KvCommand =
@@ -47,7 +48,6 @@ const REMOVE = 2;
 const REMOVE_PREFIX = 3;
 
 const noValue = new Uint8Array(0);
-const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** The fields of an encoded command. */
 interface Parts {
@@ -107,9 +107,9 @@ export function decodeCommand(data: Uint8Array): KvCommand {
   if (operation === REMOVE_PREFIX && number !== null) {
     return { type: 'remove-prefix', prefix: key, limit: number };
   }
-  const condition = number === null ? {} : { condition: { index: number === 0 ? null : number } };
-  if (operation === SET) return { type: 'set', key, value, ...condition };
-  if (operation === REMOVE) return { type: 'remove', key, ...condition };
+  const condition = number === null ? undefined : { index: number === 0 ? null : number };
+  if (operation === SET) return { type: 'set', key, value, condition };
+  if (operation === REMOVE) return { type: 'remove', key, condition };
   throw new KvCommandError(`a command with the unknown operation ${operation}`);
 }
 
@@ -121,9 +121,9 @@ function readParts(data: Uint8Array): Parts {
   if (end > view.length) throw new KvCommandError('an incomplete command');
   return {
     operation: view.readUInt8(1),
-    key: decodeKey(data.subarray(start, end)),
+    key: decodeKey(view, start, end),
     number: start === HEADER_BYTES ? null : view.readUIntLE(HEADER_BYTES, NUMBER_BYTES),
-    value: data.subarray(end),
+    value: view.subarray(end),
   };
 }
 
@@ -135,10 +135,11 @@ function headerBytesOf(version: number | undefined): number {
   );
 }
 
-function decodeKey(bytes: Uint8Array): string {
-  try {
-    return utf8.decode(bytes);
-  } catch {
+function decodeKey(view: Buffer, start: number, end: number): string {
+  const key = view.toString('utf8', start, end);
+  // Invalid bytes become U+FFFD, so only a key with this character needs the slower check.
+  if (key.includes('\ufffd') && !isUtf8(view.subarray(start, end))) {
     throw new KvCommandError('a command whose key is not valid UTF-8');
   }
+  return key;
 }

@@ -3,7 +3,7 @@ import { type Condition, decodeCommand } from './kv-command.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { listKeys } from './queries/list-keys.js';
 import { toStored } from './stored-bytes.js';
-import { type KeysView, noKeys } from './stored-keys.js';
+import { type KeysView, StoredKeys } from './stored-keys.js';
 
 /** Result of a command: of a set or remove one of the first two, of the removal of a prefix the last one. */
 export type KvResult = KeyChanged | ConditionMissed | PrefixCleared;
@@ -35,7 +35,7 @@ export interface KeyWatcher {
 
 /** The replicated key-value store. Nodes that have applied the same commands have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
-  #keys = noKeys();
+  #keys = new StoredKeys();
   readonly #watchers = new Set<KeyWatcher>();
 
   get size(): number {
@@ -75,7 +75,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
 
   restore(): Restoration {
     const reader = new SnapshotReader();
-    const keys = noKeys();
+    const keys = new StoredKeys();
     return {
       write: (chunk) => {
         for (const [key, stored] of reader.read(chunk)) keys.set(key, stored);
@@ -95,16 +95,10 @@ export class KvStateMachine implements StateMachine<KvResult> {
   }
 
   #set(key: string, value: Uint8Array, index: number): KeyChanged {
-    const before = this.#keys.get(key);
-    this.#keys.set(key, {
-      // Copied, because the value is a view of a much larger buffer of the log.
-      value: toStored(value),
-      index,
-      createdIndex: before?.createdIndex ?? index,
-      version: (before?.version ?? 0) + 1,
-    });
+    // Copied, because the value is a view of a much larger buffer of the log.
+    const existed = this.#keys.write(key, toStored(value), index);
     this.#notify(key, index, value.length);
-    return { existed: before !== undefined };
+    return { existed };
   }
 
   #remove(key: string, index: number): boolean {

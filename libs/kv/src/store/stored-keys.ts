@@ -19,17 +19,62 @@ export interface StoredKey extends StoredValue {
   readonly key: string;
 }
 
-/** All keys, in the order of their UTF-8 bytes. */
-export type StoredKeys = ReturnType<typeof noKeys>;
-
-/** A read-only view of the keys. */
+/** A read-only view of the keys. To keep its entries across later writes, copy them or read them from a clone. */
 export type KeysView = Pick<
   StoredKeys,
   'size' | 'get' | 'keys' | 'entries' | 'clone' | 'getPairOrNextHigher' | 'nextHigherPair'
 >;
 
-export function noKeys() {
-  return new sortedBTree.default<string, StoredValue>(undefined, searchOrder());
+/** A larger map would block the node for too long each time it grows. */
+const MAX_RECENT_KEYS = 16_384;
+
+type ChangingValue = { -readonly [Field in keyof StoredValue]: StoredValue[Field] };
+
+/** All keys, in the order of their UTF-8 bytes. Once it is filled, only `write` and `delete` may change it. */
+export class StoredKeys extends sortedBTree.default<string, StoredValue> {
+  /**
+   * Values that were overwritten since the last clone. No clone contains them, so a further write changes them in place.
+   * That saves two searches in the tree, which take longer than the rest of applying a command.
+   */
+  #recent = new Map<string, ChangingValue>();
+
+  constructor() {
+    super(undefined, searchOrder());
+  }
+
+  /** Later writes do not change the result. */
+  override get(key: string): StoredValue | undefined {
+    const recent = this.#recent.get(key);
+    return recent === undefined ? super.get(key) : { ...recent };
+  }
+
+  /** Stores the value of the entry at `index`. Returns whether the key existed. */
+  write(key: string, value: StoredBytes, index: number): boolean {
+    const recent = this.#recent.get(key);
+    if (recent !== undefined) {
+      recent.value = value;
+      recent.index = index;
+      recent.version++;
+      return true;
+    }
+    const before = super.get(key);
+    const createdIndex = before?.createdIndex ?? index;
+    const stored = { value, index, createdIndex, version: (before?.version ?? 0) + 1 };
+    this.set(key, stored);
+    if (before === undefined) return false;
+    if (this.#recent.size < MAX_RECENT_KEYS) this.#recent.set(key, stored);
+    return true;
+  }
+
+  override delete(key: string): boolean {
+    this.#recent.delete(key);
+    return super.delete(key);
+  }
+
+  override clone() {
+    this.#recent = new Map();
+    return super.clone();
+  }
 }
 
 const hasHighUnit = /[\ud800-\uffff]/;

@@ -103,7 +103,8 @@ export class PlacedWrites<Result> {
   private enqueue(wait: Wait<Result>): void {
     let at = this.waits.length;
     while (at > this.taken && (this.waits[at - 1]?.index ?? 0) > wait.index) at--;
-    this.waits.splice(at, 0, wait);
+    if (at === this.waits.length) this.waits.push(wait);
+    else this.waits.splice(at, 0, wait);
   }
 
   /** Takes the writes up to this index. Without a snapshot, they all have the same index. */

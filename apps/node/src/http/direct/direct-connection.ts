@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { type AnswerSender, DirectReply } from './direct-reply.js';
 import { type DirectRequest, RequestReader } from './request-reader.js';
+import { takeShortcut, type Write } from './socket-shortcut.js';
 
 export interface ConnectionOwner {
   readonly keepAliveSeconds: number;
@@ -19,10 +20,12 @@ export interface ConnectionOwner {
 export class DirectConnection implements AnswerSender {
   readonly keepAliveSeconds: number;
   readonly #requests = new RequestReader();
+  readonly #write: Write;
   /** Whether an answer is awaited, or the client has not read all of it. */
   #isBusy = false;
   #hasAnswered = false;
   #hasEnded = false;
+  #isPassedOn = false;
   /** What the client has sent before it got the last answer. */
   #early: Buffer | null = null;
 
@@ -31,6 +34,8 @@ export class DirectConnection implements AnswerSender {
     private readonly owner: ConnectionOwner,
   ) {
     this.keepAliveSeconds = owner.keepAliveSeconds;
+    this.#write =
+      takeShortcut(socket, this.#answer) ?? ((text, encoding) => socket.write(text, encoding));
     socket.on('data', this.#receive).on('end', this.#end).on('error', this.#destroy);
     // One second more, because the client may use the last moment.
     socket.on('timeout', this.#expire).setTimeout((this.keepAliveSeconds + 1) * 1000);
@@ -40,7 +45,7 @@ export class DirectConnection implements AnswerSender {
     this.owner.answered(status);
     this.#hasAnswered = true;
     // A client that never reads must not fill the memory with its answers.
-    if (this.socket.write(answer, encoding)) this.#proceed();
+    if (this.#write(answer, encoding)) this.#proceed();
     else this.socket.once('drain', this.#proceed);
   }
 
@@ -55,14 +60,19 @@ export class DirectConnection implements AnswerSender {
       this.#early = this.#early === null ? bytes : Buffer.concat([this.#early, bytes]);
       return;
     }
+    if (!this.#answer(bytes)) this.#passOn(bytes);
+  };
+
+  /** Returns false, without doing anything, unless the bytes are a request that can be answered directly now. */
+  #answer = (bytes: Buffer): boolean => {
+    if (this.#isBusy || this.#isPassedOn) return false;
     const request = this.#requests.read(bytes);
-    if (request !== null) {
-      // The answer may be sent before the call returns.
-      this.#isBusy = true;
-      if (this.owner.answer(request, new DirectReply(request, this))) return;
-      this.#isBusy = false;
-    }
-    this.#passOn(bytes);
+    if (request === null) return false;
+    // The answer may be sent before the call returns.
+    this.#isBusy = true;
+    if (this.owner.answer(request, new DirectReply(request, this))) return true;
+    this.#isBusy = false;
+    return false;
   };
 
   #proceed = (): void => {
@@ -88,6 +98,7 @@ export class DirectConnection implements AnswerSender {
 
   #passOn(bytes: Buffer | null): void {
     const { socket } = this;
+    this.#isPassedOn = true;
     socket.off('data', this.#receive).off('end', this.#end).off('error', this.#destroy);
     socket.off('timeout', this.#expire).setTimeout(0);
     if (bytes !== null) socket.unshift(bytes);

@@ -66,14 +66,18 @@ it('a request that a check refuses is an ordinary one', async () => {
   expect(bodies(first + (await text(socket)))).toEqual(['direct /a/1', 'ordinary /a/2']);
 });
 
-it('an answer is sent as one piece', async () => {
+it.each([
+  ['in ASCII is sent without the stream of the socket', 'plain', 0],
+  ['that needs the stream of the socket is sent as one piece', 'né €', 1],
+])('an answer %s', async (_what, body, writes) => {
+  answer.mockImplementation((_, reply) => void reply.send(body));
   const accepted = once(server.server, 'connection') as Promise<[Socket]>;
   const socket = connected();
   const [incoming] = await accepted;
   const write = vi.spyOn(incoming, '_write');
   socket.end(get('/a/1'));
-  await text(socket);
-  expect(write).toHaveBeenCalledOnce();
+  expect(await text(socket)).toContain('200 OK');
+  expect(write).toHaveBeenCalledTimes(writes);
 });
 
 it.each([
@@ -113,6 +117,21 @@ it('an idle connection is closed when the time that its answers promise is over'
   const socket = connected();
   socket.write(get('/a/1'));
   expect(await text(socket)).toContain('Keep-Alive: timeout=0\r\n');
+});
+
+it('a connection that stays silent at first can still be upgraded, and none of its bytes is read as a request', async () => {
+  const accepted = once(server.server, 'connection') as Promise<[Socket]>;
+  const upgraded = once(server.server, 'upgrade');
+  const socket = connected();
+  const [incoming] = await accepted;
+  await once(incoming, 'timeout');
+  const upgrade = get('/socket.io/', 'connection: upgrade\r\nupgrade: websocket\r\n');
+  socket.write(upgrade);
+  await upgraded;
+  // With the bytes that Node.js has read, this would have the length of a complete request.
+  const later = get('/a/1', `content-length: ${upgrade.length}\r\n`).replace('GET', 'PUT');
+  socket.end(later);
+  expect(await text(incoming)).toBe(later);
 });
 
 it('a server that closes answers open requests, and waits for no idle connection', async () => {

@@ -24,6 +24,13 @@ describe('a simple request', () => {
     expect(String(body)).toBe('hi');
   });
 
+  it('keeps its body when the received bytes are overwritten', () => {
+    const bytes = Buffer.from(put('2', 'hi'));
+    const request = new RequestReader().read(bytes);
+    bytes.fill(0);
+    expect(String(request?.body)).toBe('hi');
+  });
+
   it('is read with its own headers, even if they are as long as those of the previous one', () => {
     const reader = new RequestReader();
     const next = (headers: string) => reader.read(Buffer.from(get('/', headers)))?.headers;

@@ -14,6 +14,7 @@ type Headers = Readonly<Record<string, string | undefined>>;
 
 const MAX_HEAD = 8 * 1024;
 const EMPTY_LINE = '\r\n\r\n';
+const noBody = Buffer.alloc(0);
 
 const requestLine = /^(GET|PUT|POST|DELETE) (\/[\w\-.~!$&'()*+,;=:@/?%]*) HTTP\/1\.1\r\n/;
 const headerLine = /([\w!#$%&'*+\-.^`|~]+):([\t\x20-\x7e]*)\r\n/y;
@@ -35,7 +36,8 @@ export class RequestReader {
 
   /**
    * Returns null unless the bytes are exactly one complete request whose meaning is beyond doubt. Node.js has to read
-   * all others. So this need not know all of HTTP, and cannot misread what it does not know.
+   * all others. So this need not know all of HTTP, and cannot misread what it does not know. The caller may
+   * overwrite the bytes afterwards.
    */
   read(bytes: Buffer): DirectRequest | null {
     const head = bytes.toString('latin1', 0, MAX_HEAD);
@@ -45,8 +47,9 @@ export class RequestReader {
     const [first, method, url] = line as unknown as [string, string, string];
     const headers = this.#read(head.slice(first.length, end + 2));
     if (headers === null) return null;
-    const body = bytes.subarray(end + EMPTY_LINE.length);
-    if (body.length !== bodyLength(method, headers['content-length'])) return null;
+    const length = bytes.length - end - EMPTY_LINE.length;
+    if (length !== bodyLength(method, headers['content-length'])) return null;
+    const body = length === 0 ? noBody : Buffer.from(bytes.subarray(-length));
     const path = decodedPath(url);
     return path === null ? null : { method, url, path, headers, body };
   }

@@ -8,7 +8,8 @@ import { offlineCommand, type OfflineCommand } from './offline/command.js';
 import { describeStartFailure } from './start-failure.js';
 import { describeStop } from './stop-failure.js';
 import { stopOnRequest } from './stop-on-request.js';
-import { keepTickShape } from './tick-shape.js';
+import { manageHeapGrowth } from './v8/heap-growth.js';
+import { keepTickShape } from './v8/tick-shape.js';
 
 /**
  * Runs the program with the arguments of its command line. Resolves when the node accepts requests, or a command
@@ -49,6 +50,7 @@ async function run(): Promise<void> {
   stopOnRequest(async () => (await starting).stop(), log);
   try {
     await starting;
+    manageHeapGrowth();
     // Informs a parent process with an IPC channel, such as the supervisor. Without a callback, a parent that has
     // ended would cause an uncaught error.
     process.send?.('ready', undefined, undefined, () => undefined);

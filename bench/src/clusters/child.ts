@@ -74,10 +74,16 @@ export async function until<T>(
   withinMs = 60_000,
 ): Promise<T> {
   const deadline = performance.now() + withinMs;
+  let cause: unknown;
   for (;;) {
-    const found = await condition().catch(() => null);
+    const found = await condition().catch((error: unknown) => {
+      cause = error;
+      return null;
+    });
     if (found !== null) return found;
-    if (performance.now() > deadline) throw new Error(`waited ${withinMs / 1000} s for ${what}`);
+    if (performance.now() > deadline) {
+      throw new Error(`waited ${withinMs / 1000} s for ${what}`, { cause });
+    }
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }

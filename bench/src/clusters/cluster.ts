@@ -25,6 +25,8 @@ export interface KvCluster {
   readonly localRead: KeyedRequest;
   /** Kills the leader (SIGKILL). */
   killLeader(): Promise<Killed>;
+  /** Kills all nodes (SIGKILL). */
+  killAll(): Promise<void>;
   /** Restarts the killed nodes. Resolves when they have caught up. */
   restartKilled(): Promise<void>;
   /** Pauses all processes (SIGSTOP), so that they use no processor time but keep their memory. */

@@ -34,6 +34,10 @@ export abstract class Processes<Member extends Process> {
     return { at, survivors: this.urls };
   }
 
+  async killAll(): Promise<void> {
+    await Promise.all(this.members.map(({ child }) => child.end('SIGKILL')));
+  }
+
   pause(): void {
     for (const { child } of this.running) child.process.kill('SIGSTOP');
   }

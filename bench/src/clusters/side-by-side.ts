@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { until } from './child.js';
 import { type KvCluster, send } from './cluster.js';
 
@@ -27,13 +28,27 @@ export async function sideBySide(
 export async function alone<T>(cluster: KvCluster, use: () => Promise<T>): Promise<T> {
   cluster.resume();
   try {
-    await until(`${cluster.name} to accept writes`, async () => {
-      const leader = await cluster.leaderUrl();
-      const { ok } = await send(leader, cluster.write, 'resumed', AbortSignal.timeout(1000));
-      return ok ? true : null;
-    });
+    await untilWritable(cluster).catch((error: unknown) => restartPeer(cluster, error));
     return await use();
   } finally {
     cluster.pause();
   }
+}
+
+async function untilWritable(cluster: KvCluster): Promise<void> {
+  await until(`${cluster.name} to accept writes`, async () => {
+    const leader = await cluster.leaderUrl();
+    const answer = await send(leader, cluster.write, 'resumed', AbortSignal.timeout(1000));
+    if (!answer.ok) throw new Error(`${leader} answers ${answer.status}: ${await answer.text()}`);
+    return true;
+  });
+}
+
+/** Another system that does not recover from a pause must not end a long run. In Quorate, that is a fault to find. */
+async function restartPeer(cluster: KvCluster, error: unknown): Promise<void> {
+  if (cluster.name === 'quorate') throw error;
+  process.stderr.write(`Restarting ${cluster.name} with its data: ${inspect(error)}\n`);
+  await cluster.killAll();
+  await cluster.restartKilled();
+  await untilWritable(cluster);
 }

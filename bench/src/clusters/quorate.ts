@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { mkdtemp } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -7,6 +6,7 @@ import { freePorts } from '../../../tools/lib/free-ports.mjs';
 import { Child, until } from './child.js';
 import type { KvCluster } from './cluster.js';
 import { keyRequests } from './key-requests.js';
+import { longestPauseOf } from './longest-pause.js';
 import { type Process, Processes } from './processes.js';
 
 const { resolve } = createRequire(import.meta.url);
@@ -91,11 +91,7 @@ export class QuorateCluster extends Processes<Member> implements KvCluster {
    * started with `pauseMeter`.
    */
   async longestPause(): Promise<number> {
-    const { process } = (await this.leader()).child;
-    const answer = once(process, 'message', { signal: AbortSignal.timeout(10_000) });
-    process.send('pause');
-    const [ms] = (await answer) as [number];
-    return ms;
+    return longestPauseOf((await this.leader()).child.process);
   }
 
   async restartKilled(): Promise<void> {

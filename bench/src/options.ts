@@ -33,7 +33,7 @@ export interface Options {
 
 export const help = `Measures Quorate on this machine. Compares it with etcd and a service on hashicorp/raft, if they are at hand.
 
-  npm run bench                 all parts; about 80 minutes
+  npm run bench                 all parts; about 70 minutes
   npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
   npm run bench -- --only http,library
   npm run bench -- --only http --rounds 3     each load three times instead of five

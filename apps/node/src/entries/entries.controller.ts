@@ -4,7 +4,7 @@ import type { LogPage } from '@quorate/contract';
 import type { FastifyRequest } from 'fastify';
 import { wholeNumber } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
-import { logPage } from '@quorate/kv';
+import { logPage } from '@quorate/observe';
 
 const MAX_LIMIT = 500;
 

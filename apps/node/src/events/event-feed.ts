@@ -3,7 +3,7 @@ import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common'
 import type { EventBatch } from '@quorate/contract';
 import { Log } from '../log/log.js';
 import { RaftService } from '@quorate/nest';
-import { describe, describeMembers, eventBatch } from '@quorate/kv';
+import { describe, describeMembers, eventBatch } from '@quorate/observe';
 import { ElectionAttempts } from './election-attempts.js';
 
 /** Writes the node's events to the log, and provides the latest events with their texts to the dashboard. */

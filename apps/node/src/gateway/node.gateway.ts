@@ -11,14 +11,14 @@ import type { Server } from 'socket.io';
 import { z } from 'zod';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { EventFeed } from '../events/event-feed.js';
+import { KvStateMachine } from '@quorate/kv';
 import {
   KeySubscription,
-  KvStateMachine,
   MetricsSampler,
   StatusFrames,
   TraceService,
   Viewer,
-} from '@quorate/kv';
+} from '@quorate/observe';
 import { Log } from '../log/log.js';
 import { RaftService } from '@quorate/nest';
 import { ProcessMeter } from '../metrics/process-meter.js';

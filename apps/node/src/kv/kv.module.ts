@@ -1,7 +1,8 @@
 import { Module } from '@nestjs/common';
 import { FormsController } from './forms.controller.js';
 import { KeyRoutes } from './key-routes.js';
-import { type KvResult, KvService, KvStateMachine, TraceService } from '@quorate/kv';
+import { type KvResult, KvService, KvStateMachine } from '@quorate/kv';
+import { TraceService } from '@quorate/observe';
 import { RaftService } from '@quorate/nest';
 import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { TraceService } from '@quorate/kv';
+import { TraceService } from '@quorate/observe';
 import { RaftService } from '@quorate/nest';
 import { EventFeed } from '../events/event-feed.js';
 import { EventsModule } from '../events/events.module.js';

@@ -3,7 +3,6 @@ import { badRequest, errorBody, HttpError } from '@quorate/http';
 import {
   byKind,
   encodeKeyList,
-  logPage,
   queryOf,
   rangeOf,
   readOptions,
@@ -12,6 +11,7 @@ import {
   urlOf,
   writeOptions,
 } from '@quorate/kv';
+import { logPage } from '@quorate/observe';
 import { RaftError } from '@quorate/raft';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 import { AnswerWriter } from './answer-writer.js';

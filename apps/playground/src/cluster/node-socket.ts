@@ -1,5 +1,11 @@
 import type { EventBatch, Resume } from '@quorate/contract';
-import { eventBatch, KeySubscription, MetricsSampler, StatusFrames, Viewer } from '@quorate/kv';
+import {
+  eventBatch,
+  KeySubscription,
+  MetricsSampler,
+  StatusFrames,
+  Viewer,
+} from '@quorate/observe';
 import { version } from '../../package.json';
 import type { WatchedNode } from './run.js';
 

@@ -1,5 +1,6 @@
 import type { NodeProcess, NodeStatus } from '@quorate/contract';
-import type { KvStateMachine, TraceService } from '@quorate/kv';
+import type { KvStateMachine } from '@quorate/kv';
+import type { TraceService } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
 import type { Random, Timeline } from '@quorate/raft-sim/parts';
 import type { ClusterAnswer, ClusterRequest, SafetyViolation } from '../protocol.js';

@@ -1,4 +1,5 @@
-import { KvService, type KvResult, KvStateMachine, nodeStatus, TraceService } from '@quorate/kv';
+import { KvService, type KvResult, KvStateMachine } from '@quorate/kv';
+import { nodeStatus, TraceService } from '@quorate/observe';
 import {
   type Clock,
   type Faults,

@@ -11,7 +11,6 @@ import {
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
-import type { TraceService } from '../trace/trace-service.js';
 import { conditionFailed } from './kv-answers.js';
 import type { Precondition } from './entity-tags.js';
 import { type Condition, encodeCommand, type KvCommand } from '../store/kv-command.js';
@@ -57,13 +56,18 @@ export interface ReadOptions extends RequestOptions {
   readonly minIndex?: number;
 }
 
+/** Records the way of a write that has a name. */
+interface WriteTracer {
+  traceWrite<T>(name: string, write: (placed: ProposeOptions['placed']) => Promise<T>): Promise<T>;
+}
+
 /** Reads and writes of the key-value store, with the checks and errors of the REST interface. */
 export class KvService {
   /** @param raft has the Raft node, which is opened later */
   constructor(
     private readonly raft: { readonly node: RaftNode<KvResult> },
     private readonly machine: KvStateMachine,
-    private readonly trace: TraceService,
+    private readonly trace: WriteTracer,
     private readonly timing: Pick<Timing, 'heartbeatMs'>,
   ) {}
 

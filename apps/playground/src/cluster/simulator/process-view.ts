@@ -1,4 +1,5 @@
-import { encodeCommand, KvStateMachine, nodeStatus, TraceService } from '@quorate/kv';
+import { encodeCommand, KvStateMachine } from '@quorate/kv';
+import { nodeStatus, TraceService } from '@quorate/observe';
 import type {
   CoreEvent,
   LoggedEntry,

@@ -1,5 +1,5 @@
 import { errorBody, HttpError } from '@quorate/http';
-import { logPage } from '@quorate/kv';
+import { logPage } from '@quorate/observe';
 import { type Job, runJob } from '@quorate/raft-sim/job';
 import {
   type Cluster,

@@ -1,6 +1,6 @@
 import type { LoggedEntry } from '@quorate/raft';
 import { expect, it } from 'vitest';
-import { encodeCommand } from '../store/kv-command.js';
+import { encodeCommand } from '@quorate/kv';
 import { logEntry } from './log-page.js';
 
 const none = { index: 4, term: 2, bytes: 9, command: null, configuration: null } as const;

@@ -1,5 +1,5 @@
 import type { KeysChanged } from '@quorate/contract';
-import type { KeyWatcher, KvStateMachine } from '../store/kv-state-machine.js';
+import type { KeyWatcher, KvStateMachine } from '@quorate/kv';
 
 type Change = NonNullable<KeysChanged['changes']>[number];
 

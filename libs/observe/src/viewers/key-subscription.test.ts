@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { KvStateMachine } from '../store/kv-state-machine.js';
-import { appliedTo, storeWith, text } from '../store/test/machine.js';
+import { encodeCommand, KvStateMachine } from '@quorate/kv';
 import { KeySubscription } from './key-subscription.js';
 
 function subscribe(prefix: string) {
   const machine = new KvStateMachine();
   let index = 0;
-  const set = (key: string) => appliedTo(machine, { type: 'set', key, value: text('v') }, ++index);
-  const remove = (key: string) => appliedTo(machine, { type: 'remove', key }, ++index);
+  const apply = (data: Uint8Array) => machine.apply({ index: ++index, term: 1, data });
+  const set = (key: string) => apply(encodeCommand({ type: 'set', key, value: Buffer.from('v') }));
+  const remove = (key: string) => apply(encodeCommand({ type: 'remove', key }));
   return { machine, set, remove, subscription: new KeySubscription(machine, prefix) };
 }
 
@@ -54,7 +54,7 @@ it('a message lists no keys when more than 100 have changed', () => {
 it('a message lists no keys when a snapshot has replaced the state', () => {
   const { subscription, machine } = subscribe('a/');
   const restoration = machine.restore();
-  for (const chunk of storeWith(['b']).snapshot()) restoration.write(chunk);
+  for (const chunk of new KvStateMachine().snapshot()) restoration.write(chunk);
   restoration.finish();
   expect(subscription.next(0, 5)).toEqual({ index: 5, changes: null });
 });

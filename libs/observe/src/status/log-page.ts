@@ -1,7 +1,7 @@
 import type { LogEntry, LogPage } from '@quorate/contract';
 import type { LoggedEntry, RaftNode } from '@quorate/raft';
 import { describeMembers } from '../events/describe-members.js';
-import { decodeCommand, KvCommandError } from '../store/kv-command.js';
+import { decodeCommand, KvCommandError } from '@quorate/kv';
 import { preview } from './preview.js';
 
 const DEFAULT_LIMIT = 100;

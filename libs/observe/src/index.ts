@@ -1,0 +1,10 @@
+export { describe } from './events/describe.js';
+export { describeMembers } from './events/describe-members.js';
+export { eventBatch } from './events/event-batch.js';
+export { logPage } from './status/log-page.js';
+export { nodeStatus } from './status/node-status.js';
+export { TraceService } from './trace/trace-service.js';
+export { KeySubscription } from './viewers/key-subscription.js';
+export { MetricsSampler } from './viewers/metrics-sampler.js';
+export { StatusFrames } from './viewers/status-frames.js';
+export { Viewer } from './viewers/viewer.js';

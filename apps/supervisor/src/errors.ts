@@ -1,3 +1,5 @@
+import type { ErrorBody } from '@quorate/contract';
+
 export type SupervisorErrorCode =
   | 'usage'
   | 'data-directory'
@@ -16,11 +18,11 @@ export type SupervisorErrorCode =
 export class SupervisorError extends Error {
   override readonly name = 'SupervisorError';
 
-  /** @param retryable whether the same request may succeed later. Default false. */
+  /** @param details by default, nothing was changed and a retry does not help */
   constructor(
     readonly code: SupervisorErrorCode,
     message: string,
-    readonly retryable = false,
+    readonly details: Partial<Pick<ErrorBody, 'outcome' | 'retryable'>> = {},
   ) {
     super(message);
   }

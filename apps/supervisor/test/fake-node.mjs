@@ -1,6 +1,6 @@
 // Replaces a real node in tests that only need a process with a status. It reports itself as the leader of a
 // cluster. The second request for its status founds this cluster from the list of initial members, and a file
-// in its volume records that. POST /bootstrap founds a cluster with only this node. /echo describes its request, and a
+// in its volume records that. POST /bootstrap founds a cluster with only this node. /echo describes its request, /crash ends the process, and a
 // WebSocket sends back what it receives. The process ends on SIGTERM and when its supervisor ends. The variable FAKE_NODE selects a failure.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -54,6 +54,7 @@ function members() {
 
 const server = createServer(async (request, response) => {
   const { method, url } = request;
+  if (url === '/crash') process.exit(1);
   if (url.startsWith('/echo')) {
     let bytes = 0;
     for await (const chunk of request) bytes += chunk.length;

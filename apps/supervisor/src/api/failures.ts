@@ -14,8 +14,6 @@ const statusOf: Partial<Record<SupervisorErrorCode, number>> = {
 /** Converts any error to the format that all HTTP errors have. */
 export function asHttpError(error: unknown): HttpError {
   if (!(error instanceof SupervisorError)) return toHttpError(error);
-  const { code, message, retryable } = error;
-  // The node process was started, even if it then ended or did not answer in time.
-  const outcome = code === 'node-exited' || code === 'node-timeout' ? 'unknown' : 'not-applied';
-  return new HttpError(statusOf[code] ?? 500, errorBody(code, message, { retryable, outcome }));
+  const { code, message, details } = error;
+  return new HttpError(statusOf[code] ?? 500, errorBody(code, message, details));
 }

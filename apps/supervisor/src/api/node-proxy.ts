@@ -28,6 +28,9 @@ export function isForNode(url: string): boolean {
  * Passes requests and WebSockets on to the nodes. A browser needs this if it can reach the supervisor, but not the
  * ports of the nodes: through an SSH tunnel or a reverse proxy. A request without a token gets the one of the
  * supervisor.
+ *
+ * `@fastify/http-proxy` does not fit. It buffers a WebSocket without a limit when the page reads slowly, refuses keys
+ * such as `..data` in a path, and keeps a request to a paused node open after the page has given it up.
  */
 export async function proxyNodes(
   app: FastifyInstance,
@@ -39,10 +42,7 @@ export async function proxyNodes(
     routes.removeAllContentTypeParsers();
     routes.addContentTypeParser('*', (_request, _body, parsed) => parsed(null));
     routes.all<{ Params: { id: string } }>('/nodes/:id/*', async ({ params, raw }, reply) => {
-      const answer = await forward(raw, fleet.urlOf(params.id), token, reply.raw).catch(() => {
-        const message = `${params.id} does not answer.`;
-        throw new HttpError(502, errorBody('unreachable', message, { retryable: true }));
-      });
+      const answer = await forward(raw, params.id, fleet.urlOf(params.id), token, reply.raw);
       const headers = Object.entries(answer.headers).filter(
         ([name]) => !connectionHeaders.includes(name),
       );
@@ -67,7 +67,7 @@ export async function proxyNodes(
     }
     const node = addressOf(fleet, id);
     if (node === null) socket.end('HTTP/1.1 404 Not Found\r\n\r\n');
-    else connectToNode(incoming, socket, head, new URL(node.origin + path), token);
+    else connectToNode(incoming, socket, head, below(node, path), token);
   });
   app.addHook('preClose', (done) => {
     for (const socket of sockets) socket.destroy();
@@ -75,24 +75,46 @@ export async function proxyNodes(
   });
 }
 
-/** Sends the request to the node. Resolves with its answer. */
+/** Sends the request to the node. Resolves with its answer. @throws HttpError if there is none */
 function forward(
   incoming: IncomingMessage,
+  id: string,
   node: URL,
   token: string | null,
   client: NodeJS.WritableStream,
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const { method, url = '' } = incoming;
-    // Not relative to the address: a path that begins with two slashes would name another host.
-    const target = new URL(node.origin + url.replace(proxiedPath, '$2'));
-    const request = node.protocol === 'https:' ? requestHttps : requestHttp;
+    const target = below(node, url.replace(proxiedPath, '$2'));
+    const isSecure = node.protocol === 'https:';
+    const request = isSecure ? requestHttps : requestHttp;
     const headers = headersFor(node, incoming.headers, token);
     const outgoing = request(target, { method, headers }, resolve);
-    outgoing.on('error', reject);
+    let wasConnected = false;
+    outgoing.once('socket', (socket) => {
+      if (outgoing.reusedSocket) wasConnected = true;
+      else socket.once(isSecure ? 'secureConnect' : 'connect', () => (wasConnected = true));
+    });
+    outgoing.on('error', () => reject(noAnswer(id, wasConnected)));
     client.once('close', () => outgoing.destroy());
     incoming.pipe(outgoing);
   });
+}
+
+/** The method does not show whether a request changes something: `GET /set` does. */
+function noAnswer(id: string, wasConnected: boolean): HttpError {
+  const message = wasConnected
+    ? `The connection to ${id} ended before its answer. A change may have been applied: check before you repeat it.`
+    : `${id} does not answer.`;
+  const outcome = wasConnected ? 'unknown' : 'not-applied';
+  return new HttpError(502, errorBody('unreachable', message, { outcome, retryable: true }));
+}
+
+/** A URL below the address of a node. Neither `//host` nor `..` in the path leads anywhere else. */
+function below(node: URL, path: string): URL {
+  const target = new URL(node.origin + path);
+  target.pathname = node.pathname.replace(/\/$/, '') + target.pathname;
+  return target;
 }
 
 /** Repeats the request for a WebSocket at the node, and passes on everything that either side sends. */

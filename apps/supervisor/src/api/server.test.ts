@@ -9,6 +9,7 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../test/eventually.js';
 import { type AtEnd, fakeFleet, startAll, temporaryDirectory } from '../../test/fixtures.js';
 import { supervisorInfo } from '../info.js';
+import { asHttpError } from './failures.js';
 import { serve } from './server.js';
 
 async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: string | null = null) {
@@ -244,6 +245,37 @@ it('passes requests on to a node, with method, query and body', async () => {
   const dead = await fetch(`${url}/nodes/n2/status`);
   expect([dead.status, ErrorBody.parse(await dead.json()).code]).toEqual([502, 'unreachable']);
   expect((await fetch(`${url}/nodes/n9/status`)).status).toBe(404);
+});
+
+it.each([
+  ['PUT', 'a new'],
+  ['GET', 'a reused'],
+])(
+  'reports an unknown outcome when a node dies after it has received a %s on %s connection',
+  async (method, connection) => {
+    const { url, fleet } = await supervisor();
+    await startAll(fleet);
+    if (connection === 'a reused') await (await fetch(`${url}/nodes/n1/status`)).text();
+    const answer = await fetch(`${url}/nodes/n1/crash`, { method });
+    expect(await answer.json()).toMatchObject({ code: 'unreachable', outcome: 'unknown' });
+  },
+);
+
+it('reports that a write was not applied when its node accepts no connection', async () => {
+  const answer = await fetch(`${shared.url}/nodes/n2/kv/a`, { method: 'PUT', body: '1' });
+  expect(await answer.json()).toMatchObject({ code: 'unreachable', outcome: 'not-applied' });
+});
+
+it('reports an unknown outcome for an action that another one interrupts halfway', async () => {
+  const { fleet } = await supervisor();
+  const unknown = { body: { outcome: 'unknown' } };
+  const start = fleet.perform('n1', 'start').catch(asHttpError);
+  await fleet.perform('n1', 'kill');
+  expect(await start).toMatchObject(unknown);
+  await startAll(fleet);
+  const restart = fleet.perform('n1', 'restart').catch(asHttpError);
+  await fleet.close();
+  expect(await restart).toMatchObject(unknown);
 });
 
 it('adds its token to requests for a node, unless the page has sent another one', async () => {

@@ -126,7 +126,8 @@ export class Fleet {
   async #wipe(node: NodeProcess): Promise<void> {
     await node.stop();
     if (node.state !== 'exited') {
-      throw new SupervisorError('conflict', `${node.id} was started again meanwhile.`, true);
+      const message = `${node.id} was stopped, but started again meanwhile. Its volume was not emptied.`;
+      throw new SupervisorError('conflict', message, { outcome: 'unknown', retryable: true });
     }
     this.#init.data.emptyVolume(node.id);
   }

@@ -124,10 +124,16 @@ export class NodeProcess {
         'node-timeout',
         `${this.id} (pid ${this.pid ?? '?'}) runs, but does not answer on port ` +
           `${this.place.httpPort} after ${startMs / 1000} s. See its log for the reason.`,
+        { outcome: 'unknown' },
       );
     }
-    if (this.crashed) throw new SupervisorError('node-exited', this.#startFailure());
-    if (this.#stopAsked) throw this.#conflict('start');
+    if (this.crashed) {
+      throw new SupervisorError('node-exited', this.#startFailure(), { outcome: 'unknown' });
+    }
+    if (this.#stopAsked) {
+      const message = `${this.id} cannot start: another request has stopped its new process.`;
+      throw new SupervisorError('conflict', message, { outcome: 'unknown', retryable: true });
+    }
   }
 
   /** Sends SIGTERM, and SIGKILL if the process has not ended after 5 seconds. */
@@ -170,7 +176,16 @@ export class NodeProcess {
 
   async restart(): Promise<void> {
     await this.stop();
-    await this.start();
+    try {
+      await this.start();
+    } catch (error) {
+      if (!(error instanceof SupervisorError)) throw error;
+      // The node was stopped, so this request has changed something.
+      throw new SupervisorError(error.code, error.message, {
+        ...error.details,
+        outcome: 'unknown',
+      });
+    }
   }
 
   /** Stops the process, and prevents that it is started again. */
@@ -240,7 +255,7 @@ export class NodeProcess {
     throw new SupervisorError(
       'node-timeout',
       `${this.id} (pid ${child.pid ?? '?'}) was killed, but has not ended yet. Try again.`,
-      true,
+      { outcome: 'unknown', retryable: true },
     );
   }
 
@@ -248,7 +263,7 @@ export class NodeProcess {
     return new SupervisorError(
       'conflict',
       `${this.id} is ${this.#state}: it cannot ${action} now.`,
-      this.#state === 'stopping',
+      { retryable: this.#state === 'stopping' },
     );
   }
 }

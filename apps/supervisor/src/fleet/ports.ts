@@ -30,7 +30,7 @@ export async function checkPorts(wanted: readonly WantedPort[]): Promise<void> {
       "Nothing was started. Stop the program that uses it ('lsof -i :PORT' or 'ss -ltnp' shows it), or",
       'choose other ports with --port, --http-port and --raft-port.',
     ].join('\n'),
-    true,
+    { retryable: true },
   );
 }
 

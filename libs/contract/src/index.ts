@@ -1,4 +1,5 @@
 export * from './answer-keys.js';
+export * from './batch.js';
 export * from './error.js';
 export * from './faults.js';
 export * from './key-order.js';

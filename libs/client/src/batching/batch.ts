@@ -1,0 +1,128 @@
+import { BatchFailure, FoundValue, maxSessionWrites, Removed, Written } from '@quorate/contract';
+import type { QuorateError } from '../error.js';
+import type { Endpoint, Schema } from '../http/endpoint.js';
+import type { Query } from '../http/urls.js';
+import type { KeyCall } from '../keys/key-call.js';
+import { sendSingly } from '../keys/single-requests.js';
+import type { Effect } from '../routing/call.js';
+import type { KnownNode } from '../routing/known-node.js';
+import type { Session, SessionPool } from './session-pool.js';
+
+const resultSchemas = { get: FoundValue, set: Written, remove: Removed };
+
+/**
+ * Calls that are sent together until each has ended. A write keeps its session and sequence number through all
+ * attempts, so the cluster applies it once. A copy that arrives after a later batch of its session is refused.
+ */
+export class Batch {
+  readonly #sessions = new Map<number, Session>();
+
+  constructor(
+    private readonly pool: SessionPool,
+    private readonly query: Query,
+  ) {}
+
+  async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
+    if (!node.hasBatch) return sendSingly(node, signal, calls);
+    try {
+      let unsent = calls;
+      while (unsent.length > 0) {
+        await this.#number(node, signal, unsent);
+        unsent = await this.#send(
+          node,
+          signal,
+          unsent.filter(({ isOpen }) => isOpen),
+        );
+      }
+    } catch (error) {
+      const failure = error as QuorateError;
+      // An older node refuses a body above 64 KiB before it looks for the route.
+      if (failure.code !== 'not-found' && failure.code !== 'payload-too-large') throw failure;
+      node.foundNoBatch();
+      for (const call of calls) call.notHandled();
+    }
+  }
+
+  /** Call this when all calls have ended. */
+  releaseSessions(): void {
+    for (const session of this.#sessions.values()) this.pool.release(session);
+  }
+
+  /** Gives each write that has none a session and a sequence number. */
+  async #number(node: Endpoint, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
+    let session: Session | null = null;
+    let numbered = 0;
+    for (const { operation, isOpen } of calls) {
+      if (!isOpen || operation.type === 'get' || operation.session !== undefined) continue;
+      if (numbered++ % maxSessionWrites === 0) session = await this.#takeSession(node, signal);
+      if (session === null) return;
+      operation.session = { id: session.id, sequence: session.nextSequence++ };
+    }
+  }
+
+  /** null if the cluster has no room for a session, or the token may not write. The batch is then sent without one. */
+  async #takeSession(node: Endpoint, signal: AbortSignal): Promise<Session | null> {
+    try {
+      const session = await this.pool.take(node, signal);
+      this.#sessions.set(session.id, session);
+      return session;
+    } catch (error) {
+      if (['overloaded', 'needs-writer'].includes((error as QuorateError).code)) return null;
+      throw error;
+    }
+  }
+
+  /** Returns the calls that have to be sent again at once. */
+  async #send(node: Endpoint, signal: AbortSignal, calls: readonly KeyCall[]): Promise<KeyCall[]> {
+    if (calls.length === 0) return [];
+    const json = { operations: calls.map(({ operation }) => operation) };
+    const request = { method: 'POST', path: '/batch', query: this.query, json } as const;
+    for (const call of calls) call.sending(effectOf(call));
+    const results = await node.json(request, resultList(calls.length), signal);
+    return calls.filter((call, i) => this.#settle(node, call, results[i]) === 'again');
+  }
+
+  #settle(node: Endpoint, call: KeyCall, result: unknown): 'again' | 'done' {
+    const { operation } = call;
+    const schema = has(result, 'error') ? BatchFailure : resultSchemas[operation.type];
+    const { data } = schema.safeParse(result);
+    if (data === undefined) call.attemptFailed(node.notANode(200));
+    else if (!('error' in data)) call.resolve(data);
+    else if (data.error.code === 'key-not-found') call.resolve(null);
+    else if (data.error.code === 'answer-too-large') return 'again';
+    else return this.#fail(call, node.refusal(data));
+    return 'done';
+  }
+
+  /** The results of a lost session are lost with it. Only a write that was surely not applied may get a new one. */
+  #fail(call: KeyCall, error: QuorateError): 'again' | 'done' {
+    const { operation } = call;
+    call.attemptFailed(error);
+    const isLost = error.code === 'session-expired' || error.code === 'session-sequence';
+    if (!isLost || operation.type === 'get' || operation.session === undefined) return 'done';
+    this.#sessions.delete(operation.session.id);
+    if (call.isInDoubt) return 'done';
+    operation.session = undefined;
+    call.notHandled();
+    return 'again';
+  }
+}
+
+function effectOf({ operation }: KeyCall): Effect {
+  if (operation.type === 'get') return 'read';
+  return operation.session === undefined ? 'write' : 'session-write';
+}
+
+/** Checks only the number of results. The schema of each depends on its operation. */
+function resultList(length: number): Schema<unknown[]> {
+  return {
+    safeParse: (answer) =>
+      has(answer, 'results') && Array.isArray(answer.results) && answer.results.length === length
+        ? { success: true, data: answer.results }
+        : { success: false },
+  };
+}
+
+function has<Name extends string>(value: unknown, name: Name): value is Record<Name, unknown> {
+  return typeof value === 'object' && value !== null && name in value;
+}

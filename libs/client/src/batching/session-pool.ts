@@ -1,0 +1,50 @@
+import { SessionOpened } from '@quorate/contract';
+import type { Endpoint } from '../http/endpoint.js';
+import type { Nodes } from '../routing/nodes.js';
+
+/** A session that is not used for this time is closed. So none needs keep-alives, and an idle client holds none. */
+const idleMs = 5000;
+/** A session that cannot be closed in this time expires instead. */
+const closeTimeoutMs = 1000;
+
+/** The cluster applies each sequence number of a session once. One batch at a time may use it. */
+export interface Session {
+  readonly id: number;
+  nextSequence: number;
+}
+
+/** The open sessions that no batch is using. */
+export class SessionPool {
+  readonly #idle: { readonly session: Session; readonly timer: ReturnType<typeof setTimeout> }[] =
+    [];
+
+  constructor(private readonly nodes: Nodes) {}
+
+  /** Takes the session that was used last, so that those that are no longer needed stay idle. */
+  async take(node: Endpoint, signal: AbortSignal): Promise<Session> {
+    const idle = this.#idle.pop();
+    if (idle !== undefined) {
+      clearTimeout(idle.timer);
+      return idle.session;
+    }
+    const { id } = await node.json({ method: 'POST', path: '/sessions' }, SessionOpened, signal);
+    return { id, nextSequence: 1 };
+  }
+
+  release(session: Session): void {
+    const timer = setTimeout(() => void this.close(1), idleMs);
+    // The timer must not keep Node.js alive. In a browser it is a number.
+    if (typeof timer === 'object') timer.unref();
+    this.#idle.push({ session, timer });
+  }
+
+  /** Closes the sessions that have been idle longest, by default all. */
+  async close(count = Infinity): Promise<void> {
+    const closing = this.#idle.splice(0, count).map(({ session, timer }) => {
+      clearTimeout(timer);
+      const request = { method: 'DELETE', path: `/sessions/${session.id}` } as const;
+      return this.nodes.best('leader').send(request, AbortSignal.timeout(closeTimeoutMs));
+    });
+    await Promise.allSettled(closing);
+  }
+}

@@ -1,0 +1,45 @@
+import { Batcher } from './batching/batcher.js';
+import { SessionPool } from './batching/session-pool.js';
+import { Client } from './client.js';
+import { must } from './error.js';
+import { isEncrypted, parseUrls } from './http/urls.js';
+import { singleRequests } from './keys/single-requests.js';
+import type { ConnectOptions, NodeOptions } from './options.js';
+import { ClusterRouter } from './routing/cluster-router.js';
+import { nodeRouter } from './routing/node-router.js';
+import { Nodes } from './routing/nodes.js';
+
+/**
+ * A client of a cluster. It finds the leader, batches calls and retries them. Nothing is sent before the first call.
+ * @param urls of one or more nodes, as a list or separated by commas
+ * @throws QuorateError `invalid-argument`
+ */
+export function connect(urls: string | readonly string[], options: ConnectOptions = {}): Client {
+  const nodes = nodesAt(urls, options);
+  const router = new ClusterRouter(nodes);
+  return new Client(nodes, router, new Batcher(router, new SessionPool(nodes)), options.timeoutMs);
+}
+
+/**
+ * A client of exactly one node, for tools that inspect it. Each call is one request, which is never repeated.
+ * @throws QuorateError `invalid-argument`
+ */
+export function connectNode(url: string, options: NodeOptions = {}): Client {
+  const nodes = nodesAt(url, options);
+  must(nodes.given.length === 1, 'connectNode takes one URL. Use connect for several.');
+  const router = nodeRouter(nodes.best('first'));
+  return new Client(nodes, router, singleRequests(router), options.timeoutMs);
+}
+
+function nodesAt(given: string | readonly string[], options: ConnectOptions): Nodes {
+  const urls = parseUrls(given);
+  // A token from a file often has a line break or a byte order mark.
+  const token = options.token?.trim() ?? '';
+  must(
+    /^[\x21-\x7e]*$/.test(token),
+    'The token may have only visible ASCII characters, and no spaces.',
+  );
+  // The token is never sent over http once a URL has https.
+  const isProtected = token !== '' && urls.some(isEncrypted);
+  return new Nodes(isProtected ? urls.filter(isEncrypted) : urls, { ...options, token });
+}

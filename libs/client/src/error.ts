@@ -1,0 +1,45 @@
+import type { ErrorBody, Leader } from '@quorate/contract';
+
+type Details = Partial<
+  Pick<QuorateError, 'outcome' | 'retryable' | 'leader' | 'status' | 'url' | 'index' | 'cause'>
+>;
+
+/** The error of every failed call. */
+export class QuorateError extends Error {
+  override readonly name = 'QuorateError';
+  /** `not-applied`: the call has changed nothing, and never will. `unknown`: it may have, or still may. */
+  readonly outcome: ErrorBody['outcome'];
+  /** Whether the same call may succeed later. */
+  readonly retryable: boolean;
+  readonly leader: Leader | null;
+  /** The HTTP status; null if there was no answer. */
+  readonly status: number | null;
+  /** The node of the last attempt; null if there was none. */
+  readonly url: string | null;
+  /** For `condition-failed`: the index of the entry that last wrote the key; null if there is no such key. */
+  readonly index: number | null | undefined;
+
+  /** @param code that of the node's answer, or one of the client's own (docs/client.md) */
+  constructor(
+    readonly code: string,
+    message: string,
+    details: Details = {},
+  ) {
+    super(message, details.cause === undefined ? {} : { cause: details.cause });
+    this.outcome = details.outcome ?? 'not-applied';
+    this.retryable = details.retryable ?? false;
+    this.leader = details.leader ?? null;
+    this.status = details.status ?? null;
+    this.url = details.url ?? null;
+    this.index = details.index;
+  }
+}
+
+/** @throws QuorateError `invalid-argument` */
+export function must(isValid: boolean, message: string): asserts isValid {
+  if (!isValid) throw new QuorateError('invalid-argument', message);
+}
+
+export function isWholeNumber(value: number, min: number, max = 2 ** 46): boolean {
+  return Number.isInteger(value) && value >= min && value <= max;
+}

@@ -1,0 +1,54 @@
+import { QuorateError } from '../error.js';
+
+export interface Download {
+  readonly headers: Headers;
+  /** Read it to its end, or cancel it. It fails with a `QuorateError` unless all bytes arrive. */
+  readonly body: ReadableStream<Uint8Array>;
+}
+
+/** The body of a response, with a limit on silence. Time in which the reader asks for nothing does not count. */
+export function wholeBody(
+  url: string,
+  { headers, body }: Response,
+  silenceMs: number,
+  signal: AbortSignal | undefined,
+): ReadableStream<Uint8Array> {
+  const reader: ReadableStreamDefaultReader<Uint8Array> = (
+    body ?? new Blob([]).stream()
+  ).getReader();
+  const expected = Number(headers.get('content-length'));
+  let received = 0;
+
+  const failure = (code: string, what: string, cause?: unknown) => {
+    const share = expected > 0 ? `${received} of ${expected}` : received;
+    const message = `The download from ${url} ${what} after ${share} bytes.`;
+    return new QuorateError(code, message, { retryable: code !== 'aborted', url, cause });
+  };
+
+  return new ReadableStream({
+    async pull(stream) {
+      const stop = (error: QuorateError) => {
+        stream.error(error);
+        reader.cancel().catch(() => undefined);
+      };
+      const abort = () => stop(failure('aborted', 'was aborted', signal?.reason));
+      const silent = () => stop(failure('timeout', `was silent for ${silenceMs} ms`));
+      if (signal?.aborted === true) abort();
+      const timer = setTimeout(silent, silenceMs);
+      signal?.addEventListener('abort', abort);
+      try {
+        const { done, value } = await reader.read();
+        received += value?.length ?? 0;
+        if (!done) stream.enqueue(value);
+        else if (received >= expected) stream.close();
+        else stop(failure('incomplete-backup', 'ended early'));
+      } catch (cause) {
+        stop(failure('incomplete-backup', 'ended early', cause));
+      } finally {
+        clearTimeout(timer);
+        signal?.removeEventListener('abort', abort);
+      }
+    },
+    cancel: (reason) => reader.cancel(reason),
+  });
+}

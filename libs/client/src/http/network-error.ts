@@ -1,0 +1,43 @@
+import { QuorateError } from '../error.js';
+
+/** Codes that only occur before a request is sent. */
+const neverSent = /^(EAI_AGAIN|ECONNREFUSED|ENOTFOUND|UND_ERR_CONNECT_TIMEOUT)$/;
+const refusedCertificate = /CERT|^UNABLE_TO_VERIFY_LEAF_SIGNATURE$|^INVALID_(CA|PURPOSE)$/;
+const unknownAuthority = /SELF_SIGNED|^UNABLE_TO_/;
+const speaksNoTls = /^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG)$/;
+
+/** Explains an error of `fetch`. Node.js names the reason in its `cause`; a browser names none. */
+export function networkError(url: string, cause: unknown): QuorateError {
+  const { code, syscall, message } = reasonOf(cause);
+  if (refusedCertificate.test(code)) {
+    const advice = unknownAuthority.test(code)
+      ? ' Name the file of its certificate authority in NODE_EXTRA_CA_CERTS.'
+      : '';
+    const explained = `The certificate of ${url} is not trusted: ${message} (${code}).${advice}`;
+    return new QuorateError('tls', explained, { url, cause });
+  }
+  if (speaksNoTls.test(code)) {
+    return new QuorateError('tls', `${url} does not use TLS. Try http://.`, { url, cause });
+  }
+  // `fetch` refuses the ports of some other protocols, with this message and no code.
+  const isUnsent = neverSent.test(code) || syscall === 'connect' || message === 'bad port';
+  const reason = /^E[A-Z_]+$/.test(code) ? code : message;
+  return new QuorateError('unreachable', `No answer from ${url} (${reason}).`, {
+    outcome: isUnsent ? 'not-applied' : 'unknown',
+    retryable: true,
+    url,
+    cause,
+  });
+}
+
+function reasonOf(error: unknown): { code: string; syscall: unknown; message: string } {
+  if (!(error instanceof Error)) return { code: '', syscall: null, message: String(error) };
+  if (error.cause instanceof Error) return reasonOf(error.cause);
+  // A name with several addresses fails with one error for each.
+  if (error instanceof AggregateError) return reasonOf(error.errors[0]);
+  return {
+    code: 'code' in error ? String(error.code) : '',
+    syscall: 'syscall' in error ? error.syscall : null,
+    message: error.message,
+  };
+}

@@ -1,0 +1,74 @@
+import { type FoundValue, Removed, Written } from '@quorate/contract';
+import type { QuorateError } from '../error.js';
+import type { Endpoint, HttpRequest } from '../http/endpoint.js';
+import type { Router } from '../routing/router.js';
+import { type KeyCall, type KeySender, targetOf } from './key-call.js';
+import { decodeValue, encodeValue } from './values.js';
+
+/** Each request in flight needs a connection. */
+const maxRequests = 16;
+
+/** Sends each call as a request of its own. */
+export function singleRequests(router: Router): KeySender {
+  return {
+    send: (call) => void router.deliver([call], targetOf(call.query), sendSingly),
+    close: () => Promise.resolve(),
+  };
+}
+
+/** An attempt on the routes for one key. These know no sessions, so a write that is in doubt is not sent. */
+export async function sendSingly(
+  node: Endpoint,
+  signal: AbortSignal,
+  calls: readonly KeyCall[],
+): Promise<void> {
+  const waiting = calls.values();
+  const work = async () => {
+    for (const call of waiting) {
+      if (signal.aborted) return;
+      if (call.isOpen && !call.isInDoubt) await sendOne(node, call, signal);
+    }
+  };
+  await Promise.all(Array.from({ length: Math.min(calls.length, maxRequests) }, work));
+}
+
+async function sendOne(node: Endpoint, call: KeyCall, signal: AbortSignal): Promise<void> {
+  const { type } = call.operation;
+  const request = requestOf(call);
+  call.sending(type === 'get' ? 'read' : 'write');
+  try {
+    if (type === 'get') call.resolve(await foundIn(node, await node.send(request, signal)));
+    else call.resolve(await node.json(request, type === 'set' ? Written : Removed, signal));
+  } catch (error) {
+    const failure = error as QuorateError;
+    if (failure.code === 'key-not-found') call.resolve(null);
+    else call.attemptFailed(failure);
+  }
+}
+
+function requestOf({ operation, query }: KeyCall): HttpRequest {
+  const { key, ifMatch, ifNoneMatch } = operation;
+  const headers = {
+    ...(typeof ifMatch === 'number' && { 'if-match': `"${ifMatch}"` }),
+    ...(ifNoneMatch === '*' && { 'if-none-match': '*' }),
+  };
+  // In a path, `fetch` would resolve the keys `.` and `..`, and some proxies merge slashes.
+  const request = { path: '/kv', query: { key, ...query }, headers };
+  switch (operation.type) {
+    case 'get':
+      return request;
+    case 'set':
+      return { ...request, method: 'PUT', body: decodeValue(operation.value, operation.encoding) };
+    case 'remove':
+      return { ...request, method: 'DELETE' };
+  }
+}
+
+async function foundIn(node: Endpoint, response: Response): Promise<FoundValue> {
+  return {
+    ...encodeValue(new Uint8Array(await node.receive(response.arrayBuffer()))),
+    index: node.numberIn(response, 'quorate-index'),
+    createdIndex: node.numberIn(response, 'quorate-created-index'),
+    version: node.numberIn(response, 'quorate-version'),
+  };
+}

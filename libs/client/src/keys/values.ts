@@ -1,0 +1,66 @@
+import { type KeyValue, maxKeyBytes, maxValueBytes } from '@quorate/contract';
+import { must, QuorateError } from '../error.js';
+
+export type EncodedValue = Pick<KeyValue, 'value' | 'encoding'>;
+
+const encoder = new TextEncoder();
+// A byte order mark is part of the value.
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+/** The value as it is written in JSON: text if it is UTF-8, otherwise base64. */
+export function encodeValue(value: string | Uint8Array): EncodedValue {
+  if (typeof value === 'string') return { value, encoding: 'utf8' };
+  try {
+    return { value: decoder.decode(value), encoding: 'utf8' };
+  } catch {
+    let binary = '';
+    for (const byte of value) binary += String.fromCharCode(byte);
+    return { value: btoa(binary), encoding: 'base64' };
+  }
+}
+
+export function decodeValue(value: string, encoding = 'utf8'): Uint8Array<ArrayBuffer> {
+  if (encoding === 'utf8') return encoder.encode(value);
+  const binary = atob(value);
+  return new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i));
+}
+
+export function jsonOf(value: unknown): string {
+  try {
+    const json = JSON.stringify(value) as string | undefined;
+    if (json !== undefined) return json;
+  } catch (cause) {
+    throw new QuorateError('invalid-argument', `The value has no JSON: ${String(cause)}`, {
+      cause,
+    });
+  }
+  throw new QuorateError('invalid-argument', `A value of the type ${typeof value} has no JSON.`);
+}
+
+// A node checks keys and values, too. These checks keep one wrong call from failing a whole batch.
+
+export function checkKey(key: unknown, what = 'key'): void {
+  must(typeof key === 'string', `The ${what} must be a string.`);
+  checkContent(what, key, maxKeyBytes);
+}
+
+export function checkValue(value: unknown): void {
+  must(
+    typeof value === 'string' || value instanceof Uint8Array,
+    'The value must be a string or a Uint8Array. Use setJson for other values.',
+  );
+  checkContent('value', value, maxValueBytes);
+}
+
+function checkContent(what: string, content: string | Uint8Array, maxBytes: number): void {
+  const isText = typeof content === 'string';
+  if (isText && /\p{Surrogate}/u.test(content)) {
+    must(false, `The ${what} has half of a surrogate pair, which UTF-8 cannot store.`);
+  }
+  // A unit of UTF-16 takes at most three bytes.
+  if (content.length * 3 <= maxBytes) return;
+  const { length } = isText ? encoder.encode(content) : content;
+  if (length <= maxBytes) return;
+  const message = `The ${what} has ${length} bytes; the limit is ${maxBytes}.`;
+  throw new QuorateError('payload-too-large', message);
+}

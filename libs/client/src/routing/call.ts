@@ -1,0 +1,107 @@
+import { QuorateError } from '../error.js';
+import { onAbort } from './on-abort.js';
+
+export interface CallTerms {
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** What a request does if it arrives twice: a `read` changes nothing, and a `session-write` is applied once. */
+export type Effect = 'read' | 'session-write' | 'write';
+
+/** One call of the user, through all its attempts. It ends exactly once, and knows whether it may have been applied. */
+export class Call<T = unknown> {
+  readonly result: Promise<T>;
+  isOpen = true;
+  /** A failed attempt may have been applied, or still may be. */
+  isInDoubt = false;
+  /** Why the latest attempt has failed. */
+  failure: QuorateError | null = null;
+  /** The node of the latest attempt. */
+  url: string | null = null;
+  #effect: Effect = 'read';
+  #isWriting = false;
+  #settle!: { resolve(value: T): void; reject(error: QuorateError): void };
+  readonly #timer: ReturnType<typeof setTimeout>;
+  readonly #stopListening: (() => void) | undefined;
+
+  constructor({ timeoutMs, signal }: CallTerms) {
+    this.result = new Promise((resolve, reject) => {
+      this.#settle = { resolve, reject };
+    });
+    this.#stopListening = signal && onAbort(signal, () => this.#abort(signal));
+    this.#timer = setTimeout(() => this.#timeOut(timeoutMs), timeoutMs);
+    if (signal?.aborted === true) this.#abort(signal);
+  }
+
+  /** Whether another attempt is safe, whatever becomes of the present one. */
+  get isRepeatable(): boolean {
+    return this.#effect !== 'write' || !this.#mayBeApplied;
+  }
+
+  get #mayBeApplied(): boolean {
+    return this.isInDoubt || this.#isWriting;
+  }
+
+  /** Call this immediately before the request is sent. */
+  sending(effect: Effect): void {
+    this.#effect = effect;
+    this.#isWriting = effect !== 'read';
+  }
+
+  /** Records the end of an attempt. The call stays open. */
+  attemptFailed(error: QuorateError): void {
+    this.isInDoubt ||= this.#isWriting && error.outcome === 'unknown';
+    // A session returns the result of the first attempt, so no attempt has changed anything.
+    if (error.code === 'condition-failed') this.isInDoubt = false;
+    this.#isWriting = false;
+    this.failure = error;
+  }
+
+  /** Records that the attempt has changed nothing, and that the call has to be sent in another way. */
+  notHandled(): void {
+    this.#isWriting = false;
+    this.failure = null;
+  }
+
+  resolve(value: T): void {
+    if (this.#close()) this.#settle.resolve(value);
+  }
+
+  /** Rejects with the outcome of all attempts together. */
+  reject(error: QuorateError): void {
+    if (!this.#close()) return;
+    const { code, retryable, leader, status, url, index, cause } = error;
+    const outcome = this.#mayBeApplied ? 'unknown' : 'not-applied';
+    const details = { outcome, retryable, leader, status, url, index, cause } as const;
+    this.#settle.reject(new QuorateError(code, messageOf(error, outcome), details));
+  }
+
+  #timeOut(timeoutMs: number): void {
+    const { url, failure } = this;
+    const message = `No answer from ${url ?? 'any node'} within ${timeoutMs} ms.`;
+    this.reject(failure ?? new QuorateError('timeout', message, { retryable: true, url }));
+  }
+
+  #abort(signal: AbortSignal): void {
+    this.reject(new QuorateError('aborted', 'The call was aborted.', { cause: signal.reason }));
+  }
+
+  #close(): boolean {
+    if (!this.isOpen) return false;
+    this.isOpen = false;
+    clearTimeout(this.#timer);
+    this.#stopListening?.();
+    return true;
+  }
+}
+
+/** The message of a node describes the outcome of one attempt, which may differ from that of the call. */
+function messageOf(error: QuorateError, outcome: QuorateError['outcome']): string {
+  const isFromNode = error.status !== null && error.code !== 'not-a-node';
+  if (isFromNode && error.outcome === outcome) return error.message;
+  const what = isFromNode ? `${error.url ?? 'The node'} answered '${error.code}'.` : error.message;
+  return outcome === 'unknown'
+    ? `${what} The write may have been applied. Check before you repeat it.`
+    : `${what} Nothing was changed.`;
+}

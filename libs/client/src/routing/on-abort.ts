@@ -1,0 +1,23 @@
+const listenersBySignal = new WeakMap<AbortSignal, Set<() => void>>();
+
+/**
+ * Calls the listener when the signal aborts. Thousands of calls may share a signal, and Node.js warns of a leak from
+ * the eleventh listener on, so the signal itself gets only one.
+ * @returns a function that removes the listener
+ */
+export function onAbort(signal: AbortSignal, listener: () => void): () => void {
+  const listeners = listenersBySignal.get(signal) ?? new Set();
+  if (listeners.size === 0) {
+    listenersBySignal.set(signal, listeners);
+    signal.addEventListener('abort', notify);
+  }
+  listeners.add(listener);
+  return () => {
+    listeners.delete(listener);
+    if (listeners.size === 0) signal.removeEventListener('abort', notify);
+  };
+}
+
+function notify(this: AbortSignal): void {
+  for (const listener of listenersBySignal.get(this) ?? []) listener();
+}

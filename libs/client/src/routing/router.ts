@@ -1,0 +1,34 @@
+import { Call, type CallTerms, type Effect } from './call.js';
+import type { KnownNode } from './known-node.js';
+import type { Target } from './nodes.js';
+
+/**
+ * Sends open calls to a node, and resolves each or records its failure. A rejection, always with a `QuorateError`,
+ * is the failure of all of them.
+ */
+export type Attempt<C> = (
+  node: KnownNode,
+  signal: AbortSignal,
+  calls: readonly C[],
+) => Promise<void>;
+
+/** Decides where calls are sent, and how often. */
+export interface Router {
+  /** Resolves when all calls have ended. Never rejects. */
+  deliver<C extends Call>(calls: readonly C[], target: Target, attempt: Attempt<C>): Promise<void>;
+}
+
+/** Makes a call that travels alone. */
+export function callAlone<T>(
+  router: Router,
+  { target, effect }: { readonly target: Target; readonly effect: Effect },
+  terms: CallTerms,
+  send: (node: KnownNode, signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const call = new Call<T>(terms);
+  void router.deliver([call], target, async (node, signal) => {
+    call.sending(effect);
+    call.resolve(await send(node, signal));
+  });
+  return call.result;
+}

@@ -1,0 +1,71 @@
+import { z } from 'zod';
+import { ErrorBody } from './error.js';
+import { ConditionFailed, KeyValue, Removed, Written } from './kv.js';
+
+export const maxBatchOperations = 1000;
+/** Limits the JSON of a request, and that of the values in an answer. The largest value fits however it is escaped. */
+export const maxBatchBytes = 8 * 1024 * 1024;
+/** The cluster stores this many results for a session, so a batch can have this many writes in each session. */
+export const maxSessionWrites = 128;
+
+const Counter = z
+  .number()
+  .int()
+  .min(1)
+  .max(2 ** 46);
+
+/** The entity tags of a condition: the index of the entry that wrote the key, several of them, or `*` for any. */
+const Tags = z.union([Counter, z.array(Counter).min(1).max(100), z.literal('*')]);
+
+const onKey = { key: z.string(), ifMatch: Tags.optional(), ifNoneMatch: Tags.optional() };
+
+const appliedOnce = {
+  idempotencyKey: z.string().optional(),
+  /**
+   * A write is applied once for each sequence number of a session. The numbers rise within a batch. A batch ends all
+   * numbers of the session that are below its first one: they are refused from then on.
+   */
+  session: z.strictObject({ id: Counter, sequence: Counter }).optional(),
+};
+
+export const BatchOperation = z.discriminatedUnion('type', [
+  z.strictObject({ type: z.literal('get'), ...onKey }),
+  z.strictObject({
+    type: z.literal('set'),
+    ...onKey,
+    value: z.string(),
+    /** Default `utf8`. */
+    encoding: KeyValue.shape.encoding.optional(),
+    ...appliedOnce,
+  }),
+  z.strictObject({ type: z.literal('remove'), ...onKey, ...appliedOnce }),
+]);
+export type BatchOperation = z.infer<typeof BatchOperation>;
+
+/** `POST /batch`: independent operations. Each succeeds or fails by itself, in no particular order. */
+export const BatchRequest = z.strictObject({
+  operations: z.array(BatchOperation).max(maxBatchOperations),
+});
+export type BatchRequest = z.infer<typeof BatchRequest>;
+
+/** The result of a get. */
+export const FoundValue = KeyValue.omit({ key: true });
+export type FoundValue = z.infer<typeof FoundValue>;
+
+/** An operation that has failed, with the status and the error that it would have got alone. */
+export const BatchFailure = z.object({
+  status: z.number().int(),
+  error: ErrorBody.extend({ index: ConditionFailed.shape.index.optional() }),
+});
+export type BatchFailure = z.infer<typeof BatchFailure>;
+
+export const BatchResult = z.union([FoundValue, Removed, Written, BatchFailure]);
+export type BatchResult = z.infer<typeof BatchResult>;
+
+/** One result for each operation, in the order of the request. */
+export const BatchAnswer = z.object({ results: z.array(BatchResult) });
+export type BatchAnswer = z.infer<typeof BatchAnswer>;
+
+/** Answer of `POST /sessions`. The session ends when it has had no write for at least `ttlMs`. */
+export const SessionOpened = z.object({ id: Counter, ttlMs: z.number().int() });
+export type SessionOpened = z.infer<typeof SessionOpened>;

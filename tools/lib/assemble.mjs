@@ -15,6 +15,7 @@ const parts = {
   'apps/supervisor/help.txt': 'supervisor/help.txt',
   'libs/nest/dist': 'nest',
   'libs/raft/dist': 'raft',
+  'libs/raft/simulation/dist': 'raft/simulation',
 };
 
 /** Copies the built projects into the folder that the package `quorate` holds. */
@@ -29,7 +30,8 @@ export function assemble() {
     const changed = text
       .replace(/^\/\/# sourceMappingURL=.*$/gm, '')
       // Inside this package the library has another name.
-      .replaceAll("'@quorate/raft'", "'quorate/raft'");
+      .replace(/(['"])@quorate\/raft\1/g, "'quorate/raft'")
+      .replace(/(['"])@quorate\/raft\/internals\1/g, "'#raft-internals'");
     if (changed !== text) writeFileSync(file, changed);
   }
 }

@@ -3,6 +3,18 @@ import { join } from 'node:path';
 import { run } from './child.mjs';
 import { root, say, ToolError } from './workspace.mjs';
 
+const options = [
+  '--loglevel=error',
+  // The lock file has a checksum for each package, so npm need not ask whether its cached copies are still current.
+  '--prefer-offline',
+  // No dependency needs its script, and our own `prepare` may be the caller.
+  '--ignore-scripts',
+  // An outer npm passes its settings on, for example `npm pack --dry-run`.
+  '--include=dev',
+  '--no-dry-run',
+  '--no-global',
+];
+
 /**
  * Whether node_modules has all packages of the lock file. npm lists the packages that it has installed in
  * node_modules/.package-lock.json.
@@ -22,8 +34,7 @@ export function isInstalled(folder = root) {
 export async function install() {
   if (isInstalled()) return;
   say('Installing the dependencies (npm ci); this takes about half a minute.');
-  // The lock file has a checksum for each package, so npm need not ask whether its cached copies are still current.
-  if ((await run('npm', ['ci', '--loglevel=error', '--prefer-offline'])) !== 0) {
+  if ((await run('npm', ['ci', ...options])) !== 0) {
     throw new ToolError(
       'The dependencies could not be installed. The reason is in the output of npm above.',
     );

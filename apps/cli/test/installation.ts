@@ -1,17 +1,19 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm, symlink } from 'node:fs/promises';
+import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { build } from 'rolldown';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { documentedImports } from './documented-imports.js';
 
-export const root = fileURLToPath(new URL('../../..', import.meta.url));
+const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 const { NODE_EXTRA_CA_CERTS, QUORATE_NPM_CA_CERTS = NODE_EXTRA_CA_CERTS } = process.env;
 
-/** Without the settings of this repository, which `npm run` passes on: they switch off the script that builds. */
+/** Without the settings of this repository, which `npm run` passes on. */
 const userEnvironment = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))),
   // `npm test` takes it from the other processes.
@@ -27,11 +29,18 @@ export function run(command: string, args: readonly string[], cwd: string): stri
   });
 }
 
+/** A clone has only what is committed, as on another machine. */
+export function cloneInto(dir: string): string {
+  const clone = join(dir, 'clone');
+  run('git', ['clone', '--quiet', root, clone], dir);
+  return clone;
+}
+
 /**
  * Installs the package `quorate` in an empty folder outside the repository, and uses it there like a user.
- * @param prepare returns what `npm install` gets: a file or an address
+ * @param sourceOf returns what `npm install` gets for a fresh clone: a file or an address
  */
-export function testInstallation(prepare: (dir: string) => Promise<string> | string): void {
+export function testInstallation(sourceOf: (clone: string) => string): void {
   let dir: string;
   const node = (script: string) =>
     run(process.execPath, ['--input-type=module', '-e', script], dir);
@@ -39,8 +48,11 @@ export function testInstallation(prepare: (dir: string) => Promise<string> | str
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), 'quorate-package-'));
     run('npm', ['init', '--yes', '--silent'], dir);
-    const source = await prepare(dir);
+    const source = sourceOf(cloneInto(dir));
     run('npm', ['install', '--silent', '--prefer-offline', '--no-audit', source], dir);
+    for (const scope of ['@nestjs', '@types']) {
+      await symlink(join(root, 'node_modules', scope), join(dir, 'node_modules', scope));
+    }
   });
   afterAll(() => rm(dir, { recursive: true }));
 
@@ -56,9 +68,39 @@ export function testInstallation(prepare: (dir: string) => Promise<string> | str
     expect(node(script)).toBe('result 7\n');
   });
 
-  it('an installed Nest application can use the module', async () => {
-    const nest = join('node_modules', '@nestjs');
-    await symlink(join(root, nest), join(dir, nest));
+  it('each import of the docs compiles and runs with the installed package', async () => {
+    const imports = documentedImports(root);
+    expect(imports).toContain("import * as all from 'quorate/raft/simulation';");
+    await Promise.all(imports.map((code, n) => writeFile(join(dir, `import-${n}.mts`), code)));
+    const tsc = join(root, 'node_modules', '.bin', 'tsc');
+    const options = [
+      '--strict',
+      '--module',
+      'nodenext',
+      '--types',
+      'node',
+      '--verbatimModuleSyntax',
+    ];
+    const files = imports.map((_, n) => `import-${n}.mts`);
+    const compiled = spawnSync(tsc, [...options, ...files], { cwd: dir, encoding: 'utf8' });
+    expect(compiled).toMatchObject({ status: 0, stdout: '' });
+    node(imports.map((_, n) => `import './import-${n}.mjs';`).join(''));
+  });
+
+  it('the installed package simulates a cluster', () => {
+    const script = `import { simulate } from 'quorate/raft/simulation';
+      console.log((await simulate({ seed: 1, nodes: 3, durationMs: 3000 })).verdict);`;
+    expect(node(script)).toBe('passed\n');
+  });
+
+  it('the installed library can be bundled for a browser', async () => {
+    const input = join(dir, 'page.js');
+    await writeFile(input, "export * from 'quorate/raft';");
+    const { output } = await build({ input, platform: 'browser', write: false });
+    expect(output[0].imports).toEqual([]);
+  });
+
+  it('an installed Nest application can use the module', () => {
     const script = `import { NestFactory } from '@nestjs/core';
       import { RaftModule, RaftService } from 'quorate/nest';
       import { memoryLog, memoryNetwork } from 'quorate/raft';

@@ -1,0 +1,16 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** What the Markdown pages import from Quorate: their import statements, and one for each entry that their text names. */
+export function documentedImports(root: string): string[] {
+  const pages = execFileSync('git', ['ls-files', '*.md'], { cwd: root, encoding: 'utf8' });
+  const text = pages
+    .trim()
+    .split('\n')
+    .map((page) => readFileSync(join(root, page), 'utf8'))
+    .join('\n');
+  const statements = text.match(/^import [^;']*'@?quorate[^']*';/gm) ?? [];
+  const entries = text.match(/(?<=`|require\(')quorate\/[\w/-]+(?=[`'])/g) ?? [];
+  return [...new Set([...statements, ...entries.map((name) => `import * as all from '${name}';`)])];
+}

@@ -109,6 +109,9 @@ function setup(limits: Partial<Limits> = {}) {
       const order = { type: 'change-membership', change, forward: true } as const;
       calls.submit(new Single(order, terms(), settle(name)));
     },
+    transfer: (name: string) => {
+      calls.submit(new Single({ type: 'transfer-leadership', to: 'n3' }, terms(), settle(name)));
+    },
     flush: () => vi.advanceTimersByTime(0),
     refuse: (ask: Ask | undefined, refusal: Refusal) => {
       calls.answer({ type: 'refused', id: ask?.id ?? -1, refusal });
@@ -659,4 +662,16 @@ describe('stopping the requests of a node', () => {
     vi.advanceTimersByTime(50);
     expect(vi.getTimerCount()).toBe(0);
   });
+});
+
+it.each([
+  ['transfer-timed-out', 'transfer-failed unknown retry'],
+  ['leadership-lost', 'leadership-lost unknown retry'],
+  ['transfer-target-unfit', 'transfer-failed not-applied final'],
+] as const)('a leadership transfer that ends with %s reports: %s', (refusal, end) => {
+  const { transfer, flush, refuse, asked, ends } = setup();
+  transfer('t');
+  flush();
+  refuse(asked[0], refusal);
+  expect(ends).toEqual([`t: ${end}`]);
 });

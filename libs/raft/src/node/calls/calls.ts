@@ -194,6 +194,10 @@ export class Calls<Result> {
 
   refuse(call: Call<Result>, refusal: Refusal): void {
     if (!call.open) return;
+    if (isUnfinishedTransfer(call, refusal)) {
+      this.fail(call, this.driver.failures.transferUnfinished(refusal));
+      return;
+    }
     if (!call.inDoubt) call.outcome = 'not-applied';
     if (!isTemporary(call, refusal, this.driver.awaitsCluster)) this.refuseForGood(call, refusal);
     else if (call.kind === 'proposal') {
@@ -271,6 +275,12 @@ export class Calls<Result> {
     if (consistency !== 'bounded') return failures.deadline(call);
     return failures.stale(call, maxStaleMs, this.driver.staleness());
   }
+}
+
+/** Whether a transfer ended after it had begun. Its target may have been asked to campaign, which cannot be undone. */
+function isUnfinishedTransfer(call: Call<unknown>, refusal: Refusal): boolean {
+  const isTransfer = call.kind === 'single' && call.order.type === 'transfer-leadership';
+  return isTransfer && (refusal === 'transfer-timed-out' || refusal === 'leadership-lost');
 }
 
 /** Whether the reason for the refusal is temporary, and the caller allows this node to wait. */

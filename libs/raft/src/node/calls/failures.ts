@@ -47,6 +47,12 @@ export class Failures {
     return this.error(code, outcome, retryable, message);
   }
 
+  transferUnfinished(refusal: Refusal): RaftError {
+    const [code, retryable] = refusalCodes[refusal];
+    const message = `${this.explain(refusal)} The target may still become the leader, so check first which node leads.`;
+    return this.error(code, 'unknown', retryable, message);
+  }
+
   /** The entry is committed, but the session table refused it (thesis §6.3). */
   refusedBySessions(refusal: SessionRefusal, inDoubt: boolean): RaftError {
     // An earlier attempt may follow this one in the log, and may be applied.

@@ -10,6 +10,7 @@ import { FramedSocket } from './framed-socket.js';
 import type { SendResult } from './framed-socket.js';
 import { decodeAnswer, encodeHello } from './handshake.js';
 import type { Hello, HelloRefusal, Welcome } from './handshake.js';
+import type { ResolvedTarget } from './host-lookups.js';
 import type { TcpSettings } from './tcp-settings.js';
 import { certificateProblem } from './tls/certificate-problem.js';
 
@@ -27,8 +28,9 @@ export interface OutboundOwner {
 
 /** One dialled connection: it sends this node's requests and receives the responses. */
 export class OutboundConnection {
-  private readonly socket: Socket;
-  private readonly framed: FramedSocket;
+  /** null while the host's name is being looked up. */
+  private framed: FramedSocket | null = null;
+  private isCancelled = false;
   private readonly address: string;
   private refusal: HelloRefusal | null = null;
   /** null until the other side accepts the hello. */
@@ -41,48 +43,60 @@ export class OutboundConnection {
     private readonly owner: OutboundOwner,
   ) {
     this.address = formatAddress(target);
-    this.socket = settings.tls?.dial(target) ?? connect(target);
-    this.framed = new FramedSocket(this.socket, settings, {
-      frame: (payload) => {
-        if (this.protocol === null) this.answer(payload);
-        else this.message(payload, this.protocol);
-      },
-      drained: () => {
-        if (this.protocol !== null) owner.drained();
-      },
-      closed: (reason, broken) => this.closed(reason, broken),
+    void settings.lookups.resolve(target).then((resolved) => {
+      if (!this.isCancelled) this.dial(resolved, settings);
     });
-    this.socket.once(settings.tls === null ? 'connect' : 'secureConnect', () =>
-      this.framed.send(frameOf(encodeHello(hello))),
-    );
   }
 
   send(frame: Buffer): SendResult {
-    return this.protocol === null ? 'closed' : this.framed.send(frame);
+    return this.protocol === null || this.framed === null ? 'closed' : this.framed.send(frame);
   }
 
   keepAlive(): void {
-    if (this.protocol !== null) this.framed.keepAlive();
+    if (this.protocol !== null) this.framed?.keepAlive();
   }
 
   close(reason: string): void {
-    this.framed.close(reason);
+    if (this.framed !== null) this.framed.close(reason);
+    else if (!this.isCancelled) {
+      this.isCancelled = true;
+      // A socket, too, reports its end only after `close` has returned.
+      queueMicrotask(() => this.closed(reason, false));
+    }
   }
 
-  private answer(payload: Buffer): void {
+  private dial(target: ResolvedTarget, settings: TcpSettings): void {
+    const socket = settings.tls?.dial(target) ?? connect(target);
+    const framed = new FramedSocket(socket, settings, {
+      frame: (payload) => {
+        if (this.protocol === null) this.answer(payload, socket);
+        else this.message(payload, this.protocol);
+      },
+      drained: () => {
+        if (this.protocol !== null) this.owner.drained();
+      },
+      closed: (reason, broken) => this.closed(reason, broken),
+    });
+    socket.once(settings.tls === null ? 'connect' : 'secureConnect', () =>
+      framed.send(frameOf(encodeHello(this.hello))),
+    );
+    this.framed = framed;
+  }
+
+  private answer(payload: Buffer, socket: Socket): void {
     const answer = decodeAnswer(payload);
     if ('refusal' in answer) {
       this.refusal = answer.refusal;
-      this.framed.close(answer.refusal.message);
+      this.close(answer.refusal.message);
       return;
     }
     const wanted = this.hello.to?.nodeId ?? answer.welcome.nodeId;
-    const problem = certificateProblem(this.socket, wanted);
+    const problem = certificateProblem(socket, wanted);
     if (problem !== null) {
-      this.framed.close(problem);
+      this.close(problem);
       return;
     }
-    this.framed.handshakeDone();
+    this.framed?.handshakeDone();
     this.protocol = answer.protocol;
     this.owner.welcomed(answer);
   }

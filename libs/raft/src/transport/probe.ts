@@ -5,7 +5,7 @@ import { OutboundConnection } from './outbound-connection.js';
 import type { TcpSettings } from './tcp-settings.js';
 import type { LocalIdentity } from './transport.js';
 
-/** Asks which node answers at `address`. Settles within `limits.handshakeMs`. */
+/** Asks which node answers at `address`. Settles within `limits.handshakeMs` after the lookup of its name. */
 export function probe(
   address: string,
   from: LocalIdentity,

@@ -1,4 +1,5 @@
 import type { TransportCounters } from './counters.js';
+import type { HostLookups } from './host-lookups.js';
 import type { TcpLimits } from './limits.js';
 import type { ProtocolRange } from './protocol.js';
 import type { TlsIdentity } from './tls/tls-identity.js';
@@ -8,6 +9,7 @@ export interface TcpSettings {
   readonly limits: TcpLimits;
   readonly protocols: ProtocolRange;
   readonly counters: TransportCounters;
+  readonly lookups: HostLookups;
   /** null: connections without TLS. */
   readonly tls: TlsIdentity | null;
 }

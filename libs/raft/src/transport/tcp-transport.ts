@@ -12,6 +12,7 @@ import {
   transportClosed,
 } from './failures.js';
 import { encodeAnswer } from './handshake.js';
+import { HostLookups } from './host-lookups.js';
 import { defaultTcpLimits, MAX_IDENTITY_BYTES } from './limits.js';
 import type { TcpLimits } from './limits.js';
 import { Listener } from './listener.js';
@@ -69,6 +70,9 @@ export class TcpTransport implements Transport {
       limits: { ...defaultTcpLimits, ...options.limits },
       protocols: protocolRange(options.protocol),
       counters: newCounters(),
+      lookups: new HostLookups((host) => {
+        if (!this.isClosed()) this.running?.handler.slowLookup?.(host);
+      }),
       tls: options.tls === undefined ? null : new TlsIdentity(options.tls),
     };
   }

@@ -112,6 +112,8 @@ export interface TransportHandler {
   refused(remote: string, reason: string): void;
   /** The state has changed. */
   peerState(peer: NodeId, state: PeerState): void;
+  /** The lookup of a peer's host name has taken a second, and is still in progress. */
+  slowLookup?(host: string): void;
   /** A message was lost at this node. A transport may leave out this call. */
   lost?(lost: LostMessage): void;
   /** A dialer has identified itself. It is accepted or refused after this call. `to` is null for a probe. */
@@ -149,7 +151,7 @@ export interface Transport {
 
   /**
    * Asks which node answers at an address, for example before it is added as a member. Settles within 3
-   * seconds.
+   * seconds, plus the time for the first lookup of a host name.
    * @throws RaftError `peer-unreachable`; `peer-mismatch` if no compatible node answers; `invalid-argument`
    *   if the address is not `host:port`; `stopped`
    */

@@ -76,6 +76,7 @@ export class FaultyTransport implements Transport {
       disconnected: (peer, reason) => handler.disconnected(peer, reason),
       refused: (remote, reason) => handler.refused(remote, reason),
       peerState: (peer, state) => handler.peerState(peer, state),
+      slowLookup: (host) => handler.slowLookup?.(host),
       lost: (lost) => handler.lost?.(lost),
       greeted: (from, to) => handler.greeted?.(from, to),
     });

@@ -48,6 +48,7 @@ export function recorder() {
     disconnected: vi.fn<TransportHandler['disconnected']>(),
     refused: vi.fn<TransportHandler['refused']>(),
     peerState: vi.fn<TransportHandler['peerState']>(),
+    slowLookup: vi.fn<(host: string) => void>(),
     lost: vi.fn<(lost: LostMessage) => void>(),
   };
 }

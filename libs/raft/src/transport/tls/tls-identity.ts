@@ -1,8 +1,8 @@
 import { connect, createSecureContext } from 'node:tls';
 import type { SecureContextOptions, TLSSocket, TlsOptions } from 'node:tls';
 import { messageOf } from '../../any-error.js';
-import type { HostAndPort } from '../address.js';
 import { failure } from '../failures.js';
+import type { ResolvedTarget } from '../host-lookups.js';
 
 /**
  * Certificates for mutual TLS. Both sides of a connection must have a certificate that `ca` signed and that
@@ -37,7 +37,7 @@ export class TlsIdentity {
     this.current = checked(tls);
   }
 
-  dial(target: HostAndPort): TLSSocket {
+  dial(target: ResolvedTarget): TLSSocket {
     return connect({
       ...target,
       ...this.current,

@@ -50,6 +50,19 @@ test('the examples for writes, reads, sessions and idempotency keys work', async
   tour.tune(node);
 });
 
+test('the snapshot of the example is not changed by commands between its chunks', () => {
+  const [words, restored] = [new tour.WordCount(), new tour.WordCount()];
+  const count = (word: string) => words.apply({ index: 1, term: 1, data: Buffer.from(word) });
+  for (let n = 1; n <= 2500; n++) count(`word ${n}`);
+  const restoration = restored.restore();
+  for (const chunk of words.snapshot()) {
+    restoration.write(chunk);
+    count('word 2500');
+  }
+  restoration.finish();
+  expect([restored.count('word 2500'), words.count('word 2500')]).toEqual([1, 4]);
+});
+
 test('the example for a list of initial members founds a cluster of three', async () => {
   const port = await freePorts(3);
   const hosts = [0, 1, 2].map((n) => `127.0.0.1:${port + n}`) as [string, string, string];

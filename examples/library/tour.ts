@@ -41,17 +41,23 @@ export class WordCount implements StateMachine<number> {
     return this.#counts.get(word) ?? 0;
   }
 
-  snapshot(): Iterable<Uint8Array> {
-    return [new TextEncoder().encode(JSON.stringify([...this.#counts]))];
+  *snapshot(): Iterable<Uint8Array> {
+    // Copy before the first `yield`: after it, `apply` runs again.
+    const entries = [...this.#counts];
+    for (let from = 0; from < entries.length; from += 1000) {
+      yield new TextEncoder().encode(JSON.stringify(entries.slice(from, from + 1000)));
+    }
   }
 
   restore(): Restoration {
-    const chunks: Uint8Array[] = [];
+    const counts = new Map<string, number>();
     return {
-      write: (chunk) => void chunks.push(chunk),
+      write: (chunk) => {
+        const entries = JSON.parse(new TextDecoder().decode(chunk)) as [string, number][];
+        for (const [word, count] of entries) counts.set(word, count);
+      },
       finish: () => {
-        const text = Buffer.concat(chunks).toString();
-        this.#counts = new Map(JSON.parse(text) as [string, number][]);
+        this.#counts = counts;
       },
     };
   }

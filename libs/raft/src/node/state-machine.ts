@@ -29,9 +29,12 @@ export interface StateMachine<Result> {
   apply(command: Command): Result;
 
   /**
-   * Returns the current state in chunks of about 64 KiB. The node reads them one at a time, and applies commands in
-   * between: these must not change the remaining chunks. It takes one snapshot at a time, and calls the iterator's
-   * `return` if it stops early. Without this method the log is never compacted.
+   * Returns the current state in chunks of about 64 KiB. The node reads the first chunk at once. It reads the others
+   * later, and applies commands in between: these must not change any chunk. So a generator copies the state before
+   * its first `yield`. This method cannot be async.
+   *
+   * The node takes one snapshot at a time, and calls the iterator's `return` if it stops early. Without this method the
+   * log is never compacted.
    */
   snapshot?(): Iterable<Uint8Array>;
 

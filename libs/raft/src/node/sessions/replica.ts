@@ -2,6 +2,7 @@ import type { Entry } from '../../core/entry.js';
 import type { FailureOptions } from '../options.js';
 import type { Command, Restoration, StateMachine } from '../state-machine.js';
 import type { SnapshotMachine } from '../snapshots/snapshot-io.js';
+import { StartedChunks } from '../snapshots/started-chunks.js';
 import type { Applied } from './applied.js';
 import { jsonResults, type ResultCodec } from './kept-result.js';
 import { applyWith, type CommandFailure } from './command-failure.js';
@@ -70,16 +71,21 @@ export class Replica<Result> {
   }
 }
 
-/** The chunks of both in order. Always closes the state's iterator, even if it was never read. */
+/** The chunks of both in order. The first read starts both, so that they show the same index. Always closes the state. */
 function* chained(
   sessions: Iterable<Uint8Array>,
   state: Iterable<Uint8Array>,
 ): Generator<Uint8Array> {
-  const chunks = state[Symbol.iterator]();
+  if (!(Symbol.iterator in state)) {
+    throw new TypeError(
+      'stateMachine.snapshot must return an array or a generator of chunks. It cannot be async, because commands would change the state while it waits',
+    );
+  }
+  const chunks = new StartedChunks(state);
   try {
     yield* sessions;
-    yield* { [Symbol.iterator]: () => chunks };
+    yield* chunks;
   } finally {
-    chunks.return?.();
+    chunks.return();
   }
 }

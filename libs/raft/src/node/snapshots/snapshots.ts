@@ -9,6 +9,7 @@ import { messageOf } from '../../any-error.js';
 import { Restorer } from './restorer.js';
 import type { SnapshotIo } from './snapshot-io.js';
 import { SnapshotTaker } from './snapshot-taker.js';
+import { StartedChunks } from './started-chunks.js';
 
 type Task<T extends SnapshotTask['type']> = Extract<SnapshotTask, { readonly type: T }>;
 type SnapshotsDriver = Pick<
@@ -100,14 +101,22 @@ export class Snapshots {
   /** Saves the present state. */
   save(meta: SnapshotMeta, ending: Ending<SnapshotInfo>): void {
     const begun = this.clock.now();
-    const failed = (error: unknown) => ending.failed(error);
-    let chunks: Iterable<Uint8Array>;
+    let chunks: StartedChunks;
     try {
-      chunks = this.untilStopped(this.io.image());
+      chunks = new StartedChunks(this.untilStopped(this.io.image()));
     } catch (cause) {
-      this.clock.soon(() => failed(cause));
+      this.clock.soon(() => ending.failed(cause));
       return;
     }
+    const failed = (error: unknown) => {
+      try {
+        // The store may have failed before it read any chunk.
+        chunks.return();
+      } catch (cause) {
+        this.failed('take', cause);
+      }
+      ending.failed(error);
+    };
     const done = (snapshot: SnapshotInfo) => {
       const { index, term, bytes } = snapshot;
       const durationMs = this.clock.now() - begun;

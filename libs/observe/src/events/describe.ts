@@ -145,6 +145,10 @@ export function describe(event: DescribedEvent): Description {
       return info(`no connection to ${event.peer}${reasonSuffix(event.error)}`);
     case 'peer-lost':
       return info(`${event.peer} closed its connection: ${event.reason}`);
+    case 'slow-lookup':
+      return warn(
+        `the DNS lookup of ${event.host} is slow: check the name servers. Its last known address, if any, is used meanwhile`,
+      );
     case 'connection-refused':
       return warn(`refused a connection from ${event.remote}: ${event.reason}`);
     case 'write-failed':

@@ -100,11 +100,12 @@ export const snapshotFaults: readonly Planted[] = [
   },
 ];
 
-/** Reads the state when the chunks are needed, not when the snapshot begins. */
+/** Reads the state when the second chunk is needed, not when the snapshot begins. */
 function withLateImage<Io extends Pick<SnapshotIo, 'image'>>(io: Io): Io {
   const late = Object.create(io) as Io;
   late.image = function* () {
-    yield* io.image();
+    yield* [...io.image()].slice(0, 1);
+    yield* [...io.image()].slice(1);
   };
   return late;
 }

@@ -83,6 +83,8 @@ export type RunnerEvent =
   | { readonly type: 'peer-disconnected'; readonly peer: string; readonly error: string | null }
   /** The connection for the peer's requests to this node has closed. */
   | { readonly type: 'peer-lost'; readonly peer: string; readonly reason: string }
+  /** The DNS lookup of a peer's host name takes more than a second. Reported at most once a minute for each name. */
+  | { readonly type: 'slow-lookup'; readonly host: string }
   /** A connection to this node was refused, or closed because of invalid data. */
   | { readonly type: 'connection-refused'; readonly remote: string; readonly reason: string }
   /** A write to the disk failed. It is repeated until it succeeds. */

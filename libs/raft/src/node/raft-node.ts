@@ -483,6 +483,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   /** Returns the address at which peers can reach this node. */
   private listen(): Promise<string> {
     const refusals = new RepeatFilter(() => this.clock.now());
+    const slowHosts = new RepeatFilter(() => this.clock.now());
     return this.options.transport.listen({
       identity: () => this.formation.identity,
       greeted: (from, to) => {
@@ -504,6 +505,9 @@ export class RaftNode<Result> implements AsyncDisposable {
         this.ring.push({ type: 'connection-refused', remote, reason });
       },
       peerState: (id, state) => this.connectionChanged({ id, ...state }),
+      slowLookup: (host) => {
+        if (slowHosts.isNew(host)) this.ring.push({ type: 'slow-lookup', host });
+      },
       lost: (lost) => this.tapping.lost(lost),
       fault: (event) => this.ring.push(event),
     });

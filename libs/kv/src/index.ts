@@ -14,5 +14,6 @@ export { KvService, type ReadOptions, type WriteOptions } from './requests/kv-se
 export { urlOf } from './requests/member-url.js';
 export { leaderOf, raftHttpError, storageHttpError } from './requests/raft-http-error.js';
 export { decodeCommand, encodeCommand, KvCommandError } from './store/kv-command.js';
+export { SnapshotReader } from './store/kv-snapshot.js';
 export { type KeyWatcher, type KvResult, KvStateMachine } from './store/kv-state-machine.js';
 export type { Range } from './store/queries/list-keys.js';

@@ -1,4 +1,5 @@
 export * from './browser.js';
+export { readBackup } from './node/snapshots/read-backup.js';
 export {
   fileLog,
   type FileLogOptions,

@@ -408,7 +408,8 @@ export class RaftNode<Result> implements AsyncDisposable {
 
   /**
    * The latest snapshot as bytes for a file. If there is none, takes one first. `RaftNode.restore` reads these bytes.
-   * @throws the errors of `snapshot`; StorageError if newer snapshots have replaced it before it was read completely
+   * The snapshot stays in its store until the generator ends, so read it to its end or call `return`.
+   * @throws the errors of `snapshot`
    */
   exportSnapshot(options: ExportOptions = {}): AsyncGenerator<Uint8Array> {
     return this.snapshots.export(options);

@@ -37,6 +37,9 @@ export interface SnapshotStore {
    */
   read(snapshot: SnapshotInfo, offset: number, maxBytes: number): Promise<Uint8Array>;
 
+  /** Keeps a snapshot until the returned function is called. Without this, newer ones can end a slow export. */
+  hold?(snapshot: SnapshotInfo): () => void;
+
   /**
    * Stores a piece of another node's snapshot. Resolves with the number of bytes stored so far, which is the
    * offset of the next piece to send, also after a restart. A piece at any other offset is ignored. A piece

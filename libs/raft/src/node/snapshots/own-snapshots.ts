@@ -5,13 +5,13 @@ import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import type { Caller } from '../calls/caller.js';
 import type { Driver } from '../driver.js';
 import type { CallOptions } from '../options.js';
-import { exported } from './snapshot-stream.js';
+import { exported, exportedBytes } from './snapshot-stream.js';
 
 const snapshotMs = 600_000;
 
 export interface ExportOptions extends CallOptions {
-  /** Called with the description of the snapshot before its first bytes. */
-  readonly chosen?: (snapshot: SnapshotInfo) => void;
+  /** Called before the first bytes, with the description of the snapshot and the length of the whole export. */
+  readonly chosen?: (snapshot: SnapshotInfo, bytes: number) => void;
 }
 
 /** Takes and exports snapshots on request. */
@@ -39,8 +39,13 @@ export class OwnSnapshots {
   async *export({ chosen, ...options }: ExportOptions): AsyncGenerator<Uint8Array> {
     const snapshot = this.core.snapshot ?? (await this.take(options));
     if (this.store === undefined) throw noSnapshots();
-    chosen?.(snapshot);
-    yield* exported(this.store, snapshot);
+    const release = this.store.hold?.(snapshot);
+    try {
+      chosen?.(snapshot, exportedBytes(snapshot));
+      yield* exported(this.store, snapshot);
+    } finally {
+      release?.();
+    }
   }
 }
 

@@ -84,6 +84,10 @@ export class FileSnapshots implements SnapshotStore {
     }
   }
 
+  hold({ id }: SnapshotInfo): () => void {
+    return this.mustBeOpen().directory.hold(id);
+  }
+
   async receive(snapshot: SnapshotInfo, offset: number, data: Uint8Array): Promise<number> {
     const { receiver } = this.mustBeOpen();
     if (this.receiving !== null) throw alreadyInFlight('receive');

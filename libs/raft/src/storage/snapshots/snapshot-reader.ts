@@ -46,9 +46,11 @@ export class SnapshotReader {
   }
 
   /** Reads the whole file. Resolves with its metadata when all checksums are correct. */
-  async check(): Promise<SnapshotInfo> {
+  async check(onChunk?: (chunk: Uint8Array) => void | Promise<void>): Promise<SnapshotInfo> {
     const meta = await this.meta();
-    while ((await this.chunk()) !== null);
+    for (let chunk = await this.chunk(); chunk !== null; chunk = await this.chunk()) {
+      await onChunk?.(chunk);
+    }
     return { ...meta, id: snapshotId(meta, this.checksum), bytes: this.position };
   }
 

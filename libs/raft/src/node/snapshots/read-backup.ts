@@ -1,0 +1,25 @@
+import type { SnapshotInfo } from '../../core/snapshot.js';
+import { ImageReader } from '../sessions/session-image.js';
+import type { Restoration } from '../state-machine.js';
+import { readExport } from './snapshot-stream.js';
+
+/**
+ * Checks the bytes from `exportSnapshot` without a node, and gives the state machine's chunks to `state`. They must
+ * come from a node with `fileSnapshots` or `memorySnapshots`.
+ * @param name what errors call the source, for example the name of its file
+ * @throws RaftError `invalid-argument` if it is not an exported snapshot; StorageError `corrupt`; what `state` throws
+ */
+export async function readBackup(
+  source: AsyncIterable<Uint8Array>,
+  state: Restoration,
+  name = 'source',
+): Promise<SnapshotInfo> {
+  // Only the application can decode the results that sessions keep.
+  const sessions = new ImageReader<null>({ encode: () => new Uint8Array(), decode: () => null });
+  const snapshot = await readExport(source, name, (chunk) =>
+    (sessions.wantsMore ? sessions : state).write(chunk),
+  );
+  sessions.finish();
+  state.finish();
+  return snapshot;
+}

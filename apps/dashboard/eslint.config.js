@@ -11,8 +11,8 @@ const allowedImports = (...patterns) => ({
     {
       patterns: [
         {
-          group: ['@quorate/*', '!@quorate/contract'],
-          message: 'the dashboard knows only the contract',
+          group: ['@quorate/*', '!@quorate/client', '!@quorate/contract'],
+          message: 'the dashboard knows only the contract and the client',
         },
         ...patterns,
       ],

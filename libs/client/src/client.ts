@@ -25,7 +25,7 @@ import {
 import { checkKey, checkValue, encodeValue, jsonOf } from './keys/values.js';
 import { type MemberStatus, memberStatuses, statusOf } from './member-statuses.js';
 import type { CallOptions, ReadOptions, WriteOptions } from './options.js';
-import type { CallTerms } from './routing/call.js';
+import type { CallTerms, Effect } from './routing/call.js';
 import type { Nodes } from './routing/nodes.js';
 import { callAlone, type Router } from './routing/router.js';
 
@@ -175,7 +175,9 @@ export class Client {
   async backup(
     options: CallOptions & { readonly consistency?: 'linearizable' | 'local' | undefined } = {},
   ): Promise<Backup> {
-    const request = { path: '/backup', query: { ...readQuery(options) } };
+    // A proxy that compresses the file would drop its length.
+    const headers = { 'accept-encoding': 'identity' };
+    const request = { path: '/backup', query: { ...readQuery(options) }, headers };
     const terms = this.#terms(options);
     return this.#call(request, terms, async (node, signal) => {
       const response = await node.send(request, signal);
@@ -200,7 +202,8 @@ export class Client {
     const terms = this.#terms(options);
     return this.#call(request, terms, async (node, signal) => {
       const response = await node.send(request, signal);
-      const body = wholeBody(node.url, response, terms.timeoutMs, terms.signal);
+      const outcome = effectOf(request) === 'read' ? 'not-applied' : 'unknown';
+      const body = wholeBody(node.url, response, terms.timeoutMs, terms.signal, outcome);
       return { headers: response.headers, body };
     });
   }
@@ -224,13 +227,13 @@ export class Client {
   }
 
   #call<T>(
-    { method = 'GET', path, query }: HttpRequest,
+    request: HttpRequest,
     terms: CallTerms,
     send: (node: Endpoint, signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
-    must(path.startsWith('/'), 'The path must begin with a slash.');
-    const effect = method === 'GET' && !changingPaths.test(path) ? 'read' : 'write';
-    return callAlone(this.router, { target: targetOf(query), effect }, terms, send);
+    must(request.path.startsWith('/'), 'The path must begin with a slash.');
+    const way = { target: targetOf(request.query), effect: effectOf(request) };
+    return callAlone(this.router, way, terms, send);
   }
 
   #terms({ timeoutMs = this.timeoutMs, signal }: CallOptions): CallTerms {
@@ -238,4 +241,8 @@ export class Client {
     must(timeoutMs > 0, 'timeoutMs must be a number of milliseconds above 0.');
     return { timeoutMs: Math.min(timeoutMs, maxTimeoutMs), signal };
   }
+}
+
+function effectOf({ method = 'GET', path }: HttpRequest): Effect {
+  return method === 'GET' && !changingPaths.test(path) ? 'read' : 'write';
 }

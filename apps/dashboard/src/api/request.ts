@@ -1,7 +1,15 @@
-import { ErrorBody } from '@quorate/contract';
+import {
+  type Client,
+  connectNode,
+  type HttpRequest,
+  QuorateError,
+  type Schema,
+} from '@quorate/client';
 import { backend } from './backend.js';
 import { RequestFailure } from './failure.js';
 import { nodeToken } from './node-token.js';
+
+const defaultTimeoutMs = 10_000;
 
 export interface Ask {
   /** The server's name for error messages, for example `n1`. */
@@ -16,87 +24,86 @@ export interface Ask {
   readonly timeoutMs?: number;
 }
 
+/** A successful answer that has arrived completely. */
+export interface Answer {
+  readonly headers: Headers;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+}
+
 /**
  * Sends one request and settles in a bounded time.
  * @throws {RequestFailure} on every answer that is no success, and when none came
  */
-export async function request(ask: Ask): Promise<Response> {
-  const { whom, method, url, body = null, timeoutMs = 10_000 } = ask;
-  const token = nodeToken.value;
-  let response: Response;
-  try {
-    response = await backend().fetch(url, {
-      method,
-      body,
-      headers: {
-        ...ask.headers,
-        ...(token === null ? {} : { authorization: `Bearer ${token}` }),
-        ...(body === null ? {} : { 'content-type': ask.type ?? 'application/octet-stream' }),
-      },
-      signal: AbortSignal.timeout(timeoutMs),
-      cache: 'no-store',
-    });
-  } catch (error) {
-    throw unanswered(whom, url, timeoutMs, error);
-  }
-  if (!response.ok) {
-    const failure = await refused(whom, response);
-    if (failure.body.code === 'unauthorized') nodeToken.refused(token);
-    throw failure;
-  }
-  return response;
-}
-
-/** Any schema that tells whether a value is what it should be. A zod schema is one. */
-interface Schema<T> {
-  safeParse: (value: unknown) => { success: true; data: T } | { success: false };
+export function request(ask: Ask): Promise<Answer> {
+  return withClient(ask, async (client, sent) => {
+    const { headers, body } = await client.download(sent);
+    // `Response` would replace the stream's error by one of its own.
+    const chunks: BlobPart[] = [];
+    await body.pipeTo(
+      new WritableStream({ write: (chunk: Uint8Array) => void chunks.push(chunk.slice()) }),
+    );
+    return { headers, bytes: new Uint8Array(await new Blob(chunks).arrayBuffer()) };
+  });
 }
 
 /**
  * Sends one request and reads its answer.
  * @throws {RequestFailure} also when the answer is not of this shape
  */
-export async function requestJson<T>(ask: Ask, schema: Schema<T>): Promise<T> {
-  const response = await request(ask);
-  const read = schema.safeParse(parsed(await response.text().catch(() => '')));
-  if (read.success) return read.data;
-  throw new RequestFailure(response.status, {
-    code: 'unreadable',
-    message: `${ask.whom} sent an answer that this page cannot read. It may run another version.`,
-    outcome: 'unknown',
-    retryable: false,
-    leader: null,
-  });
+export function requestJson<T>(ask: Ask, schema: Schema<T>): Promise<T> {
+  return withClient(ask, (client, sent) => client.request(sent, schema));
 }
 
-function unanswered(whom: string, url: string, timeoutMs: number, cause: unknown): RequestFailure {
-  const late = cause instanceof DOMException && cause.name === 'TimeoutError';
-  const unreached = new URL(url, location.href).origin;
-  const message = late
-    ? `${whom} did not answer at ${unreached} within ${timeoutMs / 1_000} s.`
-    : `${whom} cannot be reached at ${unreached}.`;
-  const body = { message, outcome: 'unknown', retryable: true, leader: null } as const;
-  const code = late ? 'no-answer' : 'unreachable';
-  return new RequestFailure(null, { ...body, code }, { unreached, cause });
-}
-
-async function refused(whom: string, response: Response): Promise<RequestFailure> {
-  const text = await response.text().catch(() => '');
-  const told = ErrorBody.safeParse(parsed(text));
-  if (told.success) return new RequestFailure(response.status, told.data);
-  return new RequestFailure(response.status, {
-    code: `http-${response.status}`,
-    message: `${whom} answered ${response.status} ${response.statusText}`.trim(),
-    outcome: 'unknown',
-    retryable: false,
-    leader: null,
-  });
-}
-
-function parsed(text: string): unknown {
+/** The page shows what one node does with one request, so its client neither retries nor moves to another node. */
+async function withClient<T>(
+  ask: Ask,
+  send: (client: Client, request: HttpRequest) => Promise<T>,
+): Promise<T> {
+  const { method, body = null, type, timeoutMs = defaultTimeoutMs } = ask;
+  const { origin, pathname, search } = new URL(ask.url, location.href);
+  const headers = { ...ask.headers, ...(type !== undefined && { 'content-type': type }) };
+  const token = nodeToken.value;
   try {
-    return JSON.parse(text);
-  } catch {
-    return null;
+    const client = connectNode(origin, {
+      token,
+      timeoutMs,
+      fetch: (url, init) => backend().fetch(url, { ...init, cache: 'no-store' }),
+    });
+    return await send(client, { method, path: pathname + search, headers, body });
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error;
+    if (error.code === 'unauthorized') nodeToken.refused(token);
+    throw failureOf(error, ask, origin);
+  }
+}
+
+/** Gives the client's own errors the codes and names that the page's texts use. */
+function failureOf(
+  cause: QuorateError,
+  { whom, timeoutMs = defaultTimeoutMs }: Ask,
+  origin: string,
+): RequestFailure {
+  const { status, outcome, retryable, leader } = cause;
+  const failure = (code: string, message: string, unreached: string | null = null) =>
+    new RequestFailure(status, { code, message, outcome, retryable, leader }, { unreached, cause });
+  if (status !== null && cause.code !== 'not-a-node') return failure(cause.code, cause.message);
+  switch (cause.code) {
+    case 'timeout':
+      return failure(
+        'no-answer',
+        `${whom} did not answer at ${origin} within ${timeoutMs / 1_000} s.`,
+        origin,
+      );
+    case 'unreachable':
+      return failure('unreachable', `${whom} cannot be reached at ${origin}.`, origin);
+    case 'not-a-node':
+      return status !== null && status >= 300
+        ? failure(`http-${status}`, `${whom} answered with the status ${status}.`)
+        : failure(
+            'unreadable',
+            `${whom} sent an answer that this page cannot read. It may run another version.`,
+          );
+    default:
+      return failure(cause.code, cause.message);
   }
 }

@@ -12,17 +12,19 @@ export function wholeBody(
   { headers, body }: Response,
   silenceMs: number,
   signal: AbortSignal | undefined,
+  outcome: QuorateError['outcome'] = 'not-applied',
 ): ReadableStream<Uint8Array> {
   const reader: ReadableStreamDefaultReader<Uint8Array> = (
     body ?? new Blob([]).stream()
   ).getReader();
-  const expected = Number(headers.get('content-length'));
+  // The length of a compressed body says nothing about the bytes that `fetch` delivers.
+  const expected = headers.has('content-encoding') ? 0 : Number(headers.get('content-length'));
   let received = 0;
 
   const failure = (code: string, what: string, cause?: unknown) => {
     const share = expected > 0 ? `${received} of ${expected}` : received;
     const message = `The download from ${url} ${what} after ${share} bytes.`;
-    return new QuorateError(code, message, { retryable: code !== 'aborted', url, cause });
+    return new QuorateError(code, message, { outcome, retryable: code !== 'aborted', url, cause });
   };
 
   return new ReadableStream({
@@ -41,9 +43,9 @@ export function wholeBody(
         received += value?.length ?? 0;
         if (!done) stream.enqueue(value);
         else if (received >= expected) stream.close();
-        else stop(failure('incomplete-backup', 'ended early'));
+        else stop(failure('incomplete', 'ended early'));
       } catch (cause) {
-        stop(failure('incomplete-backup', 'ended early', cause));
+        stop(failure('incomplete', 'ended early', cause));
       } finally {
         clearTimeout(timer);
         signal?.removeEventListener('abort', abort);

@@ -65,7 +65,7 @@ test('a killed node is down, with the age of its data, and the verdict suggests 
   expect(field(row('n2'), 'process')).toBe('exited (SIGKILL)');
   const remedies = screen.getByRole('group', { name: 'Suggested actions' });
   await fireEvent.click(button(remedies, 'Start n2'));
-  expect(asked).toEqual(['POST api/nodes/n2/start']);
+  expect(asked).toEqual([`POST ${location.origin}/api/nodes/n2/start`]);
 });
 
 test('killing a follower needs a second click on the same button, which describes the effect', async () => {
@@ -77,7 +77,7 @@ test('killing a follower needs a second click on the same button, which describe
   expect(asked).toEqual([]);
   await vi.advanceTimersByTimeAsync(settleMs);
   await fireEvent.click(button(row('n2'), 'Confirm kill n2'));
-  expect(asked).toEqual(['POST api/nodes/n2/kill']);
+  expect(asked).toEqual([`POST ${location.origin}/api/nodes/n2/kill`]);
 });
 
 test('a first click expires after some time, and when another action is clicked', async () => {

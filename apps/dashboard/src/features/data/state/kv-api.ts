@@ -8,7 +8,7 @@ import {
   requestOf,
 } from '../logic/kv-request.js';
 import type { Address } from '../../../api/node-streams.js';
-import { type Ask, request, requestJson } from '../../../api/request.js';
+import { type Answer, type Ask, request, requestJson } from '../../../api/request.js';
 
 type Verb<Operation, Name> = Extract<Operation, { readonly verb: Name }>;
 
@@ -77,10 +77,10 @@ function askOf(
   return { whom: id, ...requestOf(url, operation) };
 }
 
-async function found(response: Response): Promise<Found> {
-  const number = (name: string) => Number(response.headers.get(name));
+function found({ headers, bytes }: Answer): Found {
+  const number = (name: string) => Number(headers.get(name));
   return {
-    value: new Uint8Array(await response.arrayBuffer()),
+    value: bytes,
     index: number('quorate-index'),
     createdIndex: number('quorate-created-index'),
     version: number('quorate-version'),

@@ -37,11 +37,13 @@ function answerWith(answer: (url: string) => Response): void {
 }
 
 test('a new node is looked for by the leader once it answers, not before', async () => {
-  answerWith((url) => Response.json(url === 'api/nodes' ? process('n4') : blank));
+  answerWith((url) =>
+    Response.json(url === `${location.origin}/api/nodes` ? process('n4') : blank),
+  );
   const all = wizard();
   const starting = all.startNew();
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(asked).toEqual(['api/nodes {}']);
+  expect(asked).toEqual([`${location.origin}/api/nodes {}`]);
   live.push('n4');
   await vi.advanceTimersByTimeAsync(200);
   await starting;

@@ -136,7 +136,7 @@ test('killing a follower needs a second click, which says what remains', async (
   expect(screen.getByText(/2 of 3 voters would be up/)).toBeTruthy();
   await vi.advanceTimersByTimeAsync(settleMs);
   await fireEvent.click(button('Confirm kill n2'));
-  expect(asked).toEqual(['POST api/nodes/n2/kill']);
+  expect(asked).toEqual([`POST ${location.origin}/api/nodes/n2/kill`]);
 });
 
 test('a double click counts as one click', async () => {
@@ -157,7 +157,7 @@ test('a first click on a dangerous action expires', async () => {
 test('actions that heal need no confirmation', async () => {
   show('n2', observed({ n2: { process: process('n2', { state: 'paused' }) } }));
   await fireEvent.click(button('Resume n2'));
-  expect(asked).toEqual(['POST api/nodes/n2/resume']);
+  expect(asked).toEqual([`POST ${location.origin}/api/nodes/n2/resume`]);
 });
 
 test('a failed action shows the reason, and whether it may have taken effect', async () => {

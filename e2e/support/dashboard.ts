@@ -152,6 +152,7 @@ export class Dashboard {
   async remove(key: string): Promise<void> {
     await this.fillKey(key);
     await this.page.getByRole('button', { name: 'Remove', exact: true }).click();
+    await this.page.getByRole('button', { name: `Confirm delete ${key}` }).click();
     await expect(this.exchange).toHaveAttribute('data-verb', 'remove');
     await expect(this.exchange).toHaveAttribute('data-state', 'answered');
   }

@@ -56,16 +56,18 @@
       <span class="hidden-text">{desk.t.actions.palette}</span>
       <span aria-hidden="true"><Keys keys={onMac ? '⌘K' : 'Ctrl+K'} /></span>
     </button>
-    <button
-      type="button"
-      class="button icon"
-      aria-label={words.lessons}
-      title={words.lessons}
-      aria-pressed={lessons.place !== null}
-      onclick={lessons.place === null ? lessons.open : lessons.close}
-    >
-      <Icon name="lessons" />
-    </button>
+    {#if lessons.isOffered}
+      <button
+        type="button"
+        class="button icon"
+        aria-label={words.lessons}
+        title={words.lessons}
+        aria-pressed={lessons.place !== null}
+        onclick={lessons.place === null ? lessons.open : lessons.close}
+      >
+        <Icon name="lessons" />
+      </button>
+    {/if}
     <button
       type="button"
       class="button icon"

@@ -50,8 +50,8 @@ export const lessonsInGerman: Readonly<Record<string, string>> = {
   'All three': 'Alle drei',
   'Two of three are a majority. One would be too few: its disk could fail. With three, a single broken node would stop all writes.':
     'Zwei von drei sind eine Mehrheit. Einer wäre zu wenig: Seine Platte könnte ausfallen. Wären alle drei nötig, könnte ein einziger defekter Knoten jedes Schreiben verhindern.',
-  'Under **Keys**, enter “colour” as **Key** and “blue” as **Value**. Then click **Set**.':
-    'Geben Sie unter **Keys** bei **Key** „colour“ und bei **Value** „blue“ ein. Klicken Sie dann auf **Set**.',
+  'Under **Keys**, enter “lessons/colour” as **Key** and “blue” as **Value**. Then click **Set**.':
+    'Geben Sie unter **Keys** bei **Key** „lessons/colour“ und bei **Value** „blue“ ein. Klicken Sie dann auf **Set**.',
   'A majority has stored the entry. Such an entry is called *committed*. Under **Nodes**, the column **Commit** counts the committed entries. The first ones are from the start of the cluster.':
     'Eine Mehrheit hat den Eintrag gespeichert. Ein solcher Eintrag heißt *committet*. Unter **Nodes** zählt die Spalte **Commit** die committeten Einträge. Die ersten stammen vom Start des Clusters.',
   'Now {a} fails. Can you still write?': 'Jetzt fällt {a} aus. Können Sie noch schreiben?',
@@ -59,8 +59,8 @@ export const lessonsInGerman: Readonly<Record<string, string>> = {
   'No, one copy would be missing': 'Nein, eine Kopie würde fehlen',
   'Yes, but {a} will never get the new entry': 'Ja, aber {a} bekommt den neuen Eintrag nie',
   '{leader} and {b} are still a majority.': '{leader} und {b} sind immer noch eine Mehrheit.',
-  'Under **Nodes**, click **···** in the row of {a}, then **Kill**, then **Confirm kill {a}**. After that, set “colour” to “red”.':
-    'Klicken Sie unter **Nodes** in der Zeile von {a} auf **···**, dann auf **Kill**, dann auf **Confirm kill {a}**. Setzen Sie danach „colour“ auf „red“.',
+  'Under **Nodes**, click **···** in the row of {a}, then **Kill**, then **Confirm kill {a}**. After that, set “lessons/colour” to “red”.':
+    'Klicken Sie unter **Nodes** in der Zeile von {a} auf **···**, dann auf **Kill**, dann auf **Confirm kill {a}**. Setzen Sie danach „lessons/colour“ auf „red“.',
   'The entry is committed, although {a} does not have it.':
     'Der Eintrag ist committet, obwohl {a} ihn nicht hat.',
   'Click **···** in the row of {a}, then **Start**. Watch its column **Commit**.':
@@ -103,12 +103,12 @@ export const lessonsInGerman: Readonly<Record<string, string>> = {
   'The leader fails after a write': 'Der Leader fällt nach einem Schreibvorgang aus',
   'Every write goes through the leader. So is a write lost when the leader fails directly after it?':
     'Jeder Schreibvorgang geht über den Leader. Ist er also verloren, wenn der Leader direkt danach ausfällt?',
-  'Under **Keys**, enter “colour” as **Key** and “green” as **Value**. Then click **Set**.':
-    'Geben Sie unter **Keys** bei **Key** „colour“ und bei **Value** „green“ ein. Klicken Sie dann auf **Set**.',
+  'Under **Keys**, enter “lessons/colour” as **Key** and “green” as **Value**. Then click **Set**.':
+    'Geben Sie unter **Keys** bei **Key** „lessons/colour“ und bei **Value** „green“ ein. Klicken Sie dann auf **Set**.',
   'The entry is committed: at least two nodes have stored it.':
     'Der Eintrag ist committet: Mindestens zwei Knoten haben ihn gespeichert.',
-  'Now the leader, {leader}, fails. What happens to “colour”?':
-    'Jetzt fällt der Leader {leader} aus. Was geschieht mit „colour“?',
+  'Now the leader, {leader}, fails. What happens to “lessons/colour”?':
+    'Jetzt fällt der Leader {leader} aus. Was geschieht mit „lessons/colour“?',
   'It is still there': 'Es ist noch da',
   'It is lost': 'Es ist verloren',
   'It is missing until {leader} is back': 'Es fehlt, bis {leader} zurück ist',
@@ -116,8 +116,8 @@ export const lessonsInGerman: Readonly<Record<string, string>> = {
     'Mindestens zwei Knoten haben den Eintrag gespeichert. Also hat ihn {a} oder {b}, oder beide.',
   'Under **Nodes**, click **···** in the row of {leader}, then **Kill**, then **Confirm kill {leader}**.':
     'Klicken Sie unter **Nodes** in der Zeile von {leader} auf **···**, dann auf **Kill**, dann auf **Confirm kill {leader}**.',
-  'There is a new leader. Ask it: under **Keys**, enter “colour” as **Key** and click **Get**. The answer is “green”.':
-    'Es gibt einen neuen Leader. Fragen Sie ihn: Geben Sie unter **Keys** bei **Key** „colour“ ein, und klicken Sie auf **Get**. Die Antwort ist „green“.',
+  'There is a new leader. Ask it: under **Keys**, enter “lessons/colour” as **Key** and click **Get**. The answer is “green”.':
+    'Es gibt einen neuen Leader. Fragen Sie ihn: Geben Sie unter **Keys** bei **Key** „lessons/colour“ ein, und klicken Sie auf **Get**. Die Antwort ist „green“.',
   'A committed entry is still there when the leader that received it has failed.':
     'Ein committeter Eintrag ist noch da, wenn der Leader ausgefallen ist, der ihn angenommen hat.',
   'One question is open. Perhaps only one of the two followers had the entry. What if the other one had become the leader? The next lesson tries exactly that.':
@@ -128,8 +128,8 @@ export const lessonsInGerman: Readonly<Record<string, string>> = {
     'Ein committeter Eintrag ist auf mindestens zwei von drei Knoten. Dem dritten Knoten fehlt er vielleicht. Alle Knoten kopieren das Log ihres Leaders. Wenn also der dritte Knoten Leader würde, wäre der Eintrag verloren.',
   'Try to make this happen. In this lesson {b} misses an entry, and then has the chance to become the leader.':
     'Versuchen Sie, das zu erreichen. In dieser Lektion fehlt {b} ein Eintrag, und danach könnte {b} Leader werden.',
-  'Under **Nodes**, click **···** in the row of {b}, then **Kill**, and confirm. After that, set the key “colour” to “black” under **Keys**.':
-    'Klicken Sie unter **Nodes** in der Zeile von {b} auf **···**, dann auf **Kill**, und bestätigen Sie. Setzen Sie danach unter **Keys** den Schlüssel „colour“ auf „black“.',
+  'Under **Nodes**, click **···** in the row of {b}, then **Kill**, and confirm. After that, set the key “lessons/colour” to “black” under **Keys**.':
+    'Klicken Sie unter **Nodes** in der Zeile von {b} auf **···**, dann auf **Kill**, und bestätigen Sie. Setzen Sie danach unter **Keys** den Schlüssel „lessons/colour“ auf „black“.',
   'The entry is committed. {leader} and {a} have it. {b} does not.':
     'Der Eintrag ist committet. {leader} und {a} haben ihn. {b} hat ihn nicht.',
   'Now kill {leader} in the same way. The page asks you to type its name, because the cluster will stop.':
@@ -174,8 +174,8 @@ export const lessonsInGerman: Readonly<Record<string, string>> = {
   'Stay alone until it is restarted': 'Allein bleiben, bis ihn jemand neu startet',
   'The new leader has a higher term, so {leader} follows it. It receives every entry that it has missed.':
     'Der neue Leader hat einen höheren Term, deshalb folgt ihm {leader}. Er bekommt jeden Eintrag, der ihm fehlt.',
-  'Under **Keys**, set “colour” to “blue”. Then click **Heal all**, at the top of the page.':
-    'Setzen Sie unter **Keys** „colour“ auf „blue“. Klicken Sie dann oben auf der Seite auf **Heal all**.',
+  'Under **Keys**, set “lessons/colour” to “blue”. Then click **Heal all**, at the top of the page.':
+    'Setzen Sie unter **Keys** „lessons/colour“ auf „blue“. Klicken Sie dann oben auf der Seite auf **Heal all**.',
   'All three nodes have the same entries again.':
     'Alle drei Knoten haben wieder dieselben Einträge.',
   'In a partition, at most one side has a majority. Only this side can commit, so the two sides can never decide different things.':
@@ -186,8 +186,8 @@ export const lessonsInGerman: Readonly<Record<string, string>> = {
     'Ein committeter Eintrag geht nicht verloren. Was ist mit einem Eintrag, den nur der Leader gespeichert hat?',
   'A leader that is cut off gives up after one second. Until then it still accepts writes, but cannot send them to other nodes.':
     'Ein abgeschnittener Leader gibt nach einer Sekunde auf. Bis dahin nimmt er noch Schreibvorgänge an, kann sie aber an niemanden senden.',
-  'One second is short, so this button does both for you: it isolates {leader}, and then sets “colour” to “red” there.':
-    'Eine Sekunde ist kurz. Deshalb tut diese Schaltfläche beides für Sie: Sie isoliert {leader} und setzt dort „colour“ auf „red“.',
+  'One second is short, so this button does both for you: it isolates {leader}, and then sets “lessons/colour” to “red” there.':
+    'Eine Sekunde ist kurz. Deshalb tut diese Schaltfläche beides für Sie: Sie isoliert {leader} und setzt dort „lessons/colour“ auf „red“.',
   '{leader} has stored “red”, and could not send it to the others. They have elected a new leader, which knows nothing of it. Look at **Logs** on the [Stage](stage): the last entry of {leader} differs from the others.':
     '{leader} hat „red“ gespeichert und konnte es nicht an die anderen senden. Sie haben einen neuen Leader gewählt, der davon nichts weiß. Sehen Sie sich auf der [Bühne](stage) die **Logs** an: Der letzte Eintrag von {leader} ist anders als bei den anderen.',
   'What happens to this entry when the network works again?':
@@ -207,8 +207,8 @@ export const lessonsInGerman: Readonly<Record<string, string>> = {
     'Ein Eintrag ist committet, wenn eine Mehrheit ihn gespeichert hat. Diese Regel hat eine Ausnahme: Ein neuer Leader darf die Kopien eines Eintrags aus einem früheren Term nicht zählen.',
   'To see why, you need an entry that two of three nodes have, but that is not committed.':
     'Um den Grund zu sehen, brauchen Sie einen Eintrag, den zwei von drei Knoten haben, den aber niemand committet hat.',
-  'This button does three things directly after each other: it kills {b}, cuts the way from {a} back to {leader}, and sets “colour” to “red” at {leader}.':
-    'Diese Schaltfläche tut drei Dinge direkt nacheinander: Sie beendet {b}, trennt den Weg von {a} zurück zu {leader} und setzt bei {leader} „colour“ auf „red“.',
+  'This button does three things directly after each other: it kills {b}, cuts the way from {a} back to {leader}, and sets “lessons/colour” to “red” at {leader}.':
+    'Diese Schaltfläche tut drei Dinge direkt nacheinander: Sie beendet {b}, trennt den Weg von {a} zurück zu {leader} und setzt bei {leader} „lessons/colour“ auf „red“.',
   '{leader} and {a} have both stored “red”. But {leader} never heard that {a} has it, and has given up its role as the leader. Look under **Nodes**: **Last entry** is one higher than **Commit**.':
     '{leader} und {a} haben beide „red“ gespeichert. Aber {leader} hat nie erfahren, dass {a} es hat, und hat seine Rolle als Leader aufgegeben. Sehen Sie unter **Nodes** nach: **Last entry** ist um eins höher als **Commit**.',
   'When the network works again, there is a new leader in a new term. Two of three nodes have “red”. When can the new leader commit it?':

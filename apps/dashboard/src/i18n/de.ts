@@ -618,7 +618,13 @@ const keys: Catalogue['keys'] = {
   at: (node) => `bei ${node}`,
   pending: 'Gesendet, noch keine Antwort …',
   noText: (bytes) => `${count(bytes, 'Byte', 'Bytes')}, kein Text`,
+  noKey: 'Geben Sie zuerst einen Schlüssel ein.',
   curl: 'Als curl kopieren',
+  removeConfirm: (key) => `${key} wirklich löschen`,
+  removeImpact:
+    'Löscht den Schlüssel auf allen Knoten. Das lässt sich rückgängig machen, bis der Schlüssel neu geschrieben wird.',
+  undo: 'Rückgängig',
+  undoName: (key) => `Änderung von ${key} rückgängig machen`,
   verbs: { set: 'Setzen', get: 'Lesen', remove: 'Löschen' },
   answer(answer) {
     switch (answer.verb) {
@@ -1333,9 +1339,6 @@ const data: Catalogue['data'] = {
   copyCurl: 'Als curl kopieren',
   remove: 'Löschen',
   removeName: (key) => `${key} löschen`,
-  removeConfirm: (key) => `${key} wirklich löschen`,
-  removeImpact:
-    'Löscht den Schlüssel auf allen Knoten. Das lässt sich rückgängig machen, bis der Schlüssel neu geschrieben wird.',
   noLeaderWrites: 'Es gibt keinen Leader: Schreiben ist nicht möglich.',
   changedMeanwhile: (index) => `Inzwischen geändert, von Eintrag ${integer(index)}.`,
   removedMeanwhile: (index) => `Inzwischen gelöscht, von Eintrag ${integer(index)}.`,
@@ -1345,6 +1348,8 @@ const data: Catalogue['data'] = {
   keyName: 'Schlüssel',
   guarded: 'Nur, wenn er inzwischen nicht geändert wurde',
   guardedNew: 'Nur, wenn es den Schlüssel noch nicht gibt',
+  brokenJson: (problem) => `Der Wert war JSON, dieser Text ist es nicht: ${problem}`,
+  saveAnyway: 'Trotzdem speichern',
   unguarded: 'Sonst gilt der letzte Schreibvorgang.',
   save: 'Speichern',
   saving: 'Wird gespeichert …',
@@ -1411,8 +1416,6 @@ const data: Catalogue['data'] = {
   writing: 'gesendet, noch keine Antwort …',
   done: (index, term) => `committet und angewendet bei Index ${integer(index)}, Term ${term}`,
   refused: 'abgelehnt: Der Schlüssel wurde inzwischen geändert, es wurde nichts geschrieben',
-  undo: 'Rückgängig',
-  undoName: (key) => `Änderung von ${key} rückgängig machen`,
 };
 
 // Chaos

@@ -3,6 +3,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { groupId, keyId, type Row } from './logic/tree-rows.js';
   import { DataDesk } from './state/data-desk.svelte.js';
+  import { draftsOf } from './state/drafts.js';
   import type { Source } from './state/key-browser.svelte.js';
   import { useDesk } from '../../state/desk.svelte.js';
   import GroupPane from './components/GroupPane.svelte';
@@ -15,7 +16,7 @@
   const desk = useDesk();
   const { cluster, router, playhead } = desk;
   const t = $derived(desk.t.data);
-  const data = new DataDesk();
+  const data = new DataDesk(draftsOf(desk));
   onDestroy(() => data.close());
 
   // The address says what is looked at; each value stays the same while what it is made of does.

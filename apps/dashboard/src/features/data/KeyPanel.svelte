@@ -5,6 +5,8 @@
   import { href } from '../../state/place.js';
   import { keysOf } from './state/keys.svelte.js';
   import { useDesk } from '../../state/desk.svelte.js';
+  import ActionButton from '../../ui/ActionButton.svelte';
+  import { keyRemoval } from './components/key-removal.js';
   import Exchanges from './components/Exchanges.svelte';
 
   /** Sets, reads or removes one key, on a selected node and with a selected consistency. */
@@ -31,14 +33,23 @@
     actions.hindrance ??
       (health === 'quorum-lost' ? words.noQuorum : health === 'no-leader' ? words.noLeader : null),
   );
+  const removal = $derived(
+    keyRemoval(desk, key, {
+      face: words.verbs.remove,
+      name: words.verbs.remove,
+      unavailable: possible && health !== 'quorum-lost' ? null : (note ?? words.noKey),
+      run: () => ask({ verb: 'remove', key }),
+    }),
+  );
 
   function ask(operation: KeyOperation): void {
     if (node !== null && possible) void keys.perform(node, operation);
   }
 
+  /** Enter in the Key field submits the form, so this must change nothing. */
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    ask({ verb: 'set', key, value });
+    ask({ verb: 'get', key, consistency });
   }
 </script>
 
@@ -86,27 +97,24 @@
       <textarea bind:value rows="1" spellcheck="false"></textarea>
     </label>
     <div>
-      <button class="button primary" disabled={!possible || health === 'quorum-lost'}>
+      <button
+        type="button"
+        class="button primary"
+        disabled={!possible || health === 'quorum-lost'}
+        onclick={() => ask({ verb: 'set', key, value })}
+      >
         {words.verbs.set}
       </button>
-      <button
-        type="button"
-        class="button"
-        disabled={!possible}
-        onclick={() => ask({ verb: 'get', key, consistency })}
-      >
-        {words.verbs.get}
-      </button>
-      <button
-        type="button"
-        class="button"
-        disabled={!possible || health === 'quorum-lost'}
-        onclick={() => ask({ verb: 'remove', key })}
-      >
-        {words.verbs.remove}
-      </button>
+      <button class="button" disabled={!possible}>{words.verbs.get}</button>
+      <ActionButton action={removal} />
     </div>
   </form>
+  {#if desk.confirmation.isArmed(removal.id)}
+    <p class="note" id="{removal.id}-impact">
+      {words.removeImpact}
+      {desk.t.actions.confirm.takeBack}
+    </p>
+  {/if}
   {#if note}<p class="note" data-field="note">{note}</p>{/if}
   <Exchanges />
 </section>
@@ -150,6 +158,7 @@
 
   div {
     display: flex;
+    flex-wrap: wrap;
     gap: var(--space-2);
   }
 

@@ -1,6 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { around, deskSeeing } from '../../../test/desk.js';
+import { eventually } from '../../../test/eventually.js';
 import { now, observed } from '../../../test/observed.js';
 import KeyPanel from './KeyPanel.svelte';
 
@@ -48,6 +49,15 @@ async function fill(key: string, value = ''): Promise<void> {
   await fireEvent.input(screen.getByLabelText('Value'), { target: { value } });
 }
 
+/** Clicks Set and answers the read before the write. Only the write stays in `open`. */
+async function set(before = missing()): Promise<void> {
+  const count = open.length + 1;
+  await fireEvent.click(button('Set'));
+  await eventually(() => expect(open).toHaveLength(count));
+  open.pop()!.answer(before);
+  await eventually(() => expect(open).toHaveLength(count));
+}
+
 async function choose(label: string, value: string): Promise<void> {
   await fireEvent.change(screen.getByLabelText(label), { target: { value } });
 }
@@ -60,7 +70,7 @@ test('requests need a key', async () => {
 
 test('a write is pending until the node answers with its index', async () => {
   await fill('k', 'v');
-  await fireEvent.click(button('Set'));
+  await set();
   expect(stages()).toEqual(['requested']);
   expect(exchange().textContent).not.toContain('Written');
   expect(open[0]).toMatchObject({
@@ -74,8 +84,8 @@ test('a write is pending until the node answers with its index', async () => {
 
 test('each write has a unique name for the traces', async () => {
   await fill('k', 'v');
-  await fireEvent.click(button('Set'));
-  await fireEvent.click(button('Remove'));
+  await set();
+  await set();
   const names = open.map(({ init }) => new Headers(init.headers).get('quorate-trace'));
   expect(names[0]).toMatch(/^page-/);
   expect(names[1]).not.toBe(names[0]);
@@ -109,7 +119,7 @@ test('binary values are not shown as text', async () => {
 
 test('an error says whether the write may have taken effect', async () => {
   await fill('k', 'v');
-  await fireEvent.click(button('Set'));
+  await set();
   open[0]!.answer(
     Response.json(
       {
@@ -129,9 +139,24 @@ test('an error says whether the write may have taken effect', async () => {
 test('the request can be copied as a curl command', async () => {
   const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
   await fill('a b', 'v');
-  await fireEvent.click(button('Set'));
+  await set();
   await fireEvent.click(button('Copy as curl'));
   expect(writeText).toHaveBeenCalledWith(
     `curl -X PUT --data-binary 'v' 'http://localhost:8000/kv/a%20b'`,
   );
+});
+
+test('a write replaces only the value that was read before it', async () => {
+  await fill('k', 'new');
+  await set(new Response('old', { headers: { 'quorate-index': '7' } }));
+  expect(new Headers(open[0]!.init.headers).get('if-match')).toBe('"7"');
+});
+
+test('a first click on Remove does not confirm the removal of another key', async () => {
+  await fill('a');
+  await fireEvent.click(button('Remove'));
+  await fill('b');
+  await fireEvent.click(button('Remove'));
+  expect(button('Confirm delete b')).toBeDefined();
+  expect(open).toEqual([]);
 });

@@ -21,6 +21,7 @@ export const keys = {
   all: 'All keys',
   key: 'Key',
   value: 'Value',
+  noKey: 'Enter a key first.',
   noQuorum: 'The quorum is lost: nothing can be written. Local reads still work.',
   noLeader: 'There is no leader: a write waits until one is elected. Local reads still work.',
   exchanges: 'Requests and answers, newest first',
@@ -29,6 +30,10 @@ export const keys = {
   pending: 'Sent, no answer yet…',
   noText: (bytes: number) => `${count(bytes, 'byte')}, not text`,
   curl: 'Copy as curl',
+  removeConfirm: (key: string) => `Confirm delete ${key}`,
+  removeImpact: 'Deletes the key on every node. You can undo it until someone writes the key.',
+  undo: 'Undo',
+  undoName: (key: string) => `Undo the change of ${key}`,
   verbs: { set: 'Set', get: 'Get', remove: 'Remove' },
   answer(answer: KvAnswer): string {
     switch (answer.verb) {

@@ -76,8 +76,6 @@ export const data = {
   copyCurl: 'Copy as curl',
   remove: 'Delete',
   removeName: (key: string) => `Delete ${key}`,
-  removeConfirm: (key: string) => `Confirm delete ${key}`,
-  removeImpact: 'Deletes the key on every node. You can undo it until someone writes the key.',
   noLeaderWrites: 'There is no leader: nothing can be written.',
   changedMeanwhile: (index: number) => `Changed in the meantime, by entry ${integer(index)}.`,
   removedMeanwhile: (index: number) => `Deleted in the meantime, by entry ${integer(index)}.`,
@@ -90,6 +88,8 @@ export const data = {
   guardedNew: 'Only if the key does not exist yet',
   unguarded: 'Without this, the last write wins.',
   save: 'Save',
+  saveAnyway: 'Save anyway',
+  brokenJson: (problem: string) => `The value was JSON, and this text is not: ${problem}`,
   saving: 'Saving…',
   cancel: 'Cancel',
   conflict: 'The key changed in the meantime. Nothing was written.',
@@ -151,6 +151,4 @@ export const data = {
   done: (index: number, term: number) =>
     `committed and applied at index ${integer(index)}, term ${term}`,
   refused: 'refused: the key changed in the meantime, nothing was written',
-  undo: 'Undo',
-  undoName: (key: string) => `Undo the change of ${key}`,
 };

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { type Problem, problemOf } from '../../api/failure.js';
   import { useDesk } from '../../state/desk.svelte.js';
   import { perform } from './acts.js';
   import { askFrom } from './ask.js';
@@ -32,10 +33,16 @@
   const shown = $derived(answers.toSorted((a, b) => a.text.localeCompare(b.text, 'en')));
   /** Whether the button is performing the acts of this step. */
   let isActing = $state(false);
+  let problem = $state.raw<Problem | null>(null);
 
   async function actAtOnce(): Promise<void> {
     isActing = true;
-    await perform(step.acts, cast, desk.cluster.present, askFrom(desk));
+    problem = null;
+    try {
+      await perform(step.acts, cast, desk.cluster.present, askFrom(desk));
+    } catch (error) {
+      problem = problemOf(error, 'change');
+    }
     isActing = false;
   }
 
@@ -66,6 +73,9 @@
       <button type="button" class="button primary" disabled={isActing} onclick={actAtOnce}>
         {words.atOnce}
       </button>
+      {#if problem}
+        <p class="problem" role="alert" {@attach inSight}>{desk.t.failure.explain(problem)}</p>
+      {/if}
     {/if}
   {:else}
     <p class="hint">{words.choose}</p>
@@ -159,5 +169,9 @@
   .seen span {
     color: var(--ok);
     font-weight: 700;
+  }
+
+  .problem {
+    color: var(--warn);
   }
 </style>

@@ -17,7 +17,7 @@ export type Ask = (
 /** Longer than a lesson takes. */
 const faultMs = 600_000;
 
-/** Does what the task of a step says: each act as soon as the one before it is done. */
+/** Does what the task of a step says: each act as soon as the one before it is done. Stops at the first that fails. */
 export async function perform(
   acts: readonly Act[],
   cast: Cast,
@@ -36,7 +36,7 @@ async function performOne(act: Act, cast: Cast, view: ClusterView, ask: Ask): Pr
   };
   switch (act.do) {
     case 'write':
-      await ask(name(act.at), 'PUT', '/kv/colour', act.value);
+      await ask(name(act.at), 'PUT', '/kv/lessons%2Fcolour', act.value);
       return;
     case 'heal':
       await Promise.all(ids.map((id) => ask(id, 'DELETE', '/faults')));

@@ -58,7 +58,7 @@ export interface Question {
 
 export type Act =
   | { readonly do: 'kill' | 'start' | 'pause' | 'resume'; readonly node: Part }
-  /** Sets the key “colour” at a node. */
+  /** Sets the key “lessons/colour” at a node. */
   | { readonly do: 'write'; readonly at: Part; readonly value: string }
   /** Cuts all links between these nodes and the others. */
   | { readonly do: 'separate'; readonly nodes: readonly Part[] }

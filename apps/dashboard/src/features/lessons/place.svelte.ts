@@ -1,3 +1,4 @@
+import type { Cluster } from '../../state/cluster.svelte.js';
 import { featureState } from '../../state/feature-state.js';
 import type { Cast, Mark } from './scene.js';
 
@@ -25,9 +26,16 @@ const key = 'quorate.lessons';
  */
 class PlaceKeeper {
   #place = $state.raw<Place | null>(stored());
+  /** Lessons write keys and break the cluster, so they are not offered on one that runs elsewhere. */
+  readonly isOffered = $derived.by(() => {
+    const { nodes } = this.cluster.present;
+    return nodes.length === 0 || nodes.some(({ process }) => process !== null);
+  });
+
+  constructor(private readonly cluster: Cluster) {}
 
   get place(): Place | null {
-    return this.#place;
+    return this.isOffered ? this.#place : null;
   }
 
   set place(place: Place | null) {
@@ -49,7 +57,7 @@ class PlaceKeeper {
   };
 }
 
-export const placeOf = featureState(() => new PlaceKeeper());
+export const placeOf = featureState(({ cluster }) => new PlaceKeeper(cluster));
 
 function stored(): Place | null {
   try {

@@ -36,6 +36,17 @@
           {words.at(node)}
           {#if result.state === 'answered'}<small>{latency(result.tookMs)}</small>{/if}
         </p>
+        {#if exchange.undo}
+          <button
+            type="button"
+            class="button undo"
+            aria-label={words.undoName(operation.key)}
+            disabled={desk.actions.hindrance !== null}
+            onclick={() => void keys.undo(exchange)}
+          >
+            {words.undo}
+          </button>
+        {/if}
         <CopyButton text={curl} name={words.curl} />
       </header>
       {#if result.state === 'failed'}
@@ -116,5 +127,9 @@
     color: var(--ink);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
+  }
+
+  .undo {
+    margin-left: auto;
   }
 </style>

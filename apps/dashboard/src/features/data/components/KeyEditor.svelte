@@ -19,18 +19,29 @@
   const change = $derived(edit.isNew ? null : (data.open?.change ?? null));
   const hindrance = $derived(writeHindrance(desk));
   const problem = $derived(edit.problem ? desk.t.failure.explain(edit.problem) : hindrance);
+  const jsonProblem = $derived(edit.jsonProblem);
+  let newValue = $state<HTMLTextAreaElement>();
   const possible = $derived(
     edit.key !== '' && !edit.isSaving && hindrance === null && data.source !== null,
   );
 
   async function save(way: 'save' | 'overwrite'): Promise<void> {
     if (!possible || !data.source) return;
-    if (await edit[way](data.source)) written(edit.key);
+    const saved = edit;
+    // The user may have gone on to another draft meanwhile.
+    if ((await saved[way](data.source)) && data.edit === saved) written(saved.key);
   }
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     void save('save');
+  }
+
+  /** Enter after the name would save the key before it has a value. */
+  function continueWithValue(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || event.isComposing) return;
+    event.preventDefault();
+    newValue?.focus();
   }
 
   function focus(element: HTMLElement): void {
@@ -46,6 +57,7 @@
       <input
         {@attach focus}
         bind:value={edit.key}
+        onkeydown={continueWithValue}
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
@@ -64,11 +76,15 @@
     <label class="field value">
       {t.value}
       {#if edit.isNew}
-        <textarea bind:value={edit.draft} rows="8" spellcheck="false"></textarea>
+        <textarea bind:this={newValue} bind:value={edit.draft} rows="8" spellcheck="false"
+        ></textarea>
       {:else}
         <textarea {@attach focus} bind:value={edit.draft} rows="8" spellcheck="false"></textarea>
       {/if}
     </label>
+    {#if jsonProblem !== null}
+      <p class="changed" role="status">{t.brokenJson(jsonProblem)}</p>
+    {/if}
     {#if change}
       <p class="changed" role="status" data-field="changed-meanwhile">
         {change.bytes === null
@@ -86,7 +102,7 @@
     {/if}
     <div class="buttons">
       <button class="button primary" disabled={!possible}>
-        {edit.isSaving ? t.saving : t.save}
+        {edit.isSaving ? t.saving : jsonProblem === null ? t.save : t.saveAnyway}
       </button>
       <button type="button" class="button" onclick={() => data.endEdit()}>{t.cancel}</button>
     </div>

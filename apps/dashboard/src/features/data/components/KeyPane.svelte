@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { action } from '../../../actions/action.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { facesOf } from '../logic/value-view.js';
@@ -8,6 +7,7 @@
   import type { OpenKey } from '../state/open-key.svelte.js';
   import { useDesk } from '../../../state/desk.svelte.js';
   import Copies from './Copies.svelte';
+  import { keyRemoval } from './key-removal.js';
   import KeyFacts from './KeyFacts.svelte';
   import PaneHead from './PaneHead.svelte';
   import ReadProblem from './ReadProblem.svelte';
@@ -38,18 +38,9 @@
       ),
   );
   const removal = $derived(
-    action({
-      id: 'remove-key',
-      group: 'data',
+    keyRemoval(desk, key, {
       face: t.remove,
       name: t.removeName(key),
-      confirm: {
-        grade: 'click',
-        name: t.removeConfirm(key),
-        impact: t.removeImpact,
-        whatIf: null,
-        word: '',
-      },
       unavailable: hindrance,
       run: () => void remove(),
     }),
@@ -91,8 +82,8 @@
       {#if curl}<CopyButton text={curl} name={t.copyCurl} face={t.copyCurl} />{/if}
     </div>
     {#if desk.confirmation.isArmed(removal.id)}
-      <p class="impact" id="remove-key-impact">
-        {t.removeImpact}
+      <p class="impact" id="{removal.id}-impact">
+        {desk.t.keys.removeImpact}
         {desk.t.actions.confirm.takeBack}
       </p>
     {/if}

@@ -52,10 +52,10 @@
             <button
               type="button"
               class="button"
-              aria-label={t.undoName(write.operation.key)}
+              aria-label={desk.t.keys.undoName(write.operation.key)}
               onclick={() => void undo(write)}
             >
-              {t.undo}
+              {desk.t.keys.undo}
             </button>
           {/if}
         </li>

@@ -1,6 +1,6 @@
 import type { Problem } from '../../../api/failure.js';
 import type { FollowedWrite } from './life.js';
-import type { KeyOperation } from './kv-request.js';
+import type { KeyOperation, WriteOperation } from './kv-request.js';
 
 /** What a node answered, by the verb that was asked. */
 export type KvAnswer =
@@ -32,6 +32,8 @@ export interface KvExchange {
   readonly curl: string;
   /** Used to follow a write through the cluster; null for a read. */
   readonly write: FollowedWrite | null;
+  /** The operation that restores the previous value; null if there is nothing to undo. */
+  readonly undo: WriteOperation | null;
   readonly result:
     | { readonly state: 'requested' }
     | { readonly state: 'answered'; readonly answer: KvAnswer; readonly tookMs: number }

@@ -16,6 +16,8 @@ export type KeyOperation =
   | { readonly verb: 'get'; readonly key: string; readonly consistency: Consistency }
   | { readonly verb: 'remove'; readonly key: string; readonly condition?: Condition | undefined };
 
+export type WriteOperation = Exclude<KeyOperation, { readonly verb: 'get' }>;
+
 interface Page {
   readonly prefix: string;
   /** The page begins after this key; null for the first page. */

@@ -2,11 +2,12 @@ import type { KeysChanged } from '@quorate/contract';
 import { type FreshKeys, noFreshKeys, refreshed } from '../logic/fresh-keys.js';
 import { groupsAround } from '../logic/key-tree.js';
 import { Throttle } from '../../../state/throttle.js';
+import type { Drafts } from './drafts.js';
 import { KeyBrowser, type Source } from './key-browser.svelte.js';
-import { KeyEdit } from './key-edit.svelte.js';
+import type { KeyEdit } from './key-edit.svelte.js';
 import { KeySearch } from './key-search.svelte.js';
 import { OpenKey } from './open-key.svelte.js';
-import { Writes } from './writes.svelte.js';
+import type { Writes } from './writes.svelte.js';
 
 /** If the node reports changes without names, the open key is read again this often, ms. */
 const rereadMs = 1_000;
@@ -15,13 +16,18 @@ const rereadMs = 1_000;
 export class DataDesk {
   readonly browser = new KeyBrowser();
   readonly search = new KeySearch();
-  readonly writes = new Writes();
   #source = $state.raw<Source | null>(null);
   #open = $state.raw<OpenKey | null>(null);
   #edit = $state.raw<KeyEdit | null>(null);
   #fresh = $state.raw(noFreshKeys);
   #isSubscribed = false;
   readonly #reread = new Throttle(rereadMs, () => this.reread());
+
+  constructor(private readonly drafts: Drafts) {}
+
+  get writes(): Writes {
+    return this.drafts.writes;
+  }
 
   get source(): Source | null {
     return this.#source;
@@ -62,9 +68,9 @@ export class DataDesk {
     if (this.search.state === 'failed') this.search.more();
   }
 
-  /** Shows a key; null for none. Discards the current draft. */
+  /** Shows a key, or its unsaved draft; null for none. */
   show(key: string | null): void {
-    this.#edit = null;
+    this.#edit = this.drafts.of(key);
     this.#open = key === null ? null : new OpenKey(key);
     this.reread();
   }
@@ -74,17 +80,18 @@ export class DataDesk {
   }
 
   startEdit(): void {
-    if (this.#open !== null) {
-      this.#edit = new KeyEdit(this.#open.key, this.#open.found, this.writes);
-    }
+    if (this.#open === null) return;
+    const { key, found } = this.#open;
+    this.#edit = this.drafts.of(key) ?? this.drafts.begin(key, found);
   }
 
-  /** Begins a new key, optionally in a group. */
+  /** Begins a new key, optionally in a group, or continues the unsaved one. */
   startNew(prefix: string): void {
-    this.#edit = new KeyEdit(prefix, null, this.writes);
+    this.#edit = this.drafts.unsaved.find(({ isNew }) => isNew) ?? this.drafts.begin(prefix, null);
   }
 
   endEdit(): void {
+    this.drafts.discard(this.#edit);
     this.#edit = null;
     this.reread();
   }

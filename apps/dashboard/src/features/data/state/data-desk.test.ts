@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { eventually } from '../../../../test/eventually.js';
 import { FakeStore } from '../../../../test/fake-store.js';
 import { DataDesk } from './data-desk.svelte.js';
+import { Drafts } from './drafts.js';
 
 const source = {
   address: { id: 'n1', url: 'http://localhost:8000' },
@@ -15,7 +16,7 @@ beforeEach(async () => {
   store = new FakeStore();
   for (const key of ['a/1', 'b']) store.set(key, 'v');
   vi.stubGlobal('fetch', store.fetch);
-  data = new DataDesk();
+  data = new DataDesk(new Drafts());
   data.ask(source, '');
   await eventually(() => expect(labels()).toEqual(['a/', 'b']));
 });
@@ -97,4 +98,22 @@ test('opening a group loads its keys in pages', async () => {
   await eventually(() => expect(labels()).toEqual(['a/', '1', '2', '3', 'b']));
   data.browser.toggle('a/');
   expect(labels()).toEqual(['a/', 'b']);
+});
+
+test('a draft is kept while other keys are shown, until it is cancelled', async () => {
+  data.show('b');
+  await eventually(() => expect(data.open?.found).not.toBeNull());
+  data.startEdit();
+  data.edit!.draft = 'edited';
+  data.startNew('');
+  data.edit!.draft = 'new';
+  data.show('a/1');
+  expect(data.edit).toBeNull();
+  data.startNew('');
+  expect(data.edit?.draft).toBe('new');
+  data.show('b');
+  expect(data.edit?.draft).toBe('edited');
+  data.endEdit();
+  data.show('b');
+  expect(data.edit).toBeNull();
 });

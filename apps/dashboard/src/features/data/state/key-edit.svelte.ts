@@ -2,7 +2,10 @@ import { readKey } from './kv-api.js';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import { type DiffLine, diffValues } from '../logic/value-diff.js';
 import type { Found } from '../logic/kv-exchange.js';
+import { withLineEndsOf, withLineFeeds } from '../logic/line-ends.js';
+import { prettyJson } from '../logic/pretty-json.js';
 import { textOf } from '../logic/value-text.js';
+import { facesOf } from '../logic/value-view.js';
 import type { Source } from './key-browser.svelte.js';
 import type { Writes } from './writes.svelte.js';
 
@@ -16,11 +19,14 @@ export interface Conflict {
 
 /** A value that is being edited, with the value that was read before. */
 export class KeyEdit {
-  /** The text that is to be written. */
+  /** The text in the editor. Its lines get their original ends when it is written. */
   draft = $state('');
   /** Compare and set: write only while the key is as it was read. */
   isGuarded = $state(true);
   #base: Found | null;
+  /** The text from which the draft began, or which it was last saved as. */
+  #original: string;
+  readonly #wasJson: boolean;
   #conflict = $state.raw<Conflict | null>(null);
   #problem = $state.raw<Problem | null>(null);
   #isSaving = $state(false);
@@ -38,7 +44,20 @@ export class KeyEdit {
     this.key = key;
     this.isNew = base === null;
     this.#base = base;
-    this.draft = base === null ? '' : (textOf(base.value) ?? '');
+    this.#original = base === null ? '' : (textOf(base.value) ?? '');
+    this.#wasJson = base !== null && facesOf(base.value).best === 'json';
+    this.draft = withLineFeeds(this.#original);
+  }
+
+  get isUnsaved(): boolean {
+    return this.draft !== withLineFeeds(this.#original);
+  }
+
+  /** The syntax error of a draft whose value was a JSON object or array; null otherwise. */
+  get jsonProblem(): string | null {
+    if (!this.#wasJson) return null;
+    const json = prettyJson(this.draft);
+    return 'problem' in json ? json.problem : null;
   }
 
   get conflict(): Conflict | null {
@@ -57,13 +76,14 @@ export class KeyEdit {
   async save({ address }: Source): Promise<boolean> {
     this.#isSaving = true;
     this.#problem = null;
-    const condition = this.isGuarded ? { index: this.#base?.index ?? null } : undefined;
-    const operation = { verb: 'set', key: this.key, value: this.draft, condition } as const;
-    const result = await this.writes.perform(address, operation, this.#base?.value ?? null);
-    if (result.state === 'refused') await this.#compare(address);
-    if (result.state === 'failed') this.#problem = result.problem;
-    this.#isSaving = false;
-    return result.state === 'done';
+    try {
+      return await this.#write(address);
+    } catch (error) {
+      this.#problem = problemOf(error, 'read');
+      return false;
+    } finally {
+      this.#isSaving = false;
+    }
   }
 
   /** Overwrites the other value, unless it has changed again. */
@@ -80,14 +100,25 @@ export class KeyEdit {
     this.#conflict = null;
   }
 
-  async #compare(address: Source['address']): Promise<void> {
-    try {
-      const operation = { verb: 'get', key: this.key, consistency: 'linearizable' } as const;
-      const theirs = await readKey(address, operation);
-      const text = theirs === null ? '' : textOf(theirs.value);
-      this.#conflict = { theirs, lines: text === null ? null : diffValues(text, this.draft) };
-    } catch (error) {
-      this.#problem = problemOf(error, 'read');
-    }
+  /** @throws if a read fails */
+  async #write(address: Source['address']): Promise<boolean> {
+    const { key, isGuarded } = this;
+    const value = withLineEndsOf(this.#original, this.draft);
+    const current = () => readKey(address, { verb: 'get', key, consistency: 'linearizable' });
+    // Undo restores the value that is overwritten. Without the guard, that may not be the base.
+    const before = isGuarded ? this.#base : await current();
+    const condition = isGuarded ? { index: before?.index ?? null } : undefined;
+    const operation = { verb: 'set', key, value, condition } as const;
+    const result = await this.writes.perform(address, operation, before?.value ?? null);
+    if (result.state === 'done') this.#original = value;
+    if (result.state === 'refused') this.#compare(await current());
+    if (result.state === 'failed') this.#problem = result.problem;
+    return result.state === 'done';
+  }
+
+  #compare(theirs: Found | null): void {
+    const text = theirs === null ? '' : textOf(theirs.value);
+    const lines = text === null ? null : diffValues(withLineFeeds(text), this.draft);
+    this.#conflict = { theirs, lines };
   }
 }

@@ -100,3 +100,13 @@ test('after a failed write, the error is shown and the draft stays', async () =>
   expect(await edit.save(source)).toBe(false);
   expect(edit).toMatchObject({ draft: 'mine', isSaving: false, problem: { code: 'no-leader' } });
 });
+
+test('undoing a write without the guard restores the value that it overwrote', async () => {
+  store.set('k', 'theirs');
+  const writes = new Writes();
+  const edit = new KeyEdit('k', null, writes);
+  edit.isGuarded = false;
+  await edit.save(source);
+  await writes.undo(writes.all[0]!, source.address);
+  expect(store.get('k')).toBe('theirs');
+});

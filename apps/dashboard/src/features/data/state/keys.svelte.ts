@@ -1,8 +1,9 @@
 import { featureState } from '../../../state/feature-state.js';
-import { performKv } from './kv-api.js';
+import { performKv, readKey } from './kv-api.js';
 import type { Address } from '../../../api/node-streams.js';
 import { problemOf } from '../../../api/failure.js';
-import type { KvExchange } from '../logic/kv-exchange.js';
+import { inverse } from '../logic/inverse.js';
+import type { Found, KvExchange } from '../logic/kv-exchange.js';
 import { curlOf, requestOf, type KeyOperation } from '../logic/kv-request.js';
 import { answeredWrite, newWrite } from './new-write.js';
 
@@ -31,12 +32,44 @@ export class Keys {
       operation,
       curl: curlOf(requestOf(address.url, operation)),
       write: operation.verb === 'get' ? null : newWrite(),
+      undo: null,
       result: { state: 'requested' },
     };
     this.#exchanges = [exchange, ...this.#exchanges].slice(0, kept);
-    const settled = await settle(exchange, address);
-    this.#exchanges = this.#exchanges.map((one) => (one.id === settled.id ? settled : one));
+    this.#update(await guarded(exchange, address));
   }
+
+  /** Undoes a write, unless the key has changed since. */
+  async undo(exchange: KvExchange): Promise<void> {
+    if (exchange.undo === null) return;
+    this.#update({ ...exchange, undo: null });
+    await this.perform(exchange.node, exchange.undo);
+  }
+
+  #update(exchange: KvExchange): void {
+    this.#exchanges = this.#exchanges.map((one) => (one.id === exchange.id ? exchange : one));
+  }
+}
+
+/** A write replaces only a value that this page has read, so that it can be undone. */
+async function guarded(exchange: KvExchange, address: Address): Promise<KvExchange> {
+  const { operation } = exchange;
+  if (operation.verb === 'get' || operation.condition) return settle(exchange, address);
+  let before: Found | null;
+  try {
+    // A local read adds no messages to the Stage. If it is outdated, the condition refuses the write.
+    before = await readKey(address, { verb: 'get', key: operation.key, consistency: 'local' });
+  } catch (error) {
+    const problem = { ...problemOf(error, 'change'), outcome: 'not-applied' } as const;
+    return { ...exchange, write: null, result: { state: 'failed', problem } };
+  }
+  const condition = { index: before?.index ?? null };
+  const settled = await settle({ ...exchange, operation: { ...operation, condition } }, address);
+  const place = settled.write?.answered;
+  return {
+    ...settled,
+    undo: place ? inverse(operation, place.index, before?.value ?? null) : null,
+  };
 }
 
 async function settle(exchange: KvExchange, address: Address): Promise<KvExchange> {

@@ -1,12 +1,10 @@
 import { performKv } from './kv-api.js';
 import type { Address } from '../../../api/node-streams.js';
 import { type Problem, problemOf, RequestFailure } from '../../../api/failure.js';
-import type { KeyOperation } from '../logic/kv-request.js';
-
+import { inverse } from '../logic/inverse.js';
+import type { WriteOperation } from '../logic/kv-request.js';
 import type { FollowedWrite } from '../logic/life.js';
 import { answeredWrite, newWrite } from './new-write.js';
-
-type WriteOperation = Exclude<KeyOperation, { readonly verb: 'get' }>;
 
 /** Writes that are kept, with the data to undo them. */
 const kept = 8;
@@ -98,17 +96,6 @@ async function answered(
     }
     return { state: 'failed', problem: problemOf(error, 'change') };
   }
-}
-
-function inverse(
-  { verb, key }: WriteOperation,
-  index: number,
-  before: Uint8Array<ArrayBuffer> | null,
-): WriteOperation | null {
-  // The condition: the key is still as this write left it.
-  const condition = { index: verb === 'remove' ? null : index };
-  if (before !== null) return { verb: 'set', key, value: before, condition };
-  return verb === 'remove' ? null : { verb: 'remove', key, condition };
 }
 
 function bytesOf(value: string | Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {

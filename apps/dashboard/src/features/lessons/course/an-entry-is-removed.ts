@@ -10,7 +10,7 @@ export const anEntryIsRemoved: Lesson = {
   ],
   steps: [
     {
-      task: 'One second is short, so this button does both for you: it isolates {leader}, and then sets “colour” to “red” there.',
+      task: 'One second is short, so this button does both for you: it isolates {leader}, and then sets “lessons/colour” to “red” there.',
       acts: [
         { do: 'separate', nodes: ['leader'] },
         { do: 'write', at: 'leader', value: 'red' },

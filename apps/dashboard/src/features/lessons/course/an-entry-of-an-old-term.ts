@@ -14,7 +14,7 @@ export const anEntryOfAnOldTerm: Lesson = {
   ],
   steps: [
     {
-      task: 'This button does three things directly after each other: it kills {b}, cuts the way from {a} back to {leader}, and sets “colour” to “red” at {leader}.',
+      task: 'This button does three things directly after each other: it kills {b}, cuts the way from {a} back to {leader}, and sets “lessons/colour” to “red” at {leader}.',
       acts: [
         { do: 'kill', node: 'b' },
         { do: 'silence', from: 'a', to: 'leader' },

@@ -16,7 +16,7 @@ export const commitAWrite: Lesson = {
         because:
           'Two of three are a majority. One would be too few: its disk could fail. With three, a single broken node would stop all writes.',
       },
-      task: 'Under **Keys**, enter “colour” as **Key** and “blue” as **Value**. Then click **Set**.',
+      task: 'Under **Keys**, enter “lessons/colour” as **Key** and “blue” as **Value**. Then click **Set**.',
       acts: [{ do: 'write', at: 'leader', value: 'blue' }],
       goal: (scene) => scene.hasCommitted,
       seen: 'A majority has stored the entry. Such an entry is called *committed*. Under **Nodes**, the column **Commit** counts the committed entries. The first ones are from the start of the cluster.',
@@ -31,7 +31,7 @@ export const commitAWrite: Lesson = {
         ],
         because: '{leader} and {b} are still a majority.',
       },
-      task: 'Under **Nodes**, click **···** in the row of {a}, then **Kill**, then **Confirm kill {a}**. After that, set “colour” to “red”.',
+      task: 'Under **Nodes**, click **···** in the row of {a}, then **Kill**, then **Confirm kill {a}**. After that, set “lessons/colour” to “red”.',
       acts: [
         { do: 'kill', node: 'a' },
         { do: 'write', at: 'leader', value: 'red' },

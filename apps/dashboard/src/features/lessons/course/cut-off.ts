@@ -31,7 +31,7 @@ export const cutOff: Lesson = {
         because:
           'The new leader has a higher term, so {leader} follows it. It receives every entry that it has missed.',
       },
-      task: 'Under **Keys**, set “colour” to “blue”. Then click **Heal all**, at the top of the page.',
+      task: 'Under **Keys**, set “lessons/colour” to “blue”. Then click **Heal all**, at the top of the page.',
       acts: [{ do: 'write', at: 'a', value: 'blue' }, { do: 'heal' }],
       goal: (scene) => scene.hasCommitted && scene.isHealthy && scene.isCurrent('leader'),
       seen: 'All three nodes have the same entries again.',

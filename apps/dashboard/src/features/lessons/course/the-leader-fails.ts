@@ -9,21 +9,21 @@ export const theLeaderFails: Lesson = {
   ],
   steps: [
     {
-      task: 'Under **Keys**, enter “colour” as **Key** and “green” as **Value**. Then click **Set**.',
+      task: 'Under **Keys**, enter “lessons/colour” as **Key** and “green” as **Value**. Then click **Set**.',
       acts: [{ do: 'write', at: 'leader', value: 'green' }],
       goal: (scene) => scene.hasCommitted,
       seen: 'The entry is committed: at least two nodes have stored it.',
     },
     {
       question: {
-        text: 'Now the leader, {leader}, fails. What happens to “colour”?',
+        text: 'Now the leader, {leader}, fails. What happens to “lessons/colour”?',
         answers: ['It is still there', 'It is lost', 'It is missing until {leader} is back'],
         because: 'At least two nodes have stored the entry. So {a} or {b} has it, or both.',
       },
       task: 'Under **Nodes**, click **···** in the row of {leader}, then **Kill**, then **Confirm kill {leader}**.',
       acts: [{ do: 'kill', node: 'leader' }],
       goal: (scene) => scene.isDown('leader') && scene.hasNewLeader,
-      seen: 'There is a new leader. Ask it: under **Keys**, enter “colour” as **Key** and click **Get**. The answer is “green”.',
+      seen: 'There is a new leader. Ask it: under **Keys**, enter “lessons/colour” as **Key** and click **Get**. The answer is “green”.',
     },
   ],
   notice: [

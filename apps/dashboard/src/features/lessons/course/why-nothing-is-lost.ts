@@ -10,7 +10,7 @@ export const whyNothingIsLost: Lesson = {
   ],
   steps: [
     {
-      task: 'Under **Nodes**, click **···** in the row of {b}, then **Kill**, and confirm. After that, set the key “colour” to “black” under **Keys**.',
+      task: 'Under **Nodes**, click **···** in the row of {b}, then **Kill**, and confirm. After that, set the key “lessons/colour” to “black” under **Keys**.',
       acts: [
         { do: 'kill', node: 'b' },
         { do: 'write', at: 'leader', value: 'black' },

@@ -1,0 +1,38 @@
+import { featureState } from '../../../state/feature-state.js';
+import type { Found } from '../logic/kv-exchange.js';
+import { KeyEdit } from './key-edit.svelte.js';
+import { Writes } from './writes.svelte.js';
+
+/** Keeps unsaved edits, and the writes that can be undone, while the user looks at other keys or pages. */
+export class Drafts {
+  readonly writes = new Writes();
+  #edits: readonly KeyEdit[] = [];
+
+  get unsaved(): readonly KeyEdit[] {
+    return this.#edits.filter(({ isUnsaved }) => isUnsaved);
+  }
+
+  /** The unsaved edit of an existing key. */
+  of(key: string | null): KeyEdit | null {
+    return this.unsaved.find((edit) => !edit.isNew && edit.key === key) ?? null;
+  }
+
+  /** @param base what was read; null for a key that is to be made */
+  begin(key: string, base: Found | null): KeyEdit {
+    const edit = new KeyEdit(key, base, this.writes);
+    this.#edits = [...this.unsaved, edit];
+    return edit;
+  }
+
+  discard(edit: KeyEdit | null): void {
+    this.#edits = this.#edits.filter((one) => one !== edit);
+  }
+}
+
+export const draftsOf = featureState(() => {
+  const drafts = new Drafts();
+  window.addEventListener('beforeunload', (event) => {
+    if (drafts.unsaved.length > 0) event.preventDefault();
+  });
+  return drafts;
+});

@@ -1,0 +1,70 @@
+import { expect, test } from '../support/test.js';
+
+test('on the Overview, Enter reads a key, and writes and removals can be undone', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await dashboard.expectHealthy();
+  await dashboard.set('colour', 'blue');
+  await page.getByRole('textbox', { name: 'Key', exact: true }).press('Enter');
+  await expect(dashboard.exchange.locator('[data-field="value"]')).toHaveText('blue');
+
+  for (const change of [() => dashboard.set('colour', ''), () => dashboard.remove('colour')]) {
+    await change();
+    expect(await cluster.get('n1', 'colour')).not.toBe('blue');
+    await dashboard.exchange.getByRole('button', { name: 'Undo' }).click();
+    await expect.poll(() => cluster.get('n1', 'colour')).toBe('blue');
+  }
+  await dashboard.remove('missing');
+  await expect(dashboard.exchange).toContainText('There was no such key');
+});
+
+test('the editor keeps line ends and drafts, and warns when JSON becomes invalid', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await cluster.set('n1', 'limits', '[\r\n1\r\n]');
+  await dashboard.expectHealthy();
+  const open = async () => {
+    await dashboard.goTo('data');
+    await page.getByRole('treeitem', { name: 'limits' }).click();
+  };
+  await open();
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  const editor = page.getByTestId('editor');
+  await editor.getByRole('textbox').fill('[\n1,\n2');
+  await dashboard.goTo('overview');
+  await open();
+  await expect(editor).toContainText('The value was JSON, and this text is not');
+  await editor.getByRole('button', { name: 'Save anyway' }).click();
+  await expect(editor).toBeHidden();
+  expect(await cluster.get('n1', 'limits')).toBe('[\r\n1,\r\n2');
+
+  await page.getByRole('button', { name: 'New key', exact: true }).click();
+  await editor.getByRole('textbox', { name: 'Key', exact: true }).pressSequentially('other\n');
+  await expect(editor.getByRole('textbox', { name: 'Value' })).toBeFocused();
+});
+
+test('a lesson stops at an act that fails, and shows its error', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await dashboard.expectHealthy();
+  const json = {
+    code: 'forbidden',
+    message: 'Faults are switched off.',
+    outcome: 'not-applied',
+    retryable: false,
+    leader: null,
+  };
+  await page.route('**/faults', (route) => route.fulfill({ status: 403, json }));
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  const lessons = page.getByRole('complementary', { name: 'Lessons' });
+  await lessons.getByRole('button', { name: /^7/ }).click();
+  await lessons.getByRole('button', { name: 'Do it now' }).click();
+  await expect(lessons.getByRole('alert')).toContainText(json.message);
+  expect(await cluster.get('n1', 'lessons/colour')).toBeNull();
+});

@@ -6,11 +6,8 @@ COPY . .
 RUN npm ci --ignore-scripts && NX_DAEMON=false npx nx run @quorate/node:build
 
 FROM node:24-alpine
-COPY --from=build /quorate/apps/node/dist/program.cjs /quorate/apps/node/dist/precompiled.cjs /quorate/
-# `.mjs` needs no package.json beside it.
-COPY --from=build /quorate/apps/node/dist/precompile.js /quorate/precompile.mjs
-# Compiled functions only work with the Node.js that has stored them. So this image stores its own.
-RUN node /quorate/precompile.mjs
+# package.json says that main.js is an ES module.
+COPY --from=build /quorate/apps/node/package.json /quorate/apps/node/dist/main.js /quorate/apps/node/dist/precompiled.cjs /quorate/
 RUN mkdir /data && chown node:node /data
 VOLUME /data
 USER node
@@ -20,4 +17,4 @@ EXPOSE 8000 9000
 HEALTHCHECK --interval=5s --timeout=3s --start-period=10s \
   CMD ["node", "-e", "const { env } = process; env.NODE_TLS_REJECT_UNAUTHORIZED = '0'; fetch((env.QUORATE_TLS_CERT_FILE ? 'https' : 'http') + '://127.0.0.1:8000/health/ready').then((answer) => process.exit(answer.ok ? 0 : 1), () => process.exit(1))"]
 # A node ends cleanly on SIGTERM, also as process 1.
-ENTRYPOINT ["node", "/quorate/precompiled.cjs"]
+ENTRYPOINT ["node", "/quorate/main.js"]

@@ -108,7 +108,8 @@ describe('the metrics that a node exports', () => {
 async function exportedMetrics(): Promise<string[]> {
   const port = await freePort();
   // As in the image.
-  copy('program.cjs');
+  copy('../package.json', 'package.json');
+  copy('main.js');
   const program = copy('precompiled.cjs');
   const node = spawn(process.execPath, [program], {
     env: {

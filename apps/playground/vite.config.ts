@@ -1,9 +1,6 @@
-import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../vitest.shared.js';
-
-const noZod = fileURLToPath(new URL('src/cluster/no-zod.ts', import.meta.url));
 
 export default defineConfig({
   plugins: [svelte()],
@@ -16,16 +13,7 @@ export default defineConfig({
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
     },
   },
-  worker: {
-    format: 'es',
-    plugins: () => [
-      {
-        name: 'no zod',
-        enforce: 'pre',
-        resolveId: (id) => (id === 'zod' ? noZod : null),
-      },
-    ],
-  },
+  worker: { format: 'es' },
   test: {
     ...sharedTestOptions,
     isolate: false,

@@ -9,9 +9,12 @@ import { EventsModule } from './events/events.module.js';
 import { FaultsModule } from './faults/faults.module.js';
 import { GatewayModule } from './gateway/gateway.module.js';
 import { type KvResult, KvStateMachine } from '@quorate/kv';
+import { AllowedMethods } from './http/allowed-methods.js';
+import { NoRouteController } from './http/no-route.controller.js';
 import { KvModule, KvStateModule } from './kv/kv.module.js';
 import type { Log } from './log/log.js';
 import { MetricsModule } from './metrics/metrics.module.js';
+import { OpenApiModule } from './openapi/openapi.module.js';
 import { PeerTransport } from './peers/peer-transport.js';
 import { PeersModule } from './peers/peers.module.js';
 import { RaftModule } from '@quorate/nest';
@@ -40,7 +43,10 @@ export class AppModule {
         EventsModule,
         GatewayModule,
         MetricsModule,
+        OpenApiModule,
       ],
+      controllers: [NoRouteController],
+      providers: [AllowedMethods],
     };
   }
 }

@@ -1,21 +1,8 @@
-import { NestFactory } from '@nestjs/core';
-import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { OriginGuard } from '@quorate/http';
 import { RaftError } from '@quorate/raft';
-import type { FastifyInstance } from 'fastify';
-import { installAccess } from './access/access-hook.js';
-import { installAudit } from './access/audit-hook.js';
 import { networkWarning } from './access/network-warning.js';
-import { Tokens } from './access/tokens.js';
-import { AppModule } from './app.module.js';
-import { Certificates } from './tls/certificates.js';
+import { createApp } from './app.js';
 import type { Config } from './config/config.js';
-import { GuardedIoAdapter } from './gateway/guarded-io-adapter.js';
-import { installAllowedMethods } from './http/allowed-methods.js';
-import { createAdapter } from './http/adapter.js';
-import { ErrorFilter } from './http/error-filter.js';
 import type { Log } from './log/log.js';
-import { NestLogger } from './log/nest-logger.js';
 import { ownUrl } from './raft/member-url.js';
 import { RaftService } from '@quorate/nest';
 
@@ -36,37 +23,11 @@ export async function startNode(config: Config, log: Log): Promise<RunningNode> 
   const risk = networkWarning(config);
   if (risk !== null) log.warn(risk);
   const ended = new AbortController();
-  const certificates = new Certificates(config, log, ended.signal);
-  const tokens =
-    config.tokensFile === null ? null : new Tokens(config.tokensFile, log, ended.signal);
-  const guard = new OriginGuard({
-    hosts: [config.http.host, config.http.advertise, ...config.allowedHosts],
-    hostsSetting: 'QUORATE_ALLOWED_HOSTS',
-    https: config.https !== null,
-    origins: config.allowedOrigins,
-  });
-  const adapter = createAdapter(guard, certificates.https);
-  const server = adapter.getInstance<FastifyInstance>();
-  if (tokens !== null) installAccess(server, tokens);
-  installAudit(server, log);
-  installAllowedMethods(server);
-  const app = await NestFactory.create<NestFastifyApplication>(
-    AppModule.forRoot(config, log, certificates),
-    adapter,
-    {
-      logger: new NestLogger(log),
-      abortOnError: false,
-      bodyParser: false,
-      // Idle connections and connected dashboards must not delay a stop.
-      forceCloseConnections: true,
-    },
-  );
+  const app = await createApp(config, log, ended.signal);
   const stop = (): Promise<void> => {
     ended.abort();
     return app.close();
   };
-  app.useGlobalFilters(new ErrorFilter(log));
-  app.useWebSocketAdapter(new GuardedIoAdapter(app, guard, tokens));
   try {
     await app.init();
     await app.listen({ host: config.http.host, port: config.http.port });

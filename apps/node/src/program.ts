@@ -8,8 +8,6 @@ import { offlineCommand, type OfflineCommand } from './offline/command.js';
 import { describeStartFailure } from './start-failure.js';
 import { describeStop } from './stop-failure.js';
 import { stopOnRequest } from './stop-on-request.js';
-import { manageHeapGrowth } from './v8/heap-growth.js';
-import { keepTickShape } from './v8/tick-shape.js';
 
 /**
  * Runs the program with the arguments of its command line. Resolves when the node accepts requests, or a command
@@ -33,7 +31,6 @@ export async function main(args: readonly string[]): Promise<void> {
 }
 
 async function run(): Promise<void> {
-  keepTickShape();
   const config = readConfigOrExit();
   const output = new LineOutput(process.stdout, (dropped) => {
     log.warn(
@@ -50,7 +47,6 @@ async function run(): Promise<void> {
   stopOnRequest(async () => (await starting).stop(), log);
   try {
     await starting;
-    manageHeapGrowth();
     // Informs a parent process with an IPC channel, such as the supervisor. Without a callback, a parent that has
     // ended would cause an uncaught error.
     process.send?.('ready', undefined, undefined, () => undefined);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { includes, neededRoles, type Role, roles } from '../src/access/route-roles.js';
+import { includes, type Role, roles } from '../src/access/roles.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -50,6 +50,40 @@ const refusalOf = (socket: Socket) =>
   new Promise<Error | null>((resolve) => {
     socket.on('connect', () => resolve(null)).on('connect_error', resolve);
   });
+
+type Methods = Readonly<Record<string, Role | 'anyone'>>;
+
+/** The role that each route needs. HEAD needs the same as GET. */
+const neededRoles: Readonly<Record<string, Methods>> = {
+  '/health/live': { GET: 'anyone' },
+  '/health/ready': { GET: 'anyone' },
+
+  '/kv': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
+  '/kv/*': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
+  '/get': { GET: 'reader', POST: 'reader' },
+  '/set': { GET: 'writer', POST: 'writer' },
+  '/remove': { GET: 'writer', POST: 'writer', DELETE: 'writer' },
+
+  '/status': { GET: 'reader' },
+  '/version': { GET: 'reader' },
+  '/metrics': { GET: 'reader' },
+  '/log': { GET: 'reader' },
+  '/autopilot': { GET: 'reader' },
+
+  '/members': { GET: 'reader' },
+  '/members/changes': { POST: 'operator' },
+  '/members/:id': { DELETE: 'operator' },
+  '/members/:id/promote': { POST: 'operator' },
+  '/members/:id/demote': { POST: 'operator' },
+  '/join': { GET: 'operator', POST: 'operator' },
+  '/probe': { POST: 'operator' },
+  '/bootstrap': { POST: 'operator' },
+  '/election': { POST: 'operator' },
+  '/leadership/transfer': { POST: 'operator' },
+  '/snapshot': { GET: 'reader', POST: 'operator' },
+  '/faults': { GET: 'reader', POST: 'operator', DELETE: 'operator' },
+  '/faults/:id': { DELETE: 'operator' },
+};
 
 const requests = Object.entries(neededRoles).flatMap(([route, methods]) =>
   Object.entries(methods).map(([method, needed]) => ({ method, route, needed })),

@@ -8,6 +8,7 @@ export * from './log.js';
 export * from './members.js';
 export * from './metrics.js';
 export * from './node.js';
+export * from './queries.js';
 export * from './requests.js';
 export * from './supervisor.js';
 export * from './trace.js';

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ErrorBody } from './error.js';
 
 /**
  * A write can have a condition. `If-Match: "<index>"`: the key was last written by that log entry.
@@ -10,6 +11,9 @@ export const ConditionFailed = z.object({
   index: z.number().int().nullable(),
 });
 export type ConditionFailed = z.infer<typeof ConditionFailed>;
+
+/** The whole body of that answer. */
+export const ConditionFailedBody = ErrorBody.extend(ConditionFailed.shape);
 
 /** Answer to a committed and applied write: index and term of its log entry. */
 export const Written = z.object({ index: z.number().int(), term: z.number().int() });

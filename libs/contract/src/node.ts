@@ -125,6 +125,10 @@ export type MemberList = z.infer<typeof MemberList>;
 export const NodeVersion = z.object({ version: z.string(), nodejs: z.string() });
 export type NodeVersion = z.infer<typeof NodeVersion>;
 
+/** Answer of `GET /health/live` and `GET /health/ready`. */
+export const Healthy = z.object({ status: z.literal('ok') });
+export type Healthy = z.infer<typeof Healthy>;
+
 /** Answer of `POST /election`: the term of the election. The node's events report whether it wins. */
 export const ElectionStarted = z.object({ term: Term });
 export type ElectionStarted = z.infer<typeof ElectionStarted>;

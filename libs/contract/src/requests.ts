@@ -1,9 +1,6 @@
 import { z } from 'zod';
 import { Index } from './numbers.js';
 
-// What a node checks in requests. The schemas of its answers are in other files, because a node does not use them, and
-// creating them at each start would take too long.
-
 export const nodeIdPattern = /^[A-Za-z0-9._-]{1,63}$/;
 
 /** Maximum size of a key in UTF-8. */

@@ -1,3 +1,4 @@
 /** The part that also works in a browser. */
 export { badRequest, errorBody, HttpError } from './http-error.js';
-export { booleanField, type Parameters, wholeNumber } from './parameters.js';
+export { invalidRequest } from './invalid-request.js';
+export { decodePairs, parseQuery, queryOf, type RawQuery } from './query.js';

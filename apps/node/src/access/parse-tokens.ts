@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { type Role, roles } from './route-roles.js';
+import { type Role, roles } from './roles.js';
 
 export interface Token {
   readonly role: Role;

@@ -1,66 +1,50 @@
-import { Controller, Get, HttpCode, Post, Req } from '@nestjs/common';
-import { RouteConfig } from '@nestjs/platform-fastify';
-import type { ElectionStarted, MemberList, NodeStatus, NodeVersion } from '@quorate/contract';
-import type { FastifyRequest } from 'fastify';
-import { requestOptions } from '@quorate/kv';
+import { Controller, Get, Query } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { Healthy, NodeStatus, NodeVersion, NoQuery } from '@quorate/contract';
+import { Endpoint } from '../http/endpoint.js';
 import { readVersion } from '../version.js';
 import { ClusterService } from './cluster.service.js';
 
-/** Status, leadership and health of this node. */
+/** Status and health of this node. */
+@ApiTags('node')
 @Controller()
 export class ClusterController {
-  readonly #version = readVersion();
-
   constructor(private readonly cluster: ClusterService) {}
 
   @Get('status')
-  status(): NodeStatus {
+  @Endpoint({
+    summary: 'Read what this node knows about itself',
+    role: 'reader',
+    answer: NodeStatus,
+  })
+  getStatus(@Query({ schema: NoQuery }) _query: NoQuery): NodeStatus {
     return this.cluster.status;
   }
 
-  /** The latest configuration in this node's log. */
-  @Get('members')
-  members(): MemberList {
-    const { members, outgoing, configurationIndex, configurationCommitted } = this.cluster.status;
-    return { members, outgoing, configurationIndex, configurationCommitted };
-  }
-
   @Get('version')
-  version(): NodeVersion {
-    return this.#version;
+  @Endpoint({
+    summary: 'Read the versions of Quorate and Node.js',
+    role: 'reader',
+    answer: NodeVersion,
+  })
+  getVersion(@Query({ schema: NoQuery }) _query: NoQuery): NodeVersion {
+    return readVersion();
   }
 
-  @Post('bootstrap')
-  @HttpCode(200)
-  bootstrap(): Promise<NodeStatus> {
-    return this.cluster.bootstrap();
-  }
-
-  /** Without `to`, the voter with the most up-to-date log becomes the leader. */
-  @Post('leadership/transfer')
-  @HttpCode(200)
-  @RouteConfig({ parameters: ['to'], takesForms: true })
-  transfer(@Req() { fields, headers }: FastifyRequest): Promise<NodeStatus> {
-    const options = requestOptions(fields);
-    return this.cluster.transfer(fields.get('to'), options, headers.authorization);
-  }
-
-  /** Returns as soon as the node campaigns. Its events report whether it wins. */
-  @Post('election')
-  @HttpCode(202)
-  elect(): Promise<ElectionStarted> {
-    return this.cluster.elect();
-  }
-
-  /** Succeeds while the process answers requests. */
   @Get('health/live')
-  live(): { status: 'ok' } {
+  @Endpoint({ summary: 'Check that the process answers', role: 'anyone', answer: Healthy })
+  checkLive(@Query({ schema: NoQuery }) _query: NoQuery): Healthy {
     return { status: 'ok' };
   }
 
-  /** Succeeds while the node knows a leader, its disk works, and it has applied nearly all committed entries. */
   @Get('health/ready')
-  ready(): { status: 'ok' } {
+  @Endpoint({
+    summary: 'Check that this node serves and has caught up',
+    role: 'anyone',
+    answer: Healthy,
+    errors: [503],
+  })
+  checkReady(@Query({ schema: NoQuery }) _query: NoQuery): Healthy {
     this.cluster.checkReady();
     return { status: 'ok' };
   }

@@ -1,79 +1,123 @@
-import { Controller, Delete, Get, HttpCode, Inject, Param, Post, Req } from '@nestjs/common';
-import { RouteConfig } from '@nestjs/platform-fastify';
+import { Body, Controller, Delete, Get, Param, Post, Query } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { MembershipService } from '@quorate/admin';
 import {
-  type AutopilotStatus,
+  AutopilotStatus,
+  JoinQuery,
   MemberChanges,
-  type Probed,
+  MemberList,
+  NoQuery,
+  Probed,
   ProbeRequest,
-  type Written,
+  WriteQuery,
+  Written,
 } from '@quorate/contract';
-import type { FastifyRequest } from 'fastify';
-import type { Config } from '../config/config.js';
-import { CONFIG } from '../config/config.module.js';
-import { jsonBody } from '../http/json-body.js';
-import { byKind, requestOptions } from '@quorate/kv';
-import { joinParameters, joinRequest } from './join-request.js';
-import { MembershipService } from './membership.service.js';
+import { clusterErrors } from '../http/api-errors.js';
+import { formBody } from '../http/bodies/form-body.js';
+import { jsonBody } from '../http/bodies/json-body.js';
+import { Endpoint } from '../http/endpoint.js';
+import { ClusterService } from './cluster.service.js';
+import { JoinService } from './join.service.js';
+
+const errors = [404, 422, ...clusterErrors] as const;
 
 /** Changes the members of the cluster, and identifies a node before it is added. */
+@ApiTags('members')
 @Controller()
 export class MembershipController {
   constructor(
+    private readonly cluster: ClusterService,
     private readonly membership: MembershipService,
-    @Inject(CONFIG) private readonly config: Config,
+    private readonly joining: JoinService,
   ) {}
 
-  @Get('join')
-  @RouteConfig({ ...joinParameters, changesState: true })
-  joinByGet(@Req() request: FastifyRequest): Promise<Written> {
-    return this.join(request);
+  @Get('members')
+  @Endpoint({
+    summary: "Read the latest configuration in this node's log",
+    role: 'reader',
+    answer: MemberList,
+  })
+  listMembers(@Query({ schema: NoQuery }) _query: NoQuery): MemberList {
+    const { members, outgoing, configurationIndex, configurationCommitted } = this.cluster.status;
+    return { members, outgoing, configurationIndex, configurationCommitted };
   }
 
   @Post('join')
-  @HttpCode(200)
-  @RouteConfig(joinParameters)
-  join(@Req() { fields }: FastifyRequest): Promise<Written> {
-    return this.membership.join(
-      joinRequest(fields, this.config.raft.advertise),
-      requestOptions(fields),
-    );
+  @Endpoint({ summary: 'Add a node', role: 'operator', body: formBody(), answer: Written, errors })
+  join(@Query({ schema: JoinQuery }) query: JoinQuery): Promise<Written> {
+    return this.joining.join(query);
+  }
+
+  @Get('join')
+  @Endpoint({ summary: 'Add a node', role: 'operator', body: formBody(), answer: Written, errors })
+  joinByGet(@Query({ schema: JoinQuery }) query: JoinQuery): Promise<Written> {
+    return this.join(query);
   }
 
   @Post('probe')
-  @HttpCode(200)
-  probe(@Req() request: FastifyRequest): Promise<Probed> {
-    return this.membership.probe(jsonBody(request, ProbeRequest).address);
+  @Endpoint({
+    summary: 'Identify the node at a peer address',
+    role: 'operator',
+    body: jsonBody(),
+    answer: Probed,
+    errors: [422, 503, 504],
+  })
+  probe(
+    @Body({ schema: ProbeRequest }) body: ProbeRequest,
+    @Query({ schema: NoQuery }) _query: NoQuery,
+  ): Promise<Probed> {
+    return this.membership.probe(body);
   }
 
   @Post('members/changes')
-  @HttpCode(200)
-  change(@Req() request: FastifyRequest): Promise<Written> {
-    const { changes, ...condition } = jsonBody(request, MemberChanges);
-    return this.membership.change(byKind(changes), {
-      ...requestOptions(request.fields),
-      ...condition,
-    });
+  @Endpoint({
+    summary: 'Make several changes, all or none',
+    role: 'operator',
+    body: jsonBody(),
+    answer: Written,
+    errors,
+  })
+  changeMembers(
+    @Body({ schema: MemberChanges }) body: MemberChanges,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+  ): Promise<Written> {
+    return this.membership.change(body, query);
   }
 
   @Delete('members/:id')
-  remove(@Param('id') id: string, @Req() { fields }: FastifyRequest): Promise<Written> {
-    return this.membership.change({ remove: [id] }, requestOptions(fields));
+  @Endpoint({ summary: 'Remove a member', role: 'operator', answer: Written, errors })
+  removeMember(
+    @Param('id') id: string,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+  ): Promise<Written> {
+    return this.membership.change({ changes: [{ type: 'remove', id }] }, query);
   }
 
   @Post('members/:id/promote')
-  @HttpCode(200)
-  promote(@Param('id') id: string, @Req() { fields }: FastifyRequest): Promise<Written> {
-    return this.membership.change({ promote: [id] }, requestOptions(fields));
+  @Endpoint({ summary: 'Make a learner a voter', role: 'operator', answer: Written, errors })
+  promoteMember(
+    @Param('id') id: string,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+  ): Promise<Written> {
+    return this.membership.change({ changes: [{ type: 'promote', id }] }, query);
   }
 
   @Post('members/:id/demote')
-  @HttpCode(200)
-  demote(@Param('id') id: string, @Req() { fields }: FastifyRequest): Promise<Written> {
-    return this.membership.change({ demote: [id] }, requestOptions(fields));
+  @Endpoint({ summary: 'Make a voter a learner', role: 'operator', answer: Written, errors })
+  demoteMember(
+    @Param('id') id: string,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+  ): Promise<Written> {
+    return this.membership.change({ changes: [{ type: 'demote', id }] }, query);
   }
 
   @Get('autopilot')
-  autopilot(): AutopilotStatus {
-    return this.membership.autopilot;
+  @Endpoint({
+    summary: 'Read what the autopilot would do about failed members',
+    role: 'reader',
+    answer: AutopilotStatus,
+  })
+  getAutopilot(@Query({ schema: NoQuery }) _query: NoQuery): AutopilotStatus {
+    return this.cluster.autopilot;
   }
 }

@@ -1,26 +1,19 @@
-import { Controller, Get, Header, Inject, Req } from '@nestjs/common';
-import { RouteConfig } from '@nestjs/platform-fastify';
-import type { LogPage } from '@quorate/contract';
-import type { FastifyRequest } from 'fastify';
-import { wholeNumber } from '@quorate/http';
+import { Controller, Get, Header, Inject, Query } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { LogPage, LogQuery } from '@quorate/contract';
 import { RaftService } from '@quorate/nest';
 import { logPage } from '@quorate/observe';
+import { Endpoint } from '../http/endpoint.js';
 
-const MAX_LIMIT = 500;
-
-/** The entries of this node's Raft log, committed or not. */
+@ApiTags('node')
 @Controller('log')
 export class EntriesController {
   constructor(@Inject(RaftService) private readonly raft: RaftService) {}
 
-  /** Without `from`, returns the latest entries. */
   @Get()
+  @Endpoint({ summary: "Read this node's log, committed or not", role: 'reader', answer: LogPage })
   @Header('cache-control', 'no-store')
-  @RouteConfig({ parameters: ['from', 'limit'] })
-  page(@Req() { fields }: FastifyRequest): LogPage {
-    return logPage(this.raft.node, {
-      ...wholeNumber(fields, 'limit', 1, MAX_LIMIT),
-      ...wholeNumber(fields, 'from', 0),
-    });
+  getLog(@Query({ schema: LogQuery }) query: LogQuery): LogPage {
+    return logPage(this.raft.node, query);
   }
 }

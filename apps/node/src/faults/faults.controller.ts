@@ -1,57 +1,45 @@
-import { Controller, Delete, Get, HttpCode, Inject, Param, Post, Req } from '@nestjs/common';
-import { type Fault, type FaultList, FaultRequest } from '@quorate/contract';
-import { badRequest, errorBody, HttpError } from '@quorate/http';
-import type { Faults } from '@quorate/raft';
-import type { FastifyRequest } from 'fastify';
-import type { Config } from '../config/config.js';
-import { CONFIG } from '../config/config.module.js';
-import { jsonBody } from '../http/json-body.js';
-import { PeerTransport } from '../peers/peer-transport.js';
+import { Body, Controller, Delete, Get, Param, Post, Query } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { FaultsService } from '@quorate/admin';
+import { Fault, FaultList, FaultRequest, NoQuery } from '@quorate/contract';
+import { jsonBody } from '../http/bodies/json-body.js';
+import { Endpoint } from '../http/endpoint.js';
 
-/** Injects faults between this node and its peers. */
+@ApiTags('faults')
 @Controller('faults')
 export class FaultsController {
-  constructor(
-    private readonly peers: PeerTransport,
-    @Inject(CONFIG) private readonly config: Config,
-  ) {}
+  constructor(private readonly faults: FaultsService) {}
 
   @Get()
-  list(): FaultList {
-    return { faults: [...this.faults.list()] };
+  @Endpoint({ summary: 'List the active faults', role: 'reader', answer: FaultList, errors: [404] })
+  listFaults(@Query({ schema: NoQuery }) _query: NoQuery): FaultList {
+    return this.faults.list();
   }
 
   @Post()
-  @HttpCode(200)
-  inject(@Req() request: FastifyRequest): Fault {
-    const { faults } = this;
-    const fault = jsonBody(request, FaultRequest);
-    if (fault.peer === this.config.id) {
-      throw badRequest(`peer='${fault.peer}' is this node. A fault needs another node.`);
-    }
-    return faults.inject(fault);
+  @Endpoint({
+    summary: 'Drop or delay messages between this node and a peer',
+    role: 'operator',
+    body: jsonBody(),
+    answer: Fault,
+    errors: [404],
+  })
+  injectFault(
+    @Body({ schema: FaultRequest }) fault: FaultRequest,
+    @Query({ schema: NoQuery }) _query: NoQuery,
+  ): Fault {
+    return this.faults.inject(fault);
   }
 
   @Delete(':id')
-  heal(@Param('id') id: string): FaultList {
-    if (!this.faults.heal(id)) {
-      const message = `This node has no active fault '${id}'. It was healed, or it has expired.`;
-      throw new HttpError(404, errorBody('fault-not-found', message));
-    }
-    return this.list();
+  @Endpoint({ summary: 'End a fault', role: 'operator', answer: FaultList, errors: [404] })
+  healFault(@Param('id') id: string, @Query({ schema: NoQuery }) _query: NoQuery): FaultList {
+    return this.faults.heal(id);
   }
 
-  /** Heals the faults of all owners. */
   @Delete()
-  healAll(): FaultList {
-    this.faults.healAll();
-    return this.list();
-  }
-
-  /** @throws HttpError 404 if fault injection is off. */
-  private get faults(): Faults {
-    if (this.peers.faults !== null) return this.peers.faults;
-    const message = `Fault injection is off on ${this.config.id}. Start the node with QUORATE_CHAOS=on.`;
-    throw new HttpError(404, errorBody('chaos-off', message));
+  @Endpoint({ summary: 'End all faults', role: 'operator', answer: FaultList, errors: [404] })
+  healAllFaults(@Query({ schema: NoQuery }) _query: NoQuery): FaultList {
+    return this.faults.healAll();
   }
 }

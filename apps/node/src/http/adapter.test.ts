@@ -6,6 +6,7 @@ import { OriginGuard } from '@quorate/http';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createAdapter } from './adapter.js';
+import { readBody } from './bodies/raw-body.js';
 
 /** More bytes than a connection buffers while its client reads nothing. */
 const LARGE = 16 * 1024 * 1024;
@@ -13,9 +14,12 @@ const LARGE = 16 * 1024 * 1024;
 const guard = new OriginGuard({ hosts: [], origins: [] });
 const server = createAdapter(guard).getInstance<FastifyInstance>();
 const echoed = vi.fn((body: unknown) => String(body));
+const withBody = { config: { takesBody: true } };
+const echo = async (request: FastifyRequest) => echoed(await readBody(request));
 
 beforeAll(async () => {
-  server.put('/echo', ({ body }) => echoed(body));
+  server.put('/echo', withBody, echo);
+  server.put('/refused', withBody, (_request, reply) => reply.code(403).send());
   await server.listen({ port: 0, host: '127.0.0.1' });
 });
 
@@ -61,7 +65,7 @@ describe('a request body', () => {
 
   it('of a refused request does not block the next request', async () => {
     const socket = connectTo();
-    socket.write(put('x'.repeat(300_000), 'origin: https://evil.example\r\n') + put('mine'));
+    socket.write(put('x'.repeat(300_000)).replace('/echo', '/refused') + put('mine'));
     expect(await receiveUntil(socket, 'mine')).toMatch(/^HTTP\/1\.1 403 /);
     expect(echoed).toHaveBeenCalledOnce();
   });

@@ -11,18 +11,13 @@ export class ErrorFilter implements ExceptionFilter {
   constructor(private readonly log: Log) {}
 
   catch(error: unknown, host: ArgumentsHost): void {
-    sendError(host.switchToHttp().getResponse<FastifyReply>(), answerTo(error, this.log));
+    const answer = httpErrorOf(error);
+    if (answer.status === 500) this.log.failure('a request failed unexpectedly', error);
+    sendError(host.switchToHttp().getResponse<FastifyReply>(), answer);
   }
 }
 
-/** Converts the error of a request to its answer. Logs the details of an unexpected one. */
-export function answerTo(error: unknown, log: Log): HttpError {
-  const answer = httpErrorOf(error);
-  if (answer.status === 500) log.failure('a request failed unexpectedly', error);
-  return answer;
-}
-
-function httpErrorOf(error: unknown): HttpError {
+export function httpErrorOf(error: unknown): HttpError {
   if (error instanceof RaftError) return raftHttpError(error);
   if (error instanceof StorageError) return storageHttpError(error);
   return toHttpError(error);

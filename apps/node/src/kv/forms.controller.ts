@@ -1,71 +1,97 @@
-import { Controller, Delete, Get, HttpCode, Post, Req, Res } from '@nestjs/common';
-import { RouteConfig } from '@nestjs/platform-fastify';
-import { maxKeyBytes, maxValueBytes, type Removed, type Written } from '@quorate/contract';
-import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { RouteSettings } from '../http/route-settings.js';
-import { KvService, readOptions, readParameters, sendValue, writeOptions } from '@quorate/kv';
+import { Controller, Delete, Get, Headers, Post, Query, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import {
+  GetQuery,
+  maxKeyBytes,
+  maxValueBytes,
+  Removed,
+  RemoveQuery,
+  SetQuery,
+  Written,
+} from '@quorate/contract';
+import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import type { FastifyReply } from 'fastify';
+import { formBody } from '../http/bodies/form-body.js';
+import { Endpoint } from '../http/endpoint.js';
+import { ApiRead, ApiWrite, storedValue } from './descriptions.js';
+import { sendValue } from './value.js';
 
 /** In a form or in JSON, one byte of a key or value can take up to six bytes (`\u0001`). */
-const MAX_BODY_BYTES = 6 * (maxValueBytes + maxKeyBytes);
+const formWithValue = formBody(6 * (maxValueBytes + maxKeyBytes));
 
-// All these routes accept `value`, so that a client can send the same fields to each of them.
-const removing: RouteSettings = { parameters: ['key', 'value'], takesForms: true };
-const setting: RouteSettings = { ...removing, maxBodyBytes: MAX_BODY_BYTES };
-const getting: RouteSettings = {
-  parameters: ['key', 'value', ...readParameters],
-  takesForms: true,
-};
-
-/**
- * The short forms, for example `/set?key=a&value=1`, with parameters in the query or in the body. Some change state
- * on GET. They have the setting `changesState`, so that the origin guard protects them.
- */
+/** The short forms, for example `/set?key=a&value=1`, with parameters in the query or in the body. */
+@ApiTags('short forms')
 @Controller()
 export class FormsController {
   constructor(private readonly kv: KvService) {}
 
-  @Get('set')
-  @RouteConfig({ ...setting, changesState: true })
-  setByGet(@Req() request: FastifyRequest): Promise<Written> {
-    return this.set(request);
-  }
-
   @Post('set')
-  @HttpCode(200)
-  @RouteConfig(setting)
-  set(@Req() { fields, headers }: FastifyRequest): Promise<Written> {
-    const value = Buffer.from(fields.required('value'));
-    return this.kv.set(fields.required('key'), value, writeOptions(fields, headers));
+  @Endpoint({ summary: 'Write a key', role: 'writer', body: formWithValue, answer: Written })
+  @ApiWrite()
+  setByPost(
+    @Query({ schema: SetQuery }) query: SetQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Written> {
+    return this.kv.set(query.key, Buffer.from(query.value), writeOptions(query, headers));
   }
 
-  @Get('get')
-  @RouteConfig(getting)
-  getByGet(@Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
-    return this.get(request, reply);
+  @Get('set')
+  @Endpoint({ summary: 'Write a key', role: 'writer', body: formWithValue, answer: Written })
+  @ApiWrite()
+  setByGet(
+    @Query({ schema: SetQuery }) query: SetQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Written> {
+    return this.setByPost(query, headers);
   }
 
   @Post('get')
-  @RouteConfig(getting)
-  async get(@Req() { fields }: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
-    void sendValue(reply, await this.kv.get(fields.required('key'), readOptions(fields)));
+  @Endpoint({ summary: 'Read a key', role: 'reader', body: formBody(), answer: storedValue })
+  @ApiRead()
+  async getByPost(
+    @Query({ schema: GetQuery }) query: GetQuery,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    sendValue(reply, query.key, await this.kv.get(query.key, query));
   }
 
-  @Get('remove')
-  @RouteConfig({ ...removing, changesState: true })
-  removeByGet(@Req() request: FastifyRequest): Promise<Removed> {
-    return this.remove(request);
-  }
-
-  @Delete('remove')
-  @RouteConfig(removing)
-  removeByDelete(@Req() request: FastifyRequest): Promise<Removed> {
-    return this.remove(request);
+  @Get('get')
+  @Endpoint({ summary: 'Read a key', role: 'reader', body: formBody(), answer: storedValue })
+  @ApiRead()
+  getByGet(
+    @Query({ schema: GetQuery }) query: GetQuery,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    return this.getByPost(query, reply);
   }
 
   @Post('remove')
-  @HttpCode(200)
-  @RouteConfig(removing)
-  remove(@Req() { fields, headers }: FastifyRequest): Promise<Removed> {
-    return this.kv.remove(fields.required('key'), writeOptions(fields, headers));
+  @Endpoint({ summary: 'Remove a key', role: 'writer', body: formBody(), answer: Removed })
+  @ApiWrite()
+  removeByPost(
+    @Query({ schema: RemoveQuery }) query: RemoveQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Removed> {
+    return this.kv.remove(query.key, writeOptions(query, headers));
+  }
+
+  @Get('remove')
+  @Endpoint({ summary: 'Remove a key', role: 'writer', body: formBody(), answer: Removed })
+  @ApiWrite()
+  removeByGet(
+    @Query({ schema: RemoveQuery }) query: RemoveQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Removed> {
+    return this.removeByPost(query, headers);
+  }
+
+  @Delete('remove')
+  @Endpoint({ summary: 'Remove a key', role: 'writer', body: formBody(), answer: Removed })
+  @ApiWrite()
+  removeByDelete(
+    @Query({ schema: RemoveQuery }) query: RemoveQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Removed> {
+    return this.removeByPost(query, headers);
   }
 }

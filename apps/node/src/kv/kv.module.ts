@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { FormsController } from './forms.controller.js';
-import { KeyRoutes } from './key-routes.js';
+import { KeyController } from './key.controller.js';
 import { type KvResult, KvService, KvStateMachine } from '@quorate/kv';
 import { TraceService } from '@quorate/observe';
 import { RaftService } from '@quorate/nest';
@@ -27,7 +27,8 @@ const service = {
 /** The REST interface of the store. */
 @Module({
   imports: [KvStateModule, TraceModule],
-  controllers: [KvController, FormsController],
-  providers: [service, KeyRoutes],
+  controllers: [KeyController, KvController, FormsController],
+  providers: [service],
+  exports: [KvService],
 })
 export class KvModule {}

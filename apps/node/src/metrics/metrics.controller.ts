@@ -1,8 +1,11 @@
-import { Controller, Get, Header, Inject } from '@nestjs/common';
+import { Controller, Get, Header, Inject, Query } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { NoQuery } from '@quorate/contract';
 import { KvStateMachine } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
+import { content, Endpoint } from '../http/endpoint.js';
 import { Certificates } from '../tls/certificates.js';
 import { certificateExposition } from './certificate-exposition.js';
 import { Exposition } from './exposition.js';
@@ -11,6 +14,7 @@ import { raftExposition } from './raft-exposition.js';
 import { RequestCounter } from './request-counter.js';
 import { VolumeSpace } from './volume-space.js';
 
+@ApiTags('node')
 @Controller()
 export class MetricsController {
   readonly #volume: VolumeSpace;
@@ -26,9 +30,14 @@ export class MetricsController {
   }
 
   @Get('metrics')
+  @Endpoint({
+    summary: 'Read the metrics for Prometheus',
+    role: 'reader',
+    answer: content('text/plain'),
+  })
   @Header('content-type', Exposition.contentType)
   @Header('cache-control', 'no-store')
-  async metrics(): Promise<string> {
+  async getMetrics(@Query({ schema: NoQuery }) _query: NoQuery): Promise<string> {
     const space = await this.#volume.read();
     const { node } = this.raft;
     return [

@@ -17,7 +17,6 @@ export class RequestCounter {
 
   constructor({ httpAdapter }: HttpAdapterHost) {
     const server = httpAdapter.getInstance<FastifyInstance>();
-    server.direct.onAnswer(({ url }, status) => this.#routeAt(url).counts[classOf(status)]++);
     // A hook for all routes would have to look up the route of each request, which takes longer than counting.
     server.addHook('onRoute', (route) => {
       const { count } = this.#routeAt(route.url);

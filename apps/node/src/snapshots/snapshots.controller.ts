@@ -1,16 +1,19 @@
 import { Readable } from 'node:stream';
-import { Controller, Get, HttpCode, Inject, Post, Req, Res } from '@nestjs/common';
-import type { SnapshotTaken } from '@quorate/contract';
+import { Controller, Get, Inject, Post, Query, Req, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { NoQuery, SnapshotTaken } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { SnapshotInfo } from '@quorate/raft';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
+import { content, Endpoint } from '../http/endpoint.js';
 import { withoutIdleTimeout } from '../http/idle-timeout.js';
 import { RaftService } from '@quorate/nest';
 import { savedAt } from '../volume.js';
 
 /** Takes snapshots of this node's state, and exports the latest one as a file. */
+@ApiTags('snapshots')
 @Controller('snapshot')
 export class SnapshotsController {
   constructor(
@@ -20,8 +23,16 @@ export class SnapshotsController {
 
   /** Answers once the snapshot is durable. */
   @Post()
-  @HttpCode(200)
-  async take(@Req() request: FastifyRequest): Promise<SnapshotTaken> {
+  @Endpoint({
+    summary: 'Take a snapshot',
+    role: 'operator',
+    answer: SnapshotTaken,
+    errors: [503, 504],
+  })
+  async takeSnapshot(
+    @Query({ schema: NoQuery }) _query: NoQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<SnapshotTaken> {
     const { index, term, bytes } = await withoutIdleTimeout(request, this.raft.node.snapshot());
     return { index, term, bytes };
   }
@@ -31,7 +42,21 @@ export class SnapshotsController {
    * anything. If an error occurs while the file is sent, the connection is closed, so that the client notices.
    */
   @Get()
-  async export(@Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
+  @Endpoint({
+    summary: "Download this node's latest snapshot",
+    role: 'reader',
+    answer: content('application/octet-stream', {
+      'Quorate-Index': 'Index of the last entry that it covers.',
+      'Quorate-Term': 'Term of that entry.',
+      'Last-Modified': 'When this node stored it.',
+    }),
+    errors: [503, 504],
+  })
+  async getSnapshot(
+    @Query({ schema: NoQuery }) _query: NoQuery,
+    @Req() request: FastifyRequest,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
     const isHead = request.method === 'HEAD';
     if (isHead && this.raft.node.status.snapshotIndex === 0) {
       throw new HttpError(404, errorBody('snapshot-not-found', 'This node has no snapshot yet.'));

@@ -1,145 +1,106 @@
-import { FaultRequest, MemberChanges, ProbeRequest } from '@quorate/contract';
-import { badRequest, errorBody, HttpError } from '@quorate/http';
 import {
-  byKind,
-  encodeKeyList,
-  queryOf,
-  rangeOf,
-  readOptions,
-  requestOptions,
-  sendValue,
-  urlOf,
-  writeOptions,
-} from '@quorate/kv';
+  FaultRequest,
+  KeysQuery,
+  LogQuery,
+  MemberChanges,
+  MemberList,
+  type NodeStatus,
+  ProbeRequest,
+  ReadQuery,
+  RemoveKeysQuery,
+  SnapshotTaken,
+  TransferQuery,
+  WriteKeyQuery,
+  WriteQuery,
+} from '@quorate/contract';
+import { errorBody, HttpError } from '@quorate/http';
+import { encodeKeyList, valueAnswer, writeOptions } from '@quorate/kv';
 import { logPage } from '@quorate/observe';
-import { RaftError } from '@quorate/raft';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
-import { AnswerWriter } from './answer-writer.js';
+import { bytesIn, json, jsonIn, queryIn } from './messages.js';
 import type { RunningNode } from './running-node.js';
 
-/** Only completes the paths of requests. */
-const base = 'http://node';
+/** The paths that end with a key or an id. */
+const pathWithName = /^(\/(?:kv|faults)\/)(.*)/;
 
-/** Answers what dashboards ask of a node, like its REST interface. */
+/** Passes the requests of a dashboard to the services of a node, in place of its controllers. */
 export class NodeRequests {
   /** @param nodeOf finds a running node by its id */
   constructor(private readonly nodeOf: (id: string) => RunningNode | null) {}
 
   /** @throws the errors of the library, and HttpError */
   async answer(node: RunningNode, request: ClusterRequest): Promise<ClusterAnswer> {
-    const { method } = request;
-    const { pathname, searchParams } = new URL(request.path, base);
-    const [, first = '', second = ''] = pathname.split('/');
-    if (first === 'kv') return this.answerKeys(node, request);
-    if (first === 'faults') return json(changeFaults(node, request, second));
-    switch (`${method} ${pathname}`) {
+    const { kv, membership, leadership, faults, raft } = node;
+    const { method, headers } = request;
+    const [path = ''] = request.path.split('?', 1);
+    const [, route = path, encoded = ''] = pathWithName.exec(path) ?? [];
+    const name = decodeURIComponent(encoded);
+    switch (`${method} ${route}`) {
+      case 'GET /kv/':
+        return valueAnswer(name, await kv.get(name, queryIn(request, ReadQuery)), request);
+      case 'PUT /kv/':
+      case 'POST /kv/':
+        return json(
+          await kv.set(name, bytesIn(request), writeOptions(queryIn(request, WriteQuery), headers)),
+        );
+      case 'DELETE /kv/':
+        return json(await kv.remove(name, writeOptions(queryIn(request, WriteQuery), headers)));
+      case 'GET /kv': {
+        const { key, ...query } = queryIn(request, KeysQuery);
+        if (key !== undefined) return valueAnswer(key, await kv.get(key, query), request);
+        const found = await kv.find(query);
+        return 'more' in found ? { ...json(null), body: encodeKeyList(found) } : json(found);
+      }
+      case 'PUT /kv':
+      case 'POST /kv': {
+        const query = queryIn(request, WriteKeyQuery);
+        return json(await kv.set(query.key, bytesIn(request), writeOptions(query, headers)));
+      }
+      case 'DELETE /kv': {
+        const query = queryIn(request, RemoveKeysQuery);
+        return json(await kv.removeSelected(query, writeOptions(query, headers)));
+      }
       case 'HEAD /health/live':
+      case 'GET /health/live':
         return json({ status: 'ok' });
-      case 'GET /log':
-        return json(logPage(node.raft, numbersIn(searchParams)));
-      case 'POST /members/changes': {
-        const { changes, ...condition } = MemberChanges.parse(bodyOf(request));
-        const { index, term } = await node.raft.membership.change(byKind(changes), condition);
-        return json({ index, term });
-      }
-      case 'POST /probe': {
-        const { address } = ProbeRequest.parse(bodyOf(request));
-        const found = await node.raft.membership.probe(address);
-        const { nodeId: id, clusterId, incarnation, attributes } = found;
-        return json({ id, clusterId, incarnation, url: urlOf(attributes) });
-      }
-      case 'POST /bootstrap':
-        await node.raft.bootstrap();
+      case 'GET /status':
         return json(node.status);
+      case 'GET /log':
+        return json(logPage(raft, queryIn(request, LogQuery)));
+      case 'GET /members':
+        return json(MemberList.parse(node.status));
+      case 'POST /members/changes':
+        return json(
+          await membership.change(jsonIn(request, MemberChanges), queryIn(request, WriteQuery)),
+        );
+      case 'POST /probe':
+        return json(await membership.probe(jsonIn(request, ProbeRequest)));
+      case 'POST /bootstrap':
+        return json(await leadership.bootstrap());
       case 'POST /leadership/transfer':
-        return this.transfer(node, searchParams.get('to') ?? undefined);
+        return json(await this.transfer(node, queryIn(request, TransferQuery)));
       case 'POST /election':
-        return json({ term: await node.raft.campaign() });
-      case 'POST /snapshot': {
-        const { index, term, bytes } = await node.raft.snapshot();
-        return json({ index, term, bytes });
-      }
+        return json(await leadership.elect(), 202);
+      case 'POST /snapshot':
+        return json(SnapshotTaken.parse(await raft.snapshot()));
+      case 'GET /faults':
+        return json(faults.list());
+      case 'POST /faults':
+        return json(faults.inject(jsonIn(request, FaultRequest)));
+      case 'DELETE /faults':
+        return json(faults.healAll());
+      case 'DELETE /faults/':
+        return json(faults.heal(name));
       default:
-        throw new HttpError(404, errorBody('not-found', `${method} ${pathname} does not exist.`));
+        throw new HttpError(404, errorBody('not-found', `${method} ${path} does not exist.`));
     }
   }
 
-  /** Only the leader can transfer its leadership, so another node passes the request on. */
-  private async transfer(node: RunningNode, to: string | undefined): Promise<ClusterAnswer> {
-    try {
-      await node.raft.transferLeadership(to);
-      return json(node.status);
-    } catch (error) {
-      const leader =
-        error instanceof RaftError && error.code === 'not-leader' ? error.leader : null;
-      const other = leader && this.nodeOf(leader.id);
-      if (other === null || other === node) throw error;
-      await other.raft.transferLeadership(to);
-      return json(other.status);
-    }
+  private transfer({ leadership }: RunningNode, query: TransferQuery): Promise<NodeStatus> {
+    return leadership.transfer(query, (refusal) => {
+      const leader = refusal.leader && this.nodeOf(refusal.leader.id);
+      if (leader === null) throw refusal;
+      return this.transfer(leader, { ...query, forward: false });
+    });
   }
-
-  private async answerKeys({ kv }: RunningNode, request: ClusterRequest): Promise<ClusterAnswer> {
-    const { method, headers, body } = request;
-    const { pathname, searchParams } = new URL(request.path, base);
-    const parameters = {
-      isEmpty: searchParams.size === 0,
-      get: (name: string) => searchParams.get(name) ?? undefined,
-    };
-    const inPath = pathname.startsWith('/kv/') ? decodeURIComponent(pathname.slice(4)) : undefined;
-    const key = inPath ?? parameters.get('key');
-    if (method === 'GET') {
-      const options = readOptions(parameters);
-      if (key !== undefined) {
-        return sendValue(new AnswerWriter(request), await kv.get(key, options)).answer;
-      }
-      const range = rangeOf(parameters);
-      const query = queryOf(parameters);
-      switch (query.type) {
-        case 'list':
-          return { ...json(null), body: encodeKeyList(await kv.list(range, options)) };
-        case 'count':
-          return json(await kv.count(range.prefix, options));
-        case 'search':
-          return json(await kv.search(range, query.text, options));
-        case 'tree':
-          return json(await kv.tree(range, query.delimiter, options));
-      }
-    }
-    const options = { ...writeOptions(parameters, headers), ...requestOptions(parameters) };
-    if (method === 'DELETE') {
-      return json(
-        key === undefined
-          ? await kv.removePrefix(parameters.get('prefix') ?? '', options)
-          : await kv.remove(key, options),
-      );
-    }
-    if (key === undefined) throw badRequest("The parameter 'key' is missing.");
-    const value = typeof body === 'string' ? Buffer.from(body) : (body ?? new Uint8Array(0));
-    return json(await kv.set(key, value, options));
-  }
-}
-
-export function json(value: unknown, status = 200): ClusterAnswer {
-  return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(value) };
-}
-
-function changeFaults({ faults }: RunningNode, request: ClusterRequest, id: string): unknown {
-  if (request.method === 'POST') return faults.inject(FaultRequest.parse(bodyOf(request)));
-  if (request.method === 'DELETE') {
-    if (id === '') faults.healAll();
-    else if (!faults.heal(decodeURIComponent(id))) {
-      const message = `This node has no active fault '${id}'. It was healed, or it has expired.`;
-      throw new HttpError(404, errorBody('fault-not-found', message));
-    }
-  }
-  return { faults: faults.list() };
-}
-
-function bodyOf({ body }: ClusterRequest): unknown {
-  return JSON.parse(typeof body === 'string' ? body : '{}');
-}
-
-export function numbersIn(parameters: URLSearchParams): Record<string, number> {
-  return Object.fromEntries([...parameters].map(([name, value]) => [name, Number(value)]));
 }

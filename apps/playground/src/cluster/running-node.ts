@@ -1,12 +1,7 @@
+import { FaultsService, LeadershipService, MembershipService } from '@quorate/admin';
 import { KvService, type KvResult, KvStateMachine } from '@quorate/kv';
 import { nodeStatus, TraceService } from '@quorate/observe';
-import {
-  type Clock,
-  type Faults,
-  faultyTransport,
-  type InitialMember,
-  RaftNode,
-} from '@quorate/raft';
+import { type Clock, faultyTransport, type InitialMember, RaftNode } from '@quorate/raft';
 import {
   type CoreOptions,
   FileLog,
@@ -53,7 +48,9 @@ export interface NodeParts {
 export interface RunningNode extends WatchedNode {
   readonly raft: RaftNode<KvResult>;
   readonly kv: KvService;
-  readonly faults: Faults;
+  readonly membership: MembershipService;
+  readonly leadership: LeadershipService;
+  readonly faults: FaultsService;
   readonly transport: NetworkTransport;
 }
 
@@ -88,16 +85,19 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
   const trace = new TraceService({ node: raft }, run);
   const kv = new KvService({ node: raft }, store, trace, raft.status.timing);
   const { faults } = faulty;
+  const status = () => nodeStatus(raft.status, store.size, faults.list());
   return {
     run,
     raft,
     store,
     kv,
     trace,
-    faults,
+    membership: new MembershipService({ node: raft }),
+    leadership: new LeadershipService({ node: raft }, status),
+    faults: new FaultsService(id, faults),
     transport,
     get status() {
-      return nodeStatus(raft.status, store.size, faults.list());
+      return status();
     },
   };
 }

@@ -2,7 +2,7 @@ import { errorBody, HttpError } from '@quorate/http';
 import { raftHttpError, storageHttpError } from '@quorate/kv';
 import { RaftError, StorageError } from '@quorate/raft';
 import type { ClusterAnswer, ClusterRequest, FromWorker } from '../protocol.js';
-import { json } from './node-requests.js';
+import { json } from './messages.js';
 import { NodeSocket } from './node-socket.js';
 import type { Run, WatchedMachine } from './run.js';
 import { supervisorInfo } from './supervisor-requests.js';

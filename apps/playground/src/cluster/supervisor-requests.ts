@@ -5,7 +5,7 @@ import { version } from '../../package.json';
 import { type ClusterAnswer, type ClusterRequest, startTime } from '../protocol.js';
 import type { Machine } from './machine.js';
 import { isMachineAct, machineActs } from './machine-acts.js';
-import { json } from './node-requests.js';
+import { json } from './messages.js';
 import type { Simulation } from './simulation.js';
 
 const maxMachines = 9;

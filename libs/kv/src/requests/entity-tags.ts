@@ -44,6 +44,12 @@ export function preconditionOf(headers: RequestHeaders): Condition | Preconditio
     (noneMatch === undefined || !matches(noneMatch, found, true));
 }
 
+/** Whether a read has no `If-Match`, or one that contains the current tag. */
+export function isExpected(headers: RequestHeaders, index: number): boolean {
+  const tags = tagsIn(headers, 'if-match');
+  return tags === undefined || matches(tags, index, false);
+}
+
 /** Whether `If-None-Match` of a read contains the current tag, so that the answer is 304. */
 export function isKnown(headers: RequestHeaders, index: number): boolean {
   const tags = tagsIn(headers, 'if-none-match');

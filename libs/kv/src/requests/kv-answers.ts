@@ -1,42 +1,48 @@
 import { isUtf8 } from '../platform.js';
 import type { ConditionFailed, ErrorBody, KeyList, KeyValue } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
-import { etagOf, isKnown, type RequestHeaders } from './entity-tags.js';
+import { etagOf, isExpected, isKnown, type RequestHeaders } from './entity-tags.js';
 import { MAX_PAGE_BYTES, type Page } from '../store/queries/list-keys.js';
 import { bytesOf } from '../store/stored-bytes.js';
 import type { StoredKey, StoredValue } from '../store/stored-keys.js';
 
-/** The response that is sent. A reply of Fastify has these members. */
-export interface Reply<Self> {
-  readonly request: { readonly method: string; readonly headers: RequestHeaders };
-  code(status: number): Self;
-  header(name: string, value: string | number): Self;
-  send(body?: string | Buffer): Self;
+/** An answer that is not JSON. */
+export interface ValueAnswer {
+  readonly status: number;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | Buffer | null;
 }
 
 /**
- * Sends the bytes of a value, with its entry and version in headers. The content type is plain text or binary, so
- * that a browser shows the value but never runs it.
+ * The bytes of a value, with its entry and version in headers. The content type is plain text or binary, so that a
+ * browser shows the value but never runs it.
+ * @throws HttpError 412 if the value is not one that `If-Match` names
  */
-export function sendValue<Self extends Reply<Self>>(reply: Self, stored: StoredValue): Self {
-  const { value, index, createdIndex, version } = stored;
-  const { method, headers } = reply.request;
+export function valueAnswer(
+  key: string,
+  { value, index, createdIndex, version }: StoredValue,
+  { method, headers }: { readonly method: string; readonly headers: RequestHeaders },
+): ValueAnswer {
+  if (!isExpected(headers, index)) throw conditionFailed(key, index);
+  const etag = etagOf(index);
   if (method !== 'POST' && isKnown(headers, index)) {
-    return reply.code(304).header('cache-control', 'no-store').header('etag', etagOf(index)).send();
+    return { status: 304, headers: { 'cache-control': 'no-store', etag }, body: null };
   }
   const isText = typeof value === 'string' || isUtf8(value);
-  return (
-    reply
-      .header('content-type', isText ? 'text/plain; charset=utf-8' : 'application/octet-stream')
-      .header('x-content-type-options', 'nosniff')
-      .header('cache-control', 'no-store')
-      .header('etag', etagOf(index))
-      .header('quorate-index', index)
-      .header('quorate-created-index', createdIndex)
-      .header('quorate-version', version)
-      // Node.js sends the headers and a string together, with one write.
-      .send(typeof value === 'string' ? value : bytesOf(value))
-  );
+  return {
+    status: 200,
+    headers: {
+      'content-type': isText ? 'text/plain; charset=utf-8' : 'application/octet-stream',
+      'x-content-type-options': 'nosniff',
+      'cache-control': 'no-store',
+      etag,
+      'quorate-index': String(index),
+      'quorate-created-index': String(createdIndex),
+      'quorate-version': String(version),
+    },
+    // Node.js sends the headers and a string together, with one write.
+    body: typeof value === 'string' ? value : bytesOf(value),
+  };
 }
 
 /** The answer 412, with the index that the client needs for its next attempt. */

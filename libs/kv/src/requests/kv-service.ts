@@ -2,11 +2,13 @@ import {
   type Consistency,
   type KeyCount,
   type KeySearch,
+  type KeysQuery,
   type KeyTree,
   maxKeyBytes,
   maxValueBytes,
   type PrefixRemoved,
   type Removed,
+  type RemoveKeysQuery,
   type Written,
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
@@ -22,13 +24,15 @@ import {
   type PrefixCleared,
 } from '../store/kv-state-machine.js';
 import { countKeys } from '../store/queries/count-keys.js';
-import { listKeys, type Page, type Range } from '../store/queries/list-keys.js';
+import { listKeys, type Page } from '../store/queries/list-keys.js';
 import { listTree } from '../store/queries/list-tree.js';
 import { searchKeys } from '../store/queries/search-keys.js';
 import type { StoredValue } from '../store/stored-keys.js';
 
 /** Maximum number of keys that one log entry removes, so that applying it does not block a node for long. */
 const MAX_REMOVED = 1000;
+/** Default for `limit`. */
+const DEFAULT_PAGE = 100;
 /** Default for `maxStaleMs`. */
 const DEFAULT_STALE_MS = 1000;
 /** Maximum number of attempts for a write whose key must be read first. */
@@ -87,8 +91,16 @@ export class KvService {
     return { index, term, existed: result.existed };
   }
 
+  /** Removes one key, or the first keys with a prefix. */
+  removeSelected(
+    { key, prefix = '' }: RemoveKeysQuery,
+    options: WriteOptions,
+  ): Promise<Removed | PrefixRemoved> {
+    return key === undefined ? this.removePrefix(prefix, options) : this.remove(key, options);
+  }
+
   /** Removes the first keys with a prefix, at most MAX_REMOVED. */
-  async removePrefix(prefix: string, options: WriteOptions): Promise<PrefixRemoved> {
+  private async removePrefix(prefix: string, options: WriteOptions): Promise<PrefixRemoved> {
     checkLength('prefix', prefix);
     if (options.condition !== undefined) throw badRequest('A condition needs a single key.');
     const command: KvCommand = { type: 'remove-prefix', prefix, limit: MAX_REMOVED };
@@ -106,20 +118,20 @@ export class KvService {
     return stored;
   }
 
-  list(range: Range, options: ReadOptions): Promise<Page> {
-    return this.read(() => listKeys(this.machine.keys, range), options);
-  }
-
-  tree(range: Range, delimiter: string, options: ReadOptions): Promise<KeyTree> {
-    return this.read(() => listTree(this.machine.keys, range, delimiter), options);
-  }
-
-  search(range: Range, text: string, options: ReadOptions): Promise<KeySearch> {
-    return this.read(() => searchKeys(this.machine.keys, range, text), options);
+  /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
+  find(query: KeysQuery): Promise<Page | KeyTree | KeySearch | KeyCount> {
+    const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter, contains } = query;
+    if (query.count === true) return this.count(prefix, query);
+    const range = { prefix, after, limit };
+    return this.read(() => {
+      const { keys } = this.machine;
+      if (delimiter !== undefined) return listTree(keys, range, delimiter);
+      return contains === undefined ? listKeys(keys, range) : searchKeys(keys, range, contains);
+    }, query);
   }
 
   /** Counts the keys that exist when the count starts, even if keys change meanwhile. */
-  async count(prefix: string, options: ReadOptions): Promise<KeyCount> {
+  private async count(prefix: string, options: ReadOptions): Promise<KeyCount> {
     const snapshot = await this.read(() => this.machine.keys.clone(), options);
     return { keys: await countKeys(snapshot, prefix) };
   }

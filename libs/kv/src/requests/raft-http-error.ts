@@ -44,9 +44,9 @@ export function raftHttpError(error: RaftError): HttpError {
   return new HttpError(statuses[code], body, { cause: error });
 }
 
-/** The HTTP response for an error of this node's disk. */
+/** The HTTP response for an error of this node's disk. A write that has failed may still have reached the disk. */
 export function storageHttpError(error: StorageError): HttpError {
-  const body = errorBody('storage-fault', error.message, { retryable: true });
+  const body = errorBody('storage-fault', error.message, { outcome: 'unknown', retryable: true });
   return new HttpError(statuses['storage-fault'], body, { cause: error });
 }
 

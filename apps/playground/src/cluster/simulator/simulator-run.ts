@@ -1,3 +1,4 @@
+import { LogQuery } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { logPage } from '@quorate/observe';
 import { type Job, runJob } from '@quorate/raft-sim/job';
@@ -10,7 +11,7 @@ import {
   type Spectator,
 } from '@quorate/raft-sim/parts';
 import { type ClusterAnswer, type ClusterRequest, type SafetyViolation } from '../../protocol.js';
-import { json, numbersIn } from '../node-requests.js';
+import { json, queryIn } from '../messages.js';
 import type { Run } from '../run.js';
 import { PacedTimeline } from './paced-timeline.js';
 import { SimulatedMachine } from './simulated-machine.js';
@@ -54,13 +55,14 @@ export class SimulatorRun implements Run, Spectator {
     return this.timeline.paceTo(time);
   }
 
-  answer({ node, method, path }: ClusterRequest): Promise<ClusterAnswer | null> {
-    const { pathname, searchParams } = new URL(path, 'http://node');
+  answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
+    const { node, method, path } = request;
+    const { pathname } = new URL(path, 'http://node');
     const raft = this.machines.find(({ id }) => id === node)?.node?.raft;
     if (node !== null && raft === undefined) return Promise.resolve(null);
     if (method === 'HEAD') return Promise.resolve(json(null));
     if (method === 'GET' && pathname === '/log' && raft !== undefined) {
-      return Promise.resolve(json(logPage(raft, numbersIn(searchParams))));
+      return Promise.resolve(json(logPage(raft, queryIn(request, LogQuery))));
     }
     const message =
       'This is a run of the simulator. You can watch it, but not change it. Start a new cluster for that.';

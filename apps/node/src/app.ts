@@ -1,0 +1,54 @@
+import { StandardSchemaValidationPipe } from '@nestjs/common';
+import { NestFactory, Reflector } from '@nestjs/core';
+import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { invalidRequest, OriginGuard } from '@quorate/http';
+import { AccessGuard } from './access/access.guard.js';
+import { Tokens } from './access/tokens.js';
+import { AppModule } from './app.module.js';
+import type { Config } from './config/config.js';
+import { GuardedIoAdapter } from './gateway/guarded-io-adapter.js';
+import { createAdapter } from './http/adapter.js';
+import { AllowedMethods } from './http/allowed-methods.js';
+import { ErrorFilter } from './http/error-filter.js';
+import type { Log } from './log/log.js';
+import { NestLogger } from './log/nest-logger.js';
+import { ApiDocument } from './openapi/api-document.js';
+import { Certificates } from './tls/certificates.js';
+
+/**
+ * Creates the application of a node, with the guard, pipe and filter that every request passes.
+ * @param ended stops following the files with tokens and certificates
+ */
+export async function createApp(
+  config: Config,
+  log: Log,
+  ended: AbortSignal,
+): Promise<NestFastifyApplication> {
+  const certificates = new Certificates(config, log, ended);
+  const tokens = config.tokensFile === null ? null : new Tokens(config.tokensFile, log, ended);
+  const origins = new OriginGuard({
+    hosts: [config.http.host, config.http.advertise, ...config.allowedHosts],
+    hostsSetting: 'QUORATE_ALLOWED_HOSTS',
+    https: config.https !== null,
+    origins: config.allowedOrigins,
+  });
+  const app = await NestFactory.create<NestFastifyApplication>(
+    AppModule.forRoot(config, log, certificates),
+    createAdapter(origins, certificates.https),
+    {
+      logger: new NestLogger(log),
+      abortOnError: false,
+      bodyParser: false,
+      // Idle connections and connected dashboards must not delay a stop.
+      forceCloseConnections: true,
+    },
+  );
+  app.useGlobalGuards(
+    new AccessGuard(app.get(Reflector), origins, tokens, app.get(AllowedMethods)),
+  );
+  app.useGlobalPipes(new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }));
+  app.useGlobalFilters(new ErrorFilter(log));
+  app.useWebSocketAdapter(new GuardedIoAdapter(app, origins, tokens));
+  app.get(ApiDocument).describe(app);
+  return app;
+}

@@ -1,0 +1,34 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { MembershipService } from '@quorate/admin';
+import type { JoinQuery, MemberChange, Written } from '@quorate/contract';
+import { badRequest } from '@quorate/http';
+import { RaftService } from '@quorate/nest';
+import { RaftError } from '@quorate/raft';
+import { addressOf, isHost } from '../config/address.js';
+import type { Config } from '../config/config.js';
+import { CONFIG } from '../config/config.module.js';
+
+@Injectable()
+export class JoinService {
+  constructor(
+    @Inject(RaftService) private readonly raft: RaftService,
+    private readonly membership: MembershipService,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  /** Adds a member. A node without a cluster first creates one, but only if the new member can be reached. */
+  async join(query: JoinQuery): Promise<Written> {
+    const { nodeId: id, host = this.config.raft.advertise, raftPort, learner } = query;
+    if (!isHost(host)) throw badRequest(`host='${host}' is not a host name or IP address.`);
+    const changes: MemberChange[] = [
+      { type: 'add', id, address: addressOf(host, raftPort), learner },
+    ];
+    try {
+      return await this.membership.change({ changes }, query);
+    } catch (error) {
+      if (!(error instanceof RaftError && error.code === 'not-bootstrapped')) throw error;
+    }
+    await this.raft.bootstrapIfBlank();
+    return this.membership.change({ changes }, query);
+  }
+}

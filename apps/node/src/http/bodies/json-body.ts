@@ -1,0 +1,26 @@
+import { type NestInterceptor, UseInterceptors } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { parseJson } from './json.js';
+import { mediaType, readBody, unsupportedType } from './raw-body.js';
+
+interface JsonLimits {
+  /** Default 64 KiB. */
+  readonly maxBytes?: number;
+  /** Of all objects and lists together. Default 1000. */
+  readonly maxValues?: number;
+}
+
+/** Reads the JSON for `@Body({ schema })`. */
+export function jsonBody({ maxBytes, maxValues }: JsonLimits = {}): MethodDecorator {
+  return UseInterceptors({
+    async intercept(context, next) {
+      const request = context.switchToHttp().getRequest<FastifyRequest>();
+      const bytes = await readBody(request, maxBytes);
+      if (mediaType(request) !== 'application/json') {
+        throw unsupportedType('Send the request as application/json.');
+      }
+      request.body = parseJson(bytes, maxValues);
+      return next.handle();
+    },
+  } satisfies NestInterceptor);
+}

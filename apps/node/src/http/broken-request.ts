@@ -1,0 +1,28 @@
+import { STATUS_CODES } from 'node:http';
+import { badRequest, errorBody, HttpError } from '@quorate/http';
+
+/** The whole answer to a request that is not valid HTTP or did not arrive in time. No controller receives it. */
+export function answerToBroken({ code }: NodeJS.ErrnoException): string {
+  const { status, body } = brokenRequest(code);
+  const json = JSON.stringify(body);
+  return (
+    `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\nconnection: close\r\n` +
+    `content-type: application/json\r\ncontent-length: ${Buffer.byteLength(json)}\r\n\r\n${json}`
+  );
+}
+
+function brokenRequest(code: string | undefined): HttpError {
+  switch (code) {
+    case 'HPE_HEADER_OVERFLOW':
+      return new HttpError(431, errorBody('header-too-large', 'The header is too long.'));
+    case 'ERR_HTTP_REQUEST_TIMEOUT': {
+      const message =
+        'The request did not arrive completely in time. Nothing was changed. Send it again.';
+      return new HttpError(408, errorBody('request-timeout', message, { retryable: true }));
+    }
+    case 'HPE_INVALID_URL':
+      return badRequest('The URL has a character that must be percent-encoded.');
+    default:
+      return badRequest('The request is not valid HTTP/1.1.');
+  }
+}

@@ -1,0 +1,18 @@
+import { All, Controller, Req } from '@nestjs/common';
+import { ApiExcludeController } from '@nestjs/swagger';
+import type { FastifyRequest } from 'fastify';
+import { NeedsRole } from '../access/roles.js';
+import { AllowedMethods, anyPath } from './allowed-methods.js';
+
+/** Answers a wrong path or method. The handler that NestJS has for them would not ask the guard. */
+@ApiExcludeController()
+@Controller()
+export class NoRouteController {
+  constructor(private readonly methods: AllowedMethods) {}
+
+  @All(anyPath)
+  @NeedsRole('reader')
+  refuse(@Req() request: FastifyRequest): never {
+    throw this.methods.refusal(request);
+  }
+}

@@ -1,0 +1,75 @@
+import { applyDecorators } from '@nestjs/common';
+import { ApiHeaders, ApiResponse, getSchemaPath } from '@nestjs/swagger';
+import { ApiErrors, clusterErrors } from '../http/api-errors.js';
+import { describeHeaders } from '../http/endpoint.js';
+
+// What the routes of keys have in common in the OpenAPI document.
+
+const conditions = [
+  { name: 'If-Match', description: 'The key must have one of these ETags. `*`: it must exist.' },
+  {
+    name: 'If-None-Match',
+    description: 'The key must have none of these ETags. `*`: it must not exist.',
+  },
+];
+
+/** The headers and errors of a read. */
+export function ApiRead(): MethodDecorator {
+  return applyDecorators(
+    ApiHeaders(conditions),
+    ApiResponse({ status: 304, description: 'The key has the ETag in `If-None-Match`.' }),
+    ApiErrors(404, 412, 413, ...clusterErrors),
+  );
+}
+
+/** The headers and errors of a write. */
+export function ApiWrite(): MethodDecorator {
+  return applyDecorators(
+    ApiHeaders([
+      ...conditions,
+      {
+        name: 'Idempotency-Key',
+        description: '1 to 255 bytes. A write that is repeated with it happens once.',
+      },
+      {
+        name: 'Quorate-Trace',
+        description: "1 to 64 characters: the name of the write in the dashboard's trace.",
+      },
+    ]),
+    ApiErrors(412, 413, 422, ...clusterErrors),
+  );
+}
+
+/** Generated clients use the first type, so it is the one that fits every value. */
+const valueContent = {
+  'application/octet-stream': { schema: { type: 'string', format: 'binary' } },
+  'text/plain': { schema: { type: 'string' } },
+};
+
+export const storedValue = ApiResponse({
+  status: 200,
+  description: 'The value as it was sent. It is `text/plain` if it is valid UTF-8.',
+  content: valueContent,
+  headers: describeHeaders({
+    ETag: '`Quorate-Index` in quotes.',
+    'Quorate-Index': 'Index of the entry that last wrote the key.',
+    'Quorate-Created-Index': 'Index of the entry that created the key.',
+    'Quorate-Version': 'Number of writes since the key was created, that one included.',
+  }),
+});
+
+export const keysOrValue = ApiResponse({
+  status: 200,
+  description:
+    'A `KeyList`; with `delimiter` a `KeyTree`, with `contains` a `KeySearch`, with `count` a `KeyCount`, with `key` the value.',
+  content: {
+    'application/json': {
+      schema: {
+        anyOf: ['KeyList', 'KeyTree', 'KeySearch', 'KeyCount'].map((name) => ({
+          $ref: getSchemaPath(name),
+        })),
+      },
+    },
+    ...valueContent,
+  },
+});

@@ -1,0 +1,67 @@
+import { Controller, Delete, Get, Headers, Param, Post, Put, Query, Res } from '@nestjs/common';
+import { ApiParam, ApiTags } from '@nestjs/swagger';
+import { ReadQuery, Removed, WriteQuery, Written } from '@quorate/contract';
+import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import type { FastifyReply } from 'fastify';
+import { Endpoint } from '../http/endpoint.js';
+import { ApiRead, ApiWrite, storedValue } from './descriptions.js';
+import { sendValue, Value, valueBody } from './value.js';
+
+/** One key. `*` is everything after `/kv/`, decoded. */
+@ApiTags('keys')
+@ApiParam({ name: '*', description: '1 to 1024 bytes of UTF-8. It can contain slashes.' })
+@Controller('kv')
+export class KeyController {
+  constructor(private readonly kv: KvService) {}
+
+  @Get('*')
+  @Endpoint({ summary: 'Read a key', role: 'reader', answer: storedValue })
+  @ApiRead()
+  async getKey(
+    @Param('*') key: string,
+    @Query({ schema: ReadQuery }) query: ReadQuery,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    sendValue(reply, key, await this.kv.get(key, query));
+  }
+
+  @Put('*')
+  @Endpoint({ summary: 'Write a key', role: 'writer', body: valueBody, answer: Written })
+  @ApiWrite()
+  setKey(
+    @Param('*') key: string,
+    @Value() value: Uint8Array,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Written> {
+    return this.kv.set(key, value, writeOptions(query, headers));
+  }
+
+  @Post('*')
+  @Endpoint({
+    summary: 'Write a key with curl -d',
+    role: 'writer',
+    body: valueBody,
+    answer: Written,
+  })
+  @ApiWrite()
+  setKeyByPost(
+    @Param('*') key: string,
+    @Value() value: Uint8Array,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Written> {
+    return this.setKey(key, value, query, headers);
+  }
+
+  @Delete('*')
+  @Endpoint({ summary: 'Remove a key', role: 'writer', answer: Removed })
+  @ApiWrite()
+  removeKey(
+    @Param('*') key: string,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Removed> {
+    return this.kv.remove(key, writeOptions(query, headers));
+  }
+}

@@ -1,0 +1,35 @@
+import { applyDecorators, createParamDecorator } from '@nestjs/common';
+import { ApiBody, ApiConsumes } from '@nestjs/swagger';
+import { maxValueBytes } from '@quorate/contract';
+import { type StoredValue, valueAnswer } from '@quorate/kv';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { mediaType, readBody, unsupportedType } from '../http/bodies/raw-body.js';
+
+/** Describes the body that `@Value()` reads. */
+export const valueBody = applyDecorators(
+  ApiConsumes('application/octet-stream', 'text/plain'),
+  ApiBody({
+    description: 'The value: up to 1 MiB, stored as it is sent.',
+    required: false,
+    schema: { type: 'string', format: 'binary' },
+  }),
+);
+
+/** The body as it was sent, whatever its content type. */
+export const Value = createParamDecorator(async (_data, context): Promise<Uint8Array> => {
+  const request = context.switchToHttp().getRequest<FastifyRequest>();
+  const value = await readBody(request, maxValueBytes);
+  if (!mediaType(request).startsWith('multipart/')) return value;
+  throw unsupportedType(
+    'The body is a multipart form, which would be stored with its boundaries and headers. Nothing was changed. ' +
+      'Send only the value, for example with curl --data-binary @file.',
+  );
+});
+
+export function sendValue(reply: FastifyReply, key: string, stored: StoredValue): void {
+  const { status, headers, body } = valueAnswer(key, stored, reply.request);
+  void reply
+    .code(status)
+    .headers(headers)
+    .send(body ?? undefined);
+}

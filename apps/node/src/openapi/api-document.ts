@@ -1,0 +1,45 @@
+import { type INestApplication, Injectable } from '@nestjs/common';
+import { DocumentBuilder, type OpenAPIObject, SwaggerModule } from '@nestjs/swagger';
+import { readVersion } from '../version.js';
+import { convertSchema } from './convert-schema.js';
+
+const description =
+  'A replicated key-value store. Every node takes every request: a follower passes on what only the leader can do. ' +
+  'In an error, `outcome` says whether the change may have been applied. Only a node with `QUORATE_TOKENS_FILE` needs a token.';
+
+/** The OpenAPI document, made from the controllers. It is made at its first use, so that it does not delay the start. */
+@Injectable()
+export class ApiDocument {
+  #app: INestApplication | null = null;
+  #document: OpenAPIObject | null = null;
+
+  describe(app: INestApplication): void {
+    this.#app = app;
+  }
+
+  get document(): OpenAPIObject {
+    if (this.#app === null) throw new Error('There is no application to describe yet.');
+    return (this.#document ??= createDocument(this.#app));
+  }
+}
+
+function createDocument(app: INestApplication): OpenAPIObject {
+  const head = new DocumentBuilder()
+    .setTitle('Quorate')
+    .setDescription(description)
+    .setVersion(readVersion().version)
+    .addServer('.', 'this node')
+    .addBearerAuth({ type: 'http', bearerFormat: 'token' })
+    .addTag('keys')
+    .addTag('short forms', 'They also take their parameters in a form or in JSON.')
+    .build();
+  const document = SwaggerModule.createDocument(app, head, {
+    operationIdFactory: (_controller, method) => method,
+    standardSchemaConverter: convertSchema,
+  });
+  // The router's wildcard cannot have a name.
+  const named = JSON.stringify(document)
+    .replace('"/kv/{path}"', '"/kv/{key}"')
+    .replaceAll('"name":"*"', '"name":"key"');
+  return JSON.parse(named) as OpenAPIObject;
+}

@@ -1,0 +1,3 @@
+export { FaultsService } from './faults-service.js';
+export { LeadershipService } from './leadership-service.js';
+export { MembershipService } from './membership-service.js';

@@ -1,0 +1,135 @@
+import type { z } from 'zod';
+import { oneOf, parameters, text, trueOrFalse, wholeNumber } from './parameters.js';
+import { Consistency, maxKeyBytes, nodeIdPattern } from './requests.js';
+
+// The parameters of a node's routes.
+
+/** Every route accepts `forward`, so that a client can add it to all its requests. */
+const local = { forward: text().exactOptional().describe('Has no effect on this route.') };
+
+const forwarded = {
+  forward: trueOrFalse()
+    .default(true)
+    .describe(
+      'With false, a follower answers 421 instead of passing the request on to the leader.',
+    ),
+};
+
+const reading = {
+  consistency: oneOf(Consistency.options)
+    .default('linearizable')
+    .describe('How fresh the answer is. `linearizable` sees every write that was answered before.'),
+  maxStaleMs: wholeNumber(1)
+    .exactOptional()
+    .describe('For `bounded`: the maximum age of the answer. Default 1000.'),
+  minIndex: wholeNumber(0)
+    .exactOptional()
+    .describe('Waits until this node has applied the write with this index.'),
+  ...forwarded,
+};
+
+const key = text().describe(`One key: 1 to ${maxKeyBytes} bytes of UTF-8.`);
+const prefix = text().exactOptional().describe('Selects the keys that begin with this text.');
+
+/** Of a route that this node answers by itself. */
+export const NoQuery = parameters(local);
+export type NoQuery = z.infer<typeof NoQuery>;
+
+/** Of a route that needs the leader. */
+export const WriteQuery = parameters(forwarded);
+export type WriteQuery = z.infer<typeof WriteQuery>;
+
+/** `GET /kv/{key}` */
+export const ReadQuery = parameters(reading);
+export type ReadQuery = z.infer<typeof ReadQuery>;
+
+/** `PUT /kv` */
+export const WriteKeyQuery = parameters({ key, ...forwarded });
+export type WriteKeyQuery = z.infer<typeof WriteKeyQuery>;
+
+const listing = {
+  prefix,
+  after: text().exactOptional().describe('`next` of the previous page.'),
+  limit: wholeNumber(1, 1000).exactOptional().describe('Maximum number of items. Default 100.'),
+  delimiter: text('is empty').min(1).exactOptional().describe('Groups the keys like folders.'),
+  contains: text().exactOptional().describe('Searches for the keys that contain this text.'),
+  count: trueOrFalse().exactOptional().describe('Returns only the number of keys.'),
+};
+
+/** `GET /kv` */
+export const KeysQuery = parameters({ key: key.exactOptional(), ...listing, ...reading })
+  .superRefine(keyWithout(Object.keys(listing)))
+  .refine(
+    ({ delimiter, contains, count }) =>
+      [delimiter !== undefined, contains !== undefined, count].filter(Boolean).length <= 1,
+    'Use only one of the parameters delimiter, contains and count.',
+  );
+export type KeysQuery = z.infer<typeof KeysQuery>;
+
+/** `DELETE /kv` */
+export const RemoveKeysQuery = parameters({
+  key: key.exactOptional(),
+  prefix,
+  all: trueOrFalse().exactOptional().describe('Selects all keys.'),
+  ...forwarded,
+})
+  .superRefine(keyWithout(['prefix', 'all']))
+  .refine(
+    ({ key, prefix, all }) => key !== undefined || prefix !== undefined || all === true,
+    "The parameter 'prefix' is missing. To remove all keys, send all=true.",
+  )
+  .refine(
+    ({ prefix = '', all }) => all !== true || prefix === '',
+    'all=true and a prefix cannot be combined.',
+  );
+export type RemoveKeysQuery = z.infer<typeof RemoveKeysQuery>;
+
+/** All short forms accept `value`, so that a client can send the same fields to each of them. */
+const unusedValue = text().exactOptional().describe('Has no effect on this route.');
+
+/** `/set` */
+export const SetQuery = parameters({ key, value: text(), ...forwarded });
+export type SetQuery = z.infer<typeof SetQuery>;
+
+/** `/get` */
+export const GetQuery = parameters({ key, value: unusedValue, ...reading });
+export type GetQuery = z.infer<typeof GetQuery>;
+
+/** `/remove` */
+export const RemoveQuery = parameters({ key, value: unusedValue, ...forwarded });
+export type RemoveQuery = z.infer<typeof RemoveQuery>;
+
+/** `/join` */
+export const JoinQuery = parameters({
+  nodeId: text('is not a node id: 1 to 63 characters of A-Z a-z 0-9 . _ -').regex(nodeIdPattern),
+  raftPort: wholeNumber(1, 65_535).describe('The peer port of the new member.'),
+  host: text().exactOptional().describe('Its host. Default: the host of this node.'),
+  learner: trueOrFalse().default(false).describe('Whether it stays a learner after catching up.'),
+  ...forwarded,
+});
+export type JoinQuery = z.infer<typeof JoinQuery>;
+
+/** `POST /leadership/transfer` */
+export const TransferQuery = parameters({
+  to: text().exactOptional().describe('Default: the voter with the most up-to-date log.'),
+  ...forwarded,
+});
+export type TransferQuery = z.infer<typeof TransferQuery>;
+
+/** `GET /log` */
+export const LogQuery = parameters({
+  from: wholeNumber(0).exactOptional().describe('The first index. Default: the latest entries.'),
+  limit: wholeNumber(1, 500).exactOptional().describe('Maximum number of entries. Default 100.'),
+  ...local,
+});
+export type LogQuery = z.infer<typeof LogQuery>;
+
+/** Refuses `key` together with a parameter that selects several keys. */
+function keyWithout(others: readonly string[]) {
+  return (query: object, context: z.RefinementCtx): void => {
+    const other = others.find((name) => name in query);
+    if ('key' in query && other !== undefined) {
+      context.addIssue(`key and ${other} cannot be combined.`);
+    }
+  };
+}

@@ -16,6 +16,6 @@ function installsOnlyDependencies({ npm_command: command = '', npm_package_resol
 await runTool(async () => {
   if (installsOnlyDependencies(process.env)) return 0;
   await prepare();
-  assemble();
+  await assemble();
   return 0;
 });

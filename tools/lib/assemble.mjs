@@ -1,5 +1,5 @@
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { root } from './workspace.mjs';
 
 /** npm leaves the folders of workspaces out of the root's package. */
@@ -18,22 +18,58 @@ const parts = {
   'libs/raft/simulation/dist': 'raft/simulation',
 };
 
+/** The client's types, and those that they refer to. */
+const clientTypes = {
+  'libs/client/dist': 'client',
+  'libs/contract/dist': 'client/contract',
+  'node_modules/zod': 'client/zod',
+};
+
+/** Where imported modules lie inside the package, which has no dependencies. */
+const modules = new Map([
+  ['@quorate/contract', 'client/contract/index.js'],
+  ['@quorate/raft/internals', 'raft/internals.js'],
+  ['zod', 'client/zod/index.js'],
+  ['zod/v4/core', 'client/zod/v4/core/index.js'],
+]);
+
 /** Copies the built projects into the folder that the package `quorate` holds. */
-export function assemble() {
+export async function assemble() {
   rmSync(folder, { recursive: true, force: true });
-  for (const [from, to] of Object.entries(parts)) {
-    const isWanted = (path) => !path.endsWith('.map');
-    cpSync(join(root, from), join(folder, to), { recursive: true, filter: isWanted });
-  }
+  copy(parts, (path) => !path.endsWith('.map'));
+  copy(clientTypes, (path) => statSync(path).isDirectory() || /(\.d\.ts|LICENSE)$/.test(path));
   for (const file of scriptsIn(folder)) {
     const text = readFileSync(file, 'utf8');
-    const changed = text
-      .replace(/^\/\/# sourceMappingURL=.*$/gm, '')
-      // Inside this package the library has another name.
-      .replace(/(['"])@quorate\/raft\1/g, "'quorate/raft'")
-      .replace(/(['"])@quorate\/raft\/internals\1/g, "'#raft-internals'");
+    const changed = withOwnImports(text, file).replace(/^\/\/# sourceMappingURL=.*$/gm, '');
     if (changed !== text) writeFileSync(file, changed);
   }
+  await bundleClient();
+}
+
+function copy(folders, filter) {
+  for (const [from, to] of Object.entries(folders)) {
+    cpSync(join(root, from), join(folder, to), { recursive: true, filter });
+  }
+}
+
+function withOwnImports(text, file) {
+  return text.replace(/(?<=(?:from |import[ (])['"])[^'"]+/g, (name) => {
+    // By its public name, so that a browser gets its own entry.
+    if (name === '@quorate/raft') return 'quorate/raft';
+    if (!modules.has(name)) return name;
+    return `./${relative(dirname(file), join(folder, modules.get(name)))}`;
+  });
+}
+
+/** One file for Node.js and browsers. */
+async function bundleClient() {
+  // In a fresh clone, this file is loaded before the dependencies are installed.
+  const { build } = await import('rolldown');
+  await build({
+    input: join(root, 'libs/client/dist/index.js'),
+    platform: 'neutral',
+    output: { file: join(folder, 'client/index.js'), comments: false },
+  });
 }
 
 function scriptsIn(directory) {

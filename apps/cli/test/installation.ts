@@ -93,9 +93,9 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
     expect(node(script)).toBe('passed\n');
   });
 
-  it('the installed library can be bundled for a browser', async () => {
+  it('the installed library and client can be bundled for a browser', async () => {
     const input = join(dir, 'page.js');
-    await writeFile(input, "export * from 'quorate/raft';");
+    await writeFile(input, "export * from 'quorate/raft'; export * from 'quorate/client';");
     const { output } = await build({ input, platform: 'browser', write: false });
     expect(output[0].imports).toEqual([]);
   });
@@ -115,7 +115,7 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
     expect(node(script)).toBe('result 7\n');
   });
 
-  it('the installed command starts a cluster with its dashboard', async () => {
+  it('the installed command starts a cluster with its dashboard, which the installed client can use', async () => {
     const port = await freePorts(3);
     const ports = ['--port', `${port}`, '--http-port', `${port + 1}`, '--raft-port', `${port + 2}`];
     const command = join(dir, 'node_modules', '.bin', 'quorate');
@@ -133,6 +133,9 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
       const env = { ...process.env, QUORATE_URL: `localhost:${port + 1}` };
       const set = spawn(command, ['set', 'a', '1'], { env });
       expect(await once(set, 'exit')).toEqual([0, null]);
+      const script = `import { connect } from 'quorate/client';
+        console.log(await connect('http://localhost:${port + 1}').get('a'));`;
+      expect(node(script)).toBe('1\n');
     } finally {
       cluster.kill('SIGTERM');
       await exit;

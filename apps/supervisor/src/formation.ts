@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { QuorateError } from '@quorate/client';
 import { messageOf, SupervisorError } from './errors.js';
 import type { Fleet } from './fleet/fleet.js';
-import { NodeRequestError, type Status } from './fleet/node-client.js';
+import type { Status } from './fleet/node-client.js';
 import type { NodeProcess } from './fleet/node-process.js';
 
 export interface FormationInit {
@@ -107,7 +108,7 @@ class Formation {
         await attempt();
         return;
       } catch (error) {
-        const retryable = error instanceof NodeRequestError && error.retryable;
+        const retryable = error instanceof QuorateError && error.retryable;
         if (!retryable || Date.now() > deadline) throw failure(`${failed}: ${messageOf(error)}`);
       }
       await this.#pause();

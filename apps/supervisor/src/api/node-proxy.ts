@@ -5,7 +5,6 @@ import { type Duplex, pipeline } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
-import { authorization } from '../authorization.js';
 import type { Nodes } from './nodes.js';
 
 /** `/nodes/n1/status` is `/status` of n1. */
@@ -153,7 +152,7 @@ function headersFor(
     ([name]) => !['origin', 'referer'].includes(name) && !name.startsWith('sec-fetch-'),
   );
   return {
-    ...authorization(token),
+    ...(token !== null && { authorization: `Bearer ${token}` }),
     ...Object.fromEntries(kept),
     host: node.host,
     'user-agent': 'quorate',

@@ -1,13 +1,18 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../test/eventually.js';
+import { temporaryDirectory } from '../../test/fixtures.js';
+import { serve } from '../api/server.js';
+import { supervisorInfo } from '../info.js';
 import { RemoteCluster } from './remote-cluster.js';
 
 /** A server that answers every request with this body. */
-async function answering(body: () => object) {
-  const server = createServer((_request, response) => void response.end(JSON.stringify(body())));
+async function answering(body: (path?: string) => object, status = 200) {
+  const server = createServer(
+    ({ url }, response) => void response.writeHead(status).end(JSON.stringify(body(url))),
+  );
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   const close = () => {
@@ -43,18 +48,21 @@ it('finds all members through one node, and continues to follow them when that n
 });
 
 it('reports why it cannot show a cluster', async () => {
-  const refusing = await answering(() => ({
-    code: 'forbidden',
-    message: 'Add this name to QUORATE_ALLOWED_HOSTS.',
-    outcome: 'not-applied',
-    retryable: false,
-    leader: null,
-  }));
+  const refusing = await answering(
+    () => ({
+      code: 'forbidden',
+      message: 'Add this name to QUORATE_ALLOWED_HOSTS.',
+      outcome: 'not-applied',
+      retryable: false,
+      leader: null,
+    }),
+    403,
+  );
   await expect(clusterAt(refusing.url).start()).rejects.toThrow('QUORATE_ALLOWED_HOSTS');
   const other = await answering(() => ({ hello: 'world' }));
-  await expect(clusterAt(other.url).start()).rejects.toThrow('It is not a node of Quorate.');
+  await expect(clusterAt(other.url).start()).rejects.toThrow('is not from a node');
   other.close();
-  await expect(clusterAt(other.url).start()).rejects.toThrow('No node answers');
+  await expect(clusterAt(other.url).start()).rejects.toThrow('No answer from');
 });
 
 it('refuses to start or stop nodes, which run on other machines', async () => {
@@ -62,4 +70,35 @@ it('refuses to start or stop nodes, which run on other machines', async () => {
   const cluster = clusterAt(node.url);
   await cluster.start();
   await expect(cluster.perform()).rejects.toThrow('on their own machines');
+});
+
+it('keeps the path of its address, also for the requests of the page', async () => {
+  const proxy = await answering((path) => ({
+    id: path === '/staging/status' ? 'staging' : 'live',
+    members: [],
+    path,
+  }));
+  const fleet = clusterAt(`${proxy.url}/staging/`);
+  await fleet.start();
+  const init = {
+    info: supervisorInfo('', 0, null),
+    dashboardDir: temporaryDirectory(),
+    failed: vi.fn(),
+  };
+  const app = await serve({ ...init, fleet, port: 0, token: null });
+  onTestFinished(() => app.close());
+  const answer = await fetch(`${app.listeningOrigin}/nodes/staging/kv/..data?a=1`);
+  expect(await answer.json()).toMatchObject({ path: '/staging/kv/..data?a=1' });
+});
+
+it('does not send its token to a published http address if it was given an https address', async () => {
+  const members = [{ id: 'n2', url: 'http://n2.example:8000', address: 'a:1', role: 'voter' }];
+  const send = vi
+    .spyOn(globalThis, 'fetch')
+    .mockResolvedValue(Response.json({ id: 'n1', members }));
+  onTestFinished(() => send.mockRestore());
+  const cluster = new RemoteCluster(new URL('https://n1.example'), 'secret');
+  await cluster.start();
+  cluster.stop();
+  expect(cluster.urlOf('n2').protocol).toBe('https:');
 });

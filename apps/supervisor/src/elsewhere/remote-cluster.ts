@@ -1,5 +1,5 @@
-import { ErrorBody, type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
-import { authorization } from '../authorization.js';
+import { connectNode, QuorateError } from '@quorate/client';
+import { type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
 import { SupervisorError } from '../errors.js';
 import type { FleetListener } from '../fleet/fleet.js';
 
@@ -27,7 +27,7 @@ export class RemoteCluster {
 
   /** @throws SupervisorError if the node at the first address does not answer as a node of Quorate */
   async start(): Promise<void> {
-    this.#nodes = await this.#ask(this.first.origin);
+    this.#nodes = await this.#ask(baseOf(this.first));
     this.#schedule();
   }
 
@@ -64,7 +64,7 @@ export class RemoteCluster {
   }
 
   async #refresh(): Promise<void> {
-    for (const url of new Set([this.first.origin, ...this.#nodes.map((node) => node.url)])) {
+    for (const url of new Set([baseOf(this.first), ...this.#nodes.map((node) => node.url)])) {
       const nodes = await this.#ask(url).catch(() => null);
       if (nodes === null) continue;
       const hasChanged = JSON.stringify(nodes) !== JSON.stringify(this.#nodes);
@@ -91,7 +91,9 @@ export class RemoteCluster {
   #reachable(reported: string): string {
     const url = new URL(reported);
     if (loopback.test(url.hostname)) url.hostname = this.first.hostname;
-    return url.origin;
+    // The token must not travel without encryption if the user has asked for it.
+    if (this.first.protocol === 'https:' && this.token !== null) url.protocol = 'https:';
+    return baseOf(url);
   }
 }
 
@@ -102,21 +104,23 @@ async function notHere(): Promise<never> {
   throw new SupervisorError('conflict', message);
 }
 
+/** Keeps the path, because a reverse proxy may serve another cluster at `/`. */
+function baseOf({ origin, pathname }: URL): string {
+  return origin + pathname.replace(/\/+$/, '');
+}
+
 async function statusAt(url: string, token: string | null) {
-  let response: Response;
   try {
-    response = await fetch(`${url}/status`, {
-      headers: authorization(token),
-      signal: AbortSignal.timeout(answerMs),
-    });
-  } catch {
-    throw new SupervisorError('not-found', `No node answers at ${url}.`);
+    return await connectNode(url, { token, timeoutMs: answerMs }).request(
+      { path: '/status' },
+      Status,
+    );
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error;
+    const advice = error.status === 401 ? ' Use --token-file or QUORATE_TOKEN.' : '';
+    throw new SupervisorError(
+      'not-found',
+      `The cluster cannot be shown. ${error.message}${advice}`,
+    );
   }
-  const body: unknown = await response.json().catch(() => null);
-  const status = Status.safeParse(body);
-  if (status.success) return status.data;
-  const refusal = ErrorBody.safeParse(body);
-  const why = refusal.success ? refusal.data.message : 'It is not a node of Quorate.';
-  const advice = response.status === 401 ? ' Use --token-file or QUORATE_TOKEN.' : '';
-  throw new SupervisorError('not-found', `${url} does not report its status. ${why}${advice}`);
 }

@@ -1,3 +1,8 @@
 import { program } from '../../rolldown.base.js';
 
-export default { ...program, input: 'src/main.ts' };
+export default {
+  ...program,
+  input: 'src/main.ts',
+  // The `main` of jsonc-parser loads its files in a way that a bundler cannot follow.
+  resolve: { mainFields: ['module', 'main'] },
+};

@@ -2,5 +2,11 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../vitest.shared.js';
 
 export default defineConfig({
-  test: { ...sharedTestOptions, exclude: [...configDefaults.exclude, '**/*.long.test.ts'] },
+  test: {
+    ...sharedTestOptions,
+    isolate: false,
+    // Imports CommonJS as Node.js does, which the store relies on.
+    deps: { interopDefault: false },
+    exclude: [...configDefaults.exclude, '**/*.long.test.ts'],
+  },
 });

@@ -1,48 +1,107 @@
+import { Consistency } from '@quorate/contract';
 import { type Command, Option } from 'commander';
-import { members, snapshot, status, transfer } from './commands/cluster.js';
+import { snapshot } from './commands/backup.js';
+import { health, status, transfer } from './commands/cluster.js';
+import { exportKeys } from './commands/export.js';
+import { importKeys } from './commands/import.js';
 import { get, list, remove, set } from './commands/keys.js';
+import { addMember, listMembers, promoteMember, removeMember } from './commands/members.js';
 import type { Context } from './context.js';
+import { indexIn } from './option-values.js';
+
+/** Makes an action that runs a command with a client. The command gets its arguments, and then its options. */
+export type WithClient = <Args extends unknown[]>(
+  command: (context: Context, ...args: Args) => Promise<void>,
+  defaultTimeoutMs?: number,
+) => (...args: Args) => Promise<void>;
+
+/** A monitor wants its answer soon. An election takes less than this. */
+const healthTimeoutMs = 5000;
+/** A node sends nothing while it takes the snapshot. */
+const snapshotTimeoutMs = 60_000;
+
+const importHelp = `
+The input is the output of \`quorate export\`, \`consul kv export\` or \`etcdctl get --prefix '' -w json\`, or lines such as:
+
+  {"key":"greeting","value":"hello"}
+  {"key":"logo","value":"AP8K","encoding":"base64"}
+
+All of it is checked before the first write. Existing keys are overwritten.`;
 
 /** Adds the commands that send requests to a cluster. */
-export function addClientCommands(program: Command, context: () => Context): void {
+export function addClientCommands(program: Command, withClient: WithClient): void {
+  addKeyCommands(program, withClient);
+  addMemberCommands(program, withClient);
+  program
+    .command('status')
+    .description('print the status of each member')
+    .action(withClient(status));
+  program
+    .command('health')
+    .description('exit with 0 if the cluster has a quorum, otherwise with 1')
+    .action(withClient(health, healthTimeoutMs));
+  program
+    .command('transfer [node]')
+    .description('transfer leadership to a node, or to the one with the most up-to-date log')
+    .action(withClient(transfer));
+  program
+    .command('snapshot <file>')
+    .description('save a backup with every write that was acknowledged until now')
+    .option('--stale', 'save what a node has, also without a quorum')
+    .action(withClient(snapshot, snapshotTimeoutMs));
+}
+
+function addKeyCommands(program: Command, withClient: WithClient): void {
   program
     .command('get <key>')
     .description('print a value')
     .addOption(
       new Option('--consistency <level>', 'how up to date the value must be')
-        .choices(['linearizable', 'lease', 'bounded', 'local'])
+        .choices(Consistency.options)
         .default('linearizable'),
     )
-    .action((key: string, { consistency }: { consistency: string }) =>
-      get(context(), key, consistency),
-    );
+    .action(withClient(get));
   program
     .command('set <key> [value]')
     .description('write a value, or standard input if none is given')
-    .action((key: string, value?: string) => set(context(), key, value));
+    .option('--if-index <index>', 'only if this log entry has written the present value', indexIn)
+    .addOption(new Option('--if-absent', 'only if the key does not exist').conflicts('ifIndex'))
+    .action(withClient(set));
   program
     .command('remove <key>')
     .description('remove a key')
-    .action((key: string) => remove(context(), key));
+    .option('--prefix', 'remove all keys that begin with <key>')
+    .action(withClient(remove));
   program
     .command('list [prefix]')
     .description('print all keys with the prefix, and their values')
-    .action((prefix = '') => list(context(), String(prefix)));
+    .action(withClient(list));
+  program
+    .command('export [prefix]')
+    .description('print all keys with the prefix as JSON Lines, for import')
+    .action(withClient(exportKeys));
+  program
+    .command('import [file]')
+    .description(
+      'write the keys that Quorate, Consul or etcd has exported, from a file or standard input',
+    )
+    .addHelpText('after', importHelp)
+    .action(withClient(importKeys));
+}
 
-  program
-    .command('status')
-    .description('print the status of each member')
-    .action(() => status(context()));
-  program
+function addMemberCommands(program: Command, withClient: WithClient): void {
+  const members = program
     .command('members')
-    .description('print the members of the cluster')
-    .action(() => members(context()));
-  program
-    .command('transfer [node]')
-    .description('transfer leadership to a node, or to the one with the most up-to-date log')
-    .action((node?: string) => transfer(context(), node));
-  program
-    .command('snapshot <file>')
-    .description('save a backup of the store')
-    .action((file: string) => snapshot(context(), file));
+    .description('print the members of the cluster, or add, remove or promote one')
+    .action(withClient(listMembers));
+  members
+    .command('add <node> <address>')
+    .description('add a running node by its id and peer address (host:port)')
+    .option('--learner', 'do not make it a voter when it has caught up')
+    .action(withClient(addMember));
+  members.command('remove <node>').description('remove a member').action(withClient(removeMember));
+  members
+    .command('promote <node>')
+    .description('make a learner a voter')
+    .action(withClient(promoteMember));
 }

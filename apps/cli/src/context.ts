@@ -1,16 +1,33 @@
-import type { Api } from './api.js';
+import type { Client } from '@quorate/client';
+import { CommandError, exitCodeOf, exitCodes, messageOf } from './errors.js';
+import type { Output } from './output/output.js';
+import { jsonOf } from './output/text.js';
 
-/** Input, output and the connection of a command. */
-export interface Context {
-  readonly api: Api;
+/** The output of a command, in the format that the user wants. */
+export interface Printer extends Output {
   /** Whether to print JSON instead of readable text. */
   readonly json: boolean;
-  print(text: string | Uint8Array): void;
-  /** Reads standard input to its end. */
-  read(): Promise<Uint8Array<ArrayBuffer>>;
 }
 
-/** Prints a value as one line of JSON or, by default, as the text that `describe` returns. */
-export function show<T>(context: Context, value: T, describe: (value: T) => string): void {
-  context.print(context.json ? `${JSON.stringify(value)}\n` : describe(value));
+/** Input, output and the connection of a command. */
+export interface Context extends Printer {
+  readonly client: Client;
+  /** Standard input. */
+  input(): AsyncIterable<Uint8Array>;
+}
+
+/** Prints a result as one line of JSON or, by default, as this text. */
+export function show(printer: Printer, result: unknown, text: string): Promise<void> {
+  return printer.print(`${printer.json ? jsonOf(result) : text}\n`);
+}
+
+/** Prints the result of a change. If that fails, the exit code does not say that nothing was changed. */
+export async function showChange(printer: Printer, result: unknown, text: string): Promise<void> {
+  try {
+    await show(printer, result, text);
+  } catch (cause) {
+    if (exitCodeOf(cause) === exitCodes.done) return;
+    const message = `${messageOf(cause)} The command itself has succeeded: ${text}.`;
+    throw new CommandError(exitCodes.unknownOutcome, message, { cause });
+  }
 }

@@ -1,61 +1,82 @@
+import { connect } from '@quorate/client';
 import { clientToken } from '@quorate/http';
-import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
+import { Command, CommanderError, Option } from 'commander';
 import manifest from '../package.json' with { type: 'json' };
-import { Api } from './api.js';
-import { addClientCommands } from './client-commands.js';
+import { addClientCommands, type WithClient } from './client-commands.js';
+import { verify } from './commands/backup.js';
 import { addCompletionCommand } from './completion/completion-command.js';
 import type { Context } from './context.js';
-import { exitCodeOf, exitCodes } from './exit-code.js';
+import { exitCodeOf, exitCodes, messageOf } from './errors.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
-import { messageOf } from './message-of.js';
+import { millisecondsIn, urlsIn } from './option-values.js';
 
 /** Everything that the commands need from the process. Tests replace it. */
-export interface ProcessIo extends Omit<Context, 'api' | 'json'> {
+export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
   /** Runs another program of Quorate with these arguments, and returns its exit code. */
   run(program: LocalProgram, args: readonly string[]): Promise<number>;
-  printError(text: string): void;
 }
 
 const exitCodesHelp = `
 Without a command, quorate starts a local cluster with its dashboard, and takes the options of \`start\`.
 
 Exit codes: 0 done, 1 failed and nothing was changed, 2 invalid arguments, 3 key or member not found,
-4 condition failed, 5 the write may have been applied.`;
+4 condition failed, 5 the change, or a part of it, may have been applied.`;
 
 interface GlobalOptions {
   readonly url: readonly string[];
   readonly tokenFile?: string;
+  /** In milliseconds. */
+  readonly timeout?: number;
   readonly json?: true;
 }
 
 /** Runs the command `quorate ARGS` and returns its exit code. */
 export async function execute(args: readonly string[], io: ProcessIo): Promise<number> {
-  let code = 0;
-  // A word that is not a command is a mistake, and not an argument of `start`.
-  const startsByDefault = args[0]?.startsWith('-') ?? true;
-  const program = commandLine(io, startsByDefault, (ended) => (code = ended));
   try {
-    await program.parseAsync(args, { from: 'user' });
-    return code;
+    return await run(args, io);
   } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : exitCodes.usage;
-    io.printError(`quorate: ${messageOf(error)}\n`);
-    return exitCodeOf(error);
+    const code = exitCodeOf(error);
+    if (code !== exitCodes.done) io.printError(`quorate: ${messageOf(error)}\n`);
+    return code;
   }
 }
 
-function commandLine(
-  io: ProcessIo,
-  startsByDefault: boolean,
-  exit: (code: number) => void,
-): Command {
-  // Commands inherit these settings only if they are added afterwards.
-  const program = new Command('quorate')
+async function run(args: readonly string[], io: ProcessIo): Promise<number> {
+  let code: number = exitCodes.done;
+  // Commander cannot wait for a write, so its help is printed afterwards.
+  let help = '';
+  const program = rootCommand().configureOutput({
+    writeOut: (text) => (help += text),
+    writeErr: (text) => io.printError(text),
+  });
+  addClientCommands(program, withClientOf(program, io));
+  program
+    .command('verify <file>')
+    .description('check a backup, and print its index and number of keys')
+    .action((file: string) =>
+      verify({ ...io, json: program.opts<GlobalOptions>().json ?? false }, file),
+    );
+  // A word that is not a command is a mistake, and not an argument of `start`.
+  const startsByDefault = args[0]?.startsWith('-') ?? true;
+  addLocalCommands(program, startsByDefault, async (which, itsArgs) => {
+    code = await io.run(which, itsArgs);
+  });
+  addCompletionCommand(program, (text) => io.print(text));
+
+  try {
+    await program.parseAsync(args, { from: 'user' });
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    if (error.exitCode !== 0) return exitCodes.usage;
+    await io.print(help);
+  }
+  return code;
+}
+
+/** Commands inherit its settings only if they are added afterwards. */
+function rootCommand(): Command {
+  return new Command('quorate')
     .exitOverride()
-    .configureOutput({
-      writeOut: (text) => io.print(text),
-      writeErr: (text) => io.printError(text),
-    })
     .configureHelp({ showGlobalOptions: true })
     .description('Reads, writes and manages a Quorate cluster.')
     .version(manifest.version, '--version', 'print the version')
@@ -69,26 +90,30 @@ function commandLine(
       '--token-file <file>',
       'file with your token, if the nodes want one (default: the token in QUORATE_TOKEN)',
     )
+    .option(
+      '--timeout <time>',
+      'how long to wait for each answer, such as 500ms or 2m (default: 15s; health: 5s; snapshot: 60s of silence)',
+      millisecondsIn,
+    )
     .option('--json', 'print JSON, one value per line')
     .addHelpText('after', exitCodesHelp)
     .showHelpAfterError('Use --help for the list of commands and options.');
-
-  addClientCommands(program, () => {
-    const { url, tokenFile, json = false } = program.opts<GlobalOptions>();
-    return { ...io, api: new Api(url, clientToken(tokenFile)), json };
-  });
-  addLocalCommands(program, startsByDefault, async (which, args) =>
-    exit(await io.run(which, args)),
-  );
-  addCompletionCommand(program, (text) => io.print(text));
-  return program;
 }
 
-/** Accepts addresses without a protocol, for example `n1:8000`. */
-function urlsIn(list: string): readonly string[] {
-  return list.split(',').map((each) => {
-    const url = /^https?:\/\//i.test(each.trim()) ? each.trim() : `http://${each.trim()}`;
-    if (URL.canParse(url)) return url;
-    throw new InvalidArgumentError(`'${each}' is not an address such as http://n1:8000.`);
-  });
+function withClientOf(program: Command, io: ProcessIo): WithClient {
+  return (command, defaultTimeoutMs = 15_000) =>
+    async (...args) => {
+      const {
+        url,
+        tokenFile,
+        timeout = defaultTimeoutMs,
+        json = false,
+      } = program.opts<GlobalOptions>();
+      const client = connect(url, { token: clientToken(tokenFile), timeoutMs: timeout });
+      try {
+        await command({ ...io, client, json }, ...args);
+      } finally {
+        await client.close();
+      }
+    };
 }

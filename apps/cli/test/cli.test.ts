@@ -1,76 +1,33 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { execute } from '../src/program.js';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:https';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { Cluster } from '../../node/test/cluster.js';
+import { NodeProcess } from '../../node/test/node-process.js';
+import { containing, emptyFolder, listening, passOn, refuse, serving } from './fixtures.js';
+import { quorateAt, script } from './quorate.js';
 
-const { resolve } = createRequire(import.meta.url);
-const nodeScript = join(dirname(resolve('@quorate/node/package.json')), 'dist', 'main.js');
-
-let dir: string;
 let url: string;
-let node: ChildProcess;
 
 beforeAll(async () => {
-  dir = await mkdtemp(join(tmpdir(), 'quorate-cli-'));
-  const port = await freePorts(2);
-  url = `localhost:${port}`;
-  node = spawn(process.execPath, [nodeScript], {
-    env: {
-      HTTP_SERVER_PORT: String(port),
-      RAFT_SERVER_PORT: String(port + 1),
-      RAFT_VOLUME_DIR: join(dir, 'n1'),
-      RAFT_INITIAL_MEMBERS: `n1=127.0.0.1:${port + 1}`,
-    },
-    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-  });
-  await once(node, 'message');
-  // A write waits until the node leads.
+  const cluster = await Cluster.start(NodeProcess, 1);
+  url = cluster.nodes[0]!.url;
   expect(await quorate(['set', 'first', '1'])).toMatchObject({ code: 0 });
+  return () => cluster[Symbol.asyncDispose]();
 });
 
-afterAll(async () => {
-  node.kill('SIGKILL');
-  await once(node, 'exit');
-  await rm(dir, { recursive: true });
-});
-
-interface Outcome {
-  readonly code: number;
-  readonly output: string;
-  readonly errors: string;
-  /** The other programs that the command has run, with their arguments. */
-  readonly runs: readonly (readonly string[])[];
+function quorate(
+  args: readonly string[],
+  { input = '', urls = url }: { input?: string | Uint8Array; urls?: string } = {},
+) {
+  return quorateAt(urls, args, input);
 }
 
-async function quorate(
-  args: readonly string[],
-  { input = new Uint8Array(), urls = url } = {},
-): Promise<Outcome> {
-  const output: (string | Uint8Array)[] = [];
-  const runs: string[][] = [];
-  let errors = '';
-  vi.stubEnv('QUORATE_URL', urls);
-  const code = await execute(args, {
-    print: (text) => void output.push(text),
-    printError: (text) => void (errors += text),
-    read: () => Promise.resolve(input),
-    run: (program, more) => {
-      runs.push([program, ...more]);
-      return Promise.resolve(0);
-    },
-  });
-  return {
-    code,
-    output: Buffer.concat(output.map((each) => Buffer.from(each))).toString('latin1'),
-    errors,
-    runs,
-  };
+/** JSON Lines with keys that have this prefix, and their numbers as values. */
+function linesFor(prefix: string, length: number): string {
+  return Array.from({ length }, (_, n) => `{"key":"${prefix}${n}","value":"${n}"}\n`).join('');
 }
 
 it('`get` prints exactly the bytes that `set` has written', async () => {
@@ -94,7 +51,7 @@ it('`status` and `members` print each member with its role', async () => {
 });
 
 it('`snapshot` saves a backup, and never replaces an existing file', async () => {
-  const file = join(dir, 'backup');
+  const file = join(emptyFolder(), 'backup');
   expect(await quorate(['snapshot', file])).toMatchObject({ code: 0 });
   const saved = await readFile(file);
   expect(saved.length).toBeGreaterThan(0);
@@ -109,6 +66,17 @@ it.each([
   [2, 'fetch'],
   [2, 'get first --url no:where'],
   [2, 'start --node 3'],
+  [2, 'get first --timeout soon'],
+  [2, 'get first --timeout 0'],
+  [0, 'get first --timeout 30'],
+  [2, 'set first 2 --if-index one'],
+  [2, 'set first 2 --if-index 1 --if-absent'],
+  [4, 'set first 2 --if-index 1099511627776'],
+  [2, 'members delete n1'],
+  [3, 'members promote n9'],
+  [1, 'import no-such-file'],
+  [1, 'verify no-such-file'],
+  [0, 'health'],
   [0, '--help'],
   [0, '--version'],
 ])('ends with code %i after `quorate %s`', async (code, args) => {
@@ -135,34 +103,25 @@ it('a request goes to the next address when a node is down', async () => {
 });
 
 it('an answer of another server is an error, and never a value', async () => {
-  const other = createServer((_, answer) => answer.end('hello')).listen(0, '127.0.0.1');
-  onTestFinished(() => void other.close());
-  await once(other, 'listening');
-  const { port } = other.address() as { port: number };
-  const urls = `127.0.0.1:${port}`;
+  const urls = await serving((_, answer) => answer.end('hello'));
+  const dir = emptyFolder();
   const errors = expect.stringContaining('is not from a node') as string;
   expect(await quorate(['get', 'first'], { urls })).toMatchObject({ code: 1, output: '', errors });
-  expect(await quorate(['set', 'first', '2'], { urls })).toMatchObject({ code: 5, errors });
+  expect(await quorate(['set', 'first', '2'], { urls })).toMatchObject({ code: 1, errors });
   const file = 'backup-of-another-server';
   expect(await quorate(['snapshot', join(dir, file)], { urls })).toMatchObject({ code: 1, errors });
   expect(await readdir(dir)).not.toContain(file);
 });
 
 it('sends the token in --token-file, and a refusal says how to send one', async () => {
-  const server = createServer(({ headers }, response) => {
-    const refusal = { code: 'unauthorized', message: 'This node needs a token.', leader: null };
-    const body = { ...refusal, outcome: 'not-applied', retryable: false };
-    if (headers.authorization === 'Bearer 3f9c') response.setHeader('quorate-index', 1).end('a');
-    else response.writeHead(401).end(JSON.stringify(body));
-  }).listen(0, '127.0.0.1');
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  const { port } = server.address() as { port: number };
-  const urls = `127.0.0.1:${port}`;
-  const file = join(dir, 'token');
+  const urls = await serving((request, response) => {
+    if (request.headers.authorization === 'Bearer 3f9c') passOn(request, response, url);
+    else refuse(response, 401, 'unauthorized', 'This node needs a token.');
+  });
+  const file = join(emptyFolder(), 'token');
   await writeFile(file, '3f9c\n');
-  const got = await quorate(['get', 'a', '--token-file', file], { urls });
-  expect(got).toMatchObject({ code: 0, output: 'a' });
+  const got = await quorate(['get', 'first', '--token-file', file], { urls });
+  expect(got).toMatchObject({ code: 0, output: '1' });
   const errors = 'quorate: This node needs a token. Use --token-file or QUORATE_TOKEN.\n';
   expect(await quorate(['get', 'a'], { urls })).toMatchObject({ code: 1, errors });
 });
@@ -179,4 +138,140 @@ it.each([
 ])('`quorate %s` runs the program `%s`', async (args, program) => {
   const { runs } = await quorate(args.split(' ').filter(Boolean));
   expect(runs).toEqual([program.split(' ')]);
+});
+
+it('`list` escapes control characters in keys and values', async () => {
+  await quorate(['set', 'control/\x1b[2J\n\t\x9b', '\x7f\u202e']);
+  const { output } = await quorate(['list', 'control/']);
+  expect(output).toBe('"control/\\u001b[2J\\n\\t\\u009b"\t"\\u007f\\u202e"\n');
+});
+
+it('`set` with a condition writes only while the condition holds', async () => {
+  const { output } = await quorate(['set', 'once', '1', '--if-absent', '--json']);
+  const { index } = JSON.parse(output) as { index: number };
+  expect(await quorate(['set', 'once', '2', '--if-absent'])).toMatchObject({ code: 4 });
+  expect(await quorate(['set', 'once', '3', `--if-index="${index}"`])).toMatchObject({ code: 0 });
+  expect(await quorate(['set', 'once', '4', `--if-index=${index}`])).toMatchObject({ code: 4 });
+  expect(await quorate(['get', 'once'])).toMatchObject({ output: '3' });
+});
+
+it('`remove --prefix` removes more than a page of keys, and refuses an empty prefix', async () => {
+  await quorate(['import'], { input: linesFor('many/', 1001) });
+  expect(await quorate(['remove', '--prefix', ''])).toMatchObject({ code: 2 });
+  expect(await quorate(['remove', '--prefix', 'many/'])).toMatchObject({
+    output: 'removed 1001 keys\n',
+  });
+  expect(await quorate(['get', 'first'])).toMatchObject({ code: 0 });
+});
+
+it('sends every request below the path of --url', async () => {
+  const paths: string[] = [];
+  const proxy = await serving((request, response) => {
+    paths.push(request.url!);
+    passOn(request, response, url, request.url!.replace('/staging', ''));
+  });
+  expect(await quorate(['set', 'mode', 'test'], { urls: `${proxy}/staging/` })).toMatchObject({
+    code: 0,
+  });
+  expect(new Set(paths.map((path) => path.split('/')[1]))).toEqual(new Set(['staging']));
+});
+
+it('names an untrusted certificate, and how to trust it', async () => {
+  const cwd = emptyFolder();
+  const args =
+    'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=n1 -keyout key';
+  const cert = execFileSync('openssl', args.split(' '), { cwd, stdio: 'pipe' });
+  const address = await listening(createServer({ cert, key: await readFile(join(cwd, 'key')) }));
+  const { code, errors } = await quorate(['set', 'a', '1'], { urls: `https://${address}` });
+  expect(code).toBe(1);
+  expect(errors).toMatch(/certificate .* not trusted.*NODE_EXTRA_CA_CERTS/);
+});
+
+it('a write that is sent but never answered ends with code 5', async () => {
+  const urls = await serving((request, response) => {
+    if (/^\/(batch|kv)/.test(request.url!)) response.destroy();
+    else passOn(request, response, url);
+  });
+  expect(await quorate(['set', 'a', '1', '--timeout=2s'], { urls })).toMatchObject({ code: 5 });
+});
+
+it('--timeout ends the wait for a silent node', async () => {
+  const urls = await serving(() => undefined);
+  expect(await quorate(['get', 'a', '--timeout', '0.1s'], { urls })).toMatchObject({
+    code: 1,
+    errors: containing('100 ms'),
+  });
+});
+
+describe('`import`', () => {
+  it('restores the bytes that `export` has printed', async () => {
+    const values = {
+      'copy/bytes': '\0\xff\r\n',
+      'copy/\n\u2028é': '\xef\xbb\xbfa\r\n',
+      'copy/empty': '',
+    };
+    for (const [key, value] of Object.entries(values)) {
+      await quorate(['set', key], { input: Buffer.from(value, 'latin1') });
+    }
+    const file = join(emptyFolder(), 'keys.jsonl');
+    const exported = await quorate(['export', 'copy/']);
+    expect(exported.progress).toContain('exported 3 keys');
+    await writeFile(file, exported.output, 'latin1');
+    await quorate(['remove', '--prefix', 'copy/']);
+    expect(await quorate(['import', file])).toMatchObject({ output: 'imported 3 keys\n' });
+    for (const [key, output] of Object.entries(values)) {
+      expect(await quorate(['get', key])).toMatchObject({ code: 0, output });
+    }
+  });
+
+  it('writes nothing if the last line is bad', async () => {
+    const input = `${linesFor('bad/', 1500)}{"key":`;
+    expect(await quorate(['import'], { input })).toMatchObject({
+      code: 1,
+      errors: containing('line 1501'),
+    });
+    expect(await quorate(['list', 'bad/'])).toMatchObject({ output: '' });
+  });
+
+  it('keeps the last value of a repeated key', async () => {
+    await quorate(['import'], {
+      input: `${linesFor('twice/', 3)}{"key":"twice/0","value":"last"}`,
+    });
+    expect(await quorate(['get', 'twice/0'])).toMatchObject({ output: 'last' });
+  });
+
+  it('ends with code 5 if it is refused after some keys', async () => {
+    const urls = await serving((request, response) => {
+      void fetch(`${url}/kv/part/0`, { method: 'HEAD' }).then(({ ok }) => {
+        if (ok && request.method !== 'GET') refuse(response, 403, 'needs-writer');
+        else passOn(request, response, url);
+      });
+    });
+    const outcome = await quorate(['import'], { urls, input: linesFor('part/', 1).repeat(2) });
+    expect(outcome).toMatchObject({ code: 5, errors: containing('at least 1 of 2 keys') });
+  });
+});
+
+describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
+  beforeAll(async () => {
+    await quorate(['set', 'large'], { input: 'x'.repeat(500_000) });
+  });
+
+  it.each([
+    ['quorate list >/dev/full', 1, /ENOSPC/],
+    ['quorate --help >/dev/full', 1, /ENOSPC/],
+    ['ulimit -f 1; quorate get large >file', 1, /EFBIG/],
+    ['quorate set a 1 >/dev/full', 5, /has succeeded: written by entry/],
+    ['quorate list | head -c 1', 0, /^$/],
+  ])('`%s` ends with code %i', (line, code, errors) => {
+    const shell = `set -o pipefail; quorate() { "$NODE" "$SCRIPT" "$@"; }; ${line}`;
+    const env = { ...process.env, NODE: process.execPath, SCRIPT: script, QUORATE_URL: url };
+    const { status, stderr } = spawnSync('bash', ['-c', shell], {
+      env,
+      cwd: emptyFolder(),
+      encoding: 'utf8',
+    });
+    expect(stderr).toMatch(errors);
+    expect(status).toBe(code);
+  });
 });

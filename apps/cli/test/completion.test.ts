@@ -1,12 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { execute } from '../src/program.js';
+import { quorateAt } from './quorate.js';
 
 async function outputOf(...args: string[]): Promise<string> {
-  let output = '';
-  const refuse = () => Promise.reject(new Error('not needed here'));
-  const print = (text: string | Uint8Array) => void (output += String(text));
-  expect(await execute(args, { print, printError: print, read: refuse, run: refuse })).toBe(0);
+  const { code, output } = await quorateAt('localhost:1', args);
+  expect(code).toBe(0);
   return output;
 }
 
@@ -18,6 +16,10 @@ it.each([
   ['quorate list --ur', '--url'],
   ['quorate completion ', 'bash zsh fish'],
   ['quorate snapshot ', ''],
+  ['quorate snapshot --s', '--stale'],
+  ['quorate set a --if', '--if-index --if-absent'],
+  ['quorate members ', 'add remove promote'],
+  ['quorate members add n4 --l', '--learner'],
 ])('bash completes `%s` with: %s', async (line, expected) => {
   const script = `${await outputOf('completion', 'bash')}
     COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _quorate; echo "\${COMPREPLY[*]}"`;

@@ -1,58 +1,61 @@
-import { KeyList, type KeyValue, Removed, Written } from '@quorate/contract';
-import { noNode } from '../api.js';
-import { type Context, show } from '../context.js';
-
-const pathOf = (key: string) => `/kv?key=${encodeURIComponent(key)}`;
+import type { WriteOptions } from '@quorate/client';
+import { type Consistency, type KeyValue, maxValueBytes } from '@quorate/contract';
+import { type Context, show, showChange } from '../context.js';
+import { CommandError, exitCodes } from '../errors.js';
+import { jsonOf, keyCount, printable } from '../output/text.js';
+import { readAll } from '../read-all.js';
 
 /** Prints only the bytes of the value, without a newline, so that a stored file is returned unchanged. */
-export async function get(context: Context, key: string, consistency: string): Promise<void> {
-  const answer = await context.api.send(`${pathOf(key)}&consistency=${consistency}`);
-  const index = answer.headers.get('quorate-index');
-  if (index === null) throw noNode(answer);
-  const value = new Uint8Array(await answer.arrayBuffer());
-  if (!context.json) {
-    context.print(value);
-    return;
-  }
-  context.print(`${JSON.stringify({ key, ...encoded(value), index: Number(index) })}\n`);
+export async function get(
+  context: Context,
+  key: string,
+  options: { consistency: Consistency },
+): Promise<void> {
+  const entry = await context.client.getEntry(key, options);
+  if (entry === null) throw new CommandError(exitCodes.notFound, `There is no key ${jsonOf(key)}.`);
+  const { value, encoding, index } = entry;
+  await context.print(
+    context.json ? `${jsonOf({ key, value, encoding, index })}\n` : entry.bytes(),
+  );
 }
 
 /** Writes `value`, or standard input if there is none. */
-export async function set(context: Context, key: string, value: string | undefined): Promise<void> {
-  const body = value ?? (await context.read());
-  const answer = await context.api.json(Written, pathOf(key), { method: 'PUT', body });
-  show(context, answer, ({ index }) => `written by entry ${index}\n`);
+export async function set(
+  context: Context,
+  key: string,
+  value: string | undefined,
+  condition: WriteOptions,
+): Promise<void> {
+  const body = value ?? (await readAll(context.input(), maxValueBytes, 'Store a smaller value.'));
+  const answer = await context.client.set(key, body, condition);
+  await showChange(context, answer, `written by entry ${answer.index}`);
 }
 
-export async function remove(context: Context, key: string): Promise<void> {
-  const answer = await context.api.json(Removed, pathOf(key), { method: 'DELETE' });
-  show(context, answer, ({ existed }) => (existed ? 'removed\n' : 'the key did not exist\n'));
+export async function remove(
+  context: Context,
+  key: string,
+  { prefix }: { prefix?: true },
+): Promise<void> {
+  if (prefix) return removePrefix(context, key);
+  const answer = await context.client.remove(key);
+  await showChange(context, answer, answer.existed ? 'removed' : 'the key did not exist');
 }
 
-/** Prints all keys with the prefix, one page after another. */
-export async function list(context: Context, prefix: string): Promise<void> {
-  let after: string | null = null;
-  do {
-    const query = new URLSearchParams({ prefix, limit: '1000', ...(after !== null && { after }) });
-    const page: KeyList = await context.api.json(KeyList, `/kv?${query.toString()}`);
-    for (const item of page.items) show(context, item, line);
-    after = page.next;
-  } while (after !== null);
-}
-
-/** Escapes the value, so that it stays on one line and cannot control the terminal. */
-function line({ key, value, encoding }: KeyValue): string {
-  const text = encoding === 'utf8' ? JSON.stringify(value) : `base64:${value}`;
-  return `${key}\t${text}\n`;
-}
-
-function encoded(value: Uint8Array): Pick<KeyValue, 'value' | 'encoding'> {
-  try {
-    return {
-      value: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(value),
-      encoding: 'utf8',
-    };
-  } catch {
-    return { value: Buffer.from(value).toString('base64'), encoding: 'base64' };
+async function removePrefix(context: Context, prefix: string): Promise<void> {
+  if (prefix === '') {
+    const message =
+      'The prefix is empty, so it would match all keys. Nothing was changed. Is a shell variable not set?';
+    throw new CommandError(exitCodes.usage, message);
   }
+  const answer = await context.client.removePrefix(prefix);
+  await showChange(context, answer, `removed ${keyCount(answer.removed)}`);
+}
+
+export async function list(context: Context, prefix = ''): Promise<void> {
+  for await (const entry of context.client.list(prefix)) await show(context, entry, line(entry));
+}
+
+/** Escapes key and value, so that they stay on one line and cannot control the terminal. */
+function line({ key, value, encoding }: KeyValue): string {
+  return `${printable(key)}\t${encoding === 'utf8' ? jsonOf(value) : `base64:${value}`}`;
 }

@@ -7,7 +7,10 @@ import { zshScript } from './zsh.js';
 const scripts = { bash: bashScript, zsh: zshScript, fish: fishScript };
 
 /** Adds `quorate completion SHELL`, which prints a script for that shell. */
-export function addCompletionCommand(program: Command, print: (script: string) => void): void {
+export function addCompletionCommand(
+  program: Command,
+  print: (script: string) => Promise<void>,
+): void {
   program
     .command('completion')
     .description('print a script that completes commands and options in a shell')

@@ -6,7 +6,11 @@ export function fishScript({ commands, globalOptions }: Vocabulary): string {
   const lines = [
     ...globalOptions.map((option) => optionLine(option)),
     ...commands.flatMap(({ name, description, options, values }) => {
-      const isChosen = `__fish_seen_subcommand_from ${name}`;
+      // In `members remove`, the word `remove` is not the command of that name.
+      const others = commands.filter((other) => other.name !== name && other.values.includes(name));
+      const isChosen = [name, ...others.map((other) => other.name)]
+        .map((word) => `__fish_seen_subcommand_from ${word}`)
+        .join('; and not ');
       return [
         `complete -c quorate -n '${isFirst}' -f -a ${name} -d ${quoted(description)}`,
         ...(values.length > 0

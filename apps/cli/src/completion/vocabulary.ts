@@ -34,16 +34,21 @@ export function vocabularyOf(program: Command): Vocabulary {
   const commands = all.map((command) => ({
     name: command.name(),
     description: command.description(),
-    options: help
-      .visibleOptions(command)
+    options: [command, ...command.commands]
+      .flatMap((each) => help.visibleOptions(each))
       .map(optionWord)
       .filter((option) => !isGlobal(option)),
-    values:
-      command.name() === 'help'
-        ? names
-        : command.registeredArguments.flatMap(({ argChoices }) => argChoices ?? []),
+    values: command.name() === 'help' ? names : argumentsOf(command),
   }));
   return { commands, globalOptions };
+}
+
+/** Subcommands are completed like arguments. */
+function argumentsOf({ commands, registeredArguments }: Command): string[] {
+  return [
+    ...commands.map((command) => command.name()),
+    ...registeredArguments.flatMap(({ argChoices }) => argChoices ?? []),
+  ];
 }
 
 function optionWord(option: Option): OptionWord {

@@ -10,5 +10,5 @@ export function table(header: readonly string[], rows: readonly (readonly string
       .join('  ')
       .trimEnd(),
   );
-  return `${text.join('\n')}\n`;
+  return text.join('\n');
 }

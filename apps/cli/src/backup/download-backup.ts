@@ -1,0 +1,43 @@
+import { randomUUID } from 'node:crypto';
+import { type Client, QuorateError } from '@quorate/client';
+import { SnapshotTaken } from '@quorate/contract';
+
+export interface BackupDownload {
+  readonly body: ReadableStream<Uint8Array>;
+  /** null if the node does not announce it. */
+  readonly bytes: number | null;
+}
+
+/** Enough for a balancer that takes turns among this many nodes. */
+const maxAttempts = 7;
+
+/** Begins to download every write that was acknowledged before, or with `stale` whatever a node has. */
+export async function downloadBackup(client: Client, stale: boolean): Promise<BackupDownload> {
+  try {
+    return await client.backup({ consistency: stale ? 'local' : 'linearizable' });
+  } catch (error) {
+    if (!(error instanceof QuorateError && error.code === 'not-found')) throw error;
+    return downloadSnapshot(client, stale);
+  }
+}
+
+/**
+ * For nodes without `GET /backup`. Behind a load balancer, each request may reach another node, so only the index of a
+ * snapshot proves that it is recent enough.
+ */
+async function downloadSnapshot(client: Client, stale: boolean): Promise<BackupDownload> {
+  const takeSnapshot = () => client.request({ method: 'POST', path: '/snapshot' }, SnapshotTaken);
+  // Reads of these nodes name no index. Removing a key that does not exist names one, and changes no data.
+  const noKey = `quorate-backup-${randomUUID()}`;
+  const { index: minIndex } = await (stale ? takeSnapshot() : client.remove(noKey));
+  for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+    if (!stale) await client.count(noKey, { minIndex });
+    for (let node = 0; node < attempt; node++) await takeSnapshot();
+    const { headers, body } = await client.download({ path: '/snapshot' });
+    if (Number(headers.get('quorate-index')) >= minIndex) return { body, bytes: null };
+    await body.cancel();
+  }
+  throw new Error(
+    `The nodes have sent only snapshots from before entry ${minIndex}. Upgrade them, or name the leader itself with --url.`,
+  );
+}

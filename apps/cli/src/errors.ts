@@ -1,0 +1,57 @@
+import { QuorateError } from '@quorate/client';
+
+/** Scripts rely on these codes. `quorate --help` lists them. */
+export const exitCodes = {
+  done: 0,
+  /** Nothing was changed. */
+  failed: 1,
+  usage: 2,
+  notFound: 3,
+  conditionFailed: 4,
+  /** The change, or a part of it, may have been applied. */
+  unknownOutcome: 5,
+} as const;
+
+/** Ends the command with this exit code. */
+export class CommandError extends Error {
+  override readonly name = 'CommandError';
+
+  constructor(
+    readonly exitCode: number,
+    message: string,
+    options?: ErrorOptions,
+  ) {
+    super(message, options);
+  }
+}
+
+export function exitCodeOf(error: unknown): number {
+  if (error instanceof CommandError) return error.exitCode;
+  if (!(error instanceof QuorateError)) return exitCodes.failed;
+  if (error.outcome === 'unknown') return exitCodes.unknownOutcome;
+  // The status of another server says nothing about a key.
+  if (error.code === 'not-a-node') return exitCodes.failed;
+  if (error.status === 404) return exitCodes.notFound;
+  if (error.status === 412) return exitCodes.conditionFailed;
+  const isInvalid = error.status === 400 || error.code === 'invalid-argument';
+  return isInvalid ? exitCodes.usage : exitCodes.failed;
+}
+
+/** The message of an error, with the option or variable that may help. */
+export function messageOf(error: unknown): string {
+  if (error instanceof QuorateError) return error.message + adviceFor(error);
+  return error instanceof Error ? error.message : String(error);
+}
+
+function adviceFor({ status, code }: QuorateError): string {
+  if (status === 401) return ' Use --token-file or QUORATE_TOKEN.';
+  if (code === 'not-a-node' || (code === 'unreachable' && status === null)) {
+    return ' --url or QUORATE_URL names the nodes.';
+  }
+  return '';
+}
+
+/** Whether this is the system's error with this code, for example `EPIPE`. */
+export function hasCode(error: unknown, code: string): boolean {
+  return error instanceof Error && 'code' in error && error.code === code;
+}

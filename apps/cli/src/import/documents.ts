@@ -1,0 +1,67 @@
+import { type JSONPath, type JSONVisitor, visit } from 'jsonc-parser';
+import { BadLine } from './bad-line.js';
+
+/** One JSON value of the input. */
+export interface JsonDocument {
+  readonly value: unknown;
+  /** The line of the input on which a part of the value begins. Slow, so only for errors. */
+  lineOf(path: JSONPath): number;
+}
+
+/** The first line opens an array or object, and does not close it. */
+const spansLines = /^\s*(\{[ \t]*|\[([^\r\n]*[^\]\s])?[ \t]*)[\r\n]/;
+
+/** The values of JSON Lines, or the one value of JSON that spans lines. @throws BadLine */
+export function* documentsIn(text: string): Generator<JsonDocument> {
+  if (spansLines.test(text)) {
+    yield parse(text, 1);
+    return;
+  }
+  let number = 0;
+  for (const [line] of text.matchAll(/[^\r\n]*(?:\r*\n|\r|$)/g)) {
+    number += 1;
+    // This also removes the byte order marks of files that were joined.
+    const content = line.trim();
+    if (content !== '') yield parse(content, number);
+  }
+}
+
+function parse(text: string, firstLine: number): JsonDocument {
+  try {
+    return { value: JSON.parse(text), lineOf: (path) => firstLine + linesBefore(text, path) };
+  } catch {
+    // `JSON.parse` does not always report a position.
+    let before: number | undefined;
+    scan(text, { onError: (_error, _offset, _length, line) => (before ??= line) });
+    const problem = 'it is not valid JSON. `quorate import --help` shows the formats';
+    throw new BadLine(firstLine + (before ?? 0), problem);
+  }
+}
+
+function linesBefore(text: string, path: JSONPath): number {
+  let before = 0;
+  const onValue = (
+    _offset: number,
+    _length: number,
+    line: number,
+    _column: number,
+    at: () => JSONPath,
+  ) => {
+    if (at().join() === path.join()) before = line;
+  };
+  scan(text, {
+    onObjectBegin: onValue,
+    onArrayBegin: onValue,
+    onLiteralValue: (_value, ...place) => onValue(...place),
+  });
+  return before;
+}
+
+function scan(text: string, visitor: JSONVisitor): void {
+  try {
+    visit(text, visitor, { disallowComments: true });
+  } catch (error) {
+    // The text is nested too deeply for the stack. What was found until then is enough for a message.
+    if (!(error instanceof RangeError)) throw error;
+  }
+}

@@ -1,0 +1,114 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect } from 'vitest';
+import { fc, runs, test } from '../../../../vitest.properties.js';
+import { jsonOf } from '../output/text.js';
+import { BadLine } from './bad-line.js';
+import { decodeText } from './decode-text.js';
+import { itemsIn } from './items.js';
+
+/** The output of etcdctl 3.4 and Consul 1.7. */
+const exported = (name: string) =>
+  readFileSync(new URL(`../../test/exports/${name}.txt`, import.meta.url), 'utf8');
+const etcd = exported('etcdctl');
+const consul = exported('consul');
+const own = `{"key":"own/bytes","value":"AP8NCg==","encoding":"base64"}
+{"key":"own/empty","value":""}
+{"key":"own/grüße","value":"héllo","encoding":"utf8","index":4,"createdIndex":4,"version":1}
+`;
+
+const read = (input: string | Uint8Array, warnings?: Set<string>) => [
+  ...itemsIn(decodeText(Buffer.from(input)), warnings),
+];
+const asLines = (records: unknown) => (records as unknown[]).map(jsonOf).join('\n');
+
+describe.each([
+  ['JSON Lines', 'own', own],
+  ['etcdctl', 'etcd', etcd],
+  ['etcdctl | jq', 'etcd', JSON.stringify(JSON.parse(etcd), null, 2)],
+  ['etcdctl | jq -c .kvs[]', 'etcd', asLines((JSON.parse(etcd) as { kvs: unknown }).kvs)],
+  ['consul', 'consul', consul],
+  ['consul | jq -c', 'consul', JSON.stringify(JSON.parse(consul))],
+  ['consul | jq -c .[]', 'consul', asLines(JSON.parse(consul))],
+])('reads %s', (_, prefix, text) => {
+  test.each([
+    ['as it is', text],
+    ['with a byte order mark and CRLF', `\uFEFF${text.replaceAll('\n', '\r\n')}`],
+    ['with CR', text.replaceAll('\n', '\r')],
+    ['with empty lines and spaces', `\n ${text.replaceAll('\n', ' \n\n')}`],
+    ['in UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
+    ['in big-endian UTF-16 without a mark', Buffer.from(text, 'utf16le').swap16()],
+  ])('%s', (_how, input) => {
+    expect(read(input)).toEqual([
+      { key: `${prefix}/bytes`, value: Buffer.of(0, 255, 13, 10) },
+      { key: `${prefix}/empty`, value: Buffer.of() },
+      { key: `${prefix}/grüße`, value: Buffer.from('héllo') },
+    ]);
+  });
+});
+
+test.each(['', '[]\n', '{"header":{"revision":4}}\n'])(
+  'the export of an empty store, %j, has no keys',
+  (text) => {
+    expect(read(text)).toEqual([]);
+  },
+);
+
+test.each([
+  ['line 4: it is not valid JSON', `${own}a=1`],
+  ['line 4: it is not an object', `${own}null`],
+  ['line 3: it is not text in UTF-8', Buffer.from(own, 'latin1')],
+  ['line 1: "value" is missing', '{"key":"a"}'],
+  ['line 1: "value" must be a string', '{"key":"a","value":1.10}'],
+  ['line 1: "value" has more than', jsonOf({ key: 'a', value: 'é'.repeat(2 ** 19 + 1) })],
+  ['line 1: "value" has half of a surrogate pair', String.raw`{"key":"a","value":"\ud800"}`],
+  ['line 1: "key" must have 1 to 1024 bytes', '{"key":"","value":""}'],
+  ['line 1: "encoding" must be', own.replace('base64', 'hex')],
+  ['line 1: the field "encodng" is unknown', own.replace('encoding', 'encodng')],
+  ['line 1: entry 1: the value may be text or base64', '[{"key":"a","value":"test"}]'],
+  ['line 12: entry 3: "value" is not base64', consul.replace('aMOp', 'a b')],
+  ['line 10: it is not valid JSON', consul.replace('""', 'none')],
+  ['line 1: entry 1: "key" is not text', etcd.replace('ZXRj', '////')],
+  ['line 1: no key has a value', etcd.replaceAll(/,"value":"[^"]*"/g, '')],
+  ['line 1: it is not valid JSON', '['.repeat(100_000)],
+])('reports `%s`', (message, input) => {
+  expect(() => read(input)).toThrow(message);
+});
+
+test.each([
+  ['flags', consul.replace('"flags": 0', '"flags": 7')],
+  ['leases', etcd.replace('"version"', '"lease":5914249594383274253,"version"')],
+  ['--limit', etcd.replace('"count"', '"more":true,"count"')],
+])('warns about %s, and reads all keys', (word, text) => {
+  const warnings = new Set<string>();
+  expect(read(text, warnings)).toHaveLength(3);
+  expect([...warnings]).toEqual([expect.stringContaining(word)]);
+});
+
+test.prop([fc.string({ unit: 'binary', minLength: 1 }), fc.string({ unit: 'binary' })])(
+  'reads any text as it was exported',
+  (key, value) => {
+    expect(read(jsonOf({ key, value }))).toEqual([{ key, value: Buffer.from(value) }]);
+  },
+);
+
+const edited = fc
+  .tuple(
+    fc.constantFrom(own, etcd, consul),
+    fc.nat(400),
+    fc.nat(20),
+    fc.oneof(fc.json(), fc.string()),
+  )
+  .map(([text, at, length, inserted]) => text.slice(0, at) + inserted + text.slice(at + length));
+const fields = fc.constantFrom('key', 'value', 'encoding', 'flags', 'kvs', 'mod_revision');
+const mistyped = fc.dictionary(fields, fc.jsonValue()).map(jsonOf);
+
+test.prop([fc.oneof(edited, mistyped, fc.uint8Array())], { numRuns: runs(1000) })(
+  'any input is either read or refused with its line',
+  (input) => {
+    try {
+      read(input);
+    } catch (error) {
+      expect(error).toBeInstanceOf(BadLine);
+    }
+  },
+);

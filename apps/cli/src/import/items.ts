@@ -1,0 +1,76 @@
+import type { z } from 'zod';
+import { jsonOf } from '../output/text.js';
+import { BadLine } from './bad-line.js';
+import { documentsIn, type JsonDocument } from './documents.js';
+import { ConsulRecord, EtcdRecord, OwnRecord } from './records.js';
+
+export interface Item {
+  readonly key: string;
+  readonly value: Uint8Array;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+type Located = readonly [record: unknown, path: (string | number)[]];
+
+/**
+ * The keys and values in the output of `quorate export`, `consul kv export` or `etcdctl get -w json`.
+ * @param warnings receives what the import will lack
+ * @throws BadLine
+ */
+export function* itemsIn(text: string, warnings = new Set<string>()): Generator<Item> {
+  for (const document of documentsIn(text)) {
+    for (const [record, path] of recordsIn(document, warnings)) {
+      const bad = (problem: string) => {
+        const entry = path.length === 0 ? '' : `entry ${Number(path.at(-1)) + 1}: `;
+        return new BadLine(document.lineOf(path), entry + problem);
+      };
+      if (!isObject(record)) throw bad('it is not an object such as {"key":"a","value":"1"}');
+      const format = path[0] === 'kvs' ? EtcdRecord : formatOf(record, path.length > 0);
+      if (format === null) {
+        throw bad('the value may be text or base64. Add "encoding":"utf8" or "encoding":"base64"');
+      }
+      const item = format.safeParse(record);
+      if (!item.success) throw bad(item.error.issues.map(describe).join('; '));
+      if (record.flags) warnings.add("Consul's flags are not imported.");
+      if (record.lease) warnings.add("etcd's leases are not imported: their keys will not expire.");
+      yield { key: item.data.key, value: item.data.value };
+    }
+  }
+}
+
+function recordsIn(document: JsonDocument, warnings: Set<string>): Located[] {
+  const { value } = document;
+  if (Array.isArray(value)) return value.map((record, at) => [record, [at]]);
+  const isOfEtcd = isObject(value) && !('key' in value) && ('header' in value || 'kvs' in value);
+  if (!isOfEtcd) return [[value, []]];
+
+  const { kvs = [], more } = value;
+  if (!Array.isArray(kvs)) throw new BadLine(document.lineOf(['kvs']), '"kvs" must be an array');
+  if (kvs.length > 0 && kvs.every((record) => isObject(record) && !('value' in record))) {
+    const problem =
+      'no key has a value. Run etcdctl without --keys-only or, if all values are empty, add "value":"" to one key';
+    throw new BadLine(document.lineOf(['kvs']), problem);
+  }
+  if (more) warnings.add('etcd has more keys than these, because etcdctl ran with --limit.');
+  return kvs.map((record, at) => [record, ['kvs', at]]);
+}
+
+/**
+ * The fields decide, so that records which `jq` has selected or rearranged keep their meaning. null if they do not:
+ * Consul reads an array of only keys and values as base64, but its author may mean text.
+ */
+function formatOf(record: Fields, isInArray: boolean): z.ZodType<Item> | null {
+  if ('encoding' in record) return OwnRecord;
+  if ('mod_revision' in record) return EtcdRecord;
+  if ('flags' in record) return ConsulRecord;
+  return isInArray ? null : OwnRecord;
+}
+
+function describe(issue: z.core.$ZodIssue): string {
+  if (issue.code === 'unrecognized_keys') return `the field ${jsonOf(issue.keys[0])} is unknown`;
+  return `"${issue.path.join('.')}" ${issue.message}`;
+}
+
+function isObject(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

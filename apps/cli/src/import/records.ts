@@ -1,0 +1,48 @@
+import { isUtf8 } from 'node:buffer';
+import { maxKeyBytes, maxValueBytes } from '@quorate/contract';
+import { z } from 'zod';
+
+// One key with its value, in each format that can be imported. A message continues the name of its field.
+
+const Text = z
+  .string({
+    error: ({ input }) =>
+      input === undefined ? 'is missing' : 'must be a string in double quotes',
+  })
+  .refine(
+    (text) => !/\p{Surrogate}/u.test(text),
+    'has half of a surrogate pair, which UTF-8 cannot store',
+  );
+const Utf8 = Text.transform((text) => Buffer.from(text));
+const Base64 = Text.pipe(z.base64('is not base64')).transform((text) =>
+  Buffer.from(text, 'base64'),
+);
+
+const keyIn = (bytes: z.ZodType<Buffer>) =>
+  bytes
+    .refine(
+      ({ length }) => length > 0 && length <= maxKeyBytes,
+      `must have 1 to ${maxKeyBytes} bytes`,
+    )
+    .refine(isUtf8, 'is not text in UTF-8')
+    .transform(String);
+const valueIn = (bytes: z.ZodType<Buffer>) =>
+  bytes.refine(({ length }) => length <= maxValueBytes, `has more than ${maxValueBytes} bytes`);
+
+const ignored = z.unknown().optional();
+const ownFields = { key: keyIn(Utf8), index: ignored, createdIndex: ignored, version: ignored };
+
+/** A line of `export` or `list --json`. Other fields are refused, because one may be a misspelled `encoding`. */
+export const OwnRecord = z.discriminatedUnion(
+  'encoding',
+  [
+    z.strictObject({ ...ownFields, encoding: z.literal('utf8').optional(), value: valueIn(Utf8) }),
+    z.strictObject({ ...ownFields, encoding: z.literal('base64'), value: valueIn(Base64) }),
+  ],
+  'must be "utf8" or "base64"',
+);
+
+export const ConsulRecord = z.object({ key: keyIn(Utf8), value: valueIn(Base64) });
+
+/** etcd leaves an empty value out. */
+export const EtcdRecord = z.object({ key: keyIn(Base64), value: valueIn(Base64).prefault('') });

@@ -1,0 +1,28 @@
+import { InvalidArgumentError } from 'commander';
+
+const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const maxDurationMs = 24 * 3_600_000;
+
+/** Accepts addresses without a protocol, for example `n1:8000`. */
+export function urlsIn(list: string): readonly string[] {
+  return list.split(',').map((each) => {
+    const url = /^https?:\/\//i.test(each.trim()) ? each.trim() : `http://${each.trim()}`;
+    if (URL.canParse(url)) return url;
+    throw new InvalidArgumentError(`'${each}' is not an address such as http://n1:8000.`);
+  });
+}
+
+/** A number without a unit means seconds. */
+export function millisecondsIn(text: string): number {
+  const [, amount, unit = 's'] = /^(\d*\.?\d+) *(ms|s|m|h)?$/.exec(text.trim().toLowerCase()) ?? [];
+  const ms = Math.round(Number(amount) * Number(unitsMs[unit]));
+  if (ms >= 1 && ms <= maxDurationMs) return ms;
+  throw new InvalidArgumentError('Give a time from 1ms to 24h, such as 500ms, 30s or 2m.');
+}
+
+/** Also accepts an index in quotes, as an ETag has it. */
+export function indexIn(text: string): number {
+  const index = Number(/^("?)(\d+)\1$/.exec(text.trim())?.[2]);
+  if (Number.isSafeInteger(index) && index > 0) return index;
+  throw new InvalidArgumentError('Give the index that `quorate get KEY --json` prints.');
+}

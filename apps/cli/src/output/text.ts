@@ -1,0 +1,19 @@
+/** Characters that end a line, control a terminal, or reorder the text on it. */
+const controls = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
+
+/** JSON on one line, without any control character. `JSON.stringify` escapes only some of them. */
+export function jsonOf(value: unknown): string {
+  return JSON.stringify(value).replaceAll(
+    controls,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}
+
+/** The text itself or, if it has control characters, a JSON string. */
+export function printable(text: string): string {
+  return text.search(controls) === -1 ? text : jsonOf(text);
+}
+
+export function keyCount(count: number): string {
+  return count === 1 ? '1 key' : `${count} keys`;
+}

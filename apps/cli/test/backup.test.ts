@@ -1,0 +1,96 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import type { ServerResponse } from 'node:http';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, it, onTestFinished } from 'vitest';
+import { containing, emptyFolder, refuse, serving } from './fixtures.js';
+import { quorateAt, script } from './quorate.js';
+
+/** Written by the first release. */
+const released = fileURLToPath(new URL('exports/released.snapshot', import.meta.url));
+const backup = readFileSync(released);
+const half = backup.subarray(0, backup.length / 2);
+
+/** A node that announces a backup of this length. */
+function sending(
+  send: (response: ServerResponse) => void,
+  length = backup.length,
+): Promise<string> {
+  return serving(({ url }, response) => {
+    const headers = { 'quorate-index': 1, 'quorate-term': 1, 'content-length': length };
+    if (url!.startsWith('/backup')) send(response.writeHead(200, headers));
+    else refuse(response, 404, 'not-found');
+  });
+}
+
+it('`verify` prints the index and the number of keys of a backup, without a cluster', async () => {
+  const outcome = await quorateAt('localhost:1', ['verify', released]);
+  expect(outcome).toMatchObject({ code: 0, output: containing('3 keys, up to entry 5\n') });
+});
+
+it('`verify` refuses a part of a backup, and names the file', async () => {
+  const file = join(emptyFolder(), 'half');
+  writeFileSync(file, half);
+  expect(await quorateAt('localhost:1', ['verify', file])).toMatchObject({
+    code: 1,
+    errors: containing(file),
+  });
+});
+
+it('`snapshot` may take longer than --timeout, and names its private file only at the end', async () => {
+  const folder = emptyFolder();
+  const names: string[] = [];
+  const node = await sending((response) => {
+    let sent = 0;
+    const step = Math.ceil(backup.length / 25);
+    const timer = setInterval(() => {
+      names.push(...readdirSync(folder));
+      response.write(backup.subarray(sent, (sent += step)));
+      if (sent >= backup.length) clearInterval(timer);
+    }, 50);
+  });
+  const file = join(folder, 'backup');
+  const { errors, progress } = await quorateAt(node, ['snapshot', file, '--timeout=1s']);
+  expect(errors).toBe('');
+  expect(progress).toContain('received 0.0 MB of 0.0 MB');
+  expect(names).not.toContain('backup');
+  expect(readFileSync(file)).toEqual(backup);
+  expect(statSync(file).mode & 0o777).toBe(0o600);
+});
+
+it.each<[string, string, () => Promise<string>]>([
+  [
+    'loses its connection',
+    'ended early',
+    () => sending((to) => to.write(half, () => to.socket?.end())),
+  ],
+  ['falls silent', 'silent', () => sending((to) => to.write(half))],
+  [
+    'is cut, with a length that fits',
+    'incomplete',
+    () => sending((to) => to.end(half), half.length),
+  ],
+  ['has a changed byte', 'checksum', () => sending((to) => to.end(backup.with(-25, 0xee)))],
+])('`snapshot` leaves no file if the download %s', async (_, reason, node) => {
+  const folder = emptyFolder();
+  const outcome = await quorateAt(await node(), [
+    'snapshot',
+    join(folder, 'backup'),
+    '--timeout=1s',
+  ]);
+  expect(outcome).toMatchObject({ code: 1, output: '', errors: containing(reason) });
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+it('`snapshot` leaves no file after Ctrl-C', async () => {
+  const folder = emptyFolder();
+  const node = await sending((response) => response.write(half, () => child.kill('SIGINT')));
+  const child = spawn(process.execPath, [script, 'snapshot', 'backup', '--url', node], {
+    cwd: folder,
+  });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  expect(await once(child, 'exit')).toEqual([null, 'SIGINT']);
+  expect(readdirSync(folder)).toEqual([]);
+});

@@ -1,0 +1,125 @@
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { quickElections } from '../../node/test/cluster-node.js';
+import { Cluster } from '../../node/test/cluster.js';
+import { NodeProcess } from '../../node/test/node-process.js';
+import { containing, emptyFolder, passOn, refuse, serving } from './fixtures.js';
+import { quorateAt } from './quorate.js';
+
+let cluster: Cluster<NodeProcess>;
+let leader: NodeProcess;
+
+beforeAll(async () => {
+  cluster = await Cluster.start(NodeProcess, 3, { ...quickElections, QUORATE_CHAOS: 'on' });
+  return () => cluster[Symbol.asyncDispose]();
+});
+beforeEach(async () => {
+  leader = await cluster.settled();
+});
+
+/** A port that leads to the nodes in turn. The URLs that they publish cannot be reached, as outside of containers. */
+function portFor(nodes: readonly NodeProcess[], { hasBackup = true } = {}): Promise<string> {
+  let turn = 0;
+  return serving((request, response) => {
+    const { url } = nodes[turn++ % nodes.length]!;
+    if (!hasBackup && request.url!.startsWith('/backup')) refuse(response, 404, 'not-found');
+    else if (request.url !== '/status') passOn(request, response, url);
+    else {
+      fetch(`${url}/status`)
+        .then(({ body }) => text(body!))
+        .then((status) => response.end(status.replaceAll(/http:[^"]+/g, 'http://127.0.0.1:1')))
+        .catch(() => response.destroy());
+    }
+  });
+}
+
+async function cutOffFollower(): Promise<NodeProcess> {
+  const node = cluster.nodes.find((each) => each !== leader)!;
+  for (const { id: peer } of cluster.nodes.filter((each) => each !== node)) {
+    const fault = {
+      peer,
+      direction: 'both',
+      effect: { type: 'cut' },
+      owner: 'test',
+      ttlMs: 60_000,
+    };
+    await node.fetch('/faults', {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(fault),
+    });
+  }
+  onTestFinished(async () => {
+    await node.fetch('/faults', { method: 'DELETE' });
+  });
+  return node;
+}
+
+/** Runs a command that must succeed, and returns the index that it prints. */
+async function indexOf(urls: string, ...args: string[]): Promise<number> {
+  const { output, errors } = await quorateAt(urls, [...args, '--json']);
+  expect(errors).toBe('');
+  return (JSON.parse(output) as { index: number }).index;
+}
+
+it.each([true, false])(
+  'each backup through a balancer has the latest write (nodes have /backup: %s)',
+  async (hasBackup) => {
+    const balancer = await portFor(cluster.nodes, { hasBackup });
+    for (const night of ['1', '2', '3', '4']) {
+      const written = await indexOf(leader.url, 'set', 'night', night);
+      expect(
+        await indexOf(balancer, 'snapshot', join(emptyFolder(), night)),
+      ).toBeGreaterThanOrEqual(written);
+    }
+  },
+);
+
+it.each([true, false])(
+  'a cut-off node gives a backup only with --stale (it has /backup: %s)',
+  async (hasBackup) => {
+    const port = await portFor([await cutOffFollower()], { hasBackup });
+    const written = await indexOf(leader.url, 'set', 'missed', '1');
+    const file = join(emptyFolder(), 'backup');
+    expect(await quorateAt(port, ['snapshot', file, '--timeout=300ms'])).toMatchObject({
+      code: 1,
+      errors: containing('--stale'),
+    });
+    expect(await indexOf(port, 'snapshot', file, '--stale')).toBeLessThan(written);
+  },
+);
+
+it('`health` ends with code 1 where no quorum answers', async () => {
+  const port = await portFor([await cutOffFollower()]);
+  expect(await quorateAt(port, ['health', '--timeout=300ms'])).toMatchObject({
+    code: 1,
+    output: '',
+  });
+  expect(await quorateAt(leader.url, ['health'])).toMatchObject({ code: 0 });
+});
+
+it('a write and a read succeed although the first node is cut off', async () => {
+  const urls = `${(await cutOffFollower()).url},${leader.url}`;
+  expect(await quorateAt(urls, ['set', 'cut', '1'])).toMatchObject({ code: 0, errors: '' });
+  expect(await quorateAt(urls, ['get', 'cut'])).toMatchObject({ code: 0, output: '1' });
+});
+
+it('`status` reports nodes behind mapped ports', async () => {
+  const ports = await Promise.all(cluster.nodes.map((node) => portFor([node])));
+  const { output } = await quorateAt(ports.join(), ['status']);
+  expect(output.match(/^n\d +[\w-]+ +\d/gm)).toHaveLength(3);
+});
+
+it('`members` removes a node, adds it as a learner, and promotes it', async () => {
+  const { id, raftPort } = cluster.nodes.find((each) => each !== leader)!;
+  const membersAfter = async (...args: string[]) => {
+    await indexOf(leader.url, 'members', ...args);
+    return (await quorateAt(leader.url, ['members'])).output;
+  };
+  expect(await membersAfter('remove', id)).not.toContain(id);
+  expect(await membersAfter('add', id, `127.0.0.1:${raftPort}`, '--learner')).toMatch(
+    new RegExp(`${id} +learner`),
+  );
+  expect(await membersAfter('promote', id)).toMatch(new RegExp(`${id} +voter`));
+});

@@ -1,0 +1,57 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import {
+  createServer,
+  type IncomingMessage,
+  request,
+  type RequestListener,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream';
+import { errorBody } from '@quorate/http';
+import { expect, onTestFinished } from 'vitest';
+
+export const containing = (text: string) => expect.stringContaining(text) as string;
+
+export function emptyFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-cli-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+/** Listens until the end of the test. Resolves with `host:port`. */
+export async function listening(server: Server): Promise<string> {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+export const serving = (answer: RequestListener) => listening(createServer(answer));
+
+/** Passes a request on, as a reverse proxy does. */
+export function passOn(
+  incoming: IncomingMessage,
+  response: ServerResponse,
+  to: string,
+  path = incoming.url,
+): void {
+  const { method, headers } = incoming;
+  const outgoing = request(to, { path, method, headers }, (answer) => {
+    pipeline(answer, response.writeHead(answer.statusCode!, answer.headers), () => undefined);
+  });
+  incoming.pipe(outgoing.on('error', () => response.destroy()));
+}
+
+/** Answers with an error, as a node does. */
+export function refuse(
+  response: ServerResponse,
+  status: number,
+  code: string,
+  message = 'Refused.',
+): void {
+  response.writeHead(status).end(JSON.stringify(errorBody(code, message)));
+}

@@ -80,6 +80,7 @@ const neededRoles: Readonly<Record<string, Methods>> = {
   '/bootstrap': { POST: 'operator' },
   '/election': { POST: 'operator' },
   '/leadership/transfer': { POST: 'operator' },
+  '/backup': { GET: 'reader' },
   '/snapshot': { GET: 'reader', POST: 'operator' },
   '/faults': { GET: 'reader', POST: 'operator', DELETE: 'operator' },
   '/faults/:id': { DELETE: 'operator' },

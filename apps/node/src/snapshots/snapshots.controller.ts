@@ -1,20 +1,27 @@
 import { Readable } from 'node:stream';
 import { Controller, Get, Inject, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { NoQuery, SnapshotTaken } from '@quorate/contract';
+import { NoQuery, ReadQuery, SnapshotTaken } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { SnapshotInfo } from '@quorate/raft';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
+import { clusterErrors } from '../http/api-errors.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { withoutIdleTimeout } from '../http/idle-timeout.js';
 import { RaftService } from '@quorate/nest';
 import { savedAt } from '../volume.js';
 
-/** Takes snapshots of this node's state, and exports the latest one as a file. */
+const snapshotFile = content('application/octet-stream', {
+  'Quorate-Index': 'Index of the last entry that it covers.',
+  'Quorate-Term': 'Term of that entry.',
+  'Last-Modified': 'When this node stored it.',
+});
+
+/** Takes snapshots of this node's state, and sends them as files. */
 @ApiTags('snapshots')
-@Controller('snapshot')
+@Controller()
 export class SnapshotsController {
   constructor(
     @Inject(RaftService) private readonly raft: RaftService,
@@ -22,7 +29,7 @@ export class SnapshotsController {
   ) {}
 
   /** Answers once the snapshot is durable. */
-  @Post()
+  @Post('snapshot')
   @Endpoint({
     summary: 'Take a snapshot',
     role: 'operator',
@@ -39,17 +46,13 @@ export class SnapshotsController {
 
   /**
    * Sends the latest snapshot, and takes one if there is none. HEAD never takes one, because it must not change
-   * anything. If an error occurs while the file is sent, the connection is closed, so that the client notices.
+   * anything.
    */
-  @Get()
+  @Get('snapshot')
   @Endpoint({
     summary: "Download this node's latest snapshot",
     role: 'reader',
-    answer: content('application/octet-stream', {
-      'Quorate-Index': 'Index of the last entry that it covers.',
-      'Quorate-Term': 'Term of that entry.',
-      'Last-Modified': 'When this node stored it.',
-    }),
+    answer: snapshotFile,
     errors: [503, 504],
   })
   async getSnapshot(
@@ -57,14 +60,39 @@ export class SnapshotsController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    const isHead = request.method === 'HEAD';
-    if (isHead && this.raft.node.status.snapshotIndex === 0) {
+    if (request.method === 'HEAD' && this.raft.node.status.snapshotIndex === 0) {
       throw new HttpError(404, errorBody('snapshot-not-found', 'This node has no snapshot yet.'));
     }
+    await this.sendLatest(request, reply);
+  }
+
+  /**
+   * A snapshot that is being saved may be older than this request's read. So the node lets all requests that arrive
+   * meanwhile share the next one, or that one if nothing has been applied since.
+   */
+  @Get('backup')
+  @Endpoint({
+    summary: 'Download a backup with every write that was acknowledged before',
+    role: 'reader',
+    answer: snapshotFile,
+    errors: clusterErrors,
+  })
+  async getBackup(
+    @Query({ schema: ReadQuery }) query: ReadQuery,
+    @Req() request: FastifyRequest,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    await this.raft.node.read(() => undefined, query);
+    await withoutIdleTimeout(request, this.raft.node.snapshot());
+    await this.sendLatest(request, reply.header('cache-control', 'no-store'));
+  }
+
+  /** If an error occurs while the file is sent, the connection is closed, so that the client notices. */
+  private async sendLatest(request: FastifyRequest, reply: FastifyReply): Promise<void> {
     let description: Promise<Record<string, string>> = Promise.resolve({});
     const pieces = this.raft.node.exportSnapshot({
-      chosen: (snapshot) => {
-        description = this.describe(snapshot);
+      chosen: (snapshot, bytes) => {
+        description = this.describe(snapshot, bytes);
       },
     });
     // Wait for the first chunk, because an error before it can still be answered normally.
@@ -73,26 +101,21 @@ export class SnapshotsController {
       .headers(await description)
       .type('application/octet-stream')
       .header('content-disposition', `attachment; filename="${this.config.id}.snapshot"`);
-    if (isHead) {
-      await pieces.return(undefined);
-      void reply.send();
-    } else {
-      void reply.send(Readable.from(withFirst(first, pieces)));
-    }
+    if (request.method === 'HEAD') await pieces.return(undefined);
+    // When the client leaves, the stream ends `pieces`, so that the node can remove the snapshot.
+    const file = Readable.from(pieces, { objectMode: false });
+    file.unshift(first.value);
+    void reply.send(file);
   }
 
-  /** Headers with the last entry of the snapshot, and the time at which this node stored it. */
-  private async describe(snapshot: SnapshotInfo): Promise<Record<string, string>> {
+  /** Headers with the length and the last entry of the snapshot, and the time at which this node stored it. */
+  private async describe(snapshot: SnapshotInfo, bytes: number): Promise<Record<string, string>> {
     const time = await savedAt(this.config, snapshot);
     return {
+      'content-length': String(bytes),
       'quorate-index': String(snapshot.index),
       'quorate-term': String(snapshot.term),
       ...(time !== null && { 'last-modified': time.toUTCString() }),
     };
   }
-}
-
-async function* withFirst<T>(first: IteratorResult<T, unknown>, rest: AsyncIterable<T>) {
-  if (first.done !== true) yield first.value;
-  yield* rest;
 }

@@ -1,6 +1,7 @@
 import { type DynamicModule, Module } from '@nestjs/common';
 import type { RaftNodeOptions } from '@quorate/raft';
 import type { Certificates } from './tls/certificates.js';
+import { BatchModule } from './batch/batch.module.js';
 import { ClusterModule } from './cluster/cluster.module.js';
 import type { Config } from './config/config.js';
 import { CONFIG, ConfigModule } from './config/config.module.js';
@@ -36,6 +37,7 @@ export class AppModule {
           useFactory: raftOptions,
         }),
         KvModule,
+        BatchModule,
         ClusterModule,
         FaultsModule,
         EntriesModule,

@@ -63,6 +63,9 @@ const neededRoles: Readonly<Record<string, Methods>> = {
   '/get': { GET: 'reader', POST: 'reader' },
   '/set': { GET: 'writer', POST: 'writer' },
   '/remove': { GET: 'writer', POST: 'writer', DELETE: 'writer' },
+  '/batch': { POST: 'reader' },
+  '/sessions': { POST: 'writer' },
+  '/sessions/:id': { DELETE: 'writer' },
 
   '/status': { GET: 'reader' },
   '/version': { GET: 'reader' },

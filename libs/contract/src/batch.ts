@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ErrorBody } from './error.js';
 import { ConditionFailed, KeyValue, Removed, Written } from './kv.js';
+import { wholeNumber } from './parameters.js';
 
 export const maxBatchOperations = 1000;
 /** Limits the JSON of a request, and that of the values in an answer. The largest value fits however it is escaped. */
@@ -22,8 +23,8 @@ const onKey = { key: z.string(), ifMatch: Tags.optional(), ifNoneMatch: Tags.opt
 const appliedOnce = {
   idempotencyKey: z.string().optional(),
   /**
-   * A write is applied once for each sequence number of a session. The numbers rise within a batch. A batch ends all
-   * numbers of the session that are below its first one: they are refused from then on.
+   * A write is applied once for each sequence number of a session. A batch ends all numbers of the session that are
+   * below its lowest one: they are refused from then on.
    */
   session: z.strictObject({ id: Counter, sequence: Counter }).optional(),
 };
@@ -69,3 +70,7 @@ export type BatchAnswer = z.infer<typeof BatchAnswer>;
 /** Answer of `POST /sessions`. The session ends when it has had no write for at least `ttlMs`. */
 export const SessionOpened = z.object({ id: Counter, ttlMs: z.number().int() });
 export type SessionOpened = z.infer<typeof SessionOpened>;
+
+/** `DELETE /sessions/{id}` */
+export const SessionPath = z.object({ id: wholeNumber(1, 2 ** 46) });
+export type SessionPath = z.infer<typeof SessionPath>;

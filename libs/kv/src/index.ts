@@ -1,3 +1,5 @@
+export { batchAnswer, type Outcome, valueBytesOf } from './batch/batch-answer.js';
+export { BatchService } from './batch/batch-service.js';
 export type { RequestHeaders } from './requests/entity-tags.js';
 export { encodeKeyList, valueAnswer } from './requests/kv-answers.js';
 export { writeOptions } from './requests/kv-options.js';

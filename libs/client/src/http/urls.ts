@@ -33,6 +33,10 @@ export function isEncrypted(url: string): boolean {
   return url.startsWith('https:');
 }
 
+export function isLoopback(url: string): boolean {
+  return /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
+}
+
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>;
 
 /** The query with its question mark, or nothing if no parameter has a value. */

@@ -101,9 +101,7 @@ export class ClusterRouter implements Router {
       const { failure } = call;
       if (failure === null) continue;
       const isTemporary = unreached.has(failure.code) || temporaryStatuses.has(failure.status ?? 0);
-      // Another node cannot help with a request that the proxies in front of all nodes refuse.
-      const mayHelp =
-        failure.retryable || (hasBetter && (!this.#hasReport || failure.code !== 'not-a-node'));
+      const mayHelp = failure.retryable || hasBetter;
       if (!call.isRepeatable) call.reject(failure);
       else if (isMisdirected && isUnreached(call)) call.reject(this.#noNodeAnswers(failure));
       else if (!isTemporary || !mayHelp) call.reject(failure);

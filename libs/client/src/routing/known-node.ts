@@ -20,6 +20,8 @@ type Report = Pick<NodeStatus, keyof typeof Report.shape>;
 /** A URL of the cluster, and what the client has last seen there. */
 export class KnownNode extends Endpoint {
   report: Report | null = null;
+  /** The cluster that this node has last named. It stays known while the node returns with an empty volume. */
+  clusterId: string | null = null;
   /** Why no node could be reached here; null if one has answered since. */
   failure: QuorateError | null = null;
   #lacksBatchUntil = -Infinity;
@@ -62,6 +64,7 @@ export class KnownNode extends Endpoint {
     );
     try {
       this.report = await this.json({ path: '/status' }, Report, control.signal);
+      this.clusterId = this.report.clusterId ?? this.clusterId;
       this.failure = null;
     } catch (error) {
       if (control.signal.reason !== 'cancelled') this.failure = error as QuorateError;

@@ -1,4 +1,4 @@
-import { baseUrl, isEncrypted } from '../http/urls.js';
+import { baseUrl, isEncrypted, isLoopback } from '../http/urls.js';
 import type { ConnectOptions } from '../options.js';
 import { KnownNode } from './known-node.js';
 
@@ -55,13 +55,15 @@ export class Nodes {
     const url = baseUrl(published ?? '');
     if (url === null || this.#options.discover === false) return null;
     if (!isEncrypted(url) && this.given.some((node) => isEncrypted(node.url))) return null;
+    // That would be a program on the client's machine, which must not get the token.
+    if (isLoopback(url) && !this.given.some((node) => isLoopback(node.url))) return null;
     return this.all.find((node) => node.url === url) ?? new KnownNode(url, this.#options);
   }
 
   /** From here, a published URL such as localhost:8000 may lead to another cluster. Its node has to name this one. */
   #usable(): readonly KnownNode[] {
-    const isOwn = ({ report }: KnownNode) =>
-      report?.clusterId && this.given.some((node) => node.report?.clusterId === report.clusterId);
+    const isOwn = ({ clusterId }: KnownNode) =>
+      clusterId !== null && this.given.some((node) => node.clusterId === clusterId);
     return [...this.given, ...this.#published.filter(isOwn)];
   }
 
@@ -80,7 +82,9 @@ export class Nodes {
 function isBetter(one: KnownNode, other: KnownNode, target: Target): boolean {
   const lead = (merit: (node: KnownNode) => number | boolean) =>
     Number(merit(one)) - Number(merit(other));
-  const inReach = lead((node) => node.failure === null);
+  // A refusal, for example of the token, is more useful than no answer.
+  const inReach =
+    lead((node) => node.failure === null) || lead((node) => node.failure?.status !== null);
   if (inReach !== 0 || target === 'first') return inReach > 0;
   // A paused or cut-off leader still claims to lead, but the other nodes report a later term.
   const inQuality =

@@ -1,10 +1,10 @@
 import { isUtf8 } from '../platform.js';
-import type { ConditionFailed, ErrorBody, KeyList, KeyValue } from '@quorate/contract';
+import type { ConditionFailed, ErrorBody, FoundValue, KeyList } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { etagOf, isExpected, isKnown, type RequestHeaders } from './entity-tags.js';
 import { MAX_PAGE_BYTES, type Page } from '../store/queries/list-keys.js';
 import { bytesOf } from '../store/stored-bytes.js';
-import type { StoredKey, StoredValue } from '../store/stored-keys.js';
+import type { StoredValue } from '../store/stored-keys.js';
 
 /** An answer that is not JSON. */
 export interface ValueAnswer {
@@ -45,6 +45,10 @@ export function valueAnswer(
   };
 }
 
+export function keyNotFound(key: string): ErrorBody {
+  return errorBody('key-not-found', `The key '${key}' does not exist.`);
+}
+
 /** The answer 412, with the index that the client needs for its next attempt. */
 export function conditionFailed(key: string, index: number | null): HttpError {
   const message =
@@ -66,7 +70,7 @@ export function encodeKeyList({ items, more }: Page, maxBytes = MAX_PAGE_BYTES):
     const isFull = (more: number) => encoded.length > 0 && bytes + more > maxBytes;
     // JSON is at least as long as the value. This check avoids encoding a large value in vain.
     if (isFull(item.value.length)) break;
-    const json = JSON.stringify(keyValue(item));
+    const json = JSON.stringify({ key: item.key, ...foundValue(item) });
     const jsonBytes = Buffer.byteLength(json);
     if (isFull(jsonBytes)) break;
     encoded.push(json);
@@ -77,8 +81,9 @@ export function encodeKeyList({ items, more }: Page, maxBytes = MAX_PAGE_BYTES):
   return Buffer.from(`{"items":[${encoded.join(',')}],"next":${JSON.stringify(next)}}`);
 }
 
-function keyValue({ value, ...stored }: StoredKey): KeyValue {
-  if (typeof value === 'string') return { ...stored, value, encoding: 'utf8' };
-  const encoding = isUtf8(value) ? 'utf8' : 'base64';
-  return { ...stored, value: bytesOf(value).toString(encoding), encoding };
+/** A value as it is written in JSON. */
+export function foundValue({ value, index, createdIndex, version }: StoredValue): FoundValue {
+  const encoding = typeof value === 'string' || isUtf8(value) ? 'utf8' : 'base64';
+  const text = typeof value === 'string' ? value : bytesOf(value).toString(encoding);
+  return { index, createdIndex, version, value: text, encoding };
 }

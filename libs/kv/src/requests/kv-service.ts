@@ -13,7 +13,7 @@ import {
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
-import { conditionFailed } from './kv-answers.js';
+import { conditionFailed, keyNotFound } from './kv-answers.js';
 import type { Precondition } from './entity-tags.js';
 import { type Condition, encodeCommand, type KvCommand } from '../store/kv-command.js';
 import {
@@ -48,6 +48,8 @@ export interface RequestOptions {
 export interface WriteOptions extends RequestOptions {
   /** Idempotency key: repeated requests with the same key are applied once. */
   readonly key?: string | undefined;
+  /** Instead of `key`: repeated requests with the same number in this session are applied once. */
+  readonly session?: ProposeOptions['session'];
   /** Name of the write in the trace. */
   readonly trace?: string | undefined;
   /** Nothing is changed unless this condition is true. */
@@ -112,10 +114,13 @@ export class KvService {
   async get(key: string, options: ReadOptions): Promise<StoredValue> {
     checkKey(key);
     const stored = await this.read(() => this.machine.keys.get(key), options);
-    if (stored === undefined) {
-      throw new HttpError(404, errorBody('key-not-found', `The key '${key}' does not exist.`));
-    }
+    if (stored === undefined) throw new HttpError(404, keyNotFound(key));
     return stored;
+  }
+
+  /** Reads all keys from the same state. A key that does not exist gives undefined. */
+  getMany(keys: readonly string[], options: ReadOptions): Promise<(StoredValue | undefined)[]> {
+    return this.read(() => keys.map((key) => this.machine.keys.get(key)), options);
   }
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
@@ -175,10 +180,10 @@ export class KvService {
     options: WriteOptions,
   ): Promise<Proposed<KeyChanged>> {
     const { key } = command;
-    if (options.key !== undefined) {
-      // Each attempt is another command, but an idempotency key can only be used for one.
+    if (options.key !== undefined || options.session !== undefined) {
+      // Each attempt is another command, but a key or sequence number can only be used for one.
       throw badRequest(
-        'With an Idempotency-Key, the condition must be If-Match with one index, or If-None-Match: *.',
+        'With an Idempotency-Key or a session, the condition must be If-Match with one index, or If-None-Match: *.',
       );
     }
     const { forward } = options;
@@ -208,17 +213,17 @@ export class KvService {
   /** The caller chooses `Result` according to the type of the command. */
   private propose<Result extends KvResult>(
     command: KvCommand,
-    { forward, key, trace }: WriteOptions,
+    { forward, key, session, trace }: WriteOptions,
   ): Promise<Proposed<Result>> {
     const propose = (placed?: ProposeOptions['placed']) => {
-      return this.raft.node.propose(encodeCommand(command), { forward, key, placed });
+      return this.raft.node.propose(encodeCommand(command), { forward, key, session, placed });
     };
     const proposed = trace === undefined ? propose() : this.trace.traceWrite(trace, propose);
     return proposed as Promise<Proposed<Result>>;
   }
 }
 
-function checkKey(key: string): void {
+export function checkKey(key: string): void {
   if (key === '') throw badRequest('The key is empty. It must have at least one character.');
   checkLength('key', key);
 }

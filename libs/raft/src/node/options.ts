@@ -128,6 +128,14 @@ export interface ProposeOptions extends CallOptions {
    */
   readonly key?: string | undefined;
   /**
+   * Instead of `key`, for a server whose clients number their own commands (thesis §6.3). The command is applied once
+   * for each `sequence` of the open session `id`. The client no longer waits for numbers below `acknowledgedBelow`, so
+   * the cluster drops their results and refuses them. It keeps at most 128 other results of a session. Default none.
+   */
+  readonly session?:
+    | { readonly id: number; readonly sequence: number; readonly acknowledgedBelow: number }
+    | undefined;
+  /**
    * Called with the command's index and term as soon as this node knows them, and again if they change. The command is
    * not committed yet, and a new leader may overwrite it. Only the call's own result is final. If this function throws,
    * the call rejects with that error.

@@ -17,7 +17,7 @@ import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
 import type { CallOptions, Clock, ProposeOptions } from '../options.js';
 import { encodeSessionEntry, type SessionEntry } from '../sessions/session-entry.js';
-import { checkCommand, checkKey, checkTimeout } from '../settings.js';
+import { checkCommand, checkCounter, checkKey, checkTimeout, must } from '../settings.js';
 
 const defaultTimeoutMs = 5000;
 
@@ -50,25 +50,17 @@ export class Caller<Result> {
   /** Not `async`, because that creates two more promises for each of the many proposals. */
   propose(command: Uint8Array, options: ProposeOptions): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
-      const { key, placed } = options;
-      checkCommand(command);
-      if (key !== undefined) checkKey(key);
-      const terms = this.begin(options);
-      if (key === undefined) {
-        this.append({ type: 'command', data: command }, terms, { placed }, { resolve, reject });
-      } else resolve(this.appendOnce({ type: 'keyed', key, data: command }, terms, placed));
+      const entry = entryOf(command, options);
+      const proposal = { repeatable: entry.type === 'session', placed: options.placed };
+      this.append(entry, this.begin(options), proposal, { resolve, reject });
     });
   }
 
   /** Proposes a command that is applied once. It is sent again after an unknown outcome, until the deadline. */
-  appendOnce(
-    entry: SessionEntry,
-    terms: CallTerms,
-    placed?: ProposeOptions['placed'],
-  ): Promise<Proposed<Result>> {
+  appendOnce(entry: SessionEntry, terms: CallTerms): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
       const command = { type: 'session', data: encodeSessionEntry(entry) } as const;
-      this.append(command, terms, { repeatable: true, placed }, { resolve, reject });
+      this.append(command, terms, { repeatable: true }, { resolve, reject });
     });
   }
 
@@ -135,6 +127,24 @@ export class Caller<Result> {
     this.driver.calls.submit(call);
     if (signal.aborted) abort();
   }
+}
+
+/** @throws RaftError `invalid-argument` */
+function entryOf(data: Uint8Array, { key, session }: ProposeOptions): NewCommand {
+  checkCommand(data);
+  if (key !== undefined) {
+    checkKey(key);
+    must(session === undefined, 'key', 'left out for a command of a session');
+    return { type: 'session', data: encodeSessionEntry({ type: 'keyed', key, data }) };
+  }
+  if (session === undefined) return { type: 'command', data };
+  const { id, sequence, acknowledgedBelow } = session;
+  checkCounter('session.id', id);
+  checkCounter('session.sequence', sequence);
+  checkCounter('session.acknowledgedBelow', acknowledgedBelow);
+  must(acknowledgedBelow <= sequence, 'session.acknowledgedBelow', 'at most session.sequence');
+  const entry = { type: 'command', session: id, sequence, acknowledgedBelow, data } as const;
+  return { type: 'session', data: encodeSessionEntry(entry) };
 }
 
 /** Passes errors of `call` to `failed`. So an error in the caller's own callback is reported to the caller. */

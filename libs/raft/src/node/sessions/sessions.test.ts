@@ -50,6 +50,20 @@ describe('a session', () => {
     await expect(ahead).rejects.toMatchObject({ code: 'session-sequence', outcome: 'not-applied' });
   });
 
+  it('applies a command that its client has numbered once, and refuses it after it is acknowledged', async () => {
+    await using cluster = new TestCluster();
+    const [n1] = await cluster.form(1);
+    const { id } = await n1.node.openSession();
+    const send = (text: string, sequence: number, acknowledgedBelow: number) =>
+      n1.node.propose(word(text), { session: { id, sequence, acknowledgedBelow } });
+    const first = await send('a', 3, 1);
+    expect(await send('a', 3, 3)).toEqual(first);
+    await send('b', 7, 4);
+    await expect(send('a', 3, 1)).rejects.toMatchObject({ code: 'session-sequence' });
+    await expect(send('c', 8, 9)).rejects.toMatchObject({ code: 'invalid-argument' });
+    expect(n1.words.list).toEqual(['a', 'b']);
+  });
+
   it('refuses commands after it was closed, and reports opening and closing as events', async () => {
     await using cluster = new TestCluster();
     const [n1] = await cluster.form(1);

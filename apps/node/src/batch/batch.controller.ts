@@ -1,0 +1,70 @@
+import { Body, Controller, Delete, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { ApiNoContentResponse, ApiTags } from '@nestjs/swagger';
+import {
+  BatchAnswer,
+  BatchRequest,
+  maxBatchBytes,
+  maxBatchOperations,
+  ReadQuery,
+  SessionOpened,
+  SessionPath,
+  WriteQuery,
+} from '@quorate/contract';
+import { BatchService } from '@quorate/kv';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { checkRole } from '../access/roles.js';
+import { clusterErrors } from '../http/api-errors.js';
+import { jsonBody } from '../http/bodies/json-body.js';
+import { Endpoint } from '../http/endpoint.js';
+import { BatchAnswers } from './batch-answers.js';
+
+@ApiTags('batches')
+@Controller()
+export class BatchController {
+  readonly #answers = new BatchAnswers();
+
+  constructor(private readonly batches: BatchService) {}
+
+  @Post('batch')
+  @Endpoint({
+    summary: 'Read, write and remove many keys. Each write needs the role writer',
+    role: 'reader',
+    body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 20 * maxBatchOperations }),
+    answer: BatchAnswer,
+  })
+  async runBatch(
+    @Body({ schema: BatchRequest }) { operations }: BatchRequest,
+    @Query({ schema: ReadQuery }) query: ReadQuery,
+    @Req() { token }: FastifyRequest,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    const outcomes = await this.batches.run(operations, query, () => checkRole(token, 'writer'));
+    await this.#answers.send(reply, outcomes);
+  }
+
+  @Post('sessions')
+  @Endpoint({
+    summary: 'Open a session, in which the writes of a batch can be sent again',
+    role: 'writer',
+    answer: SessionOpened,
+    errors: clusterErrors,
+  })
+  openSession(@Query({ schema: WriteQuery }) query: WriteQuery): Promise<SessionOpened> {
+    return this.batches.openSession(query);
+  }
+
+  @Delete('sessions/:id')
+  @Endpoint({
+    summary: 'Close a session',
+    role: 'writer',
+    status: 204,
+    answer: ApiNoContentResponse({ description: 'The session no longer exists.' }),
+    errors: clusterErrors,
+  })
+  closeSession(
+    @Param({ schema: SessionPath }) { id }: SessionPath,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+  ): Promise<void> {
+    return this.batches.closeSession(id, query);
+  }
+}

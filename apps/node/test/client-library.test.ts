@@ -1,0 +1,194 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { type Client, connect, connectNode } from '@quorate/client';
+import { Consistency, maxValueBytes } from '@quorate/contract';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { Authority } from '../../../libs/raft/src/transport/test/certificates.js';
+import { Cluster } from './cluster.js';
+import { HostedNode } from './hosted-node.js';
+
+const root = new URL('../../../', import.meta.url);
+let dir: string;
+let cluster: Cluster<HostedNode>;
+let urls: string[];
+
+beforeAll(async () => {
+  dir = await mkdtemp(join(tmpdir(), 'quorate-client-'));
+  cluster = await Cluster.start(HostedNode, 3);
+  urls = cluster.nodes.map(({ url }) => url);
+});
+
+afterAll(async () => {
+  await cluster[Symbol.asyncDispose]();
+  await rm(dir, { recursive: true });
+});
+
+function closing(client: Client): Client {
+  onTestFinished(() => client.close());
+  return client;
+}
+
+describe.each([
+  ['a cluster', () => closing(connect(urls))],
+  ['one node', () => connectNode(urls[1]!)],
+])('the client of %s', (name, open) => {
+  it('returns keys and values exactly as they were written', async () => {
+    const db = open();
+    for (const key of ['..', 'a//b?c=%20&d+#', '\ufeff😀\r\n\0']) {
+      for (const value of ['', key, Uint8Array.of(0, 255, 128), Buffer.from('\ufeffä')]) {
+        await db.set(key, value);
+        expect(await db.getBytes(key)).toEqual(new Uint8Array(Buffer.from(value)));
+      }
+      expect(await db.get(key)).toBe('\ufeffä');
+      expect(await db.remove(key)).toMatchObject({ existed: true });
+      expect([await db.get(key), await db.getJson(key)]).toEqual([null, undefined]);
+    }
+  });
+
+  it('writes on conditions, and reads with each consistency', async () => {
+    const db = open();
+    const { index } = await db.set(name, '1', { ifAbsent: true });
+    const failed = { code: 'condition-failed', outcome: 'not-applied', index };
+    await expect(db.set(name, '2', { ifAbsent: true })).rejects.toMatchObject(failed);
+    await expect(db.remove(name, { ifIndex: 1 })).rejects.toMatchObject(failed);
+    const { index: minIndex } = await db.set(name, '3', { ifIndex: index });
+    for (const consistency of Consistency.options) {
+      expect(await db.getEntry(name, { consistency, minIndex })).toMatchObject({
+        value: '3',
+        createdIndex: index,
+        version: 2,
+      });
+    }
+  });
+});
+
+describe('the client', () => {
+  it('writes, lists and removes more keys than fit into a request, and leaves no session', async () => {
+    const db = connect(urls);
+    const before = (await db.status()).sessions;
+    const keys = Array.from({ length: 2500 }, (_, i) => `many/${1000 + i}`);
+    await Promise.all(keys.map((key) => db.set(key, key)));
+    const listed = [];
+    for await (const item of db.list('many/')) listed.push(item.text());
+    expect(listed).toEqual(keys);
+    expect(await db.removePrefix('many/')).toEqual({ removed: 2500 });
+    await db.close();
+    await expect
+      .poll(async () => (await cluster.nodes[0]!.status()).sessions, { timeout: 20_000 })
+      .toBeLessThanOrEqual(before);
+  });
+
+  it('reads more large values at once than fit into an answer', async () => {
+    const db = closing(connect(urls));
+    await db.set('large', new Uint8Array(maxValueBytes).fill(255));
+    const values = await Promise.all(Array.from({ length: 8 }, () => db.getBytes('large')));
+    expect(values.map((value) => value?.length)).toEqual(Array(8).fill(maxValueBytes));
+  });
+
+  it('fails only the wrong calls of a batch', async () => {
+    const db = closing(connect(urls));
+    await Promise.all([db.set('bytes', Uint8Array.of(255)), db.set('text', 'text')]);
+    const wrong = [
+      ['bad-request', db.set('', '1')],
+      ['payload-too-large', db.set('a', 'x'.repeat(9 * maxValueBytes))],
+      ['invalid-argument', db.set('a', 1 as never)],
+      ['invalid-argument', db.set('a', '1', { ifIndex: 0.5 })],
+      ['invalid-argument', db.setJson('a', 1n)],
+      ['invalid-argument', db.get('\ud800')],
+      ['invalid-argument', db.removePrefix('')],
+      ['not-text', db.get('bytes')],
+      ['not-json', db.getJson('text')],
+    ] as const;
+    await Promise.all([
+      expect(db.get('text')).resolves.toBe('text'),
+      ...wrong.map(([code, call]) =>
+        expect(call).rejects.toMatchObject({ code, outcome: 'not-applied' }),
+      ),
+    ]);
+  });
+
+  it('applies a write once although its answers are lost', async () => {
+    let losses = 2;
+    const lossy = async (url: string, init: RequestInit) => {
+      const response = await fetch(url, init);
+      if (url.endsWith('/batch') && losses-- > 0) throw new TypeError('fetch failed');
+      return response;
+    };
+    const db = closing(connect(urls, { fetch: lossy }));
+    const [{ index }] = await Promise.all([
+      db.set('once', '1'),
+      db.set('first', '1', { ifAbsent: true }),
+    ]);
+    expect(await db.getEntry('once')).toMatchObject({ index, version: 1 });
+  });
+
+  it('asks members at the given URLs if their published ones cannot be reached', async () => {
+    const mapped = (url: string, init: RequestInit) =>
+      url.includes('/mapped/')
+        ? fetch(url.replace('/mapped', ''), init)
+        : Promise.reject(new TypeError('no route'));
+    const db = connect(
+      urls.slice(1).map((url) => `${url}/mapped`),
+      { fetch: mapped },
+    );
+    expect(await db.memberStatuses()).toMatchObject([
+      { error: { code: 'unreachable' } },
+      { status: { id: 'n2' } },
+      { status: { id: 'n3' } },
+    ]);
+  });
+
+  it("reads with a reader's token, while the writes of the same batch are refused", async () => {
+    const file = join(dir, 'tokens');
+    await writeFile(file, 'reader reader-token ann\n');
+    await using guarded = await Cluster.prepare(HostedNode, 1, {
+      QUORATE_TOKENS_FILE: file,
+      RAFT_BOOTSTRAP: 'true',
+    });
+    await guarded.nodes[0]!.start();
+    const db = connect(guarded.nodes[0]!.url, { token: 'reader-token' });
+    const refused = { reason: { code: 'needs-writer', status: 403, outcome: 'not-applied' } };
+    expect(await Promise.allSettled([db.set('a', '1'), db.get('a'), db.remove('b')])).toMatchObject(
+      [refused, { value: null }, refused],
+    );
+  });
+
+  it('names an untrusted certificate, and a node without TLS', async () => {
+    const { key, cert } = await (await Authority.create('unknown')).issue('localhost');
+    await using server = createServer({ key, cert }).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const { port } = server.address() as AddressInfo;
+    await expect(connect(`https://127.0.0.1:${port}`).set('a', '1')).rejects.toThrow(
+      /not trusted.*NODE_EXTRA_CA_CERTS.*Nothing was changed/,
+    );
+    await expect(connect(urls[0]!.replace('http', 'https')).get('a')).rejects.toThrow(
+      'does not use TLS',
+    );
+  });
+});
+
+it.each([
+  ['README.md', /(?<=```ts\n)import \{ connect \}.*?(?=```)/gs],
+  ['docs/client.md', /(?<=```ts\n).*?(?=```)/gs],
+])(
+  'the examples of the client in %s print what their comments say, and end',
+  async (page, examples) => {
+    const program = (await readFile(new URL(page, root), 'utf8'))
+      .match(examples)!
+      .join('')
+      .replace('quorate/client', new URL('libs/client/dist/index.js', root).href)
+      .replaceAll(/http:\/\/localhost:800(\d)/g, (_, i: string) => urls[Number(i)]!);
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      ['--input-type=module', '-e', program],
+      { cwd: dir, env: {} },
+    );
+    expect(stdout).toBe(program.match(/(?<=; \/\/ ).*\n/g)!.join(''));
+  },
+);

@@ -1,0 +1,194 @@
+import { getEventListeners } from 'node:events';
+import { describe, expect, it, vi } from 'vitest';
+import { after, errorBody, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
+
+const written = { index: 1, term: 1 };
+const lost = systemError('ECONNRESET');
+const failed = (status: number, code: string) =>
+  Response.json({ results: [{ status, error: errorBody(code) }] });
+const times = <T>(length: number, call: (i: number) => Promise<T>) =>
+  Promise.all(Array.from({ length }, (_, i) => call(i)));
+const sizes = (cluster: FakeCluster) =>
+  cluster.to('POST /batch').map(({ operations }) => operations.length);
+const numbers = (cluster: FakeCluster) =>
+  cluster
+    .to('POST /batch')
+    .flatMap(({ operations }) => operations.map((one) => ('session' in one ? one.session : null)));
+
+describe('calls at the same time', () => {
+  it('travel in one request, without a delay, and each gets its own result', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    const calls = Promise.all([db.get('a'), db.set('b', '1'), db.get('c'), db.remove('d')]);
+    expect(await after(0, calls)).toEqual(['a', written, 'c', { ...written, existed: true }]);
+    expect(sizes(cluster)).toEqual([4]);
+  });
+
+  it('are split by their number and by their size', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(
+      0,
+      times(5001, () => db.get('a')),
+    );
+    await after(
+      0,
+      times(3, () => db.set('a', 'x'.repeat(100_000))),
+    );
+    expect(sizes(cluster)).toEqual([1000, 1000, 1000, 1000, 1000, 1, 2, 1]);
+  });
+
+  it('do not make a local read wait for writes without a quorum', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('POST /sessions', 'silence');
+    const db = cluster.connect();
+    const first = Promise.race([db.set('a', '1'), db.get('b', { consistency: 'local' })]);
+    expect(await after(0, first)).toBe('b');
+    expect(cluster.to('POST /batch')).toMatchObject([{ node: 'n1', query: '?consistency=local' }]);
+  });
+
+  it('put one listener on a signal that they share, and remove it', async () => {
+    const db = new FakeCluster().connect();
+    const { signal } = new AbortController();
+    const calls = times(20, () => db.get('a', { signal }));
+    expect(getEventListeners(signal, 'abort')).toHaveLength(1);
+    await after(0, calls);
+    expect(getEventListeners(signal, 'abort')).toHaveLength(0);
+  });
+});
+
+describe('a write', () => {
+  it('keeps its session and number when its answer is lost', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('POST /batch', lost, new Response('', { status: 502 }));
+    expect(await after(100, cluster.connect().set('a', '1'))).toEqual(written);
+    expect(numbers(cluster)).toEqual(Array(3).fill({ id: 1, sequence: 1 }));
+  });
+
+  it('gets a new session if the old one had expired before its first attempt', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('POST /batch', failed(409, 'session-expired'));
+    expect(await after(0, cluster.connect().set('a', '1'))).toEqual(written);
+    expect(numbers(cluster)).toMatchObject([{ id: 1 }, { id: 2 }]);
+  });
+
+  it.each([
+    [409, 'session-expired', 'unknown'],
+    [403, 'needs-writer', 'unknown'],
+    [412, 'condition-failed', 'not-applied'],
+  ])('that gets %i %s after a lost answer has the outcome %s', async (status, code, outcome) => {
+    const cluster = new FakeCluster();
+    cluster.answer('POST /batch', lost, failed(status, code));
+    expect(await after(100, cluster.connect().set('a', '1'))).toMatchObject({ code, outcome });
+    expect(sizes(cluster)).toEqual([1, 1]);
+  });
+
+  it('is sent only once if the cluster has no room for a session', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ route }) =>
+      ({ 'POST /sessions': refusal(429, 'overloaded'), 'POST /batch': lost })[route];
+    expect(await after(100, cluster.connect().set('a', '1'))).toMatchObject({ outcome: 'unknown' });
+    expect(numbers(cluster)).toEqual([null]);
+  });
+
+  it.each([
+    ['POST /sessions', 'not-applied'],
+    ['POST /batch', 'unknown'],
+  ])('that ends during %s has the outcome %s', async (route, outcome) => {
+    const cluster = new FakeCluster();
+    cluster.answer(route, 'silence');
+    const db = cluster.connect();
+    const control = new AbortController();
+    const aborted = db.set('a', '1', { signal: control.signal });
+    expect(await after(100, db.set('b', '1', { timeoutMs: 100 }))).toMatchObject({
+      code: 'timeout',
+      outcome,
+    });
+    control.abort();
+    expect(await after(0, aborted)).toMatchObject({ code: 'aborted', outcome });
+  });
+
+  it('is not sent if it is aborted before its batch leaves', async () => {
+    const cluster = new FakeCluster();
+    const control = new AbortController();
+    const call = cluster.connect().set('a', '1', { signal: control.signal });
+    control.abort();
+    expect(await after(100, call)).toMatchObject({ code: 'aborted', outcome: 'not-applied' });
+    expect(sizes(cluster)).toEqual([]);
+  });
+});
+
+describe('sessions', () => {
+  it('take 128 writes of a batch each, are used again, and are closed when idle', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(
+      3000,
+      times(129, () => db.set('a', '1')),
+    );
+    await after(3000, db.set('a', '1'));
+    expect(numbers(cluster).slice(-3)).toEqual([
+      { id: 1, sequence: 128 },
+      { id: 2, sequence: 1 },
+      { id: 2, sequence: 2 },
+    ]);
+    expect(cluster.to('DELETE /sessions/1')).toHaveLength(1);
+    expect(cluster.to('DELETE /sessions/2')).toHaveLength(0);
+    await vi.advanceTimersByTimeAsync(3000);
+    expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
+  it('are not shared by batches in flight, because the later one would end the numbers of the earlier', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('POST /batch', 'silence');
+    const db = cluster.connect();
+    await after(0, db.set('a', '1'));
+    await after(0, db.set('b', '1'));
+    expect(numbers(cluster)).toMatchObject([{ id: 1 }, { id: 2 }]);
+  });
+
+  it('are closed with the client, after its open writes', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    expect(await after(0, Promise.all([db.set('a', '1'), db.close()]))).toEqual([
+      written,
+      undefined,
+    ]);
+    expect(cluster.received.at(-1)?.route).toBe('DELETE /sessions/1');
+    expect(await after(0, db.get('a'))).toMatchObject({ code: 'closed' });
+  });
+});
+
+describe('a node without /batch', () => {
+  const noRoute = () => refusal(404, 'not-found');
+
+  it('gets single requests, and a write whose answer is lost is not repeated', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ route }) => (route.startsWith('POST') ? noRoute() : undefined);
+    const db = cluster.connect();
+    expect(await after(100, db.set('a', '1'))).toEqual(written);
+    cluster.answer('PUT /kv', lost);
+    expect(await after(100, db.set('b', '1'))).toMatchObject({ outcome: 'unknown' });
+    expect(cluster.to('PUT /kv')).toMatchObject([{ query: '?key=a' }, { query: '?key=b' }]);
+  });
+
+  it('is recognized when it refuses the size of a batch', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ route }) =>
+      ({
+        'POST /batch': refusal(413, 'payload-too-large'),
+        'GET /kv': refusal(404, 'key-not-found'),
+      })[route];
+    expect(await after(100, cluster.connect().get('a'))).toBeNull();
+  });
+
+  it('never gets a write that a newer node may have applied', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('POST /batch', lost, noRoute(), noRoute(), noRoute());
+    expect(await after(15_000, cluster.connect().set('a', '1'))).toMatchObject({
+      outcome: 'unknown',
+    });
+    expect(cluster.to('PUT /kv')).toEqual([]);
+  });
+});

@@ -1,0 +1,165 @@
+import { describe, expect, it, vi } from 'vitest';
+import { connect, connectNode } from '../connect.js';
+import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
+
+const refused = systemError('ECONNREFUSED');
+const lastBatch = (cluster: FakeCluster) => cluster.to('POST /batch').at(-1)?.base;
+const bases = (cluster: FakeCluster) => [...new Set(cluster.received.map(({ base }) => base))];
+
+/** Makes calls until the client has asked all nodes that it may ask. */
+async function inUse(cluster: FakeCluster, ...given: Parameters<FakeCluster['connect']>) {
+  const db = cluster.connect(...given);
+  for (let i = 0; i < 3; i++) expect(await after(2100, db.get('a'))).toBe('a');
+  return db;
+}
+
+describe('the client', () => {
+  it('finds the leader at its published URL', async () => {
+    const cluster = new FakeCluster();
+    await inUse(cluster, 'http://n1');
+    expect(lastBatch(cluster)).toBe('http://n2');
+  });
+
+  it.each(['down', 'paused', 'cut off'])(
+    'moves a write on when the leader is %s',
+    async (fault) => {
+      const cluster = new FakeCluster();
+      const db = await inUse(cluster);
+      await after(0, db.set('a', '1'));
+      cluster.intercept = ({ node, route }) => {
+        if (node !== 'n2') return undefined;
+        if (fault === 'down') return refused;
+        const isAnswered = fault === 'cut off' && route === 'GET /status';
+        return isAnswered ? cluster.status('n2', { role: 'leader', term: 1 }) : 'silence';
+      };
+      Object.assign(cluster, { leader: 'n3', term: 2 });
+      expect(await after(400, db.set('a', '2'))).toMatchObject({ term: 2 });
+    },
+  );
+
+  it('waits for a slow leader, and repeats the request only when its connection seems lost', async () => {
+    const cluster = new FakeCluster();
+    const db = await inUse(cluster);
+    cluster.answer('POST /batch', 'silence');
+    const call = db.get('a');
+    expect(await after(5000, call)).toBe('open');
+    expect(await after(2000, call)).toBe('a');
+  });
+
+  it('waits for a cluster that restarts', async () => {
+    const cluster = new FakeCluster();
+    const db = await inUse(cluster);
+    cluster.intercept = () => refused;
+    const call = db.get('a');
+    expect(await after(5000, call)).toBe('open');
+    cluster.intercept = ({ node }) => (node === 'n2' ? refused : undefined);
+    expect(await after(500, call)).toBe('a');
+  });
+
+  it("reports the node's reason when retries do not help in time", async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ route }) =>
+      route === 'GET /status' ? undefined : refusal(503, 'no-leader', { retryable: true });
+    expect(await after(15_000, cluster.connect().set('a', '1'))).toMatchObject({
+      code: 'no-leader',
+      outcome: 'not-applied',
+    });
+    expect(cluster.to('POST /sessions').length).toBeLessThan(160);
+  });
+
+  it('does not repeat a removal of a prefix that may have been applied', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('DELETE /kv', refusal(504, 'deadline', { retryable: true, outcome: 'unknown' }));
+    expect(await after(100, cluster.connect().removePrefix('a'))).toMatchObject({
+      outcome: 'unknown',
+    });
+    expect(cluster.to('DELETE /kv')).toHaveLength(1);
+  });
+
+  it('does not report not-applied after it has removed a part of a prefix', async () => {
+    const cluster = new FakeCluster();
+    const part = Response.json({ index: 1, term: 1, removed: 1000, more: true });
+    cluster.answer('DELETE /kv', part, refusal(401, 'unauthorized'));
+    expect(await after(0, cluster.connect().removePrefix('a'))).toMatchObject({
+      outcome: 'unknown',
+    });
+  });
+
+  it('leaves no request to a paused node and no timer behind', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ node }) => (node === 'n1' ? 'silence' : undefined);
+    expect(await after(100, cluster.connect().get('a'))).toBe('a');
+    expect(cluster.received[0]?.init.signal?.aborted).toBe(true);
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
+  it('of one node sends one request, and no other after a failure', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('PUT /kv', refusal(503, 'no-leader', { retryable: true }));
+    const node = connectNode('http://n1', { fetch: cluster.fetch });
+    expect(await after(1000, node.set('a', '1'))).toMatchObject({ code: 'no-leader', status: 503 });
+    expect(cluster.received).toHaveLength(1);
+  });
+});
+
+describe('a published URL', () => {
+  it.each(['nothing', 'another cluster'])('gets no call if %s answers there', async (what) => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ node }) => {
+      if (node === 'n1') return undefined;
+      return what === 'nothing'
+        ? 'silence'
+        : cluster.status(node, { clusterId: 'theirs', term: 9 });
+    };
+    await inUse(cluster, 'http://n1/staging/');
+    expect(cluster.to('POST /batch').map(({ base }) => base)).toEqual(
+      Array(3).fill('http://n1/staging'),
+    );
+  });
+
+  it.each([
+    ['with http after https', 'https://n1,http://n3', 'http://n2', { token: 'secret' }],
+    ["on the client's own machine", 'https://n1', 'https://localhost:8000', {}],
+    ['with discover: false', 'https://n1', 'https://n2', { discover: false }],
+  ])('gets no request %s', async (_, given, published, options) => {
+    const cluster = new FakeCluster();
+    cluster.published = () => published;
+    await inUse(cluster, given, options);
+    expect(bases(cluster)).toEqual(['https://n1']);
+  });
+});
+
+describe('wrong settings', () => {
+  it('fail a call at once, with the reason for each URL', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ node }) =>
+      ({ n1: refused, n2: systemError('CERT_HAS_EXPIRED') })[node] ?? new Response('<html>');
+    const error = await after(0, cluster.connect().set('a', '1'));
+    expect(error).toMatchObject({ code: 'tls', outcome: 'not-applied' });
+    expect(String(error)).toMatch(/n1 \(ECONNREFUSED.*n2 is not trusted.*n3 .* not from a node/);
+  });
+
+  it('are reported as a refused token even if the first node is down', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ node }) => (node === 'n1' ? refused : refusal(401, 'unauthorized'));
+    expect(await after(0, cluster.connect().get('a'))).toMatchObject({ message: 'unauthorized' });
+  });
+
+  it.each([
+    [' , ', /No URL/],
+    ['n1:8000', /'n1:8000' is not the URL of a node/],
+    ['http://ann:secret@n1', /^A URL cannot have a user or a password. Use a token.$/],
+  ])('are named for the URL "%s"', (url, message) => {
+    expect(() => connect(url)).toThrow(message);
+  });
+
+  it('do not include spaces, line breaks or a byte order mark around URLs and tokens', async () => {
+    const cluster = new FakeCluster();
+    await after(
+      0,
+      cluster.connect('\ufeffHTTP://n1/, http://n2,\r\n', { token: '\ufeffabc\r\n' }).get('a'),
+    );
+    expect(bases(cluster)).toEqual(['http://n1', 'http://n2']);
+    expect(cluster.received[0]?.init.headers).toEqual({ authorization: 'Bearer abc' });
+  });
+});

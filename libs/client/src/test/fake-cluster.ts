@@ -1,0 +1,117 @@
+import { type BatchOperation, BatchRequest, type ErrorBody } from '@quorate/contract';
+import { onTestFinished, vi } from 'vitest';
+import { connect } from '../connect.js';
+import type { ConnectOptions } from '../options.js';
+
+export interface Received {
+  /** The URL without the route. */
+  readonly base: string;
+  /** The host name. */
+  readonly node: string;
+  /** For example `POST /batch`. */
+  readonly route: string;
+  readonly query: string;
+  readonly operations: readonly BatchOperation[];
+  readonly init: RequestInit;
+}
+
+/** An error is the cause of a failed `fetch`. undefined stands for the usual answer. */
+type Answer = Response | Error | 'silence' | undefined;
+
+export const systemError = (code: string) => Object.assign(new Error(code), { code });
+
+export function errorBody(code: string, more: Partial<ErrorBody> = {}): ErrorBody {
+  return { code, message: code, outcome: 'not-applied', retryable: false, leader: null, ...more };
+}
+
+export function refusal(status: number, code: string, more?: Partial<ErrorBody>): Response {
+  return Response.json(errorBody(code, more), { status });
+}
+
+/** Three nodes behind a `fetch`, in fake time. They store nothing: each write succeeds, and each value is its key. */
+export class FakeCluster {
+  readonly received: Received[] = [];
+  leader = 'n2';
+  term = 1;
+  published = (id: string) => `http://${id}`;
+  intercept: (request: Received) => Answer = () => undefined;
+  #sessions = 0;
+
+  constructor() {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+  }
+
+  connect(urls = 'http://n1,http://n2,http://n3', options: ConnectOptions = {}) {
+    return connect(urls, { ...options, fetch: this.fetch });
+  }
+
+  to(route: string): Received[] {
+    return this.received.filter((request) => request.route === route);
+  }
+
+  /** Answers the next requests to a route in this order, and later ones as usual. */
+  answer(route: string, ...answers: Answer[]): void {
+    this.intercept = (request) => (request.route === route ? answers.shift() : undefined);
+  }
+
+  status(id: string, more = {}): Response {
+    const member = (one: string) => ({
+      id: one,
+      address: one,
+      role: 'voter',
+      url: this.published(one),
+    });
+    return Response.json({
+      id,
+      clusterId: 'ours',
+      role: id === this.leader ? 'leader' : 'follower',
+      term: this.term,
+      leader: member(this.leader),
+      members: ['n1', 'n2', 'n3'].map(member),
+      ...more,
+    });
+  }
+
+  readonly fetch = (url: string, init: RequestInit): Promise<Response> => {
+    const [, base = '', path = '', query = ''] = /^(.*?)(\/[a-z]+(?:\/\d+)?)(\?.*)?$/.exec(url)!;
+    const operations =
+      path === '/batch' ? BatchRequest.parse(JSON.parse(init.body as string)).operations : [];
+    const request = {
+      base,
+      node: new URL(url).hostname,
+      route: `${init.method!} ${path}`,
+      query,
+      operations,
+      init,
+    };
+    this.received.push(request);
+    const answer = this.intercept(request) ?? this.#usualAnswer(request);
+    return new Promise((resolve, reject) => {
+      if (answer instanceof Response) resolve(answer);
+      else if (answer instanceof Error) reject(new TypeError('fetch failed', { cause: answer }));
+      else init.signal?.addEventListener('abort', () => reject(new Error('aborted')));
+    });
+  };
+
+  #usualAnswer({ node, route, operations }: Received): Response {
+    const written = { index: 1, term: this.term, existed: true };
+    if (route === 'GET /status') return this.status(node);
+    if (route === 'POST /sessions') return Response.json({ id: ++this.#sessions, ttlMs: 30_000 });
+    if (route !== 'POST /batch') return Response.json(written);
+    const found = { encoding: 'utf8', index: 1, createdIndex: 1, version: 1 };
+    const results = operations.map(({ type, key }) =>
+      type === 'get' ? { ...found, value: key } : written,
+    );
+    return Response.json({ results });
+  }
+}
+
+/** Lets this much time pass. Returns the result or the error of the call, or `open`. */
+export async function after(ms: number, call: Promise<unknown>): Promise<unknown> {
+  let ending: unknown = 'open';
+  const end = (value: unknown) => (ending = value);
+  call.then(end, end);
+  await vi.advanceTimersByTimeAsync(ms);
+  return ending;
+}

@@ -1,0 +1,165 @@
+import type { BatchFailure, BatchOperation, SessionOpened } from '@quorate/contract';
+import { badRequest, errorBody, HttpError } from '@quorate/http';
+import { RaftError, type RaftNode } from '@quorate/raft';
+import { etagOf, isExpected, isKnown, type RequestHeaders } from '../requests/entity-tags.js';
+import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
+import { writeOptions } from '../requests/kv-options.js';
+import {
+  checkKey,
+  type KvService,
+  type ReadOptions,
+  type RequestOptions,
+} from '../requests/kv-service.js';
+import { raftHttpError } from '../requests/raft-http-error.js';
+import type { StoredValue } from '../store/stored-keys.js';
+import type { Outcome } from './batch-answer.js';
+
+/** Short, because a client that ends without closing its session occupies one of the cluster's 10,000 that long. */
+const SESSION_TTL_MS = 30_000;
+
+type Get = Extract<BatchOperation, { type: 'get' }>;
+type Write = Exclude<BatchOperation, Get>;
+
+/** Many operations in one request. Each write is a log entry of its own, as if it had come alone. */
+export class BatchService {
+  constructor(
+    private readonly raft: { readonly node: Pick<RaftNode<unknown>, 'openSession' | 'session'> },
+    private readonly kv: KvService,
+  ) {}
+
+  /**
+   * Resolves when all operations have ended, with their outcomes in the same order.
+   * @param checkWriter throws an HttpError if the sender may not write
+   */
+  async run(
+    operations: readonly BatchOperation[],
+    options: ReadOptions,
+    checkWriter: () => void,
+  ): Promise<Outcome[]> {
+    const gets = operations.filter((operation) => operation.type === 'get');
+    const writes = operations.filter((operation) => operation.type !== 'get');
+    const [read, written] = await Promise.all([
+      this.readAll(gets, options),
+      this.writeAll(writes, options, checkWriter),
+    ]);
+    read.reverse();
+    written.reverse();
+    return operations
+      .map(({ type }) => (type === 'get' ? read : written).pop())
+      .filter((outcome) => outcome !== undefined);
+  }
+
+  async openSession({ forward }: RequestOptions): Promise<SessionOpened> {
+    const session = await this.raft.node.openSession({ forward, ttlMs: SESSION_TTL_MS });
+    // Only the writes of its client may keep the session alive.
+    session.stop();
+    return { id: session.id, ttlMs: SESSION_TTL_MS };
+  }
+
+  /** Succeeds even if there is no such session. */
+  closeSession(id: number, { forward }: RequestOptions): Promise<void> {
+    return this.raft.node.session({ id, nextSequence: 1 }).close({ forward });
+  }
+
+  private async readAll(gets: readonly Get[], options: ReadOptions): Promise<Outcome[]> {
+    if (gets.length === 0) return [];
+    try {
+      const values = await this.kv.getMany(
+        gets.map(({ key }) => key),
+        options,
+      );
+      return gets.map((get, i) => outcomeOfGet(get, values[i]));
+    } catch (error) {
+      const failure = failureOf(error);
+      return gets.map(() => failure);
+    }
+  }
+
+  private writeAll(
+    writes: readonly Write[],
+    request: RequestOptions,
+    checkWriter: () => void,
+  ): Promise<Outcome[]> {
+    const lowest = lowestSequences(writes);
+    return Promise.all(
+      writes.map(async (write) => {
+        try {
+          checkWriter();
+          const key = wellFormed('key', write.key);
+          const session = write.session && {
+            id: write.session.id,
+            sequence: write.session.sequence,
+            acknowledgedBelow: lowest.get(write.session.id) ?? 1,
+          };
+          const options = { session, ...writeOptions(request, headersOf(write)) };
+          return await (write.type === 'set'
+            ? this.kv.set(key, valueOf(write), options)
+            : this.kv.remove(key, options));
+        } catch (error) {
+          return failureOf(error);
+        }
+      }),
+    );
+  }
+}
+
+/** The lowest sequence number of each session. The client no longer waits for any write below it. */
+function lowestSequences(writes: readonly Write[]): Map<number, number> {
+  const lowest = new Map<number, number>();
+  for (const { session } of writes) {
+    if (session !== undefined && session.sequence < (lowest.get(session.id) ?? Infinity)) {
+      lowest.set(session.id, session.sequence);
+    }
+  }
+  return lowest;
+}
+
+function outcomeOfGet(get: Get, stored: StoredValue | undefined): Outcome {
+  try {
+    checkKey(wellFormed('key', get.key));
+  } catch (error) {
+    return failureOf(error);
+  }
+  if (stored === undefined) return { status: 404, error: keyNotFound(get.key) };
+  const headers = headersOf(get);
+  if (!isExpected(headers, stored.index)) return failureOf(conditionFailed(get.key, stored.index));
+  if (!isKnown(headers, stored.index)) return stored;
+  return {
+    status: 304,
+    error: errorBody('not-modified', 'The value is one that ifNoneMatch names.'),
+  };
+}
+
+/** The headers that the operation would have alone, so that both are checked by the same code. */
+function headersOf(operation: BatchOperation): RequestHeaders {
+  return {
+    'if-match': tagList(operation.ifMatch),
+    'if-none-match': tagList(operation.ifNoneMatch),
+    'idempotency-key': operation.type === 'get' ? undefined : operation.idempotencyKey,
+  };
+}
+
+function tagList(tags: BatchOperation['ifMatch']): string | undefined {
+  return tags === undefined || tags === '*' ? tags : [tags].flat().map(etagOf).join(',');
+}
+
+function valueOf({ value, encoding }: Extract<Write, { type: 'set' }>): Uint8Array {
+  if (encoding !== 'base64') return Buffer.from(wellFormed('value', value));
+  // `Buffer` skips what it cannot read.
+  const bytes = Buffer.from(value, 'base64');
+  if (bytes.toString('base64') === value) return bytes;
+  throw badRequest('The value is not base64 with padding and without line breaks.');
+}
+
+/** JSON can hold text that UTF-8 cannot. It would be stored as another text. */
+function wellFormed(what: string, text: string): string {
+  if (/\p{Surrogate}/u.test(text)) throw badRequest(`The ${what} has half of a surrogate pair.`);
+  return text;
+}
+
+/** An unexpected error fails the whole request, with the outcome `unknown`. */
+function failureOf(error: unknown): BatchFailure {
+  const refusal = error instanceof RaftError ? raftHttpError(error) : error;
+  if (refusal instanceof HttpError) return { status: refusal.status, error: refusal.body };
+  throw new Error('an operation of a batch failed unexpectedly', { cause: error });
+}

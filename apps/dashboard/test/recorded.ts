@@ -2,6 +2,7 @@ import type { NodeStatus, TracedMessage, TraceRecord } from '@quorate/contract';
 import { History } from '../src/history/history.js';
 import { frame, leading, process, status } from './fixtures.js';
 import { now } from './observed.js';
+import { wholeEvent } from './whole-event.js';
 
 /** A message for tests: when it was sent and received; null if that end did not report it. */
 export interface Sent {
@@ -79,7 +80,7 @@ export class Recorded {
   event(node: string, ms: number, type: string, fields: Record<string, unknown> = {}): this {
     const t = this.t(ms);
     this.#seq += 1;
-    const event = { seq: this.#seq, at: t, time: t, type, text: type, ...fields };
+    const event = wholeEvent({ seq: this.#seq, at: t, time: t, type, text: type, ...fields });
     this.history.take({
       t,
       kind: 'events',

@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { ErrorBody, Leader, NodeEvent, nodeIdPattern, StatusFrame, Written } from './index.js';
+import {
+  ErrorBody,
+  isEvent,
+  Leader,
+  NodeEvent,
+  nodeIdPattern,
+  StatusFrame,
+  Written,
+} from './index.js';
 
 test('parsing an event keeps fields that the schema does not define', () => {
   const event = {
@@ -11,6 +19,15 @@ test('parsing an event keeps fields that the schema does not define', () => {
     candidate: 'n2',
   };
   expect(NodeEvent.parse(event)).toEqual(event);
+});
+
+test('an event has a type only with all fields of that type, so that a renamed field is not read as 0', () => {
+  const head = { seq: 7, at: 1.5, time: 1, type: 'election-won', text: 'election won' };
+  const whole = { ...head, term: 2, tally: 2, later: true };
+  const renamed = { ...head, epoch: 2, tally: 2 };
+  expect(isEvent(whole, ['started', 'election-won'])).toBe(true);
+  expect(isEvent(whole, ['started'])).toBe(false);
+  expect(isEvent(renamed, ['election-won'])).toBe(false);
 });
 
 test('messages with additional fields of a later version are accepted', () => {

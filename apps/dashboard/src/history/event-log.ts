@@ -1,4 +1,4 @@
-import type { EventBatch, NodeEvent, Resume } from '@quorate/contract';
+import type { EventBatch, EventHead, Resume } from '@quorate/contract';
 import { Series } from './series.js';
 
 /** An event, or a gap where events are missing. */
@@ -7,7 +7,7 @@ export type FeedEntry = { readonly key: string; readonly node: string; readonly 
       readonly kind: 'event';
       /** The run of the process that reported it. */
       readonly run: string;
-      readonly event: NodeEvent;
+      readonly event: EventHead;
     }
   | { readonly kind: 'gap'; readonly missing: number }
 );
@@ -33,7 +33,7 @@ export class NodeEventLog {
    * Adds new events and returns their number. Known events are ignored.
    * @param timeOf page time of an event
    */
-  accept(batch: EventBatch, timeOf = (event: NodeEvent): number => event.time): number {
+  accept(batch: EventBatch, timeOf = (event: EventHead): number => event.time): number {
     if (batch.run !== this.#run) {
       this.#run = batch.run;
       this.#seq = null;
@@ -48,7 +48,7 @@ export class NodeEventLog {
     return taken;
   }
 
-  #append(run: string, event: NodeEvent, t: number, missing: number): void {
+  #append(run: string, event: EventHead, t: number, missing: number): void {
     // Keep the node's order, even if its clock has jumped.
     const place = { node: this.node, t: Math.max(t, this.entries.last?.t ?? t) };
     const key = `${this.node}/${run}/${event.seq}`;

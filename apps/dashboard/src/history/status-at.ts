@@ -1,4 +1,4 @@
-import type { NodeEvent, NodeStatus } from '@quorate/contract';
+import { type EventHead, isEvent, type NodeStatus } from '@quorate/contract';
 import type { History } from './history.js';
 
 /**
@@ -19,16 +19,12 @@ export function statusAt(history: History, id: string, t: number): NodeStatus | 
     }, frame.status);
 }
 
-function after(status: NodeStatus, { type, role, term, leader }: NodeEvent): NodeStatus {
-  if (typeof term !== 'number' || term < status.term) return status;
-  if (type === 'role-changed' && isRole(role)) return { ...status, role, term };
-  if (type !== 'leader-changed') return status;
-  const known = typeof leader === 'string' ? { id: leader, address: '', url: null } : null;
-  return { ...status, leader: known, term };
-}
-
-function isRole(role: unknown): role is NodeStatus['role'] {
-  return (
-    role === 'follower' || role === 'pre-candidate' || role === 'candidate' || role === 'leader'
-  );
+function after(status: NodeStatus, event: EventHead): NodeStatus {
+  if (!isEvent(event, ['role-changed', 'leader-changed']) || event.term < status.term) {
+    return status;
+  }
+  const { term } = event;
+  if (event.type === 'role-changed') return { ...status, role: event.role, term };
+  const leader = event.leader === null ? null : { id: event.leader, address: '', url: null };
+  return { ...status, leader, term };
 }

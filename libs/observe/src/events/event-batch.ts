@@ -1,4 +1,4 @@
-import type { EventBatch } from '@quorate/contract';
+import type { EventBatch, EventOf } from '@quorate/contract';
 import type { RaftNode } from '@quorate/raft';
 import { describe } from './describe.js';
 
@@ -13,6 +13,7 @@ export function eventBatch(
   limit: number,
 ): EventBatch {
   const { events, dropped } = node.eventsAfter(seq, limit);
-  const described = events.map((event) => ({ ...event, text: describe(event).text }));
+  // This does not compile if an event of the library differs from its type in the contract.
+  const described = events.map((event): EventOf => ({ ...event, text: describe(event).text }));
   return { run, events: described, dropped };
 }

@@ -1,4 +1,4 @@
-import { numeral, type Told, word } from './told.js';
+import type { Told } from './told.js';
 
 /** An answer to a candidate. */
 export interface Vote {
@@ -61,15 +61,16 @@ export function electionsOf(events: readonly Told[]): Election[] {
     Object.assign(election, { until, outcome });
     standing.delete(node);
   }
-  function stand({ key, node, t, event }: Told): Draft {
+  function stand({ key, node, t, event }: Told<'election-timeout' | 'election-started'>): Draft {
+    const isTimeout = event.type === 'election-timeout';
     const election: Draft = {
       key,
       candidate: node,
       t,
       until: null,
-      term: numeral(event, 'term'),
-      cause: word(event, 'cause'),
-      lastLeader: word(event, 'lastLeader'),
+      term: event.term,
+      cause: isTimeout ? event.cause : null,
+      lastLeader: isTimeout ? event.lastLeader : null,
       rounds: [],
       outcome: 'open',
     };
@@ -86,58 +87,59 @@ export function electionsOf(events: readonly Told[]): Election[] {
         break;
       case 'election-timeout':
         close(node, t, 'undecided');
-        stand(one);
+        stand({ ...one, event });
         break;
       case 'election-started': {
         // The events before it may no longer be kept.
-        const election = standing.get(node) ?? stand(one);
-        election.rounds.push(roundOf(one));
-        election.term = Math.max(election.term, numeral(event, 'term'));
+        const election = standing.get(node) ?? stand({ ...one, event });
+        election.rounds.push(roundOf({ ...one, event }));
+        election.term = Math.max(election.term, event.term);
         break;
       }
       case 'vote-received':
-        noteReceived(standing.get(node), one);
+        noteReceived(standing.get(node), { ...one, event });
         break;
       case 'election-won':
         close(node, t, 'won');
         break;
       case 'role-changed':
-        if (word(event, 'role') === 'follower') close(node, t, 'lost');
+        if (event.role === 'follower') close(node, t, 'lost');
+        break;
+      default:
     }
   }
-  for (const one of events) if (one.event.type === 'vote-cast') noteCast(all, one);
+  for (const { event, ...one } of events) {
+    if (event.type === 'vote-cast') noteCast(all, { ...one, event });
+  }
   return all;
 }
 
-function roundOf({ t, event }: Told): RoundDraft {
+function roundOf({ t, event }: Told<'election-started'>): RoundDraft {
   return {
-    preVote: event.preVote === true,
-    term: numeral(event, 'term'),
+    preVote: event.preVote,
+    term: event.term,
     t,
-    votesNeeded: numeral(event, 'votesNeeded'),
+    votesNeeded: event.votesNeeded,
     votes: [],
   };
 }
 
-function noteReceived(election: Draft | undefined, { t, event }: Told): void {
-  const preVote = event.preVote === true;
+function noteReceived(election: Draft | undefined, { t, event }: Told<'vote-received'>): void {
+  const { preVote, from: voter } = event;
   const round = election?.rounds.findLast((one) => one.preVote === preVote);
-  const voter = word(event, 'from');
-  if (!round || voter === null) return;
+  if (!round) return;
   // A late refusal from an earlier election can precede the voter's answer.
   round.votes = round.votes.filter((vote) => vote.voter !== voter);
-  round.votes.push({ voter, t, refusal: word(event, 'refusal'), counted: true });
+  round.votes.push({ voter, t, refusal: event.refusal, counted: true });
 }
 
 /** Adds votes that only the voter reported, to the latest round that they can belong to. */
-function noteCast(elections: readonly Draft[], { node, t, event }: Told): void {
-  const candidate = word(event, 'candidate');
-  const preVote = event.preVote === true;
-  const term = numeral(event, 'term');
+function noteCast(elections: readonly Draft[], { node, t, event }: Told<'vote-cast'>): void {
+  const { candidate, preVote, term } = event;
   const round = elections
     .filter((election) => election.candidate === candidate && election.t <= t)
     .flatMap(({ rounds }) => rounds)
     .findLast((one) => one.preVote === preVote && one.term === term);
   if (!round || round.votes.some(({ voter }) => voter === node)) return;
-  round.votes.push({ voter: node, t, refusal: word(event, 'refusal'), counted: false });
+  round.votes.push({ voter: node, t, refusal: event.refusal, counted: false });
 }

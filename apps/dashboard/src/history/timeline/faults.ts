@@ -1,8 +1,8 @@
 import type { FaultEffect, FaultRequest } from '@quorate/contract';
-import { anonymous, ownerName } from '../faults/owner.js';
+import { ownerName } from '../faults/owner.js';
 import type { History } from '../history.js';
 import type { Turn } from './lives.js';
-import { type Told, word } from './told.js';
+import type { Told } from './told.js';
 
 /** A fault between a node and a peer, for as long as it was in force. */
 export interface FaultSpan {
@@ -29,12 +29,12 @@ export function faultsOf(
 ): FaultSpan[] {
   const ends = [
     ...events.flatMap(({ node, t, event }) => {
-      return event.type === 'fault-healed' ? [{ node, t, id: word(event, 'id') }] : [];
+      return event.type === 'fault-healed' ? [{ node, t, id: event.id }] : [];
     }),
     ...turns.flatMap(({ node, t, what }) => (what === 'started' ? [{ node, t, id: null }] : [])),
   ].sort((one, other) => one.t - other.t);
-  const injected = events.flatMap((one) =>
-    one.event.type === 'fault-injected' ? [spanOf(one)] : [],
+  const injected = events.flatMap(({ event, ...one }) =>
+    event.type === 'fault-injected' ? [spanOf({ ...one, event })] : [],
   );
   const known = new Set(injected.map(({ node, id }) => `${node}/${id}`));
   return [...injected, ...inForceUntold(history, known)]
@@ -49,15 +49,15 @@ export function faultsOf(
 
 type Beginning = Omit<FaultSpan, 'to'> & { readonly id: string };
 
-function spanOf({ key, node, t, event }: Told): Beginning {
+function spanOf({ key, node, t, event }: Told<'fault-injected'>): Beginning {
   return {
     key,
-    id: word(event, 'id') ?? '',
+    id: event.id,
     node,
-    peer: word(event, 'peer') ?? '',
-    direction: event.direction as FaultRequest['direction'],
-    effect: event.effect as FaultEffect,
-    owner: ownerName(word(event, 'owner') ?? anonymous),
+    peer: event.peer,
+    direction: event.direction,
+    effect: event.effect,
+    owner: ownerName(event.owner),
     from: t,
   };
 }

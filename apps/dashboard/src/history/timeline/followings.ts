@@ -1,4 +1,4 @@
-import { numeral, type Told, word } from './told.js';
+import type { Told } from './told.js';
 
 /** A node that began to follow a leader. */
 export interface Following {
@@ -14,8 +14,9 @@ export const followingTypes = ['leader-changed'] as const;
 /** @param events in the order of their times */
 export function followingsOf(events: readonly Told[]): Following[] {
   return events.flatMap(({ key, t, node, event }) => {
-    const leader = event.type === 'leader-changed' ? word(event, 'leader') : null;
+    if (event.type !== 'leader-changed') return [];
+    const { leader, term } = event;
     if (leader === null || leader === node) return [];
-    return [{ key, t, node, leader, term: numeral(event, 'term') }];
+    return [{ key, t, node, leader, term }];
   });
 }

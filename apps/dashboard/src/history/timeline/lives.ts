@@ -1,6 +1,6 @@
 import type { NodeProcess } from '@quorate/contract';
 import type { History } from '../history.js';
-import { type Told, word } from './told.js';
+import type { Told } from './told.js';
 
 /** A process event. Nodes report starts, the supervisor reports the others. */
 export interface Turn {
@@ -19,7 +19,7 @@ export function turnsOf(history: History, events: readonly Told[]): Turn[] {
   const own = events.flatMap(({ key, node, t, event }): Turn[] => {
     if (event.type === 'started') return [{ key, node, t, what: 'started', how: null }];
     if (event.type !== 'failed') return [];
-    return [{ key, node, t, what: 'crashed', how: word(event, 'error') }];
+    return [{ key, node, t, what: 'crashed', how: event.error }];
   });
   return [...own, ...seenBySupervisor(history)].sort((one, other) => one.t - other.t);
 }

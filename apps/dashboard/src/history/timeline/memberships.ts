@@ -1,4 +1,3 @@
-import { isNumber, isObject, isText } from '../shape.js';
 import type { Told } from './told.js';
 
 export interface MemberOf {
@@ -28,10 +27,9 @@ export function membershipsOf(events: readonly Told[]): MembershipChange[] {
   for (const { key, t, node, event } of events) {
     if (event.type !== 'configuration-changed') continue;
     const { configuration } = event;
-    if (!isObject(configuration) || !isNumber(configuration.index)) continue;
     const index = configuration.index;
-    const committedAt = event.committed === true ? t : null;
-    const members = membersOf(configuration.members);
+    const committedAt = event.committed ? t : null;
+    const members = configuration.members.map(({ id, role }) => ({ id, role }));
     // An uncommitted configuration may have been replaced at the same index.
     const name = `${index}: ${members.map(({ id, role }) => `${id} ${role}`).join()}`;
     const known = all.get(name);
@@ -44,13 +42,4 @@ export function membershipsOf(events: readonly Told[]): MembershipChange[] {
     );
   }
   return [...all.values()];
-}
-
-function membersOf(value: unknown): MemberOf[] {
-  if (!Array.isArray(value)) return [];
-  return value.flatMap((one: unknown): MemberOf[] =>
-    isObject(one) && isText(one.id)
-      ? [{ id: one.id, role: one.role === 'learner' ? 'learner' : 'voter' }]
-      : [],
-  );
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { frame, killed, leading, process } from '../../../test/fixtures.js';
 import { now } from '../../../test/observed.js';
+import { wholeEvent } from '../../../test/whole-event.js';
 import { History } from '../history.js';
 import { electionsOf } from './elections.js';
 import { axisTimes } from '../../features/timeline/logic/axis.js';
@@ -19,7 +20,7 @@ function told(...events: [t: number, node: string, fields: Fields][]): Told[] {
     t,
     node,
     run: 'a',
-    event: { seq: at, at: t, time: t, text: '', ...fields },
+    event: wholeEvent({ seq: at, at: t, time: t, text: '', ...fields }),
   }));
 }
 

@@ -1,6 +1,6 @@
 import type { History } from '../history.js';
 import type { Turn } from './lives.js';
-import { numeral, type Told, word } from './told.js';
+import type { Told } from './told.js';
 
 /** One node's time as leader of one term, as it reported. */
 export interface Tenure {
@@ -42,9 +42,11 @@ export function tenuresOf(
 type Beginning = Omit<Tenure, 'to' | 'end'>;
 
 function beginningsTold(events: readonly Told[]): Beginning[] {
-  return events
-    .filter(({ event }) => event.type === 'role-changed' && word(event, 'role') === 'leader')
-    .map(({ key, node, t, event }) => ({ key, node, term: numeral(event, 'term'), from: t }));
+  return events.flatMap(({ key, node, t, event }) =>
+    event.type === 'role-changed' && event.role === 'leader'
+      ? [{ key, node, term: event.term, from: t }]
+      : [],
+  );
 }
 
 /** Leaders that were elected before the first record. */
@@ -55,10 +57,7 @@ function leadingAtFirst(history: History, events: readonly Told[]): Beginning[] 
     const { term } = first.frame.status;
     const told = events.some(
       ({ node, t, event }) =>
-        node === id &&
-        event.type === 'role-changed' &&
-        t <= first.t &&
-        numeral(event, 'term') === term,
+        node === id && event.type === 'role-changed' && t <= first.t && event.term === term,
     );
     return told ? [] : [{ key: `${id}/first`, node: id, term, from: first.t }];
   });
@@ -68,13 +67,13 @@ function endsTold(events: readonly Told[]): End[] {
   return events.flatMap(({ node, t, event }): End[] => {
     switch (event.type) {
       case 'stepped-down':
-        return [{ node, t, why: word(event, 'reason') }];
+        return [{ node, t, why: event.reason }];
       case 'stopping':
         return [{ node, t, why: 'stopped' }];
       case 'failed':
         return [{ node, t, why: 'crashed' }];
       case 'role-changed':
-        return word(event, 'role') === 'leader' ? [] : [{ node, t, why: null }];
+        return event.role === 'leader' ? [] : [{ node, t, why: null }];
       default:
         return [];
     }

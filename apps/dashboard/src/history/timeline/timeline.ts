@@ -1,3 +1,4 @@
+import type { EventType } from '@quorate/contract';
 import type { History } from '../history.js';
 import { type Election, electionsOf, electionTypes } from './elections.js';
 import { type Following, followingsOf, followingTypes } from './followings.js';
@@ -19,13 +20,13 @@ export interface Timeline {
   readonly storage: readonly Told[];
 }
 
-const snapshotTypes = new Set([
+const snapshotTypes = new Set<EventType>([
   'snapshot-taken',
   'snapshot-sending',
   'snapshot-installed',
   'snapshot-failed',
 ]);
-const storageTypes = new Set([
+const storageTypes = new Set<EventType>([
   'storage-fault',
   'disk-stalled',
   'disk-recovered',
@@ -33,7 +34,7 @@ const storageTypes = new Set([
   'torn-write-cut',
   'log-older-than-snapshot',
 ]);
-const allTypes: ReadonlySet<string> = new Set([
+const allTypes = [
   ...electionTypes,
   ...tenureTypes,
   ...followingTypes,
@@ -42,7 +43,7 @@ const allTypes: ReadonlySet<string> = new Set([
   ...lifeTypes,
   ...snapshotTypes,
   ...storageTypes,
-]);
+];
 
 const made = new WeakMap<History, { readonly stamp: string; readonly timeline: Timeline }>();
 
@@ -51,7 +52,8 @@ export function timelineOf(history: History): Timeline {
   const stamp = stampOf(history);
   const last = made.get(history);
   if (last?.stamp === stamp) return last.timeline;
-  const events = told(history, allTypes);
+  const entries = history.events.nodes.flatMap((node) => history.events.of(node).entries.all());
+  const events = told(entries, allTypes);
   const turns = turnsOf(history, events);
   const timeline = {
     elections: electionsOf(events),

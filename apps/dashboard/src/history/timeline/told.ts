@@ -1,32 +1,24 @@
-import type { NodeEvent } from '@quorate/contract';
-import type { History } from '../history.js';
+import { type EventOf, type EventType, isEvent } from '@quorate/contract';
+import type { FeedEntry } from '../event-log.js';
 
 /** An event with its node and page time. */
-export interface Told {
+export interface Told<Type extends EventType = EventType> {
   readonly key: string;
   readonly t: number;
   readonly node: string;
   readonly run: string;
-  readonly event: NodeEvent;
+  readonly event: EventOf<Type>;
 }
 
-/** Events of these types from all nodes, oldest first. */
-export function told(history: History, types: ReadonlySet<string>): Told[] {
-  return history.events.nodes
-    .flatMap((node) => history.events.of(node).entries.all())
-    .filter((entry) => entry.kind === 'event')
-    .filter(({ event }) => types.has(event.type))
+/** The events of these types, oldest first. */
+export function told<Type extends EventType>(
+  entries: readonly FeedEntry[],
+  types: readonly Type[],
+): Told<Type>[] {
+  return entries
+    .filter(
+      (entry): entry is FeedEntry & Told<Type> =>
+        entry.kind === 'event' && isEvent(entry.event, types),
+    )
     .sort((one, other) => one.t - other.t);
-}
-
-/** A string field of an event; null if it is not a string. */
-export function word(event: NodeEvent, field: string): string | null {
-  const value = event[field];
-  return typeof value === 'string' ? value : null;
-}
-
-/** A numeric field of an event; 0 if it is not a number. */
-export function numeral(event: NodeEvent, field: string): number {
-  const value = event[field];
-  return typeof value === 'number' ? value : 0;
 }

@@ -1,3 +1,4 @@
+import type { EventType } from '@quorate/contract';
 import type { FeedEntry } from '../../../history/event-log.js';
 
 /** A line of the feed: an event that one or several nodes reported, or a place where events are missing. */
@@ -20,7 +21,7 @@ export type EventLine = { readonly key: string; readonly t: number } & (
 const togetherMs = 2_000;
 
 /** Details: single votes, connections and replication progress. */
-const details: ReadonlySet<string> = new Set([
+const details: ReadonlySet<string> = new Set<EventType>([
   'append-rejected',
   'peer-connected',
   'peer-disconnected',

@@ -1,3 +1,4 @@
+import { isEvent } from '@quorate/contract';
 import type { History } from '../../../history/history.js';
 
 /**
@@ -13,7 +14,7 @@ export function leadsSince(
   const { entries } = history.events.of(leader);
   for (let at = entries.countUntil(until) - 1; at >= 0; at -= 1) {
     const entry = entries.all()[at];
-    if (entry?.kind !== 'event' || entry.event.type !== 'election-won') continue;
+    if (entry?.kind !== 'event' || !isEvent(entry.event, ['election-won'])) continue;
     if (entry.event.term === term) return entry.t;
   }
   const frames = history.nodes.get(leader)?.frames.all() ?? [];

@@ -5,10 +5,10 @@ import { nextMoment, previousMoment } from './moments.js';
 
 function recorded(): Recorded {
   const told = new Recorded();
-  told.event('n1', 0, 'one');
+  told.event('n1', 0, 'election-won');
   told.message({ from: 'n1', to: 'n2', sent: 2, received: 3, message: heartbeat() });
   told.message({ from: 'n2', to: 'n3', sent: 4, received: 5, message: voteRequest(4) });
-  told.event('n3', 6, 'other');
+  told.event('n3', 6, 'election-won');
   return told;
 }
 

@@ -1,5 +1,5 @@
-import type { NodeEvent } from '@quorate/contract';
 import type { History } from '../../../history/history.js';
+import { told } from '../../../history/timeline/told.js';
 
 /** `coming`: the voter has sent its vote, and the candidate has not received it yet. */
 export type VoteState = 'granted' | 'refused' | 'coming' | 'open';
@@ -32,21 +32,18 @@ export function ballotAt(
   t: number,
   sinceMs = longestMs,
 ): Ballot | null {
-  const events = history.events.between(t - sinceMs, t).flatMap((entry) => {
-    return entry.kind === 'event' ? [{ node: entry.node, t: entry.t, event: entry.event }] : [];
-  });
-  const begun = events.findLast(
-    ({ node, event }) => node === candidate && event.type === 'election-started',
-  );
+  const entries = history.events.between(t - sinceMs, t);
+  const begun = told(entries, ['election-started']).findLast(({ node }) => node === candidate);
   if (!begun) return null;
   const { term, preVote, votesNeeded } = begun.event;
-  const sameBallot = (event: NodeEvent) => event.preVote === preVote && event.term === term;
-  const since = events.filter((one) => one.t >= begun.t && sameBallot(one.event));
+  const since = told(entries, ['vote-received', 'vote-cast']).filter(
+    (one) => one.t >= begun.t && one.event.preVote === preVote && one.event.term === term,
+  );
   return {
     candidate,
-    term: Number(term),
-    preVote: preVote === true,
-    needed: Number(votesNeeded),
+    term,
+    preVote,
+    needed: votesNeeded,
     startedAt: begun.t,
     votes: voters.map((voter): Vote => {
       if (voter === candidate) return { voter, state: 'granted', refusal: null };
@@ -54,7 +51,7 @@ export function ballotAt(
         ({ node, event }) =>
           node === candidate && event.type === 'vote-received' && event.from === voter,
       );
-      if (came) return decided(voter, came.event);
+      if (came) return decided(voter, came.event.refusal);
       const cast = since.some(
         ({ node, event }) =>
           node === voter && event.type === 'vote-cast' && event.candidate === candidate,
@@ -64,8 +61,6 @@ export function ballotAt(
   };
 }
 
-function decided(voter: string, { refusal }: NodeEvent): Vote {
-  return typeof refusal === 'string'
-    ? { voter, state: 'refused', refusal }
-    : { voter, state: 'granted', refusal: null };
+function decided(voter: string, refusal: string | null): Vote {
+  return { voter, state: refusal === null ? 'granted' : 'refused', refusal };
 }

@@ -1,4 +1,4 @@
-import { numeral, type Told, word } from '../../../history/timeline/told.js';
+import type { Told } from '../../../history/timeline/told.js';
 import { answer, type Answer } from './answer.js';
 import { type Evidence, proofOf } from './evidence.js';
 
@@ -43,13 +43,10 @@ const recentMs = 10_000;
 /** Several candidates split the votes of one term. */
 export function splitVote(evidence: Evidence): Answer<CampaignCause> | null {
   const started = campaigns(evidence);
-  const term = Math.max(...started.map((told) => numeral(told.event, 'term')));
-  const rivals = started.filter((told) => numeral(told.event, 'term') === term);
+  const term = Math.max(...started.map((told) => told.event.term));
+  const rivals = started.filter((told) => told.event.term === term);
   const candidates = [...new Set(rivals.map(({ node }) => node))];
-  if (
-    candidates.length < 2 ||
-    wins(evidence).some((told) => numeral(told.event, 'term') === term)
-  ) {
+  if (candidates.length < 2 || wins(evidence).some((told) => told.event.term === term)) {
     return null;
   }
   return answer({ kind: 'split-vote', candidates, term }, { proofs: rivals.map(proofOf) });
@@ -59,7 +56,7 @@ export function splitVote(evidence: Evidence): Answer<CampaignCause> | null {
 export function termsRising(evidence: Evidence): Answer<CampaignCause> | null {
   const lastWin = wins(evidence).at(-1)?.t ?? -Infinity;
   const started = campaigns(evidence).filter(({ t }) => t > lastWin);
-  const terms = started.map((told) => numeral(told.event, 'term'));
+  const terms = started.map((told) => told.event.term);
   const [from, to] = [Math.min(...terms), Math.max(...terms)];
   const [first] = started;
   // Three in a row are more than one split vote.
@@ -74,15 +71,15 @@ export function termsRising(evidence: Evidence): Answer<CampaignCause> | null {
 export function logBehind(evidence: Evidence): Answer<CampaignCause> | null {
   const refusals = refused(evidence, 'log-behind');
   const last = refusals.at(-1);
-  const candidate = last && word(last.event, 'candidate');
+  const candidate = last?.event.candidate;
   if (!last || !candidate) return null;
-  const against = refusals.filter((told) => word(told.event, 'candidate') === candidate);
+  const against = refusals.filter((told) => told.event.candidate === candidate);
   return answer(
     {
       kind: 'log-behind',
       candidate,
       refusers: [...new Set(against.map(({ node }) => node))],
-      term: numeral(last.event, 'term'),
+      term: last.event.term,
     },
     { proofs: against.slice(-4).map(proofOf) },
   );
@@ -92,9 +89,9 @@ export function logBehind(evidence: Evidence): Answer<CampaignCause> | null {
 export function leaderAlive(evidence: Evidence): Answer<CampaignCause> | null {
   const refusals = refused(evidence, 'leader-alive');
   const last = refusals.at(-1);
-  const candidate = last && word(last.event, 'candidate');
+  const candidate = last?.event.candidate;
   if (!candidate) return null;
-  const against = refusals.filter((told) => word(told.event, 'candidate') === candidate);
+  const against = refusals.filter((told) => told.event.candidate === candidate);
   return answer(
     { kind: 'leader-alive', candidate, refusers: [...new Set(against.map(({ node }) => node))] },
     { proofs: against.slice(-4).map(proofOf) },
@@ -134,16 +131,14 @@ export function electionDue(evidence: Evidence): Answer<CampaignCause> | null {
   );
 }
 
-function campaigns(evidence: Evidence): Told[] {
-  return evidence
-    .events(['election-started'], recentMs)
-    .filter(({ event }) => event.preVote === false);
+function campaigns(evidence: Evidence): Told<'election-started'>[] {
+  return evidence.events(['election-started'], recentMs).filter(({ event }) => !event.preVote);
 }
 
-const wins = (evidence: Evidence): Told[] => evidence.events(['election-won'], recentMs);
+const wins = (evidence: Evidence) => evidence.events(['election-won'], recentMs);
 
 /** Refusals with this reason since the last won election. */
-function refused(evidence: Evidence, refusal: string): Told[] {
+function refused(evidence: Evidence, refusal: string): Told<'vote-cast'>[] {
   const lastWin = wins(evidence).at(-1)?.t ?? -Infinity;
   return evidence
     .events(['vote-cast'], recentMs)

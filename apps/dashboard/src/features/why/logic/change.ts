@@ -1,9 +1,9 @@
+import type { EventType } from '@quorate/contract';
 import { waysOf } from '../../../history/faults/standing-faults.js';
 import type { Election } from '../../../history/timeline/elections.js';
 import type { FaultSpan } from '../../../history/timeline/faults.js';
 import type { Turn } from '../../../history/timeline/lives.js';
 import { type Timeline, timelineOf } from '../../../history/timeline/timeline.js';
-import { word } from '../../../history/timeline/told.js';
 import { answer, type Answer, type Proof, type Rule } from './answer.js';
 import { type Evidence, proofOf } from './evidence.js';
 
@@ -41,7 +41,7 @@ const storyTypes = [
   'election-started',
   'vote-received',
   'election-won',
-];
+] as const;
 
 /** Why the leader changed. */
 export function whyChanged(evidence: Evidence): Answer<ChangeCause>[] {
@@ -136,9 +136,10 @@ class Succession {
     const { before } = this.#change;
     if (before === null) return null;
     const stepped = this.#lately(['stepped-down'], before).at(-1);
-    const reason = stepped && word(stepped.event, 'reason');
+    if (!stepped) return null;
+    const { reason } = stepped.event;
     // A higher term is not a cause: it follows from the campaign that is explained here.
-    if (!reason || reason === 'higher-term') return null;
+    if (reason === 'higher-term') return null;
     return this.#answer({ kind: 'stepped-down', ...this.#change, reason }, [proofOf(stepped)]);
   }
 
@@ -160,13 +161,13 @@ class Succession {
     const { winner, before } = this.#change;
     const story = this.#lately(storyTypes, null)
       .filter(({ node }) => node === winner || node === before)
-      .filter(({ event }) => event.preVote !== true)
+      .filter(({ event }) => !('preVote' in event && event.preVote))
       .slice(-8)
       .map(proofOf);
     return answer(cause, { proofs: [...proofs, ...story].sort((one, other) => one.t - other.t) });
   }
 
-  #lately(types: readonly string[], node: string | null) {
+  #lately<Type extends EventType>(types: readonly Type[], node: string | null) {
     return this.evidence.between(types, this.#since, this.#wonAt, node);
   }
 }

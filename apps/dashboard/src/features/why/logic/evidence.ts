@@ -1,8 +1,9 @@
+import type { EventType } from '@quorate/contract';
 import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
 import type { StandingFault } from '../../../history/faults/standing-faults.js';
 import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
-import type { Told } from '../../../history/timeline/told.js';
+import { type Told, told } from '../../../history/timeline/told.js';
 import type { Proof } from './answer.js';
 
 /** The state at one time, and the events before it. */
@@ -30,23 +31,29 @@ export class Evidence {
   }
 
   /** Events of these types of the last `withinMs`, oldest first; of one node, or of all. */
-  events(types: readonly string[], withinMs: number, node: string | null = null): Told[] {
+  events<Type extends EventType>(
+    types: readonly Type[],
+    withinMs: number,
+    node: string | null = null,
+  ): Told<Type>[] {
     return this.between(types, this.t - withinMs, this.t, node);
   }
 
   /** The latest event of these types from a node, if there is one. */
-  lastly(types: readonly string[], node: string): Proof[] {
-    const told = this.between(types, -Infinity, this.t, node).at(-1);
-    return told ? [proofOf(told)] : [];
+  lastly(types: readonly EventType[], node: string): Proof[] {
+    const last = this.between(types, -Infinity, this.t, node).at(-1);
+    return last ? [proofOf(last)] : [];
   }
 
-  between(types: readonly string[], after: number, until: number, node: string | null): Told[] {
+  between<Type extends EventType>(
+    types: readonly Type[],
+    after: number,
+    until: number,
+    node: string | null,
+  ): Told<Type>[] {
     const nodes = node === null ? this.view.nodes.map(({ id }) => id) : [node];
-    return nodes
-      .flatMap((id) => this.history.events.of(id).entries.between(after, until))
-      .filter((entry) => entry.kind === 'event')
-      .filter(({ event }) => types.includes(event.type))
-      .sort((one, other) => one.t - other.t);
+    const entries = nodes.flatMap((id) => this.history.events.of(id).entries.between(after, until));
+    return told(entries, types);
   }
 
   /** Evidence that a node does not answer: its process event, else its connection. */

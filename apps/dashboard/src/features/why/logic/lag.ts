@@ -92,7 +92,9 @@ export class Lag {
     if (progress?.state !== 'probe' || this.#missing === 0) return null;
     const proofs = this.evidence
       .events(['append-rejected', 'log-truncated'], recentMs)
-      .filter(({ node, event }) => node === this.#id || event.peer === this.#id)
+      .filter(
+        ({ node, event }) => node === this.#id || ('peer' in event && event.peer === this.#id),
+      )
       .map(proofOf);
     if (proofs.length === 0) return null;
     const cause = { kind: 'conflict', node: this.#id, leader: leader.id } as const;

@@ -51,7 +51,12 @@ export function whyRefused(
       {
         proofs: evidence
           .events(tellingEvents, 60_000)
-          .filter((told) => node === null || told.node === node || told.event.peer === node)
+          .filter(
+            (told) =>
+              node === null ||
+              told.node === node ||
+              ('peer' in told.event && told.event.peer === node),
+          )
           .slice(-3)
           .map(proofOf),
         remedies: node !== null && known === 'peer-unreachable' ? [`start:${node}`] : [],
@@ -67,7 +72,7 @@ const tellingEvents = [
   'identity-mismatch',
   'removed',
   'adoption-failed',
-];
+] as const;
 
 /** One configuration at a time: the one before must be committed first. */
 function waitsForChange(evidence: Evidence, node: string | null): Answer<RefusedCause> | null {

@@ -53,7 +53,7 @@ export function emptiedVoters(evidence: Evidence): Answer<VoterCause> | null {
   return answer({ kind: 'emptied', voters }, { remedies: voters.map((id) => `join:${id}`) });
 }
 
-const diskEvents = ['storage-fault', 'disk-stalled', 'write-failed'];
+const diskEvents = ['storage-fault', 'disk-stalled', 'write-failed'] as const;
 
 export function sickDisks(evidence: Evidence): Answer<VoterCause> | null {
   const { configuration, nodes } = evidence.view;

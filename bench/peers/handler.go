@@ -8,8 +8,7 @@ import (
 
 const maxValueBytes = 1 << 20
 
-// newHandler returns the routes for clients. Followers answer only local reads and the status, and refuse the rest
-// with 503.
+// newHandler returns the routes for clients. Followers answer only the status, and refuse the rest with 503.
 func newHandler(node *node, store *store) http.Handler {
 	routes := http.NewServeMux()
 
@@ -27,11 +26,9 @@ func newHandler(node *node, store *store) http.Handler {
 	})
 
 	routes.HandleFunc("GET /kv/{key...}", func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Query().Get("consistency") != "local" {
-			if err := node.confirmLeader(); err != nil {
-				http.Error(w, err.Error(), http.StatusServiceUnavailable)
-				return
-			}
+		if err := node.confirmLeader(); err != nil {
+			http.Error(w, err.Error(), http.StatusServiceUnavailable)
+			return
 		}
 		value, found := store.get(r.PathValue("key"))
 		if !found {

@@ -1,17 +1,10 @@
-import type { System } from './clusters/cluster.js';
+import type { Failure, System } from './clusters/cluster.js';
 import type { Machine } from './machine.js';
-import type { Mix } from './measures/http.js';
+import type { HttpFigure } from './measures/http.js';
 import type { Million } from './measures/million.js';
-import type { Outcome } from './load/generator.js';
+import type { Outcome } from './load/load.js';
 import type { Part } from './options.js';
-
-/** Results of one system with one load and number of connections, one result per round. */
-export interface HttpFigure {
-  readonly system: System | 'bare';
-  readonly mix: Mix;
-  readonly connections: number;
-  readonly rounds: readonly Outcome[];
-}
+import type { Plan } from './plan.js';
 
 /** Durations in ms of repeated measurements; none for a system that is not at hand. */
 export type Durations = Readonly<Record<System, readonly number[]>>;
@@ -19,7 +12,7 @@ export type Durations = Readonly<Record<System, readonly number[]>>;
 /** All results of a run. Parts that were not measured are missing. */
 export interface Figures {
   readonly machine: Machine;
-  readonly generator: string;
+  readonly plan: Plan;
   /**
    * The share of processor time, for each part, that the host of this virtual machine used for others ("steal").
    * null where the operating system does not report it.
@@ -37,22 +30,14 @@ export interface Figures {
     readonly raw: readonly number[];
     readonly threaded: readonly number[];
   };
-  readonly failover?: Durations;
+  readonly failover?: Readonly<Record<Failure, Durations>>;
   readonly outage?: Durations;
-  readonly reconnect?: Durations;
-  /** Duration of each start of a node, in ms. */
-  readonly start?: readonly number[];
   readonly restart?: { readonly entries: number; readonly ms: number };
   readonly million?: Million;
   readonly watched?: readonly {
     readonly closed: number;
     readonly open: number;
     readonly share: number;
-  }[];
-  readonly sizes?: readonly {
-    readonly system: System;
-    readonly nodes: number;
-    readonly rounds: readonly Outcome[];
   }[];
   readonly soak?: {
     readonly elections: number;

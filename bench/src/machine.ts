@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { cpus, totalmem } from 'node:os';
 import { valueBytes } from './clusters/cluster.js';
 import { etcdVersion, hashicorpVersion } from './clusters/peer-programs.js';
@@ -12,6 +13,7 @@ export interface Machine {
   /** Versions of the other systems. null for one that is not at hand. */
   readonly etcd: string | null;
   readonly hashicorp: string | null;
+  readonly etcd3: string;
   /** Durable writes of one value per second to a plain file. */
   readonly fdatasyncs: number;
 }
@@ -24,6 +26,7 @@ export function machine(dir: string): Machine {
     node: process.version,
     etcd: etcdVersion(),
     hashicorp: hashicorpVersion(),
+    etcd3: (createRequire(import.meta.url)('etcd3/package.json') as { version: string }).version,
     fdatasyncs: Math.round(rawSyncs(dir, valueBytes, 2)),
   };
 }

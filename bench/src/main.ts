@@ -2,16 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { help, readOptions } from './options.js';
 import { fullPlan, quickPlan } from './plan.js';
-import { profile } from './profile/profile.js';
 import { report } from './report/text.js';
 import { Run } from './run.js';
 
-const args = process.argv.slice(2);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.once(signal, () => process.exit(130));
 }
-if (args[0] === 'profile') process.stdout.write(await profile(args.slice(1)));
-else await bench(args);
+await bench(process.argv.slice(2));
 
 async function bench(args: readonly string[]): Promise<void> {
   const options = readOptions(args);
@@ -22,7 +19,8 @@ async function bench(args: readonly string[]): Promise<void> {
     const dir = mkdtempSync(join(options.dir, 'quorate-bench-'));
     process.once('exit', () => rmSync(dir, { recursive: true, force: true, maxRetries: 3 }));
     const usual = options.quick ? quickPlan : fullPlan;
-    const plan = { ...usual, rounds: options.rounds ?? usual.rounds };
+    const { rounds } = options;
+    const plan = rounds === null ? usual : { ...usual, rounds, failovers: rounds };
     const run = new Run({ ...options, dir }, plan, (text) => {
       const seconds = Math.round((Date.now() - startedAt) / 1000);
       process.stderr.write(`${String(seconds).padStart(5)} s  ${text}\n`);

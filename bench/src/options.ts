@@ -6,14 +6,11 @@ export const parts = [
   'log',
   'library',
   'http',
-  'reconnect',
   'failover',
   'outage',
-  'start',
   'watched',
   'restart',
   'million',
-  'sizes',
   'soak',
 ] as const;
 export type Part = (typeof parts)[number];
@@ -27,26 +24,26 @@ export interface Options {
   /** Output file for all results in JSON. */
   readonly json: string | null;
   readonly only: readonly Part[];
-  /** How often each load of the part `http` is measured. null: as usual. */
+  /** How often each load of the part `http`, and each failover, is measured. null: as usual. */
   readonly rounds: number | null;
 }
 
 export const help = `Measures Quorate on this machine. Compares it with etcd and a service on hashicorp/raft, if they are at hand.
 
-  npm run bench                 all parts; about 70 minutes
+  npm run bench                 all parts; about 35 minutes
   npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
-  npm run bench -- --only http,library
-  npm run bench -- --only http --rounds 3     each load three times instead of five
+  npm run bench -- --only http,failover     the comparison with the other systems; about 10 minutes
+  npm run bench -- --rounds 10  each load of the part http, and each failover, ten times
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
   npm run bench -- --json figures.json
 
 Parts: ${parts.join(', ')}.
-Generates the load with wrk if it is installed (apt-get install wrk), otherwise with autocannon.
-To build etcd and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.
+Single HTTP requests are sent by wrk (apt-get install wrk).
+To build etcd, its Go client and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.
 Run no other programs on the machine meanwhile.
 `;
 
-const quickParts: readonly Part[] = ['http', 'library', 'log', 'failover', 'start'];
+const quickParts: readonly Part[] = ['http', 'library', 'log', 'failover'];
 
 /** @throws Error with the name of the invalid option */
 export function readOptions(args: readonly string[]): Options {

@@ -2,22 +2,19 @@
 export interface Plan {
   readonly rounds: number;
   readonly seconds: number;
-  readonly connections: readonly number[];
+  /** Keys from which the loads choose. */
+  readonly loadKeys: number;
   /** Rounds of the part `log`. */
   readonly logRounds: number;
   readonly libraryRounds: number;
   readonly librarySeconds: number;
-  /** How often the new clients of the part `reconnect` connect to each system. */
-  readonly reconnects: number;
-  /** Failures of a leader in each of the parts `failover` and `outage`. */
+  /** Failures of a leader for each system and signal, in the parts `failover` and `outage`. */
   readonly failovers: number;
-  readonly starts: number;
   /** How often the dashboard is opened during one load. Repeated, up to `maxOpenings`, for more accuracy. */
   readonly openings: number;
   readonly maxOpenings: number;
   readonly entries: number;
   readonly keys: number;
-  readonly sizes: readonly number[];
   readonly soakMinutes: number;
 }
 
@@ -25,20 +22,17 @@ export interface Plan {
 export const logBatch = 128;
 
 export const fullPlan: Plan = {
-  rounds: 5,
-  seconds: 5,
-  connections: [1, 16, 64, 256],
+  rounds: 3,
+  seconds: 3,
+  loadKeys: 100_000,
   logRounds: 7,
   libraryRounds: 5,
   librarySeconds: 2,
-  reconnects: 10,
-  failovers: 20,
-  starts: 20,
+  failovers: 5,
   openings: 60,
   maxOpenings: 240,
   entries: 1_000_000,
   keys: 1_000_000,
-  sizes: [3, 5, 7],
   soakMinutes: 10,
 };
 
@@ -46,11 +40,9 @@ export const quickPlan: Plan = {
   ...fullPlan,
   rounds: 1,
   seconds: 1,
-  connections: [1, 64],
+  loadKeys: 10_000,
   logRounds: 1,
   libraryRounds: 1,
   librarySeconds: 1,
-  reconnects: 1,
   failovers: 1,
-  starts: 3,
 };

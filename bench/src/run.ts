@@ -1,33 +1,33 @@
 import { EtcdCluster } from './clusters/etcd.js';
-import { type KvCluster, type System, valueBytes } from './clusters/cluster.js';
+import { type Failure, type KvCluster, type System, valueBytes } from './clusters/cluster.js';
 import { HashicorpCluster } from './clusters/hashicorp.js';
+import { etcdLoadProgram } from './clusters/peer-programs.js';
 import { pauseMeter, QuorateCluster } from './clusters/quorate.js';
-import { alone, sideBySide } from './clusters/side-by-side.js';
-import type { Durations, Figures, HttpFigure } from './figures.js';
-import { type Generator, generator, type Outcome } from './load/generator.js';
+import { sideBySide } from './clusters/side-by-side.js';
+import type { Durations, Figures } from './figures.js';
+import { fill } from './load/fill.js';
+import { hasWrk } from './load/wrk.js';
 import { type Machine, machine, processorTime, withheldSince } from './machine.js';
 import { rawSyncs, threadedSyncs } from './measures/disk.js';
 import { failoverMs } from './measures/failover.js';
-import { bareHandler, fill, load, type Mix, mixes } from './measures/http.js';
+import { type HttpFigure, httpRound } from './measures/http.js';
 import { libraryRates } from './measures/library.js';
 import { logStoreRate } from './measures/log-store.js';
 import { million } from './measures/million.js';
 import { outageMs } from './measures/outage.js';
-import { reconnectMs } from './measures/reconnect.js';
 import { restartMs } from './measures/restart.js';
 import { soak } from './measures/soak.js';
-import { startMs } from './measures/start.js';
 import { watchedShare } from './measures/watched.js';
 import { type Options, parts } from './options.js';
 import { logBatch, type Plan } from './plan.js';
 import { uncertainty } from './stats.js';
 
 const howToBuild = 'which `npm run bench:peers` builds if Go is installed';
+const partsOfWrk = ['watched', 'soak'];
 
 /** One run of the benchmark. While one cluster is measured, all others are paused or stopped. */
 export class Run {
   private readonly machine: Machine;
-  private readonly generator: Generator = generator();
 
   constructor(
     private readonly options: Options,
@@ -39,14 +39,17 @@ export class Run {
     const { etcd, hashicorp } = this.machine;
     if (etcd === null) printProgress(`without etcd, ${howToBuild}`);
     if (hashicorp === null) printProgress(`without hashicorp/raft, ${howToBuild}`);
+    if (etcdLoadProgram === null) printProgress(`without etcd's Go client, ${howToBuild}`);
+    if (!hasWrk) printProgress(`without wrk, and so without the parts ${partsOfWrk.join(' and ')}`);
   }
 
   /** @param onPart receives all results so far after each part, because a long run may be interrupted */
   async measure(onPart: (figures: Figures) => void): Promise<Figures> {
-    const { machine, generator } = this;
-    let figures: Figures = { machine, generator: generator.name, withheld: {} };
+    const { machine, plan } = this;
+    let figures: Figures = { machine, plan, withheld: {} };
     for (const part of parts) {
       if (!this.options.only.includes(part)) continue;
+      if (!hasWrk && partsOfWrk.includes(part)) continue;
       const before = processorTime();
       const measured = await this[part]();
       const withheld = { ...figures.withheld, [part]: withheldSince(before) };
@@ -76,78 +79,53 @@ export class Run {
     return libraryRates(this.options.dir, loads, libraryRounds, librarySeconds);
   }
 
-  /** Measures each load on all systems before the next load, and repeats this in each round. */
   private async http(): Promise<HttpFigure[]> {
-    const { rounds, seconds, connections } = this.plan;
-    const figures = new Map<string, HttpFigure & { rounds: Outcome[] }>();
-    const record = (system: HttpFigure['system'], mix: Mix, count: number, outcome: Outcome) => {
-      const name = `${system} ${mix} ${count}`;
-      const figure = figures.get(name) ?? { system, mix, connections: count, rounds: [] };
-      figure.rounds.push(outcome);
-      figures.set(name, figure);
-    };
-    await this.sideBySide(3, async (clusters) => {
+    const { rounds, loadKeys } = this.plan;
+    const starts = this.systems.map((start) => async () => {
+      const cluster = await start();
+      this.printProgress(`writing ${loadKeys} keys: ${cluster.name}`);
+      await fill(cluster, loadKeys);
+      return cluster;
+    });
+    const figures: HttpFigure[] = [];
+    await sideBySide(starts, async (clusters) => {
       for (let round = 1; round <= rounds; round++) {
-        for (const mix of mixes) {
-          for (const count of connections) {
-            this.printProgress(`round ${round} of ${rounds}: ${mix}, ${count} connections`);
-            for (const cluster of clusters) {
-              record(cluster.name, mix, count, await this.loadAlone(cluster, mix, count));
-            }
-            if (mix !== 'reads') continue;
-            record('bare', mix, count, await bareHandler(this.generator, count, seconds));
-          }
-        }
-      }
-    });
-    return [...figures.values()];
-  }
-
-  /** Measures all systems before the next round. */
-  private async reconnect(): Promise<Durations> {
-    const durations = noDurations();
-    await this.sideBySide(3, async (clusters) => {
-      for (let round = 1; round <= this.plan.reconnects; round++) {
-        this.printProgress(`clients that reconnect, ${round} of ${this.plan.reconnects}`);
-        for (const cluster of clusters) {
-          durations[cluster.name].push(
-            await alone(cluster, () => reconnectMs(this.generator, cluster)),
+        await httpRound(clusters, this.plan, (figure) => {
+          const { setup, callers, operation, rate } = figure;
+          this.printProgress(
+            `round ${round} of ${rounds}: ${setup}, ${callers} at a time: ${Math.round(rate)} ${operation}/s`,
           );
-        }
+          figures.push(figure);
+        });
       }
     });
-    return durations;
+    return figures;
   }
 
-  private failover(): Promise<Durations> {
-    return this.failures('failover', failoverMs);
+  private async failover(): Promise<NonNullable<Figures['failover']>> {
+    const after = (signal: Failure) =>
+      this.failures(`failover after ${signal}`, (cluster) => failoverMs(cluster, signal));
+    return { SIGKILL: await after('SIGKILL'), SIGSTOP: await after('SIGSTOP') };
   }
 
   private outage(): Promise<Durations> {
     return this.failures('outage for many clients', outageMs);
   }
 
-  /** Kills the leader of each system several times. */
+  /** Lets the leader of each system fail several times. */
   private async failures(
     what: string,
     measure: (cluster: KvCluster) => Promise<number>,
   ): Promise<Durations> {
-    const durations = noDurations();
+    const durations: Record<System, number[]> = { quorate: [], etcd: [], hashicorp: [] };
     for (const start of this.systems) {
-      await this.with(start(3), async (cluster) => {
+      await this.with(start(), async (cluster) => {
         for (let at = 1; at <= this.plan.failovers; at++) {
           this.printProgress(`${what}, ${at} of ${this.plan.failovers}: ${cluster.name}`);
           durations[cluster.name].push(await measure(cluster));
         }
       });
     }
-    return durations;
-  }
-
-  private async start(): Promise<readonly number[]> {
-    this.printProgress('start of a node');
-    const durations: number[] = [];
-    for (let at = 1; at <= this.plan.starts; at++) durations.push(await startMs(this.options.dir));
     return durations;
   }
 
@@ -160,7 +138,7 @@ export class Run {
         this.printProgress(
           `writes with open and closed dashboard, ${pairs.length} comparisons so far`,
         );
-        pairs.push(...(await watchedShare(this.generator, cluster, openings)));
+        pairs.push(...(await watchedShare(cluster, openings, this.plan.loadKeys)));
       } while (
         uncertainty(pairs.map(({ share }) => share)) > 0.01 &&
         pairs.length + openings <= maxOpenings
@@ -176,67 +154,28 @@ export class Run {
   }
 
   private million() {
-    return this.with(QuorateCluster.start(this.options.dir, 3, pauseMeter), (cluster) => {
+    return this.with(QuorateCluster.start(this.options.dir, pauseMeter), (cluster) => {
       this.printProgress(`${this.plan.keys} keys: writing, snapshot, new node`);
       return million(cluster, this.plan.keys);
     });
-  }
-
-  private async sizes(): Promise<NonNullable<Figures['sizes']>> {
-    const measured: { system: KvCluster['name']; nodes: number; rounds: Outcome[] }[] = [];
-    for (const nodes of this.plan.sizes) {
-      this.printProgress(`${nodes} nodes`);
-      await this.sideBySide(nodes, async (clusters) => {
-        const all = clusters.map(({ name: system }) => ({
-          system,
-          nodes,
-          rounds: [] as Outcome[],
-        }));
-        for (let round = 1; round <= this.plan.rounds; round++) {
-          for (const [at, cluster] of clusters.entries()) {
-            all[at]?.rounds.push(await this.loadAlone(cluster, 'writes', 64));
-          }
-        }
-        measured.push(...all);
-      });
-    }
-    return measured;
   }
 
   private soak() {
     const { soakMinutes } = this.plan;
     return this.with(QuorateCluster.start(this.options.dir), (cluster) => {
       this.printProgress(`overwriting at full rate for ${soakMinutes} minutes`);
-      return soak(this.generator, cluster, soakMinutes);
+      return soak(cluster, soakMinutes, this.plan.loadKeys);
     });
   }
 
-  private get systems(): readonly ((nodes: number) => Promise<KvCluster>)[] {
+  private get systems(): readonly (() => Promise<KvCluster>)[] {
     const { dir } = this.options;
     const { etcd, hashicorp } = this.machine;
     return [
-      (nodes) => QuorateCluster.start(dir, nodes),
-      ...(etcd === null ? [] : [(nodes: number) => EtcdCluster.start(dir, nodes)]),
-      ...(hashicorp === null ? [] : [(nodes: number) => HashicorpCluster.start(dir, nodes)]),
+      () => QuorateCluster.start(dir),
+      ...(etcd === null ? [] : [() => EtcdCluster.start(dir)]),
+      ...(hashicorp === null ? [] : [() => HashicorpCluster.start(dir)]),
     ];
-  }
-
-  /** Starts a cluster of each system and writes the keys that the loads need. */
-  private sideBySide(nodes: number, use: (clusters: readonly KvCluster[]) => Promise<void>) {
-    const starts = this.systems.map((start) => async () => {
-      const cluster = await start(nodes);
-      await fill(cluster);
-      return cluster;
-    });
-    return sideBySide(starts, use);
-  }
-
-  /** Measures one cluster while the others are paused. The first second is for warming up and is not counted. */
-  private loadAlone(cluster: KvCluster, mix: Mix, connections: number): Promise<Outcome> {
-    return alone(cluster, async () => {
-      await load(this.generator, cluster, mix, connections, 1);
-      return load(this.generator, cluster, mix, connections, this.plan.seconds);
-    });
   }
 
   private async with<C extends KvCluster, T>(
@@ -251,5 +190,3 @@ export class Run {
     }
   }
 }
-
-const noDurations = (): Record<System, number[]> => ({ quorate: [], etcd: [], hashicorp: [] });

@@ -21,10 +21,8 @@ export interface KvCluster {
   readonly write: KeyedRequest;
   /** A linearizable read. */
   readonly read: KeyedRequest;
-  /** A read of what the asked node has, which may be outdated. */
-  readonly localRead: KeyedRequest;
-  /** Kills the leader (SIGKILL). */
-  killLeader(): Promise<Killed>;
+  /** Sends the signal to the leader. `restartKilled` starts it again after its `end`. */
+  failLeader(signal: Failure): Promise<FailedLeader>;
   /** Kills all nodes (SIGKILL). */
   killAll(): Promise<void>;
   /** Restarts the killed nodes. Resolves when they have caught up. */
@@ -35,12 +33,20 @@ export interface KvCluster {
   stop(): Promise<void>;
 }
 
-export interface Killed {
+/** SIGKILL closes the connections of a process. SIGSTOP leaves them open and silent, like a power cut. */
+export type Failure = 'SIGKILL' | 'SIGSTOP';
+
+export interface FailedLeader {
   /** Time of the signal, from `performance.now()`. */
   readonly at: number;
   /** HTTP origins of the remaining nodes. */
   readonly survivors: readonly string[];
+  /** Kills the process, if it still exists. */
+  end(): Promise<void>;
 }
+
+/** Size of each cluster. */
+export const nodes = 3;
 
 /** Size of the values that are written. */
 export const valueBytes = 256;

@@ -2,7 +2,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { freePorts } from '../../../tools/lib/free-ports.mjs';
 import { Child, until } from './child.js';
-import { type KeyedRequest, type KvCluster, send, value } from './cluster.js';
+import { type KeyedRequest, type KvCluster, nodes, send, value } from './cluster.js';
 import { etcdProgram } from './peer-programs.js';
 import { type Process, Processes } from './processes.js';
 
@@ -29,12 +29,8 @@ export class EtcdCluster extends Processes<Member> implements KvCluster {
     body: (key) => `{"key":"${base64(key)}"}`,
     contentType: 'application/json',
   };
-  readonly localRead: KeyedRequest = {
-    ...this.read,
-    body: (key) => `{"key":"${base64(key)}","serializable":true}`,
-  };
 
-  static async start(parent: string, nodes = 3): Promise<EtcdCluster> {
+  static async start(parent: string): Promise<EtcdCluster> {
     const dir = await mkdtemp(join(parent, 'etcd-'));
     const first = await freePorts(2 * nodes);
     const addresses = Array.from({ length: nodes }, (_, at) => ({

@@ -2,7 +2,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { freePorts } from '../../../tools/lib/free-ports.mjs';
 import { Child, until } from './child.js';
-import type { KvCluster } from './cluster.js';
+import { type KvCluster, nodes } from './cluster.js';
 import { keyRequests } from './key-requests.js';
 import { hashicorpProgram } from './peer-programs.js';
 import { type Process, Processes } from './processes.js';
@@ -22,7 +22,6 @@ export class HashicorpCluster extends Processes<Member> implements KvCluster {
   readonly name = 'hashicorp';
   readonly write = keyRequests.write;
   readonly read = keyRequests.read;
-  readonly localRead = keyRequests.localRead;
 
   private constructor(
     dir: string,
@@ -33,7 +32,7 @@ export class HashicorpCluster extends Processes<Member> implements KvCluster {
     super(dir, members);
   }
 
-  static async start(parent: string, nodes = 3): Promise<HashicorpCluster> {
+  static async start(parent: string): Promise<HashicorpCluster> {
     const dir = await mkdtemp(join(parent, 'hashicorp-'));
     const first = await freePorts(2 * nodes);
     const ids = Array.from({ length: nodes }, (_, at) => `h${at + 1}`);

@@ -11,5 +11,4 @@ const read: KeyedRequest = {
 export const keyRequests = {
   write: { ...read, method: 'PUT', body: () => value },
   read,
-  localRead: { ...read, path: (key) => `/kv/${key}?consistency=local` },
 } satisfies Record<string, KeyedRequest>;

@@ -6,6 +6,8 @@ import { fileURLToPath } from 'node:url';
 export const etcdProgram = built('etcd') ?? 'etcd';
 /** The key-value service in bench/peers. null until `npm run bench:peers` has built it. */
 export const hashicorpProgram = built('hashicorp-raft');
+/** The load of etcd's Go client, from bench/peers. null until it is built. */
+export const etcdLoadProgram = built('etcd-load');
 
 /** null if etcd is neither built nor installed. */
 export function etcdVersion(): string | null {

@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises';
 import type { Child } from './child.js';
-import type { Killed } from './cluster.js';
+import type { FailedLeader, Failure } from './cluster.js';
 
 /** A cluster member that runs as a process on this machine. */
 export interface Process {
@@ -27,11 +27,12 @@ export abstract class Processes<Member extends Process> {
     return (await this.leader()).url;
   }
 
-  async killLeader(): Promise<Killed> {
-    const { child } = await this.leader();
+  async failLeader(signal: Failure): Promise<FailedLeader> {
+    const { child, url } = await this.leader();
+    const survivors = this.urls.filter((other) => other !== url);
     const at = performance.now();
-    await child.end('SIGKILL');
-    return { at, survivors: this.urls };
+    child.process.kill(signal);
+    return { at, survivors, end: () => child.end('SIGKILL') };
   }
 
   async killAll(): Promise<void> {
@@ -47,9 +48,7 @@ export abstract class Processes<Member extends Process> {
   }
 
   async stop(): Promise<void> {
-    // A paused process does not react to SIGTERM.
-    this.resume();
-    await Promise.all(this.members.map(({ child }) => child.end('SIGTERM')));
+    await this.killAll();
     await rm(this.dir, { recursive: true, force: true });
   }
 

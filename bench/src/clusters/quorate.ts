@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { NodeStatus } from '@quorate/contract';
 import { freePorts } from '../../../tools/lib/free-ports.mjs';
 import { Child, until } from './child.js';
-import type { KvCluster } from './cluster.js';
+import { type KvCluster, nodes } from './cluster.js';
 import { keyRequests } from './key-requests.js';
 import { longestPauseOf } from './longest-pause.js';
 import { type Process, Processes } from './processes.js';
@@ -12,8 +12,7 @@ import { type Process, Processes } from './processes.js';
 const { resolve } = createRequire(import.meta.url);
 /** Options of Node.js that `longestPause` needs. */
 export const pauseMeter = ['--import', new URL('../children/pause-meter.js', import.meta.url).href];
-/** The program of a node with its compiled functions, as the supervisor starts it. */
-const main = join(dirname(resolve('@quorate/node/package.json')), 'dist', 'precompiled.cjs');
+const main = join(dirname(resolve('@quorate/node/package.json')), 'dist', 'main.js');
 
 interface Member extends Process {
   readonly id: string;
@@ -26,7 +25,6 @@ export class QuorateCluster extends Processes<Member> implements KvCluster {
   readonly name = 'quorate';
   readonly write = keyRequests.write;
   readonly read = keyRequests.read;
-  readonly localRead = keyRequests.localRead;
 
   private constructor(
     dir: string,
@@ -39,11 +37,7 @@ export class QuorateCluster extends Processes<Member> implements KvCluster {
    * @param parent a directory on the measured disk
    * @param nodeOptions options of Node.js for each process
    */
-  static async start(
-    parent: string,
-    nodes = 3,
-    nodeOptions: readonly string[] = [],
-  ): Promise<QuorateCluster> {
+  static async start(parent: string, nodeOptions: readonly string[] = []): Promise<QuorateCluster> {
     const dir = await mkdtemp(join(parent, 'quorate-'));
     const cluster = new QuorateCluster(dir, nodeOptions);
     for (let at = 1; at <= nodes; at++) await cluster.add(`n${at}`, at === 1);
@@ -76,10 +70,6 @@ export class QuorateCluster extends Processes<Member> implements KvCluster {
       300_000,
     );
     return member.url;
-  }
-
-  async leaderPid(): Promise<number> {
-    return (await this.leader()).child.pid;
   }
 
   async leaderStatus(): Promise<NodeStatus> {
@@ -131,7 +121,7 @@ export class QuorateCluster extends Processes<Member> implements KvCluster {
 }
 
 /** Starts the process of a node. @param first whether it founds a cluster */
-export function launchNode(
+function launchNode(
   dir: string,
   { id, httpPort, raftPort }: Pick<Member, 'id' | 'httpPort' | 'raftPort'>,
   first: boolean,

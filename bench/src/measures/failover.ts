@@ -1,25 +1,26 @@
 import { setMaxListeners } from 'node:events';
-import { type KvCluster, send } from '../clusters/cluster.js';
+import { type Failure, type KvCluster, send } from '../clusters/cluster.js';
 
-/** How long the cluster is under load before its leader is killed. */
+/** How long the cluster is under load before its leader fails. */
 const warmUpMs = 500;
 /** Interval in which a new write is sent to each remaining node. */
 const probeMs = 5;
 const timeoutMs = 30_000;
 
 /**
- * Kills the leader of a cluster under load. Returns the time from the kill to the first successful write that was
+ * Stops the leader of a cluster under load. Returns the time from the signal to the first successful write that was
  * sent after it.
  */
-export async function failoverMs(cluster: KvCluster): Promise<number> {
+export async function failoverMs(cluster: KvCluster, failure: Failure): Promise<number> {
   const stop = new AbortController();
   setMaxListeners(0, stop.signal);
   const load = backgroundLoad(cluster, stop.signal);
   await new Promise((resolve) => setTimeout(resolve, warmUpMs));
-  const { at, survivors } = await cluster.killLeader();
-  const durationMs = await firstWrite(cluster, survivors, at);
+  const leader = await cluster.failLeader(failure);
+  const durationMs = await firstWrite(cluster, leader.survivors, leader.at);
   stop.abort();
   await load;
+  await leader.end();
   await cluster.restartKilled();
   return durationMs;
 }

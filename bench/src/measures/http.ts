@@ -1,83 +1,61 @@
-import { fileURLToPath } from 'node:url';
-import { once } from 'node:events';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
-import { Child } from '../clusters/child.js';
-import { type KeyedRequest, type KvCluster, send } from '../clusters/cluster.js';
-import { type Generator, keyOf, type Load, type Outcome } from '../load/generator.js';
+import type { KvCluster } from '../clusters/cluster.js';
+import { etcdLoadProgram } from '../clusters/peer-programs.js';
+import { alone } from '../clusters/side-by-side.js';
+import { goClientLoad } from '../load/go-client.js';
+import { type Load, type Operation, operations, type Outcome } from '../load/load.js';
+import { clientLoad, etcd3Load } from '../load/node-clients.js';
+import { hasWrk, wrkLoad } from '../load/wrk.js';
+import type { Plan } from '../plan.js';
 
-export const mixes = ['writes', 'reads', 'local reads', '90/10'] as const;
-export type Mix = (typeof mixes)[number];
+const wrk = hasWrk ? wrkLoad : null;
+const goClient = etcdLoadProgram === null ? null : goClientLoad;
 
-const storedKeys = 10_000;
-/** Loads use every tenth key, because a load generator needs long to prepare many requests. */
-const usedKeys = Array.from({ length: storedKeys / 10 }, (_, at) => keyOf(10 * at));
+/** Each system with each of its clients. `run` is null if the client is not at hand. */
+const setups = [
+  { name: 'Quorate with quorate/client', system: 'quorate', run: clientLoad, minCallers: 1 },
+  { name: 'Quorate with wrk', system: 'quorate', run: wrk, minCallers: 64 },
+  { name: 'etcd with etcd3', system: 'etcd', run: etcd3Load, minCallers: 1 },
+  { name: 'etcd with its Go client', system: 'etcd', run: goClient, minCallers: 256 },
+  { name: "etcd's gateway with wrk", system: 'etcd', run: wrk, minCallers: 64 },
+  { name: 'hashicorp/raft with wrk', system: 'hashicorp', run: wrk, minCallers: 256 },
+] as const;
+export type Setup = (typeof setups)[number]['name'];
 
-/** Writes all keys. Without this, reads would be measured on missing keys, which are cheaper. */
-export async function fill(cluster: KvCluster): Promise<void> {
-  const leader = await cluster.leaderUrl();
-  let next = 0;
-  const writer = async () => {
-    while (next < storedKeys) {
-      await (
-        await send(leader, cluster.write, keyOf(next++), AbortSignal.timeout(10_000))
-      ).arrayBuffer();
+/** The result of one load in one round. */
+export interface HttpFigure extends Outcome {
+  readonly setup: Setup;
+  readonly operation: Operation;
+  readonly callers: number;
+}
+
+/** One round: measures each load on all of these paused clusters before the next load. */
+export async function httpRound(
+  clusters: readonly KvCluster[],
+  { seconds, loadKeys: keys }: Plan,
+  onFigure: (figure: HttpFigure) => void,
+): Promise<void> {
+  for (const operation of operations) {
+    // Many callers first: a single one would take long to get the code of a Node.js client optimized.
+    for (const callers of [256, 64, 1]) {
+      for (const cluster of clusters) {
+        await measure(cluster, { operation, callers, seconds, keys }, onFigure);
+      }
     }
-  };
-  await Promise.all(Array.from({ length: 64 }, writer));
-}
-
-export async function load(
-  generator: Generator,
-  cluster: KvCluster,
-  mix: Mix,
-  connections: number,
-  seconds: number,
-  keys: readonly string[] = usedKeys,
-): Promise<Outcome> {
-  const { write, read, localRead } = cluster;
-  const shares: Record<Mix, Load['requests']> = {
-    writes: [{ share: 1, request: write }],
-    reads: [{ share: 1, request: read }],
-    'local reads': [{ share: 1, request: localRead }],
-    '90/10': [
-      { share: 0.9, request: read },
-      { share: 0.1, request: write },
-    ],
-  };
-  return generator.run({
-    origin: await cluster.leaderUrl(),
-    requests: shares[mix],
-    keys,
-    connections,
-    seconds,
-  });
-}
-
-const bareRequest: KeyedRequest = {
-  method: 'GET',
-  path: (key) => `/kv/${key}`,
-  body: () => null,
-  contentType: null,
-};
-
-/** Measures children/bare-server.ts, the upper limit for an HTTP answer with NestJS and Fastify. */
-export async function bareHandler(
-  generator: Generator,
-  connections: number,
-  seconds: number,
-): Promise<Outcome> {
-  const port = await freePorts(1);
-  const script = fileURLToPath(new URL('../children/bare-server.js', import.meta.url));
-  const env = { PORT: String(port), NODE_ENV: 'production' };
-  const child = Child.start('bare server', process.execPath, [script], env, true);
-  try {
-    await once(child.process, 'message', { signal: AbortSignal.timeout(10_000) });
-    const origin = `http://127.0.0.1:${port}`;
-    const requests = [{ share: 1, request: bareRequest }];
-    const load = { origin, requests, keys: usedKeys, connections };
-    await generator.run({ ...load, seconds: 1 });
-    return await generator.run({ ...load, seconds });
-  } finally {
-    await child.end('SIGKILL');
   }
+}
+
+async function measure(cluster: KvCluster, load: Load, onFigure: (figure: HttpFigure) => void) {
+  const { operation, callers } = load;
+  const own = setups.filter(
+    ({ system, minCallers }) => system === cluster.name && callers >= minCallers,
+  );
+  if (own.length === 0) return;
+  await alone(cluster, async () => {
+    for (const { name: setup, run } of own) {
+      if (run === null) continue;
+      // Warms up client and cluster, and lets an election after the pause end.
+      await run(cluster, { ...load, seconds: 1 });
+      onFigure({ setup, operation, callers, ...(await run(cluster, load)) });
+    }
+  });
 }

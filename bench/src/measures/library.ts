@@ -1,5 +1,5 @@
 import { startMembers } from '../clusters/members.js';
-import type { Outcome } from '../load/generator.js';
+import type { Outcome } from '../load/load.js';
 
 export interface LibraryLoad {
   readonly bytes: number;

@@ -1,16 +1,11 @@
 import { readFileSync } from 'node:fs';
-import autocannon from 'autocannon';
 import { NodeStatus, SnapshotTaken } from '@quorate/contract';
 import { until } from '../clusters/child.js';
 import type { QuorateCluster } from '../clusters/quorate.js';
-import { value } from '../clusters/cluster.js';
-
-/** Number of connections that write the keys. */
-const writers = 256;
+import { fill } from '../load/fill.js';
 
 export interface Million {
   readonly keys: number;
-  readonly fillRate: number;
   /** Resident memory of a node with all keys. */
   readonly rssBytes: number;
   readonly snapshotMs: number;
@@ -26,10 +21,8 @@ export interface Million {
  * `pauseMeter`.
  */
 export async function million(cluster: QuorateCluster, keys: number): Promise<Million> {
+  await fill(cluster, keys);
   const leader = await cluster.leaderUrl();
-  const fillStart = performance.now();
-  await fillInOrder(leader, keys);
-  const fillRate = keys / ((performance.now() - fillStart) / 1000);
   await cluster.longestPause();
   const snapshotStart = performance.now();
   const response = await fetch(`${leader}/snapshot`, { method: 'POST' });
@@ -46,17 +39,7 @@ export async function million(cluster: QuorateCluster, keys: number): Promise<Mi
   });
   const installMs = performance.now() - installStart;
   const installMBps = snapshotBytes / 1e6 / (installMs / 1000);
-  return { keys, fillRate, rssBytes, snapshotMs, snapshotBytes, pauseMs, installMs, installMBps };
-}
-
-/** Writes each key once. Not possible with `wrk`, which chooses keys at random and would leave some out. */
-async function fillInOrder(leader: string, keys: number): Promise<void> {
-  let next = 0;
-  const setupRequest = (request: autocannon.Request) => {
-    return { ...request, path: `/kv/million-${next++}` };
-  };
-  const requests = [{ method: 'PUT' as const, body: value, setupRequest }];
-  await autocannon({ url: leader, connections: writers, amount: keys, timeout: 30, requests });
+  return { keys, rssBytes, snapshotMs, snapshotBytes, pauseMs, installMs, installMBps };
 }
 
 /** Resident memory of a process in bytes. NaN on systems without /proc. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { KvCluster } from '../clusters/cluster.js';
-import { Client } from '../load/client.js';
-import { keyOf } from '../load/generator.js';
+import { Connection } from '../load/connection.js';
+import { keyOf } from '../load/load.js';
 
 const clientCount = 256;
 /** How long the clients write before the leader is killed. */
@@ -25,7 +25,7 @@ export async function outageMs(cluster: KvCluster): Promise<number> {
 
   /** Writes until all clients are served again, because clients do not stop after their first success. */
   const write = async (at: number) => {
-    const client = new Client();
+    const client = new Connection();
     let origin = leader;
     let isWaiting = true;
     for (let failures = 0; waiting > 0;) {
@@ -47,7 +47,9 @@ export async function outageMs(cluster: KvCluster): Promise<number> {
 
   const writers = Promise.all(Array.from({ length: clientCount }, (_, at) => write(at)));
   await sleep(warmUpMs);
-  ({ at: killedAt } = await cluster.killLeader());
+  const killed = await cluster.failLeader('SIGKILL');
+  killedAt = killed.at;
+  await killed.end();
   await writers;
   if (waiting > 0) {
     throw new Error(

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import type { QuorateCluster } from '../clusters/quorate.js';
-import type { Generator } from '../load/generator.js';
-import { load } from './http.js';
+import { wrkLoad } from '../load/wrk.js';
 
 /** Time between opening or closing the dashboard and a measurement, so that one-time compilation is not counted. */
 const settleMs = 500;
+/** Time in which wrk prepares its requests and reaches its rate. */
+const warmUpMs = 3000;
 const windowMs = 1000;
 /** How much longer than all measurements the load runs. */
 const marginSeconds = 10;
@@ -14,15 +15,12 @@ const marginSeconds = 10;
  * Opens and closes the dashboard repeatedly during one long load. Compares each measurement with an open dashboard
  * to the mean of those before and after it, so that changes in the speed of the machine cancel out.
  */
-export async function watchedShare(
-  generator: Generator,
-  cluster: QuorateCluster,
-  openings: number,
-) {
+export async function watchedShare(cluster: QuorateCluster, openings: number, keys: number) {
   const windows = 2 * openings + 1;
   const seconds = Math.ceil((windows * (settleMs + windowMs)) / 1000) + marginSeconds;
   const end = performance.now() + seconds * 1000;
-  const loadEnd = load(generator, cluster, 'writes', 64, seconds);
+  const loadEnd = wrkLoad(cluster, { operation: 'writes', callers: 64, seconds, keys });
+  await sleep(warmUpMs);
   const rates: number[] = [];
   for (let at = 0; at < windows; at++) {
     const viewers = at % 2 === 0 ? [] : await Promise.all(cluster.urls.map(watch));

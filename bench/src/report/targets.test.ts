@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Figures, HttpFigure } from '../figures.js';
+import type { Figures } from '../figures.js';
+import type { HttpFigure, Setup } from '../measures/http.js';
+import { fullPlan } from '../plan.js';
 import { checkTargets } from './targets.js';
 
 const machine = {
@@ -9,19 +11,16 @@ const machine = {
   node: 'v20',
   etcd: '3.7',
   hashicorp: '1.7',
+  etcd3: '1.1',
   fdatasyncs: 1,
 };
-const base = { machine, generator: 'wrk', withheld: {} };
+const base = { machine, plan: fullPlan, withheld: {} };
 
-function http(
-  system: HttpFigure['system'],
-  rate: number,
-  p99: number,
-  mix: HttpFigure['mix'] = 'writes',
-): HttpFigure {
-  const rounds = [rate * 0.9, rate, rate * 3].map((one) => ({ rate: one, p50: 1, p99, errors: 0 }));
-  return { system, mix, connections: 64, rounds };
+function http(setup: Setup, rate: number, rest: Partial<HttpFigure> = {}): HttpFigure {
+  return { setup, operation: 'writes', callers: 256, rate, p50: 1, p99: 9, errors: 0, ...rest };
 }
+
+const client = 'Quorate with quorate/client';
 
 function passed(figures: Partial<Figures>) {
   return checkTargets({ ...base, ...figures }).map((target) => target.passed);
@@ -31,32 +30,25 @@ test('a part that was not measured has no target', () => {
   expect(checkTargets(base)).toEqual([]);
 });
 
-test('writes need 2.5 times the rate of etcd and a p99 that is not higher', () => {
-  expect(passed({ http: [http('quorate', 2500, 9), http('etcd', 1000, 9)] })).toEqual([true]);
-  expect(passed({ http: [http('quorate', 2499, 9), http('etcd', 1000, 9)] })).toEqual([false]);
-  expect(passed({ http: [http('quorate', 2500, 10), http('etcd', 1000, 9)] })).toEqual([false]);
+test.each([
+  [client, 5, 'writes', 'etcd with etcd3'],
+  [client, 10, 'reads', 'etcd with etcd3'],
+  [client, 2, 'reads', 'etcd with its Go client'],
+  [client, 2, 'writes', 'hashicorp/raft with wrk'],
+  ['Quorate with wrk', 1.5, 'reads', "etcd's gateway with wrk"],
+] as const)('%s needs %d times the %s of %s', (ours, times, operation, theirs) => {
+  const at = (rate: number) =>
+    passed({ http: [http(ours, rate, { operation }), http(theirs, 1000, { operation })] });
+  expect([at(times * 1000), at(times * 1000 - 1)]).toEqual([[true], [false]]);
 });
 
-test('reads may have a higher p99 than those of hashicorp/raft, but not a lower rate', () => {
-  const peer = http('hashicorp', 1000, 9, 'reads');
-  expect(passed({ http: [http('quorate', 1000, 20, 'reads'), peer] })).toEqual([true]);
-  expect(passed({ http: [http('quorate', 999, 9, 'reads'), peer] })).toEqual([false]);
-});
-
-test('a single writer is compared with each system that was measured', () => {
-  const single = (system: HttpFigure['system'], p50: number): HttpFigure => {
-    return { ...http(system, 1, 1), connections: 1, rounds: [{ rate: 1, p50, p99: 1, errors: 0 }] };
-  };
-  const all = [single('quorate', 2), single('etcd', 2), single('hashicorp', 1.9)];
-  expect(passed({ http: all })).toEqual([true, false]);
-});
-
-test('local reads that are only as fast as linearizable ones miss their target', () => {
-  const linearizable = http('quorate', 1000, 9, 'reads');
-  expect(passed({ http: [linearizable, http('quorate', 1001, 9, 'local reads')] })).toEqual([true]);
-  expect(passed({ http: [linearizable, http('quorate', 1000, 9, 'local reads')] })).toEqual([
-    false,
-  ]);
+test.each([
+  ['a lower p99', 256, { p99: 8 }],
+  ['a lower p50 for one caller', 1, { p50: 0.9 }],
+  ['errors', 256, { errors: 1 }],
+])('no rate passes if etcd3 had %s', (_what, callers, theirs) => {
+  const both = [http(client, 1e6, { callers }), http('etcd with etcd3', 1, { callers, ...theirs })];
+  expect(passed({ http: both })).toEqual([false]);
 });
 
 test('clients wait after a failure for at most a third of the time of etcd', () => {
@@ -66,20 +58,12 @@ test('clients wait after a failure for at most a third of the time of etcd', () 
   expect(passed({ outage: { quorate: [500], etcd: [], hashicorp: [] } })).toEqual([]);
 });
 
-test('reconnecting clients and a starting node have 300 ms', () => {
-  const others = { etcd: [], hashicorp: [] };
-  expect(passed({ reconnect: { quorate: [300], ...others }, start: [300] })).toEqual([true, true]);
-  expect(passed({ reconnect: { quorate: [301], ...others }, start: [301] })).toEqual([
-    false,
-    false,
-  ]);
-});
-
-test('one very slow failover of 20 misses the target for failover', () => {
-  const quick = Array.from({ length: 19 }, () => 100);
-  const others = { etcd: [], hashicorp: [] };
-  expect(passed({ failover: { quorate: [...quick, 150], ...others } })).toEqual([true]);
-  expect(passed({ failover: { quorate: [...quick, 3000], ...others } })).toEqual([false]);
+test('one very slow failover misses the target for failover', () => {
+  const withLongest = (ms: number) => {
+    const durations = { quorate: [100, 100, ms], etcd: [], hashicorp: [] };
+    return passed({ failover: { SIGKILL: durations, SIGSTOP: durations } });
+  };
+  expect([withLongest(600), withLongest(601)]).toEqual([[true], [false]]);
 });
 
 test('growing memory or one election misses the target for the soak', () => {

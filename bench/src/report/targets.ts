@@ -1,32 +1,50 @@
 import { valueBytes } from '../clusters/cluster.js';
-import type { Figures, HttpFigure } from '../figures.js';
-import type { Outcome } from '../load/generator.js';
-import type { Mix } from '../measures/http.js';
+import type { Figures } from '../figures.js';
+import { type Operation, operations, type Outcome } from '../load/load.js';
+import type { Setup } from '../measures/http.js';
 import { logBatch } from '../plan.js';
-import { median, quantile, ratio, uncertainty } from '../stats.js';
+import { median, ratio, uncertainty } from '../stats.js';
 
-/** Lowest rates at 64 and 256 connections, compared to the other systems. */
-const comparisons = [
-  { mix: 'writes', peer: 'etcd', minRatio: 2.5, limitsP99: true },
-  { mix: 'writes', peer: 'hashicorp', minRatio: 1.5, limitsP99: true },
-  { mix: 'reads', peer: 'etcd', minRatio: 3, limitsP99: true },
-  { mix: 'reads', peer: 'hashicorp', minRatio: 1, limitsP99: false },
-] as const;
-const minShareOfBareHandler = 0.75;
+interface Comparison {
+  readonly ours: Setup;
+  readonly theirs: Setup;
+  readonly callers: readonly number[];
+  /** Our lowest rate, as a multiple of theirs. */
+  readonly times?: Readonly<Record<Operation, number>>;
+  /** The latency that must not be higher than theirs. */
+  readonly latency?: 'p50' | 'p99';
+}
+
+const client = 'Quorate with quorate/client';
+const twice = { writes: 2, reads: 2 };
+const comparisons: readonly Comparison[] = [
+  {
+    ours: client,
+    theirs: 'etcd with etcd3',
+    callers: [64, 256],
+    times: { writes: 5, reads: 10 },
+    latency: 'p99',
+  },
+  { ours: client, theirs: 'etcd with its Go client', callers: [256], times: twice },
+  { ours: client, theirs: 'hashicorp/raft with wrk', callers: [256], times: twice },
+  { ours: client, theirs: 'etcd with etcd3', callers: [1], latency: 'p50' },
+  {
+    ours: 'Quorate with wrk',
+    theirs: "etcd's gateway with wrk",
+    callers: [64, 256],
+    times: { writes: 2, reads: 1.5 },
+  },
+];
 const minCommandsPerSecond = 60_000;
 const minShareOfPlainFile = 0.7;
-const maxFailoverMs = { median: 150, p99: 600 };
-const maxReconnectMs = 300;
+const maxFailoverMs = { median: 150, longest: 600 };
 /** Of the time that the clients of etcd wait after a failure of the leader. */
 const maxShareOfOutage = 1 / 3;
-const maxStartMs = 300;
 const maxRestartSeconds = 3;
 const maxSnapshotPauseMs = 20;
 const minShareWithDashboard = 0.97;
 /** How much more memory than in the middle third of the soak a node may use in the last third. */
 const maxMemoryGrowth = 0.1;
-
-const names = { writes: 'REST writes', reads: 'linearizable REST reads' } as const;
 
 /** A performance target, and whether the measured value reaches it. */
 export interface Target {
@@ -39,16 +57,11 @@ export interface Target {
 /** Returns the targets of all parts that were measured. */
 export function checkTargets(figures: Figures): Target[] {
   return [
-    ...singleWrite(figures),
     ...comparedToPeers(figures),
-    ...comparedToBareHandler(figures),
-    ...localReads(figures),
     ...library(figures),
     ...log(figures),
-    ...reconnect(figures),
     ...failover(figures),
     ...outage(figures),
-    ...start(figures),
     ...restart(figures),
     ...snapshot(figures),
     ...watched(figures),
@@ -66,87 +79,69 @@ export function medianOutcome(rounds: readonly Outcome[]): Outcome {
   };
 }
 
-/** The results of all rounds. null if this load was not measured. */
-export function find(
+/** The results of all rounds; none if this load was not measured. */
+export function roundsOf(
   { http = [] }: Figures,
-  system: HttpFigure['system'],
-  mix: Mix,
-  connections: number,
-): readonly Outcome[] | null {
-  const found = http.find(
-    (figure) =>
-      figure.system === system && figure.mix === mix && figure.connections === connections,
+  setup: Setup,
+  operation: Operation,
+  callers: number,
+): readonly Outcome[] {
+  return http.filter(
+    (one) => one.setup === setup && one.operation === operation && one.callers === callers,
   );
-  return found?.rounds ?? null;
-}
-
-/** The rate of one system divided by that of another, as the median over all rounds. */
-export function rateRatio(rounds: readonly Outcome[], others: readonly Outcome[]): number {
-  const rates = (outcomes: readonly Outcome[]) => outcomes.map(({ rate }) => rate);
-  return ratio(rates(rounds), rates(others));
 }
 
 function comparedToPeers(figures: Figures): Target[] {
-  return comparisons.flatMap(({ mix, peer, minRatio, limitsP99 }) =>
-    [64, 256].flatMap((connections) => {
-      const quorate = find(figures, 'quorate', mix, connections);
-      const other = find(figures, peer, mix, connections);
-      if (quorate === null || other === null) return [];
-      const times = rateRatio(quorate, other);
-      const [p99, otherP99] = [medianOutcome(quorate).p99, medianOutcome(other).p99];
-      return {
-        what: `${names[mix]}, ${connections} connections`,
-        target: `${minRatio.toFixed(1)} times the rate of ${peer}${limitsP99 ? ', p99 not higher' : ''}`,
-        measured: `${times.toFixed(2)} times, p99 ${p99.toFixed(1)} against ${otherP99.toFixed(1)} ms`,
-        passed: times >= minRatio && (!limitsP99 || p99 <= otherP99),
-      };
-    }),
+  return comparisons.flatMap((comparison) =>
+    comparison.callers.flatMap((callers) =>
+      operations.flatMap((operation) => compared(figures, comparison, operation, callers)),
+    ),
   );
 }
 
-function singleWrite(figures: Figures): Target[] {
-  return (['etcd', 'hashicorp'] as const).flatMap((peer) => {
-    const quorate = find(figures, 'quorate', 'writes', 1);
-    const other = find(figures, peer, 'writes', 1);
-    if (quorate === null || other === null) return [];
-    const [p50, otherP50] = [medianOutcome(quorate).p50, medianOutcome(other).p50];
-    return {
-      what: `${names.writes}, 1 connection`,
-      target: `p50 not higher than that of ${peer}`,
-      measured: `${p50.toFixed(2)} against ${otherP50.toFixed(2)} ms`,
-      passed: p50 <= otherP50,
-    };
-  });
-}
-
-function comparedToBareHandler(figures: Figures): Target[] {
-  return [64, 256].flatMap((connections) => {
-    const quorate = find(figures, 'quorate', 'reads', connections);
-    const bare = find(figures, 'bare', 'reads', connections);
-    if (quorate === null || bare === null) return [];
-    const share = rateRatio(quorate, bare);
-    return {
-      what: `${names.reads}, ${connections} connections`,
-      target: `${percent(minShareOfBareHandler)} of a bare NestJS handler`,
-      measured: percent(share),
-      passed: share >= minShareOfBareHandler,
-    };
-  });
-}
-
-function localReads(figures: Figures): Target[] {
-  return [64, 256].flatMap((connections) => {
-    const local = find(figures, 'quorate', 'local reads', connections);
-    const linearizable = find(figures, 'quorate', 'reads', connections);
-    if (local === null || linearizable === null) return [];
-    const times = rateRatio(local, linearizable);
-    return {
-      what: `local REST reads, ${connections} connections`,
-      target: 'faster than linearizable ones',
-      measured: `${times.toFixed(2)} times the rate`,
-      passed: times > 1,
-    };
-  });
+function compared(
+  figures: Figures,
+  { ours, theirs, times, latency }: Comparison,
+  operation: Operation,
+  callers: number,
+): Target[] {
+  const ourRounds = roundsOf(figures, ours, operation, callers);
+  const theirRounds = roundsOf(figures, theirs, operation, callers);
+  if (ourRounds.length === 0 || theirRounds.length === 0) return [];
+  const [our, their] = [medianOutcome(ourRounds), medianOutcome(theirRounds)];
+  const checks: Omit<Target, 'what'>[] = [];
+  if (times) {
+    const rates = (rounds: readonly Outcome[]) => rounds.map(({ rate }) => rate);
+    const reached = ratio(rates(ourRounds), rates(theirRounds));
+    checks.push({
+      target: `${times[operation]} times`,
+      measured: `${reached.toFixed(2)} times`,
+      passed: reached >= times[operation],
+    });
+  }
+  if (latency) {
+    checks.push({
+      target: `${latency} not higher`,
+      measured: `${latency} ${our[latency].toFixed(2)} against ${their[latency].toFixed(2)} ms`,
+      passed: our[latency] <= their[latency],
+    });
+  }
+  // Errors lower a rate, so a win over a system that had some proves nothing.
+  if (our.errors + their.errors > 0) {
+    checks.push({
+      target: 'no errors',
+      measured: `${our.errors} against ${their.errors} errors`,
+      passed: false,
+    });
+  }
+  return [
+    {
+      what: `${ours} against ${theirs}: ${operation}, ${callers} at a time`,
+      target: checks.map(({ target }) => target).join(', '),
+      measured: checks.map(({ measured }) => measured).join(', '),
+      passed: checks.every(({ passed }) => passed),
+    },
+  ];
 }
 
 function library({ library: loads = [] }: Figures): Target[] {
@@ -176,28 +171,16 @@ function log({ log: measured }: Figures): Target[] {
   ];
 }
 
-function reconnect({ reconnect: durations }: Figures): Target[] {
-  if (durations === undefined) return [];
-  const ms = median(durations.quorate);
-  return [
-    {
-      what: '256 clients that reconnect under load',
-      target: `all have an answer within ${maxReconnectMs} ms`,
-      measured: `${ms.toFixed(0)} ms`,
-      passed: ms <= maxReconnectMs,
-    },
-  ];
-}
-
-function failover({ failover: durations }: Figures): Target[] {
+function failover(figures: Figures): Target[] {
+  const durations = figures.failover?.SIGKILL;
   if (durations === undefined || durations.quorate.length === 0) return [];
-  const [p50, p99] = [median(durations.quorate), quantile(durations.quorate, 0.99)];
+  const [p50, longest] = [median(durations.quorate), Math.max(...durations.quorate)];
   return [
     {
-      what: 'failover after kill -9',
-      target: `median ${maxFailoverMs.median} ms, p99 ${maxFailoverMs.p99} ms`,
-      measured: `median ${p50.toFixed(0)} ms, p99 ${p99.toFixed(0)} ms of ${durations.quorate.length}`,
-      passed: p50 <= maxFailoverMs.median && p99 <= maxFailoverMs.p99,
+      what: 'failover after SIGKILL',
+      target: `median ${maxFailoverMs.median} ms, longest ${maxFailoverMs.longest} ms`,
+      measured: `median ${p50.toFixed(0)} ms, longest ${longest.toFixed(0)} ms of ${durations.quorate.length}`,
+      passed: p50 <= maxFailoverMs.median && longest <= maxFailoverMs.longest,
     },
   ];
 }
@@ -211,19 +194,6 @@ function outage({ outage: durations }: Figures): Target[] {
       target: `${percent(maxShareOfOutage)} of the time of etcd`,
       measured: `${ms.toFixed(0)} against ${etcdMs.toFixed(0)} ms`,
       passed: ms <= etcdMs * maxShareOfOutage,
-    },
-  ];
-}
-
-function start({ start: durations }: Figures): Target[] {
-  if (durations === undefined) return [];
-  const ms = median(durations);
-  return [
-    {
-      what: 'start of a node',
-      target: `listens after ${maxStartMs} ms`,
-      measured: `${ms.toFixed(0)} ms`,
-      passed: ms <= maxStartMs,
     },
   ];
 }

@@ -1,26 +1,25 @@
-import type { Durations, Figures } from '../figures.js';
-import type { Outcome } from '../load/generator.js';
-import { mixes } from '../measures/http.js';
+import type { Figures } from '../figures.js';
+import { operations } from '../load/load.js';
 import { logBatch } from '../plan.js';
 import { median, quantile, spread } from '../stats.js';
 import { table } from './table.js';
-import { checkTargets, find, medianOutcome } from './targets.js';
+import { checkTargets, medianOutcome, roundsOf } from './targets.js';
 
 /** The results as tables in Markdown that are also readable in a terminal. */
 export function report(figures: Figures): string {
   return [
     machine(figures),
     http(figures),
+    failovers(figures),
     library(figures),
     others(figures),
-    sizes(figures),
     targets(figures),
   ]
     .filter((part) => part !== '')
     .join('\n\n');
 }
 
-function machine({ machine: m, generator, withheld }: Figures): string {
+function machine({ machine: m, withheld }: Figures): string {
   const shares = Object.entries(withheld).flatMap(([part, share]) =>
     share === null ? [] : `${part} ${(share * 100).toFixed(0)} %`,
   );
@@ -28,7 +27,7 @@ function machine({ machine: m, generator, withheld }: Figures): string {
     `${m.cores} cores (${m.cpu}), ${m.memoryGiB} GiB, Node ${m.node}, ` +
     `${m.etcd === null ? 'no etcd' : `etcd ${m.etcd}`}, ` +
     `${m.hashicorp === null ? 'no hashicorp/raft' : `hashicorp/raft ${m.hashicorp}`}, ` +
-    `load by ${generator}. ` +
+    `etcd3 ${m.etcd3}. ` +
     `Disk: ${m.fdatasyncs} fdatasync/s.` +
     (shares.length === 0
       ? ''
@@ -37,28 +36,44 @@ function machine({ machine: m, generator, withheld }: Figures): string {
 }
 
 function http(figures: Figures): string {
-  const { http: all } = figures;
+  const { http: all, plan } = figures;
   if (all === undefined) return '';
-  const systems = [...new Set(all.map(({ system }) => system))];
-  const connections = [...new Set(all.map((one) => one.connections))];
-  const loads = mixes.flatMap((mix) => connections.map((count) => ({ mix, count })));
-  const rows = loads.map(({ mix, count }) => {
-    const rounds = systems.map((system) => find(figures, system, mix, count));
-    const each = (text: (outcome: Outcome) => string) =>
-      rounds.map((some) => (some === null ? '-' : text(medianOutcome(some))));
-    const spreads = rounds.map((some) => spread((some ?? []).map(({ rate }) => rate)));
-    return [
-      `${mix}, ${count}`,
-      ...each(({ rate }) => whole(rate)),
-      each(({ p50 }) => p50.toFixed(1)).join(', '),
-      each(({ p99 }) => p99.toFixed(1)).join(', '),
-      each(({ errors }) => String(errors)).join(', '),
-      `${(Math.max(...spreads) * 100).toFixed(0)} %`,
-    ];
+  const lines = new Map(all.map((one) => [`${one.callers} ${one.setup}`, one]));
+  const rows = [...lines.values()].map(({ setup, callers }) => {
+    const cells = operations.flatMap((operation) => {
+      const rounds = roundsOf(figures, setup, operation, callers);
+      const { rate, p50, p99, errors } = medianOutcome(rounds);
+      return [
+        errors === 0 ? whole(rate) : `${whole(rate)} (${errors} errors)`,
+        `${p50.toFixed(2)}, ${p99.toFixed(1)}`,
+        `${whole(100 * spread(rounds.map((round) => round.rate)))} %`,
+      ];
+    });
+    return [String(callers), setup, ...cells];
   });
-  const rates = systems.map((system) => `${system}/s`);
-  const head = ['load, connections', ...rates, 'p50 ms', 'p99 ms', 'errors', 'largest spread'];
-  return `${table(head, rows)}\n\nOrder of the values in one cell: ${systems.join(', ')}.`;
+  const columns = operations.flatMap((operation) => [`${operation}/s`, 'p50, p99 ms', 'spread']);
+  const load = `${plan.loadKeys} random keys. Medians of ${plan.rounds} × ${plan.seconds} s; the spread is the range of their rates.`;
+  return `${load}\n\n${table(['callers', 'system and client', ...columns], rows)}`;
+}
+
+function failovers({ failover, outage, plan }: Figures): string {
+  const all = {
+    'SIGKILL, first write': failover?.SIGKILL,
+    'SIGSTOP, first write': failover?.SIGSTOP,
+    'SIGKILL, last of 256 clients': outage,
+  };
+  const cell = (ms: readonly number[]) =>
+    ms.length === 0 ? '-' : `${whole(median(ms))} ms (${whole(Math.max(...ms))})`;
+  const rows = Object.entries(all).flatMap(([what, ms]) =>
+    ms ? [[what, cell(ms.quorate), cell(ms.etcd), cell(ms.hashicorp)]] : [],
+  );
+  const head = [
+    `failover: median (longest) of ${plan.failovers}`,
+    'Quorate',
+    'etcd',
+    'hashicorp/raft',
+  ];
+  return rows.length === 0 ? '' : table(head, rows);
 }
 
 function library({ library: all }: Figures): string {
@@ -71,7 +86,7 @@ function library({ library: all }: Figures): string {
 }
 
 function others(figures: Figures): string {
-  const { log, reconnect, failover, outage, start, restart, million, watched, soak } = figures;
+  const { log, restart, million, watched, soak } = figures;
   const rows: string[][] = [];
   if (log) {
     rows.push(
@@ -82,19 +97,10 @@ function others(figures: Figures): string {
       ],
     );
   }
-  rows.push(
-    ...durationRows('last of 256 clients that reconnect', reconnect),
-    ...durationRows('failover', failover),
-    ...durationRows('failover for the last of 256 clients', outage),
-  );
-  if (start) rows.push(['start of a node', distribution(start)]);
   if (restart) rows.push([`restart, ${restart.entries} entries`, `${whole(restart.ms)} ms`]);
   if (million) {
     rows.push(
-      [
-        `writing ${million.keys} keys`,
-        `${whole(million.fillRate)} keys/s; memory afterwards ${megabytes(million.rssBytes)}`,
-      ],
+      [`memory with ${million.keys} keys`, megabytes(million.rssBytes)],
       [
         'snapshot of these keys',
         `${whole(million.snapshotMs)} ms, ${megabytes(million.snapshotBytes)}, longest pause ${million.pauseMs.toFixed(1)} ms`,
@@ -121,24 +127,6 @@ function others(figures: Figures): string {
     ]);
   }
   return rows.length === 0 ? '' : table(['measured', ''], rows);
-}
-
-function durationRows(what: string, durations: Durations | undefined): string[][] {
-  return Object.entries(durations ?? {})
-    .filter(([, some]) => some.length > 0)
-    .map(([system, some]) => [`${what}, ${system}`, distribution(some)]);
-}
-
-const distribution = (durations: readonly number[]): string =>
-  `p50 ${whole(median(durations))} ms, p99 ${whole(quantile(durations, 0.99))} ms of ${durations.length}`;
-
-function sizes({ sizes: all }: Figures): string {
-  if (all === undefined) return '';
-  const rows = all.map(({ system, nodes, rounds }) => {
-    const { rate, p50, p99 } = medianOutcome(rounds);
-    return [String(nodes), system, whole(rate), p50.toFixed(2), p99.toFixed(2)];
-  });
-  return table(['nodes', 'system', 'writes/s', 'p50 ms', 'p99 ms'], rows);
 }
 
 function targets(figures: Figures): string {

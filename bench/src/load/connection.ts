@@ -2,7 +2,7 @@ import { Agent, request } from 'node:http';
 import type { KeyedRequest } from '../clusters/cluster.js';
 
 /** An HTTP client with one connection of its own, which stays open between requests. */
-export class Client {
+export class Connection {
   private readonly agent = new Agent({ keepAlive: true, maxSockets: 1 });
 
   /** Returns whether the answer reports success. Failed connections and late answers count as failures. */

@@ -1,10 +1,10 @@
 /** The functions of Node.js that the library also needs in a browser. There, platform.browser.ts replaces this file. */
-import { createHash, randomUUID } from 'node:crypto';
+import * as crypto from 'node:crypto';
 import * as zlib from 'node:zlib';
 
 export { basename, dirname, join } from 'node:path';
 export { isDeepStrictEqual } from 'node:util';
-export { randomUUID };
+export { randomUUID } from 'node:crypto';
 
 // As a named import, a missing function would be a SyntaxError that names no cause.
 if (!('crc32' in zlib)) {
@@ -22,5 +22,6 @@ export function soon(fire: () => void): void {
 }
 
 export function sha256(bytes: Uint8Array): Buffer {
-  return createHash('sha256').update(bytes).digest();
+  // A digest as a Buffer gets memory of its own, which takes longer than hashing a short command.
+  return Buffer.from(crypto.hash('sha256', bytes, 'binary'), 'binary');
 }

@@ -6,7 +6,7 @@ import { CommandFailure } from './command-failure.js';
 import type { KeyedResult } from './keyed-results.js';
 import type { KeptResult, ResultCodec } from './kept-result.js';
 import { pack, packKey, viewOf } from './packing.js';
-import type { SequencedResult, SessionState } from './session-state.js';
+import type { SessionState } from './session-state.js';
 
 /** The complete content of a session table at one moment. */
 export interface SessionImage<Result> {
@@ -113,9 +113,7 @@ function withFailures<Result>(results: ResultCodec<Result>): ResultCodec<Result 
 export class ImageReader<Result> {
   private codec: ResultCodec<Result | CommandFailure>;
   private clusterTime: number | null = null;
-  private readonly sessions: (SessionState<Result | CommandFailure> & {
-    readonly kept: SequencedResult<Result | CommandFailure>[];
-  })[] = [];
+  private readonly sessions: SessionState<Result | CommandFailure>[] = [];
   private readonly keys: KeyedResult<Result | CommandFailure>[] = [];
   private more = true;
 

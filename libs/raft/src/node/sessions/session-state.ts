@@ -9,31 +9,37 @@ export interface SequencedResult<Result> extends KeptResult<Result> {
   readonly sequence: number;
 }
 
-/** The state of one session. Immutable, because a snapshot in progress may share it. */
+/** The state of one session. Each command changes it in place, so a snapshot takes a copy. */
 export interface SessionState<Result> {
   /** The index of the entry that opened it. */
   readonly id: number;
   readonly ttlMs: number;
   /** Cluster time at the first `time` entry after the client's last entry. null until there is one. */
-  readonly idleSince: number | null;
+  idleSince: number | null;
   /** The client will not send commands with lower numbers again. */
-  readonly acknowledgedBelow: number;
+  acknowledgedBelow: number;
   /** The results of the other commands, in the order in which they were applied. */
-  readonly kept: readonly SequencedResult<Result>[];
+  kept: SequencedResult<Result>[];
 }
 
 export function opened<Result>(id: number, ttlMs: number): SessionState<Result> {
   return { id, ttlMs, idleSince: null, acknowledgedBelow: 1, kept: [] };
 }
 
-/** The session after an entry of its client, without the results that the client has received (thesis §6.3). */
-export function renewed<Result>(
-  session: SessionState<Result>,
+/** A copy that later entries do not change. */
+export function copyOf<Result>(session: SessionState<Result>): SessionState<Result> {
+  return { ...session, kept: [...session.kept] };
+}
+
+/** Records an entry of the client, and drops the results that the client has received (thesis §6.3). */
+export function renew(
+  session: SessionState<unknown>,
   acknowledgedBelow = session.acknowledgedBelow,
-): SessionState<Result> {
-  if (acknowledgedBelow <= session.acknowledgedBelow) return { ...session, idleSince: null };
-  const kept = session.kept.filter(({ sequence }) => sequence >= acknowledgedBelow);
-  return { ...session, idleSince: null, acknowledgedBelow, kept };
+): void {
+  session.idleSince = null;
+  if (acknowledgedBelow <= session.acknowledgedBelow) return;
+  session.acknowledgedBelow = acknowledgedBelow;
+  session.kept = session.kept.filter(({ sequence }) => sequence >= acknowledgedBelow);
 }
 
 /** The outcome of an earlier attempt of this command. null if there was none. */
@@ -47,11 +53,10 @@ export function earlierResult<Result>(
   return earlier.fingerprint === fingerprintOf(data) ? earlier.answer : 'session-sequence';
 }
 
-export function withResult<Result>(
+export function keepResult<Result>(
   session: SessionState<Result>,
   { sequence, data }: SessionCommand,
   answer: Proposed<Result>,
-): SessionState<Result> {
-  const result = { sequence, fingerprint: fingerprintOf(data), answer };
-  return { ...session, kept: [...session.kept, result] };
+): void {
+  session.kept.push({ sequence, fingerprint: fingerprintOf(data), answer });
 }

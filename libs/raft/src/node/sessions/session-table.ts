@@ -6,7 +6,14 @@ import { KeyedResults } from './keyed-results.js';
 import { decodeSessionEntry, type SessionEntry } from './session-entry.js';
 import { type SessionEvent, type SessionsStatus } from './session-event.js';
 import { type SessionRules, sessionRules } from './session-rules.js';
-import { earlierResult, opened, renewed, type SessionState, withResult } from './session-state.js';
+import {
+  copyOf,
+  earlierResult,
+  keepResult,
+  opened,
+  renew,
+  type SessionState,
+} from './session-state.js';
 import type { SessionImage } from './session-image.js';
 
 export interface SessionTablePorts<Result> {
@@ -74,12 +81,12 @@ export class SessionTable<Result> {
   /** The present content, for a snapshot. */
   image(): SessionImage<Result> {
     const { clusterTime, sessions, keys } = this;
-    return { clusterTime, sessions: [...sessions.values()], keys: keys.all() };
+    return { clusterTime, sessions: Array.from(sessions.values(), copyOf), keys: keys.all() };
   }
 
   replaceBy({ clusterTime, sessions, keys }: SessionImage<Result>): void {
     this.clusterTime = clusterTime;
-    this.sessions = new Map(sessions.map((session) => [session.id, session]));
+    this.sessions = new Map(sessions.map((session) => [session.id, copyOf(session)]));
     this.keys = new KeyedResults(keys);
   }
 
@@ -94,22 +101,21 @@ export class SessionTable<Result> {
   }
 
   private command(place: Place, entry: EntryOf<'command'>): Applied<Result> {
-    const before = this.sessions.get(entry.session);
-    if (before === undefined) return 'session-expired';
-    const session = renewed(before, entry.acknowledgedBelow);
-    this.sessions.set(session.id, session);
+    const session = this.sessions.get(entry.session);
+    if (session === undefined) return 'session-expired';
+    renew(session, entry.acknowledgedBelow);
     const earlier = earlierResult(session, entry);
     if (earlier !== null) return earlier;
     if (session.kept.length >= this.rules.maxKeptResults) return 'overloaded';
-    const answer = this.perform({ ...place, data: entry.data, session: session.id });
-    this.sessions.set(session.id, withResult(session, entry, answer));
+    const answer = this.perform(place, entry.data, session.id);
+    keepResult(session, entry, answer);
     return answer;
   }
 
   private keyed(place: Place, { key, data }: EntryOf<'keyed'>): Applied<Result> {
     const earlier = this.keys.earlierResult(key, data);
     if (earlier !== null) return earlier;
-    const answer = this.perform({ ...place, data });
+    const answer = this.perform(place, data);
     this.keys.keep(key, data, answer, this.clusterTime);
     this.keys.forget(this.clusterTime, this.rules);
     return answer;
@@ -118,7 +124,7 @@ export class SessionTable<Result> {
   private keepAlive(place: Place, entry: EntryOf<'keep-alive'>): Applied<Result> {
     const session = this.sessions.get(entry.session);
     if (session === undefined) return 'session-expired';
-    this.sessions.set(session.id, renewed(session));
+    renew(session);
     return done(place);
   }
 
@@ -140,7 +146,7 @@ export class SessionTable<Result> {
     let expired = 0;
     for (const session of this.sessions.values()) {
       const { id, idleSince, ttlMs } = session;
-      if (idleSince === null) this.sessions.set(id, { ...session, idleSince: now });
+      if (idleSince === null) session.idleSince = now;
       else if (now - idleSince >= ttlMs && this.sessions.delete(id)) expired++;
     }
     this.keys.forget(now, this.rules);
@@ -150,10 +156,14 @@ export class SessionTable<Result> {
     return done(place);
   }
 
-  private perform(command: Command): Proposed<Result> {
-    const { index, term } = command;
+  private perform({ index, term }: Place, data: Uint8Array, session?: number): Proposed<Result> {
     const { clusterTimeMs } = this;
-    return { index, term, result: this.ports.apply({ ...command, clusterTimeMs }) };
+    // Without a spread, because V8 is slow at adding properties to a copy.
+    const command =
+      session === undefined
+        ? { index, term, data, clusterTimeMs }
+        : { index, term, data, clusterTimeMs, session };
+    return { index, term, result: this.ports.apply(command) };
   }
 }
 

@@ -23,7 +23,9 @@ export class Batch {
   ) {}
 
   async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
-    if (!node.hasBatch) return sendSingly(node, signal, calls);
+    // A request without a body is much cheaper for `fetch`.
+    const isLoneRead = calls.length === 1 && calls[0]?.operation.type === 'get';
+    if (isLoneRead || !node.hasBatch) return sendSingly(node, signal, calls);
     try {
       let unsent = calls;
       while (unsent.length > 0) {

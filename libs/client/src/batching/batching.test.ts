@@ -29,13 +29,13 @@ describe('calls at the same time', () => {
     const db = cluster.connect();
     await after(
       0,
-      times(5001, () => db.get('a')),
+      times(5002, () => db.get('a')),
     );
     await after(
       0,
       times(3, () => db.set('a', 'x'.repeat(100_000))),
     );
-    expect(sizes(cluster)).toEqual([1000, 1000, 1000, 1000, 1000, 1, 2, 1]);
+    expect(sizes(cluster)).toEqual([1000, 1000, 1000, 1000, 1000, 2, 2, 1]);
   });
 
   it('do not make a local read wait for writes without a quorum', async () => {
@@ -44,7 +44,20 @@ describe('calls at the same time', () => {
     const db = cluster.connect();
     const first = Promise.race([db.set('a', '1'), db.get('b', { consistency: 'local' })]);
     expect(await after(0, first)).toBe('b');
-    expect(cluster.to('POST /batch')).toMatchObject([{ node: 'n1', query: '?consistency=local' }]);
+    expect(cluster.to('GET /kv')).toMatchObject([
+      { node: 'n1', query: '?key=b&consistency=local' },
+    ]);
+  });
+
+  it('travel with their own consistency', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    const calls = times(4, (i) => db.get('a', i % 2 === 0 ? { consistency: 'bounded' } : {}));
+    await after(0, calls);
+    expect(cluster.to('POST /batch').map(({ query }) => query)).toEqual([
+      '?consistency=bounded',
+      '',
+    ]);
   });
 
   it('put one listener on a signal that they share, and remove it', async () => {
@@ -180,7 +193,8 @@ describe('a node without /batch', () => {
         'POST /batch': refusal(413, 'payload-too-large'),
         'GET /kv': refusal(404, 'key-not-found'),
       })[route];
-    expect(await after(100, cluster.connect().get('a'))).toBeNull();
+    const db = cluster.connect();
+    expect(await after(100, Promise.all([db.get('a'), db.get('b')]))).toEqual([null, null]);
   });
 
   it('never gets a write that a newer node may have applied', async () => {

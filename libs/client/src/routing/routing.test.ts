@@ -3,7 +3,7 @@ import { connect, connectNode } from '../connect.js';
 import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 
 const refused = systemError('ECONNREFUSED');
-const lastBatch = (cluster: FakeCluster) => cluster.to('POST /batch').at(-1)?.base;
+const lastRead = (cluster: FakeCluster) => cluster.to('GET /kv').at(-1)?.base;
 const bases = (cluster: FakeCluster) => [...new Set(cluster.received.map(({ base }) => base))];
 
 /** Makes calls until the client has asked all nodes that it may ask. */
@@ -17,7 +17,7 @@ describe('the client', () => {
   it('finds the leader at its published URL', async () => {
     const cluster = new FakeCluster();
     await inUse(cluster, 'http://n1');
-    expect(lastBatch(cluster)).toBe('http://n2');
+    expect(lastRead(cluster)).toBe('http://n2');
   });
 
   it.each(['down', 'paused', 'cut off'])(
@@ -40,7 +40,7 @@ describe('the client', () => {
   it('waits for a slow leader, and repeats the request only when its connection seems lost', async () => {
     const cluster = new FakeCluster();
     const db = await inUse(cluster);
-    cluster.answer('POST /batch', 'silence');
+    cluster.answer('GET /kv', 'silence');
     const call = db.get('a');
     expect(await after(5000, call)).toBe('open');
     expect(await after(2000, call)).toBe('a');
@@ -112,7 +112,7 @@ describe('a published URL', () => {
         : cluster.status(node, { clusterId: 'theirs', term: 9 });
     };
     await inUse(cluster, 'http://n1/staging/');
-    expect(cluster.to('POST /batch').map(({ base }) => base)).toEqual(
+    expect(cluster.to('GET /kv').map(({ base }) => base)).toEqual(
       Array(3).fill('http://n1/staging'),
     );
   });

@@ -94,10 +94,18 @@ export class FakeCluster {
     });
   };
 
-  #usualAnswer({ node, route, operations }: Received): Response {
+  #usualAnswer({ node, route, query, operations }: Received): Response {
     const written = { index: 1, term: this.term, existed: true };
     if (route === 'GET /status') return this.status(node);
     if (route === 'POST /sessions') return Response.json({ id: ++this.#sessions, ttlMs: 30_000 });
+    if (route === 'GET /kv') {
+      const headers = {
+        'quorate-index': '1',
+        'quorate-created-index': '1',
+        'quorate-version': '1',
+      };
+      return new Response(new URLSearchParams(query).get('key'), { headers });
+    }
     if (route !== 'POST /batch') return Response.json(written);
     const found = { encoding: 'utf8', index: 1, createdIndex: 1, version: 1 };
     const results = operations.map(({ type, key }) =>

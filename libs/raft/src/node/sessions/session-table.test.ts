@@ -202,7 +202,8 @@ describe('a snapshot of the session table', () => {
     one.command(id, 1, 'x');
     const before = one.snapshot()[0];
     const chunks = one.machine.snapshot();
-    one.command(id, 2, 'y', 2);
+    one.command(id, 2, 'y');
+    one.command(id, 3, 'z', 2);
     expect([...chunks][0]).toEqual(before);
     expect(one.snapshot()[0]).not.toEqual(before);
   });

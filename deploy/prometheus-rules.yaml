@@ -44,7 +44,7 @@ groups:
           summary: 'The state of {{ $labels.instance }} is more than 100,000 entries old.'
           description: The node may be too slow for the load, or may be receiving a snapshot.
       - alert: QuorateNoFailureTolerated
-        expr: max(quorate_tolerated_failures{job="quorate"}) == 0 and max(quorate_voters{job="quorate"}) > 2
+        expr: max(quorate_tolerated_failures{job="quorate"} and ignoring (role) quorate_role{job="quorate",role="leader"} == 1) == 0 and max(quorate_voters{job="quorate"}) > 2
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -53,6 +53,7 @@ export function status(id: string, changes: Partial<NodeStatus> = {}): NodeStatu
     peers: [],
     connections: [],
     copies: [],
+    rolledBack: [],
     removed: false,
     outgoing: null,
     transferTo: null,

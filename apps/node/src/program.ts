@@ -18,7 +18,7 @@ export async function main(args: readonly string[]): Promise<void> {
   process.stdout.on('error', () => undefined);
   const command = offlineCommand(args);
   if (args[0] === '--help' || args[0] === '-h') {
-    process.stdout.write(help());
+    print(help());
   } else if (command !== null) {
     await perform(command);
   } else if (args.length > 0) {
@@ -62,10 +62,18 @@ async function perform(offline: OfflineCommand): Promise<void> {
   const write = (line: string) => void process.stderr.write(line);
   const log = new Log({ ...config.log, node: config.id, write });
   try {
-    process.stdout.write(await offline(config, log));
+    print(await offline(config, log));
   } catch (error) {
     refuse(describeStartFailure(error, config));
   }
+}
+
+/** Output that cannot be written is an error, unless its reader has closed the pipe. */
+function print(text: string): void {
+  process.stdout.write(text, (error?: NodeJS.ErrnoException | null) => {
+    if (!error || error.code === 'EPIPE') return;
+    refuse(`The command has succeeded, but its output cannot be written: ${error.message}`);
+  });
 }
 
 function readConfigOrExit(): Config {

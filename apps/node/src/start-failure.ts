@@ -1,5 +1,6 @@
-import { StorageError } from '@quorate/raft';
+import { RaftError, StorageError } from '@quorate/raft';
 import type { Config } from './config/config.js';
+import { describeStop } from './stop-failure.js';
 
 /** The properties of the error of a failed `listen`. */
 interface ListenError {
@@ -11,6 +12,7 @@ interface ListenError {
 export function describeStartFailure(error: unknown, config: Config): string {
   const listen = findListenError(error);
   if (listen !== null) return describeListenError(listen, config);
+  if (error instanceof RaftError) return describeStop(error);
   const message = error instanceof Error ? error.message : String(error);
   if (!(error instanceof StorageError)) return message;
   const remedy = error.code === 'full' ? ' Then start this node again.' : '';

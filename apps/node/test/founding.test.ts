@@ -1,28 +1,59 @@
 import { rm } from 'node:fs/promises';
-import { expect, it } from 'vitest';
-import type { ClusterNode } from './cluster-node.js';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { type ClusterNode, quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { NodeProcess } from './node-process.js';
 import { failure, success } from './http-assertions.js';
+import { until } from './until.js';
 
 const initialMembers = (nodes: readonly ClusterNode[]) => ({
   RAFT_INITIAL_MEMBERS: nodes.map(({ id, raftPort }) => `${id}=127.0.0.1:${raftPort}`).join(),
 });
 
-it('nodes with the same list of initial members form a cluster, and the first one can return after it has lost its volume', async () => {
-  await using cluster = await Cluster.prepare(NodeProcess, 3);
-  const env = initialMembers(cluster.nodes);
-  await Promise.all(cluster.nodes.map((node) => node.start(env)));
-  await cluster.settled();
-  const [founder, other] = cluster.nodes as [NodeProcess, NodeProcess];
-  await success(other.fetch('/kv/a', { method: 'PUT', body: '1' }));
-  await founder.end('SIGKILL');
-  await rm(founder.volumeDir, { recursive: true });
-  await founder.start(env);
-  await cluster.settled();
-  expect(await (await founder.fetch('/kv/a')).text()).toBe('1');
-});
+const ready = (node: ClusterNode) =>
+  until(`${node.id} is ready`, async () => (await node.fetch('/health/ready')).ok || null);
+
+async function empty(node: ClusterNode): Promise<void> {
+  await node.stop();
+  await rm(node.volumeDir, { recursive: true });
+}
+
+it('no write is lost when all machines are replaced by empty ones, each as soon as the last one is ready', async () => {
+  const snapshots = { RAFT_SNAPSHOT_ENTRIES: '50', RAFT_TRAILING_ENTRIES: '10' };
+  await using cluster = await Cluster.prepare(NodeProcess, 3, { ...snapshots, ...quickElections });
+  const { nodes } = cluster;
+  const env = initialMembers(nodes);
+  await Promise.all(nodes.map((node) => node.start(env)));
+  await Promise.all(nodes.map(ready));
+  const acknowledged: string[] = [];
+  const replaced = new AbortController();
+  const writers = nodes.map(async (node) => {
+    for (let count = 0; !replaced.signal.aborted; count++) {
+      const key = `${node.id}-${count}`;
+      await until(`${key} is written`, () =>
+        success(node.fetch(`/kv/${key}`, { method: 'PUT', body: key })),
+      );
+      acknowledged.push(key);
+    }
+  });
+  try {
+    await until('the log is compacted', () => acknowledged.length > 100 || null);
+    for (const node of nodes) {
+      await empty(node);
+      await node.start(env);
+      await ready(node);
+    }
+  } finally {
+    replaced.abort();
+    await Promise.all(writers);
+  }
+  for (const node of nodes) {
+    await success(node.fetch('/kv?limit=1'));
+    expect((await node.status()).keys).toBe(acknowledged.length);
+  }
+}, 180_000);
 
 it('a node with RAFT_BOOTSTRAP that has lost its volume does not create a second cluster', async () => {
   await using cluster = await Cluster.start(HostedNode, 3);
@@ -39,4 +70,47 @@ it('a node with RAFT_BOOTSTRAP that has lost its volume does not create a second
   await success(other.fetch(`/join?nodeId=n1&raftPort=${founder.raftPort}`));
   await cluster.settled();
   expect(await (await founder.fetch('/kv/a')).text()).toBe('1');
+});
+
+describe('a node with RAFT_BOOTSTRAP that has founded a second cluster', () => {
+  /** Returns the founder, the other members, and the advice of the founder. */
+  async function foundedTwice({ nodes }: Cluster<HostedNode>) {
+    const [founder, ...others] = nodes as [HostedNode, HostedNode, HostedNode];
+    await success(founder.fetch('/kv/a', { method: 'PUT', body: 'first' }));
+    for (const node of others) await node.stop();
+    await empty(founder);
+    await founder.start({ RAFT_BOOTSTRAP: 'true' });
+    await success(founder.fetch('/kv/a', { method: 'PUT', body: 'second' }));
+    for (const node of others) await node.start(quickElections);
+    await until('it stops serving', () => founder.output.includes('second cluster') || null);
+    const { message } = await failure(founder.fetch('/health/ready'), 503);
+    return { founder, others, advice: message };
+  }
+
+  it('returns to the first cluster by the steps that it and /join name', async () => {
+    await using cluster = await Cluster.start(HostedNode, 3);
+    const { founder, others, advice } = await foundedTwice(cluster);
+    const add = () => others[0].fetch(`/join?nodeId=n1&raftPort=${founder.raftPort}`);
+    const steps = 'stop it, empty its volume, start it without bootstrapping (RAFT_BOOTSTRAP)';
+    expect(advice).toContain(steps);
+    expect(await (await add()).text()).toContain(steps);
+    await empty(founder);
+    await founder.start();
+    await until('it is added', () => success(add()));
+    await ready(founder);
+    expect(await (await founder.fetch('/kv/a')).text()).toBe('first');
+  });
+
+  it('serves again without the first cluster only after its notes.json was deleted', async () => {
+    await using cluster = await Cluster.start(HostedNode, 3);
+    const { founder, advice } = await foundedTwice(cluster);
+    expect(advice).toContain('stop n1, delete notes.json in its volume, and start it');
+    for (const node of cluster.nodes) await node.stop();
+    await founder.start({ RAFT_BOOTSTRAP: 'true' });
+    await failure(founder.fetch('/health/ready'), 503);
+    await founder.stop();
+    await rm(join(founder.volumeDir, 'notes.json'));
+    await founder.start({ RAFT_BOOTSTRAP: 'true' });
+    expect(await (await founder.fetch('/kv/a')).text()).toBe('second');
+  });
 });

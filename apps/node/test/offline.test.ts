@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import type { NodeStatus, SnapshotTaken, Written } from '@quorate/contract';
 import { describe, expect, it } from 'vitest';
@@ -88,7 +89,7 @@ describe('a snapshot', () => {
     expect(again.output).toContain('already contains data');
   });
 
-  it('cannot be restored if its file is incomplete or invalid', async () => {
+  it('cannot be restored if its file is incomplete or invalid, and the attempt leaves nothing behind', async () => {
     await using cluster = await Cluster.prepare(HostedNode, 2);
     const [old, next] = cluster.nodes as [HostedNode, HostedNode];
     await old.start({ RAFT_BOOTSTRAP: 'true' });
@@ -97,7 +98,8 @@ describe('a snapshot', () => {
     const file = `${old.volumeDir}.snapshot`;
     for (const bytes of [whole.subarray(0, -1), new TextEncoder().encode('no snapshot at all')]) {
       await writeFile(file, bytes);
-      await expect(answerOf(next, 'restore', file)).rejects.toThrow('an exported snapshot');
+      await expect(answerOf(next, 'restore', file)).rejects.toThrow(file);
+      expect(existsSync(next.volumeDir)).toBe(false);
     }
     await expect(answerOf(next, 'restore', `${file}.nowhere`)).rejects.toThrow('ENOENT');
     await next.start();
@@ -118,7 +120,7 @@ describe('the command line', () => {
 });
 
 describe('the command recover', () => {
-  it('reports what the node has, and with a reason turns it into a new cluster', async () => {
+  it('reports what the node has, and with a reason turns it into a new cluster with much higher indexes', async () => {
     await using cluster = await Cluster.start(HostedNode, 3);
     const [n1] = cluster.nodes as [HostedNode];
     await write(n1, 'kept');
@@ -138,6 +140,14 @@ describe('the command recover', () => {
     expect(status.clusterId).not.toBe(clusterId);
     expect(status.members.map(({ id }) => id)).toEqual(['n1']);
     expect(await (await n1.fetch('/get?key=kept')).text()).toBe('x');
+
+    const { index } = await write(n1, 'later');
+    expect(index).toBeGreaterThan(lastIndex + 1_000_000_000);
+    await success(n1.fetch('/snapshot', { method: 'POST' }));
+    await n1.stop();
+    await n1.start();
+    const headers = { 'if-match': `"${index}"` };
+    await success(n1.fetch('/kv/later', { method: 'PUT', body: 'y', headers }));
   });
 
   it('keeps the recorded address, unless --address sets another one', async () => {

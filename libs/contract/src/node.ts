@@ -84,6 +84,8 @@ export const NodeStatus = z.object({
   connections: z.array(Connection),
   /** Copies that have tried to connect to this node in the last ten seconds. */
   copies: z.array(RefusedCopy).default([]),
+  /** Members with less than they acknowledged, until they have caught up: this node, and a leader's followers. */
+  rolledBack: z.array(z.string()).default([]),
   /** The target of the current leadership transfer. */
   transferTo: z.string().nullable(),
   /** Range of the random election timeouts, and the interval of heartbeats, in ms. */

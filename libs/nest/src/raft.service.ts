@@ -9,9 +9,6 @@ import { type BootstrapOptions, RaftError, RaftNode, type RaftNodeOptions } from
 /** Injection token of the options with which `RaftModule` opens its node. */
 export const RAFT_OPTIONS = Symbol('RaftNodeOptions');
 
-/** A node is not ready while it has more committed entries to apply than this. Fewer are normal under load. */
-const maxReadyLag = 1000;
-
 /**
  * The Raft node of an application. It opens before the application listens. It closes, and transfers its
  * leadership, before the HTTP server closes, so that open requests still get their answers.
@@ -19,7 +16,6 @@ const maxReadyLag = 1000;
 @Injectable()
 export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplicationShutdown {
   #node: RaftNode<Result> | null = null;
-  #isStopping = false;
 
   constructor(@Inject(RAFT_OPTIONS) private readonly options: RaftNodeOptions<Result>) {}
 
@@ -28,7 +24,6 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
   }
 
   async beforeApplicationShutdown(): Promise<void> {
-    this.#isStopping = true;
     await this.#node?.close();
   }
 
@@ -49,19 +44,13 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
       await this.node.bootstrap(options);
     } catch (error) {
       const isRefused = error instanceof RaftError && error.code === 'already-bootstrapped';
-      if (!isRefused || this.node.status.clusterId === null) throw error;
+      const { clusterId, lastIndex } = this.node.status;
+      if (!isRefused || (clusterId === null && lastIndex === 0)) throw error;
     }
   }
 
   /** Why this node cannot serve requests now, for a readiness probe; null when it can. */
   get unreadiness(): string | null {
-    const { status } = this.node;
-    const { id, clusterId, awaited, leader, storageFault, commitIndex, appliedIndex } = status;
-    if (this.#isStopping) return `${id} is stopping.`;
-    if (clusterId === null) return `${id} belongs to no cluster yet. ${awaited ?? ''}`.trimEnd();
-    if (storageFault !== null) return `The disk of ${id} accepts no writes: ${storageFault}.`;
-    if (leader === null) return `${id} knows no leader.`;
-    const lag = commitIndex - appliedIndex;
-    return lag > maxReadyLag ? `${id} has ${lag} entries to apply.` : null;
+    return this.node.unreadiness;
   }
 }

@@ -2,6 +2,7 @@ import type { Member } from '@quorate/raft';
 import { isQuorum } from '@quorate/raft/internals';
 import { tryCopiedVolume } from './trials/copied-volume.js';
 import { Faults } from './faults/faults.js';
+import { RollbackTrial } from './trials/rollback.js';
 import { tryToFoundAgain } from './trials/second-founding.js';
 import { Journal } from './journal.js';
 import { Administrator } from './load/administrator.js';
@@ -107,9 +108,13 @@ export async function simulate(options: SimulationOptions): Promise<SimulationRe
   sessionClients.stop();
   const foundedMs = Math.min(loadMs, oracles.founding.foundedAt);
   const idle = whyIdle(journal.counts.writesAcknowledged, loadMs, loadMs - foundedMs);
-  const missing = isBroken() ? null : await new Recovery(cluster, administrator, caller).run();
+  const recovery = new Recovery(cluster, administrator, caller);
+  const missing = isBroken() ? null : await recovery.run();
   const lost = missing !== null && hasLostMajority(cluster);
   if (missing !== null && !lost) journal.violate(rules.liveness, missing);
+  if (!isBroken() && missing === null) {
+    await new RollbackTrial(cluster, caller, recovery, random).run();
+  }
   if (!isBroken()) history.judge();
   if (!isBroken() && missing === null) {
     await tryCopiedVolume(cluster, random);

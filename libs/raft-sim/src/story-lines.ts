@@ -35,6 +35,11 @@ function describeInput(input: Input): string {
     case 'bootstrap':
     case 'campaign':
       return `${input.type} #${input.id}`;
+    case 'connection-changed':
+    case 'peer-rolled-back':
+      return `${input.type}: ${input.peer}`;
+    case 'acknowledged':
+      return `${input.peer} has seen it with term ${input.seen.term} and entry ${input.seen.index}`;
     case 'tick':
     case 'disk-stalled':
     case 'reconfigure':

@@ -108,7 +108,16 @@ export type { RaftMetrics, Tally } from './node/watching/metrics.js';
 export { isSeldom, type Marks, type Tap } from './node/watching/tap.js';
 export type { PeerTraffic } from './node/watching/traffic.js';
 export { memoryLog, type MemoryLogOptions } from './storage/memory-log.js';
-export type { LogStore, StoredState, TornWrite, VolumeIdentity } from './storage/log-store.js';
+export type { Acknowledged } from './core/acknowledgements.js';
+export type { Rollback } from './core/rollback.js';
+export type {
+  Claimant,
+  LogStore,
+  StoredState,
+  TornWrite,
+  VolumeIdentity,
+  VolumeNotes,
+} from './storage/log-store.js';
 export type { OwnAddress } from './storage/recovery/own-address.js';
 export type { DurableLog, SnapshotStore } from './storage/snapshot-store.js';
 export {

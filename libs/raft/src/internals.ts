@@ -42,6 +42,8 @@ export { AddressRecorder } from './node/cluster/address-recorder.js';
 export { Admission } from './node/cluster/admission.js';
 export { ClusterIdentity } from './node/cluster/cluster-identity.js';
 export type { CheckedAddress, DialerVerdict } from './node/cluster/member-address.js';
+export { Notes } from './node/cluster/notes.js';
+export { RollbackWatch } from './node/cluster/rollback-watch.js';
 export { PeerAddresses } from './node/cluster/peer-addresses.js';
 export { type Core, Driver, type DriverParts } from './node/driver.js';
 export { LogIo } from './node/effects/log-io.js';
@@ -57,6 +59,7 @@ export {
 } from './node/sessions/session-entry.js';
 export type { SessionImage } from './node/sessions/session-image.js';
 export { type OpenedVolume, openVolume } from './node/snapshots/open-volume.js';
+export { Claims } from './node/founding/claims.js';
 export { Founder, type FounderPorts, type Founding } from './node/founding/founder.js';
 export { Readmission, type ReadmissionPorts } from './node/founding/readmission.js';
 export {
@@ -64,6 +67,7 @@ export {
   type EmptyNode,
   type FoundingDecision,
   type FoundingView,
+  quietMs,
   type Reply,
 } from './node/founding/rule.js';
 export { SnapshotIo, type SnapshotMachine } from './node/snapshots/snapshot-io.js';

@@ -41,7 +41,7 @@ export class MetricsController {
     const space = await this.#volume.read();
     const { node } = this.raft;
     return [
-      raftExposition(node.metrics(), node.status, this.machine.size),
+      raftExposition(node, this.machine.size),
       processExposition(space),
       this.requests.exposition(),
       certificateExposition(this.certificates),

@@ -2,6 +2,7 @@ import type {
   Consistency,
   RaftErrorCode,
   RaftMetrics,
+  RaftNode,
   RaftStatus,
   SnapshotAttempt,
   StepDownReason,
@@ -52,10 +53,12 @@ const writeErrors = [
 const readErrors = [...callErrors, 'stale'] satisfies RaftErrorCode[];
 
 /** The metrics of a node in the format of Prometheus. */
-export function raftExposition(metrics: RaftMetrics, status: RaftStatus, keys: number): string {
+export function raftExposition(node: RaftNode<unknown>, keys: number): string {
+  const { status } = node;
+  const metrics = node.metrics();
   const to = new Exposition();
   exposeStatus(to, status);
-  exposeMembers(to, status);
+  exposeMembers(to, status, node.unreadiness === null);
   to.gauge('quorate_keys', 'Keys in the store.', keys);
   exposeCalls(to, metrics);
   exposeLog(to, metrics);
@@ -92,7 +95,7 @@ function exposeStatus(to: Exposition, status: RaftStatus): void {
   to.gauges('quorate_storage_fault', '1 for the current disk fault.', 'fault', fault);
 }
 
-function exposeMembers(to: Exposition, status: RaftStatus): void {
+function exposeMembers(to: Exposition, status: RaftStatus, isReady: boolean): void {
   const { members } = status.configuration;
   to.gauge('quorate_members', 'Members of the cluster, as this node knows them.', members.length);
   to.gauge(
@@ -107,8 +110,8 @@ function exposeMembers(to: Exposition, status: RaftStatus): void {
   );
   to.gauge(
     'quorate_tolerated_failures',
-    'Voters that may fail before writes stop, as far as this node is connected. Negative: too few are left.',
-    toleratedFailures(status),
+    'Ready voters that may fail before writes stop. Only the leader sees lagging ones. Negative: too few.',
+    toleratedFailures(status, isReady),
   );
 }
 

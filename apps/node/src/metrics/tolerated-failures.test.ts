@@ -6,12 +6,17 @@ const voter = (id: string) => ({ id, role: 'voter' }) as Member;
 const learner = (id: string) => ({ id, role: 'learner' }) as Member;
 
 /** The result at n1, which is connected to the given peers. */
-function at(connected: string[], members: Member[], outgoing: Member[] | null = null): number {
+function at(
+  connected: string[],
+  members: Member[],
+  outgoing: Member[] | null = null,
+  { isReady = true, lagging = [] as string[], rolledBack = [] as string[] } = {},
+): number {
   const connections = ['n2', 'n3', 'n4', 'n5'].map(
     (id) => ({ id, connected: connected.includes(id) }) as PeerConnection,
   );
   const configuration = { members, outgoing, index: 1 } as RaftStatus['configuration'];
-  return toleratedFailures({ id: 'n1', configuration, connections });
+  return toleratedFailures({ id: 'n1', configuration, connections, lagging, rolledBack }, isReady);
 }
 
 const three = ['n1', 'n2', 'n3'].map(voter);
@@ -32,3 +37,10 @@ it('learners do not count', () => {
 it('during a change of several voters, the weaker group decides', () => {
   expect(at(['n2', 'n3'], three, ['n1', 'n4', 'n5'].map(voter))).toBe(-1);
 });
+
+it.each([{ isReady: false }, { lagging: ['n2'] }, { rolledBack: ['n3'] }])(
+  'a voter that is not ready does not count: %o',
+  (state) => {
+    expect(at(['n2', 'n3'], three, null, state)).toBe(0);
+  },
+);

@@ -77,6 +77,8 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     transport: faulty,
     attributes: { http: url },
     initialMembers: parts.initialMembers,
+    // The visitor should see the first election at once.
+    foundingWaitMs: 0,
     clock: clockOf(parts),
     random: () => random.next(),
     createCore: (coreOptions) => safety.core(id, parts.createCore(coreOptions)),

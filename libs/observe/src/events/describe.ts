@@ -29,11 +29,19 @@ export function describe(event: DescribedEvent): Description {
     case 'founding-waits':
       return event.why === 'first-founds' ? info(event.message) : warn(event.message);
     case 'founded-twice':
-      return error(
-        `refusing all requests: this node has founded a second cluster, but is already a member of cluster ` +
-          `${event.clusterId}, with another volume. To return to that cluster, stop this node, empty its volume, ` +
-          'start it and join it at a member. To keep the second cluster, stop all members of the first one, then ' +
-          'start this node again',
+      return error(event.message);
+    case 'second-cluster-gone':
+      return info('serving again: all known members of the second cluster have left it');
+    case 'rolled-back':
+      return warn(
+        `this volume was rolled back: ${event.peer} has seen it with term ${event.term} and entry ${event.index}, ` +
+          `and its log ends at ${event.lastIndex}. This node does not vote until it has caught up`,
+      );
+    case 'rollback-repaired':
+      return info(`caught up to index ${event.index} after the rollback: voting again`);
+    case 'peer-rolled-back':
+      return warn(
+        `${event.peer} has less than it acknowledged: its volume was rolled back. It does not vote until it has caught up`,
       );
     case 'taking-back':
       return info(`readmitting ${event.peer}, which has lost its data and has a new volume`);

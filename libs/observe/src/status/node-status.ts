@@ -31,6 +31,7 @@ export function nodeStatus(
     peers: [...status.peers],
     connections: [...status.connections],
     copies: [...status.copies],
+    rolledBack: [...status.rolledBack],
     transferTo: status.transferTo,
     timing: { electionMs: [...status.timing.electionMs], heartbeatMs: status.timing.heartbeatMs },
     snapshotIndex: status.snapshotIndex,

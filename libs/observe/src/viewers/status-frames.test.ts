@@ -23,6 +23,7 @@ const status: NodeStatus = {
   peers: [],
   connections: [],
   copies: [],
+  rolledBack: [],
   removed: false,
   outgoing: null,
   transferTo: null,

@@ -49,6 +49,8 @@ export const faultKinds = [
   'removal',
   'demotion',
   'copied-volume',
+  'rollback',
+  'interrupted-readmission',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];

@@ -31,6 +31,7 @@ import {
   wipe,
   wrongList,
 } from './node-faults.js';
+import { interruptedReadmission, rollback } from './volume-faults.js';
 
 const faults: Readonly<Record<FaultKind, Fault>> = {
   crash,
@@ -63,6 +64,8 @@ const faults: Readonly<Record<FaultKind, Fault>> = {
   removal,
   demotion,
   'copied-volume': copiedVolume,
+  rollback,
+  'interrupted-readmission': interruptedReadmission,
 };
 
 export interface FaultsOptions {

@@ -182,7 +182,11 @@ export const copiedVolume: Fault = {
     const copy = node.copy();
     node.start();
     copy.start();
-    return () => copy.crash('kill');
+    return () => {
+      copy.crash('kill');
+      // If the copy has taken its place meanwhile, the node's process stays refused.
+      restart(node, node.initialMembers);
+    };
   },
 };
 

@@ -16,7 +16,7 @@ export class Elections {
 
   started({ id, core, volume }: Subject): void {
     const promised = this.promisedTerms.get(volume.incarnation) ?? 0;
-    if (core.term >= promised) return;
+    if (core.term >= promised || volume.rolledBackFrom !== null) return;
     this.journal.violate(
       rules.termsRise,
       `${id} starts in term ${core.term}, but has already answered in term ${promised}`,

@@ -11,6 +11,7 @@ function rule(name: string, source: string): Rule {
 export const rules = {
   oneCluster: rule('a cluster is founded once', 'node/founding/rule.ts'),
   noCopies: rule('no member accepts a copy of another', 'node/cluster/address-book.ts'),
+  trueRollbacks: rule('only a rolled-back volume is reported as one', 'core/rollback.ts'),
   electionSafety: rule('election safety: one leader a term', 'paper §5.2, figure 3'),
   oneVote: rule('one vote a term, restarts included', 'paper §5.2'),
   termsRise: rule('a term never falls', 'paper §5.1'),

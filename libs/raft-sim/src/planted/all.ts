@@ -5,6 +5,7 @@ import { membershipFaults } from './membership.js';
 import type { Planted } from './planted.js';
 import { readFaults } from './reading.js';
 import { replicationFaults } from './replication.js';
+import { returningFaults } from './returning.js';
 import { runnerFaults } from './runner.js';
 import { sessionFaults } from './sessions.js';
 import { snapshotFaults } from './snapshots.js';
@@ -17,6 +18,7 @@ export const allPlanted: readonly Planted[] = [
   ...commitFaults,
   ...replicationFaults,
   ...foundingFaults,
+  ...returningFaults,
   ...addressFaults,
   ...membershipFaults,
   ...readFaults,

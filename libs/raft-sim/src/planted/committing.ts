@@ -61,9 +61,13 @@ class CountsItselfAlways extends BrokenCore {
   }
 }
 
-/** Sends its whole commit index to followers, not limited to the part that is known to match their logs. */
+/** Sends its whole commit index to followers, which accept it without knowing that their logs match up to there. */
 class SpreadsItsWholeCommit extends BrokenCore {
   override step(now: number, input: Input): Effects {
+    const message = input.type === 'message' ? input.message : null;
+    if (message?.type === 'heartbeat' && message.term >= this.term) {
+      this.raft.commitTo(message.commit);
+    }
     const effects = super.step(now, input);
     effects.messages = effects.messages.map((outbound) =>
       outbound.message.type === 'heartbeat'

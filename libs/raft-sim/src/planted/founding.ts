@@ -6,15 +6,8 @@ import { wrongLists } from './conditions.js';
 
 type Claimed = (reply: Reply, blank: FoundingClaim, id: string) => Reply;
 
-/** Ignores that a cluster has contacted it. */
-class IndifferentFounder extends Founder {
-  override greeted(): void {
-    // Records nothing.
-  }
-}
-
 /** The product with a founder that gets changed answers from the other nodes. */
-function withAnswers(claimed: Claimed, Broken = Founder): Partial<Product> {
+function withAnswers(claimed: Claimed, changed: Partial<FounderPorts> = {}): Partial<Product> {
   return {
     founder: (id, initialMembers, ports) => {
       const blank = { initialMembers, contactedBy: null };
@@ -22,7 +15,7 @@ function withAnswers(claimed: Claimed, Broken = Founder): Partial<Product> {
         const asked = initialMembers.find((each) => each.address === address)?.id ?? '';
         ports.probe(address, (reply) => done(claimed(reply, blank, asked)));
       };
-      return new Broken(id, initialMembers, { ...ports, probe });
+      return new Founder(id, initialMembers, { ...ports, ...changed, probe });
     },
   };
 }
@@ -49,10 +42,13 @@ export const foundingFaults: readonly Planted[] = [
   {
     name: 'founds-beside-a-cluster',
     what: 'treats a listed member with a log as an empty node, and ignores that a cluster has contacted it',
-    product: withAnswers((reply, founding) => {
-      if (!('identity' in reply)) return reply;
-      return { identity: { ...reply.identity, founding, clusterId: null } };
-    }, IndifferentFounder),
+    product: withAnswers(
+      (reply, founding) => {
+        if (!('identity' in reply)) return reply;
+        return { identity: { ...reply.identity, founding, clusterId: null } };
+      },
+      { claim: () => ({ contactedBy: null }) },
+    ),
     breaks: ['oneCluster', 'goodMessages'],
     weather: { hasInitialMembers: true },
   },

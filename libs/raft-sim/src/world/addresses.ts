@@ -29,6 +29,8 @@ export interface AddressesParts {
   readonly product: Product;
   identity(): LocalIdentity;
   probe(address: string, done: (reply: Reply) => void): void;
+  /** A member has accepted a connection from this node. */
+  answered(member: LocalIdentity): void;
   readonly submit: Submit;
   /** Connects to these peers, and to no others. */
   connect(peers: readonly Peer[]): void;
@@ -50,6 +52,7 @@ export class Addresses {
       now: () => lifetime.now,
       identity,
       probe: (address) => this.probe(address),
+      answered: (member) => parts.answered(member),
       moved: () => this.dial(),
       learned: () => this.recorder.look(),
       event,

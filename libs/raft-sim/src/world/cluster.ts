@@ -94,10 +94,12 @@ export class Cluster {
     return all.filter(({ members }) => members.length > 0);
   }
 
-  /** Whether the node still has the volume with which it was added, and no known damage. */
+  /** Whether the node still has the volume with which it was added, without known damage or a rollback. */
   isIntact({ id, incarnation }: Member): boolean {
-    const volume = this.node(id)?.volume;
-    return volume?.incarnation === incarnation && !volume.isDamaged;
+    const node = this.node(id);
+    return (
+      node?.volume?.incarnation === incarnation && !node.volume.isDamaged && !node.isRolledBack
+    );
   }
 }
 

@@ -88,6 +88,17 @@ export class Disk {
     other.files = files.restart('kill', other.options);
   }
 
+  /** Takes an image of the disk while its machine is down. @returns a function that restores the image, once */
+  save(): () => void {
+    const files = this.atRest;
+    const image = files.restart('kill', this.options);
+    this.files = files.restart('kill', this.options);
+    return () => {
+      this.files = image;
+      this.ending = null;
+    };
+  }
+
   wipe(): void {
     this.files = new FaultyFiles(this.options);
     this.ending = null;

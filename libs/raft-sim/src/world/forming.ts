@@ -2,10 +2,14 @@ import type { HelloTarget, InitialMember, LocalIdentity, NodeId } from '@quorate
 import {
   type Call,
   type CallTerms,
+  Claims,
   type ClusterIdentity,
+  type Driver,
   type Founder,
   type Founding,
+  type Notes,
   type Order,
+  quietMs,
   type RaftCore,
   Readmission,
   type Reply,
@@ -30,6 +34,8 @@ export interface FormingParts {
   readonly initialMembers: readonly InitialMember[];
   readonly identity: ClusterIdentity;
   readonly core: RaftCore;
+  readonly driver: Driver<Observation>;
+  readonly notes: Notes;
   readonly journal: Journal;
   readonly product: Product;
   now(): number;
@@ -43,6 +49,7 @@ export interface FormingParts {
 
 /** Runs the product's code that forms a cluster from a list, and that adds emptied members again. */
 export class Forming {
+  readonly claims: Claims;
   private readonly founder: Founder;
   private readonly readmission: Readmission;
 
@@ -51,12 +58,15 @@ export class Forming {
     const shared = {
       probe: (address: string, done: (reply: Reply) => void) => parts.probe(address, done),
     };
+    this.claims = new Claims({ ...parts, ...shared, clock: parts });
     this.founder = product.founder(id, initialMembers, {
       ...shared,
       now: () => parts.now(),
       setTimer: (delayMs, fire) => parts.setTimer(delayMs, fire),
       identity: () => identity.local(),
-      isEmpty: () => core.lastIndex === 0,
+      isEmpty: () => core.isBlank,
+      claim: () => ({ contactedBy: this.claims.otherCluster }),
+      waitMs: quietMs,
       leaderContactMs: () => core.status(parts.now()).leaderContactMs,
       leave: () => {
         const { clusterId } = identity;
@@ -90,10 +100,12 @@ export class Forming {
   }
 
   start(): void {
+    this.claims.start();
     this.founder.start();
   }
 
   greeted(from: LocalIdentity, to: HelloTarget | null): void {
+    this.claims.greeted(from, to);
     this.founder.greeted(from, to);
     this.readmission.greeted(from, to);
   }

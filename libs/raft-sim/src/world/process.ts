@@ -18,10 +18,12 @@ import {
   ClusterIdentity,
   type Driver,
   type DriverParts,
+  Notes,
   type OpenedVolume,
   type PeerDirectory,
   type RaftCore,
   type Reply,
+  RollbackWatch,
   type SnapshotMachine,
 } from '@quorate/raft/internals';
 import { rules } from '../oracles/rules.js';
@@ -77,6 +79,8 @@ export class Process implements Host, Subject {
   private readonly world: World;
   private readonly volumeIdentity: ClusterIdentity;
   private readonly admission: Admission;
+  private readonly notes: Notes;
+  private readonly rollbacks: RollbackWatch;
   private readonly forming: Forming;
   private readonly addresses: Addresses;
   readonly driver: Driver<Observation>;
@@ -100,11 +104,13 @@ export class Process implements Host, Subject {
     this.address = options.address;
     this.isCopy = options.isCopy;
     this.volumeIdentity.address = options.address;
+    this.notes = new Notes(log, lifetime, (event) => this.told(event), stored.notes);
     this.core = world.product.core({
       ...stored,
       id,
       incarnation: this.incarnation,
       snapshot,
+      rollback: this.notes.current.rollback,
       timing,
       elections,
       limits,
@@ -128,6 +134,7 @@ export class Process implements Host, Subject {
     this.driver = this.createDriver(watched, random, stores);
     const events = { push: (event: CoreEvent | RunnerEvent) => this.told(event) };
     this.admission = new Admission(this.volumeIdentity, this.driver, events);
+    this.rollbacks = new RollbackWatch(this.volumeIdentity, this.core, this.driver, this.notes);
     this.forming = this.createForming(options.initialMembers);
     oracles.started(this);
     this.driver.start(snapshot);
@@ -147,7 +154,7 @@ export class Process implements Host, Subject {
   }
 
   get identity(): LocalIdentity {
-    return this.forming.identity;
+    return { ...this.forming.identity, ...this.rollbacks.report };
   }
 
   get isAwake(): boolean {
@@ -201,6 +208,7 @@ export class Process implements Host, Subject {
 
   greeted(from: LocalIdentity, to: HelloTarget | null): void {
     this.lifetime.enter(() => {
+      this.rollbacks.greeted(from);
       this.addresses.directory.greeted(from, to);
       this.forming.greeted(from, to);
     });
@@ -256,6 +264,7 @@ export class Process implements Host, Subject {
       identity: () => this.volumeIdentity.local(),
       probe: (address, done) => this.probe(address, done),
       submit: (timeoutMs, forward, make) => this.submit(timeoutMs, forward, make),
+      answered: (member) => this.rollbacks.answered(member),
       connect: (peers) => network.setPeers(this.port, peers),
     });
   }
@@ -272,6 +281,8 @@ export class Process implements Host, Subject {
       initialMembers,
       identity: this.volumeIdentity,
       core,
+      driver: this.driver,
+      notes: this.notes,
       journal,
       product,
       now: () => lifetime.now,
@@ -313,8 +324,15 @@ export class Process implements Host, Subject {
       events: { push: (event) => this.told(event) },
       node: {
         awaited: () => null,
-        configured: (members) => this.addresses.configured(members),
-        changed: () => this.watch?.changed(),
+        conflict: () => this.forming.claims.conflict,
+        configured: (members) => {
+          this.addresses.configured(members);
+          this.forming.claims.configured();
+        },
+        changed: () => {
+          this.rollbacks.stepped();
+          this.watch?.changed();
+        },
         failed: (error) => journal.violate(rules.nodesKeepRunning, error.message),
       },
     });
@@ -323,6 +341,10 @@ export class Process implements Host, Subject {
   private told(event: CoreEvent | RunnerEvent): void {
     this.watch?.told(event);
     if (event.type === 'snapshot-taken') this.world.journal.counts.snapshotsTaken++;
+    if (event.type === 'rolled-back' && this.volume.rolledBackFrom === null) {
+      const detail = `${event.peer} has seen ${this.id} with term ${event.term} and entry ${event.index}`;
+      this.world.journal.violate(rules.trueRollbacks, detail);
+    }
     if (event.type !== 'bad-message') return;
     const detail = `${this.id} received one from ${event.peer}: ${event.reason}`;
     this.world.journal.violate(rules.goodMessages, detail);

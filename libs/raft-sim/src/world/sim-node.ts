@@ -126,6 +126,27 @@ export class SimNode {
     this.isKnownDamaged = false;
   }
 
+  /** Ends the process and takes an image of the disk. @returns a function that ends the process and restores the image */
+  saveImage(): () => void {
+    this.crash('kill');
+    const restoreDisk = this.disk.save();
+    const restoreModel = this.volume?.save();
+    return () => {
+      this.crash('kill');
+      this.world.journal.log(this.id, () => 'is rolled back to an older image of its disk');
+      restoreDisk();
+      restoreModel?.();
+    };
+  }
+
+  /** Whether it was rolled back, and may still refuse to vote because of that. */
+  get isRolledBack(): boolean {
+    const { volume, process } = this;
+    if (typeof volume?.rolledBackFrom !== 'number') return false;
+    const isBehind = volume.image.lastIndex < volume.rolledBackFrom;
+    return isBehind || volume.isRollbackStored || process?.core.rollback !== null;
+  }
+
   /** Ends the process and changes bytes on its disk. */
   damage(): void {
     this.crash('kill');

@@ -16,6 +16,10 @@ export class Volume {
   isDamaged = false;
   /** It was emptied, so it no longer contains anything. */
   isLost = false;
+  /** The end of its log before the last rollback; null if it was never rolled back. */
+  rolledBackFrom: LogIndex | null = null;
+  /** Its notes say that it was rolled back. */
+  isRollbackStored = false;
   /**
    * Unfinished writes. Each item is a batch with the unfinished batches before it: the volume may contain it
    * in addition to `image`.
@@ -55,6 +59,16 @@ export class Volume {
     this.clusterId = clusterId;
   }
 
+  /** @returns a function that makes the model expect the present contents again */
+  save(): () => void {
+    const { clusterId, adopting, isRollbackStored } = this;
+    const saved = { image: after(this.image, []), writing: [...this.writing] };
+    return () => {
+      this.rolledBackFrom = this.image.lastIndex;
+      Object.assign(this, saved, { clusterId, adopting, isRollbackStored });
+    };
+  }
+
   holds(index: LogIndex, term: Term): boolean {
     const { base, entries } = this.image;
     if (index <= base.index) return index < base.index || base.term === term;
@@ -84,6 +98,7 @@ export class Volume {
       return `it contains ${inWords(stored)}, but should contain ${may}`;
     }
     this.image = found;
+    this.isRollbackStored = (stored.notes?.rollback ?? null) !== null;
     this.furthestIndex = Math.max(this.furthestIndex, found.lastIndex);
     this.clusterId = clusterId;
     this.writing = [];

@@ -1,4 +1,4 @@
-import type { LogIndex, LogStore, LogWrite, StoredState } from '@quorate/raft';
+import type { LogIndex, LogStore, LogWrite, StoredState, VolumeNotes } from '@quorate/raft';
 import type { Volume } from './volume.js';
 
 /** Wraps the product's log store and updates the model of the volume with each operation. */
@@ -22,6 +22,11 @@ export class WatchedLog implements LogStore {
     this.volume?.beginAdoption(clusterId);
     await this.log.adopt(clusterId);
     this.volume?.adopted(clusterId);
+  }
+
+  async writeNotes(notes: VolumeNotes): Promise<void> {
+    await this.log.writeNotes?.(notes);
+    if (this.volume !== null) this.volume.isRollbackStored = notes.rollback !== null;
   }
 
   takesBeside(bytes: number): boolean {

@@ -40,6 +40,13 @@ export function integerOf(value: unknown, name: string): number {
   return value;
 }
 
+/** A term or an index. */
+export function u48Of(value: unknown, name: string): number {
+  const integer = integerOf(value, name);
+  if (integer < 0 || integer >= 2 ** 48) throw wrong(name, 'an unsigned number of 48 bits');
+  return integer;
+}
+
 export function stringOf(value: unknown, name: string): string {
   if (typeof value !== 'string') throw wrong(name, 'a string');
   return value;

@@ -28,6 +28,21 @@ export interface Configuration {
    * both. Otherwise null.
    */
   readonly outgoing: readonly Member[] | null;
+  /** Present if the cluster began with the data of a backup. */
+  readonly restored?: {
+    /** The id of the snapshot in the backup. */
+    readonly backup: string;
+    /** The address that the restored node records for itself if it has no list of initial members. */
+    readonly address: string;
+  };
+  /** Present if the cluster was recovered from a member of the cluster `from`. */
+  readonly recovery?: {
+    readonly at: string;
+    readonly reason: string;
+    readonly from: string;
+    /** The log continues after this index. Missing after a recovery by an older version. */
+    readonly continuesAfter?: LogIndex;
+  };
 }
 
 /** A configuration and its log entry. It is in force as soon as the entry is appended (thesis §4.1). */

@@ -82,14 +82,20 @@ export function campaign(
   const term = preVote ? raft.term + 1 : raft.term;
   raft.emit({ type: 'election-started', term, preVote, votesNeeded: raft.votesNeeded });
 
-  const { lastIndex, lastTerm } = raft.log;
-  const request = { type: 'vote-request', term, preVote, transfer, lastIndex, lastTerm } as const;
-  for (const peer of raft.peers()) {
-    if (!isVoter(raft.configuration, peer)) continue;
-    if (preVote) raft.send(peer, request);
-    else raft.sendWhenDurable(peer, request);
-  }
+  for (const peer of raft.peers()) requestVote(raft, peer);
   countOwnVote(raft);
+}
+
+/** Asks a voter that has not answered in the current campaign. */
+export function requestVote(raft: RaftState, peer: NodeId): void {
+  if (raft.campaign === null || raft.campaign.votes.has(peer)) return;
+  if (!isVoter(raft.configuration, peer)) return;
+  const { preVote, transfer } = raft.campaign;
+  const { lastIndex, lastTerm } = raft.log;
+  const term = preVote ? raft.term + 1 : raft.term;
+  const request = { type: 'vote-request', term, preVote, transfer, lastIndex, lastTerm } as const;
+  if (preVote) raft.send(peer, request);
+  else raft.sendWhenDurable(peer, request);
 }
 
 /** A candidate's own vote counts like any other: only if it is a voter, and after the vote is durable. */
@@ -103,6 +109,7 @@ export function countOwnVote(raft: RaftState): void {
 
 /** RequestVote, receiver (paper figure 2; stickiness, thesis §4.2.3). */
 export function handleVoteRequest(raft: RaftState, from: NodeId, request: VoteRequest): void {
+  if (raft.rollback !== null) return;
   const refusal = earlyRefusal(raft, from, request);
   if (refusal === null && !request.preVote && request.term > raft.term) {
     becomeFollower(raft, request.term);

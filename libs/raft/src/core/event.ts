@@ -112,6 +112,20 @@ export type CoreEvent =
       readonly peer: NodeId;
       readonly incarnation: string;
     }
+  | {
+      /** This node has less than it acknowledged to `peer`. It does not vote until it has caught up. */
+      readonly type: 'rolled-back';
+      readonly peer: NodeId;
+      /** The term and the entry that it had. */
+      readonly term: Term;
+      readonly index: LogIndex;
+      /** The end of its log now. */
+      readonly lastIndex: LogIndex;
+    }
+  /** This node was rolled back, and has now stored the committed entries up to `index`. It votes again. */
+  | { readonly type: 'rollback-repaired'; readonly index: LogIndex }
+  /** A peer has less than it acknowledged. It does not vote until it has caught up. */
+  | { readonly type: 'peer-rolled-back'; readonly peer: NodeId }
   /** The disk accepts no writes; null when it works again. */
   | { readonly type: 'storage-fault'; readonly fault: StorageFault | null }
   /** An invalid message was ignored. */

@@ -4,6 +4,7 @@ import { EntryRun } from './entry-run.js';
 import { noteHeartbeat } from './freshness.js';
 import type { AppendRequest, Heartbeat } from './message.js';
 import type { RaftState } from './raft-state.js';
+import { catchUp } from './rollback.js';
 import { findMalformed } from './well-formed.js';
 
 /** AppendEntries, receiver (paper figure 2). */
@@ -85,21 +86,24 @@ function rejectAppend(raft: RaftState, from: NodeId, request: AppendRequest): vo
   });
 }
 
-/** The commit index of a heartbeat never exceeds what the leader knows to be in this log. Thesis §6.4: readPosition. */
+/** Takes the leader's commit index, and confirms its leadership (thesis §6.4). */
 export function handleHeartbeat(raft: RaftState, from: NodeId, heartbeat: Heartbeat): void {
-  const { session, readPosition, sentAt } = heartbeat;
-  if (heartbeat.term >= raft.term) {
-    if (!followLeader(raft, from, heartbeat.term)) return;
-    raft.commitTo(heartbeat.commit);
+  const { term, commit, session, readPosition, sentAt } = heartbeat;
+  if (term >= raft.term) {
+    if (!followLeader(raft, from, term)) return;
+    // The leader may not know that this log was rolled back. Only an entry of its term proves that the logs match.
+    if (raft.log.termAt(commit) === term) raft.commitTo(commit);
     noteHeartbeat(raft, heartbeat);
+    catchUp(raft, heartbeat);
   }
+  const confirms = raft.rollback === null;
   raft.send(from, {
     type: 'heartbeat-response',
     term: raft.term,
     session,
-    readPosition,
-    sentAt,
-    holdMs: raft.promiseNoElection(),
+    readPosition: confirms ? readPosition : 0,
+    sentAt: confirms ? sentAt : 0,
+    holdMs: confirms ? raft.promiseNoElection() : 0,
     clock: Math.floor(raft.clock.time),
   });
 }

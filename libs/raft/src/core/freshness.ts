@@ -1,5 +1,6 @@
 import type { LogIndex } from './entry.js';
 import type { Heartbeat } from './message.js';
+import type { Timing } from './options.js';
 import type { RaftState } from './raft-state.js';
 import { knownCommitted, lastQuorumConfirmation } from './replication.js';
 
@@ -39,6 +40,14 @@ export class Freshness {
 export function noteHeartbeat(raft: RaftState, { echo, known, quorumAgeMs }: Heartbeat): void {
   if (known === 0 || echo < raft.clock.start || echo > raft.clock.time) return;
   raft.freshness.note(known, echo - quorumAgeMs);
+}
+
+/**
+ * A node has caught up if it has all entries that were committed this long ago. Even an idle follower learns that only
+ * after four heartbeats.
+ */
+export function maxLagMs({ heartbeatMs, electionMs }: Timing): number {
+  return 4 * heartbeatMs + electionMs[1];
 }
 
 /** See `RaftCore.staleness`. */

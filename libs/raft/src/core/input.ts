@@ -1,3 +1,4 @@
+import type { Acknowledged } from './acknowledgements.js';
 import type { ChangeRequest, Member } from './configuration.js';
 import type { StorageFault } from './disk-progress.js';
 import type { NewCommand, NodeId } from './entry.js';
@@ -18,6 +19,12 @@ export type Input =
     }
   /** The connection from this peer has closed. If the peer is the leader, it may have failed. */
   | { readonly type: 'peer-disconnected'; readonly peer: NodeId }
+  /** The connection to this peer has opened or closed. The peer may have restarted with an older log. */
+  | { readonly type: 'connection-changed'; readonly peer: NodeId; readonly connected: boolean }
+  /** A peer has said in a handshake what it has seen of this node's volume. */
+  | { readonly type: 'acknowledged'; readonly peer: NodeId; readonly seen: Acknowledged }
+  /** A peer has said in a handshake that it was rolled back. */
+  | { readonly type: 'peer-rolled-back'; readonly peer: NodeId }
   /** This write and all before it are durable. */
   | { readonly type: 'persisted'; readonly write: number }
   /** This write has failed. The runner retries it; `persisted` follows when it succeeds. */
@@ -79,7 +86,7 @@ export type Input =
     }
   /** If `to` is null, the leader chooses the voter with the most up-to-date log. */
   | { readonly type: 'transfer-leadership'; readonly id: number; readonly to: NodeId | null }
-  /** Makes this node inactive, as if it had been removed, because its cluster was founded by mistake. */
-  | { readonly type: 'retire' }
+  /** Makes this node inactive because another cluster claims it, or active again. */
+  | { readonly type: 'retire'; readonly isRetired: boolean }
   /** Starts an election now. */
   | { readonly type: 'campaign'; readonly id: number };

@@ -72,6 +72,7 @@ export interface Heartbeat {
   readonly type: 'heartbeat';
   readonly term: Term;
   readonly session: number;
+  /** A committed entry that the leader has stored and the follower has acknowledged. */
   readonly commit: LogIndex;
   /** Increases with every round of reads. An answer confirms only the reads up to its own position. */
   readonly readPosition: number;
@@ -90,7 +91,7 @@ export interface HeartbeatResponse {
   readonly term: Term;
   readonly session: number;
   readonly readPosition: number;
-  /** The heartbeat's `sentAt`. */
+  /** The heartbeat's `sentAt`; 0 from a follower that confirms nothing, because it was rolled back. */
   readonly sentAt: number;
   /** For this time after the heartbeat's arrival, the follower votes for no other candidate; 0 for no promise. */
   readonly holdMs: number;

@@ -1,4 +1,5 @@
 import type { Entries, HardState, LogIndex, NodeId } from './entry.js';
+import type { Rollback } from './rollback.js';
 import type { LogBase, SnapshotInfo } from './snapshot.js';
 
 /** Timing of elections and heartbeats (paper §5.6), in milliseconds. */
@@ -99,6 +100,8 @@ export interface CoreOptions extends Tuning {
   readonly commitIndex: LogIndex;
   /** The latest snapshot in the store. The state machine must have been restored from it. */
   readonly snapshot: SnapshotInfo | null;
+  /** The stored value of `RaftCore.rollback`. */
+  readonly rollback?: Rollback | null;
   readonly elections: Elections;
   /** Whether this node promises its leader to elect no other for a while, and uses such promises when it leads. */
   readonly leaseReads: boolean;

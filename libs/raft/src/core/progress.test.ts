@@ -36,7 +36,7 @@ describe('Progress', () => {
   test('a heartbeat response allows a new probe, because the last one may be lost', () => {
     const progress = new Progress('S2', 10, 1);
     send(progress, 20);
-    progress.heartbeatSent(0);
+    progress.heartbeatSent(0, 0);
     progress.heartbeatAnswered();
     expect(send(progress, 20)).toBe(1);
   });
@@ -95,7 +95,7 @@ describe('Progress', () => {
   test('if no request was answered between a heartbeat and its response, an empty request is sent', () => {
     const progress = replicating(10);
     send(progress, 14);
-    progress.heartbeatSent(0);
+    progress.heartbeatSent(0, 0);
     progress.heartbeatAnswered();
     expect(progress.inflightCount).toBe(4);
     expect(send(progress, 14)).toBe(1);
@@ -105,7 +105,7 @@ describe('Progress', () => {
   test('if a request was answered between a heartbeat and its response, no empty request is sent', () => {
     const progress = replicating(10);
     send(progress, 14);
-    progress.heartbeatSent(0);
+    progress.heartbeatSent(0, 0);
     progress.matched(11);
     progress.heartbeatAnswered();
     expect(send(progress, 14)).toBe(0);
@@ -121,7 +121,7 @@ describe('Progress', () => {
   test('the target for catching up is the commit index at the latest heartbeat', () => {
     const progress = replicating(10);
     expect(progress.catchUpTarget).toBe(Infinity);
-    progress.heartbeatSent(12);
+    progress.heartbeatSent(12, 0);
     expect(progress.catchUpTarget).toBe(12);
   });
 
@@ -152,7 +152,7 @@ describe('Progress', () => {
         if (what === 'matched') progress.matched(Math.min(at, lastIndex));
         else if (what === 'rejected' && !progress.isStaleRejection(at)) progress.rejected(at);
         else if (what === 'heartbeat') {
-          progress.heartbeatSent(0);
+          progress.heartbeatSent(0, 0);
           progress.heartbeatAnswered();
         } else if (what === 'grow') lastIndex += at;
         send(progress, lastIndex, limits, batch);

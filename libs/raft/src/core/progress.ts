@@ -1,5 +1,6 @@
 import type { LogIndex, NodeId } from './entry.js';
 import type { ProgressState } from './event.js';
+import { Freshness } from './freshness.js';
 import type { HeartbeatResponse } from './message.js';
 import type { Limits } from './options.js';
 import type { OutgoingSnapshot } from './outgoing-snapshot.js';
@@ -20,8 +21,14 @@ const leaseShare = 0.9;
  */
 export class Progress {
   state: ProgressState = 'probe';
-  /** The follower durably has the leader's log up to this index. Never decreases. */
+  /** The follower durably has the leader's log up to this index. Never decreases within a session. */
   match: LogIndex = 0;
+  /** For reports only: `match`, or that of the previous session until the follower has answered in this one. */
+  lastKnownMatch: LogIndex = 0;
+  /** The latest time whose committed entries the follower has acknowledged in this session. */
+  caughtUpAt = -Infinity;
+  /** For reports only: the follower has said that it was rolled back, and has not caught up since. */
+  isRolledBack = false;
   /** The highest commit index that was sent in an append request. */
   commitSent: LogIndex = 0;
   /** Clients of the follower may wait until it has applied the entries up to this index. */
@@ -62,13 +69,14 @@ export class Progress {
   private answered = true;
   /** Whether to send a request even without new entries, because an earlier request or its answer may be lost. */
   private mustRetry = false;
+  private freshness = new Freshness();
 
   constructor(
     readonly id: NodeId,
     /** Index of the next entry to send. */
     public next: LogIndex,
     /** The follower echoes it, so that the leader can recognize answers to an earlier session as stale. */
-    readonly session: number,
+    public session: number,
   ) {}
 
   get inflightCount(): number {
@@ -111,6 +119,7 @@ export class Progress {
   matched(match: LogIndex): void {
     this.answered = true;
     this.match = Math.max(this.match, match);
+    this.lastKnownMatch = this.match;
     this.next = Math.max(this.next, this.match + 1);
     while ((this.inflight[0] ?? Infinity) <= this.match) {
       this.inflight.shift();
@@ -132,7 +141,18 @@ export class Progress {
   /** The follower has rejected a request. Probes again, from the last index at which the logs may match. */
   rejected(mayMatch: LogIndex): void {
     this.next = Math.max(this.match, mayMatch) + 1;
+    this.lastKnownMatch = this.match;
     this.become('probe');
+  }
+
+  /** The follower may have restarted with an older log. Nothing that it has acknowledged counts until it repeats it. */
+  confirmAgain(session: number): void {
+    if (this.state === 'replicate') this.next = this.match + 1;
+    this.session = session;
+    this.match = 0;
+    this.freshness = new Freshness();
+    this.caughtUpAt = -Infinity;
+    this.endSnapshot();
   }
 
   beginSnapshot(outgoing: OutgoingSnapshot): void {
@@ -146,9 +166,11 @@ export class Progress {
     this.outgoing = null;
   }
 
-  heartbeatSent(commit: LogIndex): void {
+  heartbeatSent(commit: LogIndex, now: number): void {
     this.answered = this.inflight.length === 0;
     this.catchUpTarget = commit;
+    this.freshness.note(commit, now);
+    this.caughtUpAt = this.freshness.asOf(this.match);
   }
 
   /**
@@ -160,6 +182,7 @@ export class Progress {
     this.confirmedAt = Math.max(this.confirmedAt, sentAt);
     if (holdMs > 0) this.leaseUntil = Math.max(this.leaseUntil, sentAt + holdMs * leaseShare);
     this.clock = clock;
+    if (sentAt > 0) this.isRolledBack = false;
   }
 
   /**

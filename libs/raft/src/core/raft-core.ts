@@ -1,3 +1,4 @@
+import type { Acknowledged } from './acknowledgements.js';
 import { snapshotTaken } from './compaction.js';
 import { findMember, type Member, type PlacedConfiguration } from './configuration.js';
 import type { Effects } from './effects.js';
@@ -8,20 +9,21 @@ import {
   handleVoteRequest,
   handleVoteResponse,
   campaignOnRequest,
+  requestVote,
 } from './election.js';
 import type { StorageFault } from './disk-progress.js';
 import type { LogIndex, NodeId, Term } from './entry.js';
 import type { Role } from './event.js';
 import { handleAppendRequest, handleHeartbeat } from './following.js';
 import type { Input } from './input.js';
-import { staleness } from './freshness.js';
+import { maxLagMs, staleness } from './freshness.js';
 import { handleSnapshotRequest, installingStatus, snapshotStored } from './installing.js';
 import { lead, leaderTick } from './leading.js';
 import { noMembers } from './leadership.js';
 import type { RaftLog } from './log.js';
 import type { Message } from './message.js';
 import type { CoreOptions } from './options.js';
-import { noteRemoval, retire } from './removal.js';
+import { noteRemoval } from './removal.js';
 import { handleAppendResponse, handleHeartbeatResponse } from './replication.js';
 import { RaftState } from './raft-state.js';
 import {
@@ -34,6 +36,7 @@ import {
   read,
   requestChange,
 } from './requests.js';
+import { checkAcknowledged, peerRolledBack, type Rollback } from './rollback.js';
 import { handleSnapshotResponse, snapshotRead } from './sending.js';
 import type { SnapshotInfo, SnapshotMeta } from './snapshot.js';
 import type { CoreStatus } from './status.js';
@@ -88,6 +91,9 @@ export class RaftCore {
     const raft = this.state;
     const since = (then: number) => (then === -Infinity ? null : Math.max(0, now - then));
     const waits = raft.leadership === null && raft.campaignsByItself;
+    const peers = [...(raft.leadership?.progress.values() ?? [])];
+    const lagging = peers.filter(({ caughtUpAt }) => now - caughtUpAt > maxLagMs(raft.timing));
+    const rolledBack = raft.rollback === null ? peers.filter((peer) => peer.isRolledBack) : [raft];
     return {
       id: raft.id,
       role: raft.role,
@@ -103,15 +109,17 @@ export class RaftCore {
       durableIndex: raft.disk.durableIndex,
       leaderContactMs: raft.role === 'leader' ? null : since(raft.leaderContact),
       electionInMs: waits ? Math.max(0, raft.electionDeadline - now) : null,
-      peers: [...(raft.leadership?.progress.values() ?? [])].map((peer) => ({
+      peers: peers.map((peer) => ({
         id: peer.id,
         state: peer.state,
-        match: peer.match,
+        match: peer.lastKnownMatch,
         next: peer.next,
         inflight: peer.inflightCount,
         snapshot: peer.outgoing?.status ?? null,
         lastContactMs: since(peer.lastContact),
       })),
+      lagging: lagging.map(({ id }) => id),
+      rolledBack: rolledBack.map(({ id }) => id),
       transferTo: (raft.leadership?.transfer ?? raft.handover)?.to ?? null,
       timing: raft.timing,
       installing: installingStatus(raft),
@@ -139,6 +147,21 @@ export class RaftCore {
 
   get storageFault(): StorageFault | null {
     return this.state.storageFault;
+  }
+
+  /** Whether this node knows no members: its log is empty, or it has only the data of a backup. */
+  get isBlank(): boolean {
+    return this.state.isBlank;
+  }
+
+  /** Not null while this node has less than it acknowledged. The runner must store it. */
+  get rollback(): Rollback | null {
+    return this.state.rollback;
+  }
+
+  /** What the other members have stored, as far as this node has seen it. */
+  get acknowledged(): readonly Acknowledged[] {
+    return this.state.acknowledgements.list(this.state.commitIndex);
   }
 
   get configuration(): PlacedConfiguration {
@@ -187,6 +210,12 @@ export class RaftCore {
         return this.receive(input.from, input.incarnation, input.message);
       case 'peer-disconnected':
         return this.suspect(input.peer);
+      case 'connection-changed':
+        return this.connectionChanged(input.peer, input.connected);
+      case 'acknowledged':
+        return checkAcknowledged(raft, input.peer, input.seen);
+      case 'peer-rolled-back':
+        return peerRolledBack(raft, input.peer);
       case 'persisted':
         return this.persisted(input.write);
       case 'persist-failed':
@@ -214,8 +243,7 @@ export class RaftCore {
       case 'campaign':
         return campaignOnRequest(raft, input.id);
       case 'retire':
-        retire(raft);
-        return becomeFollower(raft, raft.term, 'removed');
+        return this.retire(input.isRetired);
     }
   }
 
@@ -233,12 +261,14 @@ export class RaftCore {
 
   private receive(from: NodeId, incarnation: string, message: Message): void {
     const raft = this.state;
+    if (raft.isRetired) return;
     if (isCounted(message) && raft.isImpostor(from, incarnation)) {
       if (raft.reportedIncarnations.get(from) === incarnation) return;
       raft.reportedIncarnations.set(from, incarnation);
       raft.emit({ type: 'identity-mismatch', peer: from, incarnation });
       return;
     }
+    raft.acknowledgements.received(from, incarnation, message);
     if (this.isOutdatedLeader(from, message)) becomeFollower(raft, message.term);
     switch (message.type) {
       case 'vote-request':
@@ -286,6 +316,21 @@ export class RaftCore {
     if (peer !== raft.leader || raft.leadership !== null) return;
     raft.lostLeader = peer;
     raft.scheduleEarlyElection();
+  }
+
+  private retire(isRetired: boolean): void {
+    const raft = this.state;
+    raft.isRetired = isRetired;
+    becomeFollower(raft, raft.term, 'removed');
+    raft.setLeader(null);
+    if (!isRetired) raft.scheduleEarlyElection();
+  }
+
+  private connectionChanged(peer: NodeId, connected: boolean): void {
+    const raft = this.state;
+    raft.leadership?.progress.get(peer)?.confirmAgain(raft.nextSession());
+    // A node that has just started can get the leadership before its own connections are open.
+    if (connected && raft.role === 'candidate') requestVote(raft, peer);
   }
 
   private persisted(write: number): void {

@@ -1,3 +1,4 @@
+import { Acknowledgements } from './acknowledgements.js';
 import {
   everyMember,
   findMember,
@@ -25,6 +26,7 @@ import {
   type Tuning,
 } from './options.js';
 import { votesMissing } from './quorum.js';
+import type { Rollback } from './rollback.js';
 import type { Installing, LogBase, SnapshotInfo } from './snapshot.js';
 
 /** An election in which this node is a candidate, or a pre-vote before it. */
@@ -93,6 +95,13 @@ export class RaftState extends Identity {
   handover: Transfer | null = null;
   /** Index of the committed configuration that has removed this node; 0 while it is not removed. */
   removedAt: LogIndex = 0;
+  /** Whether another cluster claims this node. It then behaves as if it were removed, and ignores all messages. */
+  isRetired = false;
+  /** Set from the time at which this node learns that its volume was rolled back, until it has caught up. */
+  rollback: Rollback | null;
+  /** The entry with which a rolled-back node has caught up; null until a leader has reported its commit index. */
+  catchUpTarget: LogBase | null = null;
+  readonly acknowledgements: Acknowledgements;
   /** Why the disk accepts no writes; null while it works. */
   storageFault: StorageFault | null = null;
   /** Whether the last tick was late. Then a further late tick gets no grace period. */
@@ -123,6 +132,9 @@ export class RaftState extends Identity {
     const configuration = options.snapshot?.configuration ?? noConfiguration;
     this.log = new RaftLog(options.entries, options.base, configuration);
     this.disk = new DiskProgress(this.log.lastIndex);
+    this.acknowledgements = new Acknowledgements(this.log);
+    this.rollback = options.rollback ?? null;
+    this.setTerm(this.rollback?.term ?? 0);
     // The state machine has the state of the snapshot. The first step returns the committed entries after it.
     this.commitIndex = options.snapshot?.index ?? 0;
     this.commitTo(options.commitIndex);
@@ -143,12 +155,13 @@ export class RaftState extends Identity {
     return votesMissing(this.configuration, () => undefined);
   }
 
+  /** Whether this node knows no members: its log is empty, or it has only the data of a backup. */
   get isBlank(): boolean {
-    return this.log.lastIndex === 0;
+    return this.configuration.members.length === 0;
   }
 
   get isRemoved(): boolean {
-    return this.removedAt > 0;
+    return this.removedAt > 0 || this.isRetired;
   }
 
   /**
@@ -156,7 +169,7 @@ export class RaftState extends Identity {
    * campaign until its removal is committed, because the others may need its log (thesis §4.2.2).
    */
   get canCampaign(): boolean {
-    if (this.storageFault !== null || this.isRemoved) return false;
+    if (this.storageFault !== null || this.rollback !== null || this.isRemoved) return false;
     if (this.votesIn(this.configuration)) return true;
     return !this.configurationCommitted && this.votesIn(this.log.previousConfiguration);
   }
@@ -167,7 +180,8 @@ export class RaftState extends Identity {
    */
   get campaignsByItself(): boolean {
     if (!this.canCampaign) return false;
-    return this.elections.priority > 0 || this.votesNeeded === 1 || this.commitIndex === 0;
+    if (this.elections.priority > 0 || this.votesNeeded === 1) return true;
+    return this.log.configurationAt(this.commitIndex).index === 0;
   }
 
   /** Whether the leader may have failed. Then this node may vote for another candidate. */

@@ -34,11 +34,6 @@ export function acceptRemoval(raft: RaftState, from: NodeId, response: VoteRespo
   return true;
 }
 
-/** This node behaves as if its present configuration had removed it. */
-export function retire(raft: RaftState): void {
-  noteRemovedAt(raft, raft.configuration.index);
-}
-
 /** Checks in the log of this node whether it has been removed or added again. */
 export function noteRemoval(raft: RaftState): void {
   const { configuration, log } = raft;

@@ -1,3 +1,4 @@
+import { findMember } from './configuration.js';
 import type { LogIndex, NodeId } from './entry.js';
 import { EntryRun } from './entry-run.js';
 import type {
@@ -14,10 +15,23 @@ import type { RaftState } from './raft-state.js';
 export function replicate(raft: RaftState): void {
   if (raft.leadership === null) return;
   for (const progress of raft.leadership.progress.values()) {
+    if (awaitsReadmission(raft, progress.id)) continue;
     while (progress.needsRequest(raft.log.lastIndex, raft.commitIndex, raft.limits)) {
       sendAppend(raft, progress);
     }
   }
+}
+
+/**
+ * Whether the peer has come back with a new volume, and the change that takes it back may still be undone. It gets no
+ * entries until then: only a node with an empty log asks the next leader to take it back.
+ */
+function awaitsReadmission(raft: RaftState, peer: NodeId): boolean {
+  if (raft.configurationCommitted) return false;
+  const before = findMember(raft.log.previousConfiguration, peer);
+  const member = findMember(raft.configuration, peer);
+  if (before === undefined || member?.role !== 'learner') return false;
+  return member.incarnation !== before.incarnation;
 }
 
 function sendAppend(raft: RaftState, progress: Progress): void {
@@ -97,13 +111,13 @@ export function broadcastHeartbeat(raft: RaftState): void {
   const confirmedAt = lastQuorumConfirmation(raft);
   const known = confirmedAt === -Infinity ? 0 : knownCommitted(raft);
   for (const progress of leadership.progress.values()) {
-    progress.heartbeatSent(raft.commitIndex);
+    progress.heartbeatSent(raft.commitIndex, raft.now);
     raft.send(progress.id, {
       type: 'heartbeat',
       term: raft.term,
       session: progress.session,
       // After `match` the peer's log may still differ from this one, so it must not commit those entries.
-      commit: Math.min(progress.match, raft.commitIndex),
+      commit: Math.min(progress.match, raft.commitIndex, raft.disk.durableIndex),
       readPosition: leadership.reads.position,
       sentAt: Math.floor(time),
       echo: progress.clock,
@@ -148,6 +162,9 @@ export function advanceCommit(raft: RaftState): void {
   const reached = reachedByVoters(raft, raft.disk.durableIndex, ({ match }) => match);
   if (reached > raft.commitIndex && raft.log.termAt(reached) === raft.term) {
     raft.commitTo(reached);
+  }
+  for (const { id, match } of raft.leadership?.progress.values() ?? []) {
+    raft.acknowledgements.committed(id, Math.min(match, raft.commitIndex));
   }
 }
 

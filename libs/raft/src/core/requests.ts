@@ -17,17 +17,17 @@ import type { RaftState } from './raft-state.js';
 import type { ReadTicket } from './reads.js';
 
 /**
- * Founds a cluster: appends its first configuration to the empty log of this node. The only member elects itself at once.
+ * Founds a cluster: appends its first configuration to the log of this blank node. The only member elects itself at once.
  * Otherwise the election starts a little later, because this node must connect to the other members first.
  */
 export function bootstrap(raft: RaftState, id: number, members: readonly Member[]): void {
-  if (!raft.isBlank || raft.term > 0) {
+  if (!raft.isBlank || raft.term > raft.log.lastTerm) {
     raft.refuse(id, 'already-bootstrapped');
     return;
   }
-  raft.setTerm(1);
-  raft.appendNew('configuration', encodeConfiguration({ members, outgoing: null }));
-  raft.answer({ type: 'appended', id, index: 1, term: 1 });
+  raft.setTerm(raft.term + 1);
+  raft.appendNew('configuration', encodeConfiguration({ ...raft.configuration, members }));
+  raft.answer({ type: 'appended', id, index: raft.log.lastIndex, term: raft.term });
   if (members.length === 1) campaign(raft, { preVote: false, transfer: false });
   else raft.electionDeadline = Math.max(raft.now + raft.timing.heartbeatMs, raft.noElectionBefore);
 }

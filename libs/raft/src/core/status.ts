@@ -48,6 +48,13 @@ export interface CoreStatus {
   readonly electionInMs: number | null;
   /** Replication to each follower. Empty unless this node is the leader. */
   readonly peers: readonly PeerProgress[];
+  /** Followers that lack entries which were committed more than a moment ago. Empty unless this node is the leader. */
+  readonly lagging: readonly NodeId[];
+  /**
+   * Members that have come back with less than they had acknowledged, and have not caught up yet. A node reports itself,
+   * and a leader its followers.
+   */
+  readonly rolledBack: readonly NodeId[];
   /** The target of the current leadership transfer. */
   readonly transferTo: NodeId | null;
   /** The current timing. */

@@ -37,6 +37,7 @@ function canTakeOver(raft: RaftState, id: NodeId): boolean {
   const { leadership, configuration, now, timing } = raft;
   const progress = leadership?.progress.get(id);
   if (leadership === null || progress === undefined || progress.state === 'snapshot') return false;
+  if (progress.isRolledBack) return false;
   const lastContact = Math.max(progress.lastContact, leadership.assumedContactAt);
   const isReachable = now - lastContact < timing.electionMs[1];
   return isReachable && voters(configuration).some((voter) => voter.id === id);

@@ -77,6 +77,7 @@ function setup(random = 0) {
     events: { push: ({ type }) => void told.push(`event ${type}`) },
     node: {
       awaited: () => null,
+      conflict: () => null,
       configured: () => undefined,
       changed: () => undefined,
       failed: (error) => void told.push(`failed: ${error.message}`),

@@ -47,6 +47,8 @@ export interface Core {
 export interface DriverOwner {
   /** What a blank node waits for before it joins a cluster automatically, as a sentence. null if it does not wait. */
   awaited(): string | null;
+  /** Why the node does not serve beside a second cluster, and what to do. null if it knows none. */
+  conflict(): string | null;
   /** The node needs connections to these peers: the members, and removed members that do not know it yet. */
   configured(peers: readonly Member[]): void;
   /** The status may have changed. */
@@ -152,11 +154,6 @@ export class Driver<Result> {
     this.step({ type: 'reconfigure', timing: tuning.timing, limits: tuning.limits });
   }
 
-  /** The node stops serving: see the core's input `retire`. */
-  retire(): void {
-    this.step({ type: 'retire' });
-  }
-
   // --- from the peers ------------------------------------------------------------------------------
 
   receive({
@@ -175,6 +172,7 @@ export class Driver<Result> {
 
   /** The connection for this node's requests to the peer has opened or closed. */
   connectionChanged(peer: NodeId, connected: boolean): void {
+    this.step({ type: 'connection-changed', peer, connected });
     if (!connected) this.calls.connectionLost(peer);
     else if (peer === this.leaderId) this.calls.leaderFound(peer);
   }
@@ -282,6 +280,8 @@ export class Driver<Result> {
 
   /** Entries were applied. */
   advanced(): void {
+    // The core keeps only two reports of the leader's commit index, so it must see each advance.
+    this.staleness();
     this.calls.advanced(this.appliedIndex);
     this.snapshots?.advanced();
     this.parts.node.changed();

@@ -18,7 +18,9 @@ export type FoundingObstacle =
   | 'known-elsewhere'
   | 'returning'
   | 'not-a-member'
-  | 'several-clusters';
+  | 'several-clusters'
+  | 'restored-beside-cluster'
+  | 'different-backups';
 
 /** The step that failed in `snapshot-failed`. */
 export type SnapshotAttempt = 'take' | 'send' | 'receive' | 'restore' | 'compact';
@@ -55,11 +57,12 @@ export type RunnerEvent =
   /** This node has a list of initial members, but is in no cluster yet. The message says why, and what to do. */
   | { readonly type: 'founding-waits'; readonly why: FoundingObstacle; readonly message: string }
   /**
-   * This node founded a cluster and is its only member. Now a member of the cluster `clusterId` has contacted it, which
-   * has this node as a member with another volume. This node has stopped serving requests, so that no more writes go to
-   * the second cluster.
+   * The cluster `clusterId` claims this node or a member in its list. This node has stopped serving requests, so that the
+   * two clusters do not both take writes. The message says what to do.
    */
-  | { readonly type: 'founded-twice'; readonly clusterId: string }
+  | { readonly type: 'founded-twice'; readonly clusterId: string; readonly message: string }
+  /** All known members of the second cluster have left it. This node serves again. */
+  | { readonly type: 'second-cluster-gone' }
   /** This node adds a member again that has returned with a new, empty volume. */
   | { readonly type: 'taking-back'; readonly peer: string }
   /** A member with a new volume could not be added again. It repeats its request every second. */

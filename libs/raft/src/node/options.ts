@@ -73,6 +73,11 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
    * do not answer at their recorded addresses. Default none: the node waits for `bootstrap`, or until a member adds it.
    */
   readonly initialMembers?: readonly InitialMember[];
+  /**
+   * How long a node with `initialMembers`, or a restored one, listens before it founds a cluster, in milliseconds. Members
+   * of an existing cluster that know it contact it every second. Default 2000. Use less only in tests.
+   */
+  readonly foundingWaitMs?: number;
   /** How this node takes part in elections. Nodes of one cluster may differ. */
   readonly elections?: Partial<Elections>;
   readonly limits?: Partial<Limits>;

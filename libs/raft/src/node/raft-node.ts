@@ -16,8 +16,10 @@ import { Admission } from './cluster/admission.js';
 import { ClusterIdentity } from './cluster/cluster-identity.js';
 import { Handover } from './cluster/handover.js';
 import { Membership } from './cluster/membership.js';
+import { Notes } from './cluster/notes.js';
 import { PeerAddresses } from './cluster/peer-addresses.js';
 import { Peers } from './cluster/peers.js';
+import { RollbackWatch } from './cluster/rollback-watch.js';
 import { Driver } from './driver.js';
 import { LogIo } from './effects/log-io.js';
 import type { DroppedEvents, RaftEvent, RunnerEvent } from './event.js';
@@ -33,6 +35,7 @@ import type {
   ReadOptions,
   SimulatedNodeOptions,
 } from './options.js';
+import { unreadinessOf } from './readiness.js';
 import { release } from './release.js';
 import { Replica } from './sessions/replica.js';
 import type { Session, SessionOptions, SessionPlace } from './sessions/session.js';
@@ -53,6 +56,7 @@ import {
   type RestoreOptions,
   restoreVolume,
 } from './snapshots/restore-volume.js';
+import { skipIndexes } from './snapshots/skip-indexes.js';
 import { SnapshotIo } from './snapshots/snapshot-io.js';
 import type { PeerConnection, RaftStatus } from './status.js';
 import { EventRing, type LaterEvents } from './watching/event-ring.js';
@@ -90,6 +94,8 @@ export class RaftNode<Result> implements AsyncDisposable {
   private readonly snapshots: OwnSnapshots;
   private readonly admission: Admission;
   private readonly formation: Formation;
+  private readonly notes: Notes;
+  private readonly rollbacks: RollbackWatch;
   private readonly peers: Peers;
   private readonly addresses: PeerAddresses;
   private readonly recorder: AddressRecorder;
@@ -110,8 +116,11 @@ export class RaftNode<Result> implements AsyncDisposable {
   static async open<Result>(options: RaftNodeOptions<Result>): Promise<RaftNode<Result>> {
     const { id, log, snapshots, transport } = options;
     const settings = checkedSettings(options);
-    const volume = await openVolume(id, log, snapshots);
+    let volume = await openVolume(id, log, snapshots);
     try {
+      if (snapshots !== undefined && settings.machine !== null) {
+        volume = await skipIndexes(volume, options, snapshots, settings.machine);
+      }
       const node = new RaftNode(options, settings, volume);
       await node.start(volume);
       return node;
@@ -148,11 +157,13 @@ export class RaftNode<Result> implements AsyncDisposable {
     );
 
     const identity = new ClusterIdentity(stored.identity, attributes, log);
+    const notes = new Notes(log, clock, event, stored.notes);
     const tuning = { timing, elections, limits, leaseReads };
     const { createCore = standardCore }: SimulatedNodeOptions<Result> = options;
     const core = createCore({
       ...stored,
       snapshot,
+      rollback: notes.current.rollback,
       ...tuning,
       id,
       incarnation,
@@ -160,6 +171,7 @@ export class RaftNode<Result> implements AsyncDisposable {
       now: now(),
     });
     this.identity = identity;
+    this.notes = notes;
     this.core = core;
     this.log = new LogView(core.log);
     this.replica = new Replica({ ...options, tell: event });
@@ -185,11 +197,14 @@ export class RaftNode<Result> implements AsyncDisposable {
       events: this.ring,
       node: {
         awaited: () => this.formation.awaited,
+        conflict: () => this.formation.claims.conflict,
         configured: (members) => {
           peers.configure(members);
+          this.formation.claims.configured();
           this.recorder.look();
         },
         changed: () => {
+          this.rollbacks.stepped();
           this.tapping.changed();
           this.statuses.changed();
         },
@@ -200,6 +215,7 @@ export class RaftNode<Result> implements AsyncDisposable {
     this.driver = driver;
     this.caller = caller;
     this.admission = new Admission(identity, driver, this.ring);
+    this.rollbacks = new RollbackWatch(identity, core, driver, notes);
     this.sessions = new Sessions(caller, clock);
     this.snapshots = new OwnSnapshots(snapshots, core, driver, caller);
     this.handover = new Handover(core, peers, caller);
@@ -216,11 +232,12 @@ export class RaftNode<Result> implements AsyncDisposable {
       now,
       identity: () => identity.local(),
       probe: (address) => transport.probe(address),
+      answered: (member) => this.rollbacks.answered(member),
       moved: () => peers.dial(),
       learned: () => this.recorder.look(),
       event,
     });
-    this.membership = new Membership(caller, driver.failures, identity, {
+    this.membership = new Membership(caller, identity, {
       probe: (address) => transport.probe(address),
       refusalOf: (server) => this.addresses.copyRefusalOf(server),
     });
@@ -234,7 +251,9 @@ export class RaftNode<Result> implements AsyncDisposable {
       peers,
       caller,
       membership: this.membership,
-      retire: () => driver.retire(),
+      driver,
+      notes,
+      waitMs: settings.foundingWaitMs,
       event,
     });
     const { membership, ring: events } = this;
@@ -261,6 +280,18 @@ export class RaftNode<Result> implements AsyncDisposable {
       copies: this.addresses.copies,
       awaited: this.formation.awaited,
     };
+  }
+
+  /**
+   * Why this node is not ready, for a readiness probe; null when it is. A ready node has applied what the leader had
+   * committed a moment ago, and has its vote unless it stays a learner. So the next member may be stopped.
+   */
+  get unreadiness(): string | null {
+    const { core, driver, status } = this;
+    if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
+    const committed = core.log.configurationAt(core.commitIndex);
+    const facts = { committed, stalenessMs: driver.staleness() };
+    return this.formation.claims.conflict ?? unreadinessOf(status, facts);
   }
 
   /** The progress of this node. Cheap enough to read after every change. */
@@ -330,7 +361,9 @@ export class RaftNode<Result> implements AsyncDisposable {
       const needs = checkedNeeds(options);
       const { consistency, minIndex } = needs;
       const isOwn = consistency === 'local' || consistency === 'bounded';
-      if (isOwn && core.lastIndex === 0) throw driver.failures.refused('not-bootstrapped');
+      if (isOwn && (core.lastIndex === 0 || this.formation.claims.otherCluster !== null)) {
+        throw driver.failures.refused(core.isBlank ? 'not-bootstrapped' : 'removed');
+      }
       if (consistency === 'local' && minIndex <= driver.appliedIndex) {
         driver.meters.served('local');
         resolve(query());
@@ -486,8 +519,9 @@ export class RaftNode<Result> implements AsyncDisposable {
     const refusals = new RepeatFilter(() => this.clock.now());
     const slowHosts = new RepeatFilter(() => this.clock.now());
     return this.options.transport.listen({
-      identity: () => this.formation.identity,
+      identity: () => ({ ...this.formation.identity, ...this.rollbacks.report }),
       greeted: (from, to) => {
+        this.rollbacks.greeted(from);
         this.addresses.greeted(from, to);
         this.formation.greeted(from, to);
       },
@@ -552,6 +586,7 @@ export class RaftNode<Result> implements AsyncDisposable {
     await handedOver;
     if (this.failure === null) await finishCalls(driver.calls, core, clock);
     driver.stop();
+    this.notes.stop();
     try {
       await release({ ...this.options, idle: () => this.idle() }, clock);
     } finally {

@@ -16,6 +16,7 @@ import {
   type AutopilotRules,
   defaultAutopilot,
 } from './autopilot/options.js';
+import { quietMs } from './founding/rule.js';
 import type { ReadNeeds } from './calls/call.js';
 import type { Consistency, FailureOptions, RaftNodeOptions, ReadOptions } from './options.js';
 import { isKey } from './sessions/session-entry.js';
@@ -36,6 +37,7 @@ export interface Settings extends Tuning {
   readonly elections: Elections;
   readonly attributes: Readonly<Record<string, string>>;
   readonly initialMembers: readonly InitialMember[];
+  readonly foundingWaitMs: number;
   /** null when it is off. */
   readonly autopilot: AutopilotRules | null;
   /** null on a node without snapshots, which never compacts its log. */
@@ -71,10 +73,20 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   const bytes = Buffer.byteLength(JSON.stringify(attributes));
   must(bytes <= maxAttributesBytes, 'attributes', `at most ${maxAttributesBytes} bytes as JSON`);
   const autopilot = rulesOf(options.autopilot, timing);
-  const { initialMembers = [] } = options;
+  const { initialMembers = [], foundingWaitMs = quietMs } = options;
+  must(Number.isFinite(foundingWaitMs) && foundingWaitMs >= 0, 'foundingWaitMs', '0 or more');
   checkInitialMembers(initialMembers);
   const machine = snapshotMachine(options);
-  return { timing, elections, limits, attributes, initialMembers, autopilot, machine };
+  return {
+    timing,
+    elections,
+    limits,
+    attributes,
+    initialMembers,
+    foundingWaitMs,
+    autopilot,
+    machine,
+  };
 }
 
 function checkInitialMembers(members: readonly InitialMember[]): void {

@@ -4,9 +4,10 @@ import { EntryRun } from '../core/entry-run.js';
 import { StorageError } from '../errors.js';
 import { adopted, writeIdentity } from './volume/identity.js';
 import type { VolumeLock } from './volume/lock.js';
-import type { LogStore, StoredState, VolumeIdentity } from './log-store.js';
+import type { LogStore, StoredState, VolumeIdentity, VolumeNotes } from './log-store.js';
 import type { SegmentWriter } from './segments/segment-writer.js';
 import { storageFault } from './storage-fault.js';
+import { writeNotes } from './volume/notes.js';
 import { openVolume, stateOf } from './volume/volume.js';
 import type { VolumeParts } from './volume/volume.js';
 
@@ -53,6 +54,11 @@ export class FileLog implements LogStore {
     if (opened.identity.clusterId === clusterId) return;
     await this.track(writeIdentity(files, dir, identity));
     opened.identity = identity;
+  }
+
+  async writeNotes(notes: VolumeNotes): Promise<void> {
+    this.mustBeOpen();
+    await this.track(writeNotes(this.parts.files, this.parts.dir, notes));
   }
 
   takesBeside(bytes: number): boolean {

@@ -1,5 +1,6 @@
 import type { Entries, HardState, LogIndex } from '../core/entry.js';
 import type { LogWrite } from '../core/effects.js';
+import type { Rollback } from '../core/rollback.js';
 import type { LogBase } from '../core/snapshot.js';
 
 /** The node and cluster that own a volume. Written when the volume is first used, and again when it joins a cluster. */
@@ -9,6 +10,21 @@ export interface VolumeIdentity {
   readonly incarnation: string;
   /** null until the node founds or joins a cluster. */
   readonly clusterId: string | null;
+}
+
+/** A member of another cluster that claims this node, or that uses the place of one of its initial members. */
+export interface Claimant {
+  readonly nodeId: string;
+  readonly clusterId: string;
+  /** `host:port`; null if it runs a version that does not report its address. */
+  readonly address: string | null;
+}
+
+/** What a node has learned from others about its own volume, and must still know after a restart. */
+export interface VolumeNotes {
+  /** Not null while the volume has less than the node has acknowledged. */
+  readonly rollback: Rollback | null;
+  readonly claimants: readonly Claimant[];
 }
 
 /** What a node finds when it starts. */
@@ -25,6 +41,8 @@ export interface StoredState {
   readonly droppedFile?: string;
   /** The incomplete write that was removed from the end of the log. Absent if there was none. */
   readonly cut?: TornWrite;
+  /** The argument of the last `writeNotes`. Absent if there was none. */
+  readonly notes?: VolumeNotes;
 }
 
 /** A write that was incomplete when the process ended. It was never acknowledged. */
@@ -49,6 +67,12 @@ export interface LogStore {
    * @throws StorageError `foreign` when it has entries of another cluster
    */
   adopt(clusterId: string): Promise<void>;
+
+  /**
+   * Replaces the notes. Durable when it resolves. One call at a time. With a store that lacks this method, a node
+   * forgets its notes at a restart.
+   */
+  writeNotes?(notes: VolumeNotes): Promise<void>;
 
   /**
    * Appends the writes in order, with one sync for all of them. They are durable when it resolves. When it

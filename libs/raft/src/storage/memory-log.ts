@@ -5,7 +5,7 @@ import { StorageError } from '../errors.js';
 import { adopted, checkOwner } from './volume/identity.js';
 import { LogImage } from './log-image.js';
 import { summaryAfter } from './log-summary.js';
-import type { LogStore, StoredState, VolumeIdentity } from './log-store.js';
+import type { LogStore, StoredState, VolumeIdentity, VolumeNotes } from './log-store.js';
 
 const place = 'the log in memory';
 
@@ -27,6 +27,7 @@ class MemoryLog implements LogStore {
   private readonly newIncarnation: () => string;
   private readonly image = new LogImage();
   private identity: VolumeIdentity | null = null;
+  private notes: VolumeNotes | null = null;
   private isOpen = false;
 
   constructor(newIncarnation: () => string) {
@@ -42,13 +43,21 @@ class MemoryLog implements LogStore {
       this.identity = identity;
       this.isOpen = true;
       const { hardState, base, commitIndex, entries } = this.image;
-      return { identity, hardState, base, commitIndex, entries: [...entries] };
+      const stored = { identity, hardState, base, commitIndex, entries: [...entries] };
+      return this.notes === null ? stored : { ...stored, notes: this.notes };
     });
   }
 
   adopt(clusterId: string): Promise<void> {
     return settle(() => {
       this.identity = adopted(this.opened(), clusterId, this.image.summary.last.index, place);
+    });
+  }
+
+  writeNotes(notes: VolumeNotes): Promise<void> {
+    return settle(() => {
+      this.opened();
+      this.notes = notes;
     });
   }
 

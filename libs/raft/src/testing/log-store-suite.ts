@@ -41,6 +41,20 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     },
   },
   {
+    name: 'returns the latest notes when it is opened again, if it stores notes',
+    run: async (blank) => {
+      const volume = await blank();
+      const claimants = [{ nodeId: 'n2', clusterId: 'c2', address: 'n2:1' }];
+      const notes = { rollback: { term: 3, index: 7 }, claimants };
+      await withLog(volume(), async (log) => {
+        await log.writeNotes?.({ rollback: null, claimants });
+        await log.writeNotes?.(notes);
+      });
+      const log = volume();
+      assert.deepEqual((await stateOf(log)).notes, 'writeNotes' in log ? notes : undefined);
+    },
+  },
+  {
     name: 'returns all that was written when it is opened again',
     run: async (blank) => {
       const volume = await blank();

@@ -1,13 +1,16 @@
 import {
   attributesOf,
+  booleanOf,
   idOf,
   integerOf,
   listOf,
   objectOf,
   parseJson,
   stringOf,
+  u48Of,
 } from '../codec/json.js';
 import { MalformedMessageError } from '../codec/malformed.js';
+import type { Acknowledged } from '../core/acknowledgements.js';
 import type { Lane } from './lane.js';
 import { parseAddress } from './address.js';
 import { agreedProtocol, inWords } from './protocol.js';
@@ -105,21 +108,33 @@ function judgeDialer(
   if (local.clusterId !== null && local.clusterId !== clusterId) {
     return refuse(
       'cluster-mismatch',
-      `${local.nodeId} is a member of cluster ${local.clusterId}, and ${from.nodeId} of cluster ${clusterId}. To move ${local.nodeId} to the other cluster, stop it, empty its volume, start it and join it there`,
+      `${local.nodeId} is a member of cluster ${local.clusterId}, and ${from.nodeId} of cluster ${clusterId}. ${howToMove(local.nodeId, clusterId)}`,
     );
   }
   if (to.nodeId !== local.nodeId) {
     return refuse('node-mismatch', `the node at this address is ${local.nodeId}, not ${to.nodeId}`);
   }
   if (to.incarnation !== local.incarnation) {
-    const returns = (local.founding?.initialMembers.length ?? 0) > 0;
-    const next = returns ? 'the cluster will add it again' : `join ${local.nodeId} again`;
+    const next = asksToReturn(local)
+      ? 'the cluster will add it again'
+      : `join ${local.nodeId} again`;
     return refuse(
       'incarnation-mismatch',
       `the volume of ${local.nodeId} (${local.incarnation}) is not the one that the cluster knows (${to.incarnation}): it was emptied or replaced; ${next}`,
     );
   }
   return { type: 'accepted', protocol, dialer: { ...from, clusterId } };
+}
+
+/** Whether a cluster that has this node as a member with another volume takes it back without an operator. */
+export function asksToReturn({ founding }: LocalIdentity): boolean {
+  if (founding === undefined) return false;
+  return founding.initialMembers.length > 0 && founding.restored === undefined;
+}
+
+/** The steps by which an operator moves a node into a cluster, as a sentence without its full stop. */
+export function howToMove(id: string, clusterId: string): string {
+  return `To move ${id} to the cluster ${clusterId}, stop it, empty its volume, start it without bootstrapping (RAFT_BOOTSTRAP) and without a list of initial members, and add it there`;
 }
 
 export function refuse(code: RefusalCode, message: string): Verdict {
@@ -188,7 +203,7 @@ function targetOf(value: unknown): HelloTarget {
 
 function identityOf(value: unknown, name: string): LocalIdentity {
   const identity = objectOf(value, name);
-  const { clusterId, address, run, founding } = identity;
+  const { clusterId, address, run, founding, acknowledged, isRolledBack, hasLeader } = identity;
   return {
     nodeId: idOf(identity.nodeId, `${name}.nodeId`),
     incarnation: idOf(identity.incarnation, `${name}.incarnation`),
@@ -197,17 +212,41 @@ function identityOf(value: unknown, name: string): LocalIdentity {
     ...(address === undefined ? {} : { address: addressOf(address, `${name}.address`) }),
     ...(run === undefined ? {} : { run: idOf(run, `${name}.run`) }),
     ...(founding === undefined ? {} : { founding: claimOf(founding, `${name}.founding`) }),
+    ...(acknowledged === undefined
+      ? {}
+      : { acknowledged: listOf(acknowledged, 'acknowledged').map(acknowledgedOf) }),
+    ...(isRolledBack === undefined
+      ? {}
+      : { isRolledBack: booleanOf(isRolledBack, 'isRolledBack') }),
+    ...(hasLeader === undefined ? {} : { hasLeader: booleanOf(hasLeader, 'hasLeader') }),
+  };
+}
+
+function acknowledgedOf(value: unknown): Acknowledged {
+  const { nodeId, incarnation, term, index, entryTerm } = objectOf(value, 'acknowledged');
+  return {
+    nodeId: idOf(nodeId, 'acknowledged.nodeId'),
+    incarnation: idOf(incarnation, 'acknowledged.incarnation'),
+    term: u48Of(term, 'acknowledged.term'),
+    index: u48Of(index, 'acknowledged.index'),
+    entryTerm: u48Of(entryTerm, 'acknowledged.entryTerm'),
   };
 }
 
 function claimOf(value: unknown, name: string): FoundingClaim {
-  const { initialMembers, contactedBy } = objectOf(value, name);
+  const { initialMembers, contactedBy, restored } = objectOf(value, name);
   return {
     initialMembers: listOf(initialMembers, `${name}.initialMembers`).map((member) =>
       initialMemberOf(member, `${name}.initialMembers`),
     ),
     contactedBy: contactedBy === null ? null : idOf(contactedBy, `${name}.contactedBy`),
+    ...(restored === undefined ? {} : { restored: restoredOf(restored, `${name}.restored`) }),
   };
+}
+
+function restoredOf(value: unknown, name: string): Required<FoundingClaim>['restored'] {
+  const { backup, index } = objectOf(value, name);
+  return { backup: stringOf(backup, `${name}.backup`), index: u48Of(index, `${name}.index`) };
 }
 
 function initialMemberOf(value: unknown, name: string): InitialMember {

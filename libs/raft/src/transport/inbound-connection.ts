@@ -69,8 +69,7 @@ export class InboundConnection {
   }
 
   private hello(hello: Hello): void {
-    const identity = this.owner.identity();
-    const verdict = this.judge(identity, hello);
+    const verdict = this.judge(hello);
     if (verdict.type === 'refused') {
       const { refusal } = verdict;
       this.isDone = isTemporary(refusal);
@@ -78,7 +77,7 @@ export class InboundConnection {
       return;
     }
     const { protocol } = verdict;
-    const welcome = frameOf(encodeAnswer({ welcome: identity, protocol }));
+    const welcome = frameOf(encodeAnswer({ welcome: this.owner.identity(), protocol }));
     if (verdict.type === 'probe') {
       this.isDone = true;
       this.framed.finish(welcome, 'probe answered');
@@ -91,11 +90,11 @@ export class InboundConnection {
     this.owner.accepted(this.caller);
   }
 
-  private judge(identity: LocalIdentity, hello: Hello): Verdict | Probe {
+  private judge(hello: Hello): Verdict | Probe {
     const problem = certificateProblem(this.socket, hello.from.nodeId);
     if (problem !== null) return refuse('certificate-mismatch', problem);
     this.owner.greeted(hello.from, hello.to);
-    const verdict = judgeHello(identity, this.settings.protocols, hello);
+    const verdict = judgeHello(this.owner.identity(), this.settings.protocols, hello);
     return refuseCopies(verdict, this.owner.directory);
   }
 

@@ -1,3 +1,4 @@
+import type { Acknowledged } from '../core/acknowledgements.js';
 import type { Message } from '../core/message.js';
 import type { NodeId } from '../core/entry.js';
 import type { TransportCounters } from './counters.js';
@@ -18,8 +19,14 @@ export interface LocalIdentity {
    * Missing from nodes of older versions.
    */
   readonly run?: string;
-  /** Only present while the node's log is empty. Missing from nodes of older versions. */
+  /** Only present while the node knows no members. Missing from nodes of older versions. */
   readonly founding?: FoundingClaim;
+  /** What the other members have stored, as far as the node has seen it. Missing from nodes of older versions. */
+  readonly acknowledged?: readonly Acknowledged[];
+  /** Whether the node has less than it acknowledged. Missing from nodes of older versions. */
+  readonly isRolledBack?: boolean;
+  /** Whether the node knows a leader of its cluster. Missing from nodes of older versions. */
+  readonly hasLeader?: boolean;
 }
 
 /** A member in the list with which nodes found a cluster. */
@@ -38,6 +45,8 @@ export interface FoundingClaim {
    * none.
    */
   readonly contactedBy: string | null;
+  /** Present if the node has the data of a backup: the id of that backup, and the index at which the node has it. */
+  readonly restored?: { readonly backup: string; readonly index: number };
 }
 
 /** The node that a dialer expects. */

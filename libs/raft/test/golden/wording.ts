@@ -127,6 +127,12 @@ export function describeEvent(event: CoreEvent): string {
       return `${event.succeeded ? 'has transferred' : 'could not transfer'} leadership to ${event.to}`;
     case 'identity-mismatch':
       return `does not count ${event.peer}: its volume ${event.incarnation} is not a member`;
+    case 'rolled-back':
+      return `learns from ${event.peer} that it had entry ${event.index}`;
+    case 'rollback-repaired':
+      return `has caught up to ${event.index}, and votes again`;
+    case 'peer-rolled-back':
+      return `learns that ${event.peer} was rolled back`;
     case 'storage-fault':
       return event.fault === null
         ? 'can write to its disk again'

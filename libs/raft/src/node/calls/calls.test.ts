@@ -36,7 +36,7 @@ function setup(limits: Partial<Limits> = {}) {
   };
   const driver = {
     tuning: { timing: defaultTiming, limits: { ...defaultLimits, ...limits } },
-    failures: new Failures('n2', core, { awaited: () => null }),
+    failures: new Failures('n2', core, { awaited: () => null, conflict: () => null }),
     meters: new Meters(),
     awaitsCluster: false,
     get leaderId() {

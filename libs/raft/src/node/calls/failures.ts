@@ -25,7 +25,7 @@ export class Failures {
   constructor(
     private readonly id: NodeId,
     private readonly core: Pick<Core, 'configuration' | 'leader' | 'storageFault'>,
-    private readonly node: Pick<DriverOwner, 'awaited'>,
+    private readonly node: Pick<DriverOwner, 'awaited' | 'conflict'>,
   ) {}
 
   /** The leader that this node follows, or itself. */
@@ -169,7 +169,7 @@ export class Failures {
       case 'configuration-changed':
         return `the membership has changed since this change was prepared: ${this.id} now has configuration ${this.core.configuration.index}. Check its members, and repeat the change if it is still needed.`;
       case 'not-a-voter':
-        return `${this.id} is a learner, and only voters can campaign: promote it first.`;
+        return `${this.id} has no vote, and only voters can campaign. Promote a learner first; a rolled-back member must catch up.`;
       case 'unknown-member':
         return `the cluster has no member with this id.`;
       case 'last-voter':
@@ -179,7 +179,10 @@ export class Failures {
       case 'address-in-use':
         return `another member has this address: use a different one, or remove the other member in the same change.`;
       case 'removed':
-        return `${this.id} has been removed from the cluster. Ask a member, or let a member add this node again.`;
+        return (
+          this.node.conflict() ??
+          `${this.id} has been removed from the cluster. Ask a member, or let a member add this node again.`
+        );
       case 'overloaded':
         return `the cluster has reached its limit of uncommitted writes and waiting requests. Try again later.`;
       case 'storage-fault':

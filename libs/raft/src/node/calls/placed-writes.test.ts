@@ -20,7 +20,7 @@ function setup() {
   const core = { configuration: noConfiguration, leader: null, storageFault: null };
   const driver = {
     tuning: { timing: defaultTiming, limits: { ...defaultLimits, maxWaiting: 100 } },
-    failures: new Failures('n1', core, { awaited: () => null }),
+    failures: new Failures('n1', core, { awaited: () => null, conflict: () => null }),
   };
   const writes = new PlacedWrites<string>(driver, {
     settle: (_write, applied) => {

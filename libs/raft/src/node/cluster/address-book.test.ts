@@ -130,8 +130,8 @@ describe('a member that dials from another address', () => {
     expect(book.judge(moved)).toEqual({ type: 'copy', original: 'n2:1' });
     expect(book.judge(processOf('n2', 'a', 'n2:1')).type).toBe('accepted');
     book.closed('n2');
-    expect(book.judge(moved).type).toBe('unchecked');
-    accept(moved);
+    expect(book.judge(moved).type).toBe('copy');
+    accept({ ...moved, run: 'restarted' });
   });
 
   it('does not accept the dialer if a probe fails, but the connection to the member is open', () => {

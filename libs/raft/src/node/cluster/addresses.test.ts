@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { LogStore } from '../../storage/log-store.js';
-import { memoryLog } from '../../storage/memory-log.js';
 import type { RaftStatus } from '../status.js';
 import {
+  copyOf,
   eventsOf,
   failoverElections,
   TestCluster,
@@ -31,18 +30,6 @@ const recorded =
     const isRecorded = ([id, address]: [string, string]) => addressOf.get(id) === address;
     return configurationCommitted && Object.entries(expected).every(isRecorded);
   };
-
-/** Returns a copy of a closed volume, with the same identity. */
-async function copyOf(id: string, log: LogStore): Promise<LogStore> {
-  const { identity, hardState, base, entries, commitIndex: commit } = await log.open(id);
-  await log.close();
-  const copy = memoryLog({ newIncarnation: () => identity.incarnation });
-  await copy.open(id);
-  await copy.adopt(identity.clusterId!);
-  await copy.write([{ id: 0, hardState, base, commit, entries }]);
-  await copy.close();
-  return copy;
-}
 
 it('finds a member that restarts at another address, and records the new address', async () => {
   const [first, second] = await cluster.form(3);
@@ -100,7 +87,7 @@ it('records the current address of a node that founded its cluster at another on
   });
 });
 
-it('refuses a process on a copy of a volume while the member runs, and shows it in the status', async () => {
+it('refuses a process on a copy of a volume until it is restarted without the member, and shows it in the status', async () => {
   const [first, second, third] = await cluster.form(3);
   await third!.node.close();
   const log = await copyOf('n3', third!.log);
@@ -126,6 +113,12 @@ it('refuses a process on a copy of a volume while the member runs, and shows it 
   expect(await original.node.propose(word('a'))).toMatchObject({ result: 1 });
 
   await original.node.close();
-  await until(copy, ({ leader }) => leader !== null);
-  await until(await cluster.leaderOf(first, second!, copy), recorded({ n3: 'copy:1' }));
+  await until(first, ({ connections }) => connections.some(({ connected }) => !connected));
+  const again = first.node.membership.add({ id: 'n3', address: 'copy:1' });
+  await expect(again).rejects.toThrow('stays refused until it is restarted');
+  expect(copy.node.status.leader).toBeNull();
+
+  const restarted = await move(copy, 'copy:1');
+  await until(first, recorded({ n3: 'copy:1' }));
+  expect(await restarted.node.read(() => restarted.words.list)).toEqual(['a']);
 });

@@ -23,14 +23,18 @@ const voteRequest: Message = {
   lastTerm: 1,
 };
 
-function setup(clusterId: string | null, disk: { full: boolean } = { full: false }) {
+function setup(
+  clusterId: string | null,
+  disk: { full: boolean } = { full: false },
+  appliedIndex = 0,
+) {
   const stored = { nodeId: 'n2', incarnation: 'volume-2', clusterId };
   const adopt = () => (disk.full ? Promise.reject(new Error('full')) : Promise.resolve());
   const identity = new ClusterIdentity(stored, {}, { adopt });
   const told: string[] = [];
   const admission = new Admission(
     identity,
-    { receive: ({ message }) => void told.push(`admit ${message.type}`) },
+    { appliedIndex, receive: ({ message }) => void told.push(`admit ${message.type}`) },
     { push: ({ type }) => void told.push(`event ${type}`) },
   );
   const receive = async (message: Message, from = 'c1') => {
@@ -95,4 +99,13 @@ describe('Admission', () => {
     await receive(heartbeat);
     expect(told).toEqual(['event adoption-failed', 'event adopted', 'admit heartbeat']);
   });
+});
+
+it('a restored node joins only a cluster whose log reaches the index of its own data', async () => {
+  const { identity, receive } = setup(null, { full: false }, 1000);
+  await receive(heartbeat);
+  await receive({ ...voteRequest, lastIndex: 999 });
+  expect(identity.clusterId).toBeNull();
+  await receive({ ...voteRequest, lastIndex: 1001 });
+  expect(identity.clusterId).toBe('c1');
 });

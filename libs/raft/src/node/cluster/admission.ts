@@ -1,3 +1,4 @@
+import type { LogIndex } from '../../core/entry.js';
 import type { Message } from '../../core/message.js';
 import type { Received } from '../../transport/transport.js';
 import type { Driver } from '../driver.js';
@@ -12,7 +13,7 @@ import type { ClusterIdentity } from './cluster-identity.js';
 export class Admission {
   constructor(
     private readonly identity: ClusterIdentity,
-    private readonly driver: Pick<Driver<unknown>, 'receive'>,
+    private readonly driver: Pick<Driver<unknown>, 'receive' | 'appliedIndex'>,
     private readonly events: Pick<EventRing, 'push'>,
   ) {}
 
@@ -27,7 +28,7 @@ export class Admission {
     } else if (message.type === 'vote-request' && message.preVote) {
       // A pre-vote is no promise, so the node stays blank.
       this.driver.receive(received);
-    } else if (this.identity.isFree && isForMember(message)) {
+    } else if (this.identity.isFree && isForMember(message, this.driver.appliedIndex)) {
       void this.adoptedBy(received);
     }
     // A blank node drops all other messages. Leaders and candidates repeat theirs.
@@ -49,14 +50,19 @@ export class Admission {
 /**
  * Whether only leaders and candidates send this message. They send it only to volumes in their configuration, because
  * the handshake compares the incarnation.
+ * @param restoredIndex the index at which this node has the data of a backup, or 0. The sender's log must reach it.
+ * Otherwise this node would take the sender's entries for ones that it has already applied.
  */
-function isForMember({ type }: Message): boolean {
-  switch (type) {
+function isForMember(message: Message, restoredIndex: LogIndex): boolean {
+  switch (message.type) {
     case 'append-request':
+      return message.prevIndex >= restoredIndex;
     case 'heartbeat':
+      return message.known >= restoredIndex;
     case 'snapshot-request':
+      return message.snapshot.index >= restoredIndex;
     case 'vote-request':
-      return true;
+      return message.lastIndex >= restoredIndex;
     default:
       return false;
   }

@@ -33,6 +33,15 @@ const otherNodeRefusals: ReadonlySet<string> = new Set<RefusalCode>([
   'cluster-mismatch',
 ]);
 
+/** How many refused copies of one member are remembered. */
+const maxCopies = 16;
+
+interface Copy {
+  readonly run: string;
+  readonly address: string;
+  readonly original: string;
+}
+
 /**
  * The current address of one member, and which process may use its id. Another address than the recorded one is only
  * used when the member does not answer at the recorded one.
@@ -50,6 +59,8 @@ export class MemberAddress {
   private isConfirmed = false;
   /** The `run` of the last dialer that was checked. undefined when the result of the check no longer holds. */
   private checkedRun: string | undefined;
+  /** Processes that were refused as copies. They stay refused while the member is down: it has acknowledged more. */
+  private copies: readonly Copy[] = [];
   /** The last correction that was recorded on this node's request. */
   private requested: { readonly run: string | undefined; readonly address: string } | null = null;
 
@@ -114,20 +125,27 @@ export class MemberAddress {
 
   /** The member has probed this node, and reported this address. */
   heard(address: string): void {
-    if (this.running === null) this.reported = address;
+    if (this.running === null && !this.hasCopyAt(address)) this.reported = address;
   }
 
   judge({ run, address = this.recorded.address }: LocalIdentity): DialerVerdict {
     const { running, recorded } = this;
     // A process of an older version has no `run`, so it cannot be checked.
     if (run === undefined) return { type: 'accepted' };
+    const copy = this.copies.find((each) => each.run === run);
+    if (copy !== undefined) return { type: 'copy', original: copy.original };
     const isChecked = this.checkedRun === run;
     const isExpected = running === null && (address === recorded.address || isChecked);
     if (running?.identity.run === run || isExpected) {
       this.reported = address;
       return { type: 'accepted' };
     }
-    if (running !== null && isChecked) return { type: 'copy', original: running.address };
+    if (running !== null && isChecked) {
+      const { address: original } = running;
+      this.copies = [...this.copies, { run, address, original }].slice(-maxCopies);
+      if (this.reported === address) this.reported = undefined;
+      return { type: 'copy', original };
+    }
     const addresses = new Set([recorded.address, running?.address ?? recorded.address]);
     return { type: 'unchecked', addresses: [...addresses] };
   }
@@ -172,7 +190,14 @@ export class MemberAddress {
 
   private found(address: string, identity: LocalIdentity): void {
     this.setRunning({ address, identity });
-    if (address === this.recorded.address) this.recordedFailed = false;
+    if (address !== this.recorded.address) return;
+    this.recordedFailed = false;
+    // The configuration decides which process is the member.
+    this.copies = this.copies.filter(({ run }) => run !== identity.run);
+  }
+
+  private hasCopyAt(address: string | undefined): boolean {
+    return this.copies.some((copy) => copy.address === address);
   }
 
   private missed(address: string): void {
@@ -187,7 +212,8 @@ export class MemberAddress {
 
   /** The address to try after this one. */
   private after(address: string): string {
-    const known = [this.recorded.address, this.reported, this.listed];
+    const listed = this.hasCopyAt(this.listed) ? undefined : this.listed;
+    const known = [this.recorded.address, this.reported, listed];
     const addresses = [...new Set(known.filter((each) => each !== undefined))];
     return addresses[addresses.indexOf(address) + 1] ?? this.recorded.address;
   }

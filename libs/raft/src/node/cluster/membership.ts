@@ -1,12 +1,11 @@
 import type { MembershipChange } from '../../core/configuration.js';
 import type { LogIndex, NodeId, Term } from '../../core/entry.js';
 import { RaftError, type RaftErrorCode } from '../../errors.js';
-import type { HelloRefusal } from '../../transport/handshake.js';
+import { type HelloRefusal, howToMove } from '../../transport/handshake.js';
 import type { LocalIdentity, Transport } from '../../transport/transport.js';
 import type { CallTerms } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
 import type { ClusterIdentity } from './cluster-identity.js';
-import type { Failures } from '../calls/failures.js';
 import type { CallOptions } from '../options.js';
 import { checkAddress, checkId, checkUnique } from '../settings.js';
 
@@ -57,7 +56,6 @@ export interface MembershipPeers extends Pick<Transport, 'probe'> {
 export class Membership {
   constructor(
     private readonly caller: Pick<Caller<never>, 'begin' | 'prepare' | 'order'>,
-    private readonly failures: Failures,
     private readonly identity: ClusterIdentity,
     private readonly peers: MembershipPeers,
   ) {}
@@ -83,7 +81,6 @@ export class Membership {
     const terms = this.caller.begin(options);
     const { add = [], promote = [], demote = [], remove = [] } = changes;
     const added = await Promise.all(add.map((member) => this.introduce(member, terms)));
-    if (this.identity.clusterId === null) throw this.failures.refused('not-bootstrapped');
     const byId = (type: 'promote' | 'demote' | 'remove') => (id: NodeId) => ({ type, id }) as const;
     const change = {
       changes: [
@@ -158,11 +155,15 @@ export class Membership {
       const message = `${id} is this node itself, and it belongs to no cluster. To add it to a cluster, send the request to a member of that cluster. To found a new cluster with ${id}, bootstrap it.`;
       throw refusal('peer-mismatch', message);
     }
+    if (peer.clusterId === null && peer.founding?.restored !== undefined) {
+      const message = `${id} at ${address} was restored from a backup, and founds a cluster of its own. To add it here, stop it, empty its volume and start it.`;
+      throw refusal('cluster-mismatch', message);
+    }
     if (peer.clusterId !== null && peer.clusterId !== clusterId) {
       const remedy =
         clusterId === null
           ? `and ${self} to none. To add ${self} to that cluster, send the request to ${id} and name ${self}.`
-          : `not to ${clusterId}. To move it to this cluster, stop it, empty its volume, start it and add it again. Its data is lost.`;
+          : `not to ${clusterId}. ${howToMove(id, clusterId)}. Its data is lost. If its present cluster has other members, remove it there first.`;
       const message = `${id} at ${address} belongs to the cluster ${peer.clusterId}, ${remedy}`;
       throw refusal('cluster-mismatch', message);
     }

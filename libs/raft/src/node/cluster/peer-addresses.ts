@@ -27,6 +27,8 @@ export interface PeerAddressesPorts {
   /** This node's own identity. */
   identity(): LocalIdentity;
   probe(address: string): Promise<LocalIdentity>;
+  /** A member has accepted a connection from this node. */
+  answered(member: LocalIdentity): void;
   /** The addresses at which to dial members may have changed. */
   moved(): void;
   /** The configuration may have to be corrected. */
@@ -61,6 +63,7 @@ export class PeerAddresses implements PeerDirectory {
   answered(peer: NodeId, address: string, identity: LocalIdentity): void {
     const unsure = this.book.answered(peer, address, identity);
     if (unsure.length > 0) this.check(identity, unsure);
+    this.ports.answered(identity);
     this.ports.learned();
   }
 
@@ -98,7 +101,8 @@ export class PeerAddresses implements PeerDirectory {
           code: 'copy',
           message:
             `${id} answers at ${original}, so the node at ${address} runs on a copy of its volume. ` +
-            'Together they could vote twice in one term, so stop one of them',
+            'Together they could vote twice in one term, so stop one of them. ' +
+            'This process stays refused until it is restarted',
         };
       }
     }

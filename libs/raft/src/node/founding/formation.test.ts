@@ -6,6 +6,7 @@ import {
   eventsOf,
   isVoter,
   leads,
+  listOf,
   quickElections,
   TestCluster,
   type TestNode,
@@ -20,9 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => cluster[Symbol.asyncDispose]());
 
-const list = (...ids: readonly string[]): InitialMember[] =>
-  ids.map((id) => ({ id, address: `${id}:1` }));
-const three = list('n1', 'n2', 'n3');
+const three = listOf('n1', 'n2', 'n3');
 const timing = quickElections;
 
 const open = (id: string, initialMembers: readonly InitialMember[] = three): Promise<TestNode> =>
@@ -83,7 +82,7 @@ describe('nodes with the same list of initial members', () => {
   });
 
   it('found no new cluster while the members with data are down, and rejoin the old one when they return', async () => {
-    const five = list('n1', 'n2', 'n3', 'n4', 'n5');
+    const five = listOf('n1', 'n2', 'n3', 'n4', 'n5');
     const nodes = await Promise.all(five.map(({ id }) => open(id, five)));
     const leader = await cluster.leaderOf(...nodes);
     await leader.node.propose(word('kept'));
@@ -139,7 +138,7 @@ describe('nodes with the same list of initial members', () => {
   });
 
   it('found no cluster while their lists differ, and report the difference', async () => {
-    const other = list('n1', 'n3', 'n2');
+    const other = listOf('n1', 'n3', 'n2');
     const nodes = [await open('n1'), await open('n2'), await open('n3', other)];
     const [first, , third] = await Promise.all(
       nodes.map((each) => untilEvent(each, 'founding-waits')),

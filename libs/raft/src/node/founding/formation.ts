@@ -11,11 +11,13 @@ import type {
 import type { Caller } from '../calls/caller.js';
 import type { ClusterIdentity } from '../cluster/cluster-identity.js';
 import type { Membership } from '../cluster/membership.js';
+import type { Notes } from '../cluster/notes.js';
 import type { Peers } from '../cluster/peers.js';
 import type { RunnerEvent } from '../event.js';
 import { messageOf } from '../../any-error.js';
 import type { BootstrapOptions, Clock } from '../options.js';
 import { RepeatFilter } from '../watching/repeat-filter.js';
+import { Claims, type ClaimsParts } from './claims.js';
 import { Founder, type Founding } from './founder.js';
 import { Readmission } from './readmission.js';
 import type { Reply } from './rule.js';
@@ -24,14 +26,16 @@ export interface FormationParts {
   readonly id: NodeId;
   readonly initialMembers: readonly InitialMember[];
   readonly clock: Clock;
-  readonly core: Pick<RaftCore, 'configuration' | 'lastIndex' | 'leader' | 'status'>;
+  readonly core: Pick<RaftCore, 'configuration' | 'isBlank' | 'lastIndex' | 'leader' | 'status'>;
   readonly identity: ClusterIdentity;
   readonly transport: Pick<Transport, 'probe'>;
   readonly peers: Pick<Peers, 'isConnected'>;
   readonly caller: Pick<Caller<never>, 'begin' | 'prepare' | 'order'>;
   readonly membership: Pick<Membership, 'add'>;
-  /** Makes this node refuse all requests from now on: see the core's input `retire`. */
-  readonly retire: () => void;
+  readonly driver: ClaimsParts['driver'];
+  readonly notes: Notes;
+  /** See `RaftNodeOptions.foundingWaitMs`. */
+  readonly waitMs: number;
   readonly event: (event: RunnerEvent) => void;
 }
 
@@ -40,21 +44,30 @@ export interface FormationParts {
  * members again that have lost theirs.
  */
 export class Formation {
+  readonly claims: Claims;
   private readonly founder: Founder;
   private readonly readmission: Readmission;
   /** Failed attempts are repeated every second, but the same reason is reported only once a minute. */
   private readonly reasons: RepeatFilter;
-  private isRetired = false;
   private isStopped = false;
 
   constructor(private readonly parts: FormationParts) {
-    const { id, initialMembers, clock, core, identity, peers, event } = parts;
+    const { id, clock, core, identity, peers, event, waitMs } = parts;
     this.reasons = new RepeatFilter(() => clock.now());
-    this.founder = new Founder(id, initialMembers, {
+    this.claims = new Claims({ ...parts, probe: (address, done) => this.probe(address, done) });
+    this.founder = new Founder(id, foundingList(parts), {
+      waitMs,
       now: () => clock.now(),
       setTimer: (delayMs, fire) => clock.setTimer(delayMs, fire),
       identity: () => identity.local(),
-      isEmpty: () => core.lastIndex === 0,
+      isEmpty: () => core.isBlank,
+      claim: () => {
+        const { restored } = core.configuration;
+        return {
+          contactedBy: this.claims.otherCluster,
+          ...(restored && { restored: { backup: restored.backup, index: core.lastIndex } }),
+        };
+      },
       probe: (address, done) => this.probe(address, done),
       leaderContactMs: () => core.status(clock.now()).leaderContactMs,
       leave: () => identity.leave(),
@@ -81,7 +94,7 @@ export class Formation {
 
   /** The identity that this node sends at a handshake. */
   get identity(): LocalIdentity {
-    return this.founder.identity;
+    return { ...this.founder.identity, hasLeader: this.parts.core.leader !== null };
   }
 
   /**
@@ -94,33 +107,41 @@ export class Formation {
 
   /** Call this when the node listens. */
   start(): void {
+    this.claims.start();
     this.founder.start();
   }
 
   stop(): void {
     this.isStopped = true;
+    this.claims.stop();
     this.founder.stop();
   }
 
   /** Another node has identified itself. `to` is the node that it expects here; null for a probe. */
   greeted(from: LocalIdentity, to: HelloTarget | null): void {
+    this.claims.greeted(from, to);
     this.founder.greeted(from, to);
     this.readmission.greeted(from, to);
-    if (this.founder.formerCluster !== null && this.isLoneFounder) this.retire();
   }
 
   /** See `RaftNode.bootstrap`. */
   async bootstrap({ listenMs = 0, ...options }: BootstrapOptions): Promise<void> {
     const { id, core, identity, caller, initialMembers } = this.parts;
     const terms = caller.begin({ ...options, forward: true });
-    if (core.lastIndex === 0) {
+    if (core.configuration.restored !== undefined) {
+      throw refusal(
+        'already-bootstrapped',
+        `${id} has the data of a backup, and needs no bootstrapping.`,
+      );
+    }
+    if (core.isBlank) {
       if (initialMembers.length > 0) {
         throw refusal('not-bootstrapped', foundedFromList(id, this.awaited));
       }
       await caller.prepare(this.listened(listenMs), terms);
-      const { formerCluster } = this.founder;
-      if (formerCluster !== null) {
-        throw refusal('already-bootstrapped', knownElsewhere(id, formerCluster));
+      const { otherCluster } = this.claims;
+      if (otherCluster !== null) {
+        throw refusal('already-bootstrapped', knownElsewhere(id, otherCluster));
       }
     }
     await caller.prepare(identity.found(), terms);
@@ -175,21 +196,19 @@ export class Formation {
       (error: unknown) => done({ error: messageOf(error) }),
     );
   }
+}
 
-  /** Whether this node founded its cluster and is still the only member. False for a restored or recovered node. */
-  private get isLoneFounder(): boolean {
-    const { core, identity } = this.parts;
-    const { index, members } = core.configuration;
-    return index === 1 && members.length === 1 && identity.clusterId === identity.incarnation;
-  }
-
-  private retire(): void {
-    const { formerCluster: clusterId } = this.founder;
-    if (this.isRetired || clusterId === null) return;
-    this.isRetired = true;
-    this.parts.event({ type: 'founded-twice', clusterId });
-    this.parts.retire();
-  }
+/** A restored node without a list founds its cluster alone. */
+function foundingList({
+  id,
+  initialMembers,
+  core,
+  identity,
+}: FormationParts): readonly InitialMember[] {
+  const { restored } = core.configuration;
+  const hasJoined = identity.clusterId !== null && identity.clusterId !== identity.incarnation;
+  if (initialMembers.length > 0 || restored === undefined || hasJoined) return initialMembers;
+  return [{ id, address: restored.address }];
 }
 
 function without(id: NodeId, members: readonly Member[]): readonly Member[] {
@@ -201,7 +220,7 @@ function foundedFromList(id: NodeId, awaited: string | null): string {
 }
 
 function knownElsewhere(id: NodeId, clusterId: string): string {
-  return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not found a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members, then start ${id} again.`;
+  return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not found a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members, then start ${id} with an empty volume.`;
 }
 
 function refusal(code: RaftErrorCode, message: string): RaftError {

@@ -18,8 +18,12 @@ export type Founding = Extract<FoundingDecision, { type: 'found' }>;
 
 export interface FounderPorts extends Pick<Clock, 'now' | 'setTimer'> {
   identity(): LocalIdentity;
-  /** Whether this node's log has no entry. */
+  /** Whether this node knows no members. */
   isEmpty(): boolean;
+  /** See `FoundingClaim`. */
+  claim(): Omit<FoundingClaim, 'initialMembers'>;
+  /** See `RaftNodeOptions.foundingWaitMs`. */
+  readonly waitMs: number;
   /** Asks which node answers at an address. Calls `done` once, after this call has returned. */
   probe(address: string, done: (reply: Reply) => void): void;
   /** The time since the last message from a leader, in milliseconds; null if there was none. */
@@ -39,7 +43,6 @@ export interface FounderPorts extends Pick<Clock, 'now' | 'setTimer'> {
 export class Founder {
   private readonly replies = new Map<NodeId, Reply>();
   private readonly others: readonly InitialMember[];
-  private contactedBy: string | null = null;
   private listeningSince = 0;
   /** Number of unanswered probes in this round. */
   private open = 0;
@@ -72,11 +75,6 @@ export class Founder {
     this.cancelTimer?.();
   }
 
-  /** The id of a cluster that has this node as a member with another volume; null if none is known. */
-  get formerCluster(): string | null {
-    return this.contactedBy;
-  }
-
   /** For how long other nodes have been able to contact this one, in milliseconds. */
   get listeningMs(): number {
     return this.isStopped ? 0 : this.ports.now() - this.listeningSince;
@@ -98,8 +96,6 @@ export class Founder {
 
   /** Another node has identified itself. `to` is the node that it expects here; null for a probe. */
   greeted(from: LocalIdentity, to: HelloTarget | null): void {
-    const isFormer = to?.nodeId === this.id && to.incarnation !== this.ports.identity().incarnation;
-    if (isFormer) this.contactedBy ??= from.clusterId;
     if (to === null && this.hasStarted(from)) this.askAgain();
   }
 
@@ -111,8 +107,7 @@ export class Founder {
   }
 
   private get claim(): FoundingClaim {
-    const { list: initialMembers, contactedBy } = this;
-    return { initialMembers, contactedBy };
+    return { initialMembers: this.list, ...this.ports.claim() };
   }
 
   /** A listed member has started, so probe it without waiting for the next round. */
@@ -141,7 +136,8 @@ export class Founder {
     if (this.isStopped || !ports.isEmpty()) return;
     const self = { ...ports.identity(), founding: this.claim };
     const replies = this.repliesInOrder();
-    const decision = decideFounding({ self, listeningMs, replies });
+    const waitLeftMs = ports.waitMs - listeningMs;
+    const decision = decideFounding({ self, hasListened: waitLeftMs <= 0, replies });
     if (decision.type === 'found') {
       this.isFounding = true;
       ports.found(decision, () => {
@@ -156,7 +152,7 @@ export class Founder {
       this.ask();
       return;
     }
-    this.askLater(decision.obstacle.type === 'listening' ? quietMs - listeningMs : roundMs);
+    this.askLater(decision.obstacle.type === 'listening' ? waitLeftMs : roundMs);
   }
 
   /**
@@ -191,13 +187,19 @@ export class Founder {
 
   private report(obstacle: Obstacle): void {
     this.obstacle = obstacle;
+    const delayMs = isUsual(obstacle) ? this.ports.waitMs + reportAfterMs : reportAfterMs;
     const now = this.ports.now();
     const key = keyOf(obstacle);
     if (key !== this.waiting.key) this.waiting = { key, since: now, isReported: false };
-    if (this.waiting.isReported || now - this.waiting.since < reportAfterMs) return;
+    if (this.waiting.isReported || now - this.waiting.since < delayMs) return;
     this.waiting.isReported = true;
     this.ports.waits(obstacle.type, inWords(obstacle, this.id, this.list));
   }
+}
+
+/** Whether every founding has this obstacle for a while. */
+function isUsual({ type }: Obstacle): boolean {
+  return type === 'listening' || type === 'first-founds';
 }
 
 /**

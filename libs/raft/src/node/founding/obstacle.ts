@@ -12,7 +12,7 @@ export type Obstacle =
   | { readonly type: 'no-list'; readonly id: NodeId }
   | { readonly type: 'different-list'; readonly id: NodeId; readonly theirs: List }
   | { readonly type: 'not-listed' }
-  /** There is no obstacle, but the first listed member founds the cluster, not this node. */
+  /** There is no obstacle, but another listed member founds the cluster, not this node. */
   | { readonly type: 'first-founds'; readonly first: NodeId }
   /** A listed member has joined a cluster, but has no entry of it yet. */
   | { readonly type: 'joining'; readonly id: NodeId; readonly clusterId: string }
@@ -26,7 +26,10 @@ export type Obstacle =
   | { readonly type: 'returning'; readonly clusterId: string }
   /** The cluster runs, and this node is not a member of it. */
   | { readonly type: 'not-a-member'; readonly clusterId: string; readonly member: NodeId }
-  | { readonly type: 'several-clusters'; readonly members: readonly Belonging[] };
+  | { readonly type: 'several-clusters'; readonly members: readonly Belonging[] }
+  /** This node has the data of a backup, and members of a cluster that knows it or its list still have theirs. */
+  | { readonly type: 'restored-beside-cluster'; readonly clusterId: string }
+  | { readonly type: 'different-backups'; readonly ids: readonly [NodeId, NodeId] };
 
 type List = readonly InitialMember[];
 
@@ -46,7 +49,7 @@ export interface Belonging {
 export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
   switch (obstacle.type) {
     case 'listening':
-      return `${id} waits 2 seconds, in case members of an existing cluster contact it.`;
+      return `${id} waits a moment, in case members of an existing cluster contact it.`;
     case 'unanswered': {
       const { silent } = obstacle;
       const ids = silent.map((each) => each.id).join(' and ');
@@ -65,17 +68,21 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
     case 'not-listed':
       return `The list of initial members does not name ${id}. Found the cluster with the listed nodes, then add ${id} at one of them.`;
     case 'first-founds':
-      return `All initial members answer, and ${obstacle.first}, the first in the list, founds the cluster.`;
+      return `All initial members answer, and ${obstacle.first} founds the cluster.`;
     case 'joining':
       return `${obstacle.id} has joined the cluster ${obstacle.clusterId}, but has no data of it yet. If no node has the data of that cluster, empty the volume of ${obstacle.id} and start it again.`;
     case 'bound':
       return `${obstacle.id} has voted in the cluster ${obstacle.clusterId}, but no initial member has data of it. If no leader of that cluster contacts ${obstacle.id} within 2 seconds, ${obstacle.id} leaves it.`;
     case 'known-elsewhere':
-      return `No new cluster is founded, because the cluster ${obstacle.clusterId} has ${obstacle.id} as a member with another volume. Start the members that have its data. If there are none, stop all its members and empty their volumes.`;
+      return `No new cluster is founded, because the cluster ${obstacle.clusterId} has ${obstacle.id} as a member with another volume. It takes ${obstacle.id} back as soon as it has a leader, so start the members that have its data. If they are no majority, recover the cluster from one of them. To give up its data, stop all nodes, including ${obstacle.id}, and empty their volumes.`;
     case 'returning':
       return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs. It takes ${id} back as soon as it has a leader, which needs a majority of its voters without ${id}. If a majority has lost its data, recover the cluster from a member that has it.`;
     case 'not-a-member':
       return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs without a member ${id}. Add ${id} at a member, at ${obstacle.member} for example.`;
+    case 'restored-beside-cluster':
+      return `${id} was restored from a backup, but the cluster ${obstacle.clusterId} still has members. To return ${id} to that cluster, stop ${id} and start it with an empty volume. To go back to the backup, stop all nodes, empty all volumes, restore the backup again and start the nodes.`;
+    case 'different-backups':
+      return `${obstacle.ids.join(' and ')} were restored from different backups. Stop the one whose backup you do not want, and start it with an empty volume.`;
     case 'several-clusters': {
       const members = obstacle.members.map((each) => `${each.id} to ${each.clusterId}`).join(', ');
       return `The initial members belong to different clusters: ${members}. Empty the volumes of those whose data is not needed, and start them again.`;

@@ -1,5 +1,6 @@
 import { findMember, type Member, type PlacedConfiguration } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
+import { asksToReturn } from '../../transport/handshake.js';
 import type { HelloTarget, LocalIdentity } from '../../transport/transport.js';
 import type { Reply } from './rule.js';
 
@@ -28,8 +29,8 @@ export interface ReadmissionPorts {
 const probesBeforeFollower = 3;
 
 /**
- * Adds members again that have lost their volume. Such a node has a new volume and a list of initial members, which it
- * probes. It joins like any new server, but only if its old volume is not in use.
+ * Adds members again that have lost their volume. Such a node has a new volume and a list of initial members. It probes
+ * these, and the members that have dialled it. It joins like any new server, but only if its old volume is not in use.
  */
 export class Readmission {
   private readonly underWay = new Set<NodeId>();
@@ -50,7 +51,7 @@ export class Readmission {
     // A node with an empty log can have this cluster's id already, if it has voted for a candidate. The candidate's
     // configuration contained the new volume, but was never committed.
     const isFree = from.clusterId === null || from.clusterId === ports.clusterId();
-    if (!isFree || !lists(from, this.id) || underWay.has(member.id)) return;
+    if (!isFree || !asksToReturn(from) || underWay.has(member.id)) return;
     if (!this.isResponsible(member.id)) return;
 
     this.probes.delete(member.id);
@@ -89,8 +90,4 @@ export class Readmission {
     this.probes.set(prober, probes);
     return probes > probesBeforeFollower;
   }
-}
-
-function lists({ founding }: LocalIdentity, member: NodeId): boolean {
-  return founding?.initialMembers.some(({ id }) => id === member) === true;
 }

@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { FoundingClaim, InitialMember, LocalIdentity } from '../../transport/transport.js';
 import type { Obstacle } from './obstacle.js';
-import { decideFounding, type EmptyNode, type FoundingDecision, type Reply } from './rule.js';
+import {
+  decideFounding,
+  type EmptyNode,
+  type FoundingDecision,
+  quietMs,
+  type Reply,
+} from './rule.js';
 
 const listOf = (...ids: readonly string[]): InitialMember[] =>
   ids.map((id) => ({ id, address: `${id}:1` }));
@@ -31,14 +37,14 @@ function decide(
     id,
     'nodeId' in other ? { identity: other } : other,
   ]);
-  return decideFounding({ self, listeningMs, replies: new Map(replies) });
+  return decideFounding({ self, hasListened: listeningMs >= quietMs, replies: new Map(replies) });
 }
 
 const waitsFor = (obstacle: Partial<Obstacle>) => ({ type: 'wait', obstacle });
 
 describe('decideFounding', () => {
   it('lets the first listed member found a cluster with all of them as voters if all are empty', () => {
-    const decision = decide(empty('n1'), { n2: empty('n2'), n3: empty('n3') }, 0);
+    const decision = decide(empty('n1'), { n2: empty('n2'), n3: empty('n3') });
     expect(decision).toMatchObject({ type: 'found', clusterId: 'volume-n1' });
     expect(decision.type === 'found' && decision.members).toMatchObject([
       { id: 'n1', address: 'n1:1', incarnation: 'volume-n1', role: 'voter' },

@@ -4,16 +4,10 @@ import type { FoundingClaim, InitialMember, LocalIdentity } from '../../transpor
 import { type Belonging, isSameList, type Obstacle } from './obstacle.js';
 
 /**
- * A node with a short list waits for this time, in milliseconds, before it founds a cluster. If it is a member of an
+ * By default, a node waits for this time, in milliseconds, before it founds a cluster. If it is a member of an
  * existing cluster, other members contact it every second.
  */
 export const quietMs = 2000;
-/**
- * With at least this number of listed members, the founder does not wait. An existing cluster could only be missed if
- * all listed members had lost their volumes, and it survives that only if it has more than twice as many members as the
- * list.
- */
-const longList = 3;
 
 /** The answer of a listed member to a probe, or why there was none. */
 export type Reply = { readonly identity: LocalIdentity } | { readonly error: string };
@@ -27,8 +21,8 @@ export interface EmptyNode extends LocalIdentity {
 export interface FoundingView {
   /** The node that decides. */
   readonly self: EmptyNode;
-  /** For how long other nodes have been able to contact it, in milliseconds. */
-  readonly listeningMs: number;
+  /** Whether the members of an existing cluster have had enough time to contact it. */
+  readonly hasListened: boolean;
   /** One reply for each other member in its list, all from the same round. */
   readonly replies: ReadonlyMap<NodeId, Reply>;
 }
@@ -38,7 +32,7 @@ export type FoundingDecision =
   | { readonly type: 'wait'; readonly obstacle: Obstacle };
 
 /**
- * Decides whether a node founds a cluster with the members in its list. Only the first listed member does, and only
+ * Decides whether a node founds a cluster with the members in its list. Only one of them does (`founderOf`), and only
  * when all have answered, all have empty logs and the same list, and no existing cluster knows any of them. So nodes
  * with emptied volumes do not found a new cluster while a listed member with data is down.
  */
@@ -46,30 +40,59 @@ export function decideFounding(view: FoundingView): FoundingDecision {
   const { self, replies } = view;
   const list = self.founding.initialMembers;
   const obstacle =
-    runningCluster(view) ?? formerMember(view) ?? unfitMember(self, replies) ?? unanswered(replies);
+    restoredBesideCluster(view) ??
+    runningCluster(view) ??
+    formerMember(view) ??
+    unfitMember(self, replies) ??
+    unanswered(replies);
   if (obstacle !== null) return wait(obstacle);
 
   const nodes = new Map([[self.nodeId, self], ...emptyNodes(replies)]);
-  const [first] = list;
-  const founder = first && nodes.get(first.id);
+  const listed = list.flatMap(({ id }) => nodes.get(id) ?? []);
+  const founder = founderOf(listed);
   if (founder === undefined || !list.some(({ id }) => id === self.nodeId)) {
     return wait({ type: 'not-listed' });
+  }
+  const backup = founder.founding.restored?.backup;
+  const other = listed.find(({ founding }) => (founding.restored?.backup ?? backup) !== backup);
+  if (other !== undefined) {
+    return wait({ type: 'different-backups', ids: [founder.nodeId, other.nodeId] });
   }
   const { incarnation: clusterId } = founder;
   const bound = boundToOther(clusterId, [...nodes.values()]);
   if (bound !== null) return wait({ type: 'bound', ...bound });
   if (founder !== self) return wait({ type: 'first-founds', first: founder.nodeId });
-  if (list.length < longList && view.listeningMs < quietMs) return wait({ type: 'listening' });
+  if (!view.hasListened) return wait({ type: 'listening' });
   return { type: 'found', clusterId, members: list.flatMap((each) => memberOf(each, nodes)) };
 }
 
-/** If a listed member has a log, its cluster exists, and no new one may be founded. */
-function runningCluster({ self, replies, listeningMs }: FoundingView): Obstacle | null {
-  const members = [...replies].flatMap(([id, reply]): Belonging[] => {
+/**
+ * The first listed node, unless some were restored from a backup. Then it is the one with the highest index, because the
+ * others can only follow a leader whose log reaches theirs.
+ */
+function founderOf(listed: readonly EmptyNode[]): EmptyNode | undefined {
+  const indexOf = ({ founding }: EmptyNode) => founding.restored?.index ?? 0;
+  return listed.toSorted((one, other) => indexOf(other) - indexOf(one))[0];
+}
+
+/** A restored node cannot join a cluster that was founded without it. */
+function restoredBesideCluster({ self, replies }: FoundingView): Obstacle | null {
+  if (self.founding.restored === undefined || self.clusterId !== null) return null;
+  const clusterId = membersWithLog(replies)[0]?.clusterId ?? self.founding.contactedBy;
+  return clusterId === null ? null : { type: 'restored-beside-cluster', clusterId };
+}
+
+function membersWithLog(replies: FoundingView['replies']): Belonging[] {
+  return [...replies].flatMap(([id, reply]) => {
     if (!('identity' in reply)) return [];
     const { nodeId, clusterId, founding } = reply.identity;
     return nodeId === id && clusterId !== null && founding === undefined ? [{ id, clusterId }] : [];
   });
+}
+
+/** If a listed member has a log, its cluster exists, and no new one may be founded. */
+function runningCluster({ self, replies, hasListened }: FoundingView): Obstacle | null {
+  const members = membersWithLog(replies);
   const [one] = members;
   if (one === undefined) return null;
   const { clusterId } = one;
@@ -79,7 +102,7 @@ function runningCluster({ self, replies, listeningMs }: FoundingView): Obstacle 
   if (self.clusterId === clusterId) return { type: 'joining', id: self.nodeId, clusterId };
   if (self.clusterId !== null) return { type: 'bound', id: self.nodeId, clusterId: self.clusterId };
   if (self.founding.contactedBy === clusterId) return { type: 'returning', clusterId };
-  if (listeningMs < quietMs) return { type: 'listening' };
+  if (!hasListened) return { type: 'listening' };
   return { type: 'not-a-member', clusterId, member: one.id };
 }
 

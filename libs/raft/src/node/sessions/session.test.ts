@@ -21,7 +21,7 @@ function setup(place = {}) {
   let timeout: number | undefined;
   let stopped = false;
   const core = { configuration: noConfiguration, leader: null, storageFault: null };
-  const failures = new Failures('n1', core, { awaited: () => null });
+  const failures = new Failures('n1', core, { awaited: () => null, conflict: () => null });
   const begin = ({ timeoutMs }: CallOptions) => {
     if (stopped) throw failures.stopped({ outcome: 'not-applied' });
     timeout = timeoutMs;

@@ -1,26 +1,31 @@
-import { encodeConfiguration, type Member } from '../../core/configuration.js';
+import { noConfiguration } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
+import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
 import type { LogStore, StoredState } from '../../storage/log-store.js';
+import { indexAfterGap } from '../../storage/recovery/index-gap.js';
 import {
   addressProblem,
   type OwnAddress,
   ownAddressOf,
 } from '../../storage/recovery/own-address.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
+import { FileSnapshots } from '../../storage/snapshots/file-snapshots.js';
 import { checkId } from '../settings.js';
-import { imported } from './snapshot-stream.js';
+import { imported, readExport } from './snapshot-stream.js';
 
 /** The source and the target of a restore. */
 export interface RestoreOptions extends OwnAddress {
   readonly id: NodeId;
-  /** The node's attributes. Default: those that the snapshot records for its id. */
+  /** @deprecated The cluster records the attributes with which the node is opened. */
   readonly attributes?: Readonly<Record<string, string>>;
   /** An empty log. */
   readonly log: LogStore;
   readonly snapshots: SnapshotStore;
   /** The bytes from `exportSnapshot`, for example the read stream of a file. */
   readonly source: AsyncIterable<Uint8Array>;
+  /** What errors call the source, for example the name of its file. */
+  readonly name?: string;
 }
 
 /** The result of a restore. */
@@ -30,49 +35,51 @@ export interface RestoredVolume {
 }
 
 /**
- * Creates a new cluster on an empty volume, with the state of an exported snapshot and this node as its only voter.
- * Uses nothing else of the old cluster, and does not contact its members.
+ * Puts the state of an exported snapshot on an empty volume, at an index far above those of the old cluster. When the node
+ * is opened, it founds a new cluster with that state: together with its initial members, or alone if it has none.
+ * The whole source is read into memory.
  * @throws RaftError `already-bootstrapped`, `invalid-argument`: no cluster was created; StorageError
  */
 export async function restoreVolume(options: RestoreOptions): Promise<RestoredVolume> {
-  const { id, log, snapshots, source } = options;
+  const { id, log, snapshots } = options;
   checkId('id', id);
   checkAddresses(options);
+  const checked = snapshots instanceof FileSnapshots ? await readWithoutStore(options) : null;
   const stored = await log.open(id);
   try {
     mustBeBlank(stored);
-    const { identity } = stored;
-    const { incarnation } = identity;
-    await snapshots.open(identity);
-    const { index, term, configuration } = await imported(snapshots, source);
-    const recorded = configuration.members.find((member) => member.id === id);
-    const address = ownAddressOf(id, options, configuration.members);
+    await snapshots.open(stored.identity);
+    const { backup, chunks } = checked ?? (await readThroughStore(options));
+    const address = ownAddressOf(id, options, backup.configuration.members);
     if (address === null) throw invalid(`address is missing: the snapshot records none for ${id}.`);
-    // The new cluster starts with a new term, so that its entries differ from all entries of the old cluster.
-    const ownTerm = term + 1;
-    const member: Member = {
-      id,
-      address,
-      incarnation,
-      role: 'voter',
-      promote: false,
-      attributes: options.attributes ?? recorded?.attributes ?? {},
-    };
-    const data = encodeConfiguration({ members: [member], outgoing: null });
-    await log.adopt(incarnation);
-    await log.write([
-      {
-        id: 0,
-        hardState: { term: ownTerm, votedFor: null },
-        base: { index, term },
-        commit: index + 1,
-        entries: [{ index: index + 1, term: ownTerm, type: 'configuration', data }],
-      },
-    ]);
+    const base = { index: indexAfterGap(backup.index, Date.now()), term: backup.term };
+    const configuration = { ...noConfiguration, restored: { backup: backup.id, address } };
+    await snapshots.save({ ...base, configuration }, chunks);
+    const hardState = { term: base.term, votedFor: null };
+    await log.write([{ id: 0, hardState, base, commit: base.index, entries: [] }]);
     return { address };
   } finally {
     await Promise.allSettled([snapshots.close(), log.close()]);
   }
+}
+
+interface Contents {
+  readonly backup: SnapshotInfo;
+  readonly chunks: readonly Uint8Array[];
+}
+
+/** Touches no volume, so a damaged source leaves nothing behind. */
+async function readWithoutStore({ source, name = 'source' }: RestoreOptions): Promise<Contents> {
+  const chunks: Uint8Array[] = [];
+  return { backup: await readExport(source, name, (chunk) => void chunks.push(chunk)), chunks };
+}
+
+/** An application's own store has its own format, which only that store can read. */
+async function readThroughStore({ source, snapshots }: RestoreOptions): Promise<Contents> {
+  const backup = await imported(snapshots, source);
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of snapshots.load(backup)) chunks.push(chunk);
+  return { backup, chunks };
 }
 
 function checkAddresses(options: OwnAddress): void {
@@ -87,7 +94,7 @@ function invalid(message: string): RaftError {
 function mustBeBlank({ identity, hardState, base, entries }: StoredState): void {
   const { nodeId, clusterId, incarnation } = identity;
   const isBlank = hardState.term === 0 && base.index === 0 && entries.length === 0;
-  // An earlier attempt may have stopped after it had stored the cluster id.
+  // An attempt to found a cluster may have stopped after it had stored the cluster id.
   if (isBlank && (clusterId === null || clusterId === incarnation)) return;
   throw new RaftError(
     'already-bootstrapped',

@@ -2,6 +2,7 @@ import type { Timing } from '../../core/options.js';
 import type { LogStore } from '../../storage/log-store.js';
 import { memoryLog } from '../../storage/memory-log.js';
 import { memoryNetwork } from '../../transport/memory-transport.js';
+import type { InitialMember } from '../../transport/transport.js';
 import type { RaftEvent } from '../event.js';
 import type { RaftNodeOptions } from '../options.js';
 import { RaftNode } from '../raft-node.js';
@@ -34,6 +35,11 @@ export interface TestNode {
   readonly log: LogStore;
 }
 
+/** A list of initial members. */
+export function listOf(...ids: readonly string[]): InitialMember[] {
+  return ids.map((id) => ({ id, address: `${id}:1` }));
+}
+
 export function word(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
@@ -58,6 +64,8 @@ export class TestCluster implements AsyncDisposable {
       stateMachine: words,
       transport: this.network.transport(`${id}:1`),
       timing: this.timing,
+      // The network in memory dials every 20 ms.
+      foundingWaitMs: 100,
       ...options,
     });
     const opened = { id, node, words, log };
@@ -136,4 +144,21 @@ export async function untilEvent({ id, node }: TestNode, type: string): Promise<
     if (event.type === type) return event;
   }
   throw new Error(`${id} did not report the event ${type}`);
+}
+
+/** Returns a copy of a closed volume, with the same identity. */
+export async function copyOf(id: string, log: LogStore): Promise<LogStore> {
+  const { identity, hardState, base, entries, commitIndex: commit } = await log.open(id);
+  await log.close();
+  const copy = memoryLog({ newIncarnation: () => identity.incarnation });
+  await copy.open(id);
+  await copy.adopt(identity.clusterId!);
+  await copy.write([{ id: 0, hardState, base, commit, entries }]);
+  await copy.close();
+  return copy;
+}
+
+/** Waits until a node is ready. */
+export function untilReady(node: TestNode): Promise<RaftStatus> {
+  return until(node, () => node.node.unreadiness === null);
 }

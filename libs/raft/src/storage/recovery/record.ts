@@ -4,6 +4,7 @@ import type { Member } from '../../core/configuration.js';
 import { replaceFile } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 import { attempt, isCode } from '../storage-fault.js';
+import { indexAfterGap } from './index-gap.js';
 import type { RecoveryPlan } from './plan.js';
 
 /** The record of a recovery. */
@@ -39,9 +40,10 @@ export async function appendRecord(
 /** The configuration entry of a recovery. Later configurations keep its note about the recovery. */
 export function encodeRecovered(
   member: Member,
-  { at, reason, clusterId }: RecoveryRecord,
+  { at, reason, clusterId, last }: RecoveryRecord,
 ): Uint8Array {
-  const recovery = { at, reason, from: clusterId };
+  const continuesAfter = indexAfterGap(last.index, Date.parse(at));
+  const recovery = { at, reason, from: clusterId, continuesAfter };
   const configuration = { members: [member], outgoing: null, recovery };
   return encodeConfiguration(configuration);
 }

@@ -12,6 +12,7 @@ import type { SnapshotStore } from '../snapshot-store.js';
 import { attempt } from '../storage-fault.js';
 import { readIdentity, writeIdentity } from '../volume/identity.js';
 import { lockVolume } from '../volume/lock.js';
+import { noNotes, writeNotes } from '../volume/notes.js';
 import { openVolume, stateOf } from '../volume/volume.js';
 import type { Volume } from '../volume/volume.js';
 import { addressProblem, ownAddressOf } from './own-address.js';
@@ -56,6 +57,7 @@ export function planRecovery(options: RecoveryOptions): Promise<RecoveryPlan> {
  *   among equal terms, the highest index (paper §5.4.1).
  * - The node gets a new cluster id, so members of the old cluster are refused. To return, they must be emptied and
  *   joined again.
+ * - At its next start, a node with a snapshot store continues far above all indexes of the old cluster.
  * - The file `recoveries.jsonl` in the volume and a note in the configuration entry record the recovery.
  *
  * An interrupted recovery does no harm: the node cannot elect a leader until the recovery is repeated.
@@ -92,6 +94,7 @@ export async function recoverOn(
     // The new cluster id must be durable before the new configuration. Otherwise, after a crash, the node could
     // elect itself in the old cluster while other members still run.
     await writeIdentity(files, dir, { ...volume.identity, clusterId });
+    if (volume.notes !== null) await writeNotes(files, dir, noNotes);
     const configured = aloneInNextTerm(record, memberOf(record, volume, options.attributes));
     await volume.writer.append(write === null ? [configured] : [write, configured]);
     return record;

@@ -2,8 +2,9 @@ import type { LogIndex } from '../../core/entry.js';
 import { crc32, join } from '../../platform.js';
 import { StorageError } from '../../errors.js';
 import type { VolumeIdentity } from '../log-store.js';
-import { attempt, corrupt, isCode, storageFault } from '../storage-fault.js';
+import { attempt } from '../storage-fault.js';
 import { removeIfThere } from '../files/leftovers.js';
+import { readChecked } from '../files/checked-file.js';
 import { replaceFile, unfinishedPath } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 
@@ -16,21 +17,8 @@ export function identityPath(dir: string): string {
 }
 
 /** null when the volume is new. @throws StorageError `corrupt` */
-export async function readIdentity(
-  files: VolumeFiles,
-  dir: string,
-): Promise<VolumeIdentity | null> {
-  const path = identityPath(dir);
-  let bytes: Buffer;
-  try {
-    bytes = await files.read(path);
-  } catch (error) {
-    if (isCode(error, 'ENOENT')) return null;
-    throw storageFault(`cannot read ${path}`, error);
-  }
-  const identity = parse(bytes.toString());
-  if (identity === null) throw corrupt(path, 0, 'its content has changed');
-  return identity;
+export function readIdentity(files: VolumeFiles, dir: string): Promise<VolumeIdentity | null> {
+  return readChecked(files, identityPath(dir), parse);
 }
 
 /** Durable when it resolves. */

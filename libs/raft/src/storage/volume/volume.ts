@@ -7,8 +7,9 @@ import {
   writeIdentity,
 } from './identity.js';
 import type { VolumeLock } from './lock.js';
+import { readNotes } from './notes.js';
 import { LogImage } from '../log-image.js';
-import type { StoredState, TornWrite, VolumeIdentity } from '../log-store.js';
+import type { StoredState, TornWrite, VolumeIdentity, VolumeNotes } from '../log-store.js';
 import { replay } from '../segments/replay.js';
 import { endOfContent } from '../segments/sectors.js';
 import { SegmentList } from '../segments/segment-list.js';
@@ -22,6 +23,7 @@ import type { VolumeFiles } from '../files/volume-files.js';
  * A volume is a directory with
  *   identity.json   the node and cluster that it belongs to; created last, so a volume without it is new
  *   lock            the process that uses the volume; `lock.*` are sockets that show that it runs
+ *   notes.json      a rollback, and claims of other clusters; most volumes have none
  *   log/            the segments (segment.ts)
  */
 export interface VolumeParts {
@@ -42,12 +44,13 @@ export interface Volume {
   readonly image: LogImage;
   readonly writer: SegmentWriter;
   readonly cut: TornWrite | null;
+  readonly notes: VolumeNotes | null;
   /** The file that preceded the first segment and was compacted. null if the log still has segment 1. */
   readonly droppedSegment: string | null;
 }
 
 /** The state that `LogStore.open` returns. */
-export function stateOf({ identity, image, cut, droppedSegment }: Volume): StoredState {
+export function stateOf({ identity, image, cut, notes, droppedSegment }: Volume): StoredState {
   const { hardState, base, commitIndex, entries } = image;
   return {
     identity,
@@ -57,6 +60,7 @@ export function stateOf({ identity, image, cut, droppedSegment }: Volume): Store
     entries,
     ...(droppedSegment === null ? {} : { droppedFile: droppedSegment }),
     ...(cut === null ? {} : { cut }),
+    ...(notes === null ? {} : { notes }),
   };
 }
 
@@ -81,7 +85,7 @@ async function makeVolume(parts: VolumeParts, nodeId: string): Promise<Volume> {
     await writer.close().catch(() => undefined);
     throw error;
   }
-  return { identity, image: new LogImage(), writer, cut: null, droppedSegment: null };
+  return { identity, image: new LogImage(), writer, cut: null, notes: null, droppedSegment: null };
 }
 
 /** Removes the files that a crash left while the volume was created. Refuses a volume that holds a log. */
@@ -100,6 +104,7 @@ async function reopenVolume(parts: VolumeParts, identity: VolumeIdentity): Promi
   const settings = segmentSettings(parts, identity);
   const list = await listSegments(files, dir);
   list.checkComplete();
+  const notes = await readNotes(files, dir);
   const replayed = await replay(files, list, settings.mark);
   // The names may be in the system's cache only. A leftover file may be the durable copy of one of them, so
   // remove leftovers only when the names are durable.
@@ -113,7 +118,7 @@ async function reopenVolume(parts: VolumeParts, identity: VolumeIdentity): Promi
   const { position: offset, tornEnd } = end;
   const cut = tornEnd === null ? null : { file, offset, bytes: tornEnd - offset };
   const droppedSegment = list.first === 1 ? null : list.path(list.first - 1, 'log');
-  return { identity, image, writer, cut, droppedSegment };
+  return { identity, image, writer, cut, notes, droppedSegment };
 }
 
 function logPath(dir: string): string {

@@ -1,0 +1,99 @@
+import type { Caller } from '../load/caller.js';
+import { rules } from '../oracles/rules.js';
+import type { Recovery } from '../recovery.js';
+import type { Random, Span } from '../time/random.js';
+import type { Cluster } from '../world/cluster.js';
+import type { SimNode } from '../world/sim-node.js';
+
+/** Long enough for a leader to lose its quorum, in some runs. */
+const downMs: Span = [0, 3000];
+const stepMs = 5000;
+const electionMs = 2500;
+
+/**
+ * After a run, rolls back a member on which the latest writes depend. It meets a node that has seen what it acknowledged.
+ * Then it is left with the members that lack these writes, and must not help them to elect a leader.
+ */
+export class RollbackTrial {
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly caller: Caller,
+    private readonly recovery: Recovery,
+    private readonly random: Random,
+  ) {}
+
+  async run(): Promise<void> {
+    const { cluster, random } = this;
+    const [node, ...others] = random.shuffled(cluster.nodes);
+    if (node === undefined || others.length < 2) return;
+    const restore = await this.saveImage(node);
+    if (!(await this.recover())) return;
+
+    const lagging = others.slice(0, Math.floor(others.length / 2));
+    this.separate(lagging);
+    if (await this.writeWith(node)) {
+      restore();
+      await this.wait(random.between(downMs));
+      node.start();
+      await this.wait(stepMs, () => node.volume?.isRollbackStored === true);
+      this.separate([node, ...lagging]);
+      if (random.chance(0.5)) node.crash('power-loss');
+      node.start();
+      await this.wait(electionMs);
+    }
+    await this.recover();
+  }
+
+  /** The image of a leader ends with entries that are never committed. */
+  private async saveImage(node: SimNode): Promise<() => void> {
+    this.separate([node]);
+    for (let count = 0; count < 20; count++) this.write(node);
+    await this.wait(100);
+    const restore = node.saveImage();
+    await this.wait(stepMs, () => this.cluster.leader() !== undefined);
+    node.start();
+    return restore;
+  }
+
+  /** Commits a write. @returns whether another node knows that this node has stored it */
+  private async writeWith(node: SimNode): Promise<boolean> {
+    const { cluster } = this;
+    const { lastIndex } = cluster.world.oracles.commits;
+    const isSeen = () =>
+      cluster
+        .running()
+        .flatMap(({ core }) => core.acknowledged)
+        .some(({ nodeId, index }) => nodeId === node.id && index > lastIndex);
+    this.write(node);
+    await this.wait(stepMs, isSeen);
+    return isSeen();
+  }
+
+  private write({ process }: SimNode): void {
+    if (process === null) return;
+    const options = { timeoutMs: 2500, forward: true };
+    this.caller.write(process, options, { key: 1, type: 'set', bytes: 0 }, () => undefined);
+  }
+
+  /** Cuts these nodes off from the others, and heals all other links. */
+  private separate(group: readonly SimNode[]): void {
+    const { links } = this.cluster.world;
+    const ids = new Set(group.map(({ id }) => id));
+    links.heal();
+    links.raise({ mode: 'cut', blocks: (from, to) => ids.has(from) !== ids.has(to) });
+  }
+
+  private async recover(): Promise<boolean> {
+    const { links, journal } = this.cluster.world;
+    links.heal();
+    await this.wait(stepMs, () => this.cluster.nodes.every(({ process }) => process !== null));
+    const missing = await this.recovery.run();
+    if (missing !== null) journal.violate(rules.liveness, missing);
+    return journal.violation === null;
+  }
+
+  private async wait(ms: number, isOver = () => false): Promise<void> {
+    const { timeline, journal } = this.cluster.world;
+    await timeline.runUntil(timeline.now + ms, () => journal.violation !== null || isOver());
+  }
+}

@@ -1,0 +1,68 @@
+import { expect, it } from 'vitest';
+import { isVoter, TestCluster, until, untilReady, word } from './test/cluster.js';
+import { KeptWords, TestSnapshots } from './test/snapshots.js';
+
+it('a new member is not ready before it has the snapshot and its vote is committed', async () => {
+  await using cluster = new TestCluster();
+  const withSnapshots = () => ({
+    stateMachine: new KeptWords(),
+    snapshots: new TestSnapshots(),
+    limits: { trailingEntries: 0 },
+  });
+  const { node: leader } = await cluster.open('n1', withSnapshots());
+  await leader.bootstrap();
+  const { index } = await leader.propose(word('x'.repeat(100_000)));
+  await leader.snapshot();
+  const joining = await cluster.open('n2', withSnapshots());
+  const ready = untilReady(joining);
+  await leader.membership.add({ id: 'n2', address: 'n2:1' });
+  const status = await ready;
+  expect(status.appliedIndex).toBeGreaterThan(index);
+  expect([isVoter(status), status.configurationCommitted]).toEqual([true, true]);
+});
+
+it('a permanent learner is ready when it has caught up', async () => {
+  await using cluster = new TestCluster();
+  const [leader] = await cluster.form(1);
+  await leader.node.propose(word('a'));
+  const learner = await cluster.open('n2');
+  await leader.node.membership.add({ id: 'n2', address: 'n2:1', learner: true });
+  expect(isVoter(await untilReady(learner))).toBe(false);
+  expect(learner.words.list).toEqual(['a']);
+});
+
+it('a restarted voter that hears the leader but lacks one committed entry is not ready', async () => {
+  await using cluster = new TestCluster();
+  const [leader, , third] = await cluster.form(3);
+  await untilReady(third!);
+  await third!.node.close();
+  await leader.node.propose(word('a'));
+  const transport = cluster.network.transport('n3:1');
+  const listen = transport.listen.bind(transport);
+  let heartbeats = 0;
+  transport.listen = (handler) =>
+    listen({
+      ...handler,
+      received: (received) => {
+        if (received.message.type !== 'heartbeat') return;
+        heartbeats++;
+        handler.received(received);
+      },
+    });
+  const behind = await cluster.open('n3', { log: third!.log, transport });
+  await until(behind, () => heartbeats > 5);
+  expect(behind.node.unreadiness).toContain('has not caught up');
+  expect(leader.node.status.lagging).toEqual(['n3']);
+});
+
+it('a node that its state machine has stopped is not ready, and names the error', async () => {
+  await using cluster = new TestCluster();
+  const apply = () => {
+    throw new Error('unknown command');
+  };
+  const { node } = await cluster.open('n1', { stateMachine: { apply } });
+  await node.bootstrap();
+  expect(node.unreadiness).toBeNull();
+  await Promise.allSettled([node.propose(word('a')), node.closed]);
+  expect(node.unreadiness).toContain('unknown command');
+});

@@ -1,19 +1,17 @@
 import { z } from 'zod';
 import { ErrorBody } from './error.js';
-import { ConditionFailed, KeyValue, Removed, Written } from './kv.js';
+import { ConditionFailed, FoundValue, KeyValue, Removed, Written } from './kv.js';
+import { Lifetime } from './leases.js';
+import { Fence } from './locks.js';
+import { Counter, maxCounter } from './numbers.js';
 import { wholeNumber } from './parameters.js';
+import { TxnAnswer, TxnRequest } from './txn.js';
 
 export const maxBatchOperations = 1000;
 /** Limits the JSON of a request, and that of the values in an answer. The largest value fits however it is escaped. */
 export const maxBatchBytes = 8 * 1024 * 1024;
 /** The cluster stores this many results for a session, so a batch can have this many writes in each session. */
 export const maxSessionWrites = 128;
-
-const Counter = z
-  .number()
-  .int()
-  .min(1)
-  .max(2 ** 46);
 
 /** The entity tags of a condition: the index of the entry that wrote the key, several of them, or `*` for any. */
 const Tags = z.union([Counter, z.array(Counter).min(1).max(100), z.literal('*')]);
@@ -29,6 +27,8 @@ const appliedOnce = {
   session: z.strictObject({ id: Counter, sequence: Counter }).optional(),
 };
 
+const onWrite = { fence: Fence.optional(), ...appliedOnce };
+
 export const BatchOperation = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('get'), ...onKey }),
   z.strictObject({
@@ -37,21 +37,21 @@ export const BatchOperation = z.discriminatedUnion('type', [
     value: z.string(),
     /** Default `utf8`. */
     encoding: KeyValue.shape.encoding.optional(),
-    ...appliedOnce,
+    ...Lifetime.shape,
+    ...onWrite,
   }),
-  z.strictObject({ type: z.literal('remove'), ...onKey, ...appliedOnce }),
+  z.strictObject({ type: z.literal('remove'), ...onKey, ...onWrite }),
 ]);
 export type BatchOperation = z.infer<typeof BatchOperation>;
+
+export const BatchTxn = TxnRequest.extend({ type: z.literal('txn'), ...appliedOnce });
+export type BatchTxn = z.infer<typeof BatchTxn>;
 
 /** `POST /batch`: independent operations. Each succeeds or fails by itself, in no particular order. */
 export const BatchRequest = z.strictObject({
   operations: z.array(BatchOperation).max(maxBatchOperations),
 });
 export type BatchRequest = z.infer<typeof BatchRequest>;
-
-/** The result of a get. */
-export const FoundValue = KeyValue.omit({ key: true });
-export type FoundValue = z.infer<typeof FoundValue>;
 
 /** An operation that has failed, with the status and the error that it would have got alone. */
 export const BatchFailure = z.object({
@@ -60,7 +60,7 @@ export const BatchFailure = z.object({
 });
 export type BatchFailure = z.infer<typeof BatchFailure>;
 
-export const BatchResult = z.union([FoundValue, Removed, Written, BatchFailure]);
+export const BatchResult = z.union([FoundValue, TxnAnswer, Removed, Written, BatchFailure]);
 export type BatchResult = z.infer<typeof BatchResult>;
 
 /** One result for each operation, in the order of the request. */
@@ -72,5 +72,5 @@ export const SessionOpened = z.object({ id: Counter, ttlMs: z.number().int() });
 export type SessionOpened = z.infer<typeof SessionOpened>;
 
 /** `DELETE /sessions/{id}` */
-export const SessionPath = z.object({ id: wholeNumber(1, 2 ** 46) });
+export const SessionPath = z.object({ id: wholeNumber(1, maxCounter) });
 export type SessionPath = z.infer<typeof SessionPath>;

@@ -33,8 +33,15 @@ export const KeyValue = z.object({
   createdIndex: z.number().int(),
   /** Number of writes since the key was created, that one included. */
   version: z.number().int(),
+  /** The time left, if the key expires by itself or with its lease. */
+  ttlMs: z.number().int().optional(),
+  lease: z.number().int().optional(),
 });
 export type KeyValue = z.infer<typeof KeyValue>;
+
+/** The result of a get. */
+export const FoundValue = KeyValue.omit({ key: true });
+export type FoundValue = z.infer<typeof FoundValue>;
 
 export const KeyList = z.object({
   items: z.array(KeyValue),

@@ -1,4 +1,6 @@
 import type { z } from 'zod';
+import { maxTtlMs, minLeaseTtlMs } from './leases.js';
+import { maxCounter } from './numbers.js';
 import { oneOf, parameters, text, trueOrFalse, wholeNumber } from './parameters.js';
 import { Consistency, maxKeyBytes, nodeIdPattern } from './requests.js';
 
@@ -30,6 +32,8 @@ const reading = {
 
 const key = text().describe(`One key: 1 to ${maxKeyBytes} bytes of UTF-8.`);
 const prefix = text().exactOptional().describe('Selects the keys that begin with this text.');
+
+const counter = wholeNumber(1, maxCounter);
 
 /** Of a route that this node answers by itself. */
 export const NoQuery = parameters(local);
@@ -98,6 +102,65 @@ export type GetQuery = z.infer<typeof GetQuery>;
 /** `/remove` */
 export const RemoveQuery = parameters({ key, value: unusedValue, ...forwarded });
 export type RemoveQuery = z.infer<typeof RemoveQuery>;
+
+/** `POST /leases` */
+export const GrantLeaseQuery = parameters({
+  ttlMs: wholeNumber(minLeaseTtlMs, maxTtlMs).describe('How long it lasts without a renewal.'),
+  ...forwarded,
+});
+export type GrantLeaseQuery = z.infer<typeof GrantLeaseQuery>;
+
+/** `GET /leases` */
+export const LeasesQuery = parameters({
+  after: counter.exactOptional().describe('`next` of the previous page.'),
+  limit: listing.limit,
+  ...reading,
+});
+export type LeasesQuery = z.infer<typeof LeasesQuery>;
+
+const lockRequest = {
+  lease: counter.describe('The request ends with this lease.'),
+  request: wholeNumber(0, maxCounter)
+    .default(0)
+    .describe('Numbers the requests of a lease, from 1. A number that has ended is refused.'),
+  ...forwarded,
+};
+
+/** `POST /locks/{name}` */
+export const AcquireQuery = parameters({
+  waitMs: wholeNumber(0, 24 * 60 * 60 * 1000)
+    .exactOptional()
+    .describe('Answers 409 after this time, but keeps the place. With 0 it takes no place.'),
+  ...lockRequest,
+});
+export type AcquireQuery = z.infer<typeof AcquireQuery>;
+
+/** `DELETE /locks/{name}` */
+export const ReleaseQuery = parameters(lockRequest);
+export type ReleaseQuery = z.infer<typeof ReleaseQuery>;
+
+/** `PUT /locks/{name}` */
+export const LockValueQuery = parameters({
+  token: counter.describe('The fencing token of the holder.'),
+  ...forwarded,
+});
+export type LockValueQuery = z.infer<typeof LockValueQuery>;
+
+/** `DELETE /lock-holders/{name}` */
+export const EvictQuery = parameters({
+  token: counter.exactOptional().describe('Ends only the grant with this fencing token.'),
+  ...forwarded,
+});
+export type EvictQuery = z.infer<typeof EvictQuery>;
+
+/** `GET /locks` */
+export const LocksQuery = parameters({
+  prefix: text().exactOptional().describe('Selects the names that begin with this text.'),
+  after: listing.after,
+  limit: listing.limit,
+  ...reading,
+});
+export type LocksQuery = z.infer<typeof LocksQuery>;
 
 /** `/join` */
 export const JoinQuery = parameters({

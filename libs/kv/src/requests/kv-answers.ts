@@ -1,9 +1,16 @@
 import { isUtf8 } from '../platform.js';
-import type { ConditionFailed, ErrorBody, FoundValue, KeyList } from '@quorate/contract';
+import type {
+  ConditionFailed,
+  ErrorBody,
+  FoundValue,
+  KeyList,
+  LockHolder,
+} from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { etagOf, isExpected, isKnown, type RequestHeaders } from './entity-tags.js';
+import type { Holder } from '../store/changes.js';
 import { MAX_PAGE_BYTES, type Page } from '../store/queries/list-keys.js';
-import { bytesOf } from '../store/stored-bytes.js';
+import { bytesOf, toJson } from '../store/stored-bytes.js';
 import type { StoredValue } from '../store/stored-keys.js';
 
 /** An answer that is not JSON. */
@@ -83,7 +90,10 @@ export function encodeKeyList({ items, more }: Page, maxBytes = MAX_PAGE_BYTES):
 
 /** A value as it is written in JSON. */
 export function foundValue({ value, index, createdIndex, version }: StoredValue): FoundValue {
-  const encoding = typeof value === 'string' || isUtf8(value) ? 'utf8' : 'base64';
-  const text = typeof value === 'string' ? value : bytesOf(value).toString(encoding);
-  return { index, createdIndex, version, value: text, encoding };
+  return { index, createdIndex, version, ...toJson(value) };
+}
+
+/** A holder as it is written in JSON. */
+export function lockHolder(name: string, { token, lease, request, value }: Holder): LockHolder {
+  return { name, token, lease, request, ...toJson(value) };
 }

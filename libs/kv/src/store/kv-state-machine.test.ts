@@ -110,9 +110,12 @@ describe('the store', () => {
       play(earlier);
       const reported = current();
       const end = machine.watch({
-        changed: (key, index, bytes) => {
-          if (bytes === null) expect(reported.delete(key)).toBe(true);
-          else reported.set(key, { index, bytes });
+        applied: (index, changes) => {
+          for (const change of changes) {
+            if (change.type === 'remove') expect(reported.delete(change.key)).toBe(true);
+            if (change.type === 'set')
+              reported.set(change.key, { index, bytes: change.stored.value.length });
+          }
         },
         replaced: () => expect.unreachable('no snapshot came'),
       });
@@ -128,7 +131,7 @@ describe('the store', () => {
     const machine = storeAfter([{ type: 'set', key: 'k', value: text('') }]);
     let replaced = 0;
     machine.watch({
-      changed: () => expect.unreachable('no key changed'),
+      applied: () => expect.unreachable('no key changed'),
       replaced: () => {
         replaced++;
       },

@@ -1,4 +1,5 @@
 import type { Command, Restoration, StateMachine } from '@quorate/raft';
+import type { Change, Holder, StoreWatcher } from './changes.js';
 import { type Condition, decodeCommand } from './kv-command.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { listKeys } from './queries/list-keys.js';
@@ -25,18 +26,12 @@ export interface PrefixCleared {
   readonly more: boolean;
 }
 
-/** Is called synchronously for changes as they are applied. Must be quick and must not throw. */
-export interface KeyWatcher {
-  /** @param bytes size of the value; null if the key was removed */
-  changed(key: string, index: number, bytes: number | null): void;
-  /** A snapshot has replaced all keys. */
-  replaced(): void;
-}
-
 /** The replicated key-value store. Nodes that have applied the same commands have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
   #keys = new StoredKeys();
-  readonly #watchers = new Set<KeyWatcher>();
+  readonly #watchers = new Set<StoreWatcher>();
+  #changes: Change[] = [];
+  readonly #holders = new Map<string, Holder>();
 
   get size(): number {
     return this.#keys.size;
@@ -47,21 +42,33 @@ export class KvStateMachine implements StateMachine<KvResult> {
   }
 
   /** Returns a function that removes the watcher. */
-  watch(watcher: KeyWatcher): () => void {
+  watch(watcher: StoreWatcher): () => void {
     this.#watchers.add(watcher);
     return () => void this.#watchers.delete(watcher);
   }
 
-  apply({ index, data }: Command): KvResult {
+  holderOf(name: string): Holder | null {
+    return this.#holders.get(name) ?? null;
+  }
+
+  apply(command: Command): KvResult {
+    this.#changes = [];
+    const result = this.#perform(command);
+    if (this.#changes.length === 0) return result;
+    for (const watcher of this.#watchers) watcher.applied(command.index, this.#changes);
+    return result;
+  }
+
+  #perform({ index, data }: Command): KvResult {
     const command = decodeCommand(data);
     if (command.type === 'remove-prefix') {
-      return this.#removePrefix(command.prefix, command.limit, index);
+      return this.#removePrefix(command.prefix, command.limit);
     }
     const missed = this.#missed(command.key, command.condition);
     if (missed !== null) return missed;
     return command.type === 'set'
       ? this.#set(command.key, command.value, index)
-      : { existed: this.#remove(command.key, index) };
+      : { existed: this.#remove(command.key) };
   }
 
   /**
@@ -96,24 +103,20 @@ export class KvStateMachine implements StateMachine<KvResult> {
 
   #set(key: string, value: Uint8Array, index: number): KeyChanged {
     // Copied, because the value is a view of a much larger buffer of the log.
-    const existed = this.#keys.write(key, toStored(value), index);
-    this.#notify(key, index, value.length);
-    return { existed };
+    const stored = this.#keys.write(key, toStored(value), index);
+    this.#changes.push({ type: 'set', key, stored });
+    return { existed: stored.version > 1 };
   }
 
-  #remove(key: string, index: number): boolean {
+  #remove(key: string): boolean {
     const existed = this.#keys.delete(key);
-    if (existed) this.#notify(key, index, null);
+    if (existed) this.#changes.push({ type: 'remove', key });
     return existed;
   }
 
-  #removePrefix(prefix: string, limit: number, index: number): PrefixCleared {
+  #removePrefix(prefix: string, limit: number): PrefixCleared {
     const { items, more } = listKeys(this.#keys, { prefix, after: null, limit }, Infinity);
-    for (const { key } of items) this.#remove(key, index);
+    for (const { key } of items) this.#remove(key);
     return { removed: items.length, more };
-  }
-
-  #notify(key: string, index: number, bytes: number | null): void {
-    for (const watcher of this.#watchers) watcher.changed(key, index, bytes);
   }
 }

@@ -1,4 +1,4 @@
-import { isAscii } from '../platform.js';
+import { isAscii, isUtf8 } from '../platform.js';
 
 /** A value in the store. In both types, `length` is the number of bytes. */
 export type StoredBytes = string | Uint8Array;
@@ -18,6 +18,13 @@ export function toStored(bytes: Uint8Array): StoredBytes {
 
 export function bytesOf(stored: StoredBytes): Buffer {
   return typeof stored === 'string' ? Buffer.from(stored, 'latin1') : asBuffer(stored);
+}
+
+/** Text as it is, and other bytes in base64. */
+export function toJson(stored: StoredBytes): { value: string; encoding: 'utf8' | 'base64' } {
+  if (typeof stored === 'string') return { value: stored, encoding: 'utf8' };
+  const encoding = isUtf8(stored) ? 'utf8' : 'base64';
+  return { value: asBuffer(stored).toString(encoding), encoding };
 }
 
 /** Writes the bytes of a value to `buffer` at `offset`. */

@@ -32,8 +32,10 @@ test.prop([fc.array(step, { minLength: 40 })])(
     for (const [index, [action, one]] of steps.entries()) {
       if (action === 'write') {
         const { createdIndex = index, version = 0 } = model.get(one) ?? {};
-        expect(stored.write(one, `v${index}`, index)).toBe(model.has(one));
-        model.set(one, { value: `v${index}`, index, createdIndex, version: version + 1 });
+        const written = stored.write(one, `v${index}`, index);
+        const expected = { value: `v${index}`, index, createdIndex, version: version + 1 };
+        model.set(one, expected);
+        laterChecks.push(() => expect(written).toEqual(expected));
       } else if (action === 'delete') {
         expect(stored.delete(one)).toBe(model.delete(one));
       } else {

@@ -48,22 +48,22 @@ export class StoredKeys extends sortedBTree.default<string, StoredValue> {
     return recent === undefined ? super.get(key) : { ...recent };
   }
 
-  /** Stores the value of the entry at `index`. Returns whether the key existed. */
-  write(key: string, value: StoredBytes, index: number): boolean {
+  /** Stores the value of the entry at `index`. Later writes do not change the result. */
+  write(key: string, value: StoredBytes, index: number): StoredValue {
     const recent = this.#recent.get(key);
     if (recent !== undefined) {
       recent.value = value;
       recent.index = index;
       recent.version++;
-      return true;
+      return { ...recent };
     }
     const before = super.get(key);
     const createdIndex = before?.createdIndex ?? index;
     const stored = { value, index, createdIndex, version: (before?.version ?? 0) + 1 };
     this.set(key, stored);
-    if (before === undefined) return false;
-    if (this.#recent.size < MAX_RECENT_KEYS) this.#recent.set(key, stored);
-    return true;
+    if (before === undefined || this.#recent.size >= MAX_RECENT_KEYS) return stored;
+    this.#recent.set(key, stored);
+    return { ...stored };
   }
 
   override delete(key: string): boolean {

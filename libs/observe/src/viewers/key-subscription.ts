@@ -1,5 +1,5 @@
 import type { KeysChanged } from '@quorate/contract';
-import type { KeyWatcher, KvStateMachine } from '@quorate/kv';
+import type { Change as StoreChange, KvStateMachine, StoreWatcher } from '@quorate/kv';
 
 type Change = NonNullable<KeysChanged['changes']>[number];
 
@@ -9,7 +9,7 @@ const MAX_CHANGES = 100;
 const MIN_INTERVAL_MS = 250;
 
 /** Collects the changes of keys with a prefix for one client, until they are sent. Keeps the latest of each key. */
-export class KeySubscription implements KeyWatcher {
+export class KeySubscription implements StoreWatcher {
   /** null after more than MAX_CHANGES keys have changed. */
   #changes: Map<string, Change> | null = new Map();
   /** Initially true: the first message has no changes, but the index from which changes are reported. */
@@ -28,7 +28,14 @@ export class KeySubscription implements KeyWatcher {
     this.#end();
   }
 
-  changed(key: string, index: number, bytes: number | null): void {
+  applied(index: number, changes: readonly StoreChange[]): void {
+    for (const change of changes) {
+      if (change.type === 'lock') continue;
+      this.#changed(change.key, index, change.type === 'set' ? change.stored.value.length : null);
+    }
+  }
+
+  #changed(key: string, index: number, bytes: number | null): void {
     if (!key.startsWith(this.prefix)) return;
     this.#isDue = true;
     if (this.#changes === null) return;

@@ -1,0 +1,46 @@
+import { z } from 'zod';
+import { Written } from './kv.js';
+import { Counter, maxCounter } from './numbers.js';
+import { wholeNumber } from './parameters.js';
+
+/** One year. */
+export const maxTtlMs = 365 * 24 * 60 * 60 * 1000;
+/** A shorter lease could not be renewed across an election. */
+export const minLeaseTtlMs = 1000;
+export const maxLeases = 100_000;
+/** One log entry removes all keys of a lease, and must not block a node for long. */
+export const maxLeaseKeys = 1000;
+
+/** When a written key ends. Give at most one of the two. */
+export const Lifetime = z.object({
+  ttlMs: z.int().min(1).max(maxTtlMs).optional(),
+  lease: Counter.optional(),
+});
+export type Lifetime = z.infer<typeof Lifetime>;
+
+/** Answer of `POST /leases` and of a renewal. The lease lasts at least `ttlMs` from when the request was sent. */
+export const LeaseGranted = Written.extend({ id: Counter, ttlMs: z.int() });
+export type LeaseGranted = z.infer<typeof LeaseGranted>;
+
+export const LeaseSummary = z.object({
+  id: Counter,
+  /** What each renewal grants. */
+  ttlMs: z.int(),
+  remainingMs: z.int(),
+});
+export type LeaseSummary = z.infer<typeof LeaseSummary>;
+
+/** `GET /leases`, oldest first. */
+export const LeaseList = z.object({ items: z.array(LeaseSummary), next: Counter.nullable() });
+export type LeaseList = z.infer<typeof LeaseList>;
+
+/** `GET /leases/{id}` */
+export const LeaseDetails = LeaseSummary.extend({
+  keys: z.array(z.string()),
+  /** The locks that it holds or waits for. */
+  locks: z.array(z.string()),
+});
+export type LeaseDetails = z.infer<typeof LeaseDetails>;
+
+export const LeasePath = z.object({ id: wholeNumber(1, maxCounter) });
+export type LeasePath = z.infer<typeof LeasePath>;

@@ -1,0 +1,36 @@
+import { z } from 'zod';
+import { KeyValue } from './kv.js';
+import { Counter } from './numbers.js';
+
+export const maxLockValueBytes = 4096;
+/** Of one lock. */
+export const maxLockWaiters = 1000;
+/** Locks that one lease holds or waits for. */
+export const maxLeaseLocks = 1000;
+/** Holders and waiters of all locks together. */
+export const maxLockRequests = 100_000;
+
+/** True while the grant with this token holds the lock. */
+export const Fence = z.strictObject({ lock: z.string(), token: Counter });
+export type Fence = z.infer<typeof Fence>;
+
+/** Answer of `POST /locks/{name}`. */
+export const LockHolder = z.object({
+  name: z.string(),
+  /** The fencing token: the index of the entry that granted the lock. */
+  token: Counter,
+  lease: Counter,
+  /** 0 if the request had no number. */
+  request: z.int(),
+  value: z.string(),
+  encoding: KeyValue.shape.encoding,
+});
+export type LockHolder = z.infer<typeof LockHolder>;
+
+/** `GET /locks/{name}` */
+export const Lock = LockHolder.extend({ waiters: z.int() });
+export type Lock = z.infer<typeof Lock>;
+
+/** `GET /locks`: the held locks, in the order of their names. */
+export const LockList = z.object({ items: z.array(Lock), next: z.string().nullable() });
+export type LockList = z.infer<typeof LockList>;

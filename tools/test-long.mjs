@@ -11,7 +11,7 @@ const parts = {
   '@quorate/raft-sim': 25,
   '@quorate/raft': 2,
   '@quorate/kv': 1,
-  '@quorate/node': 1,
+  '@quorate/node': 2,
   '@quorate/dashboard': 1,
   '@quorate/cli': 2,
   '@quorate/e2e': 15,

@@ -7,6 +7,8 @@ import { includes, type Role, roles } from '../src/access/roles.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
+import { operationsIn } from './operations.js';
+import { rawRequest } from './raw-request.js';
 import { until } from './until.js';
 
 const as = (token: string) => ({ authorization: `Bearer ${token}` });
@@ -108,6 +110,19 @@ describe('every route', () => {
       const refusal = await failure(toRoute(route, method, as(`${role}-token`)), 403);
       expect(refusal).toMatchObject({ code: `needs-${needed}`, outcome: 'not-applied' });
     }
+  });
+
+  it('has the same role in the OpenAPI document, and only the docs are open to anyone besides', async () => {
+    const operations = operationsIn(await success(node.fetch('/openapi.json', { headers: {} })));
+    for (const { method, route, 'x-role': role } of operations) {
+      const listed = neededRoles[route.replace('{key}', '*').replace('{id}', ':id')]?.[method];
+      expect(role, `${method} ${route}`).toBe(/^\/(docs|openapi)/.test(route) ? 'anyone' : listed);
+    }
+  });
+
+  it('refuses a stranger before it reads the body', async () => {
+    const headers = { 'content-length': '1000000', connection: 'close' };
+    await failure(rawRequest(node.url, '/kv/a', { method: 'PUT', headers }), 401);
   });
 
   it('answers a wrong token with the way to send a right one', async () => {

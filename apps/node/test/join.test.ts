@@ -1,7 +1,8 @@
 import { createServer } from 'node:net';
 import { once } from 'node:events';
 import type { Written } from '@quorate/contract';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { RaftService } from '@quorate/nest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tools/lib/free-ports.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -175,4 +176,19 @@ describe('a node of another cluster', () => {
     });
     expect(status.clusterId).toBe(clusterId);
   });
+});
+
+it('a failed /join that has founded a cluster does not claim that nothing was changed', async () => {
+  await using blank = await Cluster.prepare(HostedNode, 2);
+  const [n1, n2] = blank.nodes as [HostedNode, HostedNode];
+  await Promise.all([n1.start(), n2.start()]);
+  // The new member ends between the two steps of the request.
+  vi.spyOn(RaftService.prototype, 'bootstrapIfBlank').mockImplementationOnce(async () => {
+    await Promise.all([success(n1.fetch('/bootstrap', { method: 'POST' })), n2.stop()]);
+  });
+  const { outcome, message } = await failure(join(n1, 'n2', String(n2.raftPort)), 422);
+  expect([outcome, message]).toEqual([
+    'unknown',
+    expect.stringContaining('n1 has founded a cluster'),
+  ]);
 });

@@ -75,6 +75,22 @@ describe('a read with If-None-Match', () => {
   });
 });
 
+it.each(['/kv/expected', '/kv?key=expected', '/get?key=expected'])(
+  'GET %s with If-Match returns only the value with that tag',
+  async (path) => {
+    const get = (tag: string) => follower.fetch(path, { headers: { 'if-match': tag } });
+    const { index } = await written('/kv/expected', '1');
+    for (const tag of [`"${index}"`, `"other", "${index}"`, '*']) {
+      expect(await (await get(tag)).text()).toBe('1');
+    }
+    for (const tag of [`"${index - 1}"`, `W/"${index}"`]) {
+      expect(await missed(get(tag))).toBe(index);
+    }
+    await success(remove('/kv/expected'));
+    await failure(get(`"${index}"`), 404, 'key-not-found');
+  },
+);
+
 describe('a write with a condition', () => {
   it('If-Match: "index" requires that this entry last wrote the key', async () => {
     const first = await written('/kv/matched', '1');

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import type { IncomingMessage } from 'node:http';
+import { createConnection } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -73,6 +74,24 @@ describe('TLS between nodes', () => {
     await expect(
       node.start({ ...tlsOf('n1'), RAFT_TLS_KEY_FILE: tlsOf('n2').RAFT_TLS_KEY_FILE }),
     ).rejects.toThrow('the TLS certificates are invalid');
+  });
+});
+
+it('HTTPS answers a client that closes its sending side, and ends a connection that closes before its handshake', async () => {
+  await using cluster = await Cluster.prepare(HostedNode, 1);
+  const [node] = cluster.nodes as [HostedNode];
+  await node.start({
+    QUORATE_TLS_CERT_FILE: tlsOf('n1').RAFT_TLS_CERT_FILE,
+    QUORATE_TLS_KEY_FILE: tlsOf('n1').RAFT_TLS_KEY_FILE,
+  });
+  const address = { port: node.httpPort, host: '127.0.0.1' };
+  const socket = connect({ ...address, rejectUnauthorized: false });
+  await once(socket, 'secureConnect');
+  socket.end('POST /bootstrap HTTP/1.1\r\nhost: localhost\r\n\r\n');
+  expect(await text(socket)).toMatch(/^HTTP\/1\.1 200 /);
+  // As the health check of a load balancer does. The time limit of a handshake is two minutes.
+  await once(createConnection(address).end().resume(), 'close', {
+    signal: AbortSignal.timeout(30_000),
   });
 });
 

@@ -1,7 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { MembershipService } from '@quorate/admin';
 import type { JoinQuery, MemberChange, Written } from '@quorate/contract';
-import { badRequest } from '@quorate/http';
+import { badRequest, HttpError } from '@quorate/http';
+import { raftHttpError } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
 import { addressOf, isHost } from '../config/address.js';
@@ -29,6 +30,14 @@ export class JoinService {
       if (!(error instanceof RaftError && error.code === 'not-bootstrapped')) throw error;
     }
     await this.raft.bootstrapIfBlank();
-    return this.membership.change({ changes }, query);
+    try {
+      return await this.membership.change({ changes }, query);
+    } catch (cause) {
+      if (!(cause instanceof RaftError)) throw cause;
+      // A part of the request is applied, whatever the outcome of the rest.
+      const { status, body } = raftHttpError(cause);
+      const message = `${this.config.id} has founded a cluster. The next step, adding ${id}, has failed: ${body.message}`;
+      throw new HttpError(status, { ...body, message, outcome: 'unknown' }, { cause });
+    }
   }
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { METHODS } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
+import { text as allOf } from 'node:stream/consumers';
 import { setImmediate as turn } from 'node:timers/promises';
 import { OriginGuard } from '@quorate/http';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
@@ -15,7 +16,13 @@ const guard = new OriginGuard({ hosts: [], origins: [] });
 const server = createAdapter(guard).getInstance<FastifyInstance>();
 const echoed = vi.fn((body: unknown) => String(body));
 const withBody = { config: { takesBody: true } };
-const echo = async (request: FastifyRequest) => echoed(await readBody(request));
+
+/** Answers some turns later, like a write. */
+async function echo(request: FastifyRequest): Promise<string> {
+  const answer = echoed(await readBody(request));
+  for (let turns = 0; turns < 3; turns++) await turn();
+  return answer;
+}
 
 beforeAll(async () => {
   server.put('/echo', withBody, echo);
@@ -23,7 +30,7 @@ beforeAll(async () => {
   await server.listen({ port: 0, host: '127.0.0.1' });
 });
 
-beforeEach(() => echoed.mockClear());
+beforeEach(() => void echoed.mockClear());
 
 afterAll(() => server.close());
 
@@ -110,6 +117,44 @@ it('a request is handled only after the client has read the answers to the previ
   expect(handler.mock.calls.map(([{ url }]) => url)).toEqual(['/1', '/2', '/3']);
 });
 
+it.each([
+  [100, 3000],
+  [60_000, 100],
+])(
+  'pipelined requests of %i bytes are not read faster than they are answered',
+  async (bytes, count) => {
+    const accepted = once(server.server, 'connection') as Promise<[Socket]>;
+    const socket = connectTo();
+    const [incoming] = await accepted;
+    const request = put('x'.repeat(bytes));
+    let mostAhead = 0;
+    onTestFinished(() => void echoed.mockReset());
+    echoed.mockImplementation(() => {
+      mostAhead = Math.max(
+        mostAhead,
+        incoming.bytesRead - echoed.mock.calls.length * request.length,
+      );
+      return '';
+    });
+    socket.end(request.repeat(count));
+    expect((await allOf(socket)).match(/HTTP\/1\.1 200 /g)).toHaveLength(count);
+    expect(mostAhead).toBeLessThan(200_000);
+  },
+);
+
+it('a client that closes its sending side gets its answer', async () => {
+  expect(await allOf(connectTo().end(put('last words')))).toMatch(/^HTTP\/1\.1 200 .*last words$/s);
+});
+
+it.each([
+  ['is not HTTP', 'nonsense\r\n\r\n'],
+  ['is incomplete', put('three').slice(0, -1)],
+])('applied requests get their own answers, although the next one %s', async (_, broken) => {
+  const answers = await allOf(connectTo().end(put('one') + put('two') + broken));
+  expect(answers.match(/(?<=HTTP\/1\.1 )\d+/g)).toEqual(['200', '200', '400']);
+  expect(echoed).toHaveBeenCalledTimes(2);
+});
+
 describe('a connection', () => {
   let impatient: FastifyInstance;
 
@@ -120,6 +165,8 @@ describe('a connection', () => {
       keepAliveSeconds: 72,
     }).getInstance<FastifyInstance>();
     impatient.get('/large', () => Buffer.alloc(64 * 1024 * 1024));
+    impatient.put('/echo', withBody, echo);
+    impatient.delete('/echo', () => echoed(''));
     await impatient.listen({ port: 0, host: '127.0.0.1' });
   });
 
@@ -132,6 +179,23 @@ describe('a connection', () => {
     expect(answer).toMatch(/^HTTP\/1\.1 408 /);
     expect(answer).toContain('"code":"request-timeout"');
     await once(socket, 'close');
+  });
+
+  it.each([
+    ['PUT', 'body', -2],
+    ['DELETE', 'body', -2],
+    ['DELETE', 'header', 30],
+  ])('never applies a %s whose %s is completed after its answer 408', async (method, _, cut) => {
+    const accepted = once(impatient.server, 'connection') as Promise<[Socket]>;
+    const socket = connectTo(impatient);
+    socket.allowHalfOpen = true;
+    const request = put('late').replace('PUT', method);
+    socket.write(request.slice(0, cut));
+    const [incoming] = await accepted;
+    expect(String(await once(socket, 'data'))).toContain('"outcome":"not-applied"');
+    socket.end(request.slice(cut));
+    await once(incoming, 'close');
+    expect(echoed).not.toHaveBeenCalled();
   });
 
   it('is closed when its client does not read the answer', async () => {

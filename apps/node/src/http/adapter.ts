@@ -1,5 +1,6 @@
 import type { Server } from 'node:http';
 import type { Server as HttpsServer } from 'node:https';
+import type { Socket } from 'node:net';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { type OriginGuard, parseQuery, toHttpError, WebRequest } from '@quorate/http';
 import type { FastifyHttpOptions, FastifyInstance } from 'fastify';
@@ -47,9 +48,7 @@ export function createAdapter(
     connectionsCheckingInterval: Math.min(limits.requestMs, MAX_CHECK_INTERVAL_MS),
   };
   const options: FastifyHttpOptions<Server> = {
-    ...(certificate === null
-      ? { http }
-      : { https: { ...http, ...certificate.pem, allowHalfOpen: true } }),
+    ...(certificate === null ? { http } : { https: { ...http, ...certificate.pem } }),
     keepAliveTimeout: limits.keepAliveSeconds * 1000,
     requestTimeout: limits.requestMs,
     connectionTimeout: limits.silenceMs,
@@ -64,6 +63,8 @@ export function createAdapter(
   const server = adapter.getInstance();
   // Otherwise Node.js drops the answer to a client that has closed its sending side, as `nc` does.
   Object.assign(server.server, { httpAllowHalfOpen: true });
+  // Not before the handshake of TLS, or each health check that only connects would leave a socket open.
+  server.server.on('secureConnection', (socket: Socket) => (socket.allowHalfOpen = true));
   certificate?.onRenewal((pem) => (server.server as HttpsServer).setSecureContext(pem));
   const arrivals = new AcceptFirst(server.server);
   server.addHook('onRequest', (request, reply, done) => {

@@ -66,7 +66,7 @@ export class Connection {
     };
     const last = this.#unsent.findLast(({ req }) => req.complete);
     if (last === undefined) end();
-    else last.once('finish', end);
+    else last.prependOnceListener('finish', end);
   }
 
   readonly #forgetOldest = (): void => void this.#unsent.shift();

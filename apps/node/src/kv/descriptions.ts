@@ -1,14 +1,23 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiHeaders, ApiResponse, getSchemaPath } from '@nestjs/swagger';
+import { KeyCount, KeyList, KeySearch, KeyTree } from '@quorate/contract';
 import { ApiErrors, clusterErrors } from '../http/api-errors.js';
 import { describeHeaders } from '../http/endpoint.js';
 
 // What the routes of keys have in common in the OpenAPI document.
 
+const tag = '(W/)?"[0-9]+"';
+const tags = { type: 'string', pattern: `^(\\*|${tag}( *, *${tag})*)$` };
+
 const conditions = [
-  { name: 'If-Match', description: 'The key must have one of these ETags. `*`: it must exist.' },
+  {
+    name: 'If-Match',
+    schema: tags,
+    description: 'The key must have one of these ETags. `*`: it must exist.',
+  },
   {
     name: 'If-None-Match',
+    schema: tags,
     description: 'The key must have none of these ETags. `*`: it must not exist.',
   },
 ];
@@ -29,11 +38,13 @@ export function ApiWrite(): MethodDecorator {
       ...conditions,
       {
         name: 'Idempotency-Key',
-        description: '1 to 255 bytes. A write that is repeated with it happens once.',
+        schema: { type: 'string', minLength: 1, maxLength: 255 },
+        description: 'A write that is repeated with it happens once.',
       },
       {
         name: 'Quorate-Trace',
-        description: "1 to 64 characters: the name of the write in the dashboard's trace.",
+        schema: { type: 'string', minLength: 1, maxLength: 64 },
+        description: "The name of the write in the dashboard's trace.",
       },
     ]),
     ApiErrors(412, 413, 422, ...clusterErrors),
@@ -58,6 +69,8 @@ export const storedValue = ApiResponse({
   }),
 });
 
+export const listings = { KeyList, KeyTree, KeySearch, KeyCount };
+
 export const keysOrValue = ApiResponse({
   status: 200,
   description:
@@ -65,9 +78,7 @@ export const keysOrValue = ApiResponse({
   content: {
     'application/json': {
       schema: {
-        anyOf: ['KeyList', 'KeyTree', 'KeySearch', 'KeyCount'].map((name) => ({
-          $ref: getSchemaPath(name),
-        })),
+        anyOf: Object.keys(listings).map((name) => ({ $ref: getSchemaPath(name) })),
       },
     },
     ...valueContent,

@@ -7,7 +7,7 @@ import { mediaType, readBody, unsupportedType } from '../http/bodies/raw-body.js
 
 /** Describes the body that `@Value()` reads. */
 export const valueBody = applyDecorators(
-  ApiConsumes('application/octet-stream', 'text/plain'),
+  ApiConsumes('application/octet-stream'),
   ApiBody({
     description: 'The value: up to 1 MiB, stored as it is sent.',
     required: false,

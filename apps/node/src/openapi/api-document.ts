@@ -1,5 +1,7 @@
 import { type INestApplication, Injectable } from '@nestjs/common';
 import { DocumentBuilder, type OpenAPIObject, SwaggerModule } from '@nestjs/swagger';
+import { z } from 'zod';
+import { listings } from '../kv/descriptions.js';
 import { readVersion } from '../version.js';
 import { convertSchema } from './convert-schema.js';
 
@@ -33,9 +35,11 @@ function createDocument(app: INestApplication): OpenAPIObject {
     .addTag('keys')
     .addTag('short forms', 'They also take their parameters in a form or in JSON.')
     .build();
+  // An answer with several content types can only refer to its schemas, so they are added here.
+  head.components = { ...head.components, schemas: convertSchema(z.object(listings)).components };
   const document = SwaggerModule.createDocument(app, head, {
     operationIdFactory: (_controller, method) => method,
-    standardSchemaConverter: convertSchema,
+    standardSchemaConverter: (schema) => convertSchema(schema as z.ZodType),
   });
   // The router's wildcard cannot have a name.
   const named = JSON.stringify(document)

@@ -1,21 +1,35 @@
-import type { StandardSchemaConverter } from '@nestjs/swagger';
+import type { SchemaObject } from '@nestjs/swagger';
 import * as contract from '@quorate/contract';
 import { z } from 'zod';
 
 // Objects get the names under which the contract exports them, and so do the types of generated clients. The fields of
-// a query become parameters, so a query needs no name.
+// a query or path become parameters, so these need no name.
 for (const [id, schema] of Object.entries(contract)) {
-  if (schema instanceof z.ZodObject && !id.endsWith('Query')) {
+  if (schema instanceof z.ZodObject && !/(Query|Path)$/.test(id)) {
     z.globalRegistry.add(schema, { ...schema.meta(), id });
   }
 }
 
 /** Describes answers like inputs, which allow further fields: a later version of a node can add some. */
-export const convertSchema: StandardSchemaConverter = (schema) => {
-  if (!(schema instanceof z.ZodType)) return undefined;
-  const { definitions = {}, ...converted } = z.toJSONSchema(schema, {
-    target: 'openapi-3.0',
-    io: 'input',
-  });
-  return { schema: converted, components: definitions as Record<string, object> };
-};
+export function convertSchema(schema: z.ZodType): {
+  schema: SchemaObject;
+  components: Record<string, SchemaObject>;
+} {
+  const json = JSON.stringify(
+    z.toJSONSchema(schema, { target: 'openapi-3.0', io: 'input' }),
+    withNullInEnum,
+  );
+  const { definitions = {}, ...converted } = JSON.parse(
+    json.replaceAll('#/definitions/', '#/components/schemas/'),
+  ) as SchemaObject & { definitions?: Record<string, SchemaObject> };
+  return { schema: converted, components: definitions };
+}
+
+/** In OpenAPI 3.0, `nullable` alone does not allow null for an enum. */
+function withNullInEnum(
+  _name: string,
+  value: { nullable?: boolean; enum?: unknown[] } | null | undefined,
+): unknown {
+  if (value?.nullable !== true || value.enum === undefined) return value;
+  return { ...value, enum: [...new Set([...value.enum, null])] };
+}

@@ -28,7 +28,8 @@ export function json(value: unknown, status = 200): ClusterAnswer {
   return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(value) };
 }
 
-function checked<T>(given: unknown, schema: z.ZodType<T>): T {
+/** @throws HttpError 400 */
+export function checked<T>(given: unknown, schema: z.ZodType<T>): T {
   const result = schema.safeParse(given);
   if (result.success) return result.data;
   throw invalidRequest(result.error.issues);

@@ -1,4 +1,5 @@
 import {
+  BatchRequest,
   FaultRequest,
   KeysQuery,
   LogQuery,
@@ -8,20 +9,21 @@ import {
   ProbeRequest,
   ReadQuery,
   RemoveKeysQuery,
+  SessionPath,
   SnapshotTaken,
   TransferQuery,
   WriteKeyQuery,
   WriteQuery,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
-import { encodeKeyList, valueAnswer, writeOptions } from '@quorate/kv';
+import { batchAnswer, encodeKeyList, valueAnswer, writeOptions } from '@quorate/kv';
 import { logPage } from '@quorate/observe';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
-import { bytesIn, json, jsonIn, queryIn } from './messages.js';
+import { bytesIn, checked, json, jsonIn, queryIn } from './messages.js';
 import type { RunningNode } from './running-node.js';
 
 /** The paths that end with a key or an id. */
-const pathWithName = /^(\/(?:kv|faults)\/)(.*)/;
+const pathWithName = /^(\/(?:kv|sessions|faults)\/)(.*)/;
 
 /** Passes the requests of a dashboard to the services of a node, in place of its controllers. */
 export class NodeRequests {
@@ -30,7 +32,7 @@ export class NodeRequests {
 
   /** @throws the errors of the library, and HttpError */
   async answer(node: RunningNode, request: ClusterRequest): Promise<ClusterAnswer> {
-    const { kv, membership, leadership, faults, raft } = node;
+    const { kv, batches, membership, leadership, faults, raft } = node;
     const { method, headers } = request;
     const [path = ''] = request.path.split('?', 1);
     const [, route = path, encoded = ''] = pathWithName.exec(path) ?? [];
@@ -60,6 +62,24 @@ export class NodeRequests {
         const query = queryIn(request, RemoveKeysQuery);
         return json(await kv.removeSelected(query, writeOptions(query, headers)));
       }
+      case 'POST /batch': {
+        const { operations } = jsonIn(request, BatchRequest);
+        // There are no tokens, so every client may write.
+        const outcomes = await batches.run(
+          operations,
+          queryIn(request, ReadQuery),
+          () => undefined,
+        );
+        return json(batchAnswer(outcomes));
+      }
+      case 'POST /sessions':
+        return json(await batches.openSession(queryIn(request, WriteQuery)));
+      case 'DELETE /sessions/':
+        await batches.closeSession(
+          checked({ id: name }, SessionPath).id,
+          queryIn(request, WriteQuery),
+        );
+        return { status: 204, headers: {}, body: null };
       case 'HEAD /health/live':
       case 'GET /health/live':
         return json({ status: 'ok' });

@@ -1,5 +1,5 @@
 import { FaultsService, LeadershipService, MembershipService } from '@quorate/admin';
-import { KvService, type KvResult, KvStateMachine } from '@quorate/kv';
+import { BatchService, KvService, type KvResult, KvStateMachine } from '@quorate/kv';
 import { nodeStatus, TraceService } from '@quorate/observe';
 import { type Clock, faultyTransport, type InitialMember, RaftNode } from '@quorate/raft';
 import {
@@ -48,6 +48,7 @@ export interface NodeParts {
 export interface RunningNode extends WatchedNode {
   readonly raft: RaftNode<KvResult>;
   readonly kv: KvService;
+  readonly batches: BatchService;
   readonly membership: MembershipService;
   readonly leadership: LeadershipService;
   readonly faults: FaultsService;
@@ -94,6 +95,7 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     store,
     kv,
     trace,
+    batches: new BatchService({ node: raft }, kv),
     membership: new MembershipService({ node: raft }),
     leadership: new LeadershipService({ node: raft }, status),
     faults: new FaultsService(id, faults),

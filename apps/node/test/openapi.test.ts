@@ -1,0 +1,121 @@
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import type { OpenAPIObject } from '@nestjs/swagger';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { NeedsRole } from '../src/access/roles.js';
+import { createApp } from '../src/app.js';
+import { ClusterController } from '../src/cluster/cluster.controller.js';
+import { readConfig } from '../src/config/config.js';
+import { Log } from '../src/log/log.js';
+import { Cluster } from './cluster.js';
+import { HostedNode } from './hosted-node.js';
+import { failure, success } from './http-assertions.js';
+import { NodeProcess } from './node-process.js';
+import { type Operation, operationsIn } from './operations.js';
+import { until } from './until.js';
+
+let cluster: Cluster<NodeProcess>;
+/** The built program. */
+let node: NodeProcess;
+let document: OpenAPIObject;
+let operations: Operation[];
+
+beforeAll(async () => {
+  cluster = await Cluster.start(NodeProcess, 1);
+  node = cluster.nodes[0]!;
+  document = await success(node.fetch('/openapi.json'));
+  operations = operationsIn(document);
+});
+
+afterAll(() => cluster[Symbol.asyncDispose]());
+
+/** Starts a node whose application the test has changed. */
+async function changedNode(change: (app: NestFastifyApplication) => void): Promise<HostedNode> {
+  const place = await Cluster.prepare(HostedNode, 1);
+  onTestFinished(() => place[Symbol.asyncDispose]());
+  const changed = place.nodes[0]!;
+  const config = readConfig(changed.environment(), false);
+  const log = new Log({ ...config.log, node: config.id, write: () => null });
+  const app = await createApp(config, log, new AbortController().signal);
+  onTestFinished(() => app.close());
+  change(app);
+  await app.listen(config.http.port, config.http.host);
+  return changed;
+}
+
+it('a global guard that denies everything refuses every route', async () => {
+  const closed = await changedNode((app) => app.useGlobalGuards({ canActivate: () => false }));
+  expect(operations).toContainEqual(expect.objectContaining({ method: 'PUT', route: '/kv/{key}' }));
+  const others = [
+    { method: 'GET', path: '/nowhere' },
+    { method: 'HEAD', path: '/kv/a' },
+  ];
+  for (const { method, path } of [...operations, ...others]) {
+    expect((await closed.fetch(path, { method })).status, `${method} ${path}`).toBe(403);
+  }
+});
+
+it('the server has no route that is missing in the document', async () => {
+  const served: string[] = [];
+  await changedNode((app) => {
+    app
+      .getHttpAdapter()
+      .getInstance()
+      .addHook('onRoute', ({ method, url }) => {
+        if (method !== 'HEAD' && url !== '/*') {
+          served.push(`${String(method)} ${url.replace(/\*|:\w+/, '9')}`);
+        }
+      });
+  });
+  expect(served.toSorted()).toEqual(
+    operations.map(({ method, path }) => `${method} ${path}`).toSorted(),
+  );
+});
+
+it('a route without a role is refused, also on a node without tokens', async () => {
+  const handler = Reflect.get(ClusterController.prototype, 'getVersion');
+  const role: unknown = Reflect.getMetadata(NeedsRole.KEY, handler);
+  onTestFinished(() => Reflect.defineMetadata(NeedsRole.KEY, role, handler));
+  const forgetful = await changedNode(() => Reflect.deleteMetadata(NeedsRole.KEY, handler));
+  expect((await failure(forgetful.fetch('/version'), 403)).message).toContain('no role');
+});
+
+it('every route checks its parameters against a schema that refuses unknown ones', () => {
+  // Each such schema has the parameter `_`.
+  const unchecked = operations.filter(
+    ({ parameters }) => !parameters.some(({ name }) => name === '_'),
+  );
+  expect(unchecked).toEqual([]);
+});
+
+it('each operation has its own id, and each reference has its schema', () => {
+  expect(new Set(operations.map(({ operationId }) => operationId)).size).toBe(operations.length);
+  const references = [
+    ...JSON.stringify(document).matchAll(/"\$ref":"#\/components\/schemas\/(\w+)"/g),
+  ];
+  expect(new Set(references.map(([, name]) => name))).toEqual(
+    new Set(Object.keys(document.components!.schemas!)),
+  );
+});
+
+it('the page /docs gets its script and style from the node', async () => {
+  const page = await (await node.fetch('/docs')).text();
+  const files = [...page.matchAll(/(?:src|href)="(?!data:)([^"]+)"/g)].map(([, file]) => file);
+  expect(files).toHaveLength(2);
+  for (const file of files) {
+    const answer = await node.fetch(`/${file}`);
+    expect(answer.status).toBe(200);
+    expect((await answer.text()).length).toBeGreaterThan(100_000);
+  }
+});
+
+it('the example in docs/stream.md prints the events of a node', async () => {
+  const page = readFileSync(new URL('../../../docs/stream.md', import.meta.url), 'utf8');
+  const example = /```js\n(.*?)```/s.exec(page)![1]!.replace('http://localhost:8000', node.url);
+  const child = spawn(process.execPath, ['--input-type=module', '--eval', example]);
+  onTestFinished(() => void child.kill());
+  let output = '';
+  child.stdout.on('data', (piece) => (output += String(piece)));
+  await until('it prints the election', () => output.includes('election won') || null);
+});

@@ -99,8 +99,10 @@ export type { SessionEvent, SessionsStatus } from './node/sessions/session-event
 export type { Reconfiguration } from './node/settings.js';
 export type { ExportOptions } from './node/snapshots/own-snapshots.js';
 export type { RestoredVolume, RestoreOptions } from './node/snapshots/restore-volume.js';
-export type { Command, Restoration, StateMachine } from './node/state-machine.js';
+export type { Command, LogPlace, Restoration, StateMachine } from './node/state-machine.js';
 export type { PeerConnection, RaftStatus } from './node/status.js';
+export type { Features, FeaturesStatus } from './node/features/features.js';
+export { Deadlines } from './node/time/deadlines.js';
 export type { LaterEvents } from './node/watching/event-ring.js';
 export { type HistogramData, quantile } from './node/watching/histogram.js';
 export type { LoggedEntry, LogRun, LogView } from './node/log-view.js';

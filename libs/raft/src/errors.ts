@@ -35,7 +35,7 @@ export type RaftErrorCode =
   | 'session-expired'
   | 'session-sequence'
   | 'key-reused'
-  /** Deprecated: the library no longer reports it. */
+  /** The program of a member, or of a node that is to be added, lacks a feature. */
   | 'older-member'
   | 'deadline'
   | 'stale'

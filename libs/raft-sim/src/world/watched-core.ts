@@ -31,6 +31,10 @@ export class WatchedCore implements Core {
     return this.core.leader;
   }
 
+  get term(): number {
+    return this.core.term;
+  }
+
   get storageFault(): StorageFault | null {
     return this.core.storageFault;
   }

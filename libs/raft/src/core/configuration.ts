@@ -28,6 +28,10 @@ export interface Configuration {
    * both. Otherwise null.
    */
   readonly outgoing: readonly Member[] | null;
+  /** The features that are switched on: see `StateMachine.features`. Missing if there are none. */
+  readonly features?: readonly string[];
+  /** The first entry of a cluster that was restored or recovered. Missing if an older version did that. */
+  readonly replacedAt?: LogIndex;
   /** Present if the cluster began with the data of a backup. */
   readonly restored?: {
     /** The id of the snapshot in the backup. */
@@ -70,6 +74,8 @@ export interface ChangeRequest {
   readonly changes: readonly MembershipChange[];
   /** Apply the changes only if the configuration still has this index; null for any configuration. */
   readonly expectedIndex: LogIndex | null;
+  /** Features to switch on. Only the leader itself requests this, so it is never sent. */
+  readonly features?: readonly string[];
 }
 
 export const noConfiguration: PlacedConfiguration = { index: 0, members: [], outgoing: null };
@@ -96,17 +102,30 @@ export function isVoter({ members, outgoing }: Configuration, id: NodeId): boole
   return members.some(isWanted) || outgoing?.some(isWanted) === true;
 }
 
+/** Adds features to a configuration. Returns the same object if it has all of them. */
+export function withFeatures<C extends Configuration>(
+  configuration: C,
+  added: readonly string[] = [],
+): C {
+  const { features: before = [] } = configuration;
+  const features = [...new Set([...before, ...added])];
+  return features.length === before.length ? configuration : { ...configuration, features };
+}
+
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
 /**
  * Encodes a configuration as the data of a log entry, without the index. `outgoing` is left out when it is null, so that
  * versions without joint consensus can read the entry.
+ *
+ * A configuration with features is nested in `upgraded`, so that versions that know no features cannot read it. They then
+ * neither append the entry nor open a log that has it, and so never reach a command that they would misread.
  */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
-  const { outgoing } = configuration;
+  const { outgoing, features } = configuration;
   const content = { ...configuration, index: undefined, outgoing: outgoing ?? undefined };
-  return encoder.encode(JSON.stringify(content));
+  return encoder.encode(JSON.stringify(features === undefined ? content : { upgraded: content }));
 }
 
 /**
@@ -114,10 +133,11 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
  * @throws SyntaxError when the data is not a configuration.
  */
 export function decodeConfiguration(data: Uint8Array): Configuration {
-  const value = parse(data);
+  const parsed = parse(data);
+  const value = isRecord(parsed) && 'upgraded' in parsed ? parsed.upgraded : parsed;
   if (!isRecord(value)) throw new SyntaxError('not a configuration');
-  const { members, outgoing = null } = value;
-  if (!isMembers(members) || (outgoing !== null && !isMembers(outgoing))) {
+  const { members, outgoing = null, features = [] } = value;
+  if (!isMembers(members) || (outgoing !== null && !isMembers(outgoing)) || !isNames(features)) {
     throw new SyntaxError('not a configuration');
   }
   return { ...value, members, outgoing };
@@ -151,6 +171,10 @@ function isMember(value: unknown): value is Member {
     isRecord(value.attributes) &&
     Object.values(value.attributes).every((attribute) => typeof attribute === 'string')
   );
+}
+
+function isNames(value: unknown): boolean {
+  return Array.isArray(value) && value.every((name) => typeof name === 'string');
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {

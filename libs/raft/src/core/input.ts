@@ -63,6 +63,8 @@ export type Input =
       readonly id: number;
       readonly member: Member;
       readonly others?: readonly Member[];
+      /** The features that all of them have. */
+      readonly features?: readonly string[] | undefined;
     }
   | {
       readonly type: 'propose';

@@ -7,6 +7,7 @@ import {
   type MembershipChange,
   type PlacedConfiguration,
   voters,
+  withFeatures,
 } from './configuration.js';
 import type { Refusal } from './message.js';
 import type { RaftState } from './raft-state.js';
@@ -19,7 +20,7 @@ import { restartProgress, trackPeers } from './streams.js';
  */
 export function changed(
   configuration: PlacedConfiguration,
-  { changes, expectedIndex }: ChangeRequest,
+  { changes, expectedIndex, features }: ChangeRequest,
 ): Configuration | Refusal {
   if (expectedIndex !== null && expectedIndex !== configuration.index) {
     return 'configuration-changed';
@@ -30,14 +31,15 @@ export function changed(
     if (next === 'unknown-member') return next;
     members = next;
   }
-  if (members === configuration.members) return configuration;
+  const upgraded = withFeatures(configuration, features);
+  if (members === configuration.members) return upgraded;
   if (voters({ members }).length === 0) return 'last-voter';
   if (changes.some((change) => change.type === 'add' && isAddressTaken(members, change.member))) {
     return 'address-in-use';
   }
   const outgoing =
     differingVoters(configuration.members, members) > 1 ? configuration.members : null;
-  return { ...configuration, members, outgoing };
+  return { ...upgraded, members, outgoing };
 }
 
 function withChange(

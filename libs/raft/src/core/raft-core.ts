@@ -173,6 +173,10 @@ export class RaftCore {
     return this.state.leadership?.leaving ?? noMembers;
   }
 
+  get committedConfiguration(): PlacedConfiguration {
+    return this.log.configurationAt(this.commitIndex);
+  }
+
   get commitIndex(): LogIndex {
     return this.state.commitIndex;
   }
@@ -231,7 +235,7 @@ export class RaftCore {
       case 'snapshot-stored':
         return snapshotStored(raft, input);
       case 'bootstrap':
-        return bootstrap(raft, input.id, [input.member, ...(input.others ?? [])]);
+        return bootstrap(raft, input.id, [input.member, ...(input.others ?? [])], input.features);
       case 'propose':
         return propose(raft, input.id, input.commands, input.forward);
       case 'read':

@@ -1,4 +1,9 @@
-import { type ChangeRequest, encodeConfiguration, type Member } from './configuration.js';
+import {
+  type ChangeRequest,
+  encodeConfiguration,
+  type Member,
+  withFeatures,
+} from './configuration.js';
 import { campaign } from './election.js';
 import type { NewCommand, NodeId } from './entry.js';
 import { holdsLease } from './lease.js';
@@ -20,13 +25,20 @@ import type { ReadTicket } from './reads.js';
  * Founds a cluster: appends its first configuration to the log of this blank node. The only member elects itself at once.
  * Otherwise the election starts a little later, because this node must connect to the other members first.
  */
-export function bootstrap(raft: RaftState, id: number, members: readonly Member[]): void {
+export function bootstrap(
+  raft: RaftState,
+  id: number,
+  members: readonly Member[],
+  features?: readonly string[],
+): void {
   if (!raft.isBlank || raft.term > raft.log.lastTerm) {
     raft.refuse(id, 'already-bootstrapped');
     return;
   }
   raft.setTerm(raft.term + 1);
-  raft.appendNew('configuration', encodeConfiguration({ ...raft.configuration, members }));
+  const replaced = raft.configuration.restored && { replacedAt: raft.log.lastIndex + 1 };
+  const first = withFeatures({ ...raft.configuration, ...replaced, members }, features);
+  raft.appendNew('configuration', encodeConfiguration(first));
   raft.answer({ type: 'appended', id, index: raft.log.lastIndex, term: raft.term });
   if (members.length === 1) campaign(raft, { preVote: false, transfer: false });
   else raft.electionDeadline = Math.max(raft.now + raft.timing.heartbeatMs, raft.noElectionBefore);

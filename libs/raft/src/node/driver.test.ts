@@ -16,6 +16,7 @@ import { Replica } from './sessions/replica.js';
 class ScriptedCore implements Core {
   configuration = noConfiguration;
   leader: string | null = null;
+  term = 1;
   storageFault = null;
   readonly leaving = [];
   deadline = Infinity;
@@ -52,6 +53,7 @@ function setup(random = 0) {
   const told: string[] = [];
   const writes: Ending<void>[] = [];
   const machine = { apply: (): string => 'applied' };
+  const { sessions, deadlines } = new Replica({ stateMachine: machine, tell: () => undefined });
   const driver = new Driver<string>({
     id: 'n1',
     core,
@@ -68,7 +70,8 @@ function setup(random = 0) {
     snapshots: null,
     replica: {
       apply: ({ index, term }) => ({ index, term, result: machine.apply() }),
-      sessions: new Replica<string>({ stateMachine: machine, tell: () => undefined }).sessions,
+      sessions,
+      deadlines,
     },
     peers: {
       send: (to, message) => void told.push(`send ${message.type} to ${to}`),

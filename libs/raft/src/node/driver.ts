@@ -1,7 +1,7 @@
 import { everyMember, type Member, type PlacedConfiguration } from '../core/configuration.js';
 import type { StorageFault } from '../core/disk-progress.js';
 import type { Effects } from '../core/effects.js';
-import type { Entry, LogIndex, NodeId } from '../core/entry.js';
+import type { Entry, LogIndex, NodeId, Term } from '../core/entry.js';
 import type { CoreEvent } from '../core/event.js';
 import type { Input } from '../core/input.js';
 import type { Message } from '../core/message.js';
@@ -22,9 +22,9 @@ import type { RunnerEvent } from './event.js';
 import { messageOf } from '../any-error.js';
 import type { Applied } from './sessions/applied.js';
 import type { Replica } from './sessions/replica.js';
-import { SessionClock } from './sessions/session-clock.js';
 import type { SnapshotIo } from './snapshots/snapshot-io.js';
 import { Snapshots } from './snapshots/snapshots.js';
+import { ClusterClock } from './time/cluster-clock.js';
 import type { EventRing } from './watching/event-ring.js';
 import { Meters } from './watching/meters.js';
 import type { RaftMetrics } from './watching/metrics.js';
@@ -33,6 +33,7 @@ import type { RaftMetrics } from './watching/metrics.js';
 export interface Core {
   readonly configuration: PlacedConfiguration;
   readonly leader: NodeId | null;
+  readonly term: Term;
   readonly storageFault: StorageFault | null;
   readonly leaving: readonly Member[];
   step(now: number, input: Input, wall: number): Effects;
@@ -68,7 +69,7 @@ export interface DriverParts<Result> {
   readonly log: Pick<LogIo, 'write' | 'takesBeside'>;
   /** null on a node without a snapshot store, which keeps its whole log. */
   readonly snapshots: Omit<SnapshotIo, 'restore' | 'idle'> | null;
-  readonly replica: Pick<Replica<Result>, 'apply' | 'sessions'>;
+  readonly replica: Pick<Replica<Result>, 'apply' | 'sessions' | 'deadlines'>;
   readonly peers: Pick<Peers, 'send' | 'isConnected'>;
   readonly events: Pick<EventRing, 'push'>;
   readonly node: DriverOwner;
@@ -87,7 +88,7 @@ export class Driver<Result> {
   private readonly outbox: Outbox;
   private readonly writer: LogWriter;
   private readonly applier: Applier;
-  private readonly sessionClock: SessionClock;
+  private readonly clusterClock: ClusterClock;
   private currentTuning: Tuning;
   /** The values of the core at the last `follow`. */
   private configuration: PlacedConfiguration | null = null;
@@ -98,7 +99,7 @@ export class Driver<Result> {
   private cancelTimer: (() => void) | undefined;
 
   constructor(private readonly parts: DriverParts<Result>) {
-    const { id, core, tuning, clock, random, log, snapshots, replica, node } = parts;
+    const { id, core, tuning, clock, random, log, snapshots, node } = parts;
     this.currentTuning = tuning;
     this.failures = new Failures(id, core, node);
     this.calls = new Calls(this, clock, Math.floor(random() * 2 ** 40));
@@ -106,7 +107,7 @@ export class Driver<Result> {
     this.writer = new LogWriter(log, this, clock);
     this.applier = new Applier(this, clock);
     this.snapshots = snapshots && new Snapshots(snapshots, this, this.writer, clock);
-    this.sessionClock = new SessionClock(this.calls, replica.sessions, clock);
+    this.clusterClock = new ClusterClock(this, parts);
   }
 
   get tuning(): Tuning {
@@ -142,7 +143,7 @@ export class Driver<Result> {
     this.writer.stop();
     this.outbox.stop();
     this.applier.stop();
-    this.sessionClock.stop();
+    this.clusterClock.stop();
     this.snapshots?.stop(this.failures.stopped({ outcome: 'unknown' }, cause));
     this.calls.stop(cause);
   }
@@ -275,7 +276,7 @@ export class Driver<Result> {
     this.meters.applied(entry);
     this.snapshots?.applied(entry);
     this.calls.applied(entry, applied);
-    if (entry.type === 'session') this.sessionClock.look();
+    this.clusterClock.applied(entry);
   }
 
   /** Entries were applied. */
@@ -284,6 +285,7 @@ export class Driver<Result> {
     this.staleness();
     this.calls.advanced(this.appliedIndex);
     this.snapshots?.advanced();
+    this.clusterClock.schedule();
     this.parts.node.changed();
   }
 
@@ -299,6 +301,7 @@ export class Driver<Result> {
 
   stateRestored({ index }: SnapshotInfo): void {
     this.calls.restored(index);
+    this.clusterClock.restart();
     this.applier.resumeAt(index);
     this.tell({ type: 'snapshot-restored', index });
   }
@@ -312,7 +315,10 @@ export class Driver<Result> {
     for (const event of events) this.tell(event);
     for (const task of snapshots) this.snapshots?.perform(task);
     // Answers before entries, because an entry that is applied now may be the one that a call waits for.
-    for (const answer of answers) this.calls.answer(answer);
+    for (const answer of answers) {
+      this.clusterClock.answer(answer);
+      this.calls.answer(answer);
+    }
     this.meters.committed(committed);
     this.applier.push(committed);
     this.calls.stepped();
@@ -321,7 +327,7 @@ export class Driver<Result> {
 
   /** Reacts to changes of the core's configuration, leader and deadline. */
   private follow(): void {
-    const { core, id, node } = this.parts;
+    const { core, node } = this.parts;
     if (!this.running) return;
     if (core.configuration !== this.configuration || core.leaving !== this.leaving) {
       this.configuration = core.configuration;
@@ -330,10 +336,10 @@ export class Driver<Result> {
     }
     if (core.leader !== this.leader) {
       this.leader = core.leader;
-      this.sessionClock.lead(core.leader === id);
       if (core.leader === null) this.calls.retry();
       else if (this.isLeaderReachable) this.calls.leaderFound(core.leader);
     }
+    this.clusterClock.measure();
     this.setTimer();
     node.changed();
   }

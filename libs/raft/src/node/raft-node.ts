@@ -5,6 +5,7 @@ import type { CoreOptions, Tuning } from '../core/options.js';
 import { RaftCore } from '../core/raft-core.js';
 import type { SnapshotInfo } from '../core/snapshot.js';
 import type { RaftError } from '../errors.js';
+import type { LocalIdentity } from '../transport/transport.js';
 import { Autopilot } from './autopilot/autopilot.js';
 import type { Proposed } from './calls/call.js';
 import { Caller } from './calls/caller.js';
@@ -23,6 +24,8 @@ import { RollbackWatch } from './cluster/rollback-watch.js';
 import { Driver } from './driver.js';
 import { LogIo } from './effects/log-io.js';
 import type { DroppedEvents, RaftEvent, RunnerEvent } from './event.js';
+import { type Features, FeatureSwitch } from './features/features.js';
+import { mustSupport, whyTooOld } from './features/support.js';
 import { Formation } from './founding/formation.js';
 import { LogView } from './log-view.js';
 import { messageOf } from '../any-error.js';
@@ -99,6 +102,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   private readonly peers: Peers;
   private readonly addresses: PeerAddresses;
   private readonly recorder: AddressRecorder;
+  private readonly featureSwitch: FeatureSwitch;
   private readonly handover: Handover;
   private readonly ring: EventRing;
   private readonly tapping: Tapping;
@@ -111,7 +115,8 @@ export class RaftNode<Result> implements AsyncDisposable {
    * Opens a node on its volume and starts it. With a new volume the node is blank: it does nothing until it is
    * bootstrapped or added to a cluster.
    * @throws RaftError `invalid-argument`, StorageError, and errors of the state machine when its snapshot is restored,
-   * or of the transport when it cannot listen. Everything that was opened is closed then.
+   * or of the transport when it cannot listen; CannotApplyError if the state machine lacks a feature of the cluster.
+   * Everything that was opened is closed then.
    */
   static async open<Result>(options: RaftNodeOptions<Result>): Promise<RaftNode<Result>> {
     const { id, log, snapshots, transport } = options;
@@ -157,6 +162,7 @@ export class RaftNode<Result> implements AsyncDisposable {
     );
 
     const identity = new ClusterIdentity(stored.identity, attributes, log);
+    identity.features = settings.features;
     const notes = new Notes(log, clock, event, stored.notes);
     const tuning = { timing, elections, limits, leaseReads };
     const { createCore = standardCore }: SimulatedNodeOptions<Result> = options;
@@ -170,6 +176,7 @@ export class RaftNode<Result> implements AsyncDisposable {
       random,
       now: now(),
     });
+    mustSupport(id, settings, core.configuration);
     this.identity = identity;
     this.notes = notes;
     this.core = core;
@@ -199,12 +206,13 @@ export class RaftNode<Result> implements AsyncDisposable {
         awaited: () => this.formation.awaited,
         conflict: () => this.formation.claims.conflict,
         configured: (members) => {
-          peers.configure(members);
+          peers.configure(members, core.configuration);
           this.formation.claims.configured();
           this.recorder.look();
         },
         changed: () => {
           this.rollbacks.stepped();
+          this.featureSwitch.look();
           this.tapping.changed();
           this.statuses.changed();
         },
@@ -219,6 +227,9 @@ export class RaftNode<Result> implements AsyncDisposable {
     this.sessions = new Sessions(caller, clock);
     this.snapshots = new OwnSnapshots(snapshots, core, driver, caller);
     this.handover = new Handover(core, peers, caller);
+    this.featureSwitch = new FeatureSwitch({ id, program: settings, core, peers, caller, clock });
+    const judgeProgram = (peer: LocalIdentity) =>
+      whyTooOld(peer.nodeId, peer, core.committedConfiguration);
 
     this.recorder = new AddressRecorder({
       caller,
@@ -232,7 +243,11 @@ export class RaftNode<Result> implements AsyncDisposable {
       now,
       identity: () => identity.local(),
       probe: (address) => transport.probe(address),
-      answered: (member) => this.rollbacks.answered(member),
+      answered: (member) => {
+        peers.answered(member);
+        this.rollbacks.answered(member);
+      },
+      whyTooOld: judgeProgram,
       moved: () => peers.dial(),
       learned: () => this.recorder.look(),
       event,
@@ -240,6 +255,7 @@ export class RaftNode<Result> implements AsyncDisposable {
     this.membership = new Membership(caller, identity, {
       probe: (address) => transport.probe(address),
       refusalOf: (server) => this.addresses.copyRefusalOf(server),
+      whyTooOld: judgeProgram,
     });
     this.formation = new Formation({
       id,
@@ -289,9 +305,13 @@ export class RaftNode<Result> implements AsyncDisposable {
   get unreadiness(): string | null {
     const { core, driver, status } = this;
     if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
-    const committed = core.log.configurationAt(core.commitIndex);
-    const facts = { committed, stalenessMs: driver.staleness() };
+    const facts = { committed: core.committedConfiguration, stalenessMs: driver.staleness() };
     return this.formation.claims.conflict ?? unreadinessOf(status, facts);
+  }
+
+  /** The features that the cluster has switched on. */
+  get features(): Features {
+    return this.featureSwitch;
   }
 
   /** The progress of this node. Cheap enough to read after every change. */
@@ -579,6 +599,7 @@ export class RaftNode<Result> implements AsyncDisposable {
     this.autopilot?.stop();
     this.formation.stop();
     this.recorder.stop();
+    this.featureSwitch.stop();
     const handedOver =
       this.failure === null ? this.handover.run(settings.timing.electionMs[1]) : null;
     this.caller.close();

@@ -26,6 +26,8 @@ import type { SnapshotMachine } from './snapshots/snapshot-io.js';
 const idPattern = /^[A-Za-z0-9._-]{1,63}$/;
 const addressPattern = /^(?:\[[0-9A-Fa-f:.]+\]|[^\s:[\]]+):(\d{1,5})$/;
 const maxAttributesBytes = 4096;
+const maxFeatureBytes = 100;
+const maxFeaturesBytes = 16 * 1024;
 const consistencies: readonly Consistency[] = ['linearizable', 'lease', 'bounded', 'local'];
 const consistencyRule = `one of ${consistencies.join(', ')}`;
 const defaultMaxStaleMs = 1000;
@@ -36,6 +38,7 @@ const commandRule = `a Uint8Array of at most ${maxCommandBytes} bytes`;
 export interface Settings extends Tuning {
   readonly elections: Elections;
   readonly attributes: Readonly<Record<string, string>>;
+  readonly features: readonly string[];
   readonly initialMembers: readonly InitialMember[];
   readonly foundingWaitMs: number;
   /** null when it is off. */
@@ -82,11 +85,23 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
     elections,
     limits,
     attributes,
+    features: checkedFeatures(options.stateMachine.features),
     initialMembers,
     foundingWaitMs,
     autopilot,
     machine,
   };
+}
+
+function checkedFeatures(features: unknown): readonly string[] {
+  // A state machine may use this name for something of its own.
+  if (!Array.isArray(features) || !features.every((one) => typeof one === 'string')) return [];
+  const name = 'stateMachine.features';
+  const isName = (one: unknown) => isKey(one) && Buffer.byteLength(one) <= maxFeatureBytes;
+  must(features.every(isName), name, `a list of names of 1 to ${maxFeatureBytes} bytes`);
+  const bytes = Buffer.byteLength(JSON.stringify(features));
+  must(bytes <= maxFeaturesBytes, name, `at most ${maxFeaturesBytes} bytes as JSON`);
+  return [...new Set(features)];
 }
 
 function checkInitialMembers(members: readonly InitialMember[]): void {

@@ -1,4 +1,5 @@
 import type { LogIndex, Term } from '../core/entry.js';
+import type { Deadlines } from './time/deadlines.js';
 
 /** A committed command, in the order of the log. */
 export interface Command {
@@ -9,11 +10,18 @@ export interface Command {
   /** The id of the `ClientSession` that it came through; undefined for a command without one. */
   readonly session?: number;
   /**
-   * The time of the cluster, for states in which something expires. It is the same on every node and never goes back.
-   * It advances only while a session is open or the result of a keyed command is kept, in steps of a second to a minute,
-   * and stops while there is no leader. A node always sets it.
+   * The time of the cluster. It is the same on every node and never goes back. It can be a minute old, and stops while
+   * nothing can expire, so do not compute the end of a lease from it: use `StateMachine.deadlines`. A node always sets it.
    */
   readonly clusterTimeMs?: number;
+}
+
+/** The entry at which a state machine learns of something that is not a command. */
+export interface LogPlace {
+  readonly index: LogIndex;
+  readonly term: Term;
+  /** See `Command.clusterTimeMs`. */
+  readonly clusterTimeMs: number;
 }
 
 /**
@@ -40,6 +48,40 @@ export interface StateMachine<Result> {
 
   /** Starts to replace the state by that of a snapshot, which another node may have taken. */
   restore?(): Restoration;
+
+  /**
+   * Names for the commands that earlier versions of this state machine cannot apply. The cluster switches a feature on when
+   * all its members have it, and from then on refuses programs that lack it. So never remove a name. Call
+   * `node.features.require` before you propose such a command. At most 100 bytes each, and 16 KiB together.
+   */
+  readonly features?: readonly string[];
+
+  /** Deadlines that commands set. It must stay the same object, also in `restore`. */
+  readonly deadlines?: Deadlines;
+
+  /**
+   * These deadlines have passed: at most 1,000, the earliest first. Each one is deleted as its name is read. Those that are
+   * not read during this call follow with the next entry.
+   *
+   * Like `apply`, this method and the next two are called at the same entry on every node, and may change the state. If
+   * they throw, the node stops.
+   */
+  expired?(names: Iterable<string>, at: LogPlace): void;
+
+  /** A session was closed, or has expired. */
+  sessionEnded?(session: number, at: LogPlace): void;
+
+  /**
+   * This is the first entry of a cluster that was restored from a backup, or recovered from one member. Later commands of
+   * the old cluster are lost, so end leases and locks here.
+   */
+  clusterReplaced?(at: LogPlace): void;
+
+  /**
+   * The size of a result in bytes, if results can be large. Sessions and idempotency keys keep 64 MiB of results, and drop
+   * the oldest beyond that. Return 0 for commands that versions without this method apply, because those drop nothing.
+   */
+  resultBytes?(result: Result): number;
 }
 
 /** Receives the chunks of a snapshot in their order. If it throws, the node stops. */

@@ -37,6 +37,8 @@ export type RefusalCode =
   | 'node-mismatch'
   | 'incarnation-mismatch'
   | 'dialer-blank'
+  /** The dialer lacks a feature that the cluster uses. */
+  | 'older-program'
   /** The dialer may run on a copy of a member's data. It retries until this is known. */
   | 'unchecked'
   /** The dialer runs on a copy of a member's data. */
@@ -219,6 +221,11 @@ function identityOf(value: unknown, name: string): LocalIdentity {
       ? {}
       : { isRolledBack: booleanOf(isRolledBack, 'isRolledBack') }),
     ...(hasLeader === undefined ? {} : { hasLeader: booleanOf(hasLeader, 'hasLeader') }),
+    ...(identity.features === undefined
+      ? {}
+      : {
+          features: listOf(identity.features, 'features').map((one) => stringOf(one, 'features')),
+        }),
   };
 }
 

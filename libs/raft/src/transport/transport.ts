@@ -27,6 +27,8 @@ export interface LocalIdentity {
   readonly isRolledBack?: boolean;
   /** Whether the node knows a leader of its cluster. Missing from nodes of older versions. */
   readonly hasLeader?: boolean;
+  /** See `StateMachine.features`. Missing if the node has none. */
+  readonly features?: readonly string[];
 }
 
 /** A member in the list with which nodes found a cluster. */
@@ -107,7 +109,7 @@ export interface TransportHandler {
   identity(): LocalIdentity;
   /**
    * Finds peers that have moved, and refuses copies of members. If absent, the addresses from `setPeers` are
-   * used.
+   * used. The node also learns the features of its peers from `answered`: without that call, no new one is switched on.
    */
   readonly directory?: PeerDirectory;
   /** A message was received. Messages of one lane are received in the order in which they were sent. */

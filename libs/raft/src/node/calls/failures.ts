@@ -10,7 +10,7 @@ import {
   type RaftErrorCode,
 } from '../../errors.js';
 import type { SessionRefusal } from '../sessions/applied.js';
-import type { CommandFailure } from '../sessions/command-failure.js';
+import { type CommandFailure, droppedResult } from '../sessions/command-failure.js';
 import type { Core, DriverOwner } from '../driver.js';
 import { messageOf } from '../../any-error.js';
 
@@ -98,8 +98,10 @@ export class Failures {
   commandFailed({ index, term }: FailedEntry, { name, message }: CommandFailure): RaftError {
     const cause = Object.assign(new Error(message), { name });
     const explained =
-      `the state machine could not apply the command (entry ${index} of term ${term}): ${message}. ` +
-      'It may have changed something before it failed. Do not send it again unchanged.';
+      name === droppedResult.name
+        ? `${message} (entry ${index} of term ${term}). Do not send it again.`
+        : `the state machine could not apply the command (entry ${index} of term ${term}): ${message}. ` +
+          'It may have changed something before it failed. Do not send it again unchanged.';
     return this.error('command-failed', 'unknown', false, explained, cause, { index, term });
   }
 

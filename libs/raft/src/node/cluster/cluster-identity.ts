@@ -12,6 +12,8 @@ export class ClusterIdentity {
   private storing: Promise<void> | null = null;
   /** The address at which peers reach this node; empty until it listens. */
   address = '';
+  /** See `StateMachine.features`. */
+  features: readonly string[] = [];
 
   constructor(
     stored: VolumeIdentity,
@@ -73,8 +75,15 @@ export class ClusterIdentity {
 
   /** The identity that peers get. */
   local(): LocalIdentity {
-    const { id, incarnation, clusterId, attributes, address, run } = this;
-    const identity = { nodeId: id, incarnation, clusterId, attributes, run };
+    const { id, incarnation, clusterId, attributes, address, run, features } = this;
+    const identity = {
+      nodeId: id,
+      incarnation,
+      clusterId,
+      attributes,
+      run,
+      ...(features.length > 0 && { features }),
+    };
     return address === '' ? identity : { ...identity, address };
   }
 }

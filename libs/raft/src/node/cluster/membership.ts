@@ -47,6 +47,8 @@ export interface ChangeOptions extends CallOptions {
 export interface MembershipPeers extends Pick<Transport, 'probe'> {
   /** Resolves with the refusal if the server runs on a copy of a member's volume, otherwise with null. */
   refusalOf(server: LocalIdentity): Promise<HelloRefusal | null>;
+  /** Why the server's program cannot be a member; null if it can. */
+  whyTooOld(server: LocalIdentity): string | null;
 }
 
 /**
@@ -101,8 +103,8 @@ export class Membership {
    * Adds a learner, which becomes a voter automatically when it has caught up. If the member exists, changes its
    * address. The node at the address is probed first. A member that returns with an emptied volume starts again as a
    * learner. If nothing has to change, the call resolves with the current configuration.
-   * @throws RaftError `peer-unreachable`, `peer-mismatch`, `cluster-mismatch`, `address-in-use`: nothing was changed;
-   * `not-bootstrapped` if this node belongs to no cluster, but the peer could be added to one
+   * @throws RaftError `peer-unreachable`, `peer-mismatch`, `cluster-mismatch`, `address-in-use`, `older-member`: nothing
+   * was changed; `not-bootstrapped` if this node belongs to no cluster, but the peer could be added to one
    */
   add(member: NewMember, options: ChangeOptions = {}): Promise<MembershipChanged> {
     return this.change({ add: [member] }, options);
@@ -136,6 +138,8 @@ export class Membership {
     const { id, address, learner = false } = member;
     const peer = await this.ask(address, terms);
     this.checkPeer(member, peer);
+    const tooOld = this.peers.whyTooOld(peer);
+    if (tooOld !== null) throw refusal('older-member', `${tooOld}.`);
     const copy = await this.caller.prepare(this.peers.refusalOf(peer), terms);
     if (copy !== null) throw refusal('peer-mismatch', `${copy.message}.`);
     const { incarnation, attributes } = peer;

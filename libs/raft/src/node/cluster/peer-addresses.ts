@@ -29,6 +29,8 @@ export interface PeerAddressesPorts {
   probe(address: string): Promise<LocalIdentity>;
   /** A member has accepted a connection from this node. */
   answered(member: LocalIdentity): void;
+  /** Why the dialer's program cannot be a member; null if it can. */
+  whyTooOld?(dialer: LocalIdentity): string | null;
   /** The addresses at which to dial members may have changed. */
   moved(): void;
   /** The configuration may have to be corrected. */
@@ -86,8 +88,10 @@ export class PeerAddresses implements PeerDirectory {
     const { nodeId: id, address = 'an unknown address' } = dialer;
     const verdict = this.book.judge(dialer);
     switch (verdict.type) {
-      case 'accepted':
-        return null;
+      case 'accepted': {
+        const message = this.ports.whyTooOld?.(dialer) ?? null;
+        return message === null ? null : { code: 'older-program', message };
+      }
       case 'unchecked': {
         this.check(dialer, verdict.addresses);
         const { nodeId } = this.ports.identity();

@@ -1,7 +1,13 @@
 import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
-import type { Message } from '../../core/message.js';
-import type { PeerAddress, PeerState, Transport } from '../../transport/transport.js';
+import { isResponse, type Message } from '../../core/message.js';
+import type {
+  LocalIdentity,
+  PeerAddress,
+  PeerState,
+  Transport,
+} from '../../transport/transport.js';
+import { whyTooOld, type WithFeatures } from '../features/support.js';
 import type { PeerConnection } from '../status.js';
 import type { Tapping } from '../watching/tap.js';
 import type { AddressBook } from './address-book.js';
@@ -12,6 +18,11 @@ const unconnected: PeerState = { connected: false, error: null, protocol: null }
 export class Peers {
   private members: readonly Member[] = [];
   private readonly peers = new Map<NodeId, { address: PeerAddress; connection: PeerConnection }>();
+  private cluster: WithFeatures = {};
+  /** What each peer has announced on its latest connection. */
+  private readonly programs = new Map<NodeId, WithFeatures>();
+  /** The peers whose programs lack a feature of the cluster, with the explanation. */
+  private readonly tooOld = new Map<NodeId, string>();
 
   constructor(
     private readonly self: NodeId,
@@ -20,10 +31,23 @@ export class Peers {
     private readonly tapping: Pick<Tapping, 'sent'>,
   ) {}
 
-  configure(members: readonly Member[]): void {
+  configure(members: readonly Member[], cluster: WithFeatures): void {
+    this.cluster = cluster;
     this.members = members;
     this.book.configure(members);
     this.dial();
+    this.comparePrograms();
+  }
+
+  /** A peer has accepted a connection from this node. */
+  answered(peer: LocalIdentity): void {
+    this.programs.set(peer.nodeId, peer);
+    this.comparePrograms();
+  }
+
+  /** undefined while the peer is not connected. */
+  programOf(id: NodeId): WithFeatures | undefined {
+    return this.isConnected(id) ? this.programs.get(id) : undefined;
   }
 
   /** Connects to the present addresses of all members. Keeps the connections that already lead there. */
@@ -42,8 +66,12 @@ export class Peers {
     this.transport.setPeers([...this.peers.values()].map(({ address }) => address));
   }
 
-  /** Sends a message, or drops it if there is no connection. */
+  /**
+   * Sends a message, or drops it if there is no connection. A peer that is too old gets no requests, so it counts as down.
+   * It gets responses: it may be a leader that is about to overwrite an uncommitted switch.
+   */
   send(to: NodeId, message: Message): void {
+    if (this.tooOld.has(to) && !isResponse(message)) return;
     this.transport.send(to, message, this.tapping.sent(to, message));
   }
 
@@ -63,6 +91,18 @@ export class Peers {
   }
 
   list(): readonly PeerConnection[] {
-    return [...this.peers.values()].map(({ connection }) => connection);
+    return [...this.peers.values()].map(({ connection }) => {
+      const error = connection.connected ? this.tooOld.get(connection.id) : undefined;
+      return error === undefined ? connection : { ...connection, ...unconnected, error };
+    });
+  }
+
+  private comparePrograms(): void {
+    this.tooOld.clear();
+    for (const [id, program] of this.programs) {
+      const reason = whyTooOld(id, program, this.cluster);
+      if (!this.peers.has(id)) this.programs.delete(id);
+      else if (reason !== null) this.tooOld.set(id, reason);
+    }
   }
 }

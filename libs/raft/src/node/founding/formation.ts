@@ -147,7 +147,7 @@ export class Formation {
     await caller.prepare(identity.found(), terms);
     const { incarnation, address, attributes } = identity;
     const member = { id, address, incarnation, attributes, role: 'voter', promote: false } as const;
-    await caller.order({ type: 'bootstrap', member }, terms);
+    await caller.order({ type: 'bootstrap', member, features: identity.features }, terms);
   }
 
   /** Resolves when this node has listened for this time since its start. */
@@ -160,7 +160,7 @@ export class Formation {
     });
   }
 
-  private async found({ clusterId, members }: Founding): Promise<void> {
+  private async found({ clusterId, members, features }: Founding): Promise<void> {
     const { id, identity, caller, event } = this.parts;
     const [others, [member]] = [without(id, members), members.filter((each) => each.id === id)];
     if (member === undefined) return;
@@ -168,7 +168,7 @@ export class Formation {
       await identity.found();
       const ids = members.map((each) => each.id);
       if (this.reasons.isNew(clusterId)) event({ type: 'founding', clusterId, members: ids });
-      await caller.order({ type: 'bootstrap', member, others }, caller.begin({}));
+      await caller.order({ type: 'bootstrap', member, others, features }, caller.begin({}));
     } catch (error) {
       // After a timeout the first entry is in the log, and the core continues when a majority answers.
       const continues = error instanceof RaftError && error.code === 'deadline';

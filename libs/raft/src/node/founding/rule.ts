@@ -1,6 +1,7 @@
 import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import type { FoundingClaim, InitialMember, LocalIdentity } from '../../transport/transport.js';
+import { commonFeatures } from '../features/support.js';
 import { type Belonging, isSameList, type Obstacle } from './obstacle.js';
 
 /**
@@ -28,7 +29,12 @@ export interface FoundingView {
 }
 
 export type FoundingDecision =
-  | { readonly type: 'found'; readonly clusterId: string; readonly members: readonly Member[] }
+  | {
+      readonly type: 'found';
+      readonly clusterId: string;
+      readonly members: readonly Member[];
+      readonly features?: readonly string[];
+    }
   | { readonly type: 'wait'; readonly obstacle: Obstacle };
 
 /**
@@ -63,7 +69,9 @@ export function decideFounding(view: FoundingView): FoundingDecision {
   if (bound !== null) return wait({ type: 'bound', ...bound });
   if (founder !== self) return wait({ type: 'first-founds', first: founder.nodeId });
   if (!view.hasListened) return wait({ type: 'listening' });
-  return { type: 'found', clusterId, members: list.flatMap((each) => memberOf(each, nodes)) };
+  const members = list.flatMap((each) => memberOf(each, nodes));
+  const features = commonFeatures(listed);
+  return { type: 'found', clusterId, members, ...(features.length > 0 && { features }) };
 }
 
 /**

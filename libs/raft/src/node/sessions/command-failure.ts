@@ -18,6 +18,12 @@ export class CommandFailure {
   }
 }
 
+/** Replaces a kept result that was dropped for its size. */
+export const droppedResult = new CommandFailure(
+  'QuorateDroppedResult',
+  'the command was applied, but its result is no longer kept',
+);
+
 /** Wraps the state machine's `apply` so that failures are handled as the options say. If it throws, the node stops. */
 export function applyWith<Result>(
   machine: Pick<StateMachine<Result>, 'apply'>,

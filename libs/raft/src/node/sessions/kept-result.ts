@@ -7,6 +7,14 @@ export interface KeptResult<Result> {
   readonly answer: Proposed<Result>;
 }
 
+/** A copy with another result. */
+export function withResult<Result, Kept extends KeptResult<Result>>(
+  kept: Kept,
+  result: Result,
+): Kept {
+  return { ...kept, answer: { ...kept.answer, result } };
+}
+
 /** 47 bits of the command's SHA-256, to detect a different command with the same sequence number or key. */
 export function fingerprintOf(command: Uint8Array): number {
   return sha256(command).readUIntLE(0, 6) % 2 ** 47;

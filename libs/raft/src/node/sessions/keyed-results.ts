@@ -1,5 +1,6 @@
-import { fingerprintOf, type KeptResult } from './kept-result.js';
+import { fingerprintOf, type KeptResult, withResult } from './kept-result.js';
 import type { Proposed } from '../calls/call.js';
+import type { LargeResults } from './large-results.js';
 import type { SessionRules } from './session-rules.js';
 
 /** The result of the first command with this key. Immutable, because a snapshot in progress may share it. */
@@ -32,11 +33,17 @@ export class KeyedResults<Result> {
     this.byKey.set(key, { key, since, fingerprint: fingerprintOf(command), answer });
   }
 
+  replaceResult(key: string, result: Result): void {
+    const kept = this.byKey.get(key);
+    if (kept !== undefined) this.byKey.set(key, withResult(kept, result));
+  }
+
   /** Removes expired keys and those beyond the limit. Cluster time never decreases, so the oldest come first. */
-  forget(clusterTime: number, { maxKeys, keyTtlMs }: SessionRules): void {
-    for (const { key, since } of this.byKey.values()) {
-      if (this.byKey.size <= maxKeys && clusterTime - since < keyTtlMs) return;
-      this.byKey.delete(key);
+  forget(clusterTime: number, { maxKeys, keyTtlMs }: SessionRules, large: LargeResults): void {
+    for (const kept of this.byKey.values()) {
+      if (this.byKey.size <= maxKeys && clusterTime - kept.since < keyTtlMs) return;
+      this.byKey.delete(kept.key);
+      large.release(kept);
     }
   }
 

@@ -1,18 +1,21 @@
+import { decodeConfiguration } from '../../core/configuration.js';
 import type { Entry } from '../../core/entry.js';
+import { mustSupport } from '../features/support.js';
 import type { FailureOptions } from '../options.js';
 import type { Command, Restoration, StateMachine } from '../state-machine.js';
 import type { SnapshotMachine } from '../snapshots/snapshot-io.js';
 import { StartedChunks } from '../snapshots/started-chunks.js';
+import { Deadlines } from '../time/deadlines.js';
 import type { Applied } from './applied.js';
 import { jsonResults, type ResultCodec } from './kept-result.js';
-import { applyWith, type CommandFailure } from './command-failure.js';
+import { applyWith, CommandFailure, droppedResult } from './command-failure.js';
 import type { SessionEvent } from './session-event.js';
 import { encodeImage, ImageReader } from './session-image.js';
 import { type SessionRules } from './session-rules.js';
-import { SessionTable } from './session-table.js';
+import { SessionTable, type SessionTablePorts } from './session-table.js';
 
 export interface ReplicaOptions<Result> extends FailureOptions {
-  readonly stateMachine: Pick<StateMachine<Result>, 'apply'>;
+  readonly stateMachine: StateMachine<Result>;
   readonly results?: ResultCodec<Result> | undefined;
   readonly rules?: SessionRules;
   tell(event: SessionEvent): void;
@@ -24,6 +27,8 @@ export interface ReplicaOptions<Result> extends FailureOptions {
  */
 export class Replica<Result> {
   readonly sessions: SessionTable<Result | CommandFailure>;
+  readonly deadlines: Deadlines;
+  private readonly machine: StateMachine<Result>;
   private readonly perform: (command: Command) => Result | CommandFailure;
   private readonly results: ResultCodec<Result>;
 
@@ -31,11 +36,24 @@ export class Replica<Result> {
     const { stateMachine, results, rules } = options;
     this.perform = applyWith(stateMachine, options);
     this.results = results ?? jsonResults();
-    const ports = { apply: this.perform, tell: (event: SessionEvent) => options.tell(event) };
+    this.machine = stateMachine;
+    // A state machine may use this name for something of its own.
+    const { deadlines } = stateMachine;
+    this.deadlines = typeof deadlines?.advance === 'function' ? deadlines : new Deadlines();
+    const ports: SessionTablePorts<Result | CommandFailure> = {
+      apply: this.perform,
+      tell: (event) => options.tell(event),
+      sessionEnded: (session, at) => stateMachine.sessionEnded?.(session, at),
+      timePassed: (at) =>
+        this.deadlines.advance(at.clusterTimeMs, (names) => stateMachine.expired?.(names, at)),
+      resultBytes: (result) =>
+        result instanceof CommandFailure ? 0 : (stateMachine.resultBytes?.(result) ?? 0),
+      droppedResult,
+    };
     this.sessions = new SessionTable(ports, rules);
   }
 
-  /** Throws only what the state machine throws. That stops the node. */
+  /** Throws what the state machine throws, and if it lacks a feature. That stops the node. */
   apply(entry: Entry): Applied<Result> {
     const { index, term, data } = entry;
     const { clusterTimeMs } = this.sessions;
@@ -44,16 +62,27 @@ export class Replica<Result> {
         return { index, term, result: this.perform({ index, term, data, clusterTimeMs }) };
       case 'session':
         return this.sessions.apply(entry);
-      case 'configuration':
+      case 'configuration': {
+        const configuration = decodeConfiguration(data);
+        mustSupport('this node', this.machine, configuration);
+        if (configuration.replacedAt === index) {
+          this.machine.clusterReplaced?.({ index, term, clusterTimeMs });
+        }
+        return { index, term, result: undefined };
+      }
       case 'noop':
         return { index, term, result: undefined };
     }
   }
 
-  /** Snapshots of the sessions followed by those of the state machine. */
+  /** Snapshots of the sessions and deadlines, followed by those of the state machine. */
   snapshots(machine: SnapshotMachine): SnapshotMachine {
     return {
-      snapshot: () => chained(encodeImage(this.sessions.image(), this.results), machine.snapshot()),
+      snapshot: () =>
+        chained(
+          encodeImage({ ...this.sessions.image(), deadlines: this.deadlines.all() }, this.results),
+          machine.snapshot(),
+        ),
       restore: () => this.restoration(machine.restore()),
     };
   }
@@ -64,6 +93,7 @@ export class Replica<Result> {
       write: (chunk) => (image.wantsMore ? image : state).write(chunk),
       finish: () => {
         const sessions = image.finish();
+        this.deadlines.replaceBy(sessions.clusterTime, sessions.deadlines);
         state.finish();
         this.sessions.replaceBy(sessions);
       },

@@ -1,5 +1,6 @@
 import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
+import type { Entry } from '../../core/entry.js';
 import { pack, packKey, viewOf } from './packing.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from './session-rules.js';
 
@@ -82,6 +83,10 @@ function read(reader: Reader): SessionEntry | null {
     default:
       return null;
   }
+}
+
+export function isTimeEntry({ type, data }: Entry): boolean {
+  return type === 'session' && data[0] === tags.time;
 }
 
 /** Whether a key fits into an entry and is the same after encoding and decoding. */

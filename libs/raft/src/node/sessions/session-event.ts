@@ -10,6 +10,6 @@ export interface SessionsStatus {
   readonly count: number;
   /** Idempotency keys whose results are stored. */
   readonly keys: number;
-  /** The replicated time that sessions and keys expire by. It advances only while there are any. */
+  /** The replicated time by which sessions, keys and deadlines expire. It advances only while there are any. */
   readonly clusterTimeMs: number;
 }

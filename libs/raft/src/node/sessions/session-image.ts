@@ -2,6 +2,7 @@ import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
 import { StorageError } from '../../errors.js';
 import type { Proposed } from '../calls/call.js';
+import type { Deadline } from '../time/deadline-heap.js';
 import { CommandFailure } from './command-failure.js';
 import type { KeyedResult } from './keyed-results.js';
 import type { KeptResult, ResultCodec } from './kept-result.js';
@@ -13,14 +14,16 @@ export interface SessionImage<Result> {
   readonly clusterTime: number;
   readonly sessions: readonly SessionState<Result>[];
   readonly keys: readonly KeyedResult<Result>[];
+  /** Those of the state machine. */
+  readonly deadlines?: readonly Deadline[];
 }
 
-/** Only version 2 can hold failures. Without failures, version 1 is written, which older members can read. */
-const versions = { plain: 1, withFailures: 2 } as const;
+/** Each version adds to the previous one. The oldest that can hold an image is written, so that older members can read it. */
+const versions = { plain: 1, withFailures: 2, withDeadlines: 3 } as const;
 const chunkBytes = 64 * 1024;
 const moreFollow = Buffer.of(1);
 const noneFollow = Buffer.of(0);
-const kinds = { head: 1, session: 2, result: 3, keyed: 4 } as const;
+const kinds = { head: 1, session: 2, result: 3, keyed: 4, deadline: 5 } as const;
 
 /**
  * Encodes the image as chunks. Each one starts with a u8 that says whether more follow, then has items of a
@@ -46,13 +49,13 @@ export function* encodeImage<Result>(
   yield Buffer.concat([noneFollow, ...items]);
 }
 
-/** The header, then each session followed by its results, then the keys. */
+/** The header, then each session followed by its results, then the keys, then the deadlines. */
 function* itemsOf<Result>(
   image: SessionImage<Result | CommandFailure>,
   codec: ResultCodec<Result>,
 ): Generator<Buffer> {
-  const { clusterTime, sessions, keys } = image;
-  const version = hasFailure(image) ? versions.withFailures : versions.plain;
+  const { clusterTime, sessions, keys, deadlines = [] } = image;
+  const version = versionOf(image);
   const results = codecOf(version, codec);
   yield pack(kinds.head, [version, clusterTime]);
   for (const { id, ttlMs, idleSince, acknowledgedBelow, kept } of sessions) {
@@ -73,11 +76,17 @@ function* itemsOf<Result>(
     const numbers = [since, fingerprint, index, term];
     yield pack(kinds.keyed, numbers, packKey(key), results.encode(result));
   }
+  for (const { name, afterMs, at } of deadlines) {
+    // UTF-16 keeps every string as it is, also one with half of a surrogate pair.
+    yield pack(kinds.deadline, [afterMs, at === Infinity ? 0 : at], Buffer.from(name, 'utf16le'));
+  }
 }
 
-function hasFailure({ sessions, keys }: SessionImage<unknown>): boolean {
+function versionOf({ sessions, keys, deadlines = [] }: SessionImage<unknown>): number {
+  if (deadlines.length > 0) return versions.withDeadlines;
   const isFailure = ({ answer }: KeptResult<unknown>) => answer.result instanceof CommandFailure;
-  return keys.some(isFailure) || sessions.some(({ kept }) => kept.some(isFailure));
+  const hasFailure = keys.some(isFailure) || sessions.some(({ kept }) => kept.some(isFailure));
+  return hasFailure ? versions.withFailures : versions.plain;
 }
 
 /** The codec of results in an image of this version. */
@@ -85,7 +94,7 @@ function codecOf<Result>(
   version: number,
   results: ResultCodec<Result>,
 ): ResultCodec<Result | CommandFailure> {
-  return version === versions.withFailures
+  return version >= versions.withFailures
     ? withFailures(results)
     : {
         encode: (result) => results.encode(result as Result),
@@ -115,6 +124,7 @@ export class ImageReader<Result> {
   private clusterTime: number | null = null;
   private readonly sessions: SessionState<Result | CommandFailure>[] = [];
   private readonly keys: KeyedResult<Result | CommandFailure>[] = [];
+  private readonly deadlines: Deadline[] = [];
   private more = true;
 
   constructor(private readonly results: ResultCodec<Result>) {
@@ -139,12 +149,12 @@ export class ImageReader<Result> {
   }
 
   /** @throws StorageError `corrupt` when chunks are missing */
-  finish(): SessionImage<Result | CommandFailure> {
-    const { clusterTime, sessions, keys } = this;
+  finish(): Required<SessionImage<Result | CommandFailure>> {
+    const { clusterTime, sessions, keys, deadlines } = this;
     if (this.more || clusterTime === null) {
       throw new StorageError('corrupt', 'sessions in a snapshot: cut short');
     }
-    return { clusterTime, sessions, keys };
+    return { clusterTime, sessions, keys, deadlines };
   }
 
   private take(item: Reader): void {
@@ -174,6 +184,12 @@ export class ImageReader<Result> {
         this.keys.push({ key, since, ...this.kept(item, fingerprint, place) });
         return;
       }
+      case kinds.deadline: {
+        const [afterMs, at] = [item.u48(), item.u48()];
+        const name = item.rest().toString('utf16le');
+        this.deadlines.push({ name, afterMs, at: at === 0 ? Infinity : at });
+        return;
+      }
       default:
         throw new MalformedMessageError(`unknown item ${kind}`);
     }
@@ -181,8 +197,8 @@ export class ImageReader<Result> {
 
   private head(item: Reader): number {
     const written = item.u48();
-    if (written !== versions.plain && written !== versions.withFailures) {
-      const reason = `they are of version ${written}, and this program reads versions 1 and 2`;
+    if (written < versions.plain || written > versions.withDeadlines) {
+      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withDeadlines}`;
       throw new MalformedMessageError(reason);
     }
     this.codec = codecOf(written, this.results);

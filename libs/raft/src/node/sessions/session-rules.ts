@@ -20,7 +20,10 @@ export const sessionRules: SessionRules = {
   keyTtlMs: 24 * 60 * 60 * 1000,
 };
 
-/** Cluster time advances at most once a second, so a shorter TTL would have no effect. */
+/** The size of all kept results together: see `StateMachine.resultBytes`. */
+export const maxKeptBytes = 64 * 1024 * 1024;
+
+/** For sessions, cluster time advances at most once a second, so a shorter TTL would have no effect. */
 export const minTtlMs = 1000;
 export const maxTtlMs = 365 * 24 * 60 * 60 * 1000;
 export const defaultTtlMs = 60 * 60 * 1000;

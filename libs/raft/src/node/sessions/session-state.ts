@@ -1,6 +1,7 @@
 import type { Proposed } from '../calls/call.js';
 import type { SessionRefusal } from './applied.js';
 import { fingerprintOf, type KeptResult } from './kept-result.js';
+import type { LargeResults } from './large-results.js';
 import type { SessionEntry } from './session-entry.js';
 
 type SessionCommand = Extract<SessionEntry, { type: 'command' }>;
@@ -34,11 +35,13 @@ export function copyOf<Result>(session: SessionState<Result>): SessionState<Resu
 /** Records an entry of the client, and drops the results that the client has received (thesis §6.3). */
 export function renew(
   session: SessionState<unknown>,
+  large: LargeResults,
   acknowledgedBelow = session.acknowledgedBelow,
 ): void {
   session.idleSince = null;
   if (acknowledgedBelow <= session.acknowledgedBelow) return;
   session.acknowledgedBelow = acknowledgedBelow;
+  for (const kept of session.kept) if (kept.sequence < acknowledgedBelow) large.release(kept);
   session.kept = session.kept.filter(({ sequence }) => sequence >= acknowledgedBelow);
 }
 

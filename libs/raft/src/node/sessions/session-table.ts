@@ -1,11 +1,13 @@
 import type { Entry } from '../../core/entry.js';
-import type { Command } from '../state-machine.js';
+import type { Command, LogPlace } from '../state-machine.js';
 import type { Proposed } from '../calls/call.js';
 import type { Applied } from './applied.js';
+import { withResult } from './kept-result.js';
 import { KeyedResults } from './keyed-results.js';
+import { type LargeResult, LargeResults } from './large-results.js';
 import { decodeSessionEntry, type SessionEntry } from './session-entry.js';
 import { type SessionEvent, type SessionsStatus } from './session-event.js';
-import { type SessionRules, sessionRules } from './session-rules.js';
+import { maxKeptBytes, type SessionRules, sessionRules } from './session-rules.js';
 import {
   copyOf,
   earlierResult,
@@ -19,6 +21,11 @@ import type { SessionImage } from './session-image.js';
 export interface SessionTablePorts<Result> {
   apply(command: Command): Result;
   tell(event: SessionEvent): void;
+  sessionEnded(session: number, at: LogPlace): void;
+  timePassed(at: LogPlace): void;
+  resultBytes(result: Result): number;
+  /** Replaces a result that is dropped for its size. */
+  readonly droppedResult: Result;
 }
 
 type EntryOf<Type extends SessionEntry['type']> = Extract<SessionEntry, { type: Type }>;
@@ -36,6 +43,9 @@ export class SessionTable<Result> {
   private clusterTime = 0;
   private sessions = new Map<number, SessionState<Result>>();
   private keys = new KeyedResults<Result>();
+  private large = new LargeResults();
+  /** The shortest TTL of all sessions. null if it has to be found again. */
+  private sessionTtlMs: number | null = null;
 
   constructor(
     private readonly ports: SessionTablePorts<Result>,
@@ -73,8 +83,9 @@ export class SessionTable<Result> {
 
   /** The shortest TTL of all sessions and keys. null if there are none, so cluster time need not advance. */
   shortestTtlMs(): number | null {
-    let shortest = this.keys.size === 0 ? Infinity : this.rules.keyTtlMs;
-    for (const { ttlMs } of this.sessions.values()) shortest = Math.min(shortest, ttlMs);
+    this.sessionTtlMs ??= Math.min(...Array.from(this.sessions.values(), ({ ttlMs }) => ttlMs));
+    const keyTtlMs = this.keys.size === 0 ? Infinity : this.rules.keyTtlMs;
+    const shortest = Math.min(this.sessionTtlMs, keyTtlMs);
     return shortest === Infinity ? null : shortest;
   }
 
@@ -88,6 +99,13 @@ export class SessionTable<Result> {
     this.clusterTime = clusterTime;
     this.sessions = new Map(sessions.map((session) => [session.id, copyOf(session)]));
     this.keys = new KeyedResults(keys);
+    this.sessionTtlMs = null;
+    this.large = new LargeResults();
+    const results = [
+      ...sessions.flatMap(({ id, kept }) => kept.map(({ answer }) => ({ owner: id, answer }))),
+      ...keys.map(({ key, answer }) => ({ owner: key, answer })),
+    ].sort((one, other) => one.answer.index - other.answer.index);
+    for (const { owner, answer } of results) this.countBytes(owner, answer);
   }
 
   // --- one method for each kind of entry -----------------------------------------------------------
@@ -96,6 +114,7 @@ export class SessionTable<Result> {
   private register(place: Place, { ttlMs }: EntryOf<'register'>): Applied<Result> {
     if (this.sessions.size >= this.rules.maxSessions) return 'overloaded';
     this.sessions.set(place.index, opened(place.index, ttlMs));
+    this.sessionTtlMs &&= Math.min(this.sessionTtlMs, ttlMs);
     this.ports.tell({ type: 'session-opened', session: place.index, open: this.sessions.size });
     return done(place);
   }
@@ -103,12 +122,13 @@ export class SessionTable<Result> {
   private command(place: Place, entry: EntryOf<'command'>): Applied<Result> {
     const session = this.sessions.get(entry.session);
     if (session === undefined) return 'session-expired';
-    renew(session, entry.acknowledgedBelow);
+    renew(session, this.large, entry.acknowledgedBelow);
     const earlier = earlierResult(session, entry);
     if (earlier !== null) return earlier;
     if (session.kept.length >= this.rules.maxKeptResults) return 'overloaded';
     const answer = this.perform(place, entry.data, session.id);
     keepResult(session, entry, answer);
+    this.countBytes(session.id, answer);
     return answer;
   }
 
@@ -117,20 +137,21 @@ export class SessionTable<Result> {
     if (earlier !== null) return earlier;
     const answer = this.perform(place, data);
     this.keys.keep(key, data, answer, this.clusterTime);
-    this.keys.forget(this.clusterTime, this.rules);
+    this.countBytes(key, answer);
+    this.keys.forget(this.clusterTime, this.rules, this.large);
     return answer;
   }
 
   private keepAlive(place: Place, entry: EntryOf<'keep-alive'>): Applied<Result> {
     const session = this.sessions.get(entry.session);
     if (session === undefined) return 'session-expired';
-    renew(session);
+    renew(session, this.large);
     return done(place);
   }
 
   private close(place: Place, { session }: EntryOf<'close'>): Applied<Result> {
     // Closing is idempotent: a repeated close succeeds too.
-    if (this.sessions.delete(session)) {
+    if (this.end(place, session)) {
       this.ports.tell({ type: 'session-closed', session, open: this.sessions.size });
     }
     return done(place);
@@ -147,13 +168,42 @@ export class SessionTable<Result> {
     for (const session of this.sessions.values()) {
       const { id, idleSince, ttlMs } = session;
       if (idleSince === null) session.idleSince = now;
-      else if (now - idleSince >= ttlMs && this.sessions.delete(id)) expired++;
+      else if (now - idleSince >= ttlMs && this.end(place, id)) expired++;
     }
-    this.keys.forget(now, this.rules);
+    this.keys.forget(now, this.rules, this.large);
     if (expired > 0) {
       this.ports.tell({ type: 'sessions-expired', expired, open: this.sessions.size });
     }
+    this.ports.timePassed({ ...place, clusterTimeMs: now });
     return done(place);
+  }
+
+  /** Returns whether the session was open. */
+  private end(place: Place, id: number): boolean {
+    const session = this.sessions.get(id);
+    if (session === undefined) return false;
+    this.sessions.delete(id);
+    this.sessionTtlMs = null;
+    for (const kept of session.kept) this.large.release(kept);
+    this.ports.sessionEnded(id, { ...place, clusterTimeMs: this.clusterTime });
+    return true;
+  }
+
+  /** Drops only the content of old results. Their commands are still known, so they are not applied again. */
+  private countBytes(owner: LargeResult['owner'], { index, result }: Proposed<Result>): void {
+    const bytes = this.ports.resultBytes(result);
+    if (!(bytes > 0)) return;
+    this.large.add({ index, bytes: Math.ceil(bytes), owner });
+    for (const oldest of this.large.takeBeyond(maxKeptBytes)) this.drop(oldest);
+  }
+
+  private drop({ owner, index }: LargeResult): void {
+    const { droppedResult } = this.ports;
+    if (typeof owner === 'string') return this.keys.replaceResult(owner, droppedResult);
+    const kept = this.sessions.get(owner)?.kept ?? [];
+    for (const [position, one] of kept.entries()) {
+      if (one.answer.index === index) kept[position] = withResult(one, droppedResult);
+    }
   }
 
   private perform({ index, term }: Place, data: Uint8Array, session?: number): Proposed<Result> {

@@ -1,4 +1,4 @@
-import { noConfiguration } from '../../core/configuration.js';
+import { noConfiguration, withFeatures } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
@@ -53,7 +53,10 @@ export async function restoreVolume(options: RestoreOptions): Promise<RestoredVo
     const address = ownAddressOf(id, options, backup.configuration.members);
     if (address === null) throw invalid(`address is missing: the snapshot records none for ${id}.`);
     const base = { index: indexAfterGap(backup.index, Date.now()), term: backup.term };
-    const configuration = { ...noConfiguration, restored: { backup: backup.id, address } };
+    const configuration = withFeatures(
+      { ...noConfiguration, restored: { backup: backup.id, address } },
+      backup.configuration.features,
+    );
     await snapshots.save({ ...base, configuration }, chunks);
     const hardState = { term: base.term, votedFor: null };
     await log.write([{ id: 0, hardState, base, commit: base.index, entries: [] }]);

@@ -1,5 +1,5 @@
-import { decodeConfiguration } from '../../core/configuration.js';
-import type { Member } from '../../core/configuration.js';
+import { decodeConfiguration, everyMember } from '../../core/configuration.js';
+import type { Configuration, Member } from '../../core/configuration.js';
 import type { LogIndex, Term } from '../../core/entry.js';
 import { EntryList } from '../../core/entry-list.js';
 import type { LogBase, SnapshotInfo } from '../../core/snapshot.js';
@@ -11,6 +11,8 @@ export interface RecoveryPlan {
   readonly clusterId: string;
   /** The members of the last configuration in this node's log. To return, they must be emptied and joined again. */
   readonly members: readonly Member[];
+  /** The features that are switched on in that configuration. Missing if there are none. */
+  readonly features?: readonly string[];
   /** The role of this node in that configuration. null if it was not a member. */
   readonly role: Member['role'] | null;
   readonly term: Term;
@@ -28,17 +30,19 @@ export function planOf(
   { identity, hardState, base, commitIndex, entries }: StoredState,
   snapshot: SnapshotInfo | null,
 ): RecoveryPlan {
-  const members = lastMembers(entries, snapshot);
-  if (identity.clusterId === null || members === null) {
+  const configuration = lastConfiguration(entries, snapshot);
+  if (identity.clusterId === null || configuration === undefined) {
     throw new StorageError(
       'failed',
       `${identity.nodeId} belongs to no cluster yet, so there is nothing to recover. Nothing was changed.`,
     );
   }
+  const members = everyMember(configuration);
   const { index, term } = entries.at(entries.length - 1) ?? base;
   return {
     clusterId: identity.clusterId,
     members,
+    ...(configuration.features && { features: configuration.features }),
     role: members.find(({ id }) => id === identity.nodeId)?.role ?? null,
     term: hardState.term,
     last: { index, term },
@@ -46,16 +50,11 @@ export function planOf(
   };
 }
 
-/** The members of the last configuration, committed or not, because all entries of the log take effect. */
-function lastMembers(
+/** The last configuration, committed or not, because all entries of the log take effect. */
+function lastConfiguration(
   entries: StoredState['entries'],
   snapshot: SnapshotInfo | null,
-): readonly Member[] | null {
+): Configuration | undefined {
   const last = EntryList.of(entries).ofType('configuration').at(-1);
-  const configuration =
-    last === undefined ? snapshot?.configuration : decodeConfiguration(last.data);
-  if (configuration === undefined) return null;
-  const { members, outgoing } = configuration;
-  const leaving = (outgoing ?? []).filter(({ id }) => !members.some((other) => other.id === id));
-  return [...members, ...leaving];
+  return last === undefined ? snapshot?.configuration : decodeConfiguration(last.data);
 }

@@ -1,5 +1,5 @@
 import { join } from '../../platform.js';
-import { encodeConfiguration } from '../../core/configuration.js';
+import { encodeConfiguration, withFeatures } from '../../core/configuration.js';
 import type { Member } from '../../core/configuration.js';
 import { replaceFile } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';
@@ -40,12 +40,12 @@ export async function appendRecord(
 /** The configuration entry of a recovery. Later configurations keep its note about the recovery. */
 export function encodeRecovered(
   member: Member,
-  { at, reason, clusterId, last }: RecoveryRecord,
+  { at, reason, clusterId, last, features }: RecoveryRecord,
 ): Uint8Array {
   const continuesAfter = indexAfterGap(last.index, Date.parse(at));
   const recovery = { at, reason, from: clusterId, continuesAfter };
-  const configuration = { members: [member], outgoing: null, recovery };
-  return encodeConfiguration(configuration);
+  const configuration = { members: [member], outgoing: null, recovery, replacedAt: last.index + 1 };
+  return encodeConfiguration(withFeatures(configuration, features));
 }
 
 async function earlierRecords(files: VolumeFiles, path: string): Promise<Buffer> {

@@ -12,7 +12,8 @@ import type { SnapshotMeta } from '../../core/snapshot.js';
  * and read in one pass and in slices, and a large chunk does not block the event loop.
  */
 export const magic = Buffer.from('QSNAPSH\n');
-export const formatVersion = 1;
+/** Both have the same layout. The second marks a state with features, which versions without features must not read. */
+export const formatVersions = { plain: 1, withFeatures: 2 } as const;
 export const endMark = 0xffffffff;
 
 export const maxChunkBytes = 64 * 1024 * 1024;
@@ -29,7 +30,8 @@ export function encodeHeader({ index, term, configuration }: SnapshotMeta): Buff
   const meta = Buffer.from(JSON.stringify({ index, term, configuration }));
   const head = Buffer.alloc(headBytes);
   head.set(magic);
-  head.writeUInt32LE(formatVersion, magic.length);
+  const { plain, withFeatures } = formatVersions;
+  head.writeUInt32LE(configuration.features === undefined ? plain : withFeatures, magic.length);
   head.writeUInt32LE(meta.length, magic.length + 4);
   return Buffer.concat([head, meta]);
 }

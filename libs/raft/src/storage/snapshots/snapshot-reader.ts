@@ -6,7 +6,7 @@ import { attempt, corrupt } from '../storage-fault.js';
 import {
   checksumBytes,
   endMark,
-  formatVersion,
+  formatVersions,
   headBytes,
   magic,
   maxChunkBytes,
@@ -65,7 +65,7 @@ export class SnapshotReader {
     const meta = await this.readSliced(metaBytes);
     await this.checkChecksum();
     const format = head.readUInt32LE(magic.length);
-    if (format !== formatVersion) throw this.unknownFormat(format);
+    if (!Object.values<number>(formatVersions).includes(format)) throw this.unknownFormat(format);
     // The checksum is correct, so this is the JSON that `encodeHeader` wrote.
     return JSON.parse(meta.toString()) as SnapshotMeta;
   }
@@ -147,7 +147,7 @@ export class SnapshotReader {
   private unknownFormat(format: number): StorageError {
     return new StorageError(
       'failed',
-      `${this.path} has format ${format}, but this version reads only format ${formatVersion}. ` +
+      `${this.path} has format ${format}, but this version reads only formats 1 to ${formatVersions.withFeatures}. ` +
         'Start the version that wrote the file.',
     );
   }

@@ -6,7 +6,7 @@ import type { Applied } from '../applied.js';
 import { Replica } from '../replica.js';
 import { encodeSessionEntry, type SessionEntry } from '../session-entry.js';
 import type { SessionEvent } from '../session-event.js';
-import type { SessionRules } from '../session-rules.js';
+import { maxKeptBytes, type SessionRules } from '../session-rules.js';
 
 /** A state machine that appends words to a list. A result is the word and its position. */
 export class WordList {
@@ -18,6 +18,10 @@ export class WordList {
     this.last = command;
     const word = Buffer.from(command.data).toString();
     return `${word} is ${this.words.push(word)}`;
+  }
+
+  resultBytes(result: string): number {
+    return result.startsWith('large') ? maxKeptBytes / 2 : 0;
   }
 
   snapshot(): Iterable<Uint8Array> {

@@ -35,7 +35,7 @@ export const runnerFaults: readonly Planted[] = [
         if (last === null || entry.index % 50 < 49) last = replica.apply(entry);
         return last;
       };
-      return { replica: { apply, sessions: replica.sessions } };
+      return { replica: { apply, sessions: replica.sessions, deadlines: replica.deadlines } };
     }),
     breaks: ['appliedInOrder', 'acknowledged', 'linearizable', 'liveness'],
   },
@@ -47,7 +47,7 @@ export const runnerFaults: readonly Planted[] = [
         if (entry.index % 50 === 49) replica.apply(entry);
         return replica.apply(entry);
       };
-      return { replica: { apply, sessions: replica.sessions } };
+      return { replica: { apply, sessions: replica.sessions, deadlines: replica.deadlines } };
     }),
     breaks: ['appliedInOrder'],
   },

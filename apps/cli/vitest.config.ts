@@ -7,6 +7,8 @@ export default defineConfig({
     isolate: false,
     // Imports CommonJS as Node.js does, which the store relies on.
     deps: { interopDefault: false },
+    // The built libraries need no transformation.
+    server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
     exclude: [...configDefaults.exclude, '**/*.long.test.ts'],
   },
 });

@@ -93,6 +93,7 @@ function addMemberCommands(program: Command, withClient: WithClient): void {
   const members = program
     .command('members')
     .description('print the members of the cluster, or add, remove or promote one')
+    .showHelpAfterError('`quorate members --help` explains add, remove and promote.')
     .action(withClient(listMembers));
   members
     .command('add <node> <address>')

@@ -233,6 +233,10 @@ describe('`import`', () => {
     expect(await quorate(['list', 'bad/'])).toMatchObject({ output: '' });
   });
 
+  it('warns about an empty input', async () => {
+    expect(await quorate(['import'])).toMatchObject({ code: 0, errors: containing('has no keys') });
+  });
+
   it('keeps the last value of a repeated key', async () => {
     await quorate(['import'], {
       input: `${linesFor('twice/', 3)}{"key":"twice/0","value":"last"}`,

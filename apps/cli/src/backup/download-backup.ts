@@ -1,12 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { type Client, QuorateError } from '@quorate/client';
-import { SnapshotTaken } from '@quorate/contract';
+import { SnapshotTaken, type Written } from '@quorate/contract';
 
 export interface BackupDownload {
   readonly body: ReadableStream<Uint8Array>;
   /** null if the node does not announce it. */
   readonly bytes: number | null;
 }
+
+const noKey = `quorate-backup-${randomUUID()}`;
 
 /** Enough for a balancer that takes turns among this many nodes. */
 const maxAttempts = 7;
@@ -27,11 +29,9 @@ export async function downloadBackup(client: Client, stale: boolean): Promise<Ba
  */
 async function downloadSnapshot(client: Client, stale: boolean): Promise<BackupDownload> {
   const takeSnapshot = () => client.request({ method: 'POST', path: '/snapshot' }, SnapshotTaken);
-  // Reads of these nodes name no index. Removing a key that does not exist names one, and changes no data.
-  const noKey = `quorate-backup-${randomUUID()}`;
-  const { index: minIndex } = await (stale ? takeSnapshot() : client.remove(noKey));
+  const { index: minIndex } = await (stale ? takeSnapshot() : barrier(client));
   for (let attempt = 1; attempt <= maxAttempts; attempt++) {
-    if (!stale) await client.count(noKey, { minIndex });
+    if (!stale) await client.getEntry(noKey, { minIndex });
     for (let node = 0; node < attempt; node++) await takeSnapshot();
     const { headers, body } = await client.download({ path: '/snapshot' });
     if (Number(headers.get('quorate-index')) >= minIndex) return { body, bytes: null };
@@ -40,4 +40,11 @@ async function downloadSnapshot(client: Client, stale: boolean): Promise<BackupD
   throw new Error(
     `The nodes have sent only snapshots from before entry ${minIndex}. Upgrade them, or name the leader itself with --url.`,
   );
+}
+
+/** Reads of these nodes name no index. Removing a key that does not exist names one, and changes no data. */
+async function barrier(client: Client): Promise<Written> {
+  // Without a quorum, this fails first, so the error does not speak of a write.
+  await client.getEntry(noKey);
+  return client.remove(noKey);
 }

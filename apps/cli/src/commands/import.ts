@@ -40,6 +40,7 @@ async function readAndCheck(context: Context, file: string) {
     const items = itemsIn(text, warnings);
     let total = 0;
     while (!items.next().done) total += 1;
+    if (total === 0) warnings.add('The input has no keys. Has its export failed?');
     for (const warning of warnings) context.printError(`quorate: warning: ${warning}\n`);
     return { text, total };
   } catch (cause) {

@@ -1,4 +1,5 @@
 import { type JSONPath, type JSONVisitor, visit } from 'jsonc-parser';
+import { printable } from '../output/text.js';
 import { BadLine } from './bad-line.js';
 
 /** One JSON value of the input. */
@@ -30,12 +31,24 @@ function parse(text: string, firstLine: number): JsonDocument {
   try {
     return { value: JSON.parse(text), lineOf: (path) => firstLine + linesBefore(text, path) };
   } catch {
-    // `JSON.parse` does not always report a position.
-    let before: number | undefined;
-    scan(text, { onError: (_error, _offset, _length, line) => (before ??= line) });
-    const problem = 'it is not valid JSON. `quorate import --help` shows the formats';
-    throw new BadLine(firstLine + (before ?? 0), problem);
+    throw syntaxError(text, firstLine);
   }
+}
+
+/** `JSON.parse` does not always report a position. */
+function syntaxError(text: string, firstLine: number): BadLine {
+  let first: { line: number; offset: number } | undefined;
+  scan(text, { onError: (_error, offset, _length, line) => (first ??= { line, offset }) });
+  const { line, offset } = first ?? { line: 0, offset: 0 };
+  const excerpt = text
+    .slice(Math.max(0, offset - 10), offset + 20)
+    .replaceAll(/\s+/g, ' ')
+    .trim();
+  const where = offset < text.length ? `near ${printable(excerpt)}` : 'it ends too early';
+  return new BadLine(
+    firstLine + line,
+    `it is not valid JSON (${where}). \`quorate import --help\` shows the formats`,
+  );
 }
 
 function linesBefore(text: string, path: JSONPath): number {

@@ -54,7 +54,8 @@ test.each(['', '[]\n', '{"header":{"revision":4}}\n'])(
 );
 
 test.each([
-  ['line 4: it is not valid JSON', `${own}a=1`],
+  ['line 1: it is not valid JSON (it ends too early)', '{"key":'],
+  ['line 4: it is not valid JSON (near a=1)', `${own}a=1`],
   ['line 4: it is not an object', `${own}null`],
   ['line 3: it is not text in UTF-8', Buffer.from(own, 'latin1')],
   ['line 1: "value" is missing', '{"key":"a"}'],

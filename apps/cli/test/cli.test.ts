@@ -189,10 +189,21 @@ it('names an untrusted certificate, and how to trust it', async () => {
 
 it('a write that is sent but never answered ends with code 5', async () => {
   const urls = await serving((request, response) => {
-    if (/^\/(batch|kv)/.test(request.url!)) response.destroy();
-    else passOn(request, response, url);
+    if (request.url!.startsWith('/sessions')) passOn(request, response, url);
+    else response.destroy();
   });
   expect(await quorate(['set', 'a', '1', '--timeout=2s'], { urls })).toMatchObject({ code: 5 });
+});
+
+it('`set` writes a large binary value through a proxy that refuses bodies above 1 MiB', async () => {
+  const urls = await serving((request, response) => {
+    if (Number(request.headers['content-length']) > 2 ** 20) {
+      request.resume().on('end', () => response.writeHead(413).end());
+    } else passOn(request, response, url);
+  });
+  expect(
+    await quorate(['set', 'image'], { urls, input: Buffer.alloc(900_000, 255) }),
+  ).toMatchObject({ code: 0, errors: '' });
 });
 
 it('--timeout ends the wait for a silent node', async () => {

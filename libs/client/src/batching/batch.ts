@@ -38,8 +38,9 @@ export class Batch {
       }
     } catch (error) {
       const failure = error as QuorateError;
-      // An older node refuses a body above 64 KiB before it looks for the route.
-      if (failure.code !== 'not-found' && failure.code !== 'payload-too-large') throw failure;
+      // An older node refuses a body above 64 KiB before it looks for the route. A proxy may refuse a value in
+      // base64 that it accepts as plain bytes.
+      if (failure.code !== 'not-found' && failure.status !== 413) throw failure;
       node.foundNoBatch();
       for (const call of calls) call.notHandled();
     }

@@ -1,4 +1,4 @@
-import type { Member } from '@quorate/raft';
+import type { Member, StateMachine } from '@quorate/raft';
 import { isQuorum } from '@quorate/raft/internals';
 import { tryCopiedVolume } from './trials/copied-volume.js';
 import { Faults } from './faults/faults.js';
@@ -17,6 +17,8 @@ import type { SimulationReport } from './report.js';
 import { Random, type Span } from './time/random.js';
 import { Timeline } from './time/timeline.js';
 import { drawWeather, healedDiskMs, type Weather } from './weather.js';
+import type { Workload } from './workload/workload.js';
+import { WorkloadRun } from './workload/workload-run.js';
 import { LinkConditions } from './world/link-conditions.js';
 import { Cluster } from './world/cluster.js';
 import { Network } from './world/network.js';
@@ -27,9 +29,11 @@ const leastWritesPerSecond = 1;
 /** Start delays of nodes that form their cluster from a list of initial members. */
 const startMs: Span = [0, 2000];
 
-export interface SimulationOptions {
+export interface SimulationOptions<Machine extends StateMachine<unknown> = StateMachine<unknown>> {
   /** Determines the whole run. */
   readonly seed: number;
+  /** A state machine that all nodes run. Without one, the run tests only the library. */
+  readonly workload?: Workload<Machine> | undefined;
   /** Default 3. */
   readonly nodes?: number;
   /** Virtual milliseconds with load and faults, before all faults are healed. Default 20,000. */
@@ -51,14 +55,17 @@ export interface SimulationOptions {
  * check each step. Then heals all faults and checks that the cluster works again. The same options always
  * lead to exactly the same run.
  */
-export async function simulate(options: SimulationOptions): Promise<SimulationReport> {
+export async function simulate<Machine extends StateMachine<unknown>>(
+  options: SimulationOptions<Machine>,
+): Promise<SimulationReport> {
   const { seed, nodes = 3, durationMs = 20_000, steps = Infinity, storyLines = 50 } = options;
   const { spectator = null } = options;
   const random = new Random(seed);
   const weather = { ...drawWeather(random.fork()), ...options.weather };
   const timeline = spectator?.timeline ?? new Timeline();
   const journal = new Journal(timeline, storyLines);
-  const oracles = new Oracles(journal);
+  const workload = options.workload && new WorkloadRun(options.workload, journal, random.fork());
+  const oracles = new Oracles(journal, workload);
   const links = new LinkConditions(weather.conditions, timeline, random.fork());
   const network = new Network({
     links,
@@ -69,7 +76,8 @@ export async function simulate(options: SimulationOptions): Promise<SimulationRe
   });
   const parts = { ...product, ...options.product };
   const shared = { timeline, random, journal, links, network, oracles };
-  const world = { ...weather, ...shared, product: parts, spectator };
+  const limits = { ...weather.limits, ...workload?.limits };
+  const world = { ...weather, ...shared, limits, workload, product: parts, spectator };
   const cluster = new Cluster(nodes, world);
   const caller = new Caller(timeline, journal, oracles.history);
   const administrator = new Administrator(cluster, caller, random.fork());
@@ -92,6 +100,7 @@ export async function simulate(options: SimulationOptions): Promise<SimulationRe
     timeline.after(startsLate ? random.between(startMs) : 0, () => node.start());
   }
   administrator.start();
+  workload?.start(cluster);
   clients.start();
   sessionClients.start();
   timeline.after(weather.faultsFromMs, () => faults.start());
@@ -113,10 +122,11 @@ export async function simulate(options: SimulationOptions): Promise<SimulationRe
   const lost = missing !== null && hasLostMajority(cluster);
   if (missing !== null && !lost) journal.violate(rules.liveness, missing);
   if (!isBroken() && missing === null) {
-    await new RollbackTrial(cluster, caller, recovery, random).run();
+    // The trials are about the library alone, so a run with a workload saves their time.
+    await (workload?.finish() ?? new RollbackTrial(cluster, caller, recovery, random).run());
   }
   if (!isBroken()) history.judge();
-  if (!isBroken() && missing === null) {
+  if (!isBroken() && missing === null && workload === undefined) {
     await tryCopiedVolume(cluster, random);
     if (weather.hasInitialMembers && !isBroken()) await tryToFoundAgain(cluster, random);
   }

@@ -51,6 +51,7 @@ export type { Ending } from './node/ending.js';
 export type { Applied } from './node/sessions/applied.js';
 export { LogView } from './node/log-view.js';
 export type { SimulatedNodeOptions } from './node/options.js';
+export { applyWith } from './node/sessions/command-failure.js';
 export { Replica } from './node/sessions/replica.js';
 export {
   decodeSessionEntry,

@@ -9,6 +9,7 @@ import {
   type Operation,
   type Value,
 } from '../linearizability/operation.js';
+import type { WorkloadRun } from '../workload/workload-run.js';
 import { decodeCommand, encodeCommand, type KeyCommand } from '../world/command.js';
 import { Ledger, type Checkpoint, type Observation } from '../world/ledger.js';
 import { rules } from './rules.js';
@@ -76,12 +77,16 @@ export class History {
   private latest: LogIndex = 0;
   private moments = 0;
 
-  constructor(private readonly journal: Journal) {}
+  constructor(
+    private readonly journal: Journal,
+    private readonly workload?: WorkloadRun,
+  ) {}
 
   // --- the cluster's side --------------------------------------------------------------------------
 
   committed(entries: readonly Entry[]): void {
     for (const entry of entries) this.replica.apply(entry);
+    this.workload?.committed(entries);
   }
 
   applied(id: NodeId, checkpoint: Checkpoint): void {
@@ -114,7 +119,8 @@ export class History {
     const id = this.writes.push({ outcome: null, index: null }) - 1;
     const action = this.actionFor(id, key, type);
     const began = this.begin(key, action);
-    return { ...began, id, action, data: encodeCommand({ id, key, action }, bytes) };
+    const data = encodeCommand({ id, key, action }, this.workload?.payload(id) ?? bytes);
+    return { ...began, id, action, data };
   }
 
   beginRead(key: number, needs: ReadNeeds): BegunRead {

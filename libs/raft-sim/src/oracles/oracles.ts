@@ -1,5 +1,6 @@
 import type { Message, NodeId } from '@quorate/raft';
 import type { Journal } from '../journal.js';
+import type { WorkloadRun } from '../workload/workload-run.js';
 import type { Checkpoint } from '../world/ledger.js';
 import type { Volume } from '../world/volume.js';
 import { Commits } from './commits.js';
@@ -22,9 +23,9 @@ export class Oracles {
   private readonly logs: Logs;
   private readonly configurations: Configurations;
 
-  constructor(journal: Journal) {
+  constructor(journal: Journal, workload?: WorkloadRun) {
     this.commits = new Commits(journal);
-    this.history = new History(journal);
+    this.history = new History(journal, workload);
     this.founding = new Founding(journal);
     this.elections = new Elections(journal);
     this.logs = new Logs(journal);

@@ -61,6 +61,9 @@ export const rules = {
     'damage is reported with file and byte, and never removed',
     'storage/segments/torn-tail.ts',
   ),
+  sameState: rule('the same commands lead to the same state and results', 'paper §2'),
+  snapshotRestores: rule('a snapshot restores the same state', 'paper §7'),
+  invariant: rule('the invariant holds after each entry', 'the option invariant'),
   liveness: rule('a cluster works again after all faults are healed', 'paper §5.6'),
 } as const;
 

@@ -10,9 +10,15 @@ export interface KeyCommand {
 const types = ['set', 'remove', 'compare-and-set'] as const;
 const headerBytes = 18;
 
-/** @param bytes minimum size of the encoded command */
-export function encodeCommand({ id, key, action }: KeyCommand, bytes: number): Uint8Array {
-  const data = Buffer.alloc(Math.max(headerBytes, bytes));
+/** @param rest the minimum size of the encoded command, or the command of a workload that it carries */
+export function encodeCommand(
+  { id, key, action }: KeyCommand,
+  rest: number | Uint8Array,
+): Uint8Array {
+  const data =
+    typeof rest === 'number'
+      ? Buffer.alloc(Math.max(headerBytes, rest))
+      : Buffer.concat([Buffer.alloc(headerBytes), rest]);
   data.writeUInt32LE(id);
   data.writeUInt8(types.indexOf(action.type), 4);
   data.writeUInt8(key, 5);
@@ -32,6 +38,10 @@ export function decodeCommand(data: Uint8Array): KeyCommand {
         ? { type, value }
         : { type: 'compare-and-set', value, expected: readValue(bytes, 12) };
   return { id: bytes.readUInt32LE(), key: bytes.readUInt8(5), action };
+}
+
+export function payloadOf(data: Uint8Array): Uint8Array {
+  return data.subarray(headerBytes);
 }
 
 /** u48: the value plus 1; 0 if there is no value. */

@@ -21,6 +21,8 @@ export interface Observation {
  */
 export class Ledger implements StateMachine<Observation> {
   checkpoint: Checkpoint = { index: 0, digest: 0 };
+  /** What a replica passes on besides commands. */
+  hooks: Pick<StateMachine<unknown>, 'deadlines' | 'expired' | 'sessionEnded'> = {};
   private values = new Map<number, number>();
 
   apply({ index, data }: Command): Observation {

@@ -198,8 +198,11 @@ export class SimNode {
   /** Reads the log, and restores the state from the latest snapshot. */
   private async open(log: WatchedLog, snapshots: SnapshotStore) {
     const opened = await openVolume(this.id, log, snapshots);
-    const { product, oracles } = this.world;
-    const replica = product.replica((checkpoint) => oracles.applied(this, checkpoint));
+    const { product, oracles, workload } = this.world;
+    const replica = product.replica(
+      (checkpoint) => oracles.applied(this, checkpoint),
+      workload?.newLedger(),
+    );
     const { snapshot } = opened;
     const machine = replica.snapshots(replica.ledger);
     if (snapshot !== null) await new SnapshotIo(machine, snapshots, log).restore(snapshot);

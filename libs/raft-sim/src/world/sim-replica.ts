@@ -7,14 +7,13 @@ export class SimReplica extends Replica<Observation> {
   readonly ledger: Ledger;
 
   /** @param seen is called with each new state */
-  constructor(seen: (checkpoint: Checkpoint) => void) {
-    const ledger = new Ledger();
+  constructor(seen: (checkpoint: Checkpoint) => void, ledger = new Ledger()) {
     const apply = (command: Command) => {
       const observation = ledger.apply(command);
       seen(observation.checkpoint);
       return observation;
     };
-    super({ stateMachine: { apply }, tell: () => undefined });
+    super({ stateMachine: { ...ledger.hooks, apply }, tell: () => undefined });
     this.ledger = ledger;
   }
 }

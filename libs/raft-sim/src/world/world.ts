@@ -5,6 +5,7 @@ import type { Product } from '../product.js';
 import type { Random, Span } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
 import type { Weather } from '../weather.js';
+import type { WorkloadRun } from '../workload/workload-run.js';
 import type { LinkConditions } from './link-conditions.js';
 import type { Network } from './network.js';
 import type { Spectator } from './spectator.js';
@@ -29,5 +30,6 @@ export interface World {
   /** Batches of at least this size are written at the same time as others. */
   readonly largeBytes: number;
   readonly product: Product;
+  readonly workload?: WorkloadRun | undefined;
   readonly spectator: Spectator | null;
 }

@@ -1,0 +1,109 @@
+import type { Command, LogIndex, Restoration, StateMachine } from '@quorate/raft';
+import { applyWith } from '@quorate/raft/internals';
+import { rules } from '../oracles/rules.js';
+import { payloadOf } from '../world/command.js';
+import { Ledger, type Observation } from '../world/ledger.js';
+import { difference, textOf } from './text-of.js';
+import type { WorkloadRun } from './workload-run.js';
+
+/** Results are compared after each command. Whole states take longer, so they are compared at every eighth index. */
+const stateEvery = 8;
+
+/** The first chunk of a snapshot. */
+interface Head {
+  readonly ledger: readonly string[];
+  readonly state: string;
+}
+
+/**
+ * A ledger with the state machine of a workload beside it. Each command has a part for both, so all rules about the order
+ * and the outcome of calls also hold for the workload's commands.
+ */
+export class WorkloadLedger extends Ledger {
+  readonly machine: StateMachine<unknown>;
+  /** The last command, and the workload's result. */
+  last: { readonly command: Command; readonly result: unknown } | null = null;
+  private readonly perform: (command: Command) => unknown;
+  private isRestored = false;
+
+  constructor(private readonly run: WorkloadRun) {
+    super();
+    const machine = run.withOwnGlobals(() => run.workload.create());
+    this.machine = machine;
+    this.perform = applyWith(machine, run.workload);
+    this.hooks = {
+      ...(machine.deadlines && { deadlines: machine.deadlines }),
+      expired: (names, at) => run.withOwnGlobals(() => machine.expired?.(names, at)),
+      sessionEnded: (id, at) => run.withOwnGlobals(() => machine.sessionEnded?.(id, at)),
+    };
+  }
+
+  override apply(command: Command): Observation {
+    const own = { ...command, data: payloadOf(command.data) };
+    const result = this.run.withOwnGlobals(() => this.perform(own));
+    this.last = { command, result };
+    this.compare(command.index, result);
+    return super.apply(command);
+  }
+
+  /** Reads the first chunk at once and the others when they are needed, as a node does. */
+  override *snapshot(): Generator<Uint8Array> {
+    const ledger = Array.from(super.snapshot(), (chunk) => Buffer.from(chunk).toString());
+    const head = [Buffer.from(JSON.stringify({ ledger, state: this.state() } satisfies Head))];
+    for (const chunk of this.machine.snapshot?.() ?? []) {
+      yield* head.splice(0);
+      yield chunk;
+    }
+    yield* head;
+  }
+
+  override restore(): Restoration {
+    const [ledger, machine] = [super.restore(), this.machine.restore?.()];
+    let head: Head | undefined;
+    return {
+      write: (chunk) => {
+        if (head === undefined) head = JSON.parse(Buffer.from(chunk).toString()) as Head;
+        else machine?.write(chunk);
+      },
+      finish: () => {
+        for (const chunk of head?.ledger ?? []) ledger.write(Buffer.from(chunk));
+        ledger.finish();
+        machine?.finish();
+        this.isRestored = true;
+        const [state, expected] = [this.state(), head?.state ?? ''];
+        if (state === expected) return;
+        const detail = `the snapshot after entry ${this.checkpoint.index} restores ${difference(state, expected)}`;
+        this.run.journal.violate(rules.snapshotRestores, detail);
+      },
+    };
+  }
+
+  /** The first replica that applies an entry decides what is expected. */
+  private compare(index: LogIndex, result: unknown): void {
+    const { outcomes, journal } = this.run;
+    const state = index % stateEvery === 0 ? ` and the state ${this.state()}` : '';
+    const outcome = `the result ${textOf(result)}${state}`;
+    const expected = outcomes.get(index) ?? outcome;
+    outcomes.set(index, expected);
+    if (outcome === expected) return;
+    const [rule, advice] = this.isRestored
+      ? [
+          rules.snapshotRestores,
+          'It was restored from a snapshot, which may lack a part of the state',
+        ]
+      : [
+          rules.sameState,
+          'Commands must not use the time, random numbers or anything else outside the state',
+        ];
+    journal.violate(
+      rule,
+      `after entry ${index}, a replica has ${difference(outcome, expected)}. ${advice}`,
+    );
+  }
+
+  private state(): string {
+    const { machine, run } = this;
+    if (run.workload.state !== undefined) return textOf(run.workload.state(machine));
+    return textOf(Buffer.concat([...(machine.snapshot?.() ?? [])]).toString('latin1'));
+  }
+}

@@ -1,0 +1,137 @@
+import type { Entry, Limits, LogIndex } from '@quorate/raft';
+import type { Journal } from '../journal.js';
+import { type Rule, rules } from '../oracles/rules.js';
+import type { Random, Span } from '../time/random.js';
+import type { Cluster } from '../world/cluster.js';
+import { decodeCommand, payloadOf } from '../world/command.js';
+import { SimReplica } from '../world/sim-replica.js';
+import type { Inspector, Workload } from './workload.js';
+import { WorkloadLedger } from './workload-ledger.js';
+
+/** Nodes restore few snapshots, so a further replica restores one after this many entries. */
+const restoreEvery = 32;
+/** The entries that are applied while that snapshot is read. */
+const entriesWhileReading = 4;
+const dateStepMs: Span = [1, 86_400_000];
+
+/** Runs a workload: draws its commands, and applies the committed log to replicas with which all nodes must agree. */
+export class WorkloadRun {
+  /** What each command has led to, as text. */
+  readonly outcomes = new Map<LogIndex, string>();
+  private readonly globals: Random;
+  private date = Date.UTC(2030, 0);
+  private readonly ledger: WorkloadLedger;
+  private readonly reference: SimReplica;
+  /** Never restored, so a difference from the reference is not the fault of a snapshot. */
+  private readonly twin: SimReplica;
+  private restored: SimReplica | null = null;
+  private reading: { first: Uint8Array[]; rest: Iterator<Uint8Array>; later: Entry[] } | null =
+    null;
+  private readonly sentAt = new Map<number, number>();
+  private inspector: Inspector | undefined;
+
+  constructor(
+    readonly workload: Workload,
+    readonly journal: Journal,
+    private readonly random: Random,
+  ) {
+    this.globals = random.fork();
+    this.ledger = this.newLedger();
+    this.reference = this.newReplica(this.ledger);
+    this.twin = this.newReplica();
+  }
+
+  /** A state machine without snapshots keeps its whole log. */
+  get limits(): Partial<Limits> {
+    return this.hasSnapshots ? {} : { snapshotEntries: Infinity, snapshotBytes: Infinity };
+  }
+
+  newLedger(): WorkloadLedger {
+    return new WorkloadLedger(this);
+  }
+
+  start(cluster: Cluster): void {
+    this.inspector = this.workload.inspect?.(cluster, this.ledger.machine);
+  }
+
+  async finish(): Promise<void> {
+    await this.inspector?.finish();
+  }
+
+  /** The workload's part of the write with this id. */
+  payload(id: number): Uint8Array {
+    this.sentAt.set(id, this.journal.now);
+    return this.workload.command(this.random, this.ledger.machine);
+  }
+
+  committed(entries: readonly Entry[]): void {
+    for (const entry of entries) {
+      const { index } = entry;
+      this.check(rules.nodesKeepRunning, index, () => {
+        this.reference.apply(entry);
+        this.twin.apply(entry);
+      });
+      this.check(rules.invariant, index, () => this.workload.invariant?.(this.ledger.machine));
+      this.report(index);
+      if (this.hasSnapshots) {
+        this.check(rules.snapshotRestores, index, () => this.followBySnapshots(entry));
+      }
+    }
+  }
+
+  /** During `act`, `Date.now` and `Math.random` differ at each call, and are the same in each run of this seed. */
+  withOwnGlobals<T>(act: () => T): T {
+    const [now, random] = [Date.now, Math.random];
+    Date.now = () => (this.date += this.globals.integer(dateStepMs));
+    Math.random = () => this.globals.next();
+    try {
+      return act();
+    } finally {
+      [Date.now, Math.random] = [now, random];
+    }
+  }
+
+  private get hasSnapshots(): boolean {
+    return this.ledger.machine.snapshot !== undefined;
+  }
+
+  private newReplica(ledger = this.newLedger()): SimReplica {
+    return new SimReplica(() => undefined, ledger);
+  }
+
+  private report(index: LogIndex): void {
+    const { last } = this.ledger;
+    if (last?.command.index !== index) return this.inspector?.committed(index, null);
+    const { data } = last.command;
+    const sentAt = this.sentAt.get(decodeCommand(data).id) ?? 0;
+    this.inspector?.committed(index, { data: payloadOf(data), result: last.result, sentAt });
+  }
+
+  private followBySnapshots(entry: Entry): void {
+    const { reading } = this;
+    this.restored?.apply(entry);
+    if (entry.index % restoreEvery === 0) {
+      const rest = this.twin.snapshots(this.twin.ledger).snapshot()[Symbol.iterator]();
+      const first = rest.next();
+      this.reading = { first: first.done === true ? [] : [first.value], rest, later: [] };
+    } else if (reading?.later.push(entry) === entriesWhileReading) {
+      const replica = this.newReplica();
+      const state = replica.snapshots(replica.ledger).restore();
+      for (const chunk of [...reading.first, ...{ [Symbol.iterator]: () => reading.rest }]) {
+        state.write(chunk);
+      }
+      state.finish();
+      for (const later of reading.later) replica.apply(later);
+      this.restored = replica;
+      this.reading = null;
+    }
+  }
+
+  private check(rule: Rule, index: LogIndex, act: () => unknown): void {
+    try {
+      if (act() === false) this.journal.violate(rule, `it is false after entry ${index}`);
+    } catch (error) {
+      this.journal.violate(rule, `at entry ${index}: ${String(error)}`);
+    }
+  }
+}

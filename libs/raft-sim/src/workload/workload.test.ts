@@ -1,0 +1,95 @@
+import type { Command } from '@quorate/raft';
+import { expect, test } from 'vitest';
+import { rules } from '../oracles/rules.js';
+import { simulate } from '../simulate.js';
+
+class Sum {
+  total = 0;
+
+  apply({ data }: Command): unknown {
+    return (this.total += data[0]!);
+  }
+
+  snapshot(): Iterable<Uint8Array> {
+    return [Buffer.from(String(this.total))];
+  }
+
+  restore() {
+    let total = 0;
+    return {
+      write: (chunk: Uint8Array) => void (total = Number(Buffer.from(chunk).toString())),
+      finish: () => void (this.total = total),
+    };
+  }
+}
+
+class UsesTheTime extends Sum {
+  override apply = () => void (this.total = Date.now());
+}
+
+class UsesChance extends Sum {
+  override apply = () => Math.random() < 0.5;
+}
+
+class SavesTooLittle extends Sum {
+  private calls = 0;
+  override apply = () => ++this.calls;
+}
+
+class SavesTooLate extends Sum {
+  override *snapshot() {
+    yield Buffer.from('0');
+    yield* super.snapshot();
+  }
+}
+
+class Subtracts extends Sum {
+  override apply = () => --this.total;
+}
+
+class Throws extends Sum {
+  override apply = () => BigInt(0.5);
+}
+
+function run(create: () => Pick<Sum, 'apply' | 'total'>) {
+  return simulate({
+    seed: 3,
+    durationMs: 8000,
+    workload: {
+      create,
+      command: (random) => Uint8Array.of(random.integer([1, 9])),
+      invariant: ({ total }) => total >= 0,
+    },
+  });
+}
+
+test.each([
+  ['with', () => new Sum()],
+  [
+    'without',
+    () => ({
+      total: 0,
+      apply() {
+        return BigInt(++this.total);
+      },
+    }),
+  ],
+])('a correct state machine %s snapshots passes', async (_, create) => {
+  expect(await run(create)).toMatchObject({ verdict: 'passed', violation: null });
+});
+
+test.each([
+  { Machine: UsesTheTime, rule: rules.sameState },
+  { Machine: UsesChance, rule: rules.sameState },
+  { Machine: SavesTooLittle, rule: rules.snapshotRestores },
+  { Machine: SavesTooLate, rule: rules.snapshotRestores },
+  { Machine: Subtracts, rule: rules.invariant },
+  { Machine: Throws, rule: rules.nodesKeepRunning },
+])(
+  'the mistake of $Machine.name is found, and the seed repeats the run',
+  async ({ Machine, rule }) => {
+    const report = await run(() => new Machine());
+    expect(report.violation?.rule).toEqual(rule);
+    expect(await run(() => new Machine())).toEqual(report);
+  },
+);

@@ -1,0 +1,39 @@
+import type { FailureOptions, LogIndex, StateMachine } from '@quorate/raft';
+import type { Random } from '../time/random.js';
+import type { Cluster } from '../world/cluster.js';
+
+/** A state machine to test, and the commands for it. */
+export interface Workload<
+  Machine extends StateMachine<unknown> = StateMachine<unknown>,
+> extends Pick<FailureOptions, 'failedCommands'> {
+  /** Returns a new state machine in its initial state. It must share nothing with the others. */
+  create(): Machine;
+  /**
+   * Returns the next command of a client. Use only `random` for choices, so that the seed repeats the run.
+   * @param machine has applied all committed commands. Do not change it.
+   */
+  command(random: Random, machine: Machine): Uint8Array;
+  /** Called after each committed entry. It fails if it throws or returns false. */
+  invariant?(machine: Machine): unknown;
+  /** The data that must be equal on all replicas: JSON values, Map, Set, BigInt, bytes. Default: a snapshot's bytes. */
+  state?(machine: Machine): unknown;
+  /**
+   * Starts further clients and checks, which use the inside of the simulator.
+   * @internal
+   */
+  inspect?(cluster: Cluster, machine: Machine): Inspector;
+}
+
+export interface AppliedCommand {
+  readonly data: Uint8Array;
+  readonly result: unknown;
+  /** The virtual time at which its client first sent it. */
+  readonly sentAt: number;
+}
+
+export interface Inspector {
+  /** An entry was committed and applied. `command` is null if it has none, or repeats one. */
+  committed(index: LogIndex, command: AppliedCommand | null): void;
+  /** The last checks, on a cluster that has recovered from all faults. */
+  finish(): Promise<void>;
+}

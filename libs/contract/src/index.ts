@@ -16,3 +16,4 @@ export * from './requests.js';
 export * from './supervisor.js';
 export * from './trace.js';
 export * from './txn.js';
+export * from './watch.js';

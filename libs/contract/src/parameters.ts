@@ -22,6 +22,11 @@ export function text(fault = 'is not text') {
   return z.string(refusal(fault));
 }
 
+/** A text that can be given several times. */
+export function repeatable() {
+  return z.preprocess((given) => [given].flat(), z.array(text())).default([]);
+}
+
 export function oneOf<const Values extends readonly string[]>(values: Values) {
   return z.enum(values, refusal(`is not one of ${values.join(', ')}`));
 }

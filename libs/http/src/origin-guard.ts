@@ -69,7 +69,7 @@ export class OriginGuard {
       vary: 'origin',
       'access-control-allow-origin': origin,
       'access-control-expose-headers':
-        'etag, quorate-created-index, quorate-index, quorate-version, retry-after',
+        'etag, quorate-created-index, quorate-index, quorate-read-index, quorate-version, retry-after',
     };
   }
 
@@ -89,7 +89,7 @@ export class OriginGuard {
       ...this.corsHeaders(request),
       'access-control-allow-methods': 'GET, PUT, POST, DELETE',
       'access-control-allow-headers':
-        'authorization, content-type, idempotency-key, if-match, if-none-match, quorate-trace',
+        'authorization, content-type, idempotency-key, if-match, if-none-match, last-event-id, quorate-trace',
       'access-control-max-age': '600',
     };
   }

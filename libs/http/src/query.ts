@@ -1,6 +1,6 @@
 /**
  * The parameters of a request before a schema checks them. A parameter is null if it is not percent-encoded UTF-8, and a
- * list if it is given twice. The schemas of the contract refuse both.
+ * list if it is given several times.
  */
 export type RawQuery = Record<string, unknown>;
 
@@ -22,9 +22,15 @@ export function decodePairs(text: string): [name: string, value: string | null][
 
 export function queryOf(pairs: Iterable<readonly [name: string, value: unknown]>): RawQuery {
   // A map, because a parameter can have the name `__proto__`.
-  const values = new Map<string, unknown>();
-  for (const [name, value] of pairs) values.set(name, values.has(name) ? [value] : value);
-  return Object.fromEntries(values);
+  const lists = new Map<string, unknown[]>();
+  for (const [name, value] of pairs) {
+    const list = lists.get(name);
+    if (list === undefined) lists.set(name, [value]);
+    else list.push(value);
+  }
+  return Object.fromEntries(
+    [...lists].map(([name, list]) => [name, list.length > 1 ? list : list[0]]),
+  );
 }
 
 function decodePercent(text: string): string | null {

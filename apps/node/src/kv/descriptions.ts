@@ -1,6 +1,6 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiHeaders, ApiResponse, getSchemaPath } from '@nestjs/swagger';
-import { KeyCount, KeyList, KeySearch, KeyTree } from '@quorate/contract';
+import { ErrorBody, KeyCount, KeyList, KeySearch, KeyTree } from '@quorate/contract';
 import { ApiErrors, clusterErrors } from '../http/api-errors.js';
 import { describeHeaders } from '../http/endpoint.js';
 
@@ -22,12 +22,22 @@ const conditions = [
   },
 ];
 
+const readIndex = describeHeaders({
+  'Quorate-Read-Index': 'Index of the state that was read. A watch can start after it.',
+});
+
 /** The headers and errors of a read. */
 export function ApiRead(): MethodDecorator {
   return applyDecorators(
     ApiHeaders(conditions),
     ApiResponse({ status: 304, description: 'The key has the ETag in `If-None-Match`.' }),
-    ApiErrors(404, 412, 413, ...clusterErrors),
+    ApiResponse({
+      status: 404,
+      description: 'The key does not exist.',
+      standardSchema: ErrorBody,
+      headers: readIndex,
+    }),
+    ApiErrors(412, 413, ...clusterErrors),
   );
 }
 
@@ -83,4 +93,5 @@ export const keysOrValue = ApiResponse({
     },
     ...valueContent,
   },
+  headers: readIndex,
 });

@@ -41,7 +41,8 @@ export class KvController {
       sendValue(reply, query.key, await this.kv.get(query.key, query));
       return;
     }
-    const found = await this.kv.find(query);
+    const { found, headers } = await this.kv.find(query);
+    void reply.headers(headers);
     if ('more' in found) await this.answers.sendJson(reply, () => encodeKeyList(found));
     else void reply.send(found);
   }

@@ -50,8 +50,10 @@ export class NodeRequests {
       case 'GET /kv': {
         const { key, ...query } = queryIn(request, KeysQuery);
         if (key !== undefined) return valueAnswer(key, await kv.get(key, query), request);
-        const found = await kv.find(query);
-        return 'more' in found ? { ...json(null), body: encodeKeyList(found) } : json(found);
+        const { found, headers: read } = await kv.find(query);
+        const answer =
+          'more' in found ? { ...json(null), body: encodeKeyList(found) } : json(found);
+        return { ...answer, headers: { ...answer.headers, ...read } };
       }
       case 'PUT /kv':
       case 'POST /kv': {

@@ -62,6 +62,11 @@ export interface ReadOptions extends RequestOptions {
   readonly minIndex?: number;
 }
 
+export interface Listing {
+  readonly found: Page | KeyTree | KeySearch | KeyCount;
+  readonly headers: { readonly 'quorate-read-index': string };
+}
+
 /** Records the way of a write that has a name. */
 interface WriteTracer {
   traceWrite<T>(name: string, write: (placed: ProposeOptions['placed']) => Promise<T>): Promise<T>;
@@ -113,9 +118,11 @@ export class KvService {
   /** @throws HttpError 404 if the key does not exist */
   async get(key: string, options: ReadOptions): Promise<StoredValue> {
     checkKey(key);
-    const stored = await this.read(() => this.machine.keys.get(key), options);
-    if (stored === undefined) throw new HttpError(404, keyNotFound(key));
-    return stored;
+    return this.read(() => {
+      const stored = this.machine.keys.get(key);
+      if (stored !== undefined) return stored;
+      throw new HttpError(404, keyNotFound(key), { headers: this.readHeaders() });
+    }, options);
   }
 
   /** Reads all keys from the same state. A key that does not exist gives undefined. */
@@ -124,21 +131,28 @@ export class KvService {
   }
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
-  find(query: KeysQuery): Promise<Page | KeyTree | KeySearch | KeyCount> {
+  find(query: KeysQuery): Promise<Listing> {
     const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter, contains } = query;
     if (query.count === true) return this.count(prefix, query);
     const range = { prefix, after, limit };
-    return this.read(() => {
+    const list = () => {
       const { keys } = this.machine;
       if (delimiter !== undefined) return listTree(keys, range, delimiter);
       return contains === undefined ? listKeys(keys, range) : searchKeys(keys, range, contains);
-    }, query);
+    };
+    return this.read(() => ({ found: list(), headers: this.readHeaders() }), query);
   }
 
   /** Counts the keys that exist when the count starts, even if keys change meanwhile. */
-  private async count(prefix: string, options: ReadOptions): Promise<KeyCount> {
-    const snapshot = await this.read(() => this.machine.keys.clone(), options);
-    return { keys: await countKeys(snapshot, prefix) };
+  private async count(prefix: string, options: ReadOptions): Promise<Listing> {
+    const freeze = () => ({ keys: this.machine.keys.clone(), headers: this.readHeaders() });
+    const { keys, headers } = await this.read(freeze, options);
+    return { found: { keys: await countKeys(keys, prefix) }, headers };
+  }
+
+  /** Call this inside a read. A watch that starts after this index misses no change. */
+  private readHeaders(): Listing['headers'] {
+    return { 'quorate-read-index': String(this.raft.node.marks.applied) };
   }
 
   /**
@@ -228,7 +242,7 @@ export function checkKey(key: string): void {
   checkLength('key', key);
 }
 
-function checkLength(what: string, key: string): void {
+export function checkLength(what: string, key: string): void {
   const bytes = Buffer.byteLength(key);
   if (bytes > maxKeyBytes) {
     throw tooLarge(`The ${what} has ${bytes} bytes of UTF-8; the limit is ${maxKeyBytes}.`);

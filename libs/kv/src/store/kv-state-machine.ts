@@ -1,3 +1,4 @@
+import type { Selection } from '@quorate/contract';
 import type { Command, Restoration, StateMachine } from '@quorate/raft';
 import type { Change, Holder, StoreWatcher } from './changes.js';
 import { type Condition, decodeCommand } from './kv-command.js';
@@ -5,6 +6,7 @@ import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { listKeys } from './queries/list-keys.js';
 import { toStored } from './stored-bytes.js';
 import { type KeysView, StoredKeys } from './stored-keys.js';
+import { Watchers } from './watchers.js';
 
 /** Result of a command: of a set or remove one of the first two, of the removal of a prefix the last one. */
 export type KvResult = KeyChanged | ConditionMissed | PrefixCleared;
@@ -29,7 +31,7 @@ export interface PrefixCleared {
 /** The replicated key-value store. Nodes that have applied the same commands have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
   #keys = new StoredKeys();
-  readonly #watchers = new Set<StoreWatcher>();
+  readonly #watchers = new Watchers();
   #changes: Change[] = [];
   readonly #holders = new Map<string, Holder>();
 
@@ -41,10 +43,9 @@ export class KvStateMachine implements StateMachine<KvResult> {
     return this.#keys;
   }
 
-  /** Returns a function that removes the watcher. */
-  watch(watcher: StoreWatcher): () => void {
-    this.#watchers.add(watcher);
-    return () => void this.#watchers.delete(watcher);
+  /** See `Watchers.add`. */
+  watch(watcher: StoreWatcher, selection?: Selection): () => void {
+    return this.#watchers.add(watcher, selection);
   }
 
   holderOf(name: string): Holder | null {
@@ -55,7 +56,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     this.#changes = [];
     const result = this.#perform(command);
     if (this.#changes.length === 0) return result;
-    for (const watcher of this.#watchers) watcher.applied(command.index, this.#changes);
+    this.#watchers.applied(command.index, this.#changes);
     return result;
   }
 
@@ -90,7 +91,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
       finish: () => {
         reader.finish();
         this.#keys = keys;
-        for (const watcher of this.#watchers) watcher.replaced();
+        this.#watchers.replaced();
       },
     };
   }

@@ -21,7 +21,7 @@ export class KeySubscription implements StoreWatcher {
     machine: KvStateMachine,
     private readonly prefix: string,
   ) {
-    this.#end = machine.watch(this);
+    this.#end = machine.watch(this, { prefix: [prefix], key: [], lock: [] });
   }
 
   end(): void {

@@ -1,0 +1,90 @@
+import { z } from 'zod';
+import { ErrorBody } from './error.js';
+import { KeyValue } from './kv.js';
+import { LockHolder } from './locks.js';
+import { parameters, repeatable, text } from './parameters.js';
+
+/** Prefixes, keys and locks of one stream together. */
+export const maxWatchNames = 100;
+/** A stream without changes has a `progress` event this often. */
+export const watchProgressMs = 5000;
+
+/** What a watch is about. */
+export type Selection = Readonly<Record<'prefix' | 'key' | 'lock', readonly string[]>>;
+
+export function selects(
+  { prefix, key, lock }: Selection,
+  subject: { readonly key: string } | { readonly name: string },
+): boolean {
+  if ('name' in subject) return lock.includes(subject.name);
+  return key.includes(subject.key) || prefix.some((start) => subject.key.startsWith(start));
+}
+
+export function namesOf({ prefix, key, lock }: Selection): string[] {
+  return [...prefix, ...key, ...lock];
+}
+
+/** A place in the log of a cluster. Its text is `CLUSTER:INDEX`, or only the index. */
+export interface Cursor {
+  readonly clusterId: string | null;
+  readonly index: number;
+}
+
+/** null if the text is not a cursor. */
+export function parseCursor(given: string): Cursor | null {
+  const [, clusterId = null, index] = /^(?:([\w.-]{1,100}):)?(\d{1,16})$/.exec(given.trim()) ?? [];
+  return index === undefined ? null : { clusterId, index: Number(index) };
+}
+
+export function cursorText({ clusterId, index }: Cursor): string {
+  return clusterId === null ? String(index) : `${clusterId}:${index}`;
+}
+
+/** `GET /watch` */
+export const WatchQuery = parameters({
+  prefix: repeatable().describe('Selects the keys that begin with this text.'),
+  key: repeatable().describe('Selects one key.'),
+  lock: repeatable().describe('Selects the holder and value of a lock.'),
+  after: text()
+    .exactOptional()
+    .describe('The id of an event, or a log index. The stream starts with the changes after it.'),
+  forward: text().exactOptional().describe('Has no effect on this route.'),
+})
+  .refine(
+    (query) => namesOf(query).length > 0,
+    'Name what to watch with prefix, key or lock. An empty prefix selects all keys.',
+  )
+  .refine(
+    (query) => namesOf(query).length <= maxWatchNames,
+    `A stream can carry at most ${maxWatchNames} prefixes, keys and locks. Open another one.`,
+  );
+export type WatchQuery = z.infer<typeof WatchQuery>;
+
+export const WatchedChange = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('set'), ...KeyValue.shape }),
+  z.object({ type: z.enum(['remove', 'expire']), key: z.string() }),
+  z.object({ type: z.literal('lock'), name: z.string(), holder: LockHolder.nullable() }),
+]);
+export type WatchedChange = z.infer<typeof WatchedChange>;
+
+export const ResetReason = z.enum(['start', 'history-missing', 'other-cluster']);
+export type ResetReason = z.infer<typeof ResetReason>;
+
+/** The data of a server-sent event. `type` is also the name of the event, and `index` is that of its cursor. */
+export const WatchEvent = z.discriminatedUnion('type', [
+  /** The whole selected state. It replaces all that the reader has. */
+  z.object({
+    type: z.literal('reset'),
+    index: z.int(),
+    reason: ResetReason,
+    locks: z.array(LockHolder),
+    items: z.array(KeyValue),
+  }),
+  /** All selected changes of one log entry, in their order. */
+  z.object({ type: z.literal('change'), index: z.int(), changes: z.array(WatchedChange) }),
+  /** All selected changes up to the index were sent. */
+  z.object({ type: z.literal('progress'), index: z.int() }),
+  /** Why the node ends the stream. */
+  z.object({ type: z.literal('end'), error: ErrorBody }),
+]);
+export type WatchEvent = z.infer<typeof WatchEvent>;

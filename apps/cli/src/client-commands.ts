@@ -8,6 +8,7 @@ import { get, list, remove, set } from './commands/keys.js';
 import { addMember, listMembers, promoteMember, removeMember } from './commands/members.js';
 import type { Context } from './context.js';
 import { indexIn } from './option-values.js';
+import { fenceOption, leaseOption, ttlOption } from './write-options.js';
 
 /** Makes an action that runs a command with a client. The command gets its arguments, and then its options. */
 export type WithClient = <Args extends unknown[]>(
@@ -66,11 +67,15 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     .description('write a value, or standard input if none is given')
     .option('--if-index <index>', 'only if this log entry has written the present value', indexIn)
     .addOption(new Option('--if-absent', 'only if the key does not exist').conflicts('ifIndex'))
+    .addOption(ttlOption)
+    .addOption(leaseOption)
+    .addOption(fenceOption)
     .action(withClient(set));
   program
     .command('remove <key>')
     .description('remove a key')
     .option('--prefix', 'remove all keys that begin with <key>')
+    .addOption(fenceOption)
     .action(withClient(remove));
   program
     .command('list [prefix]')

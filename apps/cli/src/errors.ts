@@ -12,7 +12,7 @@ export const exitCodes = {
   unknownOutcome: 5,
 } as const;
 
-/** Ends the command with this exit code. */
+/** Ends the command with this exit code. An empty message is not printed. */
 export class CommandError extends Error {
   override readonly name = 'CommandError';
 
@@ -32,7 +32,9 @@ export function exitCodeOf(error: unknown): number {
   // The status of another server says nothing about a key.
   if (error.code === 'not-a-node') return exitCodes.failed;
   if (error.status === 404) return exitCodes.notFound;
-  if (error.status === 412) return exitCodes.conditionFailed;
+  if (error.status === 412 || ['lock-held', 'lock-lost'].includes(error.code)) {
+    return exitCodes.conditionFailed;
+  }
   const isInvalid = error.status === 400 || error.code === 'invalid-argument';
   return isInvalid ? exitCodes.usage : exitCodes.failed;
 }

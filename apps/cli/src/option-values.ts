@@ -1,6 +1,13 @@
+import { type Fence, maxTtlMs } from '@quorate/contract';
 import { InvalidArgumentError } from 'commander';
 
-const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const unitsMs: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+};
 const maxDurationMs = 24 * 3_600_000;
 
 /** Accepts addresses without a protocol, for example `n1:8000`. */
@@ -13,11 +20,37 @@ export function urlsIn(list: string): readonly string[] {
 }
 
 /** A number without a unit means seconds. */
+function durationIn(text: string): number {
+  const [, amount, unit = 's'] =
+    /^(\d*\.?\d+) *(ms|s|m|h|d)?$/.exec(text.trim().toLowerCase()) ?? [];
+  return Math.round(Number(amount) * Number(unitsMs[unit]));
+}
+
 export function millisecondsIn(text: string): number {
-  const [, amount, unit = 's'] = /^(\d*\.?\d+) *(ms|s|m|h)?$/.exec(text.trim().toLowerCase()) ?? [];
-  const ms = Math.round(Number(amount) * Number(unitsMs[unit]));
+  const ms = durationIn(text);
   if (ms >= 1 && ms <= maxDurationMs) return ms;
   throw new InvalidArgumentError('Give a time from 1ms to 24h, such as 500ms, 30s or 2m.');
+}
+
+export function ttlIn(text: string): number {
+  const ms = durationIn(text);
+  if (ms >= 1 && ms <= maxTtlMs) return ms;
+  throw new InvalidArgumentError('Give a time from 1ms to 365d, such as 30s, 2m or 12h.');
+}
+
+export function waitIn(text: string): number {
+  return durationIn(text) === 0 ? 0 : millisecondsIn(text);
+}
+
+export function wholeNumberIn(text: string): number {
+  if (/^[+-]?\d+$/.test(text.trim()) && Number.isSafeInteger(Number(text))) return Number(text);
+  throw new InvalidArgumentError('Give a whole number.');
+}
+
+export function fenceIn(text: string): Fence {
+  const [, lock, token] = /^(.+):(\d+)\s*$/s.exec(text) ?? [];
+  if (lock !== undefined) return { lock, token: Number(token) };
+  throw new InvalidArgumentError('Give LOCK:TOKEN, as `quorate lock` puts it in QUORATE_FENCE.');
 }
 
 /** Also accepts an index in quotes, as an ETag has it. */

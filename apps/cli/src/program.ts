@@ -6,6 +6,7 @@ import { addClientCommands, type WithClient } from './client-commands.js';
 import { verify } from './commands/backup.js';
 import { addCompletionCommand } from './completion/completion-command.js';
 import type { Context } from './context.js';
+import { addCoordinationCommands } from './coordination-commands.js';
 import { exitCodeOf, exitCodes, messageOf } from './errors.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
 import { millisecondsIn, urlsIn } from './option-values.js';
@@ -19,8 +20,8 @@ export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
 const exitCodesHelp = `
 Without a command, quorate starts a local cluster with its dashboard, and takes the options of \`start\`.
 
-Exit codes: 0 done, 1 failed and nothing was changed, 2 invalid arguments, 3 key or member not found,
-4 condition failed, 5 the change, or a part of it, may have been applied.`;
+Exit codes: 0 done, 1 failed and nothing was changed, 2 invalid arguments, 3 key, lease or member not found,
+4 condition failed or lock held, 5 the change, or a part of it, may have been applied.`;
 
 interface GlobalOptions {
   readonly url: readonly string[];
@@ -36,7 +37,8 @@ export async function execute(args: readonly string[], io: ProcessIo): Promise<n
     return await run(args, io);
   } catch (error) {
     const code = exitCodeOf(error);
-    if (code !== exitCodes.done) io.printError(`quorate: ${messageOf(error)}\n`);
+    const message = messageOf(error);
+    if (code !== exitCodes.done && message !== '') io.printError(`quorate: ${message}\n`);
     return code;
   }
 }
@@ -49,7 +51,9 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
     writeOut: (text) => (help += text),
     writeErr: (text) => io.printError(text),
   });
-  addClientCommands(program, withClientOf(program, io));
+  const withClient = withClientOf(program, io);
+  addClientCommands(program, withClient);
+  addCoordinationCommands(program, withClient);
   program
     .command('verify <file>')
     .description('check a backup, and print its index and number of keys')

@@ -1,7 +1,7 @@
 import {
-  type BatchOperation,
   KeyCount,
   KeyList,
+  Lock,
   type MemberChange,
   MemberList,
   NodeStatus,
@@ -9,28 +9,50 @@ import {
   type Removed,
   Written,
 } from '@quorate/contract';
-import { must, QuorateError } from './error.js';
+import type { Lease } from './coordination/lease.js';
+import { defaultLeaseTtlMs, Leases } from './coordination/leases.js';
+import { lockPath, type LockWork } from './coordination/lock-request.js';
+import { Locks } from './coordination/locks.js';
+import { Requests } from './coordination/requests.js';
+import { closedError, hasCode, must, QuorateError } from './error.js';
 import { type Download, wholeBody } from './http/download.js';
 import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
 import type { Query } from './http/urls.js';
 import { Entry } from './keys/entry.js';
 import {
   conditionOf,
+  fenceOf,
   KeyCall,
+  type KeyOperation,
   type KeyResults,
   type KeySender,
+  lifetimeOf,
   readQuery,
   targetOf,
 } from './keys/key-call.js';
 import { checkKey, checkValue, encodeValue, jsonOf } from './keys/values.js';
 import { type MemberStatus, memberStatuses, statusOf } from './member-statuses.js';
-import type { CallOptions, ReadOptions, WriteOptions } from './options.js';
-import type { CallTerms, Effect } from './routing/call.js';
+import type {
+  CallOptions,
+  FencedOptions,
+  IncrementOptions,
+  LeaseOptions,
+  LockOptions,
+  ReadOptions,
+  SetOptions,
+  WriteOptions,
+} from './options.js';
+import { type CallTerms, type Effect, maxTimeoutMs } from './routing/call.js';
 import type { Nodes } from './routing/nodes.js';
 import { callAlone, type Router } from './routing/router.js';
+import {
+  encodeTransaction,
+  resultOf,
+  type Transaction,
+  type TransactionResult,
+} from './keys/transaction.js';
 
-/** The longest delay of a timer. */
-const maxTimeoutMs = 2 ** 31 - 1;
+const defaultClaimTtlMs = 24 * 60 * 60 * 1000;
 /** The short forms, which change something although they are sent with GET. */
 const changingPaths = /^\/(set|remove|join)\b/;
 
@@ -43,6 +65,8 @@ export interface Backup extends Pick<Download, 'body'> {
 
 /** Reads and changes a cluster. Every call ends within its time limit, with a result or a `QuorateError`. */
 export class Client {
+  readonly #leases: Leases;
+  readonly #locks: Locks;
   #isClosed = false;
 
   constructor(
@@ -50,7 +74,11 @@ export class Client {
     private readonly router: Router,
     private readonly keys: KeySender,
     private readonly timeoutMs = 15_000,
-  ) {}
+  ) {
+    const requests = new Requests(router, timeoutMs);
+    this.#leases = new Leases(requests);
+    this.#locks = new Locks(requests, this.#leases);
+  }
 
   /** The value as text; null if there is no such key. */
   async get(key: string, options?: ReadOptions): Promise<string | null> {
@@ -74,21 +102,31 @@ export class Client {
   }
 
   /** Resolves when the write is committed. */
-  async set(key: string, value: string | Uint8Array, options: WriteOptions = {}): Promise<Written> {
+  async set(key: string, value: string | Uint8Array, options: SetOptions = {}): Promise<Written> {
     checkValue(value);
     return this.#perform(
-      { type: 'set', key, ...encodeValue(value), ...conditionOf(options) },
+      {
+        type: 'set',
+        key,
+        ...encodeValue(value),
+        ...conditionOf(options),
+        ...fenceOf(options),
+        ...lifetimeOf(options),
+      },
       options,
     );
   }
 
-  async setJson(key: string, value: unknown, options?: WriteOptions): Promise<Written> {
+  async setJson(key: string, value: unknown, options?: SetOptions): Promise<Written> {
     return this.set(key, jsonOf(value), options);
   }
 
   /** Succeeds even if there is no such key. */
   async remove(key: string, options: WriteOptions = {}): Promise<Removed> {
-    return this.#perform({ type: 'remove', key, ...conditionOf(options) }, options);
+    return this.#perform(
+      { type: 'remove', key, ...conditionOf(options), ...fenceOf(options) },
+      options,
+    );
   }
 
   /** The keys with a prefix, in the order of their bytes. Each page is a read of its own, with its own time limit. */
@@ -112,14 +150,14 @@ export class Client {
   /** Removes the keys with a prefix, 1000 at a time. The empty prefix needs `all`, because it is often a mistake. */
   async removePrefix(
     prefix: string,
-    options: CallOptions & { readonly all?: boolean | undefined } = {},
+    options: FencedOptions & { readonly all?: boolean | undefined } = {},
   ): Promise<{ removed: number }> {
     checkKey(prefix, 'prefix');
     must(
       prefix !== '' || options.all === true,
       'The prefix is empty. To remove all keys, pass { all: true }.',
     );
-    const query = prefix === '' ? { all: true } : { prefix };
+    const query = { ...(prefix === '' ? { all: true } : { prefix }), ...fenceOf(options).fence };
     let removed = 0;
     try {
       for (;;) {
@@ -136,6 +174,82 @@ export class Client {
       const { code, retryable, status, url } = cause as QuorateError;
       const message = `At least ${removed} keys were removed before the error '${code}'. Repeat the call for the rest.`;
       throw new QuorateError(code, message, { outcome: 'unknown', retryable, status, url, cause });
+    }
+  }
+
+  /** Checks the conditions and runs one branch, all at one index. A false condition is no error. */
+  async txn(transaction: Transaction, options: CallOptions = {}): Promise<TransactionResult> {
+    must(
+      !('fence' in options),
+      'The fence of a transaction is one of its conditions: { if: [fence] }.',
+    );
+    const request = encodeTransaction(transaction);
+    return resultOf(request, await this.#perform({ type: 'txn', ...request }, options));
+  }
+
+  /** Adds to a decimal number, and returns the sum. A missing key counts as 0. */
+  async increment(key: string, options: IncrementOptions = {}): Promise<number> {
+    must(typeof options === 'object', 'Pass the amount as an option: increment(key, { by: 5 }).');
+    const { by, ttlMs, lease, fence, ...callOptions } = options;
+    const then = [{ type: 'increment', key, by, ttlMs, lease }] as const;
+    const [result] = (await this.txn({ if: fence && [fence], then }, callOptions)).results;
+    if (result?.value !== undefined) return result.value;
+    throw new QuorateError(
+      'lock-lost',
+      'The grant of the fence no longer holds its lock. Nothing was changed.',
+    );
+  }
+
+  /** True for at most one of all calls with this key, for `ttlMs` (default one day). The claim is the key `once/KEY`. */
+  async once(
+    key: string,
+    options: CallOptions & { readonly ttlMs?: number | undefined } = {},
+  ): Promise<boolean> {
+    checkKey(key);
+    const { ttlMs = defaultClaimTtlMs } = options;
+    try {
+      await this.set(`once/${key}`, '', { ...options, ttlMs, ifAbsent: true });
+      return true;
+    } catch (error) {
+      if (hasCode(error, 'condition-failed')) return false;
+      throw error;
+    }
+  }
+
+  /** A lease that renews itself. Keys and locks that are bound to it end with it. */
+  async lease(options: LeaseOptions = {}): Promise<Lease> {
+    return this.#leases.grant(options.ttlMs ?? defaultLeaseTtlMs, this.#terms(options));
+  }
+
+  /**
+   * Waits for the lock, runs the work, and releases the lock. Passes the result or the error of the work on, unless the
+   * lock was lost meanwhile: then the code is `lock-lost`. A lock is not reentrant.
+   */
+  async lock<T>(name: string, work: LockWork<T>, options: LockOptions = {}): Promise<T> {
+    return this.#locks.lock(name, work, options, this.#terms(options));
+  }
+
+  /** Takes part in an election: like `lock`, but queues again after each loss, through outages of any length. */
+  async campaign<T>(
+    name: string,
+    work: LockWork<T>,
+    options: Omit<LockOptions, 'lease' | 'waitMs'> = {},
+  ): Promise<T> {
+    const { value, ttlMs } = options;
+    return this.#locks.campaign(name, work, { value, ttlMs }, this.#terms(options));
+  }
+
+  /** The grant that holds a lock, with its value; null if the lock is free. */
+  async holder(name: string, options: ReadOptions = {}): Promise<Lock | null> {
+    try {
+      return await this.request(
+        { path: lockPath(name), query: { ...readQuery(options) } },
+        Lock,
+        options,
+      );
+    } catch (error) {
+      if (hasCode(error, 'lock-not-held')) return null;
+      throw error;
     }
   }
 
@@ -208,18 +322,19 @@ export class Client {
     });
   }
 
-  /** Refuses new calls, waits for the batches in flight, and closes the client's sessions. Never rejects. */
-  close(): Promise<void> {
+  /** Refuses new calls, waits for open writes, and ends the client's leases, locks and sessions. Never rejects. */
+  async close(): Promise<void> {
     this.#isClosed = true;
-    return this.keys.close();
+    await this.keys.close();
+    await this.#locks.close();
   }
 
-  #perform<Operation extends BatchOperation>(
+  #perform<Operation extends KeyOperation>(
     operation: Operation,
     options: CallOptions,
     query?: Query,
   ): Promise<KeyResults[Operation['type']]> {
-    checkKey(operation.key);
+    if (operation.type !== 'txn') checkKey(operation.key);
     const call = new KeyCall(operation, query, this.#terms(options));
     this.keys.send(call);
     // Each sender checks a result with the schema for the type of its operation.
@@ -237,7 +352,7 @@ export class Client {
   }
 
   #terms({ timeoutMs = this.timeoutMs, signal }: CallOptions): CallTerms {
-    if (this.#isClosed) throw new QuorateError('closed', 'The client is closed. Connect again.');
+    if (this.#isClosed) throw closedError();
     must(timeoutMs > 0, 'timeoutMs must be a number of milliseconds above 0.');
     return { timeoutMs: Math.min(timeoutMs, maxTimeoutMs), signal };
   }

@@ -40,6 +40,14 @@ export function must(isValid: boolean, message: string): asserts isValid {
   if (!isValid) throw new QuorateError('invalid-argument', message);
 }
 
+export function closedError(): QuorateError {
+  return new QuorateError('closed', 'The client is closed. Connect again.');
+}
+
+export function hasCode(error: unknown, code: string): boolean {
+  return error instanceof QuorateError && error.code === code;
+}
+
 export function isWholeNumber(value: number, min: number, max = 2 ** 46): boolean {
   return Number.isInteger(value) && value >= min && value <= max;
 }

@@ -1,6 +1,8 @@
 export type {
   Consistency,
+  Fence,
   Leader,
+  Lock,
   Member,
   MemberChange,
   MemberList,
@@ -10,9 +12,18 @@ export type {
 } from '@quorate/contract';
 export type { Backup, Client } from './client.js';
 export { connect, connectNode } from './connect.js';
+export type { Lease } from './coordination/lease.js';
+export type { HeldLock, LockWork } from './coordination/lock-request.js';
 export { QuorateError } from './error.js';
 export type { Download } from './http/download.js';
 export type { HttpRequest, Schema } from './http/endpoint.js';
 export type { Entry } from './keys/entry.js';
 export type { MemberStatus } from './member-statuses.js';
 export type * from './options.js';
+export type {
+  Condition,
+  Operation,
+  OperationResult,
+  Transaction,
+  TransactionResult,
+} from './keys/transaction.js';

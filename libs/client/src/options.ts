@@ -1,4 +1,5 @@
-import type { Consistency } from '@quorate/contract';
+import type { Consistency, Fence } from '@quorate/contract';
+import type { Lease } from './coordination/lease.js';
 
 export interface NodeOptions {
   /** Sent with each request, for nodes that have tokens. */
@@ -30,10 +31,46 @@ export interface ReadOptions extends CallOptions {
   readonly minIndex?: number | undefined;
 }
 
+export interface FencedOptions extends CallOptions {
+  /** This grant must still hold its lock. Otherwise nothing is changed, and the error has the code `lock-lost`. */
+  readonly fence?: Fence | undefined;
+}
+
 /** If a condition is false, nothing is changed, and the error has the code `condition-failed`. */
-export interface WriteOptions extends CallOptions {
+export interface WriteOptions extends FencedOptions {
   /** The key must have been last written by the entry with this index. */
   readonly ifIndex?: number | undefined;
   /** The key must not exist. */
   readonly ifAbsent?: boolean | undefined;
+}
+
+/** When a key ends. Give at most one of the two. */
+export interface Lifetime {
+  readonly ttlMs?: number | undefined;
+  /** The key ends with this lease, or with the lease that has this id. */
+  readonly lease?: Pick<Lease, 'id'> | number | undefined;
+}
+
+/** A write replaces the lifetime of its key. Without one, the key stays. */
+export interface SetOptions extends WriteOptions, Lifetime {}
+
+/** The lifetime applies only if the increment creates the key. */
+export interface IncrementOptions extends FencedOptions, Lifetime {
+  /** A whole number, also below 0. Default 1. */
+  readonly by?: number | undefined;
+}
+
+export interface LeaseOptions extends CallOptions {
+  /** How long the lease outlives a process that has died. At least 1000; default 10,000. */
+  readonly ttlMs?: number | undefined;
+}
+
+/** `timeoutMs` limits single requests, and neither the wait nor the work. */
+export interface LockOptions extends LeaseOptions {
+  /** Instead of a lease of the lock's own, with `ttlMs`. */
+  readonly lease?: Lease | undefined;
+  /** After this time in the queue, the call fails with `lock-held`. 0 takes only a free lock. Default: no limit. */
+  readonly waitMs?: number | undefined;
+  /** Others can read and watch it while the lock is held. */
+  readonly value?: string | undefined;
 }

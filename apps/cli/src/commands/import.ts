@@ -19,7 +19,7 @@ export async function importKeys(context: Context, file = '-'): Promise<void> {
   for (const group of groupsOf(itemsIn(text))) {
     context.progress(`imported ${imported} of ${keyCount(total)}`);
     const results = await Promise.allSettled(
-      [...group].map(([key, value]) => context.client.set(key, value)),
+      [...group.values()].map(({ key, value, ttlMs }) => context.client.set(key, value, { ttlMs })),
     );
     const errors = results
       .filter((each) => each.status === 'rejected')
@@ -51,16 +51,17 @@ async function readAndCheck(context: Context, file: string) {
 }
 
 /** The items to write at the same time. A repeated key begins a new group, so that its last value stays. */
-function* groupsOf(items: Iterable<Item>): Generator<Map<string, Uint8Array>> {
-  let group = new Map<string, Uint8Array>();
+function* groupsOf(items: Iterable<Item>): Generator<Map<string, Item>> {
+  let group = new Map<string, Item>();
   let bytes = 0;
-  for (const { key, value } of items) {
+  for (const item of items) {
+    const { key, value } = item;
     if (group.size === maxGroupKeys || bytes >= maxGroupBytes || group.has(key)) {
       yield group;
       group = new Map();
       bytes = 0;
     }
-    group.set(key, value);
+    group.set(key, item);
     bytes += value.length;
   }
   yield group;

@@ -1,4 +1,4 @@
-import type { WriteOptions } from '@quorate/client';
+import type { FencedOptions, SetOptions } from '@quorate/client';
 import { type Consistency, type KeyValue, maxValueBytes } from '@quorate/contract';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
@@ -13,9 +13,9 @@ export async function get(
 ): Promise<void> {
   const entry = await context.client.getEntry(key, options);
   if (entry === null) throw new CommandError(exitCodes.notFound, `There is no key ${jsonOf(key)}.`);
-  const { value, encoding, index } = entry;
+  const { value, encoding, index, ttlMs, lease } = entry;
   await context.print(
-    context.json ? `${jsonOf({ key, value, encoding, index })}\n` : entry.bytes(),
+    context.json ? `${jsonOf({ key, value, encoding, index, ttlMs, lease })}\n` : entry.bytes(),
   );
 }
 
@@ -24,38 +24,44 @@ export async function set(
   context: Context,
   key: string,
   value: string | undefined,
-  condition: WriteOptions,
+  options: SetOptions & { ttl?: number },
 ): Promise<void> {
   const body = value ?? (await readAll(context.input(), maxValueBytes, 'Store a smaller value.'));
-  const answer = await context.client.set(key, body, condition);
+  const answer = await context.client.set(key, body, { ...options, ttlMs: options.ttl });
   await showChange(context, answer, `written by entry ${answer.index}`);
 }
 
 export async function remove(
   context: Context,
   key: string,
-  { prefix }: { prefix?: true },
+  options: FencedOptions & { prefix?: true },
 ): Promise<void> {
-  if (prefix) return removePrefix(context, key);
-  const answer = await context.client.remove(key);
+  if (options.prefix) return removePrefix(context, key, options);
+  const answer = await context.client.remove(key, options);
   await showChange(context, answer, answer.existed ? 'removed' : 'the key did not exist');
 }
 
-async function removePrefix(context: Context, prefix: string): Promise<void> {
+async function removePrefix(
+  context: Context,
+  prefix: string,
+  options: FencedOptions,
+): Promise<void> {
   if (prefix === '') {
     const message =
       'The prefix is empty, so it would match all keys. Nothing was changed. Is a shell variable not set?';
     throw new CommandError(exitCodes.usage, message);
   }
-  const answer = await context.client.removePrefix(prefix);
+  const answer = await context.client.removePrefix(prefix, options);
   await showChange(context, answer, `removed ${keyCount(answer.removed)}`);
 }
 
 export async function list(context: Context, prefix = ''): Promise<void> {
-  for await (const entry of context.client.list(prefix)) await show(context, entry, line(entry));
+  for await (const entry of context.client.list(prefix)) {
+    await show(context, entry, entryLine(entry));
+  }
 }
 
 /** Escapes key and value, so that they stay on one line and cannot control the terminal. */
-function line({ key, value, encoding }: KeyValue): string {
+export function entryLine({ key, value, encoding }: KeyValue): string {
   return `${printable(key)}\t${encoding === 'utf8' ? jsonOf(value) : `base64:${value}`}`;
 }

@@ -7,6 +7,7 @@ import { ConsulRecord, EtcdRecord, OwnRecord } from './records.js';
 export interface Item {
   readonly key: string;
   readonly value: Uint8Array;
+  readonly ttlMs?: number | undefined;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -25,15 +26,18 @@ export function* itemsIn(text: string, warnings = new Set<string>()): Generator<
         return new BadLine(document.lineOf(path), entry + problem);
       };
       if (!isObject(record)) throw bad('it is not an object such as {"key":"a","value":"1"}');
-      const format = path[0] === 'kvs' ? EtcdRecord : formatOf(record, path.length > 0);
+      const format: z.ZodType<Item> | null =
+        path[0] === 'kvs' ? EtcdRecord : formatOf(record, path.length > 0);
       if (format === null) {
         throw bad('the value may be text or base64. Add "encoding":"utf8" or "encoding":"base64"');
       }
       const item = format.safeParse(record);
       if (!item.success) throw bad(item.error.issues.map(describe).join('; '));
       if (record.flags) warnings.add("Consul's flags are not imported.");
-      if (record.lease) warnings.add("etcd's leases are not imported: their keys will not expire.");
-      yield { key: item.data.key, value: item.data.value };
+      if (record.lease && format === EtcdRecord) {
+        warnings.add("etcd's leases are not imported: their keys will not expire.");
+      }
+      yield { key: item.data.key, value: item.data.value, ttlMs: item.data.ttlMs };
     }
   }
 }

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { maxKeyBytes, maxValueBytes } from '@quorate/contract';
+import { maxKeyBytes, maxTtlMs, maxValueBytes } from '@quorate/contract';
 import { z } from 'zod';
 
 // One key with its value, in each format that can be imported. A message continues the name of its field.
@@ -29,8 +29,21 @@ const keyIn = (bytes: z.ZodType<Buffer>) =>
 const valueIn = (bytes: z.ZodType<Buffer>) =>
   bytes.refine(({ length }) => length <= maxValueBytes, `has more than ${maxValueBytes} bytes`);
 
+/** The time left can be 0 just before a key expires. */
+const TimeLeft = z
+  .int('must be a whole number of milliseconds')
+  .min(0, 'must not be negative')
+  .transform((ms) => Math.min(Math.max(ms, 1), maxTtlMs));
+
 const ignored = z.unknown().optional();
-const ownFields = { key: keyIn(Utf8), index: ignored, createdIndex: ignored, version: ignored };
+const ownFields = {
+  key: keyIn(Utf8),
+  ttlMs: TimeLeft.optional(),
+  lease: ignored,
+  index: ignored,
+  createdIndex: ignored,
+  version: ignored,
+};
 
 /** A line of `export` or `list --json`. Other fields are refused, because one may be a misspelled `encoding`. */
 export const OwnRecord = z.discriminatedUnion(

@@ -1,4 +1,11 @@
-import { BatchFailure, FoundValue, maxSessionWrites, Removed, Written } from '@quorate/contract';
+import {
+  BatchFailure,
+  FoundValue,
+  maxSessionWrites,
+  Removed,
+  TxnAnswer,
+  Written,
+} from '@quorate/contract';
 import type { QuorateError } from '../error.js';
 import type { Endpoint, Schema } from '../http/endpoint.js';
 import type { Query } from '../http/urls.js';
@@ -8,7 +15,7 @@ import type { Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Session, SessionPool } from './session-pool.js';
 
-const resultSchemas = { get: FoundValue, set: Written, remove: Removed };
+const resultSchemas = { get: FoundValue, set: Written, remove: Removed, txn: TxnAnswer };
 
 /**
  * Calls that are sent together until each has ended. A write keeps its session and sequence number through all
@@ -16,6 +23,8 @@ const resultSchemas = { get: FoundValue, set: Written, remove: Removed };
  */
 export class Batch {
   readonly #sessions = new Map<number, Session>();
+  /** Nodes that have refused the size of this batch. Other batches still go there with their sessions. */
+  readonly #tooLargeFor = new Set<KnownNode>();
 
   constructor(
     private readonly pool: SessionPool,
@@ -25,7 +34,9 @@ export class Batch {
   async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
     // A request without a body is much cheaper for `fetch`.
     const isLoneRead = calls.length === 1 && calls[0]?.operation.type === 'get';
-    if (isLoneRead || !node.hasBatch) return sendSingly(node, signal, calls);
+    if (isLoneRead || !node.hasBatch || this.#tooLargeFor.has(node)) {
+      return sendSingly(node, signal, calls);
+    }
     try {
       let unsent = calls;
       while (unsent.length > 0) {
@@ -40,8 +51,9 @@ export class Batch {
       const failure = error as QuorateError;
       // An older node refuses a body above 64 KiB before it looks for the route. A proxy may refuse a value in
       // base64 that it accepts as plain bytes.
-      if (failure.code !== 'not-found' && failure.status !== 413) throw failure;
-      node.foundNoBatch();
+      if (failure.status === 413) this.#tooLargeFor.add(node);
+      else if (failure.code === 'not-found') node.foundNoBatch();
+      else throw failure;
       for (const call of calls) call.notHandled();
     }
   }
@@ -92,7 +104,7 @@ export class Batch {
     if (data === undefined) call.attemptFailed(node.notANode(200));
     else if (!('error' in data)) call.resolve(data);
     else if (data.error.code === 'key-not-found') call.resolve(null);
-    else if (data.error.code === 'answer-too-large') return 'again';
+    else if (data.error.code === 'answer-too-large' && operation.type === 'get') return 'again';
     else return this.#fail(call, node.refusal(data));
     return 'done';
   }
@@ -113,7 +125,7 @@ export class Batch {
 
 function effectOf({ operation }: KeyCall): Effect {
   if (operation.type === 'get') return 'read';
-  return operation.session === undefined ? 'write' : 'session-write';
+  return operation.session === undefined ? 'write' : 'idempotent-write';
 }
 
 /** Checks only the number of results. The schema of each depends on its operation. */

@@ -1,7 +1,7 @@
 import { maxBatchOperations } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import { type Query, queryText } from '../http/urls.js';
-import { type KeyCall, type KeySender, targetOf } from '../keys/key-call.js';
+import { type KeyCall, type KeySender, sizeOf, targetOf } from '../keys/key-call.js';
 import type { Router } from '../routing/router.js';
 import { Batch } from './batch.js';
 import type { SessionPool } from './session-pool.js';
@@ -85,10 +85,13 @@ export class Batcher implements KeySender {
 }
 
 function takeBatch(calls: KeyCall[]): KeyCall[] {
+  let parts = 0;
   let characters = 0;
   const end = calls.findIndex(({ operation }, position) => {
-    characters += operation.key.length + (operation.type === 'set' ? operation.value.length : 0);
-    return position === maxBatchOperations || (position > 0 && characters > maxCharacters);
+    const size = sizeOf(operation);
+    parts += size.parts;
+    characters += size.characters;
+    return position > 0 && (parts > maxBatchOperations || characters > maxCharacters);
   });
   return calls.splice(0, end === -1 ? calls.length : end);
 }

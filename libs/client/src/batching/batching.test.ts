@@ -89,11 +89,21 @@ describe('a write', () => {
     [409, 'session-expired', 'unknown'],
     [403, 'needs-writer', 'unknown'],
     [412, 'condition-failed', 'not-applied'],
+    [409, 'lock-lost', 'not-applied'],
   ])('that gets %i %s after a lost answer has the outcome %s', async (status, code, outcome) => {
     const cluster = new FakeCluster();
     cluster.answer('POST /batch', lost, failed(status, code));
     expect(await after(100, cluster.connect().set('a', '1'))).toMatchObject({ code, outcome });
     expect(sizes(cluster)).toEqual([1, 1]);
+  });
+
+  it('still has a session after a proxy has refused the size of another', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('POST /batch', new Response('', { status: 413 }), lost);
+    const db = cluster.connect('http://n2', { discover: false });
+    expect(await after(100, db.set('large', '1'))).toEqual(written);
+    expect(await after(100, db.set('small', '1'))).toEqual(written);
+    expect(cluster.to('PUT /kv')).toMatchObject([{ query: '?key=large' }]);
   });
 
   it('is sent only once if the cluster has no room for a session', async () => {

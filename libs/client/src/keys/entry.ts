@@ -14,6 +14,9 @@ export class Entry implements KeyValue {
   readonly createdIndex: number;
   /** Number of writes since the key was created, that one included. */
   readonly version: number;
+  /** The time that was left at the read, if the key expires by itself or with its lease. */
+  declare readonly ttlMs?: number;
+  declare readonly lease?: number;
 
   constructor(key: string, found: FoundValue) {
     this.key = key;
@@ -22,6 +25,8 @@ export class Entry implements KeyValue {
     this.index = found.index;
     this.createdIndex = found.createdIndex;
     this.version = found.version;
+    if (found.ttlMs !== undefined) this.ttlMs = found.ttlMs;
+    if (found.lease !== undefined) this.lease = found.lease;
   }
 
   bytes(): Uint8Array<ArrayBuffer> {

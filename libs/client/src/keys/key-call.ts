@@ -1,28 +1,36 @@
 import {
   type BatchOperation,
+  type BatchTxn,
   Consistency,
+  Fence,
   type FoundValue,
+  maxTtlMs,
   type Removed,
+  type TxnAnswer,
   type Written,
 } from '@quorate/contract';
 import { isWholeNumber, must } from '../error.js';
 import type { Query } from '../http/urls.js';
-import type { ReadOptions, WriteOptions } from '../options.js';
+import type { FencedOptions, Lifetime, ReadOptions, WriteOptions } from '../options.js';
 import { Call, type CallTerms } from '../routing/call.js';
 import type { Target } from '../routing/nodes.js';
+import { checkKey } from './values.js';
+
+export type KeyOperation = BatchOperation | BatchTxn;
 
 /** The result of each type of operation. A get has null if there is no such key. */
 export interface KeyResults {
   get: FoundValue | null;
   set: Written;
   remove: Removed;
+  txn: TxnAnswer;
 }
 
-/** A get, set or removal of one key. */
+/** A get, set or removal of one key, or a transaction. */
 export class KeyCall extends Call<KeyResults[keyof KeyResults]> {
   /** @param query how fresh a get must be; undefined for the default, and for writes */
   constructor(
-    readonly operation: BatchOperation,
+    readonly operation: KeyOperation,
     readonly query: Query | undefined,
     terms: CallTerms,
   ) {
@@ -30,11 +38,23 @@ export class KeyCall extends Call<KeyResults[keyof KeyResults]> {
   }
 }
 
-/** Sends calls for single keys. */
+/** Sends calls that read or change keys. */
 export interface KeySender {
   send(call: KeyCall): void;
   /** Frees what the sender holds in the cluster. Never rejects. */
   close(): Promise<void>;
+}
+
+/** What an operation adds to a batch. A transaction counts with each of its conditions and operations. */
+export function sizeOf(operation: KeyOperation): { parts: number; characters: number } {
+  if (operation.type !== 'txn') return { parts: 1, characters: charactersOf(operation) };
+  const parts = [operation.if ?? [], operation.then ?? [], operation.else ?? []].flat();
+  const characters = parts.reduce((sum, part) => sum + charactersOf(part), 0);
+  return { parts: 1 + parts.length, characters };
+}
+
+function charactersOf(part: { key: string; value?: string } | Fence): number {
+  return 'lock' in part ? part.lock.length : part.key.length + (part.value?.length ?? 0);
 }
 
 export function readQuery({ consistency, maxStaleMs, minIndex }: ReadOptions): Query | undefined {
@@ -59,4 +79,27 @@ export function conditionOf({
   must(isWholeNumber(ifIndex, 1), 'ifIndex must be the index of a write: a whole number from 1.');
   must(!ifAbsent, 'ifIndex and ifAbsent can never both hold. Use one of them.');
   return { ifMatch: ifIndex };
+}
+
+export function fenceOf({ fence }: FencedOptions): { fence?: Fence } {
+  if (fence === undefined) return {};
+  const { data } = Fence.safeParse(fence);
+  must(data !== undefined, 'fence must be { lock, token }, as the work of a lock receives it.');
+  checkKey(data.lock, 'name of a lock');
+  return { fence: data };
+}
+
+export function lifetimeOf({ ttlMs, lease }: Lifetime): { ttlMs?: number; lease?: number } {
+  if (ttlMs !== undefined) {
+    must(lease === undefined, 'A key ends either after ttlMs or with a lease. Use one of them.');
+    must(
+      isWholeNumber(ttlMs, 1, maxTtlMs),
+      'ttlMs must be a whole number of milliseconds, from 1 to one year.',
+    );
+    return { ttlMs };
+  }
+  if (lease === undefined) return {};
+  const id = lease && typeof lease === 'object' ? lease.id : lease;
+  must(isWholeNumber(id, 1), 'lease must be a lease, or the id of one.');
+  return { lease: id };
 }

@@ -1,6 +1,7 @@
-import { type FoundValue, Removed, Written } from '@quorate/contract';
+import { type FoundValue, Removed, TxnAnswer, Written } from '@quorate/contract';
 import type { QuorateError } from '../error.js';
 import type { Endpoint, HttpRequest } from '../http/endpoint.js';
+import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
 import { type KeyCall, type KeySender, targetOf } from './key-call.js';
 import { decodeValue, encodeValue } from './values.js';
@@ -16,9 +17,9 @@ export function singleRequests(router: Router): KeySender {
   };
 }
 
-/** An attempt on the routes for one key. These know no sessions, so a write that is in doubt is not sent. */
+/** An attempt on the routes for one operation. These know no sessions, so a write that is in doubt is not sent. */
 export async function sendSingly(
-  node: Endpoint,
+  node: KnownNode,
   signal: AbortSignal,
   calls: readonly KeyCall[],
 ): Promise<void> {
@@ -32,13 +33,15 @@ export async function sendSingly(
   await Promise.all(Array.from({ length: Math.min(calls.length, maxRequests) }, work));
 }
 
-async function sendOne(node: Endpoint, call: KeyCall, signal: AbortSignal): Promise<void> {
+async function sendOne(node: KnownNode, call: KeyCall, signal: AbortSignal): Promise<void> {
   const { type } = call.operation;
   const request = requestOf(call);
   call.sending(type === 'get' ? 'read' : 'write');
   try {
     if (type === 'get') call.resolve(await foundIn(node, await node.send(request, signal)));
-    else call.resolve(await node.json(request, type === 'set' ? Written : Removed, signal));
+    else if (type === 'txn') {
+      call.resolve(await node.ifUpgraded(node.json(request, TxnAnswer, signal)));
+    } else call.resolve(await node.json(request, type === 'set' ? Written : Removed, signal));
   } catch (error) {
     const failure = error as QuorateError;
     if (failure.code === 'key-not-found') call.resolve(null);
@@ -47,6 +50,10 @@ async function sendOne(node: Endpoint, call: KeyCall, signal: AbortSignal): Prom
 }
 
 function requestOf({ operation, query }: KeyCall): HttpRequest {
+  if (operation.type === 'txn') {
+    const json = { if: operation.if, then: operation.then, else: operation.else };
+    return { method: 'POST', path: '/txn', json };
+  }
   const { key, ifMatch, ifNoneMatch } = operation;
   const headers = {
     ...(typeof ifMatch === 'number' && { 'if-match': `"${ifMatch}"` }),
@@ -57,18 +64,25 @@ function requestOf({ operation, query }: KeyCall): HttpRequest {
   switch (operation.type) {
     case 'get':
       return request;
-    case 'set':
-      return { ...request, method: 'PUT', body: decodeValue(operation.value, operation.encoding) };
+    case 'set': {
+      const { value, encoding, ttlMs, lease, fence } = operation;
+      const body = decodeValue(value, encoding);
+      return { ...request, method: 'PUT', query: { key, ttlMs, lease, ...fence }, body };
+    }
     case 'remove':
-      return { ...request, method: 'DELETE' };
+      return { ...request, method: 'DELETE', query: { key, ...operation.fence } };
   }
 }
 
 async function foundIn(node: Endpoint, response: Response): Promise<FoundValue> {
+  const optional = (name: string) =>
+    response.headers.has(name) ? node.numberIn(response, name) : undefined;
   return {
     ...encodeValue(new Uint8Array(await node.receive(response.arrayBuffer()))),
     index: node.numberIn(response, 'quorate-index'),
     createdIndex: node.numberIn(response, 'quorate-created-index'),
     version: node.numberIn(response, 'quorate-version'),
+    ttlMs: optional('quorate-ttl-ms'),
+    lease: optional('quorate-lease'),
   };
 }

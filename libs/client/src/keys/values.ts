@@ -52,7 +52,7 @@ export function checkValue(value: unknown): void {
   checkContent('value', value, maxValueBytes);
 }
 
-function checkContent(what: string, content: string | Uint8Array, maxBytes: number): void {
+export function checkContent(what: string, content: string | Uint8Array, maxBytes: number): void {
   const isText = typeof content === 'string';
   if (isText && /\p{Surrogate}/u.test(content)) {
     must(false, `The ${what} has half of a surrogate pair, which UTF-8 cannot store.`);

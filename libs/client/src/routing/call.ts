@@ -1,17 +1,26 @@
 import { QuorateError } from '../error.js';
 import { onAbort } from './on-abort.js';
 
+/** The longest delay of a timer. */
+export const maxTimeoutMs = 2 ** 31 - 1;
+
+/** Refusals by the store itself. A session keeps them as the result of a write. */
+const keptRefusals = new Set(['condition-failed', 'lock-lost', 'lease-not-found', 'not-a-number']);
+
 export interface CallTerms {
   readonly timeoutMs: number;
   readonly signal: AbortSignal | undefined;
+  /** How long a healthy node may hold its answer back. Default 0. */
+  readonly waitMs?: number;
 }
 
-/** What a request does if it arrives twice: a `read` changes nothing, and a `session-write` is applied once. */
-export type Effect = 'read' | 'session-write' | 'write';
+/** What a request does if it arrives twice: a `read` changes nothing, and an `idempotent-write` does no harm. */
+export type Effect = 'read' | 'idempotent-write' | 'write';
 
 /** One call of the user, through all its attempts. It ends exactly once, and knows whether it may have been applied. */
 export class Call<T = unknown> {
   readonly result: Promise<T>;
+  readonly waitMs: number;
   isOpen = true;
   /** A failed attempt may have been applied, or still may be. */
   isInDoubt = false;
@@ -25,12 +34,13 @@ export class Call<T = unknown> {
   readonly #timer: ReturnType<typeof setTimeout>;
   readonly #stopListening: (() => void) | undefined;
 
-  constructor({ timeoutMs, signal }: CallTerms) {
+  constructor({ timeoutMs, signal, waitMs = 0 }: CallTerms) {
+    this.waitMs = waitMs;
     this.result = new Promise((resolve, reject) => {
       this.#settle = { resolve, reject };
     });
     this.#stopListening = signal && onAbort(signal, () => this.#abort(signal));
-    this.#timer = setTimeout(() => this.#timeOut(timeoutMs), timeoutMs);
+    this.#timer = setTimeout(() => this.#timeOut(timeoutMs), Math.min(timeoutMs, maxTimeoutMs));
     if (signal?.aborted === true) this.#abort(signal);
   }
 
@@ -53,7 +63,7 @@ export class Call<T = unknown> {
   attemptFailed(error: QuorateError): void {
     this.isInDoubt ||= this.#isWriting && error.outcome === 'unknown';
     // A session returns the result of the first attempt, so no attempt has changed anything.
-    if (error.code === 'condition-failed') this.isInDoubt = false;
+    if (keptRefusals.has(error.code)) this.isInDoubt = false;
     this.#isWriting = false;
     this.failure = error;
   }

@@ -12,7 +12,7 @@ const urgentSurveyMs = 40;
 const checkMs = 50;
 /** An attempt is late after this time. */
 const lateMs = 250;
-/** A node answers within 5 s, so after this time the connection is probably lost. It doubles with each attempt. */
+/** A node answers within 5 s, so after this time the connection is probably lost. It doubles each time it passes. */
 const lostMs = 6000;
 const maxPauseMs = 200;
 
@@ -39,9 +39,11 @@ export class ClusterRouter implements Router {
     const survey = this.#survey(surveyMs);
     // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
     if (target === 'leader' && nodes.given.length > 1 && !this.#hasReport) await survey;
+    let limitMs = lostMs;
     for (let failures = 0; calls.some(isOpen); failures++) {
       const node = nodes.best(target);
-      await this.#try(node, calls.filter(isOpen), target, attempt, lostMs * 2 ** failures);
+      const silentMs = await this.#try(node, calls.filter(isOpen), target, attempt, limitMs);
+      if (silentMs >= limitMs) limitMs *= 2;
       if (!calls.some(isOpen)) break;
       this.#endHopeless(calls.filter(isOpen), node, target);
       if (!calls.some(isOpen) || nodes.hasBetter(node, target)) continue;
@@ -55,14 +57,18 @@ export class ClusterRouter implements Router {
     return this.nodes.given.some(({ report }) => report !== null);
   }
 
-  /** Makes one attempt. If it is late, looks for a better node, and gives the attempt up once there is one. */
+  /**
+   * Makes one attempt. If it is late, looks for a better node, and gives the attempt up once there is one.
+   * @returns how long the node was silent after its answer was due
+   */
   async #try<C extends Call>(
     node: KnownNode,
     calls: readonly C[],
     target: Target,
     attempt: Attempt<C>,
     limitMs: number,
-  ): Promise<void> {
+  ): Promise<number> {
+    const dueMs = calls[0]?.waitMs ?? 0;
     const control = new AbortController();
     let waitedMs = 0;
     const check = setInterval(() => {
@@ -70,10 +76,10 @@ export class ClusterRouter implements Router {
       const open = calls.filter(isOpen);
       if (open.length === 0) return control.abort('no call waits for it');
       if (waitedMs < lateMs) return;
-      void this.#survey(Math.min(waitedMs / 20, surveyMs));
+      void this.#survey(waitedMs < dueMs ? surveyMs : Math.min(waitedMs / 20, surveyMs));
       const hasBetter = this.nodes.hasBetter(node, target);
       const isOver = open.every(({ isRepeatable }) => isRepeatable)
-        ? hasBetter || waitedMs >= limitMs
+        ? hasBetter || waitedMs >= dueMs + limitMs
         : hasBetter && node.failure !== null;
       if (isOver) control.abort(`silent for ${waitedMs} ms`);
     }, checkMs);
@@ -87,6 +93,7 @@ export class ClusterRouter implements Router {
     } finally {
       clearInterval(check);
     }
+    return waitedMs - dueMs;
   }
 
   /** Rejects the calls for which another attempt is not safe, or would not help. */
@@ -100,11 +107,10 @@ export class ClusterRouter implements Router {
     for (const call of calls) {
       const { failure } = call;
       if (failure === null) continue;
-      const isTemporary = unreached.has(failure.code) || temporaryStatuses.has(failure.status ?? 0);
       const mayHelp = failure.retryable || hasBetter;
       if (!call.isRepeatable) call.reject(failure);
       else if (isMisdirected && isUnreached(call)) call.reject(this.#noNodeAnswers(failure));
-      else if (!isTemporary || !mayHelp) call.reject(failure);
+      else if (!isTemporary(failure) || !mayHelp) call.reject(failure);
     }
   }
 
@@ -130,6 +136,14 @@ export class ClusterRouter implements Router {
       else for (const node of this.nodes.all) node.cancelProbe();
     }, checkMs);
   }
+}
+
+function isTemporary({ code, status }: QuorateError): boolean {
+  // An upgrade takes longer than a call. But a newer node can name the members that need one.
+  if (code === 'older-member') return status === null;
+  // The result of a transaction fits into the answer of a smaller batch.
+  if (code === 'answer-too-large') return true;
+  return unreached.has(code) || temporaryStatuses.has(status ?? 0);
 }
 
 function isOpen(call: Call): boolean {

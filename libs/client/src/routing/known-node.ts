@@ -1,5 +1,5 @@
 import { NodeStatus } from '@quorate/contract';
-import type { QuorateError } from '../error.js';
+import { hasCode, QuorateError } from '../error.js';
 import { Endpoint } from '../http/endpoint.js';
 
 /** A node that does not report its status in this time counts as unreachable. */
@@ -42,6 +42,18 @@ export class KnownNode extends Endpoint {
 
   foundNoBatch(): void {
     this.#lacksBatchUntil = performance.now() + upgradeMs;
+  }
+
+  /** Waits for the answer of a route that older nodes lack. */
+  async ifUpgraded<T>(answer: Promise<T>): Promise<T> {
+    try {
+      return await answer;
+    } catch (cause) {
+      if (!hasCode(cause, 'not-found')) throw cause;
+      this.foundNoBatch();
+      const message = `${this.url} has no transactions, leases or locks. Check the URL, and upgrade all members.`;
+      throw new QuorateError('older-member', message, { url: this.url, cause });
+    }
   }
 
   /** Asks for the status, unless such a request is in flight. Never rejects. */

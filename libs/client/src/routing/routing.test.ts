@@ -46,6 +46,16 @@ describe('the client', () => {
     expect(await after(2000, call)).toBe('a');
   });
 
+  it('notices a lost connection just as soon after many refusals', async () => {
+    const cluster = new FakeCluster();
+    const db = await inUse(cluster);
+    const refusals = Array.from({ length: 5 }, () =>
+      refusal(503, 'no-leader', { retryable: true }),
+    );
+    cluster.answer('GET /kv', ...refusals, 'silence');
+    expect(await after(7000, db.get('a'))).toBe('a');
+  });
+
   it('waits for a cluster that restarts', async () => {
     const cluster = new FakeCluster();
     const db = await inUse(cluster);

@@ -16,7 +16,7 @@ export interface Received {
 }
 
 /** An error is the cause of a failed `fetch`. undefined stands for the usual answer. */
-type Answer = Response | Error | 'silence' | undefined;
+type Answer = Response | Promise<Response> | Error | 'silence' | undefined;
 
 export const systemError = (code: string) => Object.assign(new Error(code), { code });
 
@@ -28,6 +28,18 @@ export function refusal(status: number, code: string, more?: Partial<ErrorBody>)
   return Response.json(errorBody(code, more), { status });
 }
 
+export function grant(token = 7): Response {
+  return Response.json({
+    name: 'a',
+    token,
+    lease: 1,
+    request: 1,
+    value: '',
+    encoding: 'utf8',
+    waiters: 0,
+  });
+}
+
 /** Three nodes behind a `fetch`, in fake time. They store nothing: each write succeeds, and each value is its key. */
 export class FakeCluster {
   readonly received: Received[] = [];
@@ -36,6 +48,7 @@ export class FakeCluster {
   published = (id: string) => `http://${id}`;
   intercept: (request: Received) => Answer = () => undefined;
   #sessions = 0;
+  #leases = 0;
 
   constructor() {
     vi.useFakeTimers();
@@ -74,7 +87,8 @@ export class FakeCluster {
   }
 
   readonly fetch = (url: string, init: RequestInit): Promise<Response> => {
-    const [, base = '', path = '', query = ''] = /^(.*?)(\/[a-z]+(?:\/\d+)?)(\?.*)?$/.exec(url)!;
+    const [, base = '', path = '', query = ''] =
+      /^(.*?)(\/(?:leases|locks)\/[^?]+|\/[a-z]+(?:\/\d+)?)(\?.*)?$/.exec(url)!;
     const operations =
       path === '/batch' ? BatchRequest.parse(JSON.parse(init.body as string)).operations : [];
     const request = {
@@ -88,7 +102,7 @@ export class FakeCluster {
     this.received.push(request);
     const answer = this.intercept(request) ?? this.#usualAnswer(request);
     return new Promise((resolve, reject) => {
-      if (answer instanceof Response) resolve(answer);
+      if (answer instanceof Response || answer instanceof Promise) resolve(answer);
       else if (answer instanceof Error) reject(new TypeError('fetch failed', { cause: answer }));
       else init.signal?.addEventListener('abort', () => reject(new Error('aborted')));
     });
@@ -98,6 +112,11 @@ export class FakeCluster {
     const written = { index: 1, term: this.term, existed: true };
     if (route === 'GET /status') return this.status(node);
     if (route === 'POST /sessions') return Response.json({ id: ++this.#sessions, ttlMs: 30_000 });
+    if (route.startsWith('POST /leases')) {
+      if (route === 'POST /leases') this.#leases++;
+      return Response.json({ ...written, id: this.#leases, ttlMs: 10_000 });
+    }
+    if (/^(POST|GET) \/locks/.test(route)) return grant();
     if (route === 'GET /kv') {
       const headers = {
         'quorate-index': '1',

@@ -1,0 +1,71 @@
+import type { HeldLock } from '@quorate/client';
+import { LockList, Removed } from '@quorate/contract';
+import { allPages } from '../all-pages.js';
+import { type Context, show, showChange } from '../context.js';
+import { CommandError } from '../errors.js';
+import { exitCodeOfSignal, ProcessGroup } from '../lock/process-group.js';
+import { table } from '../output/table.js';
+import { printable } from '../output/text.js';
+
+/** The client aborts when a tenth of the TTL is left. The command may use half of that to stop. */
+const graceShare = 0.05;
+const handledSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGTSTP'] as const;
+
+/** Runs a command under a lock, and ends with its exit code. */
+export async function lock(
+  context: Context,
+  name: string,
+  command: readonly string[],
+  { ttl, wait, value }: { ttl: number; wait?: number; value?: string },
+): Promise<void> {
+  const waiting = new AbortController();
+  let group: ProcessGroup | undefined;
+  const onSignal = (signal: NodeJS.Signals) => {
+    // Ctrl-Z would stop the renewals, while the command runs on.
+    if (signal === 'SIGTSTP') return;
+    if (group) group.signal(signal);
+    else waiting.abort(new CommandError(exitCodeOfSignal(signal), 'The command was not started.'));
+  };
+  const work = ({ signal, token }: HeldLock) => {
+    group = new ProcessGroup(command, {
+      QUORATE_FENCE: `${name}:${token}`,
+      QUORATE_FENCING_TOKEN: String(token),
+    });
+    return group.run(signal, ttl * graceShare);
+  };
+
+  for (const signal of handledSignals) process.on(signal, onSignal);
+  try {
+    const options = { ttlMs: ttl, waitMs: wait, value, signal: waiting.signal };
+    const code = await context.client.lock(name, work, options);
+    if (code !== 0) throw new CommandError(code, '');
+  } catch (error) {
+    waiting.signal.throwIfAborted();
+    throw error;
+  } finally {
+    for (const signal of handledSignals) process.off(signal, onSignal);
+  }
+}
+
+export async function listLocks(context: Context, prefix = ''): Promise<void> {
+  const locks = await allPages(context.client, { path: '/locks', query: { prefix } }, LockList);
+  const rows = locks.map(({ name, token, lease, waiters, value, encoding }) =>
+    [name, token, lease, waiters, encoding === 'utf8' ? value : `base64:${value}`].map((cell) =>
+      printable(String(cell)),
+    ),
+  );
+  await show(context, { locks }, table(['LOCK', 'TOKEN', 'LEASE', 'WAITERS', 'VALUE'], rows));
+}
+
+export async function unlock(
+  context: Context,
+  name: string,
+  { ifToken }: { ifToken?: number },
+): Promise<void> {
+  const path = `/lock-holders/${encodeURIComponent(name)}`;
+  const answer = await context.client.request(
+    { method: 'DELETE', path, query: { token: ifToken } },
+    Removed,
+  );
+  await showChange(context, answer, answer.existed ? 'unlocked' : 'there was no such holder');
+}

@@ -1,0 +1,53 @@
+import { createReadStream } from 'node:fs';
+import type { IncrementOptions, OperationResult, Transaction } from '@quorate/client';
+import { maxBatchBytes } from '@quorate/contract';
+import { type Context, showChange } from '../context.js';
+import { CommandError, exitCodes, messageOf } from '../errors.js';
+import { decodeText } from '../import/decode-text.js';
+import { printable } from '../output/text.js';
+import { readAll } from '../read-all.js';
+import { entryLine } from './keys.js';
+
+export async function increment(
+  context: Context,
+  key: string,
+  options: IncrementOptions & { ttl?: number },
+): Promise<void> {
+  const value = await context.client.increment(key, { ...options, ttlMs: options.ttl });
+  await showChange(context, { value }, String(value));
+}
+
+/** Runs the transaction in a file, or in standard input. */
+export async function txn(context: Context, file = '-'): Promise<void> {
+  const source = file === '-' ? context.input() : createReadStream(file);
+  const bytes = await readAll(source, maxBatchBytes, 'Use smaller transactions.');
+  const answer = await context.client.txn(parse(bytes));
+  const heading = `entry ${answer.index} ran "${answer.succeeded ? 'then' : 'else'}"`;
+  await showChange(context, answer, [heading, ...answer.results.map(resultLine)].join('\n'));
+  if (!answer.succeeded) {
+    throw new CommandError(exitCodes.conditionFailed, 'A condition was false.');
+  }
+}
+
+/** The client checks the shape. */
+function parse(bytes: Uint8Array): Transaction {
+  try {
+    return JSON.parse(decodeText(bytes)) as Transaction;
+  } catch (cause) {
+    const message = `The transaction is not JSON: ${printable(messageOf(cause))}. Nothing was changed.`;
+    throw new CommandError(exitCodes.usage, message, { cause });
+  }
+}
+
+function resultLine({ type, found, existed, value }: OperationResult): string {
+  switch (type) {
+    case 'get':
+      return found ? entryLine(found) : 'the key does not exist';
+    case 'set':
+      return 'written';
+    case 'remove':
+      return existed ? 'removed' : 'the key did not exist';
+    case 'increment':
+      return String(value);
+  }
+}

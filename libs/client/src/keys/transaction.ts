@@ -1,0 +1,100 @@
+import {
+  type Fence,
+  maxTxnBytes,
+  type TxnAnswer,
+  TxnRequest,
+  type Written,
+} from '@quorate/contract';
+import { must, QuorateError } from '../error.js';
+import { Entry } from './entry.js';
+import { lifetimeOf, sizeOf } from './key-call.js';
+import { checkValue, encodeValue } from './values.js';
+import type { Lifetime } from '../options.js';
+
+type Value =
+  | { readonly value: string | Uint8Array }
+  | { readonly value: string; readonly encoding: 'utf8' | 'base64' };
+
+/** With `index`, the key must have been last written by that entry. A fence is true while its grant holds the lock. */
+export type Condition =
+  | ({ readonly key: string } & ({ readonly index: number } | { readonly exists: boolean } | Value))
+  | Fence;
+
+export type Operation = { readonly key: string } & (
+  | { readonly type: 'get' | 'remove' }
+  | ({ readonly type: 'set' } & Value & Lifetime)
+  | ({ readonly type: 'increment'; readonly by?: number | undefined } & Lifetime)
+);
+
+/** Runs `then` if all conditions are true, otherwise `else`. */
+export interface Transaction {
+  readonly if?: readonly Condition[] | undefined;
+  readonly then?: readonly Operation[] | undefined;
+  readonly else?: readonly Operation[] | undefined;
+}
+
+export interface OperationResult {
+  readonly type: Operation['type'];
+  /** Of a `get`; null if there is no such key. */
+  readonly found?: Entry | null;
+  /** Of a `remove`. */
+  readonly existed?: boolean;
+  /** Of an `increment`: the new number. */
+  readonly value?: number;
+}
+
+export interface TransactionResult extends Written {
+  /** Whether all conditions were true. */
+  readonly succeeded: boolean;
+  /** One for each operation of the branch that ran. */
+  readonly results: readonly OperationResult[];
+}
+
+/**
+ * A checked copy, so that all attempts send the same. Unknown fields are refused: one may be a misspelled `if`.
+ * @throws QuorateError `invalid-argument`, `payload-too-large`
+ */
+export function encodeTransaction(transaction: unknown): TxnRequest {
+  must(isObject(transaction), 'A transaction is an object with the lists if, then and else.');
+  const lists = Object.entries(transaction).map(([name, list]) => [
+    name,
+    Array.isArray(list) ? list.map(encodePart) : list,
+  ]);
+  const { data, error } = TxnRequest.safeParse(Object.fromEntries(lists));
+  if (error === undefined) return checkedSize(data);
+  const problems = error.issues
+    .slice(0, 3)
+    .map(({ path, message }) => (path.length === 0 ? message : `${path.join('.')}: ${message}`));
+  throw new QuorateError('invalid-argument', `The transaction is invalid. ${problems.join('; ')}.`);
+}
+
+/** The node checks the exact size, but may close the connection on a request that is far too large. */
+function checkedSize(request: TxnRequest): TxnRequest {
+  if (sizeOf({ type: 'txn', ...request }).characters <= 2 * maxTxnBytes) return request;
+  throw new QuorateError(
+    'payload-too-large',
+    `The transaction has more than ${maxTxnBytes} bytes of keys and values.`,
+  );
+}
+
+function encodePart(part: unknown): unknown {
+  if (!isObject(part)) return part;
+  const encoded = { ...part, ...lifetimeOf(part) };
+  if (!(part.value instanceof Uint8Array)) return encoded;
+  checkValue(part.value);
+  return { ...encoded, ...encodeValue(part.value) };
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+export function resultOf(request: TxnRequest, answer: TxnAnswer): TransactionResult {
+  const branch = answer.succeeded ? request.then : request.else;
+  const results = answer.results.map((result, i) =>
+    result.type === 'get'
+      ? { ...result, found: result.found && new Entry(branch?.[i]?.key ?? '', result.found) }
+      : result,
+  );
+  return { ...answer, results };
+}

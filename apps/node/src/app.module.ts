@@ -5,6 +5,7 @@ import { BatchModule } from './batch/batch.module.js';
 import { ClusterModule } from './cluster/cluster.module.js';
 import type { Config } from './config/config.js';
 import { CONFIG, ConfigModule } from './config/config.module.js';
+import { CoordinationModule } from './coordination/coordination.module.js';
 import { EntriesModule } from './entries/entries.module.js';
 import { EventsModule } from './events/events.module.js';
 import { FaultsModule } from './faults/faults.module.js';
@@ -38,6 +39,7 @@ export class AppModule {
         }),
         KvModule,
         BatchModule,
+        CoordinationModule,
         ClusterModule,
         FaultsModule,
         EntriesModule,

@@ -66,6 +66,13 @@ const neededRoles: Readonly<Record<string, Methods>> = {
   '/set': { GET: 'writer', POST: 'writer' },
   '/remove': { GET: 'writer', POST: 'writer', DELETE: 'writer' },
   '/batch': { POST: 'reader' },
+  '/txn': { POST: 'reader' },
+  '/leases': { GET: 'reader', POST: 'writer' },
+  '/leases/:id': { GET: 'reader', DELETE: 'writer' },
+  '/leases/:id/renew': { POST: 'writer' },
+  '/locks': { GET: 'reader' },
+  '/locks/*': { GET: 'reader', POST: 'writer', PUT: 'writer', DELETE: 'writer' },
+  '/lock-holders/*': { DELETE: 'operator' },
   '/sessions': { POST: 'writer' },
   '/sessions/:id': { DELETE: 'writer' },
 
@@ -115,7 +122,8 @@ describe('every route', () => {
   it('has the same role in the OpenAPI document, and only the docs are open to anyone besides', async () => {
     const operations = operationsIn(await success(node.fetch('/openapi.json', { headers: {} })));
     for (const { method, route, 'x-role': role } of operations) {
-      const listed = neededRoles[route.replace('{key}', '*').replace('{id}', ':id')]?.[method];
+      const listed =
+        neededRoles[route.replace(/\{(key|name)\}/, '*').replace('{id}', ':id')]?.[method];
       expect(role, `${method} ${route}`).toBe(/^\/(docs|openapi)/.test(route) ? 'anyone' : listed);
     }
   });
@@ -141,6 +149,17 @@ it('each role may do what it is for', async () => {
   expect((await send('reader', '/kv/a')).status).toBe(200);
   await success(send('reader', '/status'));
   await success(send('operator', '/snapshot', 'POST'));
+});
+
+it('a reader may send a transaction only if neither branch writes', async () => {
+  const headers = { ...as('reader-token'), 'content-type': 'application/json' };
+  const send = (path: string, body: object) =>
+    node.fetch(path, { method: 'POST', headers, body: JSON.stringify(body) });
+  await success(send('/txn', { then: [{ type: 'get', key: 'a' }] }));
+  const writing = { else: [{ type: 'increment', key: 'a' }] };
+  await failure(send('/txn', writing), 403, 'needs-writer');
+  const batch = await success(send('/batch', { operations: [{ type: 'txn', ...writing }] }));
+  expect(batch).toMatchObject({ results: [{ status: 403 }] });
 });
 
 it('a follower passes the token on to the leader, and both log who has asked for the change', async () => {

@@ -44,8 +44,8 @@ describe('an unknown parameter', () => {
   it.each([
     ['PUT', '/kv/habit?value=hello', /'value'.*as the body/],
     ['PUT', '/kv/habit?cas=0', /'cas'.*If-Match/],
-    ['PUT', '/kv/habit?ttl=60', /'ttl'.*do not expire/],
-    ['GET', '/set?key=habit&value=1&ttl=60', /'ttl'.*do not expire/],
+    ['PUT', '/kv/habit?ttl=60', /'ttl'.*Use 'ttlMs'/],
+    ['GET', '/set?key=habit&value=1&ttl=60', /'ttl'.*Use 'ttlMs'/],
     ['DELETE', '/kv?prefix=habit&limit=1', /'limit'.*first thousand/],
     ['POST', '/leadership/transfer?target=n3', /'target'.*'to'/],
     ['GET', '/kv?separator=/', /'separator'.*'delimiter'/],

@@ -49,7 +49,9 @@ export type BatchTxn = z.infer<typeof BatchTxn>;
 
 /** `POST /batch`: independent operations. Each succeeds or fails by itself, in no particular order. */
 export const BatchRequest = z.strictObject({
-  operations: z.array(BatchOperation).max(maxBatchOperations),
+  operations: z
+    .array(z.discriminatedUnion('type', [...BatchOperation.options, BatchTxn]))
+    .max(maxBatchOperations),
 });
 export type BatchRequest = z.infer<typeof BatchRequest>;
 

@@ -16,7 +16,7 @@ export const LogEntry = z.object({
       preview: z.string().nullable(),
     })
     .nullable(),
-  /** Description of the members, for a configuration entry. */
+  /** Describes the members of a configuration entry, or what `command` cannot show of a command. */
   text: z.string().nullable(),
 });
 export type LogEntry = z.infer<typeof LogEntry>;

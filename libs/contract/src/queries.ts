@@ -35,6 +35,18 @@ const prefix = text().exactOptional().describe('Selects the keys that begin with
 
 const counter = wholeNumber(1, maxCounter);
 
+const changing = {
+  lock: text().exactOptional().describe('Changes nothing unless `token` still holds this lock.'),
+  token: counter.exactOptional().describe('The fencing token for `lock`.'),
+  ...forwarded,
+};
+
+const setting = {
+  ttlMs: wholeNumber(1, maxTtlMs).exactOptional().describe('The key expires after this time.'),
+  lease: counter.exactOptional().describe('Instead of `ttlMs`: the key ends with this lease.'),
+  ...changing,
+};
+
 /** Of a route that this node answers by itself. */
 export const NoQuery = parameters(local);
 export type NoQuery = z.infer<typeof NoQuery>;
@@ -47,8 +59,16 @@ export type WriteQuery = z.infer<typeof WriteQuery>;
 export const ReadQuery = parameters(reading);
 export type ReadQuery = z.infer<typeof ReadQuery>;
 
+/** `PUT /kv/{key}` */
+export const PutQuery = parameters(setting);
+export type PutQuery = z.infer<typeof PutQuery>;
+
+/** `DELETE /kv/{key}` */
+export const DeleteQuery = parameters(changing);
+export type DeleteQuery = z.infer<typeof DeleteQuery>;
+
 /** `PUT /kv` */
-export const WriteKeyQuery = parameters({ key, ...forwarded });
+export const WriteKeyQuery = parameters({ key, ...setting });
 export type WriteKeyQuery = z.infer<typeof WriteKeyQuery>;
 
 const listing = {
@@ -75,7 +95,7 @@ export const RemoveKeysQuery = parameters({
   key: key.exactOptional(),
   prefix,
   all: trueOrFalse().exactOptional().describe('Selects all keys.'),
-  ...forwarded,
+  ...changing,
 })
   .superRefine(keyWithout(['prefix', 'all']))
   .refine(
@@ -92,7 +112,7 @@ export type RemoveKeysQuery = z.infer<typeof RemoveKeysQuery>;
 const unusedValue = text().exactOptional().describe('Has no effect on this route.');
 
 /** `/set` */
-export const SetQuery = parameters({ key, value: text(), ...forwarded });
+export const SetQuery = parameters({ key, value: text(), ...setting });
 export type SetQuery = z.infer<typeof SetQuery>;
 
 /** `/get` */
@@ -100,7 +120,7 @@ export const GetQuery = parameters({ key, value: unusedValue, ...reading });
 export type GetQuery = z.infer<typeof GetQuery>;
 
 /** `/remove` */
-export const RemoveQuery = parameters({ key, value: unusedValue, ...forwarded });
+export const RemoveQuery = parameters({ key, value: unusedValue, ...changing });
 export type RemoveQuery = z.infer<typeof RemoveQuery>;
 
 /** `POST /leases` */

@@ -9,6 +9,8 @@ const otherNames = new Map<string, readonly string[]>(
     consistency: ['stale', 'consistent', 'quorum', 'serializable', 'linearizable'],
     nodeId: ['id', 'node', 'name'],
     raftPort: ['port'],
+    ttlMs: ['ttl', 'ex', 'px', 'expire', 'expires'],
+    waitMs: ['wait', 'timeout', 'timeoutMs'],
   }),
 );
 
@@ -19,7 +21,7 @@ const otherWays: readonly (readonly [names: readonly string[], advice: string])[
     ['cas', 'prevIndex', 'prevValue', 'prevExist', 'version', 'nx', 'xx'],
     'Send a condition as the header If-Match or If-None-Match.',
   ],
-  [['ttl', 'lease', 'ex', 'px', 'expire', 'expires'], 'Keys do not expire.'],
+  [['ttl', 'ttlMs'], 'A key gets its ttlMs when it is written, and a lease when it is granted.'],
   [['limit'], 'One request removes the first thousand keys, and reports whether there are more.'],
   [['raw'], 'The answer is the raw value.'],
   [['recurse', 'recursive', 'keys', 'prefix'], 'GET /kv?prefix= lists the keys of a prefix.'],

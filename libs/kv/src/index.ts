@@ -1,13 +1,21 @@
-export { batchAnswer, type Outcome, valueBytesOf } from './batch/batch-answer.js';
+export { batchAnswer, leftOut, type Outcome, valueBytesOf } from './batch/batch-answer.js';
 export { BatchService } from './batch/batch-service.js';
+export { LeaseService } from './coordination/lease-service.js';
+export { LockService } from './coordination/lock-service.js';
 export type { RequestHeaders } from './requests/entity-tags.js';
-export { encodeKeyList, valueAnswer } from './requests/kv-answers.js';
+export { encodeKeyList, txnAnswer, valueAnswer } from './requests/kv-answers.js';
 export { writeOptions } from './requests/kv-options.js';
 export { KvService, type ReadOptions, type WriteOptions } from './requests/kv-service.js';
 export { urlOf } from './requests/member-url.js';
 export { leaderOf, raftHttpError, storageHttpError } from './requests/raft-http-error.js';
 export type { Change, Holder, StoreWatcher } from './store/changes.js';
-export { decodeCommand, encodeCommand, KvCommandError } from './store/kv-command.js';
+export {
+  decodeCommand,
+  encodeCommand,
+  type KvCommand,
+  KvCommandError,
+} from './store/kv-command.js';
+export type { KvResult } from './store/kv-result.js';
 export { SnapshotReader } from './store/kv-snapshot.js';
-export { type KvResult, KvStateMachine } from './store/kv-state-machine.js';
+export { KvStateMachine } from './store/kv-state-machine.js';
 export type { StoredValue } from './store/stored-keys.js';

@@ -1,5 +1,5 @@
 import { HttpError } from '@quorate/http';
-import { batchAnswer, type Outcome, valueBytesOf } from '@quorate/kv';
+import { batchAnswer, leftOut, type Outcome, valueBytesOf } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { LargeAnswers } from '../http/large-answers.js';
 
@@ -21,7 +21,7 @@ export class BatchAnswers {
       if (!(error instanceof HttpError)) throw error;
       // The writes are already applied, so only the reads may be refused.
       const refusal = { status: error.status, error: error.body };
-      void reply.send(batchAnswer(outcomes.map((one) => ('value' in one ? refusal : one))));
+      void reply.send(batchAnswer(outcomes.map((one) => leftOut(one, refusal))));
     }
   }
 }

@@ -43,9 +43,13 @@ export function ApiRead(): MethodDecorator {
 
 /** The headers and errors of a write. */
 export function ApiWrite(): MethodDecorator {
+  return applyDecorators(ApiHeaders(conditions), ApiRepeatable(), ApiErrors(404, 412, 413));
+}
+
+/** The headers and errors of a request that takes an idempotency key. */
+export function ApiRepeatable(): MethodDecorator {
   return applyDecorators(
     ApiHeaders([
-      ...conditions,
       {
         name: 'Idempotency-Key',
         schema: { type: 'string', minLength: 1, maxLength: 255 },
@@ -57,7 +61,7 @@ export function ApiWrite(): MethodDecorator {
         description: "The name of the write in the dashboard's trace.",
       },
     ]),
-    ApiErrors(412, 413, 422, ...clusterErrors),
+    ApiErrors(422, ...clusterErrors),
   );
 }
 
@@ -76,6 +80,8 @@ export const storedValue = ApiResponse({
     'Quorate-Index': 'Index of the entry that last wrote the key.',
     'Quorate-Created-Index': 'Index of the entry that created the key.',
     'Quorate-Version': 'Number of writes since the key was created, that one included.',
+    'Quorate-Ttl-Ms': 'The time left, if the key expires.',
+    'Quorate-Lease': 'The lease of the key, if it has one.',
   }),
 });
 

@@ -1,6 +1,6 @@
 import { Controller, Delete, Get, Headers, Param, Post, Put, Query, Res } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
-import { ReadQuery, Removed, WriteQuery, Written } from '@quorate/contract';
+import { DeleteQuery, PutQuery, ReadQuery, Removed, Written } from '@quorate/contract';
 import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { Endpoint } from '../http/endpoint.js';
@@ -31,7 +31,7 @@ export class KeyController {
   setKey(
     @Param('*') key: string,
     @Value() value: Uint8Array,
-    @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Query({ schema: PutQuery }) query: PutQuery,
     @Headers() headers: RequestHeaders,
   ): Promise<Written> {
     return this.kv.set(key, value, writeOptions(query, headers));
@@ -48,7 +48,7 @@ export class KeyController {
   setKeyByPost(
     @Param('*') key: string,
     @Value() value: Uint8Array,
-    @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Query({ schema: PutQuery }) query: PutQuery,
     @Headers() headers: RequestHeaders,
   ): Promise<Written> {
     return this.setKey(key, value, query, headers);
@@ -59,7 +59,7 @@ export class KeyController {
   @ApiWrite()
   removeKey(
     @Param('*') key: string,
-    @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Query({ schema: DeleteQuery }) query: DeleteQuery,
     @Headers() headers: RequestHeaders,
   ): Promise<Removed> {
     return this.kv.remove(key, writeOptions(query, headers));

@@ -6,14 +6,17 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { mediaType, readBody, unsupportedType } from '../http/bodies/raw-body.js';
 
 /** Describes the body that `@Value()` reads. */
-export const valueBody = applyDecorators(
-  ApiConsumes('application/octet-stream'),
-  ApiBody({
-    description: 'The value: up to 1 MiB, stored as it is sent.',
-    required: false,
-    schema: { type: 'string', format: 'binary' },
-  }),
-);
+export const valueBodyUpTo = (limit: string) =>
+  applyDecorators(
+    ApiConsumes('application/octet-stream'),
+    ApiBody({
+      description: `The value: up to ${limit}, stored as it is sent.`,
+      required: false,
+      schema: { type: 'string', format: 'binary' },
+    }),
+  );
+
+export const valueBody = valueBodyUpTo('1 MiB');
 
 /** The body as it was sent, whatever its content type. */
 export const Value = createParamDecorator(async (_data, context): Promise<Uint8Array> => {

@@ -8,6 +8,7 @@ import { CONFIG } from '../config/config.module.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { Certificates } from '../tls/certificates.js';
 import { certificateExposition } from './certificate-exposition.js';
+import { coordinationExposition } from './coordination-exposition.js';
 import { Exposition } from './exposition.js';
 import { processExposition } from './process-exposition.js';
 import { raftExposition } from './raft-exposition.js';
@@ -42,6 +43,7 @@ export class MetricsController {
     const { node } = this.raft;
     return [
       raftExposition(node, this.machine.size),
+      coordinationExposition(this.machine),
       processExposition(space),
       this.requests.exposition(),
       certificateExposition(this.certificates),

@@ -41,9 +41,12 @@ function createDocument(app: INestApplication): OpenAPIObject {
     operationIdFactory: (_controller, method) => method,
     standardSchemaConverter: (schema) => convertSchema(schema as z.ZodType),
   });
-  // The router's wildcard cannot have a name.
-  const named = JSON.stringify(document)
-    .replace('"/kv/{path}"', '"/kv/{key}"')
-    .replaceAll('"name":"*"', '"name":"key"');
-  return JSON.parse(named) as OpenAPIObject;
+  return { ...document, paths: Object.fromEntries(Object.entries(document.paths).map(withName)) };
+}
+
+/** The router's wildcard cannot have a name. */
+function withName<Item>([path, item]: [string, Item]): [string, Item] {
+  const name = path.startsWith('/kv/') ? 'key' : 'name';
+  const named = JSON.stringify(item).replaceAll('"name":"*"', `"name":"${name}"`);
+  return [path.replace('{path}', `{${name}}`), JSON.parse(named) as Item];
 }

@@ -1,12 +1,14 @@
 import {
   BatchRequest,
   FaultRequest,
+  DeleteQuery,
   KeysQuery,
   LogQuery,
   MemberChanges,
   MemberList,
   type NodeStatus,
   ProbeRequest,
+  PutQuery,
   ReadQuery,
   RemoveKeysQuery,
   SessionPath,
@@ -43,10 +45,10 @@ export class NodeRequests {
       case 'PUT /kv/':
       case 'POST /kv/':
         return json(
-          await kv.set(name, bytesIn(request), writeOptions(queryIn(request, WriteQuery), headers)),
+          await kv.set(name, bytesIn(request), writeOptions(queryIn(request, PutQuery), headers)),
         );
       case 'DELETE /kv/':
-        return json(await kv.remove(name, writeOptions(queryIn(request, WriteQuery), headers)));
+        return json(await kv.remove(name, writeOptions(queryIn(request, DeleteQuery), headers)));
       case 'GET /kv': {
         const { key, ...query } = queryIn(request, KeysQuery);
         if (key !== undefined) return valueAnswer(key, await kv.get(key, query), request);

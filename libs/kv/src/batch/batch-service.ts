@@ -1,15 +1,11 @@
-import type { BatchFailure, BatchOperation, SessionOpened } from '@quorate/contract';
-import { badRequest, errorBody, HttpError } from '@quorate/http';
+import type { BatchFailure, BatchOperation, BatchTxn, SessionOpened } from '@quorate/contract';
+import { errorBody, HttpError } from '@quorate/http';
 import { RaftError, type RaftNode } from '@quorate/raft';
+import { checkKey, valueOf, wellFormed } from '../requests/checks.js';
 import { etagOf, isExpected, isKnown, type RequestHeaders } from '../requests/entity-tags.js';
 import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
 import { writeOptions } from '../requests/kv-options.js';
-import {
-  checkKey,
-  type KvService,
-  type ReadOptions,
-  type RequestOptions,
-} from '../requests/kv-service.js';
+import type { KvService, ReadOptions, RequestOptions } from '../requests/kv-service.js';
 import { raftHttpError } from '../requests/raft-http-error.js';
 import type { StoredValue } from '../store/stored-keys.js';
 import type { Outcome } from './batch-answer.js';
@@ -18,7 +14,7 @@ import type { Outcome } from './batch-answer.js';
 const SESSION_TTL_MS = 30_000;
 
 type Get = Extract<BatchOperation, { type: 'get' }>;
-type Write = Exclude<BatchOperation, Get>;
+type Write = Exclude<BatchOperation, Get> | BatchTxn;
 
 /** Many operations in one request. Each write is a log entry of its own, as if it had come alone. */
 export class BatchService {
@@ -32,7 +28,7 @@ export class BatchService {
    * @param checkWriter throws an HttpError if the sender may not write
    */
   async run(
-    operations: readonly BatchOperation[],
+    operations: readonly (Get | Write)[],
     options: ReadOptions,
     checkWriter: () => void,
   ): Promise<Outcome[]> {
@@ -77,21 +73,25 @@ export class BatchService {
 
   private writeAll(
     writes: readonly Write[],
-    request: RequestOptions,
+    { forward }: RequestOptions,
     checkWriter: () => void,
   ): Promise<Outcome[]> {
     const lowest = lowestSequences(writes);
     return Promise.all(
       writes.map(async (write) => {
         try {
-          checkWriter();
-          const key = wellFormed('key', write.key);
           const session = write.session && {
             id: write.session.id,
             sequence: write.session.sequence,
             acknowledgedBelow: lowest.get(write.session.id) ?? 1,
           };
-          const options = { session, ...writeOptions(request, headersOf(write)) };
+          if (write.type === 'txn') {
+            const { key } = writeOptions({ forward }, { 'idempotency-key': write.idempotencyKey });
+            return await this.kv.transact(write, { forward, key, session }, checkWriter);
+          }
+          checkWriter();
+          const key = wellFormed('key', write.key);
+          const options = { session, ...writeOptions(queryOf(write, forward), headersOf(write)) };
           return await (write.type === 'set'
             ? this.kv.set(key, valueOf(write), options)
             : this.kv.remove(key, options));
@@ -130,6 +130,12 @@ function outcomeOfGet(get: Get, stored: StoredValue | undefined): Outcome {
   };
 }
 
+/** The parameters that the write would have alone. */
+function queryOf(write: Exclude<BatchOperation, Get>, forward: boolean) {
+  const { ttlMs, lease } = write.type === 'set' ? write : {};
+  return { forward, ttlMs, lease, lock: write.fence?.lock, token: write.fence?.token };
+}
+
 /** The headers that the operation would have alone, so that both are checked by the same code. */
 function headersOf(operation: BatchOperation): RequestHeaders {
   return {
@@ -141,20 +147,6 @@ function headersOf(operation: BatchOperation): RequestHeaders {
 
 function tagList(tags: BatchOperation['ifMatch']): string | undefined {
   return tags === undefined || tags === '*' ? tags : [tags].flat().map(etagOf).join(',');
-}
-
-function valueOf({ value, encoding }: Extract<Write, { type: 'set' }>): Uint8Array {
-  if (encoding !== 'base64') return Buffer.from(wellFormed('value', value));
-  // `Buffer` skips what it cannot read.
-  const bytes = Buffer.from(value, 'base64');
-  if (bytes.toString('base64') === value) return bytes;
-  throw badRequest('The value is not base64 with padding and without line breaks.');
-}
-
-/** JSON can hold text that UTF-8 cannot. It would be stored as another text. */
-function wellFormed(what: string, text: string): string {
-  if (/\p{Surrogate}/u.test(text)) throw badRequest(`The ${what} has half of a surrogate pair.`);
-  return text;
 }
 
 /** An unexpected error fails the whole request, with the outcome `unknown`. */

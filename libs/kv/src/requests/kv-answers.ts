@@ -5,13 +5,14 @@ import type {
   FoundValue,
   KeyList,
   LockHolder,
+  TxnAnswer,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { etagOf, isExpected, isKnown, type RequestHeaders } from './entity-tags.js';
 import type { Holder } from '../store/changes.js';
 import { MAX_PAGE_BYTES, type Page } from '../store/queries/list-keys.js';
 import { bytesOf, toJson } from '../store/stored-bytes.js';
-import type { StoredValue } from '../store/stored-keys.js';
+import type { TimedValue } from '../store/store.js';
 
 /** An answer that is not JSON. */
 export interface ValueAnswer {
@@ -27,7 +28,7 @@ export interface ValueAnswer {
  */
 export function valueAnswer(
   key: string,
-  { value, index, createdIndex, version }: StoredValue,
+  { value, index, createdIndex, version, ttlMs, lease }: TimedValue,
   { method, headers }: { readonly method: string; readonly headers: RequestHeaders },
 ): ValueAnswer {
   if (!isExpected(headers, index)) throw conditionFailed(key, index);
@@ -46,6 +47,8 @@ export function valueAnswer(
       'quorate-index': String(index),
       'quorate-created-index': String(createdIndex),
       'quorate-version': String(version),
+      ...(ttlMs !== undefined && { 'quorate-ttl-ms': String(ttlMs) }),
+      ...(lease !== undefined && { 'quorate-lease': String(lease) }),
     },
     // Node.js sends the headers and a string together, with one write.
     body: typeof value === 'string' ? value : bytesOf(value),
@@ -89,8 +92,15 @@ export function encodeKeyList({ items, more }: Page, maxBytes = MAX_PAGE_BYTES):
 }
 
 /** A value as it is written in JSON. */
-export function foundValue({ value, index, createdIndex, version }: StoredValue): FoundValue {
-  return { index, createdIndex, version, ...toJson(value) };
+export function foundValue(stored: TimedValue): FoundValue {
+  const { index, createdIndex, version, ttlMs, lease } = stored;
+  const { value, encoding } = toJson(stored.value);
+  return { index, createdIndex, version, value, encoding, ttlMs, lease };
+}
+
+/** Leaves out what only the store needs of a transaction's result. */
+export function txnAnswer({ index, term, succeeded, results }: TxnAnswer): TxnAnswer {
+  return { index, term, succeeded, results };
 }
 
 /** A holder as it is written in JSON. */

@@ -1,20 +1,42 @@
+import type { Fence, Lifetime } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
+import { checkLockName } from './checks.js';
 import { preconditionOf, type RequestHeaders } from './entity-tags.js';
 import type { RequestOptions, WriteOptions } from './kv-service.js';
 
 const MAX_TRACE = 64;
 const MAX_IDEMPOTENCY_KEY = 255;
 
-/** Reads the headers `Idempotency-Key`, `Quorate-Trace`, `If-Match` and `If-None-Match`. */
-export function writeOptions({ forward }: RequestOptions, headers: RequestHeaders): WriteOptions {
+interface WriteParameters extends RequestOptions, Lifetime {
+  readonly lock?: string | undefined;
+  readonly token?: number | undefined;
+}
+
+/** Reads the parameters, and the headers `Idempotency-Key`, `Quorate-Trace`, `If-Match` and `If-None-Match`. */
+export function writeOptions(query: WriteParameters, headers: RequestHeaders): WriteOptions {
+  const { forward, ttlMs, lease } = query;
   const { 'idempotency-key': key, 'quorate-trace': trace } = headers;
   return {
     forward,
+    ttlMs,
+    lease,
+    fence: fenceOf(query),
     // Node.js joins several headers with this name to one string.
     key: typeof key === 'string' ? checkedKey(key) : undefined,
     trace: typeof trace === 'string' ? checkedTrace(trace) : undefined,
     condition: preconditionOf(headers),
   };
+}
+
+function fenceOf({ lock, token }: WriteParameters): Fence | undefined {
+  if (lock === undefined && token === undefined) return undefined;
+  if (lock === undefined || token === undefined) {
+    throw badRequest(
+      "Send 'lock' and 'token' together: the name of a lock, and its fencing token.",
+    );
+  }
+  checkLockName(lock);
+  return { lock, token };
 }
 
 function checkedKey(key: string): string {

@@ -1,38 +1,50 @@
 import {
   type Consistency,
+  type Fence,
   type KeyCount,
   type KeySearch,
   type KeysQuery,
   type KeyTree,
-  maxKeyBytes,
-  maxValueBytes,
+  type Lifetime,
   type PrefixRemoved,
   type Removed,
   type RemoveKeysQuery,
+  type TxnRequest,
   type Written,
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import type { Precondition } from './entity-tags.js';
-import { type Condition, encodeCommand, type KvCommand } from '../store/kv-command.js';
+import { checkKey, checkLength, checkLifetime, checkValue } from './checks.js';
+import { refusalError } from './refusals.js';
+import { txnCommand } from './txn-command.js';
 import {
-  type ConditionMissed,
-  type KeyChanged,
-  type KvResult,
-  type KvStateMachine,
-  type PrefixCleared,
-} from '../store/kv-state-machine.js';
+  type Condition,
+  coordination,
+  encodeCommand,
+  type KvCommand,
+  needsCoordination,
+} from '../store/kv-command.js';
+import type {
+  ConditionMissed,
+  KeyChanged,
+  KvResult,
+  PrefixCleared,
+  TxnDone,
+} from '../store/kv-result.js';
+import type { KvStateMachine } from '../store/kv-state-machine.js';
 import { countKeys } from '../store/queries/count-keys.js';
 import { listKeys, type Page } from '../store/queries/list-keys.js';
 import { listTree } from '../store/queries/list-tree.js';
 import { searchKeys } from '../store/queries/search-keys.js';
-import type { StoredValue } from '../store/stored-keys.js';
+import type { TimedValue } from '../store/store.js';
+import { isReadOnly, transact } from '../store/transaction.js';
 
 /** Maximum number of keys that one log entry removes, so that applying it does not block a node for long. */
 const MAX_REMOVED = 1000;
 /** Default for `limit`. */
-const DEFAULT_PAGE = 100;
+export const DEFAULT_PAGE = 100;
 /** Default for `maxStaleMs`. */
 const DEFAULT_STALE_MS = 1000;
 /** Maximum number of attempts for a write whose key must be read first. */
@@ -45,7 +57,7 @@ export interface RequestOptions {
   readonly forward: boolean;
 }
 
-export interface WriteOptions extends RequestOptions {
+export interface WriteOptions extends RequestOptions, Lifetime {
   /** Idempotency key: repeated requests with the same key are applied once. */
   readonly key?: string | undefined;
   /** Instead of `key`: repeated requests with the same number in this session are applied once. */
@@ -54,6 +66,8 @@ export interface WriteOptions extends RequestOptions {
   readonly trace?: string | undefined;
   /** Nothing is changed unless this condition is true. */
   readonly condition?: Condition | Precondition | undefined;
+  /** Nothing is changed unless this grant holds its lock. */
+  readonly fence?: Fence | undefined;
 }
 
 export interface ReadOptions extends RequestOptions {
@@ -84,17 +98,19 @@ export class KvService {
 
   async set(key: string, value: Uint8Array, options: WriteOptions): Promise<Written> {
     checkKey(key);
-    if (value.length > maxValueBytes) {
-      throw tooLarge(`The value has ${value.length} bytes; the limit is ${maxValueBytes}.`);
-    }
-    const { index, term } = await this.change({ type: 'set', key, value }, options);
+    checkValue(value);
+    checkLifetime(options);
+    const { ttlMs, lease, fence } = options;
+    const command: KeyCommand = { type: 'set', key, value, ttlMs, lease, fence };
+    const { index, term } = await this.change(command, options);
     return { index, term };
   }
 
   /** Succeeds even if the key does not exist. */
   async remove(key: string, options: WriteOptions): Promise<Removed> {
     checkKey(key);
-    const { index, term, result } = await this.change({ type: 'remove', key }, options);
+    const { fence } = options;
+    const { index, term, result } = await this.change({ type: 'remove', key, fence }, options);
     return { index, term, existed: result.existed };
   }
 
@@ -109,25 +125,60 @@ export class KvService {
   /** Removes the first keys with a prefix, at most MAX_REMOVED. */
   private async removePrefix(prefix: string, options: WriteOptions): Promise<PrefixRemoved> {
     checkLength('prefix', prefix);
+    const { fence } = options;
+    return this.write<PrefixCleared>(
+      { type: 'remove-prefix', prefix, limit: MAX_REMOVED, fence },
+      options,
+    );
+  }
+
+  /**
+   * A transaction without writes is a linearizable read, and needs no log entry.
+   * @param checkWriter throws an HttpError if the sender may not write
+   */
+  async transact(
+    request: TxnRequest,
+    options: WriteOptions,
+    checkWriter: () => void,
+  ): Promise<Written & TxnDone> {
+    const txn = txnCommand(request);
+    if (!isReadOnly(txn)) {
+      checkWriter();
+      return this.write<TxnDone>(txn, options);
+    }
+    const { node } = this.raft;
+    const query = () => {
+      const { appliedIndex: index, term } = node.status;
+      const result = transact(this.machine.store, txn, index);
+      if ('refused' in result) throw refusalError(result);
+      return { index, term, ...result };
+    };
+    return node.read(query, { forward: options.forward, consistency: 'linearizable' });
+  }
+
+  /** Applies a command that is not about a single key. The caller chooses `Result` according to its type. */
+  async write<Result extends KvResult>(
+    command: KvCommand,
+    options: WriteOptions,
+  ): Promise<Written & Result> {
     if (options.condition !== undefined) throw badRequest('A condition needs a single key.');
-    const command: KvCommand = { type: 'remove-prefix', prefix, limit: MAX_REMOVED };
-    const { index, term, result } = await this.propose<PrefixCleared>(command, options);
+    const { index, term, result } = await this.propose<Result>(command, options);
     return { index, term, ...result };
   }
 
   /** @throws HttpError 404 if the key does not exist */
-  async get(key: string, options: ReadOptions): Promise<StoredValue> {
+  async get(key: string, options: ReadOptions): Promise<TimedValue> {
     checkKey(key);
     return this.read(() => {
-      const stored = this.machine.keys.get(key);
+      const stored = this.machine.store.get(key);
       if (stored !== undefined) return stored;
       throw new HttpError(404, keyNotFound(key), { headers: this.readHeaders() });
     }, options);
   }
 
   /** Reads all keys from the same state. A key that does not exist gives undefined. */
-  getMany(keys: readonly string[], options: ReadOptions): Promise<(StoredValue | undefined)[]> {
-    return this.read(() => keys.map((key) => this.machine.keys.get(key)), options);
+  getMany(keys: readonly string[], options: ReadOptions): Promise<(TimedValue | undefined)[]> {
+    return this.read(() => keys.map((key) => this.machine.store.get(key)), options);
   }
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
@@ -136,9 +187,11 @@ export class KvService {
     if (query.count === true) return this.count(prefix, query);
     const range = { prefix, after, limit };
     const list = () => {
-      const { keys } = this.machine;
+      const { keys, store } = this.machine;
       if (delimiter !== undefined) return listTree(keys, range, delimiter);
-      return contains === undefined ? listKeys(keys, range) : searchKeys(keys, range, contains);
+      if (contains !== undefined) return searchKeys(keys, range, contains);
+      const { items, more } = listKeys(keys, range);
+      return { items: items.map((item) => store.withLifetime(item.key, item)), more };
     };
     return this.read(() => ({ found: list(), headers: this.readHeaders() }), query);
   }
@@ -159,7 +212,7 @@ export class KvService {
    * A follower learns from heartbeats how up to date it is, and that information can be two heartbeat intervals
    * old. A narrower bound can only be guaranteed by the leader.
    */
-  private read<T>(query: () => T, options: ReadOptions): Promise<T> {
+  read<T>(query: () => T, options: ReadOptions): Promise<T> {
     const { consistency, maxStaleMs = DEFAULT_STALE_MS } = options;
     const isNarrow = consistency === 'bounded' && maxStaleMs < 2 * this.timing.heartbeatMs;
     return this.raft.node.read(
@@ -224,31 +277,27 @@ export class KvService {
     return 'found' in result ? result : { index, term, result };
   }
 
-  /** The caller chooses `Result` according to the type of the command. */
+  /** @throws HttpError if the store refuses the command; RaftError `older-member` if a member could not apply it */
   private propose<Result extends KvResult>(
     command: KvCommand,
     { forward, key, session, trace }: WriteOptions,
   ): Promise<Proposed<Result>> {
+    const data = encodeCommand(command);
     const propose = (placed?: ProposeOptions['placed']) => {
-      return this.raft.node.propose(encodeCommand(command), { forward, key, session, placed });
+      const options = { forward, key, session, placed };
+      return needsCoordination(data)
+        ? this.coordinate(data, options)
+        : this.raft.node.propose(data, options);
     };
     const proposed = trace === undefined ? propose() : this.trace.traceWrite(trace, propose);
     return proposed as Promise<Proposed<Result>>;
   }
-}
 
-export function checkKey(key: string): void {
-  if (key === '') throw badRequest('The key is empty. It must have at least one character.');
-  checkLength('key', key);
-}
-
-export function checkLength(what: string, key: string): void {
-  const bytes = Buffer.byteLength(key);
-  if (bytes > maxKeyBytes) {
-    throw tooLarge(`The ${what} has ${bytes} bytes of UTF-8; the limit is ${maxKeyBytes}.`);
+  private async coordinate(data: Uint8Array, options: ProposeOptions): Promise<Proposed<KvResult>> {
+    const { node } = this.raft;
+    if (!node.features.has(coordination)) await node.features.require(coordination, options);
+    const proposed = await node.propose(data, options);
+    if ('refused' in proposed.result) throw refusalError(proposed.result);
+    return proposed;
   }
-}
-
-function tooLarge(message: string): HttpError {
-  return new HttpError(413, errorBody('payload-too-large', message));
 }

@@ -56,3 +56,17 @@ test('the error for a command of a later version names the version', () => {
   bytes[0] = 9;
   expect(() => decodeCommand(bytes)).toThrow('version 9');
 });
+
+test('a command of version 3 has the same bytes in whatever order its fields are given', () => {
+  const set: KvCommand = { ttlMs: 5, value: Buffer.of(255), key: 'k', type: 'set' };
+  const bytes = Buffer.from('\u0003{"type":"set","key":"k","value":"/w==","ttlMs":5}');
+  expect(encodeCommand(set)).toEqual(bytes);
+  expect(decodeCommand(bytes)).toEqual(set);
+});
+
+test.each(['', 'null', '{"type":"later"}', '{"type":"remove","key":"k","later":1}'])(
+  'the command %j of version 3 is refused instead of being applied in part',
+  (json) => {
+    expect(() => decodeCommand(Buffer.from(`\u0003${json}`))).toThrow(KvCommandError);
+  },
+);

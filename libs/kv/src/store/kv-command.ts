@@ -1,24 +1,13 @@
 import { CannotApplyError } from '@quorate/raft';
 import { isUtf8 } from '../platform.js';
+import { JsonCommand } from './json-command.js';
 
 /** A change to the store, as it is written to the Raft log. */
-export type KvCommand =
-  | {
-      readonly type: 'set';
-      readonly key: string;
-      readonly value: Uint8Array;
-      readonly condition?: Condition | undefined;
-    }
-  | { readonly type: 'remove'; readonly key: string; readonly condition?: Condition | undefined }
-  | {
-      readonly type: 'remove-prefix';
-      readonly prefix: string;
-      /**
-       * Maximum number of keys to remove, in key order. Part of the command, so that all nodes remove the same
-       * keys.
-       */
-      readonly limit: number;
-    };
+export type KvCommand = JsonCommand;
+export type CommandOf<Type extends KvCommand['type']> = Extract<KvCommand, { type: Type }>;
+
+/** The feature of the cluster that commands of version 3 need: transactions, expiry, leases and locks. */
+export const coordination = 'coordination';
 
 /** The index of the entry that must have last written the key; null if the key must not exist. */
 export interface Condition {
@@ -34,12 +23,14 @@ export class KvCommandError extends CannotApplyError {
 }
 
 /**
- * The first byte of a command is its version. Every command that version 1 can express is written in it. So members
+ * The first byte of a command is its version. Every command is written in the oldest one that can express it. So members
  * with an older program can read it, and a repeated command has the same bytes.
  */
 const PLAIN = 1;
 /** Has an additional number (u48) after the header: the index of the condition, 0 for none, or the limit. */
 const NUMBERED = 2;
+/** The rest is the JSON of a `JsonCommand`. */
+const IN_JSON = 3;
 const HEADER_BYTES = 4;
 const NUMBER_BYTES = 6;
 
@@ -59,11 +50,16 @@ interface Parts {
 }
 
 /**
- * Encodes a command: version u8, operation u8, length of the key u16, in version 2 a number u48, key in UTF-8,
+ * Versions 1 and 2 are: version u8, operation u8, length of the key u16, in version 2 a number u48, key in UTF-8,
  * value. Integers are little-endian.
  */
 export function encodeCommand(command: KvCommand): Uint8Array {
-  const { operation, key, number, value } = partsOf(command);
+  const parts = partsOf(command);
+  if (parts === null) {
+    // This also checks the command, so that the log gets nothing that would stop the nodes.
+    return Buffer.from(String.fromCodePoint(IN_JSON) + JSON.stringify(JsonCommand.encode(command)));
+  }
+  const { operation, key, number, value } = parts;
   const start = number === null ? HEADER_BYTES : HEADER_BYTES + NUMBER_BYTES;
   const keyBytes = Buffer.byteLength(key);
   const bytes = Buffer.allocUnsafe(start + keyBytes + value.length);
@@ -76,21 +72,26 @@ export function encodeCommand(command: KvCommand): Uint8Array {
   return bytes;
 }
 
-function partsOf(command: KvCommand): Parts {
-  switch (command.type) {
-    case 'set': {
-      const { key, value, condition } = command;
-      return { operation: SET, key, number: numberOf(condition), value };
-    }
-    case 'remove': {
-      const { key, condition } = command;
-      return { operation: REMOVE, key, number: numberOf(condition), value: noValue };
-    }
-    case 'remove-prefix': {
-      const { prefix, limit } = command;
-      return { operation: REMOVE_PREFIX, key: prefix, number: limit, value: noValue };
-    }
+export function needsCoordination(encoded: Uint8Array): boolean {
+  return encoded[0] === IN_JSON;
+}
+
+/** null if only version 3 can express the command. */
+function partsOf(command: KvCommand): Parts | null {
+  if ('fence' in command && command.fence !== undefined) return null;
+  if (command.type === 'set' && command.ttlMs === undefined && command.lease === undefined) {
+    const { key, value, condition } = command;
+    return { operation: SET, key, number: numberOf(condition), value };
   }
+  if (command.type === 'remove') {
+    const { key, condition } = command;
+    return { operation: REMOVE, key, number: numberOf(condition), value: noValue };
+  }
+  if (command.type === 'remove-prefix') {
+    const { prefix, limit } = command;
+    return { operation: REMOVE_PREFIX, key: prefix, number: limit, value: noValue };
+  }
+  return null;
 }
 
 /** 0 means that the key must not exist, because log indexes start at 1. */
@@ -99,10 +100,11 @@ function numberOf(condition: Condition | undefined): number | null {
 }
 
 /**
- * Decodes a command. Its value is a view of `data`, not a copy.
- * @throws KvCommandError if the bytes are not a command of version 1 or 2
+ * Decodes a command. Its value may be a view of `data`, not a copy.
+ * @throws KvCommandError if the bytes are not a command of version 1 to 3
  */
 export function decodeCommand(data: Uint8Array): KvCommand {
+  if (data[0] === IN_JSON) return decodeJson(data);
   const { operation, key, number, value } = readParts(data);
   if (operation === REMOVE_PREFIX && number !== null) {
     return { type: 'remove-prefix', prefix: key, limit: number };
@@ -111,6 +113,15 @@ export function decodeCommand(data: Uint8Array): KvCommand {
   if (operation === SET) return { type: 'set', key, value, condition };
   if (operation === REMOVE) return { type: 'remove', key, condition };
   throw new KvCommandError(`a command with the unknown operation ${operation}`);
+}
+
+function decodeJson(data: Uint8Array): KvCommand {
+  try {
+    const json = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8', 1);
+    return JsonCommand.parse(JSON.parse(json));
+  } catch {
+    throw new KvCommandError('a command of version 3 with an unknown form');
+  }
 }
 
 function readParts(data: Uint8Array): Parts {
@@ -131,7 +142,7 @@ function headerBytesOf(version: number | undefined): number {
   if (version === PLAIN) return HEADER_BYTES;
   if (version === NUMBERED) return HEADER_BYTES + NUMBER_BYTES;
   throw new KvCommandError(
-    `a command of version ${version ?? 'none'}, but this program can only read versions 1 and 2`,
+    `a command of version ${version ?? 'none'}, but this program can only read versions 1 to 3`,
   );
 }
 

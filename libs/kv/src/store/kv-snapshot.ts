@@ -1,4 +1,6 @@
 import { compareKeys } from '@quorate/contract';
+import { LeaseRecord } from './lease-records.js';
+import type { Store } from './store.js';
 import { toStored, writeStored } from './stored-bytes.js';
 import type { StoredEntry } from './stored-keys.js';
 
@@ -10,9 +12,10 @@ export class KvSnapshotError extends Error {
   }
 }
 
-/** The first byte of every snapshot. */
-const VERSION = 2;
-const HEADER_BYTES = 7;
+/** The first byte of a snapshot without leases. Members with an older program can read it. */
+const KEYS_ONLY = 2;
+const WITH_LEASES = 3;
+const COUNT_BYTES = 6;
 const RECORD_HEADER_BYTES = 24;
 /** A chunk ends with the record with which it reaches this size, so a large value makes it longer. */
 const CHUNK_BYTES = 64 * 1024;
@@ -24,16 +27,46 @@ const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
  * version u8, number of keys u48. The others contain records in key order: length of the key u16, length of the
  * value u32, index u48, index of the creation u48, version of the key u48, key in UTF-8, value. Integers are
  * little-endian.
+ *
+ * In version 3, the header ends with the number of `LeaseRecord`s, u48. They follow the keys, each chunk a JSON array.
+ *
+ * Takes constant time: clones share the nodes of the trees, and later writes copy the nodes that they change.
  */
-export function* encodeSnapshot(
-  keys: number,
-  entries: Iterable<StoredEntry>,
+export function encodeSnapshot(
+  { keys, leases, locks }: Store,
   chunkBytes = CHUNK_BYTES,
-): Generator<Uint8Array, void, undefined> {
-  const header = Buffer.allocUnsafe(HEADER_BYTES);
-  header[0] = VERSION;
-  header.writeUIntLE(keys, 1, 6);
-  yield header;
+): Iterable<Uint8Array> {
+  return concatenated([
+    [encodeHeader(keys.size, leases.recordCount + locks.requests)],
+    keyChunks(keys.clone().entries(), chunkBytes),
+    leaseChunks(concatenated([leases.records(), locks.records()]), chunkBytes),
+  ]);
+}
+
+function* concatenated<T>(parts: readonly Iterable<T>[]): Generator<T> {
+  for (const part of parts) yield* part;
+}
+
+function encodeHeader(keys: number, leaseRecords: number): Uint8Array {
+  const counts = leaseRecords === 0 ? [keys] : [keys, leaseRecords];
+  const header = Buffer.allocUnsafe(1 + COUNT_BYTES * counts.length);
+  header[0] = leaseRecords === 0 ? KEYS_ONLY : WITH_LEASES;
+  counts.forEach((count, i) => header.writeUIntLE(count, 1 + COUNT_BYTES * i, COUNT_BYTES));
+  return header;
+}
+
+function* leaseChunks(records: Iterable<LeaseRecord>, chunkBytes: number): Generator<Uint8Array> {
+  let json = '';
+  for (const record of records) {
+    json += (json === '' ? '[' : ',') + JSON.stringify(LeaseRecord.encode(record));
+    if (json.length < chunkBytes) continue;
+    yield Buffer.from(`${json}]`);
+    json = '';
+  }
+  if (json !== '') yield Buffer.from(`${json}]`);
+}
+
+function* keyChunks(entries: Iterable<StoredEntry>, chunkBytes: number): Generator<Uint8Array> {
   let records: StoredEntry[] = [];
   let bytes = 0;
   for (const entry of entries) {
@@ -66,15 +99,23 @@ function encodeRecords(records: readonly StoredEntry[], bytes: number): Uint8Arr
 
 /** Decodes the chunks of a snapshot one after another. Each chunk must be as `encodeSnapshot` returned it. */
 export class SnapshotReader {
-  #keys: number | null = null;
+  #header: Header | null = null;
   #read = 0;
   #lastKey: string | null = null;
+  #leaseRecords = 0;
+  readonly #leases = new Set<number>();
 
-  /** Returns the records of the next chunk, with copies of their values. @throws KvSnapshotError */
+  constructor(private readonly onLeaseRecord?: (record: LeaseRecord) => void) {}
+
+  /** Returns the keys of the next chunk, with copies of their values. @throws KvSnapshotError */
   *read(chunk: Uint8Array): Generator<StoredEntry, void, undefined> {
     const view = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
-    if (this.#keys === null) {
-      this.#keys = readKeyCount(view);
+    if (this.#header === null) {
+      this.#header = readHeader(view);
+      return;
+    }
+    if (this.#read === this.#header.keys && this.#header.leaseRecords > 0) {
+      this.#readLeases(view);
       return;
     }
     for (let at = 0; at < view.length;) {
@@ -85,11 +126,28 @@ export class SnapshotReader {
     }
   }
 
-  /** @throws KvSnapshotError if keys are missing */
+  /** @throws KvSnapshotError if records are missing */
   finish(): void {
-    if (this.#keys === null) throw new KvSnapshotError('it is empty');
-    if (this.#read === this.#keys) return;
-    throw new KvSnapshotError(`it has ${this.#read} keys instead of ${this.#keys}`);
+    if (this.#header === null) throw new KvSnapshotError('it is empty');
+    const { keys, leaseRecords } = this.#header;
+    if (this.#read !== keys) {
+      throw new KvSnapshotError(`it has ${this.#read} keys instead of ${keys}`);
+    }
+    if (this.#leaseRecords === leaseRecords) return;
+    throw new KvSnapshotError(
+      `it has ${this.#leaseRecords} records of leases instead of ${leaseRecords}`,
+    );
+  }
+
+  #readLeases(chunk: Buffer): void {
+    for (const record of decodeLeaseRecords(chunk)) {
+      if (record.type === 'lease') this.#leases.add(record.id);
+      else if (!this.#leases.has(record.lease)) {
+        throw new KvSnapshotError(`the lease ${record.lease} of a ${record.type} is missing`);
+      }
+      this.#leaseRecords++;
+      this.onLeaseRecord?.(record);
+    }
   }
 
   #checkOrder(key: string): void {
@@ -101,16 +159,35 @@ export class SnapshotReader {
   }
 }
 
-/** Checks the header and returns the number of keys that follow. */
-function readKeyCount(view: Buffer): number {
+/** The numbers of the records that follow. */
+interface Header {
+  readonly keys: number;
+  readonly leaseRecords: number;
+}
+
+function readHeader(view: Buffer): Header {
   const version = view[0];
-  if (version !== VERSION) {
+  if (version !== KEYS_ONLY && version !== WITH_LEASES) {
     throw new KvSnapshotError(
-      `it is of version ${version ?? 'none'}, but this program can only read version ${VERSION}`,
+      `it is of version ${version ?? 'none'}, but this program can only read version ${KEYS_ONLY} or ${WITH_LEASES}`,
     );
   }
-  if (view.length !== HEADER_BYTES) throw new KvSnapshotError('its header has a wrong length');
-  return view.readUIntLE(1, 6);
+  const hasLeases = version === WITH_LEASES;
+  if (view.length !== 1 + COUNT_BYTES * (hasLeases ? 2 : 1)) {
+    throw new KvSnapshotError('its header has a wrong length');
+  }
+  return {
+    keys: view.readUIntLE(1, COUNT_BYTES),
+    leaseRecords: hasLeases ? view.readUIntLE(1 + COUNT_BYTES, COUNT_BYTES) : 0,
+  };
+}
+
+function decodeLeaseRecords(chunk: Buffer): LeaseRecord[] {
+  try {
+    return LeaseRecord.array().parse(JSON.parse(utf8.decode(chunk)));
+  } catch {
+    throw new KvSnapshotError('a record of a lease has an unknown form');
+  }
 }
 
 function readRecord(view: Buffer, at: number): { record: StoredEntry; end: number } {

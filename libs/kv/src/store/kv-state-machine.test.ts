@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../../vitest.properties.js';
-import { encodeCommand, type KvCommand } from './kv-command.js';
+import { type CommandOf, encodeCommand } from './kv-command.js';
 import { KvStateMachine } from './kv-state-machine.js';
 import { toStored } from './stored-bytes.js';
 import { appliedTo, storeAfter, text } from './test/machine.js';
+
+type KvCommand = CommandOf<'set' | 'remove' | 'remove-prefix'>;
 
 /** A command, and whether its condition shall hold. The index for the condition is only known when the step runs. */
 interface Step {
@@ -113,8 +115,9 @@ describe('the store', () => {
         applied: (index, changes) => {
           for (const change of changes) {
             if (change.type === 'remove') expect(reported.delete(change.key)).toBe(true);
-            if (change.type === 'set')
+            if (change.type === 'set') {
               reported.set(change.key, { index, bytes: change.stored.value.length });
+            }
           }
         },
         replaced: () => expect.unreachable('no snapshot came'),

@@ -1,46 +1,48 @@
 import type { Selection } from '@quorate/contract';
-import type { Command, Restoration, StateMachine } from '@quorate/raft';
+import {
+  type Command,
+  Deadlines,
+  type LogPlace,
+  type Restoration,
+  type StateMachine,
+} from '@quorate/raft';
+import { applyCommand } from './apply-command.js';
 import type { Change, Holder, StoreWatcher } from './changes.js';
-import { type Condition, decodeCommand } from './kv-command.js';
+import { ownerOfDeadline } from './deadline-names.js';
+import { coordination, decodeCommand } from './kv-command.js';
+import type { KvResult } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
-import { listKeys } from './queries/list-keys.js';
-import { toStored } from './stored-bytes.js';
-import { type KeysView, StoredKeys } from './stored-keys.js';
+import { LockWaits } from './lock-waits.js';
+import { Store } from './store.js';
+import type { KeysView } from './stored-keys.js';
 import { Watchers } from './watchers.js';
 
-/** Result of a command: of a set or remove one of the first two, of the removal of a prefix the last one. */
-export type KvResult = KeyChanged | ConditionMissed | PrefixCleared;
+/** After this many changes, further deadlines wait for the next entry, so that heartbeats are not delayed. */
+const MAX_EXPIRY_CHANGES = 1000;
 
-export interface KeyChanged {
-  /** Whether the key existed before. */
-  readonly existed: boolean;
-}
-
-/** The condition failed, and nothing was changed. */
-export interface ConditionMissed {
-  /** Index of the entry that last wrote the key; null if the key does not exist. */
-  readonly found: number | null;
-}
-
-export interface PrefixCleared {
-  readonly removed: number;
-  /** Whether keys with the prefix are left. */
-  readonly more: boolean;
-}
-
-/** The replicated key-value store. Nodes that have applied the same commands have the same state. */
+/** The replicated key-value store. Nodes that have applied the same entries have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
-  #keys = new StoredKeys();
+  readonly features = [coordination];
+  readonly deadlines = new Deadlines();
+  readonly lockWaits = new LockWaits();
+  /** Since this process started, for metrics. */
+  readonly counts = { transactions: 0, expiredKeys: 0, expiredLeases: 0, lockGrants: 0 };
+  #store = this.#emptyStore();
   readonly #watchers = new Watchers();
+  /** Of the entry that is being applied. */
   #changes: Change[] = [];
-  readonly #holders = new Map<string, Holder>();
 
   get size(): number {
-    return this.#keys.size;
+    return this.#store.keys.size;
   }
 
   get keys(): KeysView {
-    return this.#keys;
+    return this.#store.keys;
+  }
+
+  /** Only for reading. A snapshot replaces it. */
+  get store(): Store {
+    return this.#store;
   }
 
   /** See `Watchers.add`. */
@@ -49,75 +51,80 @@ export class KvStateMachine implements StateMachine<KvResult> {
   }
 
   holderOf(name: string): Holder | null {
-    return this.#holders.get(name) ?? null;
+    return this.#store.locks.get(name)?.holder ?? null;
   }
 
-  apply(command: Command): KvResult {
-    this.#changes = [];
-    const result = this.#perform(command);
-    if (this.#changes.length === 0) return result;
-    this.#watchers.applied(command.index, this.#changes);
+  apply({ index, data }: Command): KvResult {
+    const command = decodeCommand(data);
+    if (command.type === 'txn') this.counts.transactions++;
+    const result = applyCommand(this.#store, command, index);
+    this.#report(index);
     return result;
   }
 
-  #perform({ index, data }: Command): KvResult {
-    const command = decodeCommand(data);
-    if (command.type === 'remove-prefix') {
-      return this.#removePrefix(command.prefix, command.limit);
+  expired(names: Iterable<string>, { index }: LogPlace): void {
+    for (const name of names) {
+      const owner = ownerOfDeadline(name);
+      if ('key' in owner) this.#store.remove(owner.key, 'expire');
+      else this.#expireLeases([owner.lease], index);
+      if (this.#changes.length >= MAX_EXPIRY_CHANGES) break;
     }
-    const missed = this.#missed(command.key, command.condition);
-    if (missed !== null) return missed;
-    return command.type === 'set'
-      ? this.#set(command.key, command.value, index)
-      : { existed: this.#remove(command.key) };
+    this.#report(index);
   }
 
-  /**
-   * Takes constant time: the clone shares the nodes of the tree, and later writes copy the nodes that they change.
-   * @param chunkBytes size at which a chunk ends. Default 64 KiB.
-   */
+  /** The old cluster may have ended these leases, and granted their locks to others. */
+  clusterReplaced({ index }: LogPlace): void {
+    const ids = Array.from(this.#store.leases.after(0), ({ id }) => id);
+    this.#expireLeases(ids, index);
+    this.#report(index);
+  }
+
+  resultBytes(result: KvResult): number {
+    if ('bytes' in result) return result.bytes;
+    return 'refused' in result ? result.subject.length : 0;
+  }
+
+  /** @param chunkBytes size at which a chunk ends. Default 64 KiB. */
   snapshot(chunkBytes?: number): Iterable<Uint8Array> {
-    const clone = this.#keys.clone();
-    return encodeSnapshot(clone.size, clone.entries(), chunkBytes);
+    return encodeSnapshot(this.#store, chunkBytes);
   }
 
   restore(): Restoration {
-    const reader = new SnapshotReader();
-    const keys = new StoredKeys();
+    const store = this.#emptyStore();
+    const reader = new SnapshotReader((record) => store.load(record));
     return {
       write: (chunk) => {
-        for (const [key, stored] of reader.read(chunk)) keys.set(key, stored);
+        for (const [key, stored] of reader.read(chunk)) store.keys.set(key, stored);
       },
       finish: () => {
         reader.finish();
-        this.#keys = keys;
+        this.#store = store;
         this.#watchers.replaced();
+        this.lockWaits.wakeAll();
       },
     };
   }
 
-  #missed(key: string, condition: Condition | undefined): ConditionMissed | null {
-    if (condition === undefined) return null;
-    const found = this.#keys.get(key)?.index ?? null;
-    return found === condition.index ? null : { found };
+  #emptyStore(): Store {
+    return new Store(this.deadlines, {
+      changed: (change) => void this.#changes.push(change),
+      decided: (request) => this.lockWaits.wake(request),
+    });
   }
 
-  #set(key: string, value: Uint8Array, index: number): KeyChanged {
-    // Copied, because the value is a view of a much larger buffer of the log.
-    const stored = this.#keys.write(key, toStored(value), index);
-    this.#changes.push({ type: 'set', key, stored });
-    return { existed: stored.version > 1 };
+  #expireLeases(ids: readonly number[], index: number): void {
+    this.counts.expiredLeases += ids.length;
+    this.#store.endLeases(ids, 'expire', index);
   }
 
-  #remove(key: string): boolean {
-    const existed = this.#keys.delete(key);
-    if (existed) this.#changes.push({ type: 'remove', key });
-    return existed;
-  }
-
-  #removePrefix(prefix: string, limit: number): PrefixCleared {
-    const { items, more } = listKeys(this.#keys, { prefix, after: null, limit }, Infinity);
-    for (const { key } of items) this.#remove(key);
-    return { removed: items.length, more };
+  #report(index: number): void {
+    const changes = this.#changes;
+    if (changes.length === 0) return;
+    this.#changes = [];
+    for (const change of changes) {
+      if (change.type === 'expire') this.counts.expiredKeys++;
+      if (change.type === 'lock' && change.holder?.token === index) this.counts.lockGrants++;
+    }
+    this.#watchers.applied(index, changes);
   }
 }

@@ -20,10 +20,14 @@ export function bytesOf(stored: StoredBytes): Buffer {
   return typeof stored === 'string' ? Buffer.from(stored, 'latin1') : asBuffer(stored);
 }
 
+export function encodingOf(stored: StoredBytes): 'utf8' | 'base64' {
+  return typeof stored === 'string' || isUtf8(stored) ? 'utf8' : 'base64';
+}
+
 /** Text as it is, and other bytes in base64. */
 export function toJson(stored: StoredBytes): { value: string; encoding: 'utf8' | 'base64' } {
   if (typeof stored === 'string') return { value: stored, encoding: 'utf8' };
-  const encoding = isUtf8(stored) ? 'utf8' : 'base64';
+  const encoding = encodingOf(stored);
   return { value: asBuffer(stored).toString(encoding), encoding };
 }
 

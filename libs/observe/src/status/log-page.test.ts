@@ -1,6 +1,6 @@
 import type { LoggedEntry } from '@quorate/raft';
 import { expect, it } from 'vitest';
-import { encodeCommand } from '@quorate/kv';
+import { encodeCommand, type KvCommand } from '@quorate/kv';
 import { logEntry } from './log-page.js';
 
 const none = { index: 4, term: 2, bytes: 9, command: null, configuration: null } as const;
@@ -40,4 +40,19 @@ it('a configuration has a description, and an unreadable command has no details'
   expect(logEntry({ ...none, type: 'configuration', configuration }).text).toBe('voter n1');
   expect(logEntry(commandEntry(Buffer.of(9))).command).toBeNull();
   expect(logEntry({ ...none, type: 'noop' }).type).toBe('no-op');
+});
+
+it.each<[string, KvCommand]>([
+  [
+    "expires after 5 ms, only while token 3 holds the lock 'job'",
+    { type: 'set', key: 'a', value: Buffer.of(), ttlMs: 5, fence: { lock: 'job', token: 3 } },
+  ],
+  [
+    "transaction: increment 'a'",
+    { type: 'txn', checks: [], success: [{ type: 'increment', key: 'a', by: 1 }], failure: [] },
+  ],
+  ['renew lease 7', { type: 'renew-lease', lease: 7 }],
+  ["release the lock 'job' with lease 7", { type: 'release', name: 'job', lease: 7, request: 1 }],
+])('a command is described as: %s', (text, command) => {
+  expect(logEntry(commandEntry(encodeCommand(command))).text).toBe(text);
 });

@@ -1,7 +1,8 @@
 import type { LogEntry, LogPage } from '@quorate/contract';
 import type { LoggedEntry, RaftNode } from '@quorate/raft';
 import { describeMembers } from '../events/describe-members.js';
-import { decodeCommand, KvCommandError } from '@quorate/kv';
+import { decodeCommand, type KvCommand, KvCommandError } from '@quorate/kv';
+import { describeCommand } from './describe-command.js';
 import { preview } from './preview.js';
 
 const DEFAULT_LIMIT = 100;
@@ -19,31 +20,32 @@ export function logPage(
 
 /** Converts a log entry for REST, and decodes its command. */
 export function logEntry(entry: LoggedEntry): LogEntry {
-  const { index, term, type, bytes, command, configuration } = entry;
+  const { index, term, type, bytes, configuration } = entry;
+  const command = entry.command && decoded(entry.command);
   return {
     index,
     term,
     type: type === 'noop' ? 'no-op' : type,
     bytes,
-    command: command === null ? null : storeCommand(command),
-    text: configuration === null ? null : describeMembers(configuration),
+    command: command && keyOperation(command),
+    text:
+      configuration === null ? command && describeCommand(command) : describeMembers(configuration),
   };
 }
 
 /** Returns null for a command that a later version of this program has written. */
-function storeCommand(data: Uint8Array): LogEntry['command'] {
+function decoded(data: Uint8Array): KvCommand | null {
   try {
-    const command = decodeCommand(data);
-    switch (command.type) {
-      case 'set':
-        return { operation: 'set', key: command.key, preview: preview(command.value) };
-      case 'remove':
-        return { operation: 'remove', key: command.key, preview: null };
-      case 'remove-prefix':
-        return { operation: 'remove-prefix', key: command.prefix, preview: null };
-    }
+    return decodeCommand(data);
   } catch (error) {
     if (error instanceof KvCommandError) return null;
     throw error;
   }
+}
+
+function keyOperation(command: KvCommand): LogEntry['command'] {
+  const { type: operation } = command;
+  if (operation === 'set') return { operation, key: command.key, preview: preview(command.value) };
+  if (operation === 'remove') return { operation, key: command.key, preview: null };
+  return operation === 'remove-prefix' ? { operation, key: command.prefix, preview: null } : null;
 }

@@ -1,5 +1,6 @@
 import { encodeCommand, type KvCommand } from '../kv-command.js';
-import { KvStateMachine, type KvResult } from '../kv-state-machine.js';
+import type { KvResult } from '../kv-result.js';
+import { KvStateMachine } from '../kv-state-machine.js';
 import type { KeysView } from '../stored-keys.js';
 
 export const text = (value: string) => Buffer.from(value);

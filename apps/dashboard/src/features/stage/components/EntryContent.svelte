@@ -33,7 +33,7 @@
           {/if}
         {/if}
         {#if entry.text !== null}
-          <dt>{t.types.configuration}</dt>
+          <dt>{entry.type === 'configuration' ? t.types.configuration : t.types.command}</dt>
           <dd>{entry.text}</dd>
         {/if}
         <dt>{t.bytes}</dt>

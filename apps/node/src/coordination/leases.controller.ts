@@ -1,0 +1,82 @@
+import { Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import {
+  GrantLeaseQuery,
+  LeaseDetails,
+  LeaseGranted,
+  LeaseList,
+  LeasePath,
+  LeasesQuery,
+  ReadQuery,
+  Removed,
+  WriteQuery,
+} from '@quorate/contract';
+import { LeaseService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import { clusterErrors } from '../http/api-errors.js';
+import { formBody } from '../http/bodies/form-body.js';
+import { Endpoint } from '../http/endpoint.js';
+import { ApiRepeatable } from '../kv/descriptions.js';
+
+@ApiTags('leases')
+@Controller('leases')
+export class LeasesController {
+  constructor(private readonly leases: LeaseService) {}
+
+  @Post()
+  @Endpoint({ summary: 'Get a new lease', role: 'writer', body: formBody(), answer: LeaseGranted })
+  @ApiRepeatable()
+  grantLease(
+    @Query({ schema: GrantLeaseQuery }) query: GrantLeaseQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<LeaseGranted> {
+    return this.leases.grant(query.ttlMs, writeOptions(query, headers));
+  }
+
+  @Get()
+  @Endpoint({ summary: 'List leases', role: 'reader', answer: LeaseList, errors: clusterErrors })
+  listLeases(@Query({ schema: LeasesQuery }) query: LeasesQuery): Promise<LeaseList> {
+    return this.leases.list(query);
+  }
+
+  @Get(':id')
+  @Endpoint({
+    summary: 'Read a lease with its keys and locks',
+    role: 'reader',
+    answer: LeaseDetails,
+    errors: [404, ...clusterErrors],
+  })
+  getLease(
+    @Param({ schema: LeasePath }) { id }: LeasePath,
+    @Query({ schema: ReadQuery }) query: ReadQuery,
+  ): Promise<LeaseDetails> {
+    return this.leases.get(id, query);
+  }
+
+  @Post(':id/renew')
+  @Endpoint({
+    summary: 'Start the TTL of a lease again',
+    role: 'writer',
+    answer: LeaseGranted,
+    errors: [404, ...clusterErrors],
+  })
+  renewLease(
+    @Param({ schema: LeasePath }) { id }: LeasePath,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+  ): Promise<LeaseGranted> {
+    return this.leases.renew(id, query);
+  }
+
+  @Delete(':id')
+  @Endpoint({
+    summary: 'End a lease, remove its keys and release its locks',
+    role: 'writer',
+    answer: Removed,
+    errors: clusterErrors,
+  })
+  revokeLease(
+    @Param({ schema: LeasePath }) { id }: LeasePath,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+  ): Promise<Removed> {
+    return this.leases.revoke(id, query);
+  }
+}

@@ -1,0 +1,109 @@
+import {
+  Controller,
+  Delete,
+  Get,
+  type OnModuleDestroy,
+  Param,
+  Post,
+  Put,
+  Query,
+  Req,
+} from '@nestjs/common';
+import { ApiParam, ApiTags } from '@nestjs/swagger';
+import {
+  AcquireQuery,
+  EvictQuery,
+  Lock,
+  LockHolder,
+  LockList,
+  LocksQuery,
+  LockValueQuery,
+  ReadQuery,
+  ReleaseQuery,
+  Removed,
+  Written,
+} from '@quorate/contract';
+import { LockService } from '@quorate/kv';
+import type { FastifyRequest } from 'fastify';
+import { clusterErrors } from '../http/api-errors.js';
+import { Endpoint } from '../http/endpoint.js';
+import { withoutIdleTimeout } from '../http/idle-timeout.js';
+import { Value, valueBodyUpTo } from '../kv/value.js';
+
+const ApiName = () =>
+  ApiParam({ name: '*', description: '1 to 1024 bytes of UTF-8. It can contain slashes.' });
+const body = valueBodyUpTo('4 KiB');
+const errors = [413, ...clusterErrors] as const;
+
+@ApiTags('locks')
+@Controller()
+export class LocksController implements OnModuleDestroy {
+  constructor(private readonly locks: LockService) {}
+
+  onModuleDestroy(): void {
+    this.locks.close();
+  }
+
+  @Get('locks')
+  @Endpoint({ summary: 'List held locks', role: 'reader', answer: LockList, errors: clusterErrors })
+  listLocks(@Query({ schema: LocksQuery }) query: LocksQuery): Promise<LockList> {
+    return this.locks.list(query);
+  }
+
+  @Get('locks/*')
+  @Endpoint({ summary: 'Read a lock', role: 'reader', answer: Lock, errors: [404, ...errors] })
+  @ApiName()
+  getLock(@Param('*') name: string, @Query({ schema: ReadQuery }) query: ReadQuery): Promise<Lock> {
+    return this.locks.get(name, query);
+  }
+
+  @Post('locks/*')
+  @Endpoint({
+    summary: 'Wait for a lock. A repeated request keeps its place',
+    role: 'writer',
+    body,
+    answer: LockHolder,
+    errors: [404, ...errors],
+  })
+  @ApiName()
+  acquireLock(
+    @Param('*') name: string,
+    @Value() value: Uint8Array,
+    @Query({ schema: AcquireQuery }) query: AcquireQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<LockHolder> {
+    const isAbandoned = () => !request.socket.readable;
+    return withoutIdleTimeout(request, this.locks.acquire(name, value, query, isAbandoned));
+  }
+
+  @Put('locks/*')
+  @Endpoint({ summary: "Change a lock's value", role: 'writer', body, answer: Written, errors })
+  @ApiName()
+  setLockValue(
+    @Param('*') name: string,
+    @Value() value: Uint8Array,
+    @Query({ schema: LockValueQuery }) query: LockValueQuery,
+  ): Promise<Written> {
+    return this.locks.setValue(name, value, query);
+  }
+
+  @Delete('locks/*')
+  @Endpoint({ summary: 'Release a lock, or stop waiting', role: 'writer', answer: Removed, errors })
+  @ApiName()
+  releaseLock(
+    @Param('*') name: string,
+    @Query({ schema: ReleaseQuery }) query: ReleaseQuery,
+  ): Promise<Removed> {
+    return this.locks.release(name, query);
+  }
+
+  @Delete('lock-holders/*')
+  @Endpoint({ summary: 'Take a lock from its holder', role: 'operator', answer: Removed, errors })
+  @ApiName()
+  evictHolder(
+    @Param('*') name: string,
+    @Query({ schema: EvictQuery }) query: EvictQuery,
+  ): Promise<Removed> {
+    return this.locks.evict(name, query);
+  }
+}

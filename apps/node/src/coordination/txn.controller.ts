@@ -1,0 +1,40 @@
+import { Body, Controller, Headers, Post, Query, Req } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import {
+  maxBatchBytes,
+  maxTxnOperations,
+  TxnAnswer,
+  TxnRequest,
+  WriteQuery,
+} from '@quorate/contract';
+import { KvService, type RequestHeaders, txnAnswer, writeOptions } from '@quorate/kv';
+import type { FastifyRequest } from 'fastify';
+import { checkRole } from '../access/roles.js';
+import { jsonBody } from '../http/bodies/json-body.js';
+import { Endpoint } from '../http/endpoint.js';
+import { ApiRepeatable } from '../kv/descriptions.js';
+
+@ApiTags('transactions')
+@Controller('txn')
+export class TxnController {
+  constructor(private readonly kv: KvService) {}
+
+  @Post()
+  @Endpoint({
+    summary: 'Check, read and change several keys at one index. A write needs the role writer',
+    role: 'reader',
+    body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 40 * maxTxnOperations }),
+    answer: TxnAnswer,
+    errors: [404],
+  })
+  @ApiRepeatable()
+  async transact(
+    @Body({ schema: TxnRequest }) txn: TxnRequest,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Headers() headers: RequestHeaders,
+    @Req() { token }: FastifyRequest,
+  ): Promise<TxnAnswer> {
+    const checkWriter = () => checkRole(token, 'writer');
+    return txnAnswer(await this.kv.transact(txn, writeOptions(query, headers), checkWriter));
+  }
+}

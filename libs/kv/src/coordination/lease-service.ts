@@ -1,0 +1,67 @@
+import type {
+  LeaseDetails,
+  LeaseGranted,
+  LeaseList,
+  LeasesQuery,
+  LeaseSummary,
+  Removed,
+} from '@quorate/contract';
+import {
+  DEFAULT_PAGE,
+  type KvService,
+  type ReadOptions,
+  type RequestOptions,
+  type WriteOptions,
+} from '../requests/kv-service.js';
+import { refusalError } from '../requests/refusals.js';
+import { type KeyChanged, type LeaseExtended, refusal } from '../store/kv-result.js';
+import type { KvStateMachine } from '../store/kv-state-machine.js';
+import type { Lease } from '../store/leases.js';
+
+/** Leases, with the errors of the REST interface. */
+export class LeaseService {
+  constructor(
+    private readonly kv: Pick<KvService, 'read' | 'write'>,
+    private readonly machine: KvStateMachine,
+  ) {}
+
+  grant(ttlMs: number, options: WriteOptions): Promise<LeaseGranted> {
+    return this.kv.write<LeaseExtended>({ type: 'grant-lease', ttlMs }, options);
+  }
+
+  /** Takes no idempotency key: a stored answer would report a renewal that did not happen now. */
+  renew(lease: number, { forward }: RequestOptions): Promise<LeaseGranted> {
+    return this.kv.write<LeaseExtended>({ type: 'renew-lease', lease }, { forward });
+  }
+
+  /** Succeeds even if the lease has ended. */
+  revoke(lease: number, { forward }: RequestOptions): Promise<Removed> {
+    return this.kv.write<KeyChanged>({ type: 'revoke-lease', lease }, { forward });
+  }
+
+  /** @throws HttpError 404 */
+  get(id: number, options: ReadOptions): Promise<LeaseDetails> {
+    return this.kv.read(() => {
+      const { leases, locks } = this.machine.store;
+      const lease = leases.alive(id);
+      if (lease === undefined) throw refusalError(refusal('lease-not-found', id));
+      return { ...this.summary(lease), keys: leases.keysOf(id), locks: locks.namesOf(id) };
+    }, options);
+  }
+
+  list(query: LeasesQuery): Promise<LeaseList> {
+    const { after = 0, limit = DEFAULT_PAGE } = query;
+    return this.kv.read(() => {
+      const items: LeaseSummary[] = [];
+      for (const lease of this.machine.store.leases.after(after)) {
+        if (items.length === limit) return { items, next: items.at(-1)?.id ?? null };
+        items.push(this.summary(lease));
+      }
+      return { items, next: null };
+    }, query);
+  }
+
+  private summary({ id, ttlMs }: Lease): LeaseSummary {
+    return { id, ttlMs, remainingMs: this.machine.store.leases.remainingMs(id) };
+  }
+}

@@ -1,0 +1,182 @@
+import {
+  type AcquireQuery,
+  compareKeys,
+  type EvictQuery,
+  type Lock,
+  type LockHolder,
+  type LockList,
+  type LocksQuery,
+  type LockValueQuery,
+  maxLockValueBytes,
+  type ReleaseQuery,
+  type Removed,
+  type Written,
+} from '@quorate/contract';
+import { errorBody, HttpError } from '@quorate/http';
+import type { RaftNode } from '@quorate/raft';
+import { checkLockName, checkValue } from '../requests/checks.js';
+import { lockHolder } from '../requests/kv-answers.js';
+import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
+import { refusalError } from '../requests/refusals.js';
+import { type KeyChanged, refusal } from '../store/kv-result.js';
+import type { KvStateMachine } from '../store/kv-state-machine.js';
+import type { HeldLock, LockRequest } from '../store/locks.js';
+
+/** At one node. Copies of a request share a place in the queue, so the limits of the store do not cover them. */
+const MAX_OPEN_CALLS = 10_000;
+/** How often a waiting call checks its client and its node. */
+const CHECK_MS = 1000;
+/** A node that is not ready for this long would not learn of a grant. A normal election is shorter. */
+const MAX_UNREADY_MS = 2500;
+/** A page ends with the lock with which its names and values reach this size. */
+const PAGE_BYTES = 128 * 1024;
+
+/**
+ * Locks, with the errors of the REST interface. No call takes an idempotency key: each can be repeated as it is, and a
+ * stored answer would report a grant that may have ended.
+ */
+export class LockService {
+  #openCalls = 0;
+  #isClosed = false;
+
+  constructor(
+    private readonly raft: { readonly node: Pick<RaftNode<unknown>, 'unreadiness'> },
+    private readonly kv: Pick<KvService, 'read' | 'write'>,
+    private readonly machine: KvStateMachine,
+    private readonly maxOpenCalls = MAX_OPEN_CALLS,
+  ) {}
+
+  /**
+   * Resolves when the request holds the lock.
+   * @param isAbandoned whether the client has gone. The call then ends, but the request keeps its place.
+   */
+  async acquire(
+    name: string,
+    value: Uint8Array,
+    { lease, request, waitMs = Infinity, forward }: AcquireQuery,
+    isAbandoned: () => boolean,
+  ): Promise<LockHolder> {
+    checkLockName(name);
+    checkValue(value, maxLockValueBytes);
+    if (this.#openCalls >= this.maxOpenCalls) {
+      const message = `${this.maxOpenCalls} requests wait for locks at this node, which is the limit. Nothing was changed. Ask another node.`;
+      throw new HttpError(429, errorBody('overloaded', message, { retryable: true }));
+    }
+    const wanted = { name, lease, request };
+    const end = performance.now() + waitMs;
+    this.#openCalls++;
+    try {
+      await this.kv.write({ type: 'acquire', ...wanted, value, waits: waitMs > 0 }, { forward });
+      return await this.granted(wanted, end, isAbandoned);
+    } finally {
+      this.#openCalls--;
+    }
+  }
+
+  /** Releases the lock or leaves its queue. Succeeds even if the request has ended. */
+  async release(name: string, { lease, request, forward }: ReleaseQuery): Promise<Removed> {
+    checkLockName(name);
+    return this.kv.write<KeyChanged>({ type: 'release', name, lease, request }, { forward });
+  }
+
+  /** Takes the lock from its holder. */
+  async evict(name: string, { token, forward }: EvictQuery): Promise<Removed> {
+    checkLockName(name);
+    return this.kv.write<KeyChanged>({ type: 'evict', name, token }, { forward });
+  }
+
+  async setValue(
+    name: string,
+    value: Uint8Array,
+    { token, forward }: LockValueQuery,
+  ): Promise<Written> {
+    checkLockName(name);
+    checkValue(value, maxLockValueBytes);
+    const command = { type: 'set-lock-value', name, token, value } as const;
+    const { index, term } = await this.kv.write(command, { forward });
+    return { index, term };
+  }
+
+  /** @throws HttpError 404 */
+  async get(name: string, options: ReadOptions): Promise<Lock> {
+    checkLockName(name);
+    const lock = await this.kv.read(() => this.machine.store.locks.get(name), options);
+    if (lock !== undefined) return lockAnswer(name, lock);
+    throw new HttpError(404, errorBody('lock-not-held', `The lock '${name}' has no holder.`));
+  }
+
+  list(query: LocksQuery): Promise<LockList> {
+    const { prefix = '', after = '', limit = DEFAULT_PAGE } = query;
+    const start = compareKeys(after, prefix) > 0 ? after : prefix;
+    return this.kv.read(() => {
+      const items: Lock[] = [];
+      let bytes = 0;
+      for (const [name, lock] of this.machine.store.locks.from(start)) {
+        if (name === after) continue;
+        if (!name.startsWith(prefix)) break;
+        if (items.length === limit || bytes >= PAGE_BYTES) {
+          return { items, next: items.at(-1)?.name ?? null };
+        }
+        items.push(lockAnswer(name, lock));
+        bytes += name.length + lock.holder.value.length;
+      }
+      return { items, next: null };
+    }, query);
+  }
+
+  /** Ends all waiting calls, so that their clients go to another node. */
+  close(): void {
+    this.#isClosed = true;
+    this.machine.lockWaits.wakeAll();
+  }
+
+  /** The answer comes from the present state, so it never names a grant whose end this node has applied. */
+  private async granted(
+    wanted: LockRequest,
+    end: number,
+    isAbandoned: () => boolean,
+  ): Promise<LockHolder> {
+    let readyAt = performance.now();
+    for (;;) {
+      const { locks, leases } = this.machine.store;
+      if (leases.alive(wanted.lease) === undefined) {
+        throw refusalError(refusal('lease-not-found', wanted.lease));
+      }
+      const place = locks.placeOf(wanted);
+      if (place === null) throw refusalError(refusal('request-ended', wanted.name));
+      if (place !== 'waiting') return lockHolder(wanted.name, place);
+
+      const now = performance.now();
+      if (now >= end || isAbandoned()) {
+        throw stillWaiting(409, 'lock-waiting', `The lock '${wanted.name}' has another holder`);
+      }
+      if (this.#isClosed) throw stillWaiting(503, 'stopped', 'This node is stopping');
+      if (this.raft.node.unreadiness === null) readyAt = now;
+      if (now - readyAt >= MAX_UNREADY_MS) {
+        throw stillWaiting(503, 'no-leader', 'This node does not keep up with a leader');
+      }
+      await this.decisionOrTimeout(wanted, Math.min(CHECK_MS, end - now));
+    }
+  }
+
+  private decisionOrTimeout(wanted: LockRequest, ms: number): Promise<void> {
+    return new Promise((resolve) => {
+      const wake = () => {
+        clearTimeout(timer);
+        forget();
+        resolve();
+      };
+      const timer = setTimeout(wake, ms);
+      const forget = this.machine.lockWaits.add(wanted, wake);
+    });
+  }
+}
+
+function lockAnswer(name: string, { holder, waiters }: HeldLock): Lock {
+  return { ...lockHolder(name, holder), waiters: waiters.length };
+}
+
+function stillWaiting(status: number, code: string, reason: string): HttpError {
+  const message = `${reason}. The request keeps its place and may get the lock at any time. Send it again to any node, or cancel it with DELETE.`;
+  return new HttpError(status, errorBody(code, message, { outcome: 'unknown', retryable: true }));
+}

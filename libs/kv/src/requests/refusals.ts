@@ -1,0 +1,58 @@
+import {
+  maxLeaseKeys,
+  maxLeaseLocks,
+  maxLeases,
+  maxLockRequests,
+  maxLockWaiters,
+  maxTxnReadBytes,
+} from '@quorate/contract';
+import { errorBody, HttpError } from '@quorate/http';
+import type { Refusal } from '../store/kv-result.js';
+
+/** The HTTP response for a command that the store has refused. */
+export function refusalError({ refused, subject }: Refusal): HttpError {
+  const error = (status: number, reason: string, advice: string, code: string = refused) =>
+    new HttpError(status, errorBody(code, `${reason}. Nothing was changed. ${advice}.`));
+  const limit = (reason: string, advice: string) =>
+    error(409, `${reason}, which is the limit`, advice, 'limit-reached');
+  switch (refused) {
+    case 'lease-not-found':
+      return error(404, `The lease ${subject} has ended, or never existed`, 'Get a new one');
+    case 'lock-lost':
+      return error(
+        409,
+        `The lock '${subject}' is not held with this token`,
+        'Stop the work that needs it',
+      );
+    case 'lock-held':
+      return error(409, `The lock '${subject}' has another holder`, 'To wait, omit waitMs=0');
+    case 'request-ended':
+      return error(
+        409,
+        `This request for the lock '${subject}', or a later one of its lease, has ended`,
+        'To try again, use a higher request number',
+      );
+    case 'not-a-number':
+      return error(
+        409,
+        `The value of '${subject}', or the sum, is not a whole number within ±${Number.MAX_SAFE_INTEGER}`,
+        'Set the key to such a number',
+      );
+    case 'read-too-large':
+      return error(
+        413,
+        `The transaction reads more than ${maxTxnReadBytes} bytes`,
+        'Read the keys before it, and make their indexes its conditions',
+      );
+    case 'too-many-leases':
+      return limit(`The cluster has ${maxLeases} leases`, 'Revoke some, or share one');
+    case 'too-many-lease-keys':
+      return limit(`The lease ${subject} has ${maxLeaseKeys} keys`, 'Use another lease');
+    case 'too-many-lease-locks':
+      return limit(`The lease ${subject} holds or awaits ${maxLeaseLocks} locks`, 'Release some');
+    case 'too-many-waiters':
+      return limit(`The lock '${subject}' has ${maxLockWaiters} waiters`, 'Try again later');
+    case 'too-many-lock-requests':
+      return limit(`The locks have ${maxLockRequests} holders and waiters`, 'Release some');
+  }
+}

@@ -1,0 +1,64 @@
+import type { CommandOf, KvCommand } from './kv-command.js';
+import { type KvResult, refusal } from './kv-result.js';
+import { listKeys } from './queries/list-keys.js';
+import type { Store } from './store.js';
+import { toStored } from './stored-bytes.js';
+import { transact } from './transaction.js';
+
+/** Applies the command of the entry at `index`. */
+export function applyCommand(store: Store, command: KvCommand, index: number): KvResult {
+  switch (command.type) {
+    case 'set':
+      return failedGuard(store, command) ?? set(store, command, index);
+    case 'remove':
+      return failedGuard(store, command) ?? { existed: store.remove(command.key, 'remove') };
+    case 'remove-prefix':
+      return failedGuard(store, command) ?? removePrefix(store, command);
+    case 'txn':
+      return transact(store, command, index);
+    case 'grant-lease':
+      return store.leases.grant(index, command.ttlMs);
+    case 'renew-lease':
+      return store.leases.renew(command.lease);
+    case 'revoke-lease': {
+      const existed = store.leases.alive(command.lease) !== undefined;
+      store.endLeases([command.lease], 'remove', index);
+      return { existed };
+    }
+    case 'acquire':
+      return store.locks.acquire(command, index);
+    case 'release':
+      return store.locks.release(command, index);
+    case 'evict':
+      return store.locks.evict(command, index);
+    case 'set-lock-value':
+      return store.locks.setValue(command);
+  }
+}
+
+function failedGuard(
+  { keys, locks }: Store,
+  command: CommandOf<'set' | 'remove' | 'remove-prefix'>,
+): KvResult | null {
+  const { fence } = command;
+  if (fence !== undefined && !locks.holds(fence)) return refusal('lock-lost', fence.lock);
+  if (command.type === 'remove-prefix' || command.condition === undefined) return null;
+  const found = keys.get(command.key)?.index ?? null;
+  return found === command.condition.index ? null : { found };
+}
+
+function set(store: Store, command: CommandOf<'set'>, index: number): KvResult {
+  const { key, value, lease } = command;
+  if (lease !== undefined) {
+    const refused = store.leases.refusalOfKeys(lease, store.leases.leaseOf(key) === lease ? 0 : 1);
+    if (refused !== null) return refused;
+  }
+  // Copied, because the value is a view of a much larger buffer of the log.
+  return { existed: store.set(key, toStored(value), command, index) };
+}
+
+function removePrefix(store: Store, { prefix, limit }: CommandOf<'remove-prefix'>): KvResult {
+  const { items, more } = listKeys(store.keys, { prefix, after: null, limit }, Infinity);
+  for (const { key } of items) store.remove(key, 'remove');
+  return { removed: items.length, more };
+}

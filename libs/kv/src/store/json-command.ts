@@ -1,0 +1,58 @@
+import { z } from 'zod';
+
+// The commands of version 3, as they are in the log. They do not use the contract's schemas, which may change:
+// every later program must read these the same way. Encoding puts the fields in this order, so a repeated command has
+// the same bytes.
+
+export const Base64 = z.codec(z.string(), z.custom<Uint8Array>(), {
+  decode: (text) => Buffer.from(text, 'base64'),
+  encode: (bytes) => Buffer.from(bytes).toString('base64'),
+});
+
+const key = z.string();
+const name = z.string();
+const positive = z.int().positive();
+const lifetime = { ttlMs: positive.optional(), lease: positive.optional() };
+const Fence = z.strictObject({ lock: name, token: positive });
+const guards = {
+  /** The index of the entry that must have last written the key; null if the key must not exist. */
+  condition: z.strictObject({ index: positive.nullable() }).optional(),
+  fence: Fence.optional(),
+};
+const lockRequest = { name, lease: positive, request: z.int().nonnegative() };
+
+function kind<Type extends string, Shape extends z.ZodRawShape>(type: Type, shape: Shape) {
+  return z.strictObject({ type: z.literal(type), ...shape });
+}
+
+const Check = z.discriminatedUnion('type', [
+  kind('index', { key, index: positive }),
+  kind('exists', { key, exists: z.boolean() }),
+  kind('value', { key, value: Base64 }),
+  kind('fence', Fence.shape),
+]);
+export type Check = z.infer<typeof Check>;
+
+const Operation = z.discriminatedUnion('type', [
+  kind('get', { key }),
+  kind('set', { key, value: Base64, ...lifetime }),
+  kind('remove', { key }),
+  kind('increment', { key, by: z.int(), ...lifetime }),
+]);
+export type Operation = z.infer<typeof Operation>;
+
+export const JsonCommand = z.discriminatedUnion('type', [
+  kind('set', { key, value: Base64, ...lifetime, ...guards }),
+  kind('remove', { key, ...guards }),
+  // The limit is part of the command, so that all nodes remove the same keys.
+  kind('remove-prefix', { prefix: key, limit: positive, fence: guards.fence }),
+  kind('txn', { checks: z.array(Check), success: z.array(Operation), failure: z.array(Operation) }),
+  kind('grant-lease', { ttlMs: positive }),
+  kind('renew-lease', { lease: positive }),
+  kind('revoke-lease', { lease: positive }),
+  kind('acquire', { ...lockRequest, value: Base64, waits: z.boolean() }),
+  kind('release', lockRequest),
+  kind('evict', { name, token: positive.optional() }),
+  kind('set-lock-value', { name, token: positive, value: Base64 }),
+]);
+export type JsonCommand = z.infer<typeof JsonCommand>;

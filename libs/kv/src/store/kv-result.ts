@@ -1,0 +1,61 @@
+import type { TxnResult } from '@quorate/contract';
+
+/** Sessions keep results in snapshots, as JSON. */
+export type KvResult =
+  | KeyChanged
+  | ConditionMissed
+  | PrefixCleared
+  | TxnDone
+  | LeaseExtended
+  | Refusal;
+
+export interface KeyChanged {
+  /** Whether the key, lease or request for a lock existed before. */
+  readonly existed: boolean;
+}
+
+/** The condition failed, and nothing was changed. */
+export interface ConditionMissed {
+  /** Index of the entry that last wrote the key; null if the key does not exist. */
+  readonly found: number | null;
+}
+
+export interface PrefixCleared {
+  readonly removed: number;
+  /** Whether keys with the prefix are left. */
+  readonly more: boolean;
+}
+
+export interface TxnDone {
+  readonly succeeded: boolean;
+  readonly results: TxnResult[];
+  /** About the size of the results. */
+  readonly bytes: number;
+}
+
+export interface LeaseExtended {
+  readonly id: number;
+  readonly ttlMs: number;
+}
+
+/** The command has changed no key and no lock. */
+export interface Refusal {
+  readonly refused:
+    | 'lease-not-found'
+    | 'lock-lost'
+    | 'lock-held'
+    | 'request-ended'
+    | 'not-a-number'
+    | 'read-too-large'
+    | 'too-many-leases'
+    | 'too-many-lease-keys'
+    | 'too-many-lease-locks'
+    | 'too-many-waiters'
+    | 'too-many-lock-requests';
+  /** The key, lock or lease that is the reason. */
+  readonly subject: string;
+}
+
+export function refusal(refused: Refusal['refused'], subject: string | number = ''): Refusal {
+  return { refused, subject: String(subject) };
+}

@@ -1,0 +1,115 @@
+import { compareKeys, maxLeaseKeys, maxLeases } from '@quorate/contract';
+import type { Deadlines } from '@quorate/raft';
+import sortedBTree from 'sorted-btree';
+import { leaseDeadline } from './deadline-names.js';
+import { type LeaseExtended, type Refusal, refusal } from './kv-result.js';
+import type { LeaseRecord } from './lease-records.js';
+
+export interface Lease {
+  readonly id: number;
+  readonly ttlMs: number;
+  /** The highest number of its requests for locks that has ended. */
+  readonly endedRequest: number;
+}
+
+/** The leases, and which keys are bound to them. */
+export class Leases {
+  readonly #byId = new sortedBTree.default<number, Lease>();
+  readonly #leaseOfKey = new sortedBTree.default<string, number>();
+  /** The reverse of `#leaseOfKey`. The order of a set differs on a node that has loaded a snapshot. */
+  readonly #keysOfLease = new Map<number, Set<string>>();
+
+  constructor(private readonly deadlines: Deadlines) {}
+
+  get size(): number {
+    return this.#byId.size;
+  }
+
+  /** A lease whose time has passed is not alive, although the entry that removes it may come later. */
+  alive(id: number): Lease | undefined {
+    return this.remainingMs(id) === 0 ? undefined : this.#byId.get(id);
+  }
+
+  after(id: number): Iterable<Lease> {
+    return this.#byId.values(id + 1);
+  }
+
+  remainingMs(id: number): number {
+    return this.deadlines.leftMs(leaseDeadline(id)) ?? 0;
+  }
+
+  leaseOf(key: string): number | undefined {
+    return this.#leaseOfKey.get(key);
+  }
+
+  keysOf(id: number): string[] {
+    return [...(this.#keysOfLease.get(id) ?? [])].sort(compareKeys);
+  }
+
+  /** Why the lease cannot take this many further keys; null if it can. */
+  refusalOfKeys(id: number, added: number): Refusal | null {
+    if (this.alive(id) === undefined) return refusal('lease-not-found', id);
+    const count = (this.#keysOfLease.get(id)?.size ?? 0) + added;
+    return count > maxLeaseKeys ? refusal('too-many-lease-keys', id) : null;
+  }
+
+  grant(id: number, ttlMs: number): LeaseExtended | Refusal {
+    if (this.size >= maxLeases) return refusal('too-many-leases');
+    this.add({ id, ttlMs, endedRequest: 0 });
+    this.deadlines.set(leaseDeadline(id), ttlMs);
+    return { id, ttlMs };
+  }
+
+  add({ id, ttlMs, endedRequest }: Lease): void {
+    this.#byId.set(id, { id, ttlMs, endedRequest });
+  }
+
+  renew(id: number): LeaseExtended | Refusal {
+    const lease = this.alive(id);
+    if (lease === undefined) return refusal('lease-not-found', id);
+    this.deadlines.set(leaseDeadline(id), lease.ttlMs);
+    return { id, ttlMs: lease.ttlMs };
+  }
+
+  endRequest(id: number, request: number): void {
+    const lease = this.#byId.get(id);
+    if (lease && request > lease.endedRequest) this.add({ ...lease, endedRequest: request });
+  }
+
+  /** The caller removes its keys and its requests for locks. */
+  delete(id: number): void {
+    this.#byId.delete(id);
+    this.deadlines.delete(leaseDeadline(id));
+  }
+
+  bind(key: string, id: number): void {
+    this.#leaseOfKey.set(key, id);
+    this.#keysOfLease.set(id, (this.#keysOfLease.get(id) ?? new Set<string>()).add(key));
+  }
+
+  unbind(key: string): void {
+    const id = this.#leaseOfKey.get(key);
+    if (id === undefined) return;
+    this.#leaseOfKey.delete(key);
+    const keys = this.#keysOfLease.get(id);
+    keys?.delete(key);
+    if (keys?.size === 0) this.#keysOfLease.delete(id);
+  }
+
+  get recordCount(): number {
+    return this.#byId.size + this.#leaseOfKey.size;
+  }
+
+  /** Takes constant time. Later changes do not alter the result. */
+  records(): Iterable<LeaseRecord> {
+    return recordsOf(this.#byId.clone().values(), this.#leaseOfKey.clone().entries());
+  }
+}
+
+function* recordsOf(
+  leases: Iterable<Lease>,
+  keys: Iterable<[string, number]>,
+): Generator<LeaseRecord> {
+  for (const lease of leases) yield { type: 'lease', ...lease };
+  for (const [key, lease] of keys) yield { type: 'key', lease, key };
+}

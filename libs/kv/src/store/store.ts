@@ -1,0 +1,85 @@
+import type { Lifetime } from '@quorate/contract';
+import type { Deadlines } from '@quorate/raft';
+import { keyDeadline } from './deadline-names.js';
+import type { LeaseRecord } from './lease-records.js';
+import { Leases } from './leases.js';
+import { Locks, type StoreEffects } from './locks.js';
+import type { StoredBytes } from './stored-bytes.js';
+import { StoredKeys, type StoredValue } from './stored-keys.js';
+
+/** A value with its lease and the time that it has left, if it expires. */
+export type TimedValue = StoredValue & Lifetime;
+
+/** Keys, leases and locks, and the changes that concern more than one of them. */
+export class Store {
+  readonly keys = new StoredKeys();
+  readonly leases: Leases;
+  readonly locks: Locks;
+
+  constructor(
+    private readonly deadlines: Deadlines,
+    private readonly effects: StoreEffects,
+  ) {
+    this.leases = new Leases(deadlines);
+    this.locks = new Locks(this.leases, effects);
+  }
+
+  get(key: string): TimedValue | undefined {
+    const stored = this.keys.get(key);
+    return stored && this.withLifetime(key, stored);
+  }
+
+  withLifetime<Value extends StoredValue>(key: string, stored: Value): Value & TimedValue {
+    if (this.deadlines.size === 0) return stored;
+    const lease = this.leases.leaseOf(key);
+    if (lease !== undefined) return { ttlMs: this.leases.remainingMs(lease), lease, ...stored };
+    const ttlMs = this.deadlines.leftMs(keyDeadline(key));
+    return ttlMs === undefined ? stored : { ttlMs, ...stored };
+  }
+
+  /**
+   * Returns whether the key existed.
+   * @param lifetime replaces the key's TTL and lease; null keeps them. The caller has checked the lease.
+   */
+  set(key: string, value: StoredBytes, lifetime: Lifetime | null, index: number): boolean {
+    const stored = this.keys.write(key, value, index);
+    const existed = stored.version > 1;
+    if (lifetime !== null) {
+      if (existed) this.#clearLifetime(key);
+      if (lifetime.lease !== undefined) this.leases.bind(key, lifetime.lease);
+      else if (lifetime.ttlMs !== undefined) this.deadlines.set(keyDeadline(key), lifetime.ttlMs);
+    }
+    this.effects.changed({ type: 'set', key, stored });
+    return existed;
+  }
+
+  /** Returns whether the key existed. */
+  remove(key: string, type: 'remove' | 'expire'): boolean {
+    if (!this.keys.delete(key)) return false;
+    this.#clearLifetime(key);
+    this.effects.changed({ type, key });
+    return true;
+  }
+
+  /** Removes the leases with their keys and their requests for locks. */
+  endLeases(ids: readonly number[], type: 'remove' | 'expire', index: number): void {
+    // All end first, so that no lock passes from one of them to another.
+    for (const id of ids) this.leases.delete(id);
+    for (const id of ids) {
+      for (const key of this.leases.keysOf(id)) this.remove(key, type);
+      this.locks.releaseAll(id, index);
+    }
+  }
+
+  /** Adds a record of a snapshot. The Raft library restores the deadlines. */
+  load(record: LeaseRecord): void {
+    if (record.type === 'lease') this.leases.add(record);
+    else if (record.type === 'key') this.leases.bind(record.key, record.lease);
+    else this.locks.add(record, record.token);
+  }
+
+  #clearLifetime(key: string): void {
+    this.leases.unbind(key);
+    if (this.deadlines.size > 0) this.deadlines.delete(keyDeadline(key));
+  }
+}

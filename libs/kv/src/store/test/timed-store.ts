@@ -1,0 +1,74 @@
+import { encodeSessionEntry, Replica } from '@quorate/raft/internals';
+import type { Change } from '../changes.js';
+import type { Check, Operation } from '../json-command.js';
+import type { KvCommand } from '../kv-command.js';
+import { KvStateMachine } from '../kv-state-machine.js';
+import { appliedTo, text } from './machine.js';
+
+/** A store with the cluster's clock. Each call is one log entry. */
+export class TimedStore {
+  readonly machine = new KvStateMachine();
+  readonly #replica = new Replica({ stateMachine: this.machine, tell: () => undefined });
+  index = 0;
+  /** Of the latest entry. */
+  changes: readonly Change[] = [];
+
+  constructor() {
+    this.machine.watch({
+      applied: (_index, changes) => void (this.changes = changes),
+      replaced: () => undefined,
+    });
+  }
+
+  get keys(): string[] {
+    return [...this.machine.keys.keys()];
+  }
+
+  apply(command: KvCommand) {
+    this.changes = [];
+    return appliedTo(this.machine, command, ++this.index);
+  }
+
+  set(key: string, more: { ttlMs?: number; lease?: number } = {}, value = 'v') {
+    return this.apply({ type: 'set', key, value: text(value), ...more });
+  }
+
+  txn(success: Operation[], checks: Check[] = [], failure: Operation[] = []) {
+    return this.apply({ type: 'txn', checks, success, failure });
+  }
+
+  lease(ttlMs = 60_000): number {
+    this.apply({ type: 'grant-lease', ttlMs });
+    return this.index;
+  }
+
+  acquire(lease: number, request = 1, name = 'job', waits = true) {
+    return this.apply({ type: 'acquire', name, lease, request, value: text(''), waits });
+  }
+
+  release(lease: number, request = 1) {
+    return this.apply({ type: 'release', name: 'job', lease, request });
+  }
+
+  tick(elapsedMs: number): void {
+    this.changes = [];
+    const data = encodeSessionEntry({ type: 'time', elapsedMs });
+    this.#replica.apply({ index: ++this.index, term: 1, type: 'session', data });
+  }
+
+  /** Two entries, because new deadlines start with the first. */
+  pass(ms: number): void {
+    this.tick(0);
+    this.tick(ms);
+  }
+
+  /** Another store that has loaded a snapshot of this one. */
+  restored(): TimedStore {
+    const copy = new TimedStore();
+    copy.index = this.index;
+    const restoration = copy.#replica.snapshots(copy.machine).restore();
+    for (const chunk of this.#replica.snapshots(this.machine).snapshot()) restoration.write(chunk);
+    restoration.finish();
+    return copy;
+  }
+}

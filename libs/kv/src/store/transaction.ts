@@ -1,0 +1,141 @@
+import { type FoundValue, type Lifetime, maxTxnReadBytes, type TxnResult } from '@quorate/contract';
+import type { Check, Operation } from './json-command.js';
+import type { CommandOf } from './kv-command.js';
+import { type Refusal, refusal, type TxnDone } from './kv-result.js';
+import type { Store, TimedValue } from './store.js';
+import { bytesOf, encodingOf, type StoredBytes, toJson, toStored } from './stored-bytes.js';
+
+/** About the size of one result without its value. */
+const RESULT_BYTES = 64;
+
+export function isReadOnly({ success, failure }: CommandOf<'txn'>): boolean {
+  return [...success, ...failure].every(({ type }) => type === 'get');
+}
+
+/** Runs one branch completely, or refuses it without a change. */
+export function transact(store: Store, txn: CommandOf<'txn'>, index: number): TxnDone | Refusal {
+  const succeeded = txn.checks.every((check) => holds(store, check));
+  const draft = new Draft(store, index);
+  const results: TxnResult[] = [];
+  for (const operation of succeeded ? txn.success : txn.failure) {
+    const result = draft.run(operation);
+    if ('refused' in result) return result;
+    results.push(result);
+  }
+  draft.commit();
+  return { succeeded, results, bytes: draft.readBytes + RESULT_BYTES * results.length };
+}
+
+function holds({ keys, locks }: Store, check: Check): boolean {
+  if (check.type === 'fence') return locks.holds(check);
+  const stored = keys.get(check.key);
+  switch (check.type) {
+    case 'index':
+      return stored?.index === check.index;
+    case 'exists':
+      return (stored !== undefined) === check.exists;
+    case 'value':
+      return stored !== undefined && bytesOf(stored.value).equals(check.value);
+  }
+}
+
+/** The store as the operations so far would leave it. Nothing is written before all of them have succeeded. */
+class Draft {
+  readBytes = 0;
+  readonly #values = new Map<string, TimedValue | undefined>();
+  /** By lease. */
+  readonly #addedKeys = new Map<number, number>();
+  readonly #writes: (() => void)[] = [];
+
+  constructor(
+    private readonly store: Store,
+    private readonly index: number,
+  ) {}
+
+  run(operation: Operation): TxnResult | Refusal {
+    const { key } = operation;
+    const before = this.#values.has(key) ? this.#values.get(key) : this.store.get(key);
+    switch (operation.type) {
+      case 'get':
+        this.readBytes += before?.value.length ?? 0;
+        if (this.readBytes > maxTxnReadBytes) return refusal('read-too-large');
+        return { type: 'get', found: before === undefined ? null : encodedOnDemand(before) };
+      case 'set':
+        return this.#set(key, before, toStored(operation.value), operation) ?? { type: 'set' };
+      case 'remove':
+        this.#countKeys(before?.lease, -1);
+        this.#values.set(key, undefined);
+        this.#writes.push(() => void this.store.remove(key, 'remove'));
+        return { type: 'remove', existed: before !== undefined };
+      case 'increment': {
+        const value = numberIn(before?.value ?? '0') + operation.by;
+        if (!Number.isSafeInteger(value)) return refusal('not-a-number', key);
+        const lifetime = before === undefined ? operation : null;
+        return this.#set(key, before, String(value), lifetime) ?? { type: 'increment', value };
+      }
+    }
+  }
+
+  commit(): void {
+    for (const write of this.#writes) write();
+  }
+
+  /** @param lifetime null keeps that of the key */
+  #set(
+    key: string,
+    before: TimedValue | undefined,
+    value: StoredBytes,
+    lifetime: Lifetime | null,
+  ): Refusal | null {
+    const { store, index } = this;
+    if (lifetime !== null) this.#countKeys(before?.lease, -1);
+    if (lifetime?.lease !== undefined) {
+      const added = this.#countKeys(lifetime.lease, 1);
+      const refused = store.leases.refusalOfKeys(lifetime.lease, added);
+      if (refused !== null) return refused;
+    }
+    const { ttlMs, lease } = lifetime ?? before ?? {};
+    this.#values.set(key, {
+      value,
+      index,
+      createdIndex: before?.createdIndex ?? index,
+      version: (before?.version ?? 0) + 1,
+      ttlMs: lease === undefined ? ttlMs : store.leases.remainingMs(lease),
+      lease,
+    });
+    this.#writes.push(() => void store.set(key, value, lifetime, index));
+    return null;
+  }
+
+  /** Returns how many more keys the lease has than before the transaction. */
+  #countKeys(lease: number | undefined, difference: number): number {
+    if (lease === undefined) return 0;
+    const added = (this.#addedKeys.get(lease) ?? 0) + difference;
+    this.#addedKeys.set(lease, added);
+    return added;
+  }
+}
+
+/** NaN unless the value is a decimal number that is exact in JSON. It may have spaces or a line break around it. */
+function numberIn(value: StoredBytes): number {
+  const number = typeof value === 'string' && /^\s*[+-]?\d+\s*$/.test(value) ? Number(value) : NaN;
+  return Number.isSafeInteger(number) ? number : NaN;
+}
+
+/** Every node applies the transaction, but only one sends the value. So it is not copied before it is used. */
+function encodedOnDemand(stored: TimedValue): FoundValue {
+  const { value, index, createdIndex, version, ttlMs, lease } = stored;
+  return {
+    index,
+    createdIndex,
+    version,
+    get value() {
+      return toJson(value).value;
+    },
+    get encoding() {
+      return encodingOf(value);
+    },
+    ...(ttlMs !== undefined && { ttlMs }),
+    ...(lease !== undefined && { lease }),
+  };
+}

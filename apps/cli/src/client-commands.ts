@@ -6,6 +6,7 @@ import { exportKeys } from './commands/export.js';
 import { importKeys } from './commands/import.js';
 import { get, list, remove, set } from './commands/keys.js';
 import { addMember, listMembers, promoteMember, removeMember } from './commands/members.js';
+import { watch } from './commands/watch.js';
 import type { Context } from './context.js';
 import { indexIn } from './option-values.js';
 import { fenceOption, leaseOption, ttlOption } from './write-options.js';
@@ -81,6 +82,13 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     .command('list [prefix]')
     .description('print all keys with the prefix, and their values')
     .action(withClient(list));
+  program
+    .command('watch [prefix...]')
+    .description('print all keys with the prefixes, and then each change')
+    .option('--key', 'the arguments are whole keys')
+    .addOption(new Option('--lock', 'the arguments are names of locks').conflicts('key'))
+    .option('--after <cursor>', 'print only the changes after this cursor or log index')
+    .action(withClient(watch));
   program
     .command('export [prefix]')
     .description('print all keys with the prefix as JSON Lines, for import')

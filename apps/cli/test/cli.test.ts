@@ -1,9 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { Cluster } from '../../node/test/cluster.js';
 import { NodeProcess } from '../../node/test/node-process.js';
 import { containing, emptyFolder, listening, passOn, refuse, serving } from './fixtures.js';
@@ -289,4 +290,19 @@ describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
     expect(stderr).toMatch(errors);
     expect(status).toBe(code);
   });
+});
+
+it('`watch` prints the keys and then each change, and ends when its output is closed', async () => {
+  await quorate(['set', 'watched/a', 'one\ntwo']);
+  const child = spawn(process.execPath, [script, 'watch', 'watched/', '--url', url]);
+  onTestFinished(() => void child.kill());
+  const output = child.stdout.setEncoding('utf8')[Symbol.asyncIterator]();
+  expect((await output.next()).value).toMatch(
+    /^\d+\treset\tstart\n\d+\tset\twatched\/a\t"one\\ntwo"\n$/,
+  );
+  await quorate(['remove', 'watched/a']);
+  expect((await output.next()).value).toMatch(/^\d+\tremove\twatched\/a\n$/);
+  child.stdout.destroy();
+  const [exit] = await Promise.all([once(child, 'exit'), quorate(['set', 'watched/b', ''])]);
+  expect(exit).toEqual([0, null]);
 });

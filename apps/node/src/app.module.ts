@@ -1,6 +1,7 @@
 import { type DynamicModule, Module } from '@nestjs/common';
 import type { RaftNodeOptions } from '@quorate/raft';
 import type { Certificates } from './tls/certificates.js';
+import type { Tokens } from './access/tokens.js';
 import { BatchModule } from './batch/batch.module.js';
 import { ClusterModule } from './cluster/cluster.module.js';
 import type { Config } from './config/config.js';
@@ -23,15 +24,21 @@ import { RaftModule } from '@quorate/nest';
 import { attributesOf } from './raft/member-url.js';
 import { SnapshotsModule } from './snapshots/snapshots.module.js';
 import { storesOf } from './volume.js';
+import { WatchModule } from './watch/watch.module.js';
 
 /** One member of a cluster: a Raft node, its key-value store, and the HTTP and WebSocket interfaces. */
 @Module({})
 export class AppModule {
-  static forRoot(config: Config, log: Log, certificates: Certificates): DynamicModule {
+  static forRoot(
+    config: Config,
+    log: Log,
+    certificates: Certificates,
+    tokens: Tokens | null,
+  ): DynamicModule {
     return {
       module: AppModule,
       imports: [
-        ConfigModule.forRoot(config, log, certificates),
+        ConfigModule.forRoot(config, log, certificates, tokens),
         RaftModule.forRootAsync({
           imports: [KvStateModule, PeersModule],
           inject: [CONFIG, KvStateMachine, PeerTransport],
@@ -40,6 +47,7 @@ export class AppModule {
         KvModule,
         BatchModule,
         CoordinationModule,
+        WatchModule,
         ClusterModule,
         FaultsModule,
         EntriesModule,

@@ -33,7 +33,7 @@ export async function createApp(
     origins: config.allowedOrigins,
   });
   const app = await NestFactory.create<NestFastifyApplication>(
-    AppModule.forRoot(config, log, certificates),
+    AppModule.forRoot(config, log, certificates, tokens),
     createAdapter(origins, certificates.https),
     {
       logger: new NestLogger(log),

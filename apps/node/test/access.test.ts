@@ -62,6 +62,7 @@ const neededRoles: Readonly<Record<string, Methods>> = {
 
   '/kv': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
   '/kv/*': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
+  '/watch': { GET: 'reader' },
   '/get': { GET: 'reader', POST: 'reader' },
   '/set': { GET: 'writer', POST: 'writer' },
   '/remove': { GET: 'writer', POST: 'writer', DELETE: 'writer' },

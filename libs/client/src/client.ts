@@ -2,6 +2,7 @@ import {
   KeyCount,
   KeyList,
   Lock,
+  type LockHolder,
   type MemberChange,
   MemberList,
   NodeStatus,
@@ -51,6 +52,9 @@ import {
   type Transaction,
   type TransactionResult,
 } from './keys/transaction.js';
+import type { FollowOptions, Watched, WatchEvent, WatchOptions } from './watch/events.js';
+import { holderStates, keyStates } from './watch/states.js';
+import { Watches } from './watch/watches.js';
 
 const defaultClaimTtlMs = 24 * 60 * 60 * 1000;
 /** The short forms, which change something although they are sent with GET. */
@@ -67,6 +71,7 @@ export interface Backup extends Pick<Download, 'body'> {
 export class Client {
   readonly #leases: Leases;
   readonly #locks: Locks;
+  readonly #watches: Watches;
   #isClosed = false;
 
   constructor(
@@ -78,6 +83,7 @@ export class Client {
     const requests = new Requests(router, timeoutMs);
     this.#leases = new Leases(requests);
     this.#locks = new Locks(requests, this.#leases);
+    this.#watches = new Watches(router, Math.min(timeoutMs, maxTimeoutMs));
   }
 
   /** The value as text; null if there is no such key. */
@@ -253,6 +259,32 @@ export class Client {
     }
   }
 
+  /** The present state, and then every change once and in order. After a failure it resumes, at any node. */
+  async *watch(watched: Watched, options: WatchOptions = {}): AsyncGenerator<WatchEvent, void> {
+    for await (const events of this.#watches.follow(watched, options)) {
+      for (const event of events) {
+        if (this.#isClosed || options.signal?.aborted === true) return;
+        yield event;
+      }
+    }
+  }
+
+  /** All keys with a prefix, now and after each change. A slow loop skips states, but never sees half of a transaction. */
+  mirror(
+    prefix: string,
+    { signal, onDisconnect }: FollowOptions = {},
+  ): AsyncGenerator<ReadonlyMap<string, Entry>, void> {
+    return keyStates(this.#watches.follow({ prefix }, { signal, onDisconnect }));
+  }
+
+  /** The holder of a lock with its value, now and after each change; null while it is free. A slow loop skips states. */
+  watchHolder(
+    lock: string,
+    { signal, onDisconnect }: FollowOptions = {},
+  ): AsyncGenerator<LockHolder | null, void> {
+    return holderStates(this.#watches.follow({ lock }, { signal, onDisconnect }));
+  }
+
   /** What the first given node that answers knows about itself. */
   async status(options: CallOptions = {}): Promise<NodeStatus> {
     return statusOf(this.router, 'first', this.#terms(options));
@@ -322,9 +354,10 @@ export class Client {
     });
   }
 
-  /** Refuses new calls, waits for open writes, and ends the client's leases, locks and sessions. Never rejects. */
+  /** Refuses new calls, waits for open writes, and ends the client's watches, leases, locks and sessions. Never rejects. */
   async close(): Promise<void> {
     this.#isClosed = true;
+    this.#watches.close();
     await this.keys.close();
     await this.#locks.close();
   }

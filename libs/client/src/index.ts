@@ -3,6 +3,7 @@ export type {
   Fence,
   Leader,
   Lock,
+  LockHolder,
   Member,
   MemberChange,
   MemberList,
@@ -27,3 +28,4 @@ export type {
   Transaction,
   TransactionResult,
 } from './keys/transaction.js';
+export type * from './watch/events.js';

@@ -62,6 +62,10 @@ export async function list(context: Context, prefix = ''): Promise<void> {
 }
 
 /** Escapes key and value, so that they stay on one line and cannot control the terminal. */
-export function entryLine({ key, value, encoding }: KeyValue): string {
+export function entryLine({
+  key,
+  value,
+  encoding,
+}: Pick<KeyValue, 'key' | 'value' | 'encoding'>): string {
   return `${printable(key)}\t${encoding === 'utf8' ? jsonOf(value) : `base64:${value}`}`;
 }

@@ -1,4 +1,5 @@
 import { type DynamicModule, Module } from '@nestjs/common';
+import { Tokens } from '../access/tokens.js';
 import { Certificates } from '../tls/certificates.js';
 import { Log } from '../log/log.js';
 import type { Config } from './config.js';
@@ -6,10 +7,15 @@ import type { Config } from './config.js';
 /** Injection token of the `Config`. */
 export const CONFIG = Symbol('Config');
 
-/** Provides the configuration, the log and the certificates to all modules. */
+/** Provides the configuration, the log, the certificates and the tokens to all modules. */
 @Module({})
 export class ConfigModule {
-  static forRoot(config: Config, log: Log, certificates: Certificates): DynamicModule {
+  static forRoot(
+    config: Config,
+    log: Log,
+    certificates: Certificates,
+    tokens: Tokens | null,
+  ): DynamicModule {
     return {
       module: ConfigModule,
       global: true,
@@ -17,8 +23,9 @@ export class ConfigModule {
         { provide: CONFIG, useValue: config },
         { provide: Log, useValue: log },
         { provide: Certificates, useValue: certificates },
+        { provide: Tokens, useValue: tokens },
       ],
-      exports: [CONFIG, Log, Certificates],
+      exports: [CONFIG, Log, Certificates, Tokens],
     };
   }
 }

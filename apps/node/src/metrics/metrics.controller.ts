@@ -7,6 +7,7 @@ import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { Certificates } from '../tls/certificates.js';
+import { WatchService } from '../watch/watch.service.js';
 import { certificateExposition } from './certificate-exposition.js';
 import { coordinationExposition } from './coordination-exposition.js';
 import { Exposition } from './exposition.js';
@@ -14,6 +15,7 @@ import { processExposition } from './process-exposition.js';
 import { raftExposition } from './raft-exposition.js';
 import { RequestCounter } from './request-counter.js';
 import { VolumeSpace } from './volume-space.js';
+import { watchExposition } from './watch-exposition.js';
 
 @ApiTags('node')
 @Controller()
@@ -25,6 +27,7 @@ export class MetricsController {
     private readonly machine: KvStateMachine,
     private readonly certificates: Certificates,
     private readonly requests: RequestCounter,
+    private readonly watches: WatchService,
     @Inject(CONFIG) config: Config,
   ) {
     this.#volume = new VolumeSpace(config.volumeDir);
@@ -46,6 +49,7 @@ export class MetricsController {
       coordinationExposition(this.machine),
       processExposition(space),
       this.requests.exposition(),
+      watchExposition(this.watches.hub),
       certificateExposition(this.certificates),
     ].join('');
   }

@@ -95,7 +95,8 @@ export class Endpoint {
   }
 }
 
-function parsed(text: string): unknown {
+/** undefined if the text is not JSON. */
+export function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

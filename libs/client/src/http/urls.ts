@@ -37,12 +37,14 @@ export function isLoopback(url: string): boolean {
   return /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
 }
 
-export type Query = Readonly<Record<string, string | number | boolean | undefined>>;
+export type Query = Readonly<
+  Record<string, string | number | boolean | readonly string[] | undefined>
+>;
 
 /** The query with its question mark, or nothing if no parameter has a value. */
 export function queryText(query: Query = {}): string {
   const pairs = Object.entries(query).flatMap(([name, value]) =>
-    value === undefined ? [] : `${name}=${encodeURIComponent(value)}`,
+    [value ?? []].flat().map((one) => `${name}=${encodeURIComponent(one)}`),
   );
   return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }

@@ -1,0 +1,188 @@
+import type { WatchEvent as SentEvent } from '@quorate/contract';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { after, errorBody, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
+
+const textOf = (event: SentEvent) =>
+  `event: ${event.type}\ndata: ${JSON.stringify(event)}\n${'index' in event ? `id: ours:${event.index}\n` : ''}\n`;
+const reset = (index: number) =>
+  textOf({ type: 'reset', index, reason: 'start', items: [], locks: [] });
+
+function change(index: number, keys: string[], value = 'ü'): string {
+  const found = { value, encoding: 'utf8', index, createdIndex: 1, version: 1 } as const;
+  return textOf({
+    type: 'change',
+    index,
+    changes: keys.map((key) => ({ type: 'set', key, ...found })),
+  });
+}
+
+/** The node's end of a stream. */
+class Stream {
+  isOpen = true;
+  #control!: ReadableStreamDefaultController<Uint8Array>;
+  readonly response = new Response(
+    new ReadableStream<Uint8Array>({
+      start: (control) => void (this.#control = control),
+      cancel: () => void (this.isOpen = false),
+    }),
+    { headers: { 'content-type': 'text/event-stream' } },
+  );
+
+  constructor(readonly query: URLSearchParams) {}
+
+  async send(text: string | Uint8Array): Promise<void> {
+    this.#control.enqueue(Buffer.from(text));
+    await vi.advanceTimersByTimeAsync(10);
+  }
+
+  async cut(): Promise<void> {
+    this.isOpen = false;
+    this.#control.close();
+    await vi.advanceTimersByTimeAsync(1000);
+  }
+}
+
+function setUp() {
+  const cluster = new FakeCluster();
+  const streams: Stream[] = [];
+  const refusals: Response[] = [];
+  cluster.intercept = ({ route, query }) => {
+    if (route !== 'GET /watch') return undefined;
+    if (refusals.length > 0) return refusals.shift();
+    streams.push(new Stream(new URLSearchParams(query)));
+    return last().response;
+  };
+  const last = () => streams.at(-1)!;
+  const open = () => streams.filter(({ isOpen }) => isOpen);
+  return { cluster, db: cluster.connect(), refusals, last, open };
+}
+
+async function collect<T>(loop: AsyncIterable<T>) {
+  const seen: T[] = [];
+  const ended = (async () => {
+    for await (const one of loop) seen.push(one);
+  })().catch((error: unknown) => error);
+  await vi.advanceTimersByTimeAsync(10);
+  return { seen, ended };
+}
+
+it('a stream that is cut at any byte resumes with the whole entry, once', async () => {
+  const { db, last } = setUp();
+  const { seen } = await collect(db.watch('', { after: 999 }));
+  const { length } = Buffer.from(change(1000, ['a', 'b']));
+  for (let cut = 0; cut <= length; cut++) {
+    const index = 1000 + cut;
+    const bytes = Buffer.from(change(index, ['a', 'b']));
+    await last().send(bytes.subarray(0, cut));
+    await last().cut();
+    expect(last().query.get('after')).toContain(cut < length ? index - 1 : index);
+    if (cut < length) {
+      for (const part of [bytes.subarray(0, cut), bytes.subarray(cut)]) await last().send(part);
+    }
+    const entry = { value: 'ü' };
+    expect(seen.splice(0)).toMatchObject([{ index, changes: [{ entry }, { entry }] }]);
+  }
+});
+
+it('twenty watches in a browser share one stream, and each gets its own changes once', async () => {
+  vi.stubGlobal('document', {});
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { db, last, open } = setUp();
+  const watches = [];
+  for (let i = 0; i < 20; i++) {
+    watches.push(await collect(db.watch(`${i}/`)));
+    expect(open().length).toBeLessThanOrEqual(2);
+    await last().send(reset(i));
+  }
+  expect(open()).toHaveLength(1);
+  expect(last().query.getAll('prefix')).toHaveLength(20);
+  expect(last().query.get('after')).toBe('ours:0');
+  await last().send(change(19, ['0/a', '19/a']) + change(20, ['19/b']));
+  expect(watches[0]!.seen).toMatchObject([{ type: 'reset' }, { changes: [{ key: '0/a' }] }]);
+  expect(watches[19]!.seen).toMatchObject([{ type: 'reset' }, { changes: [{ key: '19/b' }] }]);
+});
+
+it('a watch resumes after silence, and after a proxy has answered 503 for longer than the time limit', async () => {
+  const { db, last, refusals } = setUp();
+  const onDisconnect = vi.fn<(error: Error) => void>();
+  const { ended } = await collect(db.watch('', { onDisconnect }));
+  await last().send(reset(1) + textOf({ type: 'progress', index: 7 }));
+  refusals.push(...Array.from({ length: 1000 }, () => new Response('', { status: 503 })));
+  await vi.advanceTimersByTimeAsync(35_000);
+  refusals.length = 0;
+  expect(await after(2000, ended)).toBe('open');
+  expect(last().query.get('after')).toBe('ours:7');
+  expect(onDisconnect.mock.calls.slice(0, 2)).toMatchObject([
+    [{ code: 'timeout' }],
+    [{ status: 503 }],
+  ]);
+});
+
+it('a slow loop leaves its stream, and resumes after the last event that it has queued', async () => {
+  const { db, last, open } = setUp();
+  const loop = db.watch('');
+  await after(10, loop.next());
+  await last().send(reset(0));
+  for (let index = 1; open().length > 0 && index < 20; index++) {
+    await last().send(change(index, ['a'], 'x'.repeat(2 ** 20)));
+  }
+  const { seen } = await collect(loop);
+  expect([seen.length, last().query.get('after')]).toEqual([8, 'ours:8']);
+});
+
+it('a mirror drops the keys that a reset lacks, and leaves earlier maps as they were', async () => {
+  const { db, last } = setUp();
+  const { seen } = await collect(db.mirror(''));
+  for (const text of [reset(1), change(2, ['a']) + change(3, ['b']), reset(9)]) {
+    await last().send(text);
+  }
+  expect(seen.map((map) => [...map.keys()])).toEqual([[], ['a', 'b'], []]);
+});
+
+it('a signal and close() end their loops without an error, and leave no stream or timer', async () => {
+  const { db, open } = setUp();
+  const control = new AbortController();
+  const [one, other] = [await collect(db.watch('a', control)), await collect(db.mirror('b'))];
+  control.abort();
+  expect([await after(10, one.ended), open().length]).toEqual([undefined, 1]);
+  await db.close();
+  expect([await after(100, other.ended), open().length, vi.getTimerCount()]).toEqual([
+    undefined,
+    0,
+    0,
+  ]);
+});
+
+it.each([
+  [textOf({ type: 'end', error: errorBody('unauthorized') }), 'unauthorized'],
+  ['event: change\ndata: {\n\n', 'not-a-node'],
+])('a loop gets the earlier events, and then throws at %j', async (text, code) => {
+  const { db, last } = setUp();
+  const { seen, ended } = await collect(db.watch(''));
+  await last().send(`event: newer\ndata: ?\n\n${reset(1)}${text}`);
+  expect([seen.length, await ended]).toMatchObject([1, { code }]);
+});
+
+it.each([
+  ['unreachable', () => systemError('ECONNREFUSED')],
+  ['not-a-node', () => new Response('<html>')],
+  ['unauthorized', () => refusal(401, 'unauthorized')],
+])('a watch that cannot start throws %s', async (code, answer) => {
+  const { db, cluster } = setUp();
+  cluster.intercept = answer;
+  expect(await after(1000, db.watch('').next())).toMatchObject({ code });
+});
+
+it('refuses a wrong selection or cursor without a request', async () => {
+  const { db, cluster } = setUp();
+  const many = { key: Array.from({ length: 101 }, (_, i) => `k${i}`) };
+  for (const loop of [
+    db.watch({}),
+    db.watch({ key: '' }),
+    db.watch(many),
+    db.watch('', { after: -1 }),
+  ]) {
+    await expect(loop.next()).rejects.toMatchObject({ code: 'invalid-argument' });
+  }
+  expect(cluster.received).toEqual([]);
+});

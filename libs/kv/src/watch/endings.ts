@@ -1,0 +1,19 @@
+import type { ErrorBody } from '@quorate/contract';
+import { errorBody } from '@quorate/http';
+
+const messages = {
+  'too-slow': 'The stream was read too slowly. Resume after the last event.',
+  'history-missing':
+    'This node has installed a snapshot, and lacks the changes before it. Resume after the last event.',
+  stale:
+    'This node has lost contact with the majority. Resume after the last event at another node.',
+  stopped: 'This node is stopping. Resume after the last event at another node.',
+  unauthorized: 'The token was withdrawn. Resume after the last event with a valid one.',
+};
+
+/** Why a node ends a stream. */
+export type Ending = keyof typeof messages;
+
+export function endingError(ending: Ending): ErrorBody {
+  return errorBody(ending, messages[ending], { retryable: ending !== 'unauthorized' });
+}

@@ -1,0 +1,82 @@
+import { type Cursor, type Selection, WatchEvent } from '@quorate/contract';
+import type { KvCommand } from '../../store/kv-command.js';
+import { KvStateMachine } from '../../store/kv-state-machine.js';
+import { appliedTo, text } from '../../store/test/machine.js';
+import { WatchHub, type WatchSink } from '../watch-hub.js';
+
+class Reader implements WatchSink {
+  text = '';
+  hasRoom = true;
+  isEnded = false;
+
+  /** Only the complete ones. */
+  get events(): WatchEvent[] {
+    return this.text
+      .split('\n\n')
+      .slice(0, -1)
+      .map((event) => WatchEvent.parse(JSON.parse(event.match(/(?<=\ndata: ).*/g)!.join(''))));
+  }
+
+  /** For example `change 3`, `reset start` or `end too-slow`. */
+  get summary(): string[] {
+    return this.events.map((event) => {
+      if (event.type === 'end') return `end ${event.error.code}`;
+      return `${event.type} ${event.type === 'reset' ? event.reason : event.index}`;
+    });
+  }
+
+  write(more: string): boolean {
+    this.text += more;
+    return this.hasRoom;
+  }
+
+  end(): void {
+    this.isEnded = true;
+  }
+}
+
+/** A store of the cluster `ours`. Nothing is sent before `send`, and no time passes but in `tick`. */
+export class WatchedStore {
+  readonly machine = new KvStateMachine();
+  readonly hub: WatchHub;
+  readonly tasks: (() => void)[] = [];
+  index = 0;
+  now = 0;
+
+  constructor(limits?: ConstructorParameters<typeof WatchHub>[2]) {
+    const soon = (task: () => void) => void this.tasks.push(task);
+    this.hub = new WatchHub(
+      this.machine,
+      { soon, now: () => this.now, appliedIndex: () => this.index },
+      limits,
+    );
+  }
+
+  apply(command: KvCommand): void {
+    appliedTo(this.machine, command, ++this.index);
+  }
+
+  set(key: string, value = ''): void {
+    this.apply({ type: 'set', key, value: text(value) });
+  }
+
+  open(names: Partial<Selection>, cursor: Cursor | number | null = null, hasRoom = true) {
+    const reader = new Reader();
+    const selection = { prefix: [], key: [], lock: [], ...names };
+    const after = typeof cursor === 'number' ? { clusterId: 'ours', index: cursor } : cursor;
+    const watch = this.hub.open({ selection, clusterId: 'ours', after }, reader);
+    reader.hasRoom = hasRoom;
+    this.send();
+    return Object.assign(reader, { watch });
+  }
+
+  send(): void {
+    while (this.tasks.length > 0) this.tasks.shift()?.();
+  }
+
+  tick(ms: number): void {
+    this.now += ms;
+    this.hub.tick();
+    this.send();
+  }
+}

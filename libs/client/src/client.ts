@@ -324,16 +324,11 @@ export class Client {
     // A proxy that compresses the file would drop its length.
     const headers = { 'accept-encoding': 'identity' };
     const request = { path: '/backup', query: { ...readQuery(options) }, headers };
-    const terms = this.#terms(options);
-    return this.#call(request, terms, async (node, signal) => {
-      const response = await node.send(request, signal);
-      return {
-        index: node.numberIn(response, 'quorate-index'),
-        term: node.numberIn(response, 'quorate-term'),
-        bytes: node.numberIn(response, 'content-length'),
-        body: wholeBody(node.url, response, terms.timeoutMs, terms.signal),
-      };
-    });
+    return this.#download(request, options, (response, node) => ({
+      index: node.numberIn(response, 'quorate-index'),
+      term: node.numberIn(response, 'quorate-term'),
+      bytes: node.numberIn(response, 'content-length'),
+    }));
   }
 
   /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
@@ -345,13 +340,7 @@ export class Client {
 
   /** Like `request`, for an answer of any kind and size. `timeoutMs` limits only silence. */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
-    const terms = this.#terms(options);
-    return this.#call(request, terms, async (node, signal) => {
-      const response = await node.send(request, signal);
-      const outcome = effectOf(request) === 'read' ? 'not-applied' : 'unknown';
-      const body = wholeBody(node.url, response, terms.timeoutMs, terms.signal, outcome);
-      return { headers: response.headers, body };
-    });
+    return this.#download(request, options, ({ headers }) => ({ headers }));
   }
 
   /** Refuses new calls, waits for open writes, and ends the client's watches, leases, locks and sessions. Never rejects. */
@@ -372,6 +361,24 @@ export class Client {
     this.keys.send(call);
     // Each sender checks a result with the schema for the type of its operation.
     return call.result as Promise<KeyResults[Operation['type']]>;
+  }
+
+  #download<Head>(
+    request: HttpRequest,
+    options: CallOptions,
+    headOf: (response: Response, node: Endpoint) => Head,
+  ): Promise<Head & Pick<Download, 'body'>> {
+    // A healthy node is silent while it takes a snapshot, and a second request would wait for another one.
+    const terms = { ...this.#terms(options), waitMs: Infinity };
+    const outcome = effectOf(request) === 'read' ? 'not-applied' : 'unknown';
+    return this.#call(request, terms, async (node, signal) => {
+      const response = await node.send(request, signal);
+      const head = headOf(response, node);
+      return {
+        ...head,
+        body: wholeBody(node.url, response, terms.timeoutMs, terms.signal, outcome),
+      };
+    });
   }
 
   #call<T>(

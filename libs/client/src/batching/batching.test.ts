@@ -196,6 +196,18 @@ describe('a node without /batch', () => {
     expect(cluster.to('PUT /kv')).toMatchObject([{ query: '?key=a' }, { query: '?key=b' }]);
   });
 
+  it('has at most 64 requests in flight', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ route }) =>
+      ({ 'POST /sessions': noRoute(), 'PUT /kv': 'silence' as const })[route];
+    const db = cluster.connect();
+    await after(
+      100,
+      times(4500, () => db.set('a', '1')),
+    );
+    expect(cluster.to('PUT /kv')).toHaveLength(64);
+  });
+
   it('is recognized when it refuses the size of a batch', async () => {
     const cluster = new FakeCluster();
     cluster.intercept = ({ route }) =>
@@ -210,7 +222,7 @@ describe('a node without /batch', () => {
   it('never gets a write that a newer node may have applied', async () => {
     const cluster = new FakeCluster();
     cluster.answer('POST /batch', lost, noRoute(), noRoute(), noRoute());
-    expect(await after(15_000, cluster.connect().set('a', '1'))).toMatchObject({
+    expect(await after(1000, cluster.connect().set('a', '1', { timeoutMs: 1000 }))).toMatchObject({
       outcome: 'unknown',
     });
     expect(cluster.to('PUT /kv')).toEqual([]);

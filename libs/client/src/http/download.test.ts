@@ -42,3 +42,10 @@ test('a signal ends a backup that is being read', async () => {
   setTimeout(() => control.abort(), 2000);
   expect(await after(2000, reading)).toMatchObject({ code: 'aborted' });
 });
+
+test('a node that needs long for its snapshot is asked only once', async () => {
+  const cluster = new FakeCluster();
+  cluster.answer('GET /backup', 'silence');
+  expect(await after(20_000, cluster.connect().backup({ timeoutMs: 60_000 }))).toBe('open');
+  expect(cluster.to('GET /backup')).toHaveLength(1);
+});

@@ -12,7 +12,7 @@ export function wholeBody(
   { headers, body }: Response,
   silenceMs: number,
   signal: AbortSignal | undefined,
-  outcome: QuorateError['outcome'] = 'not-applied',
+  outcome: QuorateError['outcome'],
 ): ReadableStream<Uint8Array> {
   const reader: ReadableStreamDefaultReader<Uint8Array> = (
     body ?? new Blob([]).stream()

@@ -5,7 +5,7 @@ import { Endpoint } from '../http/endpoint.js';
 /** A node that does not report its status in this time counts as unreachable. */
 const probeTimeoutMs = 2000;
 /** After this time, a node without `/batch` may have been upgraded. */
-const upgradeMs = 60_000;
+const upgradeMs = 5000;
 
 const Report = NodeStatus.pick({
   id: true,

@@ -369,7 +369,7 @@ export class Client {
     headOf: (response: Response, node: Endpoint) => Head,
   ): Promise<Head & Pick<Download, 'body'>> {
     // A healthy node is silent while it takes a snapshot, and a second request would wait for another one.
-    const terms = { ...this.#terms(options), waitMs: Infinity };
+    const terms = { ...this.#terms(options), waitMs: maxTimeoutMs };
     const outcome = effectOf(request) === 'read' ? 'not-applied' : 'unknown';
     return this.#call(request, terms, async (node, signal) => {
       const response = await node.send(request, signal);

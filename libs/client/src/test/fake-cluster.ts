@@ -2,6 +2,7 @@ import { type BatchOperation, BatchRequest, type ErrorBody } from '@quorate/cont
 import { onTestFinished, vi } from 'vitest';
 import { connect } from '../connect.js';
 import type { ConnectOptions } from '../options.js';
+import { onAbort } from '../routing/on-abort.js';
 
 export interface Received {
   /** The URL without the route. */
@@ -104,7 +105,7 @@ export class FakeCluster {
     return new Promise((resolve, reject) => {
       if (answer instanceof Response || answer instanceof Promise) resolve(answer);
       else if (answer instanceof Error) reject(new TypeError('fetch failed', { cause: answer }));
-      else init.signal?.addEventListener('abort', () => reject(new Error('aborted')));
+      else onAbort(init.signal!, () => reject(new Error('aborted')));
     });
   };
 

@@ -1,4 +1,4 @@
-import { type BatchOperation, BatchRequest, type ErrorBody } from '@quorate/contract';
+import { BatchRequest, type ErrorBody } from '@quorate/contract';
 import { onTestFinished, vi } from 'vitest';
 import { connect } from '../connect.js';
 import type { ConnectOptions } from '../options.js';
@@ -12,7 +12,7 @@ export interface Received {
   /** For example `POST /batch`. */
   readonly route: string;
   readonly query: string;
-  readonly operations: readonly BatchOperation[];
+  readonly operations: BatchRequest['operations'];
   readonly init: RequestInit;
 }
 
@@ -128,8 +128,8 @@ export class FakeCluster {
     }
     if (route !== 'POST /batch') return Response.json(written);
     const found = { encoding: 'utf8', index: 1, createdIndex: 1, version: 1 };
-    const results = operations.map(({ type, key }) =>
-      type === 'get' ? { ...found, value: key } : written,
+    const results = operations.map((one) =>
+      one.type === 'get' ? { ...found, value: one.key } : written,
     );
     return Response.json({ results });
   }

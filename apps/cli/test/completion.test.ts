@@ -18,6 +18,8 @@ it.each([
   ['quorate snapshot ', ''],
   ['quorate snapshot --s', '--stale'],
   ['quorate set a --if', '--if-index --if-absent'],
+  ['quorate leases ', 'grant renew revoke show'],
+  ['quorate lock a --w', '--wait'],
   ['quorate members ', 'add remove promote'],
   ['quorate members add n4 --l', '--learner'],
 ])('bash completes `%s` with: %s', async (line, expected) => {

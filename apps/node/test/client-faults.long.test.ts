@@ -1,46 +1,14 @@
-import { connect, connectNode } from '@quorate/client';
-import { BatchRequest, Fault } from '@quorate/contract';
+import { connect } from '@quorate/client';
+import { BatchRequest } from '@quorate/contract';
 import { expect, test } from 'vitest';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
+import { faults } from './leader-faults.js';
 import { NodeProcess } from './node-process.js';
 import { until } from './until.js';
 
 const callers = 400;
 const writesEach = 250;
-
-/** Begins a fault, and returns the function that ends it. */
-type Begin = (node: NodeProcess, others: readonly NodeProcess[]) => Promise<() => unknown>;
-
-const cut =
-  (direction: 'both' | 'in'): Begin =>
-  async (node, others) => {
-    for (const { id: peer } of others) {
-      const json = { peer, direction, effect: { type: 'cut' }, owner: 'test', ttlMs: 600_000 };
-      await connectNode(node.url).request({ method: 'POST', path: '/faults', json }, Fault);
-    }
-    return () => node.fetch('/faults', { method: 'DELETE' });
-  };
-
-const faults: Readonly<Record<string, Begin>> = {
-  'kill the leader': async (node) => {
-    await node.stop();
-    return () => node.start();
-  },
-  // When it resumes, it still has requests that the client has long since sent to another node.
-  'pause the leader': (node) => {
-    node.signal('SIGSTOP');
-    return Promise.resolve(() => node.signal('SIGCONT'));
-  },
-  'cut the leader off': cut('both'),
-  // The followers store its entries and later commit them, but it cannot answer the client.
-  'drop all messages to the leader': cut('in'),
-  'kill all nodes': async (node, others) => {
-    await Promise.all([node, ...others].map((each) => each.stop()));
-    await Promise.all(others.map((each) => each.start()));
-    return () => node.start();
-  },
-};
 
 test('of 100,000 writes through kills, pauses and partitions, none is lost or applied twice', async () => {
   const env = { ...quickElections, QUORATE_CHAOS: 'on', RAFT_SNAPSHOT_ENTRIES: '15000' };

@@ -175,6 +175,7 @@ describe('the client', () => {
 
 it.each([
   ['README.md', /(?<=```ts\n)import \{ connect \}.*?(?=```)/gs],
+  ['docs/coordination.md', /(?<=```ts\n).*?(?=```)/gs],
   ['docs/client.md', /(?<=```ts\n).*?(?=```)/gs],
 ])(
   'the examples of the client in %s print what their comments say, and end',

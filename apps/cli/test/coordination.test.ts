@@ -1,0 +1,147 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { text } from 'node:stream/consumers';
+import { connectNode } from '@quorate/client';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { Cluster } from '../../node/test/cluster.js';
+import { NodeProcess } from '../../node/test/node-process.js';
+import { until } from '../../node/test/until.js';
+import { containing } from './fixtures.js';
+import { quorateAt, script } from './quorate.js';
+
+let node: NodeProcess;
+
+beforeAll(async () => {
+  const cluster = await Cluster.start(NodeProcess, 1);
+  node = cluster.nodes[0]!;
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+const quorate = (line: string, input?: string | Uint8Array) =>
+  quorateAt(node.url, line.split(' '), input);
+
+/** Starts `quorate lock` with a shell script. `ended` waits for all processes that have its standard error. */
+function locking(args: string, commands: string) {
+  const child = spawn(process.execPath, [
+    script,
+    '--url',
+    node.url,
+    'lock',
+    ...args.split(' '),
+    '--',
+    'sh',
+    '-c',
+    commands,
+  ]);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  return {
+    child,
+    firstOutput: once(child.stdout, 'data').then((chunks) => String(chunks).trim()),
+    ended: Promise.all([text(child.stderr), once(child, 'exit')]).then(([errors]) => ({
+      code: child.exitCode,
+      errors,
+    })),
+  };
+}
+
+it('`export` and `import` keep the time left, also of a key on a lease', async () => {
+  const lease = (await quorate('leases grant 1h')).output.trim();
+  await quorate('set timed/a 1 --ttl 7d');
+  await quorate(`set timed/b 1 --lease ${lease}`);
+  expect((await quorate(`leases show ${lease}`)).output).toMatch(/3600s.*\nkey\ttimed\/b\n$/);
+  expect((await quorate('leases')).output).toContain(`\n${lease} `);
+  for (const { output } of [await quorate('export timed/'), await quorate('list timed/ --json')]) {
+    await quorate('remove --prefix timed/');
+    expect(await quorate('import', output)).toMatchObject({ code: 0, errors: '' });
+    const hours = [];
+    for await (const { ttlMs } of connectNode(node.url).list('timed/')) {
+      hours.push(Math.round(ttlMs! / 3_600_000));
+    }
+    expect(hours).toEqual([168, 1]);
+  }
+});
+
+it('`txn` runs the example of its help, also from UTF-16', async () => {
+  const [example] = /\{"if".*\}/s.exec((await quorate('txn --help')).output)!;
+  expect(await quorate('txn', example)).toMatchObject({
+    code: 0,
+    output: containing('"then"\nwritten\n1\n'),
+  });
+  expect(await quorate('txn', Buffer.from(`\ufeff${example}`, 'utf16le'))).toMatchObject({
+    code: 4,
+    output: containing('"else"\nowner\t"ann"\n'),
+  });
+  expect((await quorate('increment owners --by -3')).output).toBe('-2\n');
+});
+
+it.each([
+  [2, 'txn', 'not JSON', '{'],
+  [2, 'txn', 'than', '{"than":[]}'],
+  [2, 'set a 1 --ttl soon', 'such as 30s', ''],
+  [2, 'lock a --ttl 10ms -- true', 'TTL of a lease', ''],
+  [3, 'leases renew 999999', 'lease', ''],
+  [4, 'remove a --fence a:1', 'lock', ''],
+  [127, 'lock a -- no-such-program', 'cannot be started', ''],
+])('the exit code is %i for `%s`, with the cause "%s"', async (code, line, cause, input) => {
+  expect(await quorate(line, input)).toMatchObject({ code, errors: containing(cause) });
+});
+
+it('`lock` leaves all options after `--` to the command, and passes its exit code on', async () => {
+  const args = ['lock', 'a', '--', 'sh', '-c', 'exit $((40 + $#))', 'sh', '--json', '--help', '--'];
+  expect(await quorateAt(node.url, args)).toMatchObject({ code: 43, errors: '' });
+});
+
+it('`lock` frees its place or its lock at a signal', async () => {
+  const holder = locking('signals --value ann', 'echo started; read line');
+  await holder.firstOutput;
+  expect(await quorate('lock signals --wait 0 -- true')).toMatchObject({ code: 4 });
+  const waiter = locking('signals', 'true');
+  await until('it waits', async () => / 1 +ann\n/.exec((await quorate('locks sig')).output));
+  waiter.child.kill('SIGINT');
+  expect(await waiter.ended).toMatchObject({ code: 130 });
+  holder.child.kill('SIGTERM');
+  expect(await holder.ended).toEqual({ code: 143, errors: '' });
+  expect(await connectNode(node.url).holder('signals')).toBeNull();
+});
+
+it('after `unlock`, `lock` ends even the child processes that ignore SIGTERM', async () => {
+  const holder = locking(
+    'taken --ttl 4s',
+    '(trap "" TERM; echo $QUORATE_FENCING_TOKEN; sleep 600); true',
+  );
+  expect((await quorate(`unlock taken --if-token ${await holder.firstOutput}`)).output).toBe(
+    'unlocked\n',
+  );
+  expect(await holder.ended).toEqual({ code: 5, errors: containing("'taken' was lost") });
+});
+
+it('a holder that is paused beyond its TTL can no longer write', async () => {
+  const holder = locking('paused --ttl 2s', 'echo $QUORATE_FENCE; read line');
+  const fence = await holder.firstOutput;
+  holder.child.kill('SIGSTOP');
+  const write = await connectNode(node.url).lock('paused', () =>
+    quorate(`set a 1 --fence ${fence}`),
+  );
+  expect(write).toMatchObject({ code: 4 });
+  holder.child.kill('SIGCONT');
+  expect(await holder.ended).toMatchObject({ code: 5 });
+});
+
+it('the commands in docs/coordination.md succeed', () => {
+  const page = readFileSync(new URL('../../../docs/coordination.md', import.meta.url), 'utf8');
+  const commands = page
+    .match(/(?<=```sh\n).*?(?=```)/gs)!
+    .join('')
+    .replaceAll('quorate ', '"$NODE" "$CLI" ');
+  const env = {
+    PATH: process.env.PATH,
+    QUORATE_URL: node.url,
+    NODE: process.execPath,
+    CLI: script,
+  };
+  expect(spawnSync('sh', ['-ec', commands], { env, encoding: 'utf8' })).toMatchObject({
+    status: 0,
+    stderr: '',
+  });
+});

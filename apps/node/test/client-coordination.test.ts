@@ -1,0 +1,212 @@
+import { type Client, connect, connectNode, type ConnectOptions } from '@quorate/client';
+import { maxTxnOperations, maxValueBytes } from '@quorate/contract';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Cluster } from './cluster.js';
+import { HostedNode } from './hosted-node.js';
+import { until } from './until.js';
+
+let urls: string[];
+
+beforeAll(async () => {
+  const cluster = await Cluster.start(HostedNode, 3);
+  urls = cluster.nodes.map(({ url }) => url);
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+function open(options?: ConnectOptions): Client {
+  const db = connect(urls, options);
+  onTestFinished(() => db.close());
+  return db;
+}
+
+/** A client that loses the first answer to a POST with this path. */
+function losingAnswer(path: string, onLoss?: () => void): Client {
+  let losses = 1;
+  return open({
+    fetch: async (url, init) => {
+      const response = await fetch(url, init);
+      if (init.method !== 'POST' || !url.includes(path) || losses-- <= 0) return response;
+      onLoss?.();
+      throw new TypeError('fetch failed');
+    },
+  });
+}
+
+const times = <T>(length: number, call: (i: number) => Promise<T>) =>
+  Promise.all(Array.from({ length }, (_, i) => call(i)));
+const waiters = (db: Client, name: string, count: number) =>
+  until(`${count} wait`, async () => (await db.holder(name))?.waiters === count || null);
+
+describe.each([
+  ['a cluster', () => open()],
+  ['one node', () => connectNode(urls[1]!)],
+])('the client of %s', (key, client) => {
+  it('runs the branch that the conditions choose', async () => {
+    const db = client();
+    const value = Uint8Array.of(255, 0);
+    const transaction = {
+      if: [{ key, value }],
+      then: [{ type: 'remove', key }],
+      else: [
+        { type: 'set', key, value },
+        { type: 'get', key },
+      ],
+    } as const;
+    const first = await db.txn(transaction);
+    expect(first).toMatchObject({ succeeded: false, results: [{}, { found: { key } }] });
+    expect(first.results[1]?.found?.bytes()).toEqual(value);
+    expect(await db.txn(transaction)).toMatchObject({
+      succeeded: true,
+      results: [{ existed: true }],
+    });
+  });
+
+  it('binds keys to a time or a lease, and reads which', async () => {
+    const db = client();
+    await db.set(key, '1', { ttlMs: 600_000 });
+    expect((await db.getEntry(key))?.ttlMs).toBeGreaterThan(300_000);
+    {
+      await using lease = await db.lease();
+      await db.set(key, '2', { lease });
+      expect(await db.getEntry(key)).toMatchObject({ lease: lease.id });
+      await lease.revoke();
+      await expect(db.set(key, '3', { lease })).rejects.toMatchObject({ code: 'lease-not-found' });
+    }
+    expect(await db.get(key)).toBeNull();
+  });
+
+  it('can make no kind of write with the fence of a released lock', async () => {
+    const db = client();
+    const fence = await db.lock('a/../b?c=%20#😀', async (lock) => {
+      await db.set(key, '1', { fence: lock.fence });
+      return lock.fence;
+    });
+    const writes = [
+      db.set(key, '2', { fence }),
+      db.increment(key, { fence }),
+      db.remove(key, { fence }),
+      db.removePrefix(key, { fence }),
+    ];
+    expect(await Promise.allSettled(writes)).toMatchObject(
+      Array(4).fill({ reason: { code: 'lock-lost', outcome: 'not-applied' } }),
+    );
+    expect(await db.get(key)).toBe('1');
+  });
+});
+
+describe('transactions at the same time', () => {
+  it('are applied once although their answer is lost', async () => {
+    const db = losingAnswer('/batch');
+    expect(new Set(await times(200, () => db.increment('hits'))).size).toBe(200);
+    expect(await db.get('hits')).toBe('200');
+  });
+
+  it('may have more operations and larger results than fit into one request', async () => {
+    const db = open();
+    await db.set('large', new Uint8Array(maxValueBytes).fill(255));
+    const add = { type: 'increment', key: 'parts', by: 1, ttlMs: 600_000 } as const;
+    await times(8, () => db.txn({ then: [add, { type: 'get', key: 'large' }] }));
+    await times(40, () => db.txn({ then: Array(maxTxnOperations).fill(add) }));
+    expect(await db.getJson('parts')).toBe(8 + 40 * maxTxnOperations);
+  });
+
+  it('do not fail because of a wrong call among them', async () => {
+    const db = open();
+    await db.set('text', 'text');
+    const large = { type: 'set', key: 'a', value: 'x'.repeat(maxValueBytes) };
+    const wrong = [
+      ['not-a-number', db.increment('text')],
+      ['invalid-argument', db.increment('a', 5 as never)],
+      ['invalid-argument', db.increment('a', { by: 0.5 })],
+      ['invalid-argument', db.txn({ iff: [] } as never)],
+      ['payload-too-large', db.txn({ then: Array(9).fill(large) })],
+      ['invalid-argument', db.set('a', '1', { ttlMs: 0 })],
+      ['invalid-argument', db.set('a', '1', { lease: Promise.resolve() as never })],
+      ['invalid-argument', db.set('a', '1', { fence: 7 as never })],
+      ['invalid-argument', db.lease({ ttlMs: 10 })],
+      ['invalid-argument', db.lock('..', vi.fn())],
+    ] as const;
+    await Promise.all([
+      expect(db.increment('right', { by: -2 })).resolves.toBe(-2),
+      ...wrong.map(([code, call]) =>
+        expect(call).rejects.toMatchObject({ code, outcome: 'not-applied' }),
+      ),
+    ]);
+  });
+});
+
+it('`once` is true for exactly one caller although all answers are lost', async () => {
+  const claims = await times(3, () => losingAnswer('/batch').once('report'));
+  expect(claims.sort()).toEqual([false, false, true]);
+});
+
+describe('a lock', () => {
+  it('serves its waiters in order, without those that gave up', async () => {
+    const db = open();
+    const order: number[] = [];
+    const turns: Promise<unknown>[] = [];
+    await db.lock('queue', async () => {
+      for (const waitMs of [0, 20]) {
+        await expect(db.lock('queue', vi.fn(), { waitMs })).rejects.toMatchObject({
+          code: 'lock-held',
+        });
+        expect(await db.holder('queue')).toMatchObject({ waiters: 0 });
+      }
+      for (const i of [1, 2, 3]) {
+        turns.push(db.lock('queue', () => order.push(i)));
+        await waiters(db, 'queue', i);
+      }
+    });
+    await Promise.all(turns);
+    expect(order).toEqual([1, 2, 3]);
+  });
+
+  it('excludes callers that share a lease', async () => {
+    const db = open();
+    await using lease = await db.lease();
+    const addOne = async () => db.setJson('shared', Number(await db.get('shared')) + 1);
+    await times(16, () => db.lock('shared', addOne, { lease }));
+    expect(await db.get('shared')).toBe('16');
+  });
+
+  it('is free after a lost answer and a work that throws', async () => {
+    const db = losingAnswer('/locks/');
+    const error = new Error('of the work');
+    await expect(db.lock('thrown', () => Promise.reject(error))).rejects.toBe(error);
+    expect(await db.holder('thrown')).toBeNull();
+  });
+
+  it('is free after a call that was aborted during the grant', async () => {
+    const control = new AbortController();
+    const db = losingAnswer('/locks/', () => control.abort());
+    await using lease = await db.lease();
+    await expect(
+      db.lock('aborted', vi.fn(), { lease, signal: control.signal }),
+    ).rejects.toMatchObject({ code: 'aborted', outcome: 'not-applied' });
+    expect(await db.holder('aborted')).toBeNull();
+  });
+
+  it('passes on only after the signal of a cut-off holder has aborted', async () => {
+    let isCutOff = false;
+    const holder = open({
+      fetch: (url, init) =>
+        isCutOff ? Promise.reject(new TypeError('cut off')) : fetch(url, init),
+    });
+    const db = open();
+    let seen: unknown;
+    const held = holder.lock(
+      'cut',
+      async ({ signal, fence }) => {
+        isCutOff = true;
+        seen = await db.lock('cut', async () => ({
+          aborted: signal.aborted,
+          ...(await db.txn({ if: [fence] })),
+        }));
+        isCutOff = false;
+      },
+      { ttlMs: 2000 },
+    );
+    await expect(held).rejects.toMatchObject({ code: 'lock-lost' });
+    expect(seen).toMatchObject({ aborted: true, succeeded: false });
+  });
+});

@@ -1,0 +1,59 @@
+import { connect } from '@quorate/client';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { Cluster } from '../../apps/node/test/cluster.js';
+import { NodeProcess } from '../../apps/node/test/node-process.js';
+import { until } from '../../apps/node/test/until.js';
+import { publish, settings } from './configuration.js';
+import { discover, register } from './service-registry.js';
+
+let node: NodeProcess;
+
+beforeAll(async () => {
+  const cluster = await Cluster.start(NodeProcess, 1);
+  node = cluster.nodes[0]!;
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+function open(network = { isUp: true }) {
+  const db = connect(node.url, {
+    fetch: (url, init) =>
+      network.isUp ? fetch(url, init) : Promise.reject(new TypeError('no network')),
+  });
+  onTestFinished(() => db.close());
+  return db;
+}
+
+test('the registry lists a service only while it runs and reaches the cluster', async () => {
+  const lists = discover(open(), 'api');
+  const listed = (addresses: string) =>
+    until(
+      `the registry lists ${addresses}`,
+      async () => (await lists.next()).value?.join() === addresses || null,
+    );
+  const network = { isUp: true };
+  const [a, b] = [open(), open(network)];
+  const registered = [register(a, 'api', 'a:80'), register(b, 'api', 'b:80', 1000)];
+  await listed('a:80,b:80');
+  network.isUp = false;
+  await listed('a:80');
+  network.isUp = true;
+  await listed('a:80,b:80');
+  await a.close();
+  await listed('b:80');
+  await Promise.all([b.close(), ...registered]);
+});
+
+test('the configuration reloads as a whole, skips invalid values, and outlives a restart', async () => {
+  const db = open();
+  const problems: string[] = [];
+  const versions = settings(db, (problem) => problems.push(problem));
+  expect((await versions.next()).value).toEqual({ greeting: 'hello', maxUploads: 3 });
+
+  const next = versions.next();
+  await db.set('config/maxUploads', 'many');
+  expect(await until('a problem is reported', () => problems[0] ?? null)).toContain('maxUploads');
+  await node.stop();
+  await node.start();
+  await publish(db, { maxUploads: 5, greeting: 'hi' });
+  expect((await next).value).toEqual({ greeting: 'hi', maxUploads: 5 });
+});

@@ -1,6 +1,9 @@
 import type { Failure, System } from './clusters/cluster.js';
 import type { Machine } from './machine.js';
+import type { Delays } from './measures/fan-out.js';
 import type { HttpFigure } from './measures/http.js';
+import type { IdleWatches } from './measures/idle-watches.js';
+import type { MassExpiry } from './measures/mass-expiry.js';
 import type { Million } from './measures/million.js';
 import type { Outcome } from './load/load.js';
 import type { Part } from './options.js';
@@ -32,6 +35,10 @@ export interface Figures {
   };
   readonly failover?: Readonly<Record<Failure, Durations>>;
   readonly outage?: Durations;
+  readonly fanout?: readonly (Delays & { readonly system: System })[];
+  readonly locks?: readonly { readonly locker: string; readonly rate: number }[];
+  readonly idle?: IdleWatches;
+  readonly expiry?: MassExpiry;
   readonly restart?: { readonly entries: number; readonly ms: number };
   readonly million?: Million;
   readonly watched?: readonly {

@@ -13,6 +13,8 @@ export interface Plan {
   /** How often the dashboard is opened during one load. Repeated, up to `maxOpenings`, for more accuracy. */
   readonly openings: number;
   readonly maxOpenings: number;
+  /** Of each round of the part `fanout`. */
+  readonly watchedWrites: number;
   readonly entries: number;
   readonly keys: number;
   readonly soakMinutes: number;
@@ -31,6 +33,7 @@ export const fullPlan: Plan = {
   failovers: 5,
   openings: 60,
   maxOpenings: 240,
+  watchedWrites: 50,
   entries: 1_000_000,
   keys: 1_000_000,
   soakMinutes: 10,
@@ -45,4 +48,5 @@ export const quickPlan: Plan = {
   libraryRounds: 1,
   librarySeconds: 1,
   failovers: 1,
+  watchedWrites: 20,
 };

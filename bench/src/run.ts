@@ -3,16 +3,20 @@ import { type Failure, type KvCluster, type System, valueBytes } from './cluster
 import { HashicorpCluster } from './clusters/hashicorp.js';
 import { etcdLoadProgram } from './clusters/peer-programs.js';
 import { pauseMeter, QuorateCluster } from './clusters/quorate.js';
-import { sideBySide } from './clusters/side-by-side.js';
+import { alone, sideBySide } from './clusters/side-by-side.js';
 import type { Durations, Figures } from './figures.js';
 import { fill } from './load/fill.js';
 import { hasWrk } from './load/wrk.js';
 import { type Machine, machine, processorTime, withheldSince } from './machine.js';
 import { rawSyncs, threadedSyncs } from './measures/disk.js';
 import { failoverMs } from './measures/failover.js';
+import { fanOut } from './measures/fan-out.js';
+import { handOvers, lockers } from './measures/hand-overs.js';
 import { type HttpFigure, httpRound } from './measures/http.js';
+import { idleWatches } from './measures/idle-watches.js';
 import { libraryRates } from './measures/library.js';
 import { logStoreRate } from './measures/log-store.js';
+import { massExpiry } from './measures/mass-expiry.js';
 import { million } from './measures/million.js';
 import { outageMs } from './measures/outage.js';
 import { restartMs } from './measures/restart.js';
@@ -129,6 +133,52 @@ export class Run {
     return durations;
   }
 
+  private fanout() {
+    return this.besideEtcd('from a write to its watchers', async (cluster) => [
+      { system: cluster.name, ...(await fanOut(cluster, this.plan.watchedWrites)) },
+    ]);
+  }
+
+  private locks() {
+    return this.besideEtcd('hand-overs of a lock', async (cluster) => {
+      const url = await cluster.leaderUrl();
+      const figures = [];
+      for (const { name, open } of lockers.filter(({ system }) => system === cluster.name)) {
+        figures.push({ locker: name, rate: await handOvers(() => open(url), this.plan.seconds) });
+      }
+      return figures;
+    });
+  }
+
+  /** Measures Quorate and etcd in turn, in each round. */
+  private async besideEtcd<T>(
+    what: string,
+    measure: (cluster: KvCluster) => Promise<T[]>,
+  ): Promise<T[]> {
+    const figures: T[] = [];
+    await sideBySide(this.quorateAndEtcd, async (clusters) => {
+      for (let round = 1; round <= this.plan.rounds; round++) {
+        for (const cluster of clusters) {
+          this.printProgress(`${what}, round ${round} of ${this.plan.rounds}: ${cluster.name}`);
+          figures.push(...(await alone(cluster, () => measure(cluster))));
+        }
+      }
+    });
+    return figures;
+  }
+
+  private idle() {
+    this.printProgress('idle watches: their memory, and writes beside them');
+    return this.with(QuorateCluster.start(this.options.dir), (cluster) =>
+      idleWatches(cluster, this.plan),
+    );
+  }
+
+  private expiry() {
+    this.printProgress('keys that expire together');
+    return this.with(QuorateCluster.start(this.options.dir, pauseMeter), massExpiry);
+  }
+
   /** Opens the dashboard more often, up to a limit, until the uncertainty of the result is at most 1 %. */
   private watched() {
     const { openings, maxOpenings } = this.plan;
@@ -169,12 +219,15 @@ export class Run {
   }
 
   private get systems(): readonly (() => Promise<KvCluster>)[] {
+    if (this.machine.hashicorp === null) return this.quorateAndEtcd;
+    return [...this.quorateAndEtcd, () => HashicorpCluster.start(this.options.dir)];
+  }
+
+  private get quorateAndEtcd(): readonly (() => Promise<KvCluster>)[] {
     const { dir } = this.options;
-    const { etcd, hashicorp } = this.machine;
     return [
       () => QuorateCluster.start(dir),
-      ...(etcd === null ? [] : [() => EtcdCluster.start(dir)]),
-      ...(hashicorp === null ? [] : [() => HashicorpCluster.start(dir)]),
+      ...(this.machine.etcd === null ? [] : [() => EtcdCluster.start(dir)]),
     ];
   }
 

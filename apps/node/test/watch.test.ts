@@ -67,6 +67,33 @@ it('one stream carries several prefixes and keys with their values, and one entr
   ]);
 });
 
+it('a transaction is one event, and so is the expiry of its keys on an idle cluster', async () => {
+  const stream = listen(await aFollower(), 'prefix=short/');
+  await stream.nth('reset');
+  const keys = ['short/a', 'short/b'];
+  await clientOf().txn({ then: keys.map((key) => ({ type: 'set', key, value: '', ttlMs: 100 })) });
+  expect((await stream.nth('change')).changes).toMatchObject(
+    keys.map((key) => ({ type: 'set', key })),
+  );
+  expect((await stream.nth('change', 1)).changes).toEqual(
+    keys.map((key) => ({ type: 'expire', key })),
+  );
+});
+
+it('a watch of a lock shows its holder and value, and not the key of the same name', async () => {
+  const db = clientOf();
+  const early = db.watchHolder('chief');
+  expect((await early.next()).value).toBeNull();
+  const work = async ({ token }: { token: number }) => {
+    await db.set('chief', 'a key');
+    for (const holders of [early, db.watchHolder('chief')]) {
+      expect((await holders.next()).value).toMatchObject({ token, value: 'host-1' });
+    }
+  };
+  await db.lock('chief', work, { value: 'host-1' });
+  expect((await early.next()).value).toBeNull();
+});
+
 it.each(['/kv/gap', '/kv?prefix=gap', '/kv?prefix=gap&count=true'])(
   'a watch after the read index of %s misses and repeats no change',
   async (path) => {

@@ -75,3 +75,14 @@ test('growing memory or one election misses the target for the soak', () => {
   expect(passed({ soak: { elections: 0, slices: slices(260) } })).toEqual([false]);
   expect(passed({ soak: { elections: 1, slices: slices(200) } })).toEqual([false]);
 });
+
+test('hand-overs are compared with the faster way of etcd3, and not at all without etcd', () => {
+  const ours = (rate: number) => ({ locker: 'Quorate, lock', rate });
+  const theirs = [
+    { locker: 'etcd3, election', rate: 10 },
+    { locker: 'etcd3, lock with retries', rate: 100 },
+  ];
+  expect(passed({ locks: [ours(200), ...theirs] })).toEqual([true]);
+  expect(passed({ locks: [ours(199), ...theirs] })).toEqual([false]);
+  expect(passed({ locks: [ours(200)] })).toEqual([]);
+});

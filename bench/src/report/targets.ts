@@ -4,6 +4,8 @@ import { type Operation, operations, type Outcome } from '../load/load.js';
 import type { Setup } from '../measures/http.js';
 import { logBatch } from '../plan.js';
 import { median, ratio, uncertainty } from '../stats.js';
+import { coordinationTargets } from './coordination.js';
+import type { Target } from './target.js';
 
 interface Comparison {
   readonly ours: Setup;
@@ -46,14 +48,6 @@ const minShareWithDashboard = 0.97;
 /** How much more memory than in the middle third of the soak a node may use in the last third. */
 const maxMemoryGrowth = 0.1;
 
-/** A performance target, and whether the measured value reaches it. */
-export interface Target {
-  readonly what: string;
-  readonly target: string;
-  readonly measured: string;
-  readonly passed: boolean;
-}
-
 /** Returns the targets of all parts that were measured. */
 export function checkTargets(figures: Figures): Target[] {
   return [
@@ -62,6 +56,7 @@ export function checkTargets(figures: Figures): Target[] {
     ...log(figures),
     ...failover(figures),
     ...outage(figures),
+    ...coordinationTargets(figures),
     ...restart(figures),
     ...snapshot(figures),
     ...watched(figures),

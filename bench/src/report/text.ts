@@ -2,6 +2,7 @@ import type { Figures } from '../figures.js';
 import { operations } from '../load/load.js';
 import { logBatch } from '../plan.js';
 import { median, quantile, spread } from '../stats.js';
+import { coordinationRows } from './coordination.js';
 import { table } from './table.js';
 import { checkTargets, medianOutcome, roundsOf } from './targets.js';
 
@@ -87,7 +88,7 @@ function library({ library: all }: Figures): string {
 
 function others(figures: Figures): string {
   const { log, restart, million, watched, soak } = figures;
-  const rows: string[][] = [];
+  const rows = coordinationRows(figures);
   if (log) {
     rows.push(
       [`log store, batches of ${logBatch}`, `${whole(median(log.store))} entries/s`],

@@ -1,6 +1,6 @@
 import { type Cursor, parseCursor, type WatchQuery } from '@quorate/contract';
 import { badRequest } from '@quorate/http';
-import { checkKey, checkLength } from '../requests/checks.js';
+import { checkKey, checkLength, checkLockName } from '../requests/checks.js';
 import type { WatchRequest } from './watch-hub.js';
 
 /**
@@ -13,8 +13,7 @@ export function watchRequest(
 ): Omit<WatchRequest, 'clusterId'> {
   for (const one of prefix) checkLength('prefix', one);
   for (const one of key) checkKey(one);
-  for (const one of lock) checkLength('name of the lock', one);
-  if (lock.includes('')) throw badRequest('The name of the lock is empty.');
+  for (const one of lock) checkLockName(one);
   return {
     selection: { prefix, key, lock },
     after: cursorIn('Last-Event-ID', lastEventId) ?? cursorIn('after', after),

@@ -14,7 +14,7 @@ export default defineConfig({
     execArgv: ['--max-semi-space-size=64'],
     // A run is one long computation, and slow on a busy machine.
     testTimeout: 120_000,
-    // The built library needs no transformation.
-    server: { deps: { external: [/\/libs\/raft\/dist\//] } },
+    // The built libraries need no transformation.
+    server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
   },
 });

@@ -32,6 +32,11 @@ export interface Counts {
   tornWritesCut: number;
   /** Damaged volumes that refused to open. */
   volumesRefused: number;
+  /** These four are checked only in runs of the key-value store. */
+  transactions: number;
+  expiries: number;
+  lockChanges: number;
+  watchEvents: number;
   readonly faults: Record<FaultKind, number>;
 }
 
@@ -57,6 +62,10 @@ export function noCounts(): Counts {
     starts: 0,
     tornWritesCut: 0,
     volumesRefused: 0,
+    transactions: 0,
+    expiries: 0,
+    lockChanges: 0,
+    watchEvents: 0,
     faults: Object.fromEntries(faultKinds.map((kind) => [kind, 0])) as Record<FaultKind, number>,
   };
 }

@@ -28,6 +28,7 @@ export function queryOf({ job, until }: PausedJob, version: string): string {
     query.set('seed', String(seed));
     if (nodes !== undefined) query.set('nodes', String(nodes));
     if (steps !== undefined) query.set('steps', String(steps));
+    if (job.store === true) query.set('store', '1');
   }
   query.set('pauseMs', String(until));
   query.set('version', version);
@@ -47,7 +48,11 @@ export function jobIn(query: URLSearchParams): (PausedJob & { readonly version: 
   const sized = nodes === undefined ? { seed } : { seed, nodes };
   const job: Job =
     name === null
-      ? { type: 'seed', run: steps === undefined ? sized : { ...sized, steps } }
+      ? {
+          type: 'seed',
+          run: steps === undefined ? sized : { ...sized, steps },
+          ...(query.has('store') && { store: true }),
+        }
       : { type: 'planted', seed, name };
   return { job, until: number('pauseMs') ?? 0, version: query.get('version') ?? 'unknown' };
 }

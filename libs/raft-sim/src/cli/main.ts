@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { formatReport } from '../report.js';
-import { simulate } from '../simulate.js';
+import { runJob } from './job.js';
 import { help, nodesOf, type Options, readOptions, UsageError } from './options.js';
 import { huntAll } from './planted.js';
 import { recordAll } from './record.js';
@@ -26,10 +26,11 @@ async function main(args: readonly string[]): Promise<number> {
 }
 
 /** Repeats one run and prints all of its events. */
-async function trace({ from: seed, nodes, steps }: Options): Promise<number> {
+async function trace({ from: seed, nodes, steps, store }: Options): Promise<number> {
   const bounds = steps === undefined ? {} : { steps };
   const size = nodesOf(seed, nodes);
-  const report = await simulate({ seed, nodes: size, ...bounds, storyLines: wholeStory });
+  const run = { seed, nodes: size, ...bounds, storyLines: wholeStory };
+  const report = await runJob({ type: 'seed', run, store });
   for (const line of report.story) process.stdout.write(`${line}\n`);
   const violation = report.violation === null ? null : { ...report.violation, story: [] };
   process.stdout.write(`${formatReport({ ...report, violation })}\n`);

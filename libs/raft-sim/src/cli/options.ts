@@ -10,6 +10,8 @@ the rules of Raft after each step. The same seed always leads to the same run.
   --nodes N      nodes of each cluster; with A..B the seed determines the number (default 3..7)
   --steps N      ends the faults after this many steps of all nodes together
                  (default: after 20 virtual seconds)
+  --store        the nodes run the key-value store, for 10 virtual seconds: checks transactions, watches,
+                 expiry and locks
   --seed N       one seed only
   --trace        with --seed: prints all events of the run, one line each
   --planted      tests the simulator: builds each known bug into the library and searches for a seed that finds it
@@ -28,6 +30,7 @@ export interface Options {
   readonly from: number;
   readonly nodes: NodeCount;
   readonly steps: number | undefined;
+  readonly store: boolean;
   readonly trace: boolean;
   readonly planted: boolean;
   readonly record: boolean;
@@ -53,6 +56,7 @@ export function readOptions(args: readonly string[], cores: number): Options {
     from: seed ?? integer('--from', values.from) ?? 1,
     nodes: nodeCount(values.nodes),
     steps: integer('--steps', values.steps),
+    store: values.store ?? false,
     trace: values.trace ?? false,
     planted: values.planted ?? false,
     record: values.record ?? false,
@@ -76,6 +80,7 @@ function parse(args: readonly string[]) {
         nodes: { type: 'string' },
         steps: { type: 'string' },
         seed: { type: 'string' },
+        store: { type: 'boolean' },
         trace: { type: 'boolean' },
         planted: { type: 'boolean' },
         record: { type: 'boolean' },

@@ -29,14 +29,22 @@ export async function runSeeds(workers: Workers, options: Options): Promise<numb
   return tally.violations.length === 0 ? 0 : 1;
 }
 
-function* jobs({ seeds, from, nodes, steps }: Options) {
+function* jobs(options: Options) {
+  const { seeds, from, nodes } = options;
   for (let seed = from; seed < from + seeds; seed++) {
-    yield jobOf({ seed, nodes: nodesOf(seed, nodes) }, steps);
+    yield jobOf({ seed, nodes: nodesOf(seed, nodes) }, options);
   }
 }
 
-function jobOf({ seed, nodes }: Pick<SimulationReport, 'seed' | 'nodes'>, steps?: number): Job {
-  return { type: 'seed', run: steps === undefined ? { seed, nodes } : { seed, nodes, steps } };
+function jobOf(
+  { seed, nodes }: Pick<SimulationReport, 'seed' | 'nodes'>,
+  { steps, store }: Options,
+): Job {
+  return {
+    type: 'seed',
+    store,
+    run: steps === undefined ? { seed, nodes } : { seed, nodes, steps },
+  };
 }
 
 function describeViolation(report: SimulationReport, options: Options): string {
@@ -45,14 +53,14 @@ function describeViolation(report: SimulationReport, options: Options): string {
 
 function waysToRepeat(report: SimulationReport, options: Options): string {
   const at = report.violation?.at ?? 0;
-  const address = addressOfViolation(jobOf(report, options.steps), at, version);
+  const address = addressOfViolation(jobOf(report, options), at, version);
   return `to repeat it: ${commandFor(report, options)}\nto watch it: npm run playground, then open ${address}`;
 }
 
 /** The command that repeats a run exactly. */
-function commandFor({ seed, nodes }: SimulationReport, { steps }: Options): string {
+function commandFor({ seed, nodes }: SimulationReport, { steps, store }: Options): string {
   const bound = steps === undefined ? '' : ` --steps ${steps}`;
-  return `npm run sim -- --seed ${seed} --nodes ${nodes}${bound} --trace`;
+  return `npm run sim -- --seed ${seed} --nodes ${nodes}${bound}${store ? ' --store' : ''} --trace`;
 }
 
 function print(text: string): void {

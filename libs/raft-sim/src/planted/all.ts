@@ -10,6 +10,7 @@ import { runnerFaults } from './runner.js';
 import { sessionFaults } from './sessions.js';
 import { snapshotFaults } from './snapshots.js';
 import { storageFaults } from './storage.js';
+import { storeFaults } from './store.js';
 import { votingFaults } from './voting.js';
 
 /** All planted faults. The simulator must find each of them. */
@@ -26,4 +27,5 @@ export const allPlanted: readonly Planted[] = [
   ...snapshotFaults,
   ...sessionFaults,
   ...runnerFaults,
+  ...storeFaults,
 ];

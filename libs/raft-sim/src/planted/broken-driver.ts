@@ -7,6 +7,7 @@ import type { Observation } from '../world/ledger.js';
 export interface Inside {
   persistFailed(write: number, error: unknown): void;
   readonly applier: { resumeAt(index: LogIndex): void };
+  readonly clusterClock: { intervalMs(): number };
   readonly outbox: { hold(outbound: Outbound): void; release(write: number): void };
   readonly writer: { whenDurable(act: () => void): void };
   readonly calls: {

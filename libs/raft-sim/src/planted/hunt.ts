@@ -1,6 +1,7 @@
 import { rules } from '../oracles/rules.js';
 import type { SimulationReport } from '../report.js';
 import { simulate } from '../simulate.js';
+import { storeRun } from '../store/store-run.js';
 import type { Spectator } from '../world/spectator.js';
 import type { Planted } from './planted.js';
 
@@ -13,8 +14,16 @@ export function simulatePlanted(
   seed: number,
   spectator?: Spectator,
 ): Promise<SimulationReport> {
-  const { product, weather = {}, nodes = 3 } = planted;
-  return simulate({ seed, nodes, weather, product, spectator });
+  const { product, store, weather = {}, nodes = 3 } = planted;
+  const run = store && storeRun(store);
+  return simulate({
+    ...run,
+    seed,
+    nodes,
+    weather: { ...run?.weather, ...weather },
+    product,
+    spectator,
+  });
 }
 
 /** Whether the run broke a rule that this fault is expected to break. */

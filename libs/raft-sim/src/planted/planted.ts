@@ -1,5 +1,6 @@
 import type { RuleName } from '../oracles/rules.js';
 import type { Product } from '../product.js';
+import type { SimStore } from '../store/sim-store.js';
 import type { Weather } from '../weather.js';
 
 /**
@@ -11,6 +12,8 @@ export interface Planted {
   /** The wrong behaviour. */
   readonly what: string;
   readonly product: Partial<Product>;
+  /** The key-value store that the nodes run. Default none. */
+  readonly store?: typeof SimStore;
   /** The rules of which one must be the first that is broken. */
   readonly breaks: readonly RuleName[];
   /** Conditions in which the bug has an effect sooner than in random ones. */

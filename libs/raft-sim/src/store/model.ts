@@ -1,0 +1,210 @@
+import type { KvCommand } from '@quorate/kv';
+import type { Check, CommandOf, Operation } from './commands.js';
+import { type Effect, keyGone, keySet, lockChanged } from './effect.js';
+
+/** A TTL, and the entry that started it. */
+export interface Ttl {
+  readonly ms: number;
+  readonly index: number;
+}
+
+interface Key {
+  readonly value: string;
+  readonly index: number;
+  readonly ttl?: Ttl | undefined;
+  readonly lease?: number | undefined;
+}
+
+interface Request {
+  readonly lease: number;
+  readonly request: number;
+  value: string;
+  /** 0 while it waits. */
+  token: number;
+}
+
+/** The fields of the store's result that the guarantees determine. */
+type Expected = Readonly<Record<string, unknown>>;
+
+/** The guarantees of docs/coordination.md as a program that shares no code with the store. It has no limits and no clock. */
+export class Model {
+  keys = new Map<string, Key>();
+  readonly leases = new Map<number, { ttl: Ttl; endedRequest: number }>();
+  /** Of the present entry. */
+  effects: Effect[] = [];
+  /** The first request of each queue holds the lock. */
+  private readonly queues = new Map<string, Request[]>();
+  private index = 0;
+
+  begin(index: number): void {
+    this.index = index;
+    this.effects = [];
+  }
+
+  apply(command: KvCommand): Expected {
+    if ('fence' in command && command.fence && !this.holds({ type: 'fence', ...command.fence })) {
+      return { refused: 'lock-lost' };
+    }
+    switch (command.type) {
+      case 'set': {
+        const existed = this.keys.has(command.key);
+        return this.set(command, text(command.value)) ?? { existed };
+      }
+      case 'remove':
+        return { existed: this.remove(command.key, 'remove') };
+      case 'remove-prefix': {
+        const keys = [...this.keys.keys()].filter((key) => key.startsWith(command.prefix));
+        for (const key of keys) this.remove(key, 'remove');
+        return { removed: keys.length };
+      }
+      case 'txn':
+        return this.transact(command);
+      case 'grant-lease':
+        this.leases.set(this.index, { ttl: this.start(command.ttlMs), endedRequest: 0 });
+        return { id: this.index };
+      case 'renew-lease': {
+        const lease = this.leases.get(command.lease);
+        if (lease === undefined) return { refused: 'lease-not-found' };
+        lease.ttl = this.start(lease.ttl.ms);
+        return { id: command.lease };
+      }
+      case 'revoke-lease': {
+        const existed = this.leases.has(command.lease);
+        this.endLeases([command.lease], 'remove');
+        return { existed };
+      }
+      case 'acquire':
+        return this.acquire(command);
+      case 'release':
+        return this.release(command.name, command);
+      case 'evict': {
+        const holder = this.holderWith(command.name, command.token);
+        return holder === undefined ? { existed: false } : this.release(command.name, holder);
+      }
+      case 'set-lock-value': {
+        const holder = this.holderWith(command.name, command.token);
+        if (holder === undefined) return { refused: 'lock-lost' };
+        holder.value = text(command.value);
+        this.effects.push(lockChanged(command.name, holder));
+        return { existed: true };
+      }
+    }
+  }
+
+  remove(key: string, type: 'remove' | 'expire'): boolean {
+    if (this.keys.has(key)) this.effects.push(keyGone(type, key));
+    return this.keys.delete(key);
+  }
+
+  endLeases(ids: readonly number[], type: 'remove' | 'expire'): void {
+    for (const id of ids) this.leases.delete(id);
+    for (const [key, { lease = 0 }] of this.keys) if (ids.includes(lease)) this.remove(key, type);
+    for (const [name, queue] of this.queues) {
+      this.setQueue(
+        name,
+        queue.filter(({ lease }) => !ids.includes(lease)),
+      );
+    }
+  }
+
+  private transact({ checks, success, failure }: CommandOf<'txn'>): Expected {
+    const before = new Map(this.keys);
+    const succeeded = checks.every((check) => this.holds(check));
+    const results = (succeeded ? success : failure).map((operation) => this.run(operation));
+    const refusal = results.find((result) => 'refused' in result);
+    if (refusal === undefined) return { succeeded, results };
+    this.keys = before;
+    this.effects = [];
+    return refusal;
+  }
+
+  private holds(check: Check): boolean {
+    if (check.type === 'fence') return this.holderWith(check.lock, check.token) !== undefined;
+    const found = this.keys.get(check.key);
+    if (check.type === 'exists') return check.exists === (found !== undefined);
+    return check.type === 'index'
+      ? found?.index === check.index
+      : found?.value === text(check.value);
+  }
+
+  private run(operation: Operation): Expected {
+    const found = this.keys.get(operation.key);
+    switch (operation.type) {
+      case 'get':
+        return {
+          found: found ? { value: found.value, index: found.index, lease: found.lease } : null,
+        };
+      case 'set':
+        return this.set(operation, text(operation.value)) ?? { type: 'set' };
+      case 'remove':
+        return { existed: this.remove(operation.key, 'remove') };
+      case 'increment': {
+        const value = Number(found?.value ?? 0) + operation.by;
+        if (Number.isNaN(value)) return { refused: 'not-a-number' };
+        if (found === undefined) return this.set(operation, String(value)) ?? { value };
+        this.put(operation.key, { ...found, value: String(value), index: this.index });
+        return { value };
+      }
+    }
+  }
+
+  /** Returns a refusal, or null. */
+  private set(
+    { key, ttlMs, lease }: Pick<CommandOf<'set'>, 'key' | 'ttlMs' | 'lease'>,
+    value: string,
+  ): Expected | null {
+    if (lease !== undefined && !this.leases.has(lease)) return { refused: 'lease-not-found' };
+    const ttl = ttlMs === undefined ? undefined : this.start(ttlMs);
+    this.put(key, { value, index: this.index, lease, ttl });
+    return null;
+  }
+
+  private put(key: string, content: Key): void {
+    this.keys.set(key, content);
+    this.effects.push(keySet(key, content));
+  }
+
+  private start(ms: number): Ttl {
+    return { ms, index: this.index };
+  }
+
+  private acquire({ name, lease, request, value, waits }: CommandOf<'acquire'>): Expected {
+    const owner = this.leases.get(lease);
+    const queue = this.queues.get(name) ?? [];
+    if (owner === undefined) return { refused: 'lease-not-found' };
+    if (queue.some((other) => other.request === request)) return { existed: true };
+    if (request <= owner.endedRequest) return { refused: 'request-ended' };
+    if (!waits && queue.length > 0) {
+      owner.endedRequest = request;
+      return { refused: 'lock-held' };
+    }
+    this.setQueue(name, [...queue, { lease, request, value: text(value), token: 0 }]);
+    return { existed: false };
+  }
+
+  private release(name: string, { lease, request }: Pick<Request, 'lease' | 'request'>): Expected {
+    const owner = this.leases.get(lease);
+    if (owner !== undefined) owner.endedRequest = Math.max(owner.endedRequest, request);
+    const queue = this.queues.get(name) ?? [];
+    const others = queue.filter((other) => other.request !== request);
+    this.setQueue(name, others);
+    return { existed: others.length < queue.length };
+  }
+
+  private setQueue(name: string, queue: Request[]): void {
+    const [before, holder] = [this.queues.get(name)?.[0], queue[0]];
+    this.queues.set(name, queue);
+    if (holder === before) return;
+    if (holder !== undefined) holder.token = this.index;
+    this.effects.push(lockChanged(name, holder ?? null));
+  }
+
+  private holderWith(name: string, token: number | undefined): Request | undefined {
+    const holder = this.queues.get(name)?.[0];
+    return holder?.token === token ? holder : undefined;
+  }
+}
+
+function text(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString();
+}

@@ -1,0 +1,34 @@
+import { KvStateMachine, type Watch, WatchHub, watchTickMs } from '@quorate/kv';
+import type { Process } from '../world/process.js';
+
+/** About 25 changes, so that watchers often resume near the oldest one. */
+const historyBytes = 5000;
+
+/** The product's store and its watches, on a simulated node. Planted faults extend it. */
+export class SimStore extends KvStateMachine {
+  /** null until the first watch. The hub needs no host before that. */
+  private process: Process | null = null;
+  protected readonly hub = new WatchHub(
+    this,
+    {
+      now: () => this.process?.lifetime.now ?? 0,
+      soon: (task) => void this.process?.lifetime.setTimer(0, task),
+      appliedIndex: () => this.process?.appliedIndex ?? 0,
+    },
+    { historyBytes },
+  );
+
+  runsIn(process: Process): void {
+    if (this.process !== null) return;
+    this.process = process;
+    const tick = () => {
+      this.hub.tick();
+      process.lifetime.setTimer(watchTickMs, tick);
+    };
+    tick();
+  }
+
+  open(...[request, sink]: Parameters<WatchHub['open']>): Watch {
+    return this.hub.open(request, sink);
+  }
+}

@@ -1,0 +1,117 @@
+import { type Change, decodeCommand, type KvCommand, type KvStateMachine } from '@quorate/kv';
+import { type Rule, rules } from '../oracles/rules.js';
+import { textOf } from '../workload/text-of.js';
+import type { AppliedCommand, Inspector } from '../workload/workload.js';
+import type { Cluster } from '../world/cluster.js';
+import { lockNames } from './commands.js';
+import { type Effect, keyGone, keySet, lockChanged, mismatch } from './effect.js';
+import { ExpiryTimes } from './expiry-times.js';
+import { Model } from './model.js';
+import { Watcher } from './watcher.js';
+
+/** The time after the recovery in which everything must expire, and the watchers must see that. */
+const finishMs = 30_000;
+
+/** Compares the results and changes of each committed entry with those of the model. */
+export class StoreInspector implements Inspector {
+  private readonly model = new Model();
+  private readonly times: ExpiryTimes;
+  /** The model's, by index. */
+  private readonly effects: (readonly Effect[])[] = [[]];
+  private readonly watchers: readonly Watcher[];
+  /** What the store has reported for the present entry. */
+  private readonly reported: Effect[] = [];
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly machine: KvStateMachine,
+  ) {
+    this.times = new ExpiryTimes(cluster, this.model);
+    this.watchers = [
+      { prefix: [''], key: [], lock: lockNames },
+      { prefix: ['a/', 'c/'], key: ['a/1', 'b/1'], lock: ['x'] },
+      { prefix: [], key: ['c/1'], lock: [] },
+    ].map((selection) => new Watcher(cluster, this.effects, selection));
+    machine.watch({
+      applied: (_index, changes) => void this.reported.push(...changes.map(effectOf)),
+      replaced: () => undefined,
+    });
+  }
+
+  committed(index: number, command: AppliedCommand | null): void {
+    const { journal } = this.cluster.world;
+    this.model.begin(index);
+    const rule = command === null ? this.followExpiry() : this.followCommand(index, command);
+    const { effects } = this.model;
+    this.effects[index] = effects;
+    journal.counts.lockChanges += effects.filter(({ type }) => type === 'lock').length;
+    const problem = mismatch(this.reported.splice(0), effects);
+    if (problem !== null) journal.violate(rule, `entry ${index} ${problem}`);
+  }
+
+  async finish(): Promise<void> {
+    const { timeline, journal } = this.cluster.world;
+    const { model, watchers } = this;
+    const hasExpired = () =>
+      model.leases.size === 0 && [...model.keys.values()].every(({ ttl }) => ttl === undefined);
+    const isDone = () => hasExpired() && watchers.every(({ isCurrent }) => isCurrent);
+    await timeline.runUntil(timeline.now + finishMs, () => journal.violation !== null || isDone());
+    if (!hasExpired()) journal.violate(rules.expiresInTime, 'a key or lease never expires');
+    else if (!isDone()) journal.violate(rules.watches, 'a watcher never gets the last changes');
+  }
+
+  /** Returns the rule that decides about the entry's changes. */
+  private followCommand(index: number, { data, result, sentAt }: AppliedCommand): Rule {
+    const { journal } = this.cluster.world;
+    const command = decodeCommand(data);
+    const rule = ruleFor(command);
+    if (command.type === 'txn') journal.counts.transactions++;
+    journal.log('store', () => `entry ${index} is ${textOf(command)}`);
+    this.times.committed(index, sentAt);
+    const expected = this.model.apply(command);
+    if (!includes(result, expected)) {
+      journal.violate(
+        rule,
+        `entry ${index} has the result ${textOf(result)} instead of ${textOf(expected)}`,
+      );
+    }
+    return rule;
+  }
+
+  /** The store chooses the entry at which something expires. The model checks its time, and determines what follows. */
+  private followExpiry(): Rule {
+    const { model, machine, times } = this;
+    for (const [key, { ttl }] of model.keys) {
+      if (ttl === undefined || machine.keys.get(key) !== undefined) continue;
+      times.expired(`the key ${key}`, ttl);
+      model.remove(key, 'expire');
+    }
+    const ended = [...model.leases].filter(([id]) => machine.store.leases.alive(id) === undefined);
+    for (const [id, { ttl }] of ended) times.expired(`the lease ${id}`, ttl);
+    model.endLeases(
+      ended.map(([id]) => id),
+      'expire',
+    );
+    return rules.leases;
+  }
+}
+
+function ruleFor(command: KvCommand): Rule {
+  if ('name' in command || 'fence' in command) return rules.locks;
+  return command.type.endsWith('-lease') ? rules.leases : rules.transactions;
+}
+
+function effectOf(change: Change): Effect {
+  if (change.type === 'lock') return lockChanged(change.name, change.holder);
+  return change.type === 'set'
+    ? keySet(change.key, change.stored)
+    : keyGone(change.type, change.key);
+}
+
+/** Whether `actual` has all fields of `expected`, at any depth. */
+function includes(actual: unknown, expected: unknown): boolean {
+  if (!(actual instanceof Object && expected instanceof Object)) return actual === expected;
+  return Object.getOwnPropertyNames(expected).every((name) =>
+    includes(Reflect.get(actual, name), Reflect.get(expected, name)),
+  );
+}

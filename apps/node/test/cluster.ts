@@ -56,8 +56,8 @@ export class Cluster<Node extends ClusterNode> implements AsyncDisposable {
   }
 
   /** The first node creates the cluster and adds the others. */
-  async form(): Promise<void> {
-    const [first, ...others] = this.nodes;
+  async form(nodes: readonly Node[] = this.nodes): Promise<void> {
+    const [first, ...others] = nodes;
     await first!.fetch('/bootstrap', { method: 'POST' });
     for (const { id, raftPort } of others) {
       await until(`${id} joins`, async () => {
@@ -65,7 +65,7 @@ export class Cluster<Node extends ClusterNode> implements AsyncDisposable {
         return answer.ok || null;
       });
     }
-    await this.settled();
+    await this.settled(nodes);
   }
 
   /** Waits until every node is a voter and all agree on a leader, and returns the leader. */

@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import {
   type Lock,
   type LockHolder,
@@ -36,6 +36,30 @@ const queued = (node: HostedNode, name: string, count: number) =>
   );
 
 describe('a transaction', () => {
+  it('from the manual takes one branch first, and the other one after that', async () => {
+    const manual = await readFile(new URL('../../../docs/rest.md', import.meta.url), 'utf8');
+    const run = () => success(send(n2, 'POST /txn', /8000\/txn .*? -d '(.*?)'/s.exec(manual)![1]));
+    expect(await run()).toMatchObject({ results: [{ type: 'set' }, { value: 1 }] });
+    expect(await run()).toMatchObject({ results: [{ found: { value: 'open' } }] });
+  });
+
+  it('is not applied again after its result was dropped for the limit of kept bytes', async () => {
+    await success(send(n1, 'PUT /kv/kept', 'x'.repeat(maxValueBytes)));
+    const txn = {
+      type: 'txn',
+      then: [
+        { type: 'increment', key: 'runs' },
+        { type: 'get', key: 'kept' },
+      ],
+    };
+    const all = Array.from({ length: 70 }, (_, i) => ({ ...txn, idempotencyKey: `kept ${i}` }));
+    await batch(n1, all);
+    const [oldest, latest] = await batch(n2, [all[0]!, all[69]!]);
+    expect(oldest).toMatchObject({ status: 422, error: { code: 'command-failed' } });
+    expect(latest).toHaveProperty('results.0.value', 70);
+    expect(await (await n1.fetch('/kv/runs')).text()).toBe('70');
+  });
+
   it('is applied once with an idempotency key, and each node gives the first answer', async () => {
     const txn = {
       if: [{ key: 'once', exists: false }],

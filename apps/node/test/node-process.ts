@@ -18,7 +18,7 @@ export async function runToEnd(
   args: readonly string[],
   env: NodeJS.ProcessEnv,
 ): Promise<Exit & { readonly output: string }> {
-  const process = spawnNode(args, env);
+  const process = spawnNode([main, ...args], env);
   const lines = linesOf(process);
   const exit = await exitOf(process);
   return { ...exit, output: lines.join('') };
@@ -26,12 +26,14 @@ export async function runToEnd(
 
 /** A node in a separate process. */
 export class NodeProcess extends ClusterNode {
+  /** The file that the next start runs. */
+  program = main;
   #process: ChildProcess | null = null;
   #output: string[] = [];
   #exit: Promise<Exit> | null = null;
 
   async start(env: NodeJS.ProcessEnv = {}, stdio: StdioOptions = 'pipe'): Promise<void> {
-    const process = spawnNode([], this.environment(env), stdio);
+    const process = spawnNode([this.program], this.environment(env), stdio);
     this.#process = process;
     this.#output = linesOf(process);
     this.#exit = exitOf(process);
@@ -85,7 +87,7 @@ function spawnNode(
   env: NodeJS.ProcessEnv,
   stdio: StdioOptions = 'pipe',
 ): ChildProcess {
-  const child = spawn(process.execPath, [main, ...args], {
+  const child = spawn(process.execPath, args, {
     env: { PATH: process.env.PATH, ...env },
     stdio,
   });

@@ -41,10 +41,10 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(dir, { recursive: true }), 600_000);
 
-it('schemathesis finds no 500 and no undocumented answer on the routes of keys', async () => {
+it('schemathesis finds no 500 and no undocumented answer on the routes of keys, leases and locks', async () => {
   await using cluster = await Cluster.start(NodeProcess, 1);
   const { url } = cluster.nodes[0]!;
-  const routes = '^/(kv|get|set|remove|batch)';
+  const routes = '^/(kv|get|set|remove|batch|txn|leases|lock)';
   const report = await run(
     'schemathesis',
     '--config-file',

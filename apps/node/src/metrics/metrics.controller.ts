@@ -46,7 +46,7 @@ export class MetricsController {
     const { node } = this.raft;
     return [
       raftExposition(node, this.machine.size),
-      coordinationExposition(this.machine),
+      coordinationExposition(this.machine, node.features),
       processExposition(space),
       this.requests.exposition(),
       watchExposition(this.watches.hub),

@@ -1,0 +1,171 @@
+import { cp } from 'node:fs/promises';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { KeyList, LockHolder } from '@quorate/contract';
+import { expect, it } from 'vitest';
+import { Cluster } from './cluster.js';
+import { batch, newLease, send } from './coordination-requests.js';
+import { failure, success } from './http-assertions.js';
+import { NodeProcess } from './node-process.js';
+import { olderProgram } from './older-program.js';
+import { until } from './until.js';
+
+/** Each writer overwrites its own key, and repeats a write at the next node until it has an answer. */
+class Load implements AsyncDisposable {
+  readonly counts = [0, 0, 0, 0];
+  #isEnding = false;
+  readonly #writers: Promise<void>[];
+
+  constructor(private readonly nodes: readonly NodeProcess[]) {
+    this.#writers = this.counts.map((_, writer) => this.#write(writer));
+  }
+
+  async continues(): Promise<void> {
+    const before = [...this.counts];
+    await until(
+      'writes succeed',
+      () => this.counts.every((count, i) => count > before[i]! + 20) || null,
+    );
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#isEnding = true;
+    await Promise.all(this.#writers);
+  }
+
+  async #write(writer: number): Promise<void> {
+    let attempts = writer;
+    for (let count = 1; !this.#isEnding; count++) {
+      const once = { 'idempotency-key': `${writer}/${count}` };
+      await until('a write succeeds', () => {
+        const node = this.nodes[attempts++ % this.nodes.length]!;
+        return success(send(node, `PUT /kv/load/${writer}`, String(count), once));
+      });
+      this.counts[writer] = count;
+      await pause(5);
+    }
+  }
+}
+
+const increment = { then: [{ type: 'increment', key: 'counter' }] };
+const newRequests: readonly [string, object?][] = [
+  ['POST /txn', increment],
+  ['PUT /kv/new?ttlMs=1000'],
+  ['PUT /kv/new?lease=1'],
+  ['DELETE /kv/new?lock=job&token=1'],
+  ['DELETE /kv?prefix=new&lock=job&token=1'],
+  ['POST /leases?ttlMs=1000', {}],
+  ['POST /leases/1/renew'],
+  ['DELETE /leases/1'],
+  ['POST /locks/job?lease=1'],
+  ['PUT /locks/job?token=1'],
+  ['DELETE /locks/job?lease=1'],
+  ['DELETE /lock-holders/job'],
+];
+
+async function expectRefusals(upgraded: readonly NodeProcess[], older: readonly NodeProcess[]) {
+  const advice = `Upgrade ${older.map(({ id }) => id).join(', ')}.`;
+  for (const [line, body] of newRequests) {
+    for (const node of older) expect([400, 404]).toContain((await send(node, line, body)).status);
+    for (const node of upgraded) {
+      const { message, outcome } = await failure(send(node, line, body), 503, 'older-member');
+      expect([message, outcome]).toEqual([expect.stringContaining(advice), 'not-applied']);
+    }
+  }
+  for (const node of upgraded) {
+    const results = await batch(node, [
+      { type: 'txn', ...increment },
+      { type: 'set', key: 'plain', value: '' },
+    ]);
+    expect(results).toMatchObject([
+      { error: { code: 'older-member' } },
+      { term: expect.any(Number) as number },
+    ]);
+  }
+}
+
+const logs = (node: NodeProcess, text: RegExp) =>
+  until(`${node.id} logs ${text}`, () => text.exec(node.output));
+
+it('a cluster of the last release is upgraded node by node under load, and then refuses that release', async () => {
+  const older = await olderProgram();
+  await using cluster = await Cluster.prepare(NodeProcess, 4, { RAFT_TRAILING_ENTRIES: '10' });
+  const [n1, n2, n3, stranger] = cluster.nodes as [
+    NodeProcess,
+    NodeProcess,
+    NodeProcess,
+    NodeProcess,
+  ];
+  const members = [n1, n2, n3];
+  const current = n1.program;
+  for (const node of cluster.nodes) node.program = older;
+  await Promise.all(members.map((node) => node.start()));
+  await cluster.form(members);
+  await using load = new Load(members);
+
+  /** Keeps the node down until it needs a snapshot from this leader. */
+  const restart = async (node: NodeProcess, program: string, leader: NodeProcess) => {
+    await until(`${leader.id} leads`, async () => {
+      await send(leader, `POST /leadership/transfer?to=${leader.id}`);
+      return (await cluster.settled(members)) === leader || null;
+    });
+    expect(await node.end('SIGTERM'), node.output).toMatchObject({ code: 0 });
+    if (node.program !== program) {
+      await cp(node.volumeDir, `${node.volumeDir}.older`, { recursive: true });
+    }
+    await load.continues();
+    await success(send(leader, 'POST /snapshot'));
+    node.program = program;
+    await node.start();
+    await logs(
+      node,
+      new RegExp(`receiving the snapshot .* from ${leader.id}[^]*snapshot installed`),
+    );
+    await until(`${node.id} is ready`, () => success(node.fetch('/health/ready')));
+  };
+
+  await expectRefusals([], members);
+  await restart(n1, current, n2);
+  await expectRefusals([n1], [n2, n3]);
+  await restart(n3, older, n1);
+  await expectRefusals([n1], [n2, n3]);
+  await restart(n2, current, n3);
+  await expectRefusals([n1, n2], [n3]);
+  await restart(n3, current, n1);
+
+  for (const [i, node] of members.entries()) {
+    expect(await success(send(node, 'POST /txn', increment))).toMatchObject({
+      results: [{ value: i + 1 }],
+    });
+  }
+  const lease = await newLease(n2);
+  const { token } = await success<LockHolder>(send(n3, `POST /locks/job?lease=${lease}`));
+  await success(send(n1, `PUT /kv/new?lease=${lease}&lock=job&token=${token}`));
+
+  // The older program cannot join, open an upgraded volume, or return with its old volume.
+  await stranger.start();
+  const join = await send(n1, `POST /join?nodeId=${stranger.id}&raftPort=${stranger.raftPort}`);
+  expect(await join.text()).toContain('upgrade n4');
+  expect(await n3.end('SIGTERM')).toMatchObject({ code: 0 });
+  n3.program = older;
+  await expect(n3.start()).rejects.toThrow('not started');
+  await n3.start({ RAFT_VOLUME_DIR: `${n3.volumeDir}.older` });
+  await logs(n1, /upgrade n3/);
+  expect((await n3.status()).leader).toBeNull();
+  expect(await n3.end('SIGTERM')).toMatchObject({ code: 0 });
+  n3.program = current;
+  await n3.start();
+  await restart(n2, current, n3);
+
+  await load[Symbol.asyncDispose]();
+  for (const node of members) {
+    const { items } = await success<KeyList>(node.fetch('/kv?prefix=load/'));
+    // The version shows that no write was lost or applied twice.
+    expect(items).toMatchObject(
+      load.counts.map((count) => ({ value: String(count), version: count })),
+    );
+    expect(await success(node.fetch(`/leases/${lease}`))).toMatchObject({
+      keys: ['new'],
+      locks: ['job'],
+    });
+  }
+}, 1_200_000);

@@ -7,7 +7,7 @@ import { Timeline } from './time/timeline.js';
 import type { ProcessWatch } from './world/spectator.js';
 
 /** Enough seeds that each kind of fault occurs. */
-const seeds = Array.from({ length: 12 }, (_, position) => 47 + position);
+const seeds = [3, 7, 9, 12, 34, 36, 44, 53, 59, 64, 66, 67];
 const sizes = [3, 5, 4, 3, 5, 2, 1];
 /** Half as long as in `test:long`. */
 const durationMs = 10_000;

@@ -1,9 +1,12 @@
+import { notices } from './rolldown.notices.js';
+
 /**
  * How a program is bundled. Most of the time that one needs to start would go into finding and reading
  * the modules of its libraries.
  */
 export const program = {
   platform: 'node',
+  plugins: [notices],
   // No comments with the paths of the source files.
   experimental: { attachDebugInfo: 'none' },
   output: {

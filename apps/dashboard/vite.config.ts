@@ -18,6 +18,7 @@ export default defineConfig({
   base: './',
   build: {
     target: 'es2023',
+    license: { fileName: 'NOTICES.md' },
     // All modules of the first page in one file, because many small ones are larger when compressed.
     rolldownOptions: {
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },

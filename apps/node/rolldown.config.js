@@ -38,6 +38,6 @@ export default {
   ...program,
   input: 'src/main.ts',
   external: unused,
-  plugins: [rawImports, otherEntries],
+  plugins: [...program.plugins, rawImports, otherEntries],
   output: { ...program.output, codeSplitting: false },
 };

@@ -1,5 +1,6 @@
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { notices } from '../../rolldown.notices.js';
 import { root } from './workspace.mjs';
 
 /** npm leaves the folders of workspaces out of the root's package. */
@@ -68,7 +69,8 @@ async function bundleClient() {
   await build({
     input: join(root, 'libs/client/dist/index.js'),
     platform: 'neutral',
-    output: { file: join(folder, 'client/index.js'), comments: false },
+    plugins: [notices],
+    output: { dir: join(folder, 'client'), comments: false },
   });
 }
 

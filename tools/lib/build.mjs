@@ -5,7 +5,13 @@ import { run } from './child.mjs';
 import { root, say, ToolError } from './workspace.mjs';
 
 const stampFile = join(root, '.nx', 'built');
-const rootFiles = ['package-lock.json', 'tsconfig.base.json', 'rolldown.base.js', 'nx.json'];
+const rootFiles = [
+  'package-lock.json',
+  'tsconfig.base.json',
+  'rolldown.base.js',
+  'rolldown.notices.js',
+  'nx.json',
+];
 const ignored = new Set(['node_modules', 'coverage', 'test', '.svelte-check']);
 
 /**

@@ -19,7 +19,7 @@ const parts = {
 
 // One stage per workspace, so they run one after another: the first uses all cores, the last measures times.
 const stages = Object.keys(parts).map((name) => [
-  { name, command: `npm run test:long --workspace ${name}` },
+  { name, command: `npm run test:long --workspace ${name}`, needsBrowser: name === '@quorate/e2e' },
 ]);
 
 await runTool(async () => {

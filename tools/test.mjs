@@ -20,6 +20,7 @@ const stages = [
     {
       name: 'End-to-end tests',
       command: 'npx playwright test --config e2e --project=journeys',
+      needsBrowser: true,
     },
     {
       name: 'Unit and integration tests',

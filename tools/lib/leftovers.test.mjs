@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { LeftoverWatch } from './leftovers.mjs';
 
-test('a process and a file that a command leaves behind are found and removed', async () => {
+test('a process and a file that a command leaves behind are found and removed', async (t) => {
+  if (process.platform !== 'linux') return t.skip('processes are found through /proc');
   const watch = new LeftoverWatch();
   const child = spawn('sleep', ['60'], { env: { ...process.env, ...watch.env } });
   await once(child, 'spawn');

@@ -3,7 +3,7 @@ import { exclusively } from './exclusively.mjs';
 import { install } from './install.mjs';
 import { LeftoverWatch } from './leftovers.mjs';
 import { runStages } from './stages.mjs';
-import { say } from './workspace.mjs';
+import { say, ToolError } from './workspace.mjs';
 
 /**
  * Installs missing dependencies and runs the stages. Removes processes and files that they leave behind.
@@ -11,8 +11,7 @@ import { say } from './workspace.mjs';
  */
 export async function runChecks(stages, options = {}) {
   await exclusively(install);
-  const chromium = await findBrowser();
-  say(`Browser for the tests: ${chromium}`);
+  const { chromium, withoutBrowser } = await browserOrRemedy();
   const leftovers = new LeftoverWatch();
   try {
     const env = {
@@ -22,9 +21,21 @@ export async function runChecks(stages, options = {}) {
       NX_TUI: 'false',
       NX_DAEMON: 'false',
     };
-    return await runStages(stages, { env, leftovers, ...options });
+    return await runStages(stages, { env, leftovers, withoutBrowser, ...options });
   } finally {
     leftovers.clear();
+  }
+}
+
+async function browserOrRemedy() {
+  try {
+    const chromium = await findBrowser();
+    say(`Browser for the tests: ${chromium}`);
+    return { chromium, withoutBrowser: null };
+  } catch (error) {
+    if (!(error instanceof ToolError)) throw error;
+    say('There is no browser. All other tests run.');
+    return { chromium: '', withoutBrowser: error.message };
   }
 }
 

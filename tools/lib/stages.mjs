@@ -8,6 +8,7 @@ import { root, say } from './workspace.mjs';
  * @property {string} name
  * @property {string} command shell command that runs this check from the root folder
  * @property {string} [options] further arguments; not shown when the command is printed
+ * @property {boolean} [needsBrowser]
  */
 
 /**
@@ -15,16 +16,24 @@ import { root, say } from './workspace.mjs';
  * the end: the failures with the commands that repeat only them, and the number of tests.
  * @param {Check[][]} stages
  * @param progress prints the remaining time. With it, all output is printed immediately.
+ * @param withoutBrowser the remedy if there is no browser. The checks that need one then fail last.
  * @returns the exit code
  */
-export async function runStages(stages, { env, leftovers, progress = null }) {
+export async function runStages(
+  stages,
+  { env, leftovers, progress = null, withoutBrowser = null },
+) {
   const results = [];
-  const waiting = [...stages];
+  const canRun = ({ needsBrowser }) => !needsBrowser || withoutBrowser === null;
+  const waiting = stages.map((stage) => stage.filter(canRun));
   while (waiting.length > 0 && results.every(({ failed }) => failed === 0)) {
     const stage = waiting.shift();
     results.push(...(await Promise.all(stage.map((check) => runCheck(check, env, progress)))));
   }
   results.push(await findLeftovers(leftovers));
+  for (const { name, command } of stages.flat().filter((check) => !canRun(check))) {
+    results.push({ passed: 0, failed: 1, failures: [[`${name}: ${withoutBrowser}`, command]] });
+  }
   return summarize(results, waiting.flat());
 }
 

@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { Cluster } from './cluster.js';
 import { NodeProcess } from './node-process.js';
 import { failure, success } from './http-assertions.js';
@@ -57,6 +57,9 @@ async function sendCostlyBodies(node: NodeProcess, signal: AbortSignal): Promise
 }
 
 const meter = new URL('turn-meter.mjs', import.meta.url).href;
+
+/** The measurements read /proc. */
+const it = test.runIf(process.platform === 'linux');
 
 it('slow clients, incomplete requests and complex bodies neither block the leader nor use much memory', async () => {
   await using cluster = await Cluster.start(NodeProcess, 3, {

@@ -1,6 +1,5 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type NodeProcess, ProcessList } from '@quorate/contract';
 import { expect } from 'vitest';
@@ -105,12 +104,10 @@ export class Api {
 
 /** The pids of all nodes on this machine whose volumes are in the directory. */
 export function nodePids(dataDir: string): number[] {
-  const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
-  return pids.map(Number).filter((pid) => {
-    try {
-      return readFileSync(`/proc/${pid}/environ`, 'utf8').includes(`RAFT_VOLUME_DIR=${dataDir}/`);
-    } catch {
-      return false;
-    }
-  });
+  // `e` adds the environment, on Linux and macOS.
+  const options = { encoding: 'utf8', maxBuffer: Infinity } as const;
+  return execFileSync('ps', ['axeww', '-o', 'pid=', '-o', 'command='], options)
+    .split('\n')
+    .filter((line) => line.includes(`RAFT_VOLUME_DIR=${dataDir}/`))
+    .map((line) => Number.parseInt(line));
 }

@@ -2,7 +2,7 @@ import { type ChildProcess, fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { fakeNode, temporaryDirectory } from '../../test/fixtures.js';
 import { writeJson } from './json-file.js';
 import { endLeftovers, PidFile } from './pid-file.js';
@@ -88,6 +88,15 @@ it('never ends another process that has got the pid of a node', async () => {
   expect(await endLeftovers(directory)).toEqual([]);
   expect(isAlive(identify(other.pid))).toBe(true);
   expect(existsSync(join(directory, 'processes.json'))).toBe(false);
+});
+
+it('tells a running process from an ended one on a system without /proc', async () => {
+  const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin');
+  onTestFinished(() => platform.mockRestore());
+  const running = identify(sleeper().pid);
+  expect(running.startTime).toMatch(/\d:\d\d/);
+  expect(isAlive(running)).toBe(true);
+  expect(isAlive(await deadProcess())).toBe(false);
 });
 
 it('ends nothing in a new directory', async () => {

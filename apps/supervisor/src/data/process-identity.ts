@@ -1,10 +1,11 @@
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 
 /** Identifies a process, also if a later one gets the same pid. */
 export const ProcessIdentity = z.object({
   pid: z.number().int().positive(),
-  /** Clock ticks from boot to the start of the process. null on systems without /proc. */
+  /** When the process started, in the system's own format. null if that is unknown. */
   startTime: z.string().nullable(),
 });
 export type ProcessIdentity = z.infer<typeof ProcessIdentity>;
@@ -24,6 +25,18 @@ export function isErrno(error: unknown, code: string): boolean {
 
 /** Null if the process does not run. A zombie counts as ended. */
 function startTimeOf(pid: number): string | null {
+  return process.platform === 'linux' ? startTimeInProc(pid) : startTimeFromPs(pid);
+}
+
+function startTimeFromPs(pid: number): string | null {
+  const { status, stdout } = spawnSync('ps', ['-o', 'state=', '-o', 'lstart=', '-p', `${pid}`], {
+    encoding: 'utf8',
+    env: { ...process.env, LC_ALL: 'C', TZ: 'UTC' },
+  });
+  return status === 0 ? (/^[^Z]\S*\s+(.+)/.exec(stdout.trim())?.[1] ?? null) : null;
+}
+
+function startTimeInProc(pid: number): string | null {
   let stat: string;
   try {
     stat = readFileSync(`/proc/${pid}/stat`, 'utf8');

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
 import type { ProcessState } from '@quorate/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../../tools/lib/free-ports.mjs';
@@ -28,9 +28,9 @@ async function nodeProcess(misbehaviour = '') {
   return { node, states };
 }
 
-/** The state of a process in /proc. `T` means stopped by a signal. */
+/** The state of a process. `T` means stopped by a signal. */
 function kernelState(pid: number | null): string | undefined {
-  return /\) (\w)/.exec(readFileSync(`/proc/${pid ?? 0}/stat`, 'utf8'))?.[1];
+  return execFileSync('ps', ['-o', 'state=', '-p', `${pid ?? 0}`], { encoding: 'utf8' }).trim()[0];
 }
 
 it('is running when the node answers, and shuts down when it is stopped', async () => {

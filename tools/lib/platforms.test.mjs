@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { test } from 'node:test';
+
+const run = (script) =>
+  spawnSync(process.execPath, ['--input-type=module', '-e', script], {
+    cwd: import.meta.dirname,
+    encoding: 'utf8',
+  });
+
+test('on native Windows, a tool says in one line to use WSL', () => {
+  const { status, stderr } = run(`
+    Object.defineProperty(process, 'platform', { value: 'win32' });
+    await import('./check-node.mjs');`);
+  assert.equal(status, 1);
+  assert.match(stderr, /^.*Use WSL.*\n$/);
+});
+
+test('without a browser, all other checks run, and the run then fails with the remedy', () => {
+  const { status, stdout } = run(`
+    import { runStages } from './stages.mjs';
+    process.exitCode = await runStages(
+      [[{ name: 'page', command: 'true', needsBrowser: true }], [{ name: 'units', command: 'true' }]],
+      { leftovers: { find: () => [] }, withoutBrowser: 'Install it.' },
+    );`);
+  assert.equal(status, 1);
+  assert.match(stdout, /^✓ units.*page: Install it\..*1 failed/s);
+});

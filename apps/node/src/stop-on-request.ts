@@ -21,13 +21,14 @@ export function stopOnRequest(stop: () => Promise<void>, log: Log): void {
   };
 
   process.on('SIGTERM', () => request('SIGTERM'));
-  const supervised = process.send !== undefined;
+  // Process managers such as pm2 also open an IPC channel, and stop a program with SIGINT.
+  const supervised = process.env.QUORATE_SUPERVISED === 'on';
   for (const signal of ['SIGINT', 'SIGHUP']) {
     process.on(signal, () => {
       if (!supervised) request(signal);
     });
   }
-  if (!supervised) return;
+  if (process.send === undefined) return;
   const supervisorGone = () => {
     if (!stopping) request('the supervisor has ended');
   };

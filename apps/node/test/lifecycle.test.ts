@@ -85,7 +85,12 @@ describe('stopping a node', () => {
   it('with Ctrl-C or by closing the terminal is clean, but a supervised node ignores these signals', async () => {
     await using cluster = await Cluster.prepare(NodeProcess, 3);
     const [one, other, supervised] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess];
-    const withChannel = supervised.start({}, ['ignore', 'pipe', 'pipe', 'ipc']);
+    const withChannel = supervised.start({ QUORATE_SUPERVISED: 'on' }, [
+      'ignore',
+      'pipe',
+      'pipe',
+      'ipc',
+    ]);
     await Promise.all([one.start(), other.start(), withChannel]);
     expect(await one.end('SIGINT')).toEqual({ code: 0, signal: null });
     expect(await other.end('SIGHUP')).toEqual({ code: 0, signal: null });
@@ -96,6 +101,13 @@ describe('stopping a node', () => {
     supervised.disconnect();
     expect(await supervised.exit).toEqual({ code: 0, signal: null });
     expect(supervised.output).toContain('the supervisor has ended');
+  });
+
+  it('with SIGINT is clean under a process manager that has an IPC channel', async () => {
+    await using cluster = await Cluster.prepare(NodeProcess, 1);
+    const [node] = cluster.nodes as [NodeProcess];
+    await node.start({}, ['ignore', 'pipe', 'pipe', 'ipc']);
+    expect(await node.end('SIGINT')).toEqual({ code: 0, signal: null });
   });
 
   it('makes it report that it is not ready, and refuse new requests', async () => {

@@ -28,7 +28,7 @@ export function stopRequest(onRepeat: () => void): StopRequest {
   process.on('SIGHUP', ask);
   process.on('SIGINT', () => {
     // The terminal sends SIGINT to the launcher too, which then sends SIGTERM to the supervisor.
-    if (!process.connected) ask();
+    if (process.env.QUORATE_SUPERVISED !== 'on') ask();
   });
   process.on('disconnect', ask);
   return {

@@ -21,7 +21,7 @@ export interface NodeProcessInit {
   script: string;
   /** Sent with requests to the node; null for none. */
   token: string | null;
-  /** The complete environment of the process. */
+  /** The environment of the process. */
   env: NodeJS.ProcessEnv;
   /** Called after each change: of the state, or only of the log. */
   changed: (what: 'state' | 'log') => void;
@@ -198,7 +198,7 @@ export class NodeProcess {
     // The node sends one message over the IPC channel: that it accepts requests. When the channel closes, the
     // node knows that the supervisor has ended.
     const child = fork(this.#init.script, [], {
-      env: this.#init.env,
+      env: { ...this.#init.env, QUORATE_SUPERVISED: 'on' },
       execArgv: [],
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     });

@@ -30,6 +30,7 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     .command('dashboard')
     .description('show a cluster that runs elsewhere in the browser')
     .option('--connect <url>', 'HTTP address of one of its nodes (default: that of --url)')
+    .option('--host <address>', 'address to listen on, for a container (default: 127.0.0.1)')
     .option('--port <number>', 'port of the dashboard on this machine (default: 8080)');
   dashboard.action(({ connect }: { connect?: string }) => {
     const [first = ''] = program.opts<{ url: readonly string[] }>().url;
@@ -39,7 +40,7 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
 
   program
     .command('node')
-    .description('run one node; --help lists its environment variables')
+    .description('run one node, with --config FILE or variables; --help lists them')
     .helpOption(false)
     .allowUnknownOption()
     .argument('[args...]')
@@ -47,9 +48,11 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
 
   const json = () => (program.getOptionValue('json') === true ? ['--json'] : []);
   const address = ['--address <host:port>', 'peer address of the node in the new cluster'] as const;
+  const config = ['--config <file>', 'the settings of the node'] as const;
   const restore = program
     .command('restore <file>')
     .description('create the first node of a new cluster from a backup')
+    .option(...config)
     .option(...address)
     .addHelpText('after', offlineHelp);
   restore.action((file: string) =>
@@ -59,13 +62,14 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     .command('recover')
     .description('create a new cluster of one node after the majority is lost for good')
     .option('--reason <text>', 'why the majority is lost. Without it, only print what the node has')
+    .option(...config)
     .option(...address)
     .addHelpText('after', offlineHelp);
   recover.action(() => run('node', ['recover', ...json(), ...optionsOf(recover)]));
 }
 
 const offlineHelp = `
-This changes the volume of a node that is stopped. RAFT_NODE_ID and RAFT_VOLUME_DIR name it, as for \`quorate node\`.`;
+This changes the volume of a node that is stopped. --config, or RAFT_NODE_ID and RAFT_VOLUME_DIR, name it, as for \`quorate node\`.`;
 
 /** The options that a help text describes, with their descriptions. All commands have the ones that are left out. */
 function optionsIn(help: string): (readonly [flags: string, description: string])[] {

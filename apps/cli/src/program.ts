@@ -8,6 +8,7 @@ import { addCompletionCommand } from './completion/completion-command.js';
 import type { Context } from './context.js';
 import { addCoordinationCommands } from './coordination-commands.js';
 import { exitCodeOf, exitCodes, messageOf } from './errors.js';
+import { addInitCommand } from './init/init-command.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
 import { millisecondsIn, urlsIn } from './option-values.js';
 
@@ -54,12 +55,12 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   const withClient = withClientOf(program, io);
   addClientCommands(program, withClient);
   addCoordinationCommands(program, withClient);
+  const printer = () => ({ ...io, json: program.opts<GlobalOptions>().json ?? false });
+  addInitCommand(program, printer);
   program
     .command('verify <file>')
     .description('check a backup, and print its index and number of keys')
-    .action((file: string) =>
-      verify({ ...io, json: program.opts<GlobalOptions>().json ?? false }, file),
-    );
+    .action((file: string) => verify(printer(), file));
   // A word that is not a command is a mistake, and not an argument of `start`.
   const startsByDefault = args[0]?.startsWith('-') ?? true;
   addLocalCommands(program, startsByDefault, async (which, itsArgs) => {

@@ -1,10 +1,12 @@
 import { LineOutput } from '@quorate/http';
 import { RaftError } from '@quorate/raft';
 import { type Config, ConfigError, readConfig } from './config/config.js';
+import { splitConfigOption, variablesIn } from './config/config-file.js';
 import { help } from './config/help.js';
 import { Log } from './log/log.js';
 import { startNode } from './node.js';
 import { offlineCommand, type OfflineCommand } from './offline/command.js';
+import { keepingOwner } from './offline/volume-owner.js';
 import { describeStartFailure } from './start-failure.js';
 import { describeStop } from './stop-failure.js';
 import { stopOnRequest } from './stop-on-request.js';
@@ -13,25 +15,25 @@ import { stopOnRequest } from './stop-on-request.js';
  * Runs the program with the arguments of its command line. Resolves when the node accepts requests, or a command
  * has ended.
  */
-export async function main(args: readonly string[]): Promise<void> {
+export async function main(commandLine: readonly string[]): Promise<void> {
   // Without this listener, the node would end when the program that reads its log ends.
   process.stdout.on('error', () => undefined);
+  const { file, args } = splitConfigOption(commandLine);
   const command = offlineCommand(args);
   if (args[0] === '--help' || args[0] === '-h') {
     print(help());
   } else if (command !== null) {
-    await perform(command);
+    await perform(command, readConfigOrExit(file));
   } else if (args.length > 0) {
     refuse(
       `Unknown arguments: '${args.join(' ')}'. Environment variables configure a node. --help lists them.`,
     );
   } else {
-    await run();
+    await run(readConfigOrExit(file));
   }
 }
 
-async function run(): Promise<void> {
-  const config = readConfigOrExit();
+async function run(config: Config): Promise<void> {
   const output = new LineOutput(process.stdout, (dropped) => {
     log.warn(
       `${dropped} lines are missing in this log, because the terminal or pipe accepted no output`,
@@ -56,13 +58,12 @@ async function run(): Promise<void> {
   }
 }
 
-async function perform(offline: OfflineCommand): Promise<void> {
-  const config = readConfigOrExit();
+async function perform(offline: OfflineCommand, config: Config): Promise<void> {
   for (const warning of config.warnings) process.stderr.write(`${warning}\n`);
   const write = (line: string) => void process.stderr.write(line);
   const log = new Log({ ...config.log, node: config.id, write });
   try {
-    print(await offline(config, log));
+    print(await keepingOwner(config.volumeDir, log, () => offline(config, log)));
   } catch (error) {
     refuse(describeStartFailure(error, config));
   }
@@ -76,9 +77,10 @@ function print(text: string): void {
   });
 }
 
-function readConfigOrExit(): Config {
+function readConfigOrExit(file: string | null): Config {
   try {
-    return readConfig(process.env, process.stdout.isTTY);
+    const variables = { ...(file !== null && variablesIn(file)), ...process.env };
+    return readConfig(variables, process.stdout.isTTY);
   } catch (error) {
     if (error instanceof ConfigError) return refuse(error.message);
     throw error;

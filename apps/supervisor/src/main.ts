@@ -34,8 +34,8 @@ async function main(): Promise<void> {
     return;
   }
   if (options.connect !== null) {
-    const { connect: node, port, token } = options;
-    await showElsewhere({ node, port, token, dashboardDir, say, failed });
+    const { connect: node, host, port, token } = options;
+    await showElsewhere({ node, host, port, token, dashboardDir, say, failed });
     return;
   }
   if (!existsSync(nodeScript)) {

@@ -1,3 +1,6 @@
+import http, { type IncomingMessage } from 'node:http';
+import https, { type RequestOptions } from 'node:https';
+import { json } from 'node:stream/consumers';
 import { ErrorBody, type NodeStatus } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { RaftError } from '@quorate/raft';
@@ -15,6 +18,8 @@ interface TransferRequest {
   readonly to: string | undefined;
   /** The header with the client's token, which the leader checks as well. */
   readonly authorization: string | undefined;
+  /** The authority of the nodes, in PEM. It may have signed their certificates for HTTPS, too. */
+  readonly ca: string | undefined;
 }
 
 /**
@@ -26,32 +31,30 @@ interface TransferRequest {
  */
 export async function askLeaderToTransfer(
   refusal: RaftError,
-  { clusterId, to, authorization }: TransferRequest,
+  { clusterId, to, authorization, ca }: TransferRequest,
 ): Promise<NodeStatus> {
   const headers = authorization === undefined ? {} : { authorization };
   const { id, url } = raftHttpError(refusal).body.leader ?? {};
-  if (
-    id === undefined ||
-    typeof url !== 'string' ||
-    !(await isNodeAt(url, { id, clusterId }, headers))
-  ) {
-    throw refusal;
-  }
+  if (id === undefined || typeof url !== 'string') throw refusal;
+  const isLeader = (options: RequestOptions) => isNodeAt(url, { id, clusterId }, options);
+  // `ca` replaces the authorities that Node.js trusts, so it takes an attempt of its own.
+  const isSignedByCa = ca !== undefined && (await isLeader({ headers, ca }));
+  if (!isSignedByCa && !(await isLeader({ headers }))) throw refusal;
   const query = new URLSearchParams({ forward: 'false', ...(to !== undefined && { to }) });
-  let answer: Response;
+  let answer: Answer;
   try {
-    answer = await fetch(`${url}/leadership/transfer?${query.toString()}`, {
+    answer = await ask(`${url}/leadership/transfer?${query.toString()}`, {
       method: 'POST',
       headers,
-      signal: AbortSignal.timeout(TIMEOUT_MS),
+      ...(isSignedByCa && { ca }),
     });
   } catch (cause) {
     const message = `The leader ${id} did not answer. It may have transferred its leadership. Check who leads before you try again.`;
     const details = { outcome: 'unknown', retryable: true } as const;
     throw new HttpError(504, errorBody('deadline', message, details), { cause });
   }
-  const body: unknown = await answer.json();
-  if (!answer.ok) throw new HttpError(answer.status, ErrorBody.parse(body));
+  const { status, body } = answer;
+  if (status !== 200) throw new HttpError(status, ErrorBody.parse(body));
   return body as NodeStatus;
 }
 
@@ -59,16 +62,29 @@ export async function askLeaderToTransfer(
 async function isNodeAt(
   url: string,
   { id, clusterId }: z.infer<typeof Identity>,
-  headers: Readonly<Record<string, string>>,
+  options: RequestOptions,
 ): Promise<boolean> {
   try {
-    const answer = await fetch(`${url}/status`, {
-      headers,
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-    });
-    const status = Identity.parse(await answer.json());
+    const status = Identity.parse((await ask(`${url}/status`, options)).body);
     return status.id === id && status.clusterId === clusterId;
   } catch {
     return false;
   }
+}
+
+interface Answer {
+  readonly status: number;
+  readonly body: unknown;
+}
+
+/** `fetch` has no option for an authority. */
+async function ask(url: string, options: RequestOptions): Promise<Answer> {
+  const { request } = url.startsWith('https:') ? https : http;
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url, { ...options, agent: false, signal }, resolve)
+      .on('error', reject)
+      .end();
+  });
+  return { status: answer.statusCode ?? 502, body: await json(answer) };
 }

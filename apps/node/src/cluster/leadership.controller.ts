@@ -6,6 +6,7 @@ import { ElectionStarted, NodeStatus, NoQuery, TransferQuery } from '@quorate/co
 import { clusterErrors } from '../http/api-errors.js';
 import { formBody } from '../http/bodies/form-body.js';
 import { Endpoint } from '../http/endpoint.js';
+import { Certificates } from '../tls/certificates.js';
 import { askLeaderToTransfer } from './ask-leader.js';
 import { ClusterService } from './cluster.service.js';
 
@@ -15,6 +16,7 @@ export class LeadershipController {
   constructor(
     private readonly leadership: LeadershipService,
     private readonly cluster: ClusterService,
+    private readonly certificates: Certificates,
   ) {}
 
   @Post('bootstrap')
@@ -41,8 +43,9 @@ export class LeadershipController {
     @Headers() { authorization }: IncomingHttpHeaders,
   ): Promise<NodeStatus> {
     const { clusterId } = this.cluster.status;
+    const ca = this.certificates.peers?.pem.ca;
     return this.leadership.transfer(query, (refusal) =>
-      askLeaderToTransfer(refusal, { clusterId, to: query.to, authorization }),
+      askLeaderToTransfer(refusal, { clusterId, to: query.to, authorization, ca }),
     );
   }
 

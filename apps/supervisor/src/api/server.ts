@@ -14,7 +14,9 @@ import { routes } from './routes.js';
 export interface ApiInit {
   fleet: Nodes;
   info: SupervisorInfo;
-  /** The server listens only on this machine. 0 chooses a free port. */
+  /** The address to listen on. Default: only this machine. */
+  host?: string | undefined;
+  /** 0 chooses a free port. */
   port: number;
   /** Added to requests for nodes that have none; null if the nodes need no token. */
   token: string | null;
@@ -52,7 +54,7 @@ export async function serve(init: ApiInit): Promise<FastifyInstance> {
   routes(app, init.fleet, init.info);
   await dashboard(app, init.dashboardDir);
 
-  await app.listen({ port: init.port, host: loopback });
+  await app.listen({ port: init.port, host: init.host ?? loopback });
   return app;
 }
 

@@ -60,3 +60,8 @@ it('describes every option in the text of --help', () => {
   expect(names).toHaveLength(9);
   for (const name of names) expect(helpText()).toContain(`--${name ?? ''} `);
 });
+
+it('lets only the dashboard of a remote cluster listen on the network', () => {
+  expect(readOptions(['--connect=n1:8000', '--host=0.0.0.0']).host).toBe('0.0.0.0');
+  expect(() => readOptions(['--host=0.0.0.0'])).toThrow('only with --connect');
+});

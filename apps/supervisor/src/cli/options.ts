@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { clientToken } from '@quorate/http';
@@ -8,6 +9,8 @@ export interface Options extends ClusterOptions {
   fresh: boolean;
   /** The port of the dashboard. */
   port: number;
+  /** The address on which the dashboard listens, if the user has named one. */
+  host: string | undefined;
   /** An absolute path. */
   dataDir: string;
   /** Address of a node of another cluster to show, instead of starting one. null: start a local cluster. */
@@ -24,6 +27,7 @@ export function readOptions(args: readonly string[]): Options {
     nodes: integer('--nodes', values.nodes, 1, maxNodes),
     fresh: values.fresh ?? false,
     port: integer('--port', values.port, 1, 65535) ?? 8080,
+    host: hostIn(values),
     httpPort: integer('--http-port', values['http-port'], 1, 65535),
     raftPort: integer('--raft-port', values['raft-port'], 1, 65535),
     dataDir: resolve(values['data-dir'] ?? '.quorate'),
@@ -40,6 +44,7 @@ function parse(args: readonly string[]) {
       options: {
         nodes: { type: 'string' },
         fresh: { type: 'boolean' },
+        host: { type: 'string' },
         port: { type: 'string' },
         'http-port': { type: 'string' },
         'raft-port': { type: 'string' },
@@ -57,6 +62,7 @@ function parse(args: readonly string[]) {
 /** The address in `--connect`. `http://` may be left out. */
 function nodeUrl({
   connect = '',
+  host: _host,
   port: _,
   'token-file': _file,
   ...others
@@ -70,6 +76,12 @@ function nodeUrl({
   if (URL.canParse(text)) return new URL(text);
   const message = `--connect needs the HTTP address of a node, for example http://n1:8000, not '${connect}'.`;
   throw new SupervisorError('usage', message);
+}
+
+/** The dashboard of a local cluster can start processes and delete data, so it stays on this machine. */
+function hostIn({ host, connect }: ReturnType<typeof parse>): string | undefined {
+  if (host === undefined || (connect !== undefined && isIP(host) !== 0)) return host;
+  throw new SupervisorError('usage', '--host needs an IP address, and works only with --connect.');
 }
 
 function tokenIn(file: string | undefined): string | null {

@@ -6,6 +6,8 @@ import { RemoteCluster } from './remote-cluster.js';
 export interface ShowInit {
   /** The HTTP address of a node. */
   node: URL;
+  /** The address to listen on. Default: only this machine. */
+  host: string | undefined;
   /** The port of the dashboard on this machine. */
   port: number;
   /** The token for the nodes; null if they need none. */
@@ -17,7 +19,7 @@ export interface ShowInit {
 
 /** Serves a dashboard for a cluster that runs elsewhere, until a request to stop. */
 export async function showElsewhere(init: ShowInit): Promise<void> {
-  const { node, port, token, dashboardDir, say, failed } = init;
+  const { node, host, port, token, dashboardDir, say, failed } = init;
   const stop = stopRequest(() => process.exit(1));
   await checkPorts([{ port, purpose: 'the dashboard' }]);
   const cluster = new RemoteCluster(node, token);
@@ -25,9 +27,14 @@ export async function showElsewhere(init: ShowInit): Promise<void> {
   const { serve } = await import('../api/server.js');
   // The nodes do not know this page, so it reaches all of them through this process.
   const info = { ...supervisorInfo('', port, token), origins: [] };
-  const api = await serve({ fleet: cluster, info, port, token, dashboardDir, failed });
+  const api = await serve({ fleet: cluster, info, host, port, token, dashboardDir, failed });
   const ids = cluster.report().elsewhere?.map(({ id }) => id);
   say(`The dashboard of ${ids?.join(', ') ?? node.origin}: http://localhost:${port}`);
+  if (host !== undefined) {
+    say(
+      `It listens on ${host} without a password. Everyone who reaches it has its access to the cluster.`,
+    );
+  }
   await stop.asked;
   cluster.stop();
   await api.close();

@@ -1,0 +1,91 @@
+// The certificate library needs this first.
+import 'reflect-metadata';
+import { createPrivateKey, KeyObject, subtle, X509Certificate } from 'node:crypto';
+import { isIP } from 'node:net';
+import * as x509 from '@peculiar/x509';
+import { messageOf } from '../errors.js';
+
+/** A certificate and its private key, in PEM. */
+export interface Identity {
+  readonly cert: string;
+  readonly key: string;
+}
+
+const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+const dayMs = 86_400_000;
+const authorityDays = 3650;
+/** Apple's systems refuse a server's certificate of more than 825 days. */
+const nodeDays = 730;
+
+export async function createAuthority(): Promise<Identity> {
+  const keys = await subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  const cert = await x509.X509CertificateGenerator.createSelfSigned({
+    name: 'CN=Quorate authority',
+    ...validFor(authorityDays),
+    keys,
+    signingAlgorithm: algorithm,
+    extensions: [
+      new x509.BasicConstraintsExtension(true, 0, true),
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign, true),
+      await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
+    ],
+  });
+  return inPem(cert, KeyObject.from(keys.privateKey));
+}
+
+/** Issues one certificate for both ports of a node: peers check its id, and clients its host. */
+export async function issue(
+  authority: Identity,
+  id: string,
+  hosts: readonly string[],
+): Promise<Identity> {
+  const signingKey = await signingKeyOf(authority);
+  const issuer = new x509.X509Certificate(authority.cert);
+  const keys = await subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  const { serverAuth, clientAuth } = x509.ExtendedKeyUsage;
+  const cert = await x509.X509CertificateGenerator.create({
+    subject: [{ CN: [id] }],
+    issuer: issuer.subjectName,
+    ...validFor(nodeDays),
+    publicKey: keys.publicKey,
+    signingKey,
+    signingAlgorithm: algorithm,
+    extensions: [
+      new x509.BasicConstraintsExtension(false, undefined, true),
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
+      new x509.ExtendedKeyUsageExtension([serverAuth, clientAuth]),
+      new x509.SubjectAlternativeNameExtension([
+        { type: 'dns', value: id },
+        ...hosts.map((value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value }) as const),
+      ]),
+      await x509.AuthorityKeyIdentifierExtension.create(issuer.publicKey),
+    ],
+  });
+  return inPem(cert, KeyObject.from(keys.privateKey));
+}
+
+async function signingKeyOf({ cert, key }: Identity) {
+  try {
+    const privateKey = createPrivateKey(key);
+    const certificate = new X509Certificate(cert);
+    if (!certificate.checkPrivateKey(privateKey)) throw new Error('they do not belong together');
+    if (Date.parse(certificate.validTo) < Date.now()) throw new Error('the authority has expired');
+    const bytes = privateKey.export({ type: 'pkcs8', format: 'der' });
+    return await subtle.importKey('pkcs8', bytes, algorithm, false, ['sign']);
+  } catch (cause) {
+    const message = `ca.pem and ca.key cannot sign a certificate: ${messageOf(cause)}. Nothing was changed.`;
+    throw new Error(message, { cause });
+  }
+}
+
+/** Begins a day ago, for machines whose clock is behind. */
+function validFor(days: number) {
+  return { notBefore: new Date(Date.now() - dayMs), notAfter: new Date(Date.now() + days * dayMs) };
+}
+
+function inPem(cert: x509.X509Certificate, key: KeyObject): Identity {
+  return {
+    cert: `${cert.toString('pem')}\n`,
+    key: key.export({ type: 'pkcs8', format: 'pem' }).toString(),
+  };
+}

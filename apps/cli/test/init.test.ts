@@ -1,0 +1,117 @@
+import { execFileSync } from 'node:child_process';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { beforeEach, expect, it } from 'vitest';
+import { CommandError } from '../src/errors.js';
+import { newPlan } from '../src/init/plan.js';
+import { nodeSettings } from '../src/init/settings.js';
+import { quorateAt } from './quorate.js';
+
+let dir: string;
+beforeEach(() => {
+  const parent = mkdtempSync(join(tmpdir(), 'quorate-init-'));
+  dir = join(parent, "it's a $cluster");
+  return () => rmSync(parent, { recursive: true });
+});
+
+const init = (...args: string[]) => quorateAt('unused.invalid', ['init', '--dir', dir, ...args]);
+const textOf = (name: string) => readFileSync(join(dir, name), 'utf8');
+
+function certificateOf(id: string): X509Certificate {
+  const certificate = new X509Certificate(textOf(`${id}/${id}.pem`));
+  expect(certificate.verify(new X509Certificate(textOf('ca.pem')).publicKey)).toBe(true);
+  expect(certificate.checkPrivateKey(createPrivateKey(textOf(`${id}/${id}.key`)))).toBe(true);
+  expect(certificate.checkHost(id)).toBe(id);
+  return certificate;
+}
+
+it('issues each node a certificate for its id and its hosts only', async () => {
+  await init('--members', 'n1=a.example,N_2=10.0.0.2,3=[fd00::3]:9100', '--names', 'db.example');
+  expect(certificateOf('n1').subjectAltName).toBe(
+    'DNS:n1, DNS:a.example, DNS:db.example, DNS:localhost, IP Address:127.0.0.1',
+  );
+  expect(certificateOf('N_2').checkIP('10.0.0.2')).toBeDefined();
+  expect(certificateOf('3').checkIP('fd00::3')).toBeDefined();
+  expect(textOf('3/node.env')).toContain('=n1=a.example:9000,N_2=10.0.0.2:9000,3=[fd00::3]:9100\n');
+});
+
+it('keeps the secrets from other users, git and the output, and the authority from the nodes', async () => {
+  const { output } = await init('--members', 'n1=a');
+  expect(output).not.toContain(textOf('operator.token').trim());
+  for (const name of ['.', ...readdirSync(dir, { recursive: true, encoding: 'utf8' })]) {
+    expect(statSync(join(dir, name)).mode & 0o077, name).toBe(0);
+  }
+  expect(existsSync(join(dir, 'n1/ca.key'))).toBe(false);
+  const script = 'git init -q && git status --short && . ./client.sh && echo "$QUORATE_TOKEN"';
+  expect(execFileSync('sh', ['-c', script], { cwd: dir, encoding: 'utf8' })).toBe(
+    textOf('operator.token'),
+  );
+});
+
+it('never replaces an authority or the settings of a node', async () => {
+  await init('--members', 'n1=a');
+  appendFileSync(join(dir, 'n1/node.env'), 'LOG_LEVEL=debug\n');
+  const kept = () => ['ca.key', 'tokens', 'n1/node.env'].map(textOf);
+  const [before, { serialNumber }] = [kept(), certificateOf('n1')];
+  expect((await init('--members', 'n1=a')).code).toBe(1);
+  expect((await init('--add', 'n1=b')).code).toBe(2);
+  expect((await init('--add', 'n2=b')).code).toBe(0);
+  expect((await init('--renew')).code).toBe(0);
+  expect(kept()).toEqual(before);
+  expect(certificateOf('n1').serialNumber).not.toBe(serialNumber);
+  expect(textOf('n2/node.env')).toContain('RAFT_INITIAL_MEMBERS=n1=a:9000\n');
+});
+
+it('renews nothing with a key that does not belong to the authority', async () => {
+  await init('--members', 'n1=a');
+  cpSync(join(dir, 'n1/n1.key'), join(dir, 'ca.key'));
+  expect((await init('--renew')).errors).toContain('do not belong together');
+  certificateOf('n1');
+});
+
+it.each([
+  ['', 'names no node'],
+  ['host1,host2', 'is not like n1=host1'],
+  ['..=a', 'name of its folder'],
+  ['n1=0.0.0.0', 'at which others reach'],
+  ['n1=a:70000', 'a port is'],
+  ['n1=a:8000', 'not for HTTP'],
+  ['n1=a,N1=b', 'Two nodes'],
+  ['n1=n2,n2=b', 'act as that node'],
+])('refuses the members "%s", and writes nothing', async (list, cause) => {
+  const { code, errors } = await init('--members', list);
+  expect(errors).toContain(cause);
+  expect([code, existsSync(dir)]).toEqual([2, false]);
+});
+
+it('reads different spellings of a list alike', () => {
+  expect(newPlan('"n1 = A.example., n2=https://b:9000/;\r\n"', '')).toEqual(
+    newPlan('n1=a.example,n2=b', ''),
+  );
+});
+
+it('refuses a list, or writes settings that need no quotes', () => {
+  const unit = fc.constantFrom('a', '1', ',n2=', ...'=:.[]/#$%@\n'.split(''));
+  fc.assert(
+    fc.property(fc.string({ unit, maxLength: 5 }), (rest) => {
+      try {
+        const plan = newPlan(`n1=${rest}`, '');
+        expect(nodeSettings(plan.nodes[0]!, plan)).toMatch(/^#.*\n((\w+=[\w=,.:/[\]-]*)?\n)+$/);
+      } catch (error) {
+        if (!(error instanceof CommandError)) throw error;
+      }
+    }),
+  );
+});

@@ -1,0 +1,42 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { splitConfigOption, variablesIn } from './config-file.js';
+
+function fileWith(content: string | Buffer): string {
+  const dir = mkdtempSync(join(tmpdir(), 'quorate-config-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  writeFileSync(join(dir, 'node.env'), content);
+  return join(dir, 'node.env');
+}
+
+const clean = '# n1\nA=n1=a:1\n\nB_FILE=my tokens\nC_DIR=~/data\nD=';
+
+it.each([
+  ['plain lines', clean],
+  ['a byte order mark and CRLF', `\uFEFF${clean.replaceAll('\n', '\r\n')}`],
+  ['UTF-16', Buffer.from(`\uFEFF${clean}`, 'utf16le')],
+  ['shell syntax', ` export A = n1=a:1 # list\nB_FILE="my tokens"\nC_DIR='~/data' \nD=""`],
+])('reads a file with %s, and finds paths beside it', (_, content) => {
+  const file = fileWith(content);
+  const B_FILE = join(file, '..', 'my tokens');
+  expect(variablesIn(file)).toEqual({ A: 'n1=a:1', B_FILE, C_DIR: '~/data', D: '' });
+});
+
+it.each([
+  ['A=1\nQUORATE_TOKENS_FILE: tokens', /line 2: must be NAME=value$/],
+  ['NODE_OPTIONS=--trace-gc', /NODE_OPTIONS only from the environment/],
+  ['', /has no settings/],
+])('refuses the file %j, and names the cause', (content, cause) => {
+  expect(() => variablesIn(fileWith(content))).toThrow(cause);
+});
+
+it.each([
+  ['--config a restore b', 'a', 'restore b'],
+  ['restore --config=a -- b', 'a', 'restore -- b'],
+  ['restore -- --config=a', null, 'restore -- --config=a'],
+  ['--config', null, '--config'],
+])('the arguments "%s" name the file %s', (line, file, rest) => {
+  expect(splitConfigOption(line.split(' '))).toEqual({ file, args: rest.split(' ') });
+});

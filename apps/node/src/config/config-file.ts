@@ -1,0 +1,53 @@
+import { dirname, resolve } from 'node:path';
+import { parseArgs, parseEnv } from 'node:util';
+import { readTextFile } from '@quorate/http';
+import { ConfigError } from './config.js';
+
+/** Takes `--config FILE` out of the arguments. */
+export function splitConfigOption(args: readonly string[]) {
+  const { tokens } = parseArgs({
+    args: [...args],
+    options: { config: { type: 'string' } },
+    strict: false,
+    tokens: true,
+  });
+  const option = tokens
+    .filter((token) => token.kind === 'option')
+    .find(({ name }) => name === 'config');
+  if (option?.value === undefined) return { file: null, args };
+  return { file: option.value, args: args.toSpliced(option.index, option.inlineValue ? 1 : 2) };
+}
+
+/**
+ * Reads lines of `NAME=value`. Paths are relative to the file, so its folder can be copied anywhere.
+ * @throws ConfigError for any other line, which may be meant to protect the node. It does not quote the line
+ */
+export function variablesIn(file: string): Record<string, string> {
+  const variables: Record<string, string> = {};
+  for (const [index, line] of linesOf(file).entries()) {
+    if (line === '' || line.startsWith('#')) continue;
+    const place = `--config ${file}, line ${index + 1}`;
+    const [, name, text = ''] = /^(?:export\s+)?(\w+)\s*=\s*(.*)$/.exec(line) ?? [];
+    if (name === undefined) throw new ConfigError([`${place}: must be NAME=value`]);
+    if (/^(NODE|UV)_/.test(name)) {
+      throw new ConfigError([`${place}: Node.js reads ${name} only from the environment`]);
+    }
+    const { value = '' } = parseEnv(`value=${text}\n`) as { value?: string };
+    const isPath = /_(FILE|DIR)$/.test(name) && /^[^~]/.test(value);
+    variables[name] = isPath ? resolve(dirname(file), value) : value;
+  }
+  if (Object.keys(variables).length === 0) {
+    throw new ConfigError([`--config ${file} has no settings`]);
+  }
+  return variables;
+}
+
+function linesOf(file: string): string[] {
+  try {
+    return readTextFile(file)
+      .split(/\r\n|\r|\n/)
+      .map((line) => line.trim());
+  } catch (error) {
+    throw new ConfigError([`--config ${file} cannot be read: ${(error as Error).message}`]);
+  }
+}

@@ -59,6 +59,7 @@ export {
   RaftError,
   type RaftErrorCode,
   type RaftErrorDetails,
+  RefusedCommandError,
   StorageError,
   type StorageErrorCode,
 } from './errors.js';
@@ -157,3 +158,17 @@ export type {
   Transport,
   TransportHandler,
 } from './transport/transport.js';
+export type { Leading } from './node/while-leading.js';
+export { inMemory, type Placement } from './placement/in-memory.js';
+export {
+  type ActionArguments,
+  type ActionMethods,
+  type ActionResult,
+  type Actions,
+  replicate,
+  Replicated,
+  type ReplicatedClass,
+  type ReplicatedState,
+  type ReplicateOptions,
+  type StateChange,
+} from './typed/replicated.js';

@@ -84,6 +84,14 @@ export class RaftError extends Error {
 }
 
 /**
+ * Throw this from `apply` to refuse one command, before you change anything. The reason may depend only on the state and
+ * the command. The node continues, and the caller gets `command-failed` with the outcome `not-applied`.
+ */
+export class RefusedCommandError extends Error {
+  override name = 'RefusedCommandError';
+}
+
+/**
  * Throw this from `apply` when this node cannot apply a command, but other members may be able to: for example a
  * command of a newer version. It stops the node, regardless of `failedCommands`.
  */

@@ -100,3 +100,6 @@ export { notSent } from './transport/loss.js';
 export type { HelloRefusal } from './transport/handshake.js';
 export type { PeerDirectory } from './transport/peer-directory.js';
 export { agreedProtocol, PROTOCOLS } from './transport/protocol.js';
+export { callsCommand, encodeCall } from './typed/commands.js';
+export { machineOf } from './typed/replicated.js';
+export type { TypedMachine } from './typed/typed-machine.js';

@@ -25,3 +25,7 @@ export function sha256(bytes: Uint8Array): Buffer {
   // A digest as a Buffer gets memory of its own, which takes longer than hashing a short command.
   return Buffer.from(crypto.hash('sha256', bytes, 'binary'), 'binary');
 }
+
+export function warn(message: string): void {
+  process.emitWarning(message, 'QuorateWarning');
+}

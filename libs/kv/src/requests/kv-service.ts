@@ -213,12 +213,14 @@ export class KvService {
    * old. A narrower bound can only be guaranteed by the leader.
    */
   read<T>(query: () => T, options: ReadOptions): Promise<T> {
-    const { consistency, maxStaleMs = DEFAULT_STALE_MS } = options;
+    const { forward, consistency, maxStaleMs = DEFAULT_STALE_MS, minIndex = 0 } = options;
     const isNarrow = consistency === 'bounded' && maxStaleMs < 2 * this.timing.heartbeatMs;
-    return this.raft.node.read(
-      query,
-      isNarrow ? { ...options, consistency: 'linearizable' } : options,
-    );
+    return this.raft.node.read(query, {
+      forward,
+      maxStaleMs,
+      minIndex,
+      consistency: isNarrow ? 'linearizable' : consistency,
+    });
   }
 
   /** @throws HttpError 412 if the condition is false */

@@ -28,12 +28,12 @@ export interface Clock extends SteadyClock {
 /** What to do with a command that the state machine cannot apply. All members need the same values. */
 export interface FailureOptions {
   /**
-   * What the node does when `apply` throws:
+   * What the node does when `apply` throws something other than a `RefusedCommandError`:
    *
    * - `stop`: it stops, because its state can no longer be trusted. After a restart it stops at the same command.
    * - `reject`: it continues, with the error as the command's result. The caller's `propose` rejects with
    *   `command-failed`. Changes that `apply` made before it threw are kept, so it must throw at the same point on all
-   *   members.
+   *   members. Deprecated, because an error of one machine makes the states differ: throw `RefusedCommandError`.
    *
    * Errors that only one machine may have always stop its node: system errors, a lack of memory or stack, and a
    * `CannotApplyError`. Default `stop`.

@@ -28,6 +28,7 @@ import { type Features, FeatureSwitch } from './features/features.js';
 import { mustSupport, whyTooOld } from './features/support.js';
 import { Formation } from './founding/formation.js';
 import { LogView } from './log-view.js';
+import { readOptions, warnOfUnknown } from './mistakes.js';
 import { messageOf } from '../any-error.js';
 import type {
   BootstrapOptions,
@@ -68,6 +69,7 @@ import type { RaftMetrics } from './watching/metrics.js';
 import { RepeatFilter } from './watching/repeat-filter.js';
 import { type Marks, type Tap, Tapping } from './watching/tap.js';
 import type { PeerTraffic } from './watching/traffic.js';
+import { type Leading, whileLeading } from './while-leading.js';
 
 const standardCore = (options: CoreOptions) => new RaftCore(options);
 
@@ -107,6 +109,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   private readonly ring: EventRing;
   private readonly tapping: Tapping;
   private readonly statuses: LatestWatch<RaftStatus>;
+  private readonly closing = new AbortController();
   private failure: RaftError | null = null;
   private shuttingDown: Promise<void> | null = null;
   private settleClosed!: () => void;
@@ -368,6 +371,29 @@ export class RaftNode<Result> implements AsyncDisposable {
   }
 
   /**
+   * Resolves with true for at most one of all calls with this key, at any node. The cluster stores a key for about 24
+   * hours, and at most 100,000 keys. `stateMachine.features` must list `once`, as it does for typed state.
+   * @throws RaftError. With the outcome `unknown`, this call may have taken the key, so that no call gets true.
+   */
+  once(key: string, options: CallOptions = {}): Promise<boolean> {
+    return this.sessions.claim(key, options, this.features);
+  }
+
+  /**
+   * Starts `work` each time this node becomes the leader, after its previous work has ended. Work at a former leader may
+   * still run then, so let other systems check the token. Resolves when the node closes or `signal` aborts, and the work
+   * has ended. Rejects, and starts no more work, if `work` fails before its own signal aborts.
+   */
+  async whileLeading(
+    work: (leading: Leading) => unknown,
+    { signal }: { readonly signal?: AbortSignal } = {},
+  ): Promise<void> {
+    const ended = new AbortController();
+    const signals = [this.closing.signal, ended.signal, signal ?? ended.signal];
+    await whileLeading(this, work, AbortSignal.any(signals)).finally(() => ended.abort());
+  }
+
+  /**
    * Runs `query` on the state machine as soon as the state is as recent as required. `query` is synchronous, and must
    * not change the state. If it throws, the read rejects with its error.
    * @throws RaftError `stale` if the state was older than `maxStaleMs` all the time; `deadline` if no answer came in
@@ -378,6 +404,7 @@ export class RaftNode<Result> implements AsyncDisposable {
     // One promise for each read, because there are many. It rejects with whatever is thrown here.
     return new Promise((resolve, reject) => {
       const terms = caller.begin(options);
+      warnOfUnknown('read', options, readOptions);
       const needs = checkedNeeds(options);
       const { consistency, minIndex } = needs;
       const isOwn = consistency === 'local' || consistency === 'bounded';
@@ -596,6 +623,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   private async shutDown(): Promise<void> {
     const { core, driver, clock, settings } = this;
     this.ring.push({ type: 'stopping' });
+    this.closing.abort();
     this.autopilot?.stop();
     this.formation.stop();
     this.recorder.stop();

@@ -17,13 +17,14 @@ import {
   defaultAutopilot,
 } from './autopilot/options.js';
 import { quietMs } from './founding/rule.js';
+import { nodeOptions, warnOfUnknown } from './mistakes.js';
 import type { ReadNeeds } from './calls/call.js';
 import type { Consistency, FailureOptions, RaftNodeOptions, ReadOptions } from './options.js';
 import { isKey } from './sessions/session-entry.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from './sessions/session-rules.js';
 import type { SnapshotMachine } from './snapshots/snapshot-io.js';
 
-const idPattern = /^[A-Za-z0-9._-]{1,63}$/;
+export const idPattern = /^[A-Za-z0-9._-]{1,63}$/;
 const addressPattern = /^(?:\[[0-9A-Fa-f:.]+\]|[^\s:[\]]+):(\d{1,5})$/;
 const maxAttributesBytes = 4096;
 const maxFeatureBytes = 100;
@@ -55,6 +56,10 @@ export interface Reconfiguration {
 
 /** Checks the options and fills in the defaults. @throws RaftError `invalid-argument`, which names the option */
 export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
+  warnOfUnknown('A node', options, nodeOptions);
+  warnOfUnknown('timing', options.timing, defaultTiming);
+  warnOfUnknown('elections', options.elections, defaultElections);
+  warnOfUnknown('limits', options.limits, defaultLimits);
   checkId('id', options.id);
   const timing = timingOf(options.timing);
   const elections = { ...defaultElections, ...options.elections };
@@ -266,8 +271,11 @@ export function checkCounter(name: string, value: number): void {
  * @throws RaftError `invalid-argument`
  */
 export function must(holds: boolean, name: string, rule: string): void {
-  if (holds) return;
-  throw new RaftError('invalid-argument', `${name} must be ${rule}.`, {
+  if (!holds) throw invalid(name, rule);
+}
+
+export function invalid(name: string, rule: string): RaftError {
+  return new RaftError('invalid-argument', `${name} must be ${rule}.`, {
     outcome: 'not-applied',
     retryable: false,
   });

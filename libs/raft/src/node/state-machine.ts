@@ -30,9 +30,9 @@ export interface LogPlace {
  */
 export interface StateMachine<Result> {
   /**
-   * Applies one command and returns the result for its caller. If the command is invalid, return a result that says so:
-   * an error that is thrown here stops the node, because its state can no longer be trusted. The option
-   * `failedCommands` of `RaftNode.open` can change that.
+   * Applies one command and returns the result for its caller. It cannot be async. If the command is invalid, throw a
+   * `RefusedCommandError` before you change anything. Any other error stops the node, because its state can no longer be
+   * trusted.
    */
   apply(command: Command): Result;
 

@@ -15,11 +15,12 @@ import {
 import type { NewCommand } from '../../core/entry.js';
 import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
+import { proposeOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock, ProposeOptions } from '../options.js';
 import { encodeSessionEntry, type SessionEntry } from '../sessions/session-entry.js';
 import { checkCommand, checkCounter, checkKey, checkTimeout, must } from '../settings.js';
 
-const defaultTimeoutMs = 5000;
+export const defaultTimeoutMs = 5000;
 
 /** Offers the calls of a node as promises. Each one ends with its answer, its deadline or its abort signal. */
 export class Caller<Result> {
@@ -50,6 +51,7 @@ export class Caller<Result> {
   /** Not `async`, because that creates two more promises for each of the many proposals. */
   propose(command: Uint8Array, options: ProposeOptions): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
+      warnOfUnknown('propose', options, proposeOptions);
       const entry = entryOf(command, options);
       const proposal = { repeatable: entry.type === 'session', placed: options.placed };
       this.append(entry, this.begin(options), proposal, { resolve, reject });

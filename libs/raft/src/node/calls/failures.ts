@@ -10,7 +10,7 @@ import {
   type RaftErrorCode,
 } from '../../errors.js';
 import type { SessionRefusal } from '../sessions/applied.js';
-import { type CommandFailure, droppedResult } from '../sessions/command-failure.js';
+import { type CommandFailure, droppedResult, refusalPrefix } from '../sessions/command-failure.js';
 import type { Core, DriverOwner } from '../driver.js';
 import { messageOf } from '../../any-error.js';
 
@@ -96,7 +96,11 @@ export class Failures {
 
   /** The command is committed, and failed on every member. */
   commandFailed({ index, term }: FailedEntry, { name, message }: CommandFailure): RaftError {
-    const cause = Object.assign(new Error(message), { name });
+    const cause = Object.assign(new Error(message), { name: name.replace(refusalPrefix, '') });
+    if (name.startsWith(refusalPrefix)) {
+      const refused = `the command was refused, and nothing was changed: ${message}`;
+      return this.error('command-failed', 'not-applied', false, refused, cause, { index, term });
+    }
     const explained =
       name === droppedResult.name
         ? `${message} (entry ${index} of term ${term}). Do not send it again.`

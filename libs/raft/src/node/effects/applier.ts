@@ -6,6 +6,8 @@ import type { Driver } from '../driver.js';
 const sliceMs = 5;
 /** Entries to apply between two checks of the time. */
 const entriesBetweenChecks = 32;
+/** A larger entry may hold many operations, so the time is checked after it. */
+const smallEntryBytes = 1024;
 
 /** Passes committed entries to the state machine, in order and in short slices. */
 export class Applier {
@@ -64,7 +66,7 @@ export class Applier {
       driver.apply(entry);
       if (this.stopped) return;
       this.applied = entry.index;
-      if (++sinceCheck < entriesBetweenChecks) continue;
+      if (++sinceCheck < entriesBetweenChecks && entry.data.length <= smallEntryBytes) continue;
       sinceCheck = 0;
       if (clock.now() < end) continue;
       this.pause();

@@ -1,6 +1,7 @@
 import { decodeConfiguration } from '../../core/configuration.js';
 import type { Entry } from '../../core/entry.js';
 import { mustSupport } from '../features/support.js';
+import type { Proposed } from '../calls/call.js';
 import type { FailureOptions } from '../options.js';
 import type { Command, Restoration, StateMachine } from '../state-machine.js';
 import type { SnapshotMachine } from '../snapshots/snapshot-io.js';
@@ -9,6 +10,7 @@ import { Deadlines } from '../time/deadlines.js';
 import type { Applied } from './applied.js';
 import { jsonResults, type ResultCodec } from './kept-result.js';
 import { applyWith, CommandFailure, droppedResult } from './command-failure.js';
+import { detached } from './detached-answer.js';
 import type { SessionEvent } from './session-event.js';
 import { encodeImage, ImageReader } from './session-image.js';
 import { type SessionRules } from './session-rules.js';
@@ -42,6 +44,10 @@ export class Replica<Result> {
     this.deadlines = typeof deadlines?.advance === 'function' ? deadlines : new Deadlines();
     const ports: SessionTablePorts<Result | CommandFailure> = {
       apply: this.perform,
+      detach: (answer) =>
+        answer.result instanceof CommandFailure
+          ? answer
+          : detached(answer as Proposed<Result>, this.results),
       tell: (event) => options.tell(event),
       sessionEnded: (session, at) => stateMachine.sessionEnded?.(session, at),
       timePassed: (at) =>

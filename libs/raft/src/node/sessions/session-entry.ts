@@ -21,10 +21,20 @@ export type SessionEntry =
   | { readonly type: 'close'; readonly session: number }
   /** The time that has passed on the leader's clock since the previous entry of this kind. */
   | { readonly type: 'time'; readonly elapsedMs: number }
+  /** A call of `RaftNode.once`. */
+  | { readonly type: 'claim'; readonly key: string; readonly claimant: number }
   /** A command with an idempotency key instead of a session. It is applied once for each key. */
   | { readonly type: 'keyed'; readonly key: string; readonly data: Uint8Array };
 
-const tags = { register: 1, command: 2, 'keep-alive': 3, close: 4, time: 5, keyed: 6 } as const;
+const tags = {
+  register: 1,
+  command: 2,
+  'keep-alive': 3,
+  close: 4,
+  time: 5,
+  keyed: 6,
+  claim: 7,
+} as const;
 
 /** Format: kind u8, then the fields. Numbers are u48, a key has a length u8 and UTF-8, a command fills the rest. */
 export function encodeSessionEntry(entry: SessionEntry): Buffer {
@@ -41,6 +51,8 @@ export function encodeSessionEntry(entry: SessionEntry): Buffer {
       return pack(tag, [entry.session]);
     case 'time':
       return pack(tag, [entry.elapsedMs]);
+    case 'claim':
+      return pack(tag, [entry.claimant], packKey(entry.key));
     case 'keyed':
       return pack(tag, [], packKey(entry.key), entry.data);
   }
@@ -76,6 +88,11 @@ function read(reader: Reader): SessionEntry | null {
       return { type: 'close', session: reader.u48() };
     case tags.time:
       return { type: 'time', elapsedMs: reader.u48() };
+    case tags.claim: {
+      const claimant = reader.u48();
+      const key = reader.bytes(reader.u8()).toString();
+      return isKey(key) ? { type: 'claim', key, claimant } : null;
+    }
     case tags.keyed: {
       const key = reader.bytes(reader.u8()).toString();
       return key === '' ? null : { type: 'keyed', key, data: reader.rest() };

@@ -3,6 +3,7 @@ import { Reader } from '../../codec/reader.js';
 import { StorageError } from '../../errors.js';
 import type { Proposed } from '../calls/call.js';
 import type { Deadline } from '../time/deadline-heap.js';
+import type { Claim } from './claims.js';
 import { CommandFailure } from './command-failure.js';
 import type { KeyedResult } from './keyed-results.js';
 import type { KeptResult, ResultCodec } from './kept-result.js';
@@ -14,16 +15,17 @@ export interface SessionImage<Result> {
   readonly clusterTime: number;
   readonly sessions: readonly SessionState<Result>[];
   readonly keys: readonly KeyedResult<Result>[];
+  readonly claims?: readonly Claim[];
   /** Those of the state machine. */
   readonly deadlines?: readonly Deadline[];
 }
 
 /** Each version adds to the previous one. The oldest that can hold an image is written, so that older members can read it. */
-const versions = { plain: 1, withFailures: 2, withDeadlines: 3 } as const;
+const versions = { plain: 1, withFailures: 2, withDeadlines: 3, withClaims: 4 } as const;
 const chunkBytes = 64 * 1024;
 const moreFollow = Buffer.of(1);
 const noneFollow = Buffer.of(0);
-const kinds = { head: 1, session: 2, result: 3, keyed: 4, deadline: 5 } as const;
+const kinds = { head: 1, session: 2, result: 3, keyed: 4, deadline: 5, claim: 6 } as const;
 
 /**
  * Encodes the image as chunks. Each one starts with a u8 that says whether more follow, then has items of a
@@ -49,12 +51,12 @@ export function* encodeImage<Result>(
   yield Buffer.concat([noneFollow, ...items]);
 }
 
-/** The header, then each session followed by its results, then the keys, then the deadlines. */
+/** The header, then each session followed by its results, then the keys, the claims, then the deadlines. */
 function* itemsOf<Result>(
   image: SessionImage<Result | CommandFailure>,
   codec: ResultCodec<Result>,
 ): Generator<Buffer> {
-  const { clusterTime, sessions, keys, deadlines = [] } = image;
+  const { clusterTime, sessions, keys, claims = [], deadlines = [] } = image;
   const version = versionOf(image);
   const results = codecOf(version, codec);
   yield pack(kinds.head, [version, clusterTime]);
@@ -76,13 +78,17 @@ function* itemsOf<Result>(
     const numbers = [since, fingerprint, index, term];
     yield pack(kinds.keyed, numbers, packKey(key), results.encode(result));
   }
+  for (const { key, claimant, since } of claims) {
+    yield pack(kinds.claim, [claimant, since], packKey(key));
+  }
   for (const { name, afterMs, at } of deadlines) {
     // UTF-16 keeps every string as it is, also one with half of a surrogate pair.
     yield pack(kinds.deadline, [afterMs, at === Infinity ? 0 : at], Buffer.from(name, 'utf16le'));
   }
 }
 
-function versionOf({ sessions, keys, deadlines = [] }: SessionImage<unknown>): number {
+function versionOf({ sessions, keys, claims = [], deadlines = [] }: SessionImage<unknown>): number {
+  if (claims.length > 0) return versions.withClaims;
   if (deadlines.length > 0) return versions.withDeadlines;
   const isFailure = ({ answer }: KeptResult<unknown>) => answer.result instanceof CommandFailure;
   const hasFailure = keys.some(isFailure) || sessions.some(({ kept }) => kept.some(isFailure));
@@ -124,6 +130,7 @@ export class ImageReader<Result> {
   private clusterTime: number | null = null;
   private readonly sessions: SessionState<Result | CommandFailure>[] = [];
   private readonly keys: KeyedResult<Result | CommandFailure>[] = [];
+  private readonly claims: Claim[] = [];
   private readonly deadlines: Deadline[] = [];
   private more = true;
 
@@ -150,11 +157,11 @@ export class ImageReader<Result> {
 
   /** @throws StorageError `corrupt` when chunks are missing */
   finish(): Required<SessionImage<Result | CommandFailure>> {
-    const { clusterTime, sessions, keys, deadlines } = this;
+    const { clusterTime, sessions, keys, claims, deadlines } = this;
     if (this.more || clusterTime === null) {
       throw new StorageError('corrupt', 'sessions in a snapshot: cut short');
     }
-    return { clusterTime, sessions, keys, deadlines };
+    return { clusterTime, sessions, keys, claims, deadlines };
   }
 
   private take(item: Reader): void {
@@ -184,6 +191,11 @@ export class ImageReader<Result> {
         this.keys.push({ key, since, ...this.kept(item, fingerprint, place) });
         return;
       }
+      case kinds.claim: {
+        const [claimant, since] = [item.u48(), item.u48()];
+        this.claims.push({ key: item.bytes(item.u8()).toString(), claimant, since });
+        return;
+      }
       case kinds.deadline: {
         const [afterMs, at] = [item.u48(), item.u48()];
         const name = item.rest().toString('utf16le');
@@ -197,8 +209,8 @@ export class ImageReader<Result> {
 
   private head(item: Reader): number {
     const written = item.u48();
-    if (written < versions.plain || written > versions.withDeadlines) {
-      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withDeadlines}`;
+    if (written < versions.plain || written > versions.withClaims) {
+      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withClaims}`;
       throw new MalformedMessageError(reason);
     }
     this.codec = codecOf(written, this.results);

@@ -2,6 +2,7 @@ import type { Entry } from '../../core/entry.js';
 import type { Command, LogPlace } from '../state-machine.js';
 import type { Proposed } from '../calls/call.js';
 import type { Applied } from './applied.js';
+import { Claims } from './claims.js';
 import { withResult } from './kept-result.js';
 import { KeyedResults } from './keyed-results.js';
 import { type LargeResult, LargeResults } from './large-results.js';
@@ -20,6 +21,8 @@ import type { SessionImage } from './session-image.js';
 
 export interface SessionTablePorts<Result> {
   apply(command: Command): Result;
+  /** Returns an answer that can be kept, because later commands do not change it. */
+  detach(answer: Proposed<Result>): Proposed<Result>;
   tell(event: SessionEvent): void;
   sessionEnded(session: number, at: LogPlace): void;
   timePassed(at: LogPlace): void;
@@ -43,6 +46,7 @@ export class SessionTable<Result> {
   private clusterTime = 0;
   private sessions = new Map<number, SessionState<Result>>();
   private keys = new KeyedResults<Result>();
+  private claims = new Claims();
   private large = new LargeResults();
   /** The shortest TTL of all sessions. null if it has to be found again. */
   private sessionTtlMs: number | null = null;
@@ -67,6 +71,8 @@ export class SessionTable<Result> {
         return this.close(place, entry);
       case 'time':
         return this.advance(place, entry);
+      case 'claim':
+        return this.claim(place, entry);
       case 'keyed':
         return this.keyed(place, entry);
     }
@@ -84,7 +90,7 @@ export class SessionTable<Result> {
   /** The shortest TTL of all sessions and keys. null if there are none, so cluster time need not advance. */
   shortestTtlMs(): number | null {
     this.sessionTtlMs ??= Math.min(...Array.from(this.sessions.values(), ({ ttlMs }) => ttlMs));
-    const keyTtlMs = this.keys.size === 0 ? Infinity : this.rules.keyTtlMs;
+    const keyTtlMs = this.keys.size + this.claims.size === 0 ? Infinity : this.rules.keyTtlMs;
     const shortest = Math.min(this.sessionTtlMs, keyTtlMs);
     return shortest === Infinity ? null : shortest;
   }
@@ -92,13 +98,19 @@ export class SessionTable<Result> {
   /** The present content, for a snapshot. */
   image(): SessionImage<Result> {
     const { clusterTime, sessions, keys } = this;
-    return { clusterTime, sessions: Array.from(sessions.values(), copyOf), keys: keys.all() };
+    return {
+      clusterTime,
+      sessions: Array.from(sessions.values(), copyOf),
+      keys: keys.all(),
+      claims: this.claims.all(),
+    };
   }
 
-  replaceBy({ clusterTime, sessions, keys }: SessionImage<Result>): void {
+  replaceBy({ clusterTime, sessions, keys, claims }: SessionImage<Result>): void {
     this.clusterTime = clusterTime;
     this.sessions = new Map(sessions.map((session) => [session.id, copyOf(session)]));
     this.keys = new KeyedResults(keys);
+    this.claims = new Claims(claims);
     this.sessionTtlMs = null;
     this.large = new LargeResults();
     const results = [
@@ -142,6 +154,12 @@ export class SessionTable<Result> {
     return answer;
   }
 
+  private claim(place: Place, { key, claimant }: EntryOf<'claim'>): Applied<Result> {
+    const isFirst = this.claims.add({ key, claimant, since: this.clusterTime });
+    this.claims.forget(this.clusterTime, this.rules);
+    return isFirst ? done(place) : 'key-reused';
+  }
+
   private keepAlive(place: Place, entry: EntryOf<'keep-alive'>): Applied<Result> {
     const session = this.sessions.get(entry.session);
     if (session === undefined) return 'session-expired';
@@ -171,6 +189,7 @@ export class SessionTable<Result> {
       else if (now - idleSince >= ttlMs && this.end(place, id)) expired++;
     }
     this.keys.forget(now, this.rules, this.large);
+    this.claims.forget(now, this.rules);
     if (expired > 0) {
       this.ports.tell({ type: 'sessions-expired', expired, open: this.sessions.size });
     }
@@ -213,7 +232,7 @@ export class SessionTable<Result> {
       session === undefined
         ? { index, term, data, clusterTimeMs }
         : { index, term, data, clusterTimeMs, session };
-    return { index, term, result: this.ports.apply(command) };
+    return this.ports.detach({ index, term, result: this.ports.apply(command) });
   }
 }
 

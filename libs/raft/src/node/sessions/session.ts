@@ -1,6 +1,7 @@
 import { RaftError } from '../../errors.js';
 import type { Proposed } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
+import { callOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock } from '../options.js';
 import { checkCommand } from '../settings.js';
 import { defaultTtlMs, sessionRules } from './session-rules.js';
@@ -71,6 +72,7 @@ export class Session<Result> implements AsyncDisposable {
    */
   async propose(command: Uint8Array, options: CallOptions = {}): Promise<Proposed<Result>> {
     checkCommand(command);
+    warnOfUnknown('session.propose', options, callOptions);
     const terms = this.caller.begin(options);
     const acknowledgedBelow = this.oldestUnanswered();
     if (this.next - acknowledgedBelow >= sessionRules.maxKeptResults) {

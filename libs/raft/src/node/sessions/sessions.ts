@@ -1,12 +1,19 @@
+import { RaftError } from '../../errors.js';
+import { randomUUID } from '../../platform.js';
 import type { Caller } from '../calls/caller.js';
-import type { Clock } from '../options.js';
-import { checkCounter, checkTtl } from '../settings.js';
+import type { Features } from '../features/features.js';
+import { callOptions, warnOfUnknown } from '../mistakes.js';
+import type { CallOptions, Clock } from '../options.js';
+import { checkCounter, checkKey, checkTtl } from '../settings.js';
+import { onceFeature } from './claims.js';
+import { fingerprintOf } from './kept-result.js';
 import { Session, type SessionOptions, type SessionPlace } from './session.js';
 import { defaultTtlMs } from './session-rules.js';
 
 /** The sessions that clients use through this node. */
 export class Sessions<Result> {
   private readonly used = new Set<Session<Result>>();
+  private isClosed = false;
 
   constructor(
     private readonly caller: Caller<Result>,
@@ -16,6 +23,7 @@ export class Sessions<Result> {
   /** If the registration has to be sent twice, it may open a second session. That one is unused and expires. */
   async open({ ttlMs = defaultTtlMs, ...options }: SessionOptions): Promise<Session<Result>> {
     checkTtl(ttlMs);
+    warnOfUnknown('openSession', options, { ttlMs, ...callOptions });
     const terms = this.caller.begin(options);
     const { index } = await this.caller.appendOnce({ type: 'register', ttlMs }, terms);
     return this.resume({ id: index, nextSequence: 1, ttlMs });
@@ -29,11 +37,29 @@ export class Sessions<Result> {
     const ended = (session: Session<Result>) => void this.used.delete(session);
     const session = new Session(this.caller, this.clock, place, ended);
     this.used.add(session);
+    if (this.isClosed) session.stop();
     return session;
+  }
+
+  /** See `RaftNode.once`. */
+  async claim(key: string, options: CallOptions, features: Features): Promise<boolean> {
+    checkKey(key);
+    warnOfUnknown('once', options, callOptions);
+    const terms = this.caller.begin(options);
+    await features.require(onceFeature, options);
+    const claimant = fingerprintOf(Buffer.from(randomUUID()));
+    try {
+      await this.caller.appendOnce({ type: 'claim', key, claimant }, terms);
+      return true;
+    } catch (error) {
+      if (error instanceof RaftError && error.code === 'key-reused') return false;
+      throw error;
+    }
   }
 
   /** Stops all keep-alives, because this node is closing. */
   close(): void {
+    this.isClosed = true;
     for (const session of this.used) session.stop();
   }
 }

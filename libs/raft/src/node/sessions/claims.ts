@@ -1,0 +1,42 @@
+import type { SessionRules } from './session-rules.js';
+
+/** Older programs would skip a claim, so claims wait for this feature. */
+export const onceFeature = 'once';
+
+export interface Claim {
+  readonly key: string;
+  /** A random number of the call that came first. That call also wins when it is sent again. */
+  readonly claimant: number;
+  /** Cluster time in milliseconds. */
+  readonly since: number;
+}
+
+/** The keys of `RaftNode.once`, oldest first. They are apart from idempotency keys, which could push them out. */
+export class Claims {
+  private readonly byKey: Map<string, Claim>;
+
+  constructor(claims: readonly Claim[] = []) {
+    this.byKey = new Map(claims.map((claim) => [claim.key, claim]));
+  }
+
+  get size(): number {
+    return this.byKey.size;
+  }
+
+  /** Returns whether the key belongs to this claimant. */
+  add(claim: Claim): boolean {
+    if (!this.byKey.has(claim.key)) this.byKey.set(claim.key, claim);
+    return this.byKey.get(claim.key)?.claimant === claim.claimant;
+  }
+
+  forget(clusterTime: number, { maxKeys, keyTtlMs }: SessionRules): void {
+    for (const { key, since } of this.byKey.values()) {
+      if (this.size <= maxKeys && clusterTime - since < keyTtlMs) return;
+      this.byKey.delete(key);
+    }
+  }
+
+  all(): readonly Claim[] {
+    return [...this.byKey.values()];
+  }
+}

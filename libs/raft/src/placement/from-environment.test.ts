@@ -1,0 +1,44 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { replicate, Replicated } from '../typed/replicated.js';
+import { fromEnvironment } from './from-environment.js';
+
+const member = { RAFT_NODE_ID: 'a', RAFT_INITIAL_MEMBERS: 'a=localhost:9000' };
+
+test('without a list of members, a single node starts and keeps its state', async () => {
+  const dir = await mkdtemp(join(tmpdir(), 'quorate-alone-'));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const Counter = Replicated({ n: 0 }, { next: (state) => ++state.n });
+  for (const expected of [1, 2]) {
+    const counter = new Counter();
+    const node = await replicate(counter, fromEnvironment({ RAFT_VOLUME_DIR: dir }));
+    expect(await counter.next().finally(() => node.close())).toBe(expected);
+  }
+});
+
+test('quotes, spaces and line ends in variables do not matter', () => {
+  const variables = {
+    '\uFEFFRAFT_NODE_ID': '"a"\r',
+    RAFT_INITIAL_MEMBERS: ' a = LocalHost:9000,\r',
+    RAFT_HOST: '',
+  };
+  expect(fromEnvironment(variables)).toMatchObject({
+    id: 'a',
+    initialMembers: [{ id: 'a', address: 'localhost:9000' }],
+  });
+});
+
+test.each([
+  ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: '' }],
+  ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: 'a=localhost:1,b' }],
+  ['RAFT_NODE_ID', { RAFT_NODE_ID: '' }],
+  ['RAFT_HOST', { RAFT_INITIAL_MEMBERS: 'a=host1:9000' }],
+  ['RAFT_SERVER_PORT', { RAFT_SERVER_PORT: 'x' }],
+  ['RAFT_ADVERTISE_HOST', { RAFT_NODE_ID: 'b', RAFT_HOST: '0.0.0.0' }],
+  ['RAFT_TLS_CERT_FILE', { RAFT_TLS_CA_FILE: 'ca.pem' }],
+  ['RAFT_TLS_CERT_FILE', { RAFT_TLS_CERT_FILE: 'missing.pem' }],
+])('the error names %s for %o', (name, variables) => {
+  expect(() => fromEnvironment({ ...member, ...variables })).toThrow(`${name} must be`);
+});

@@ -1,0 +1,95 @@
+import { readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { messageOf } from '../any-error.js';
+import { quietMs } from '../node/founding/rule.js';
+import { checkId, invalid, must } from '../node/settings.js';
+import { warn } from '../platform.js';
+import { fileLog, fileSnapshots } from '../storage/disk-stores.js';
+import { formatAddress, isUnspecified, parseAddress } from '../transport/address.js';
+import { tcpTransport, type TcpTransportOptions } from '../transport/tcp-transport.js';
+import { inMemory, type Placement } from './in-memory.js';
+import { parseMemberList } from './member-list.js';
+
+const tlsNames = ['RAFT_TLS_CERT_FILE', 'RAFT_TLS_KEY_FILE', 'RAFT_TLS_CA_FILE'] as const;
+const names = [
+  'RAFT_NODE_ID',
+  'RAFT_INITIAL_MEMBERS',
+  'RAFT_VOLUME_DIR',
+  'RAFT_HOST',
+  'RAFT_SERVER_PORT',
+  'RAFT_ADVERTISE_HOST',
+  ...tlsNames,
+] as const;
+
+type Environment = Readonly<Record<string, string | undefined>>;
+type Variables = Partial<Record<(typeof names)[number], string>>;
+
+/**
+ * The options of a node from `RAFT_NODE_ID`, `RAFT_INITIAL_MEMBERS`, `RAFT_VOLUME_DIR` and the variables for its address
+ * and TLS. Without variables, it is a single node that opens no port.
+ * @throws RaftError `invalid-argument`, which names the variable
+ */
+export function fromEnvironment(environment: Environment = process.env): Placement {
+  const { RAFT_VOLUME_DIR: volume, ...variables } = variablesOf(environment);
+  const member = Object.keys(variables).length === 0 ? inMemory() : memberOf(variables);
+  // Not `.quorate`, where the command `quorate` keeps the volumes of its key-value store.
+  const dir = volume?.replace(/^~(?=\/|$)/, homedir) ?? join('.quorate-state', member.id);
+  return {
+    ...member,
+    log: fileLog({ dir }),
+    snapshots: fileSnapshots({ dir: join(dir, 'snapshots') }),
+  };
+}
+
+/** Removes the spaces and quotes that files of variables often leave. An empty variable counts as not set. */
+function variablesOf(environment: Environment): Variables {
+  const variables: Variables = {};
+  for (const [given, text = ''] of Object.entries(environment)) {
+    const value = text.trim().replace(/^(["'])(.*)\1$/, '$2');
+    if (!given.trim().startsWith('RAFT_') || value === '') continue;
+    const name = names.find((known) => known === given.trim());
+    if (name === undefined) warn(`${given} is ignored. The library reads ${names.join(', ')}.`);
+    else variables[name] = value;
+  }
+  return variables;
+}
+
+function memberOf(variables: Variables): Omit<Placement, 'log' | 'snapshots'> {
+  const { RAFT_NODE_ID: id = '', RAFT_INITIAL_MEMBERS: list = '' } = variables;
+  const { members, faults } = parseMemberList(list);
+  const [fault = `it is needed with ${Object.keys(variables).join(', ')}`] = faults;
+  const rule = `like n1=host1:9000,n2=host2:9000,n3=host3:9000: ${fault}`;
+  must(members.length > 0 && faults.length === 0, 'RAFT_INITIAL_MEMBERS', rule);
+  checkId('RAFT_NODE_ID', id);
+  const listed = members.find((member) => member.id === id)?.address;
+  const transport = tcpTransport({ ...endpointOf(variables, listed), ...tlsOf(variables) });
+  return { id, transport, initialMembers: members, foundingWaitMs: quietMs };
+}
+
+function endpointOf(variables: Variables, listedAddress = ''): TcpTransportOptions {
+  const { RAFT_HOST: given, RAFT_ADVERTISE_HOST: advertised } = variables;
+  const listed = parseAddress(listedAddress);
+  const port = Number(variables.RAFT_SERVER_PORT ?? listed?.port ?? 9000);
+  must(Number.isInteger(port) && port > 0 && port < 65_536, 'RAFT_SERVER_PORT', 'from 1 to 65535');
+  const listen = { host: given ?? '127.0.0.1', port };
+  const own = advertised === undefined ? (listed ?? listen) : { host: advertised, port };
+  const isReachable = given !== undefined || ['localhost', listen.host].includes(own.host);
+  must(isReachable, 'RAFT_HOST', `the address to listen on, or 0.0.0.0, for a node at ${own.host}`);
+  must(!isUnspecified(own.host), 'RAFT_ADVERTISE_HOST', 'a host that other nodes can reach');
+  return { listen, advertise: formatAddress(own) };
+}
+
+function tlsOf(variables: Variables): Pick<TcpTransportOptions, 'tls'> {
+  if (tlsNames.every((name) => variables[name] === undefined)) return {};
+  const [cert = '', key = '', ca = ''] = tlsNames.map((name) => {
+    const path = variables[name] ?? '';
+    must(path !== '', name, 'set too, because TLS needs all three files');
+    try {
+      return readFileSync(path, 'utf8');
+    } catch (error) {
+      throw invalid(name, `a file that can be read: ${messageOf(error)}`);
+    }
+  });
+  return { tls: { cert, key, ca } };
+}

@@ -1,0 +1,25 @@
+import type { RaftNodeOptions } from '../node/options.js';
+import { memoryLog } from '../storage/memory-log.js';
+import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
+import { memoryNetwork } from '../transport/memory-transport.js';
+
+/** The options that say who a node is, where it keeps its data, and how it reaches the other members. */
+export type Placement = Required<
+  Pick<
+    RaftNodeOptions<unknown>,
+    'id' | 'log' | 'snapshots' | 'transport' | 'initialMembers' | 'foundingWaitMs'
+  >
+>;
+
+/** The options of a single node without files and ports, for tests. It leads at once. */
+export function inMemory(): Placement {
+  const [id, address] = ['n1', '127.0.0.1:9000'];
+  return {
+    id,
+    log: memoryLog(),
+    snapshots: memorySnapshots(),
+    transport: memoryNetwork().transport(address),
+    initialMembers: [{ id, address }],
+    foundingWaitMs: 0,
+  };
+}

@@ -1,0 +1,94 @@
+/** The commands of typed state, and their results. Both are JSON, with values as tokens. */
+import { isError, messageOf } from '../any-error.js';
+import { RaftError } from '../errors.js';
+import { must } from '../node/settings.js';
+import { decode, encode, type Token } from '../values/tokens.js';
+import { UnstorableError } from '../values/unstorable.js';
+
+/** Half the limit of a command, so that a call fits into any batch. */
+const maxValueBytes = 4 * 1024 * 1024;
+
+export type Call = readonly [action: string, ...args: Token[][]];
+export type TypedCommand = { readonly initial: Token[] } | { readonly calls: readonly Call[] };
+
+/** One text for each call of a command: the tokens of its result, or `{ error }` with the tokens of the error's fields. */
+export type Answers = readonly string[];
+
+export function featureOf(action: string): string {
+  return `action:${action}`;
+}
+
+/** @throws RaftError `invalid-argument` */
+export function encodeCall(action: string, args: readonly unknown[]): string {
+  return checked(`the arguments of ${action}`, () => [
+    action,
+    ...args.map((arg, position) => encode(arg, `${action}: arguments[${position}]`)),
+  ]);
+}
+
+export function argumentsOf([, ...args]: Call): unknown[] {
+  return args.map(decode);
+}
+
+export function callsCommand(calls: readonly string[]): Uint8Array {
+  return Buffer.from(`{"calls":[${calls.join(',')}]}`);
+}
+
+/** @throws RaftError `invalid-argument` */
+export function initialCommand(state: object): Uint8Array {
+  return Buffer.from(checked('the initial state', () => ({ initial: encode(state, 'state') })));
+}
+
+/** null if the bytes are something else. */
+export function decodeCommand(data: Uint8Array): TypedCommand | null {
+  const text = new TextDecoder().decode(data);
+  return /^\{"(calls|initial)":\[/.test(text) ? (JSON.parse(text) as TypedCommand) : null;
+}
+
+/** @throws UnstorableError */
+export function resultAnswer(result: unknown): string {
+  return JSON.stringify(encode(result, 'result'));
+}
+
+/** Keeps the name, the message, and the other fields that can be stored. */
+export function errorAnswer(error: unknown): string {
+  const isObject = typeof error === 'object' && error !== null;
+  const own = isObject ? Object.entries(error).filter(([, value]) => isStorable(value)) : [];
+  const fields = {
+    name: isError(error) ? error.name : 'Error',
+    message: isObject && !isError(error) ? 'it threw an object' : messageOf(error),
+    ...Object.fromEntries(own),
+  };
+  return JSON.stringify({ error: encode(fields, 'error') });
+}
+
+/** A new copy of the result. @throws RaftError `command-failed` if the action threw */
+export function resultOf(action: string, answer = ''): unknown {
+  const parsed = JSON.parse(answer) as Token[] | { error: Token[] };
+  if (Array.isArray(parsed)) return decode(parsed);
+  const cause = Object.assign(new Error(), decode(parsed.error));
+  const message = `${action} failed, and nothing was changed: ${cause.message}`;
+  throw new RaftError('command-failed', message, { ...final, cause });
+}
+
+const final = { outcome: 'not-applied', retryable: false } as const;
+
+function checked(name: string, build: () => unknown): string {
+  try {
+    const text = JSON.stringify(build());
+    must(Buffer.byteLength(text) <= maxValueBytes, name, 'at most 4 MiB when encoded');
+    return text;
+  } catch (error) {
+    if (!(error instanceof UnstorableError)) throw error;
+    throw new RaftError('invalid-argument', `${error.message}. Nothing was changed.`, final);
+  }
+}
+
+function isStorable(value: unknown): boolean {
+  try {
+    encode(value, '');
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,76 @@
+import { fieldOf, type Fields, setField } from '../../values/kinds.js';
+import { type Draft, GuardedHandler, type Views } from './draft.js';
+import { type Keyed, KeyedChanges } from './keyed-changes.js';
+
+/** The view inherits nothing, so that `constructor` and `__proto__` from a user are names like any other. */
+export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<Fields> {
+  readonly view: object;
+  private readonly changes: KeyedChanges;
+
+  constructor(
+    readonly base: Fields,
+    views: Views,
+  ) {
+    super();
+    this.changes = new KeyedChanges(new OwnFields(base), views);
+    this.view = new Proxy(base, this);
+  }
+
+  prepare(): (() => void) | null {
+    return this.changes.prepare();
+  }
+
+  get(_base: object, name: string | symbol): unknown {
+    return this.changes.get(name);
+  }
+
+  has(_base: object, name: string | symbol): boolean {
+    return this.changes.has(name);
+  }
+
+  set(_base: object, name: string | symbol, value: unknown): boolean {
+    this.changes.set(name, value);
+    return true;
+  }
+
+  deleteProperty(_base: object, name: string | symbol): boolean {
+    this.changes.delete(name);
+    return true;
+  }
+
+  ownKeys(): string[] {
+    if (this.changes.isEmpty) return Object.keys(this.base);
+    // An object lists names that are whole numbers first.
+    const ordered: Fields = {};
+    for (const name of this.changes.keys()) setField(ordered, String(name), null);
+    return Object.keys(ordered);
+  }
+
+  getOwnPropertyDescriptor(_base: object, name: string | symbol): PropertyDescriptor | undefined {
+    return this.changes.has(name) ? fieldOf(this.changes.get(name)) : undefined;
+  }
+}
+
+class OwnFields implements Keyed {
+  constructor(private readonly fields: Fields) {}
+
+  has(name: string): boolean {
+    return Object.hasOwn(this.fields, name);
+  }
+
+  get(name: string): unknown {
+    return this.has(name) ? this.fields[name] : undefined;
+  }
+
+  keys(): string[] {
+    return Object.keys(this.fields);
+  }
+
+  set(name: string, value: unknown): void {
+    setField(this.fields, name, value);
+  }
+
+  delete(name: string): void {
+    Reflect.deleteProperty(this.fields, name);
+  }
+}

@@ -1,0 +1,38 @@
+import { messageOf } from '../any-error.js';
+import type { LogIndex } from '../core/entry.js';
+import { warn } from '../platform.js';
+import { argumentsOf, type Call, resultOf } from './commands.js';
+
+export type Listener = (change: object) => unknown;
+
+/** Calls listeners in log order, but outside of `apply`, and each with its own copies. So they cannot harm the state. */
+export class Listeners {
+  private readonly all = new Set<Listener>();
+
+  add(listener: Listener): () => void {
+    this.all.add(listener);
+    return () => this.all.delete(listener);
+  }
+
+  changed(call: Call, answer: string, index: LogIndex): void {
+    const [action] = call;
+    this.report(() => ({
+      action,
+      args: argumentsOf(call),
+      result: resultOf(action, answer),
+      index,
+    }));
+  }
+
+  replaced(): void {
+    this.report(() => ({ action: null }));
+  }
+
+  private report(change: () => object): void {
+    for (const listener of this.all) {
+      Promise.resolve()
+        .then(() => this.all.has(listener) && listener(change()))
+        .catch((error: unknown) => warn(`A listener of onChange failed: ${messageOf(error)}`));
+    }
+  }
+}

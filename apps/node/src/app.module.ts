@@ -20,7 +20,7 @@ import { MetricsModule } from './metrics/metrics.module.js';
 import { OpenApiModule } from './openapi/openapi.module.js';
 import { PeerTransport } from './peers/peer-transport.js';
 import { PeersModule } from './peers/peers.module.js';
-import { RaftModule } from '@quorate/nest';
+import { type ApplicationOptions, RaftModule } from '@quorate/nest';
 import { attributesOf } from './raft/member-url.js';
 import { SnapshotsModule } from './snapshots/snapshots.module.js';
 import { storesOf } from './volume.js';
@@ -67,8 +67,12 @@ function raftOptions(
   config: Config,
   stateMachine: KvStateMachine,
   { transport }: PeerTransport,
-): RaftNodeOptions<KvResult> {
+): RaftNodeOptions<KvResult> & ApplicationOptions {
   return {
+    // Watches and waits for locks do not end by themselves, and clients continue at another node.
+    drainMs: 0,
+    // EventFeed logs them.
+    logEvents: false,
     id: config.id,
     stateMachine,
     ...storesOf(config),

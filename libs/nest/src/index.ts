@@ -1,2 +1,11 @@
+export { Replicated } from '@quorate/raft';
+export { OncePerCluster } from './jobs/once-per-cluster.js';
+export {
+  type ApplicationOptions,
+  RAFT_OPTIONS,
+  type StateClass,
+  type StateOptions,
+} from './options.js';
+export { httpExceptionOf } from './raft-error.filter.js';
 export { RaftModule, type RaftModuleOptions } from './raft.module.js';
-export { RAFT_OPTIONS, RaftService } from './raft.service.js';
+export { RaftService } from './raft.service.js';

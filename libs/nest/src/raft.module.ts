@@ -1,31 +1,79 @@
 import { type DynamicModule, type FactoryProvider, Module } from '@nestjs/common';
-import type { RaftNodeOptions } from '@quorate/raft';
-import { RAFT_OPTIONS, RaftService } from './raft.service.js';
+import { inMemory } from '@quorate/raft';
+import { ClusterJobs } from './jobs/cluster-jobs.js';
+import { lifecycleParts } from './lifecycle/lifecycle.js';
+import { NodeHost } from './lifecycle/node-host.js';
+import {
+  type ApplicationOptions,
+  type Options,
+  RAFT_OPTIONS,
+  type StateClass,
+  type StateOptions,
+} from './options.js';
+import { RaftErrorFilter } from './raft-error.filter.js';
+import { RaftService } from './raft.service.js';
+
+interface WithState {
+  /** All modules can inject this class. Default: an empty state, which is enough for `OncePerCluster`. */
+  readonly state?: StateClass | undefined;
+}
 
 /** Creates the options of the node from other providers. */
 export interface RaftModuleOptions<Result>
   extends
-    Pick<FactoryProvider<RaftNodeOptions<Result>>, 'useFactory' | 'inject'>,
+    WithState,
+    Pick<FactoryProvider<Options<Result>>, 'useFactory' | 'inject'>,
     Pick<DynamicModule, 'imports'> {}
 
-/** Runs one Raft node inside a Nest application, and provides `RaftService` to all of its modules. */
+type HostFactory = (
+  ...args: ConstructorParameters<typeof NodeHost>
+) => NodeHost | Promise<NodeHost>;
+
+/** Runs one Raft node inside a Nest application, and provides its state and `RaftService` to all modules. */
 @Module({})
 export class RaftModule {
-  static forRoot<Result>(options: RaftNodeOptions<Result>): DynamicModule {
-    return RaftModule.forRootAsync({ useFactory: () => options });
+  static forRoot<Result>({ state, ...options }: Options<Result> & WithState = {}): DynamicModule {
+    return RaftModule.forRootAsync({ state, useFactory: () => options });
   }
 
-  static forRootAsync<Result>({
-    imports = [],
-    inject = [],
-    useFactory,
-  }: RaftModuleOptions<Result>): DynamicModule {
-    return {
-      module: RaftModule,
-      global: true,
-      imports,
-      providers: [{ provide: RAFT_OPTIONS, useFactory, inject }, RaftService],
-      exports: [RaftService],
-    };
+  static forRootAsync<Result>(options: RaftModuleOptions<Result>): DynamicModule {
+    return moduleOf(options, (...args) => new NodeHost(...args));
   }
+
+  /** A single node in memory. It leads when the module is compiled, also without `init`. Close the module afterwards. */
+  static forTest({
+    state,
+    ...options
+  }: StateOptions & ApplicationOptions & WithState = {}): DynamicModule {
+    const useFactory = () => ({ ...inMemory(), logEvents: false, ...options });
+    return moduleOf({ state, useFactory }, async (...args) => {
+      const host = new NodeHost(...args);
+      await host.open();
+      await host.node.barrier();
+      return host;
+    });
+  }
+}
+
+function moduleOf<Result>(
+  { state, imports = [], inject = [], useFactory }: RaftModuleOptions<Result>,
+  createHost: HostFactory,
+): DynamicModule {
+  const states = state === undefined ? [] : [state];
+  const lifecycle = lifecycleParts();
+  return {
+    module: RaftModule,
+    global: true,
+    imports: [...imports, ...lifecycle.imports],
+    providers: [
+      { provide: RAFT_OPTIONS, useFactory, inject },
+      { provide: NodeHost, useFactory: createHost, inject: [RAFT_OPTIONS, ...states] },
+      ...states,
+      ...lifecycle.providers,
+      RaftService,
+      ClusterJobs,
+      RaftErrorFilter,
+    ],
+    exports: [RaftService, ...states],
+  };
 }

@@ -3,36 +3,37 @@ import {
   Inject,
   Injectable,
   type OnModuleInit,
+  Optional,
 } from '@nestjs/common';
-import { type BootstrapOptions, RaftError, RaftNode, type RaftNodeOptions } from '@quorate/raft';
+import { type BootstrapOptions, RaftError, type RaftNode } from '@quorate/raft';
+import { NodeHost } from './lifecycle/node-host.js';
+import { type Options, RAFT_OPTIONS } from './options.js';
 
-/** Injection token of the options with which `RaftModule` opens its node. */
-export const RAFT_OPTIONS = Symbol('RaftNodeOptions');
-
-/**
- * The Raft node of an application. It opens before the application listens. It closes, and transfers its
- * leadership, before the HTTP server closes, so that open requests still get their answers.
- */
+/** The Raft node of an application. `RaftModule` opens and closes it. Without that module, this service does. */
 @Injectable()
 export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplicationShutdown {
-  #node: RaftNode<Result> | null = null;
+  readonly #host: NodeHost;
+  readonly #ownsNode: boolean;
 
-  constructor(@Inject(RAFT_OPTIONS) private readonly options: RaftNodeOptions<Result>) {}
+  constructor(
+    @Inject(RAFT_OPTIONS) options: Options<Result>,
+    @Optional() @Inject(NodeHost) host?: NodeHost,
+  ) {
+    this.#host = host ?? new NodeHost(options);
+    this.#ownsNode = host === undefined;
+  }
 
   async onModuleInit(): Promise<void> {
-    this.#node = await RaftNode.open(this.options);
+    if (this.#ownsNode) await this.#host.open();
   }
 
   async beforeApplicationShutdown(): Promise<void> {
-    await this.#node?.close();
+    if (this.#ownsNode) await this.#host.close();
   }
 
-  /** Available from `onApplicationBootstrap` on, and in every request. */
+  /** Available from `onApplicationBootstrap` on, and in every request. With typed state, from `onModuleInit` on. */
   get node(): RaftNode<Result> {
-    if (this.#node === null) {
-      throw new Error('The Raft node is not open yet. Use it from onApplicationBootstrap on.');
-    }
-    return this.#node;
+    return this.#host.node as RaftNode<Result>;
   }
 
   /**
@@ -51,6 +52,6 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
 
   /** Why this node cannot serve requests now, for a readiness probe; null when it can. */
   get unreadiness(): string | null {
-    return this.node.unreadiness;
+    return this.#host.isStopping ? `${this.node.status.id} is stopping.` : this.node.unreadiness;
   }
 }

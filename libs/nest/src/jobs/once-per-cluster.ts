@@ -1,0 +1,44 @@
+type Method = (this: object, ...args: unknown[]) => unknown;
+
+/** Calls `run` if this replica wins the present run of a job. */
+export type Guard = (run: () => unknown) => unknown;
+
+export interface MarkedMethod {
+  readonly key: string | symbol;
+  readonly name: string | undefined;
+  /** By instance. `ClusterJobs` sets them. */
+  readonly guards: WeakMap<object, Guard>;
+}
+
+const MARKED = Symbol('OncePerCluster');
+
+/**
+ * Lets one replica run a method with `@Cron` or `@Interval`. Each run is claimed in the log, so it starts at most once. It
+ * is lost if its winner dies. A direct call of the method counts as the run of the present period.
+ * @param name of the job in the cluster. Default: the names of the class and the method.
+ */
+export function OncePerCluster(name?: string): MethodDecorator {
+  return (prototype, key, descriptor: PropertyDescriptor) => {
+    const method = descriptor.value as Method;
+    const guards = new WeakMap<object, Guard>();
+    const others = markedMethodsOf(prototype).filter((marked) => marked.key !== key);
+    Reflect.defineMetadata(MARKED, [...others, { key, name, guards }], prototype);
+
+    async function guarded(this: object, ...args: unknown[]): Promise<unknown> {
+      const guard = guards.get(this);
+      if (guard !== undefined) return await guard(() => method.apply(this, args));
+      throw new Error(
+        `${String(key)} has @OncePerCluster, and was not run. Import RaftModule, and in a test call init() first.`,
+      );
+    }
+    // So that @Cron also works below this decorator.
+    for (const metadata of Reflect.getOwnMetadataKeys(method)) {
+      Reflect.defineMetadata(metadata, Reflect.getOwnMetadata(metadata, method), guarded);
+    }
+    descriptor.value = guarded;
+  };
+}
+
+export function markedMethodsOf(instance: object): readonly MarkedMethod[] {
+  return (Reflect.getMetadata(MARKED, instance) as MarkedMethod[] | undefined) ?? [];
+}

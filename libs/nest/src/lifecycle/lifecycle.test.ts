@@ -1,0 +1,138 @@
+import { EventEmitter, once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Controller, Get, Inject, Module } from '@nestjs/common';
+import { Test } from '@nestjs/testing';
+import { inMemory } from '@quorate/raft';
+import { expect, test, vi } from 'vitest';
+import { RAFT_OPTIONS, RaftModule, RaftService } from '../index.js';
+import { Counter, members, start } from '../test/application.js';
+
+const command = Uint8Array.of(1);
+
+/** A controller whose request continues at the event `go`. */
+function slowController(events: EventEmitter, act: (raft: RaftService) => Promise<unknown>) {
+  @Controller()
+  class Slow {
+    constructor(@Inject(RaftService) private readonly raft: RaftService) {}
+
+    @Get()
+    async get() {
+      events.emit('entered');
+      await once(events, 'go');
+      return act(this.raft);
+    }
+  }
+  return Slow;
+}
+
+test.each([false, true])(
+  'the node is open only while a provider of its state machine is, and requests end first (global: %s)',
+  async (global) => {
+    const order: string[] = [];
+    class Database {
+      onModuleInit = () => sleep(20).then(() => order.push('connect'));
+      onModuleDestroy = () => order.push('disconnect');
+    }
+    class Machine {
+      constructor(@Inject(Database) readonly database: Database) {}
+      apply = () => order.push('apply');
+    }
+    @Module({ providers: [Database], exports: [Database] })
+    class Databases {}
+    @Module({ imports: [{ module: Databases, global }], providers: [Machine], exports: [Machine] })
+    class Machines {}
+    const { id, log, transport, initialMembers } = inMemory();
+    const [listen, closeLog] = [transport.listen.bind(transport), log.close.bind(log)];
+    transport.listen = (handler) => (order.push('open'), listen(handler));
+    log.close = () => (order.push('close'), closeLog());
+    const useFactory = (stateMachine: Machine) => ({
+      id,
+      log,
+      transport,
+      initialMembers,
+      stateMachine,
+      foundingWaitMs: 0,
+    });
+    const events = new EventEmitter();
+    const { url, close } = await start({
+      imports: [RaftModule.forRootAsync({ imports: [Machines], inject: [Machine], useFactory })],
+      controllers: [slowController(events, ({ node }) => node.propose(command))],
+    });
+
+    const answer = fetch(url);
+    await once(events, 'entered');
+    await Promise.all([close(), sleep(50).then(() => events.emit('go'))]);
+    expect((await answer).status).toBe(200);
+    expect(order).toEqual(['connect', 'open', 'apply', 'close', 'disconnect']);
+  },
+);
+
+test.each([
+  { drainMs: 50_000, status: 200 },
+  { drainMs: 1, status: 503 },
+])(
+  'with drainMs $drainMs, a slow request at shutdown gets $status',
+  async ({ drainMs, status }) => {
+    const events = new EventEmitter();
+    const { url, close } = await start({
+      imports: [RaftModule.forTest({ drainMs })],
+      controllers: [slowController(events, ({ node }) => node.barrier())],
+    });
+    const answer = fetch(url);
+    await once(events, 'entered');
+    await Promise.all([
+      close(),
+      sleep(50)
+        .then(() => sleep(10))
+        .then(() => events.emit('go')),
+    ]);
+    expect((await answer).status).toBe(status);
+  },
+);
+
+test('typed state can be used in the hooks of any module', async () => {
+  const counts: number[] = [];
+  @Module({})
+  class Deep {
+    constructor(@Inject(Counter) private readonly counter: Counter) {}
+    onModuleInit = async () => counts.push(await this.counter.next());
+    onModuleDestroy = this.onModuleInit;
+    beforeApplicationShutdown = this.onModuleInit;
+  }
+  @Module({ imports: [{ module: Deep, global: true }] })
+  class Feature {}
+  const { close } = await start({
+    imports: [Feature, RaftModule.forRoot({ state: Counter, ...inMemory() })],
+  });
+  await close();
+  expect(counts).toEqual([1, 2, 3]);
+});
+
+test('forTest leads as soon as it is compiled, each time with a new state', async () => {
+  const imports = [RaftModule.forTest({ state: Counter })];
+  for (let run = 0; run < 2; run++) {
+    const module = await Test.createTestingModule({ imports }).compile();
+    expect(module.get(RaftService).node.status.role).toBe('leader');
+    expect(await module.get(Counter).next()).toBe(1);
+    await module.close();
+  }
+});
+
+test('RaftService also works as a provider of another module', async () => {
+  const { app, close } = await start({
+    providers: [{ provide: RAFT_OPTIONS, useValue: inMemory() }, RaftService],
+  });
+  const { node } = app.get(RaftService);
+  await node.barrier();
+  await close();
+  await node.closed;
+});
+
+test('the log says for which members the node waits', async () => {
+  const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  await start({ imports: [RaftModule.forRoot(members('n1', 'n2', 'n3')[0])] }, logger);
+  await vi.waitFor(
+    () => expect(logger.log).toHaveBeenCalledWith(expect.stringMatching(/n2.*n3/), 'Raft'),
+    30_000,
+  );
+});

@@ -1,0 +1,69 @@
+import { Logger } from '@nestjs/common';
+import {
+  fromEnvironment,
+  RaftNode,
+  replicate,
+  Replicated,
+  type ReplicateOptions,
+} from '@quorate/raft';
+import { logEvents } from '../event-log.js';
+import type { Options, StateClass, StateOptions } from '../options.js';
+
+/** Opens and closes the node of an application. */
+export class NodeHost {
+  readonly drainMs: number;
+  /** From the start of the application's shutdown on. */
+  isStopping = false;
+  readonly #logsEvents: boolean;
+  readonly #options: Options;
+  #node: RaftNode<unknown> | null = null;
+
+  constructor(
+    { drainMs = 10_000, logEvents = true, ...options }: Options,
+    private readonly state?: InstanceType<StateClass>,
+  ) {
+    if (!(drainMs >= 0 && drainMs < 2 ** 31))
+      throw new RangeError('drainMs must be from 0 to 2,147,483,647.');
+    if ('stateMachine' in options ? state !== undefined : 'state' in options) {
+      throw new TypeError(
+        'Pass state to RaftModule without a stateMachine, and beside useFactory, not in its result.',
+      );
+    }
+    this.drainMs = drainMs;
+    this.#logsEvents = logEvents;
+    this.#options = options;
+  }
+
+  get node(): RaftNode<unknown> {
+    if (this.#node === null) {
+      throw new Error('The Raft node is not open yet. Use it from onApplicationBootstrap on.');
+    }
+    return this.#node;
+  }
+
+  /** Does nothing if the node was opened before. */
+  async open(): Promise<void> {
+    if (this.#node !== null) return;
+    const options = this.#options;
+    this.#node = await ('stateMachine' in options
+      ? RaftNode.open(options)
+      : replicate(this.state ?? new (Replicated({}, {}))(), completed(options)));
+    if (this.#logsEvents) void logEvents(this.#node, new Logger('Raft'));
+  }
+
+  async close(): Promise<void> {
+    await this.#node?.close();
+  }
+}
+
+function completed(options: StateOptions): ReplicateOptions {
+  const { id, log, transport, initialMembers } = options;
+  if (id !== undefined && log && transport) return { ...options, id, log, transport };
+  const list = initialMembers?.map((member) => `${member.id}=${member.address}`).join();
+  const variables = {
+    ...process.env,
+    ...(id !== undefined && { RAFT_NODE_ID: id }),
+    ...(list !== undefined && { RAFT_INITIAL_MEMBERS: list }),
+  };
+  return { ...fromEnvironment(variables), ...options };
+}

@@ -1,0 +1,40 @@
+import 'reflect-metadata';
+import { ConflictException, type LoggerService, Module, type ModuleMetadata } from '@nestjs/common';
+import { NestFactory } from '@nestjs/core';
+import { inMemory, memoryNetwork } from '@quorate/raft';
+import { onTestFinished } from 'vitest';
+import { Replicated } from '../index.js';
+import { Adapter } from './platform.js';
+
+export class Counter extends Replicated(
+  { n: 0 },
+  {
+    next: (state) => ++state.n,
+    refuse: () => {
+      throw new ConflictException('sold out');
+    },
+  },
+) {}
+
+export async function start(metadata: ModuleMetadata, logger: LoggerService | false = false) {
+  @Module(metadata)
+  class App {}
+  const app = await NestFactory.create(App, new Adapter(), { logger, abortOnError: false });
+  let closed: Promise<void> | undefined;
+  const close = () => (closed ??= app.close());
+  onTestFinished(close);
+  await app.listen(0, '127.0.0.1');
+  return { app, close, url: await app.getUrl() };
+}
+
+/** The options of the members of one cluster in memory. */
+export function members(...ids: string[]) {
+  const network = memoryNetwork();
+  const initialMembers = ids.map((id) => ({ id, address: `${id}:1` }));
+  return initialMembers.map(({ id, address }) => ({
+    ...inMemory(),
+    id,
+    initialMembers,
+    transport: network.transport(address),
+  }));
+}

@@ -13,7 +13,7 @@ const parts = {
   '@quorate/kv': 1,
   '@quorate/node': 2,
   '@quorate/dashboard': 1,
-  '@quorate/cli': 2,
+  '@quorate/cli': 5,
   '@quorate/e2e': 15,
 };
 

@@ -5,6 +5,7 @@ import type { HttpFigure } from './measures/http.js';
 import type { IdleWatches } from './measures/idle-watches.js';
 import type { MassExpiry } from './measures/mass-expiry.js';
 import type { Million } from './measures/million.js';
+import type { TypedRates } from './measures/typed.js';
 import type { Outcome } from './load/load.js';
 import type { Part } from './options.js';
 import type { Plan } from './plan.js';
@@ -22,6 +23,7 @@ export interface Figures {
    */
   readonly withheld: Partial<Record<Part, number | null>>;
   readonly http?: readonly HttpFigure[];
+  readonly typed?: readonly TypedRates[];
   readonly library?: readonly {
     readonly bytes: number;
     readonly outstanding: number;

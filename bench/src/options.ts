@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 export const parts = [
   'log',
   'library',
+  'typed',
   'http',
   'failover',
   'outage',

@@ -21,6 +21,7 @@ import { million } from './measures/million.js';
 import { outageMs } from './measures/outage.js';
 import { restartMs } from './measures/restart.js';
 import { soak } from './measures/soak.js';
+import { typedRates } from './measures/typed.js';
 import { watchedShare } from './measures/watched.js';
 import { type Options, parts } from './options.js';
 import { logBatch, type Plan } from './plan.js';
@@ -81,6 +82,15 @@ export class Run {
       [1, 64, 1024].map((outstanding) => ({ bytes, outstanding })),
     );
     return libraryRates(this.options.dir, loads, libraryRounds, librarySeconds);
+  }
+
+  private async typed() {
+    const rates = [];
+    for (const items of [1000, 100_000]) {
+      this.printProgress(`typed state with ${items} items, beside propose`);
+      rates.push(...(await typedRates(this.options.dir, items, this.plan)));
+    }
+    return rates;
   }
 
   private async http(): Promise<HttpFigure[]> {

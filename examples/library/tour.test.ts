@@ -150,10 +150,15 @@ test('the example for a tap sees that a write is appended and committed', async 
 
 test('the examples in docs/raft.md are identical to the tested code', async () => {
   const page = await readFile(new URL('../../docs/raft.md', import.meta.url), 'utf8');
-  const code = await readFile(new URL('tour.ts', import.meta.url), 'utf8');
+  const files = ['stock.ts', '../nest/src/stock.spec.ts', 'tour.ts'];
+  const code = (
+    await Promise.all(files.map((name) => readFile(new URL(name, import.meta.url), 'utf8')))
+  ).join('');
   const shown = [...page.matchAll(/```ts\n(.*?)```/gs)].map(([, block = '']) => block.trim());
   const regions = [...code.matchAll(/\/\/ #region .*?\n(.*?)\n *\/\/ #endregion/gs)];
-  expect(shown).toEqual(regions.map(([, region = '']) => withoutIndent(region)));
+  expect(shown.map((block) => block.replace(/^import .*\n\n/, ''))).toEqual(
+    regions.map(([, region = '']) => withoutIndent(region)),
+  );
 });
 
 function withoutIndent(code: string): string {

@@ -1,5 +1,5 @@
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { notices } from '../../rolldown.notices.js';
 import { root } from './workspace.mjs';
 
@@ -45,6 +45,7 @@ export async function assemble() {
     if (changed !== text) writeFileSync(file, changed);
   }
   await bundleClient();
+  await bundleCommonJs();
 }
 
 function copy(folders, filter) {
@@ -71,6 +72,31 @@ async function bundleClient() {
     platform: 'neutral',
     plugins: [notices],
     output: { dir: join(folder, 'client'), comments: false },
+  });
+}
+
+/**
+ * For Jest, which cannot require ES modules. Node.js and bundlers take the ES modules also for `require`, by the conditions
+ * `module-sync` and `module`, so that a program has each class once.
+ */
+async function bundleCommonJs() {
+  const { build } = await import('rolldown');
+  const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const entries = Object.values(exports)
+    .filter((entry) => entry.require !== undefined)
+    .map((entry) => [basename(entry.require, '.cjs'), join(root, entry.default)]);
+  await build({
+    input: Object.fromEntries(entries),
+    platform: 'node',
+    external: [/^@nestjs\//, 'rxjs'],
+    output: {
+      dir: join(folder, 'commonjs'),
+      format: 'cjs',
+      strict: true,
+      entryFileNames: '[name].cjs',
+      chunkFileNames: 'shared/[name].cjs',
+      comments: false,
+    },
   });
 }
 

@@ -50,7 +50,7 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
     run('npm', ['init', '--yes', '--silent'], dir);
     const source = sourceOf(cloneInto(dir));
     run('npm', ['install', '--silent', '--prefer-offline', '--no-audit', source], dir);
-    for (const scope of ['@nestjs', '@types']) {
+    for (const scope of ['@nestjs', '@types', 'rxjs']) {
       await symlink(join(root, 'node_modules', scope), join(dir, 'node_modules', scope));
     }
   });

@@ -1,16 +1,38 @@
-import { fileLog, RaftNode, tcpTransport } from '@quorate/raft';
+import { join } from 'node:path';
+import {
+  fileLog,
+  fileSnapshots,
+  RaftNode,
+  replicate,
+  Replicated,
+  tcpTransport,
+} from '@quorate/raft';
 import { ProposalLoad } from './proposal-load.js';
 import type { MemberRequest, MemberResponse } from './protocol.js';
 
+class Stock extends Replicated({} as Record<string, number>, {
+  fill(state, items: number) {
+    for (let n = 0; n < items; n++) state[`sku-${n}`] = 0;
+  },
+  add: (state, sku: string, n: number) => (state[sku] = (state[sku] ?? 0) + n),
+}) {}
+
 /** One member of a cluster that uses the library without HTTP, in a process of its own with disk and TCP. */
 const { MEMBER_ID = 'a', MEMBER_DIR = '', MEMBER_PORT = '0' } = process.env;
+const items = Number(process.env.MEMBER_ITEMS ?? 0);
+const stock = items > 0 ? new Stock() : null;
 let applied = 0;
-const node = await RaftNode.open({
+const options = {
   id: MEMBER_ID,
-  stateMachine: { apply: () => (applied += 1) },
   log: fileLog({ dir: MEMBER_DIR }),
   transport: tcpTransport({ listen: { host: '127.0.0.1', port: Number(MEMBER_PORT) } }),
-});
+};
+const node = await (stock === null
+  ? RaftNode.open({ ...options, stateMachine: { apply: () => (applied += 1) } })
+  : replicate(stock, {
+      ...options,
+      snapshots: fileSnapshots({ dir: join(MEMBER_DIR, 'snapshots') }),
+    }));
 
 process.on('message', (request: MemberRequest) => {
   void execute(request).then(send, (error: unknown) =>
@@ -24,6 +46,7 @@ async function execute(request: MemberRequest): Promise<MemberResponse> {
   switch (request.type) {
     case 'bootstrap':
       await node.bootstrap();
+      await stock?.fill(items);
       return { type: 'done' };
     case 'add':
       await node.membership.add({ id: request.id, address: request.address });
@@ -32,12 +55,18 @@ async function execute(request: MemberRequest): Promise<MemberResponse> {
       }
       return { type: 'done' };
     case 'propose': {
-      const load = new ProposalLoad(node, request.bytes, request.outstanding);
+      const load = new ProposalLoad(() => propose(request.bytes), request.outstanding);
       return { type: 'proposed', ...(await load.run(request.until)) };
     }
     case 'read':
       return { type: 'read', applied: await node.read(() => applied) };
   }
+}
+
+function propose(bytes: number): Promise<unknown> {
+  if (stock !== null) return stock.add(`sku-${Math.floor(Math.random() * items)}`, 1);
+  // Takes the memory from Node's buffer pool, as `Buffer.from` does for a string.
+  return node.propose(Buffer.allocUnsafe(bytes));
 }
 
 function send(response: MemberResponse): void {

@@ -1,5 +1,4 @@
 import { createHistogram } from 'node:perf_hooks';
-import type { RaftNode } from '@quorate/raft';
 
 /** Keeps a constant number of proposals outstanding, and counts those that were committed and applied. */
 export class ProposalLoad {
@@ -8,8 +7,7 @@ export class ProposalLoad {
   private readonly latencies = createHistogram();
 
   constructor(
-    private readonly node: RaftNode<number>,
-    private readonly bytes: number,
+    private readonly propose: () => Promise<unknown>,
     private readonly outstanding: number,
   ) {}
 
@@ -31,8 +29,7 @@ export class ProposalLoad {
   /** Must do little work of its own, because it runs in the leader's thread. */
   private async caller(isOver: (now: number) => boolean): Promise<void> {
     for (let startedAt = performance.now(); !isOver(startedAt);) {
-      // Takes the memory from Node's buffer pool, as `Buffer.from` does for a string.
-      await this.node.propose(Buffer.allocUnsafe(this.bytes));
+      await this.propose();
       const endedAt = performance.now();
       this.done += 1;
       this.latencies.record(Math.ceil((endedAt - startedAt) * 1000));

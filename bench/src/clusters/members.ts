@@ -13,8 +13,13 @@ export class Member {
 
   private constructor(private readonly child: Child) {}
 
-  static async start(id: string, dir: string): Promise<Member> {
-    const env = { MEMBER_ID: id, MEMBER_DIR: join(dir, id), NODE_ENV: 'production' };
+  static async start(id: string, dir: string, items = 0): Promise<Member> {
+    const env = {
+      MEMBER_ID: id,
+      MEMBER_DIR: join(dir, id),
+      MEMBER_ITEMS: String(items),
+      NODE_ENV: 'production',
+    };
     const member = new Member(Child.start(id, process.execPath, [script], env, true));
     const opened = await member.nextResponse();
     if (opened.type === 'open') member.address = opened.address;
@@ -54,11 +59,11 @@ export class Member {
   }
 }
 
-/** Starts a cluster of such processes. The first member is the leader. */
-export async function startMembers(parent: string, count: number) {
+/** Starts a cluster of such processes. The first member is the leader. With `items`, they run typed state. */
+export async function startMembers(parent: string, count: number, items = 0) {
   const dir = await mkdtemp(join(parent, 'members-'));
   const ids = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].slice(0, count);
-  const members = await Promise.all(ids.map((id) => Member.start(id, dir)));
+  const members = await Promise.all(ids.map((id) => Member.start(id, dir, items)));
   const [leader, ...others] = members;
   if (leader === undefined) throw new Error('a cluster needs a member');
   await leader.request({ type: 'bootstrap' }, 'done');

@@ -53,6 +53,7 @@ export function checkTargets(figures: Figures): Target[] {
   return [
     ...comparedToPeers(figures),
     ...library(figures),
+    ...typed(figures),
     ...log(figures),
     ...failover(figures),
     ...outage(figures),
@@ -151,6 +152,18 @@ function library({ library: loads = [] }: Figures): Target[] {
         passed: rate >= minCommandsPerSecond,
       };
     });
+}
+
+function typed({ typed: all = [] }: Figures): Target[] {
+  return all.map(({ items, outstanding, typed: rates, propose }) => {
+    const share = ratio(rates, propose);
+    return {
+      what: `typed actions, ${items} items, ${outstanding} outstanding`,
+      target: '50 % of propose',
+      measured: `${Math.round(share * 100)} %, ${Math.round(median(rates))} actions/s`,
+      passed: share >= 0.5,
+    };
+  });
 }
 
 function log({ log: measured }: Figures): Target[] {

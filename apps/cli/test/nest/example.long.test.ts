@@ -1,0 +1,156 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { run } from '../installation.js';
+import { Replica } from './replica.js';
+
+const root = fileURLToPath(new URL('../../../..', import.meta.url));
+const until = (holds: () => unknown) => vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
+let dir: string;
+let packed: string;
+
+beforeAll(() => {
+  dir = mkdtempSync(join(tmpdir(), 'quorate-nest-'));
+  packed = join(dir, run('npm', ['pack', '--silent', '--pack-destination', dir], root).trim());
+});
+afterAll(() => rmSync(dir, { recursive: true }));
+
+/** Installs the example with the packed package and this version of Nest, and builds it. */
+function install(nest: number, schedule: number): string {
+  const project = join(dir, `nest-${nest}`);
+  cpSync(join(root, 'examples/nest'), project, { recursive: true });
+  const replace = (name: string, pattern: RegExp, text: string) =>
+    writeFileSync(
+      join(project, name),
+      readFileSync(join(project, name), 'utf8').replace(pattern, text),
+    );
+  replace(
+    'package.json',
+    /(?<=nestjs\/(common|core|platform-express|testing)": ")[^"]+/g,
+    `${nest}`,
+  );
+  replace('package.json', /(?<=nestjs\/schedule": ")[^"]+/, `${schedule}`);
+  // As in the projects that version 10 makes.
+  if (nest === 10) replace('tsconfig.json', /nodenext/, 'commonjs');
+  run('npm', ['install', '--loglevel=error', '--prefer-offline', '--no-audit', packed], project);
+  run('npm', ['run', 'build'], project);
+  return project;
+}
+
+describe.each([
+  { nest: 10, schedule: 4 },
+  { nest: 11, schedule: 6 },
+  { nest: 12, schedule: 12 },
+])('with Nest $nest', ({ nest, schedule }) => {
+  let project: string;
+  beforeAll(() => void (project = install(nest, schedule)));
+
+  // Nest 12 has only ES modules, which Jest can require from Node.js 24.9 on.
+  it.skipIf(nest === 12 && Number.parseInt(process.versions.node) < 24)(
+    'the Jest tests of the example pass',
+    () => {
+      const flags = nest === 12 ? ['--experimental-vm-modules'] : [];
+      run(process.execPath, [...flags, 'node_modules/jest/bin/jest.js'], project);
+    },
+  );
+
+  it('the tests of libs/nest pass with the installed module and Express', () => {
+    const tests = join(project, 'module-tests');
+    cpSync(join(root, 'libs/nest/src'), tests, { recursive: true });
+    symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
+    const files = {
+      'index.ts': "export * from 'quorate/nest';",
+      'test/platform.ts': "export { ExpressAdapter as Adapter } from '@nestjs/platform-express';",
+      'tsconfig.json':
+        '{ "compilerOptions": { "target": "es2023", "experimentalDecorators": true } }',
+      'vitest.config.mjs':
+        "export default { test: { alias: { '@quorate/raft': 'quorate/raft' }, testTimeout: 60000, isolate: false } };",
+    };
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(tests, name), text);
+    run(join(root, 'node_modules/.bin/vitest'), ['run'], tests);
+  });
+
+  it('without variables, the example runs alone and keeps its stock', async () => {
+    const replica = new Replica(project, { PORT: `${await freePorts(1)}` });
+    onTestFinished(() => replica.end('SIGKILL'));
+    await until(() => replica.request('x', { method: 'POST' }));
+    await until(() => replica.runs.length > 0);
+    await replica.end('SIGTERM');
+    replica.start();
+    expect(await until(() => replica.request('x'))).toBe(1);
+  });
+
+  it.runIf(nest === 11)(
+    'after ten kills and ten pauses of the leader, no run is doubled and the stock is exact',
+    async () => {
+      const replicas = await startThree(project);
+      const load = new AbortController();
+      onTestFinished(() => load.abort());
+      const keyed = addWithKeys(replicas, load.signal);
+      let unkeyed = 0;
+      const runs = () => replicas.flatMap((replica) => replica.runs);
+      const leader = () => replicas.reduce((a, b) => (b.ledIn > a.ledIn ? b : a));
+
+      for (let round = 0; round < 20; round++) {
+        for (const replica of replicas) await until(() => replica.request('keyed'));
+        const [victim, isKill, runsBefore] = [leader(), round % 2 === 0, runs().length];
+        const survivor = replicas.find((replica) => replica !== victim)!;
+        const adds = Array.from({ length: 20 }, () =>
+          survivor.request('unkeyed', { method: 'POST' }),
+        );
+        await Promise.race(adds);
+        if (isKill) await victim.end('SIGKILL');
+        else victim.signal('SIGSTOP');
+        expect(await Promise.all(adds)).not.toContain(null);
+        unkeyed += adds.length;
+        await until(() => leader() !== victim && runs().length > runsBefore);
+        if (isKill) victim.start();
+        else victim.signal('SIGCONT');
+      }
+
+      load.abort();
+      const expected = [await keyed, unkeyed];
+      for (const replica of replicas) {
+        expect([await replica.request('keyed'), await replica.request('unkeyed')]).toEqual(
+          expected,
+        );
+      }
+      await Promise.all(replicas.map((replica) => replica.end('SIGTERM')));
+      expect(runs()).toEqual([...new Set(runs())]);
+    },
+  );
+});
+
+/** Their clocks differ by seconds. */
+async function startThree(project: string): Promise<Replica[]> {
+  const port = await freePorts(6);
+  const members = [0, 1, 2].map((n) => `n${n}=127.0.0.1:${port + 3 + n}`);
+  return [0, 2300, 2300].map((aheadMs, n) => {
+    const replica = new Replica(project, {
+      PORT: `${port + n}`,
+      RAFT_NODE_ID: `n${n}`,
+      RAFT_INITIAL_MEMBERS: members.join(),
+      RAFT_VOLUME_DIR: `data/n${n}`,
+      CLOCK_AHEAD_MS: `${aheadMs}`,
+    });
+    onTestFinished(() => replica.end('SIGKILL'));
+    return replica;
+  });
+}
+
+/** Sends each request to all replicas at once, and returns the number of requests. */
+async function addWithKeys(replicas: readonly Replica[], signal: AbortSignal): Promise<number> {
+  let count = 0;
+  while (!signal.aborted) {
+    const init = { method: 'POST', headers: { 'idempotency-key': `add ${++count}` } };
+    await until(async () =>
+      (await Promise.all(replicas.map((replica) => replica.request('keyed', init)))).some(Boolean),
+    );
+    await sleep(20);
+  }
+  return count;
+}

@@ -1,0 +1,69 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+
+/** Sets the clock ahead, and marks what a job prints with the second in which its timer fired. */
+const program = `
+  const now = Date.now;
+  Date.now = () => now() + Number(process.env.CLOCK_AHEAD_MS);
+  const second = new (require('node:async_hooks').AsyncLocalStorage)();
+  const { prototype } = require('cron').CronJob;
+  const [{ fireOnTick }, { log }] = [prototype, console];
+  prototype.fireOnTick = function () {
+    return second.run(Math.floor(Date.now() / 1000), () => fireOnTick.call(this));
+  };
+  console.log = () => log('run ' + second.getStore());
+  require('./dist/main');`;
+
+/** One process of examples/nest. */
+export class Replica {
+  /** The scheduled second of each report. */
+  readonly runs: number[] = [];
+  /** The last term in which it was the leader. */
+  ledIn = 0;
+  private child!: ChildProcess;
+  private closed!: Promise<unknown>;
+
+  constructor(
+    private readonly cwd: string,
+    private readonly env: { PORT: string; RAFT_NODE_ID?: string } & Record<string, string>,
+  ) {
+    this.start();
+  }
+
+  start(): void {
+    const env = { CLOCK_AHEAD_MS: '0', REPORT_CRON: '* * * * * *', ...this.env };
+    const child = spawn(process.execPath, ['-e', program], {
+      cwd: this.cwd,
+      env,
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    this.child = child;
+    this.closed = once(child, 'close');
+    createInterface(child.stdout).on('line', (line) => {
+      if (line.startsWith('run ')) this.runs.push(Number(line.slice('run '.length)));
+      const [, leader = '', term] = /(n\d) leads in term (\d+)/.exec(line) ?? [];
+      if (leader === env.RAFT_NODE_ID) this.ledIn = Number(term);
+    });
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    this.child.kill(signal);
+  }
+
+  async end(signal: NodeJS.Signals): Promise<void> {
+    this.signal(signal);
+    await this.closed;
+  }
+
+  /** The count of the article, or null if the request has failed. */
+  async request(sku: string, init?: RequestInit): Promise<number | null> {
+    try {
+      const answer = await fetch(`http://127.0.0.1:${this.env.PORT}/stock/${sku}`, init);
+      const text = await answer.text();
+      return answer.ok ? Number(text) : null;
+    } catch {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,29 @@
+import { Test } from '@nestjs/testing';
+import { RaftModule } from 'quorate/nest';
+import { formatReport, simulate, workloadOf } from 'quorate/raft/simulation';
+import { Stock } from './stock';
+import { StockController } from './stock.controller';
+
+test('only what is in stock can be taken', async () => {
+  const module = await Test.createTestingModule({
+    imports: [RaftModule.forTest({ state: Stock })],
+    controllers: [StockController],
+  }).compile();
+  const controller = module.get(StockController);
+  expect(await controller.add('x')).toBe(1);
+  expect(await controller.take('x')).toBe(0);
+  await expect(controller.take('x')).rejects.toThrow('Too few of x');
+  expect(await module.get(Stock).read((state) => state)).toStrictEqual({ x: 0 });
+  await module.close();
+});
+
+test('replicas agree, and no count is negative, under faults', async () => {
+  // #region simulate
+  const workload = workloadOf(Stock, {
+    command: (random) => [random.pick(['add', 'take'] as const), 'x', random.integer([1, 9])],
+    invariant: (state) => Object.values(state).every((count) => count >= 0),
+  });
+  const report = await simulate({ seed: 3, durationMs: 8000, workload });
+  if (report.verdict !== 'passed') throw new Error(formatReport(report));
+  // #endregion
+}, 60_000);

@@ -2,7 +2,9 @@
 import { fromEnvironment, type Leading, type RaftNode, replicate, Replicated } from '@quorate/raft';
 
 // #region state
-export class Stock extends Replicated({} as Record<string, number>, {
+const empty: Record<string, number> = {};
+
+export class Stock extends Replicated(empty, {
   add: (state, sku: string, n: number) => (state[sku] = (state[sku] ?? 0) + n),
   take(state, sku: string, n: number) {
     state[sku] = (state[sku] ?? 0) - n;

@@ -24,8 +24,8 @@ import { logStoreSuite } from '@quorate/raft/testing';
 
 // #region machine
 /**
- * Counts words. A command is a word; its result is the new count of that word. `apply` must not throw: an
- * exception stops the node, and `node.closed` rejects with the reason.
+ * Counts words. A command is a word; its result is the new count of that word. An unexpected
+ * exception in `apply` stops the node, and `node.closed` rejects with the reason.
  */
 export class WordCount implements StateMachine<number> {
   #counts = new Map<string, number>();

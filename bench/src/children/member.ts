@@ -10,7 +10,9 @@ import {
 import { ProposalLoad } from './proposal-load.js';
 import type { MemberRequest, MemberResponse } from './protocol.js';
 
-class Stock extends Replicated({} as Record<string, number>, {
+const empty: Record<string, number> = {};
+
+class Stock extends Replicated(empty, {
   fill(state, items: number) {
     for (let n = 0; n < items; n++) state[`sku-${n}`] = 0;
   },

@@ -30,8 +30,9 @@ export async function typedRates(parent: string, items: number, plan: Plan): Pro
     for (const kind of kinds) await rateOf(kind, 1024, 1);
     for (let round = 1; round <= plan.libraryRounds; round++) {
       for (const rates of all) {
-        for (const kind of kinds)
+        for (const kind of kinds) {
           rates[kind].push(await rateOf(kind, rates.outstanding, plan.librarySeconds));
+        }
       }
     }
     return all;

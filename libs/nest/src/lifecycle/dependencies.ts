@@ -10,8 +10,9 @@ export class Dependencies {
   constructor(discovery: DiscoveryService, options: object) {
     if (!('stateMachine' in options)) return;
     for (const provider of discovery.getProviders()) {
-      if (provider.token === RAFT_OPTIONS && provider.instance === options)
+      if (provider.token === RAFT_OPTIONS && provider.instance === options) {
         this.#addThoseOf(provider);
+      }
     }
   }
 

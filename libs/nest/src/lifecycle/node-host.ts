@@ -22,8 +22,9 @@ export class NodeHost {
     { drainMs = 10_000, logEvents = true, ...options }: Options,
     private readonly state?: InstanceType<StateClass>,
   ) {
-    if (!(drainMs >= 0 && drainMs < 2 ** 31))
+    if (!(drainMs >= 0 && drainMs < 2 ** 31)) {
       throw new RangeError('drainMs must be from 0 to 2,147,483,647.');
+    }
     if ('stateMachine' in options ? state !== undefined : 'state' in options) {
       throw new TypeError(
         'Pass state to RaftModule without a stateMachine, and beside useFactory, not in its result.',

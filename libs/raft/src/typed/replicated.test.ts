@@ -70,8 +70,9 @@ test('actions are applied once and in order when the leader is lost, and every r
   other!.list.onChange((change) => change.action === 'push' && seen.push(change.args[0]));
   const end = leader.list.onChange(() => {
     end();
-    for (const one of [caller, other])
+    for (const one of [caller, other]) {
       network.cut(leader.node.status.address, one!.node.status.address);
+    }
   });
   const numbers = Array.from({ length: 3000 }, (_, n) => n + 1);
   expect(await Promise.all(numbers.map((n) => caller!.list.push(n)))).toEqual(numbers);
@@ -124,8 +125,9 @@ test('a replica whose session has ended opens another one', async () => {
 test('without a cluster, all waiting actions fail as not applied', async () => {
   const { list } = await open(new List(), { ...cluster('a', 'b').member('a'), timeoutMs: 50 });
   const ends = await Promise.allSettled(Array.from({ length: 1100 }, () => list.push(1)));
-  for (const end of [ends[0], ends.at(-1)])
+  for (const end of [ends[0], ends.at(-1)]) {
     expect(end).toMatchObject({ reason: { outcome: 'not-applied' } });
+  }
 });
 
 test('mistakes in the definition and its use are named', async () => {

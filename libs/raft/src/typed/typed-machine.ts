@@ -69,8 +69,9 @@ export class TypedMachine implements StateMachine<Answers> {
   /** Returns a copy of the query's result, and discards its changes. */
   query<T>(query: (state: unknown) => T): T {
     const view = new Transaction().viewOf(this.state) as Fields;
-    if (this.initialized !== null && this.needsInitial)
+    if (this.initialized !== null && this.needsInitial) {
       this.addFields(view, this.definition.initial);
+    }
     return copy(synchronous(query(view)), 'result');
   }
 

@@ -13,8 +13,9 @@ test.prop([values, fc.integer({ min: 1, max: 200 })])(
   'a value survives in parts of any size',
   (value, bytes) => {
     const [encoder, decoder] = [new Encoder(value, 'value'), new Decoder()];
-    for (let part = encoder.take(bytes); part.length > 0; part = encoder.take(bytes))
+    for (let part = encoder.take(bytes); part.length > 0; part = encoder.take(bytes)) {
       decoder.write(throughJson(part));
+    }
     expect(decoder.finish()).toEqual(value);
     expect(copied(value)).toEqual(value);
   },

@@ -10,8 +10,9 @@ export function detached<Result>(
 ): Proposed<Result> {
   const { index, term, result } = answer;
   if (typeof result !== 'object' || result === null) return answer;
-  if (isFlat(result))
+  if (isFlat(result)) {
     return Object.isFrozen(result) ? answer : { index, term, result: { ...result } };
+  }
   try {
     return { index, term, result: copy(result, 'result') };
   } catch {

@@ -5,7 +5,14 @@ import type { CallOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
 import type { Session } from '../node/sessions/session.js';
 import { randomUUID } from '../platform.js';
-import { type Answers, callsCommand, encodeCall, featureOf, resultOf } from './commands.js';
+import {
+  type Answer,
+  type Answers,
+  callsCommand,
+  encodeCall,
+  featureOf,
+  resultOf,
+} from './commands.js';
 import type { TypedMachine } from './typed-machine.js';
 
 const batchLimit = { calls: 1024, characters: 256 * 1024 };
@@ -144,7 +151,7 @@ export class ActionSender {
   }
 }
 
-function settle(waiting: Waiting, answer: string | undefined): void {
+function settle(waiting: Waiting, answer: Answer | undefined): void {
   try {
     waiting.resolve(resultOf(waiting.action, answer));
   } catch (error) {

@@ -2,17 +2,21 @@
 import { isError, messageOf } from '../any-error.js';
 import { RaftError } from '../errors.js';
 import { must } from '../node/settings.js';
-import { decode, encode, type Token } from '../values/tokens.js';
+import { decode, encode, isLiteral, type Literal, type Token } from '../values/tokens.js';
 import { UnstorableError } from '../values/unstorable.js';
 
 /** Half the limit of a command, so that a call fits into any batch. */
 const maxValueBytes = 4 * 1024 * 1024;
 
-export type Call = readonly [action: string, ...args: Token[][]];
+export type Call = readonly [action: string, ...args: (Literal | Token[])[]];
 export type TypedCommand = { readonly initial: Token[] } | { readonly calls: readonly Call[] };
 
-/** One text for each call of a command: the tokens of its result, or `{ error }` with the tokens of the error's fields. */
-export type Answers = readonly string[];
+/** A result that is a number, or JSON: the tokens of another result, or `{ error }` with those of an error's fields. */
+export type Answer = number | string;
+/** One for each call of a command. */
+export type Answers = readonly Answer[];
+
+const noResult = JSON.stringify(encode(undefined, 'result'));
 
 export function featureOf(action: string): string {
   return `action:${action}`;
@@ -22,12 +26,14 @@ export function featureOf(action: string): string {
 export function encodeCall(action: string, args: readonly unknown[]): string {
   return checked(`the arguments of ${action}`, () => [
     action,
-    ...args.map((arg, position) => encode(arg, `${action}: arguments[${position}]`)),
+    ...args.map((arg, position) =>
+      isLiteral(arg) ? arg : encode(arg, `${action}: arguments[${position}]`),
+    ),
   ]);
 }
 
 export function argumentsOf([, ...args]: Call): unknown[] {
-  return args.map(decode);
+  return args.map((arg) => (Array.isArray(arg) ? decode(arg) : arg));
 }
 
 export function callsCommand(calls: readonly string[]): Uint8Array {
@@ -46,7 +52,9 @@ export function decodeCommand(data: Uint8Array): TypedCommand | null {
 }
 
 /** @throws UnstorableError */
-export function resultAnswer(result: unknown): string {
+export function resultAnswer(result: unknown): Answer {
+  if (result === undefined) return noResult;
+  if (isLiteral(result)) return typeof result === 'number' ? result : JSON.stringify([result]);
   return JSON.stringify(encode(result, 'result'));
 }
 
@@ -63,7 +71,9 @@ export function errorAnswer(error: unknown): string {
 }
 
 /** A new copy of the result. @throws RaftError `command-failed` if the action threw */
-export function resultOf(action: string, answer = ''): unknown {
+export function resultOf(action: string, answer: Answer = noResult): unknown {
+  if (typeof answer === 'number') return answer;
+  if (answer === noResult) return undefined;
   const parsed = JSON.parse(answer) as Token[] | { error: Token[] };
   if (Array.isArray(parsed)) return decode(parsed);
   const cause = Object.assign(new Error(), decode(parsed.error));

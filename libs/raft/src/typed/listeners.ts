@@ -1,7 +1,7 @@
 import { messageOf } from '../any-error.js';
 import type { LogIndex } from '../core/entry.js';
 import { warn } from '../platform.js';
-import { argumentsOf, type Call, resultOf } from './commands.js';
+import { type Answer, argumentsOf, type Call, resultOf } from './commands.js';
 
 export type Listener = (change: object) => unknown;
 
@@ -14,7 +14,8 @@ export class Listeners {
     return () => this.all.delete(listener);
   }
 
-  changed(call: Call, answer: string, index: LogIndex): void {
+  changed(call: Call, answer: Answer, index: LogIndex): void {
+    if (this.all.size === 0) return;
     const [action] = call;
     this.report(() => ({
       action,

@@ -7,6 +7,7 @@ import { copy } from '../values/copy.js';
 import { type Fields, kindOf, setField } from '../values/kinds.js';
 import { decode, Decoder, Encoder, type Token } from '../values/tokens.js';
 import {
+  type Answer,
   type Answers,
   argumentsOf,
   type Call,
@@ -76,7 +77,10 @@ export class TypedMachine implements StateMachine<Answers> {
   }
 
   resultBytes(answers: Answers): number {
-    return answers.reduce((sum, { length }) => sum + length, 0);
+    return answers.reduce<number>(
+      (sum, one) => sum + (typeof one === 'string' ? one.length : 8),
+      0,
+    );
   }
 
   *snapshot(): Generator<Uint8Array> {
@@ -106,7 +110,7 @@ export class TypedMachine implements StateMachine<Answers> {
     };
   }
 
-  private perform(call: Call, index: LogIndex): string {
+  private perform(call: Call, index: LogIndex): Answer {
     const action = this.definition.actions.get(call[0]);
     if (action === undefined) throw new CannotApplyError(`this program has no action ${call[0]}`);
     const transaction = new Transaction();

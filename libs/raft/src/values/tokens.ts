@@ -8,24 +8,23 @@
 import { byteLengthOf, isKindName, type Kind, kindOf, kinds } from './kinds.js';
 import { UnstorableError } from './unstorable.js';
 
-type Literal = string | number | boolean | null;
+export type Literal = string | number | boolean | null;
 export type Token = Literal | readonly [tag: string, detail?: string | number];
 
 /** @param name of the value in an error @throws UnstorableError */
 export function encode(value: unknown, name: string): Token[] {
-  return isLiteral(value) ? [value] : new Encoder(value, name).take(Infinity);
+  return new Encoder(value, name).take(Infinity);
 }
 
 /** @throws Error if the tokens are not those of a value */
 export function decode(tokens: readonly Token[]): unknown {
-  if (tokens.length === 1 && isLiteral(tokens[0])) return tokens[0];
   const decoder = new Decoder();
   decoder.write(tokens);
   return decoder.finish();
 }
 
 /** Whether JSON keeps the value. */
-function isLiteral(value: unknown): value is Literal {
+export function isLiteral(value: unknown): value is Literal {
   if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
   return typeof value === 'string' || typeof value === 'boolean' || value === null;
 }

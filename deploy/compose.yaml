@@ -1,44 +1,49 @@
-# Three equal nodes on one machine: docker compose -f deploy/compose.yaml up
-# Clients reach them at http://localhost:8000, 8001 and 8002.
+# Three nodes and the dashboard on one machine. README.md has the steps, which begin with `quorate init`.
 name: quorate
 
-x-node: &node
-  build:
-    context: ..
-    dockerfile: deploy/Dockerfile
-  image: quorate-node
+x-service: &service # Without `image`, each service gets its own name for the same cached layers.
+  build: { context: .., dockerfile: deploy/Dockerfile }
   restart: unless-stopped
   # A stop hands leadership over and takes at most four seconds.
   stop_grace_period: 10s
   read_only: true
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']
-  # secrets: [tokens]
 
-x-environment: &environment # The same list on all nodes: they found the cluster together.
-  RAFT_INITIAL_MEMBERS: n1=n1:9000,n2=n2:9000,n3=n3:9000
-  # To ask clients for a token, use this line and the two lines with `secrets`. The file must be readable for user 1000.
-  # Edit it in place: a container does not see a file that replaces it.
-  # QUORATE_TOKENS_FILE: /run/secrets/tokens
+# A missing source is an error. Otherwise Docker would create an empty directory.
+x-files: &files
+  type: bind
+  target: /etc/quorate
+  read_only: true
+  bind: { create_host_path: false }
 
 services:
   n1:
-    <<: *node
-    environment: { <<: *environment, RAFT_NODE_ID: n1 }
+    <<: *service
+    command: [--config, /etc/quorate/node.env]
     ports: ['127.0.0.1:8000:8000']
-    volumes: ['n1:/data']
+    volumes: ['n1:/data', { <<: *files, source: ./quorate-cluster/n1 }]
   n2:
-    <<: *node
-    environment: { <<: *environment, RAFT_NODE_ID: n2 }
+    <<: *service
+    command: [--config, /etc/quorate/node.env]
     ports: ['127.0.0.1:8001:8000']
-    volumes: ['n2:/data']
+    volumes: ['n2:/data', { <<: *files, source: ./quorate-cluster/n2 }]
   n3:
-    <<: *node
-    environment: { <<: *environment, RAFT_NODE_ID: n3 }
+    <<: *service
+    command: [--config, /etc/quorate/node.env]
     ports: ['127.0.0.1:8002:8000']
-    volumes: ['n3:/data']
-
-# secrets: { tokens: { file: ./tokens } }
+    volumes: ['n3:/data', { <<: *files, source: ./quorate-cluster/n3 }]
+  dashboard:
+    <<: *service
+    entrypoint: [quorate, dashboard]
+    command: ['--connect=https://n1:8000', --host=0.0.0.0, --token-file=/etc/quorate/token]
+    environment: { NODE_EXTRA_CA_CERTS: /etc/quorate/ca.pem }
+    depends_on: { n1: { condition: service_healthy } }
+    healthcheck: { disable: true }
+    ports: ['127.0.0.1:8080:8080']
+    volumes:
+      - { <<: *files, source: ./quorate-cluster/ca.pem, target: /etc/quorate/ca.pem }
+      - { <<: *files, source: ./quorate-cluster/reader.token, target: /etc/quorate/token }
 
 volumes:
   n1:

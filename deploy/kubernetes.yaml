@@ -1,5 +1,4 @@
-# Three nodes: kubectl apply -f deploy/kubernetes.yaml
-# Clients inside the cluster use http://quorate-client:8000. The image comes from deploy/Dockerfile.
+# Three nodes with TLS and tokens. README.md has the steps, which begin with `quorate init`.
 apiVersion: v1
 kind: Service
 metadata:
@@ -23,6 +22,22 @@ spec:
   ports:
     - { name: http, port: 8000 }
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: quorate
+spec:
+  podSelector:
+    matchLabels: { app: quorate }
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{ port: 9000 }]
+      from:
+        - podSelector:
+            matchLabels: { app: quorate }
+    # Tokens protect this port. If you add a `from`, include the nodes and Prometheus.
+    - ports: [{ port: 8000 }]
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -39,16 +54,20 @@ metadata:
 spec:
   serviceName: quorate
   replicas: 3
+  # The cluster is founded, and a pod is ready, only when all listed nodes run.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app: quorate }
   template:
     metadata:
       labels: { app: quorate }
-      annotations: { prometheus.io/scrape: 'true', prometheus.io/port: '8000' }
+      annotations:
+        { prometheus.io/scrape: 'true', prometheus.io/port: '8000', prometheus.io/scheme: https }
     spec:
       # A stop hands leadership over and takes at most four seconds.
       terminationGracePeriodSeconds: 10
+      enableServiceLinks: false
+      automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -65,28 +84,45 @@ spec:
                   matchLabels: { app: quorate }
       containers:
         - name: node
-          image: quorate-node
+          image: quorate-node:0.1.0
           env:
             - name: RAFT_NODE_ID
               valueFrom:
                 fieldRef: { fieldPath: metadata.name }
             - name: RAFT_INITIAL_MEMBERS
               value: quorate-0=quorate-0.quorate:9000,quorate-1=quorate-1.quorate:9000,quorate-2=quorate-2.quorate:9000
+            - { name: RAFT_ADVERTISE_HOST, value: $(RAFT_NODE_ID).quorate }
+            - { name: HTTP_ADVERTISE_HOST, value: $(RAFT_NODE_ID).quorate }
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: { fieldPath: metadata.namespace }
+            - { name: SERVICE, value: quorate-client.$(NAMESPACE) }
             - name: QUORATE_ALLOWED_HOSTS
-              value: quorate-client
-            # To ask clients for a token: kubectl create secret generic quorate-tokens --from-file=tokens
-            # Use the two parts with `volumes` and `mountPath` below, too. Nodes notice changes of the secret.
-            # - { name: QUORATE_TOKENS_FILE, value: /tokens/tokens }
+              value: quorate-client,$(SERVICE),$(SERVICE).svc,$(SERVICE).svc.cluster.local
+            - { name: RAFT_TLS_CA_FILE, value: /etc/quorate/ca.pem }
+            - { name: RAFT_TLS_CERT_FILE, value: /etc/quorate/$(RAFT_NODE_ID).pem }
+            - { name: RAFT_TLS_KEY_FILE, value: /etc/quorate/$(RAFT_NODE_ID).key }
+            - { name: QUORATE_TLS_CERT_FILE, value: $(RAFT_TLS_CERT_FILE) }
+            - { name: QUORATE_TLS_KEY_FILE, value: $(RAFT_TLS_KEY_FILE) }
+            - { name: QUORATE_TOKENS_FILE, value: /etc/quorate/tokens }
+          # No CPU limit: a throttled leader sends its heartbeats late.
+          resources:
+            requests: { cpu: 500m, memory: 2Gi }
+            limits: { memory: 2Gi }
           ports:
             - { name: http, containerPort: 8000 }
             - { name: raft, containerPort: 9000 }
-          # With HTTPS (QUORATE_TLS_CERT_FILE), add `scheme: HTTPS` to both.
+          # A node loads its data before it answers.
+          startupProbe:
+            httpGet: { path: /health/live, port: http, scheme: HTTPS }
+            periodSeconds: 2
+            failureThreshold: 300
           livenessProbe:
-            httpGet: { path: /health/live, port: http }
+            httpGet: { path: /health/live, port: http, scheme: HTTPS }
             periodSeconds: 10
             failureThreshold: 6
           readinessProbe:
-            httpGet: { path: /health/ready, port: http }
+            httpGet: { path: /health/ready, port: http, scheme: HTTPS }
             periodSeconds: 2
           securityContext:
             allowPrivilegeEscalation: false
@@ -94,9 +130,9 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: data, mountPath: /data }
-            # - { name: tokens, mountPath: /tokens, readOnly: true }
-      # volumes:
-      #   - { name: tokens, secret: { secretName: quorate-tokens } }
+            - { name: secrets, mountPath: /etc/quorate, readOnly: true }
+      volumes:
+        - { name: secrets, secret: { secretName: quorate, defaultMode: 0440 } }
   volumeClaimTemplates:
     - metadata:
         name: data

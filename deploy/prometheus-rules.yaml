@@ -9,6 +9,14 @@ groups:
         annotations:
           summary: 'The node at {{ $labels.instance }} does not answer.'
           description: Start it again before another node fails. If its disk is lost, empty the volume and start it.
+      - alert: QuorateAllNodesDown
+        # Also fires when service discovery finds no node.
+        expr: absent(up{job="quorate"} == 1)
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: No node of the cluster answers.
+          description: Start the nodes. If they run, check the token and the authority that Prometheus uses.
       - alert: QuorateNoLeader
         expr: max(quorate_has_leader{job="quorate"}) == 0
         for: 30s
@@ -37,7 +45,7 @@ groups:
           summary: 'One log write in a hundred takes over 250 ms at {{ $labels.instance }}.'
           description: Every write to the cluster waits for the disks of a majority.
       - alert: QuorateFollowerBehind
-        expr: max(quorate_commit_index{job="quorate"}) - min by (instance) (quorate_applied_index{job="quorate"}) > 100000
+        expr: scalar(max(quorate_commit_index{job="quorate"})) - min by (instance) (quorate_applied_index{job="quorate"}) > 100000
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -15,9 +15,11 @@ const parts = {
   '@quorate/dashboard': 1,
   '@quorate/cli': 5,
   '@quorate/e2e': 15,
+  // Last, because it fails without root and some programs: see deploy/README.md.
+  '@quorate/deploy': 3,
 };
 
-// One stage per workspace, so they run one after another: the first uses all cores, the last measures times.
+// One stage per workspace, so they run one after another: the first uses all cores, and the browser's tests measure times.
 const stages = Object.keys(parts).map((name) => [
   { name, command: `npm run test:long --workspace ${name}`, needsBrowser: name === '@quorate/e2e' },
 ]);

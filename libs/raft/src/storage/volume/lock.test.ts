@@ -183,7 +183,8 @@ test('a lock stays if its socket may be invisible, on another mount of a network
   await leaveLock(process.pid, null, { place, socketDevice: -1 });
   const machine = { ...thisMachine, isLocal: () => Promise.resolve(false) };
   await expect(lockVolume(diskFiles, dir, machine)).rejects.toThrow('Make sure that it does not');
-  await (await lockVolume(diskFiles, dir)).release();
+  const local = { ...thisMachine, isLocal: () => Promise.resolve(true) };
+  await (await lockVolume(diskFiles, dir, local)).release();
 });
 
 describe('a lock on a file system without sockets', () => {

@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { eventually } from './hosts/host.js';
+import { image, installImage } from './hosts/image.js';
+import { Network } from './hosts/network.js';
+import { Commands, textOf } from './shipped.js';
+
+interface Service {
+  readonly entrypoint?: string[];
+  readonly command: string[];
+  readonly environment?: Record<string, string>;
+  readonly volumes: (string | { source: string; target: string })[];
+}
+
+const { services } = parse(textOf('compose.yaml'), { merge: true }) as {
+  services: Record<string, Service>;
+};
+
+it('the services of compose.yaml form a healthy cluster, which their dashboard can only read', async () => {
+  await using network = new Network();
+  const admin = network.add('admin');
+  await installImage(admin);
+  await admin.run(new Commands('README.md').with('n1=n1,'));
+  const start = async (name: string) => {
+    const { entrypoint = image.entrypoint, command, environment, volumes } = services[name]!;
+    const host = network.add(name);
+    await installImage(host);
+    for (const mount of volumes) {
+      if (typeof mount !== 'string') admin.copy(mount.source, host, mount.target);
+    }
+    host.start([...entrypoint, ...command], { ...image, env: { ...image.env, ...environment } });
+    return host;
+  };
+
+  const n1 = await start('n1');
+  await admin.reaches('https://n1:8000/health/live');
+  await expect(n1.run(image.healthcheck, image)).rejects.toThrow();
+  await Promise.all(['n2', 'n3'].map(start));
+  await eventually(() => n1.run(image.healthcheck, image));
+  await admin.operate('quorate set greeting hello');
+  expect(await n1.run('ls /data')).toContain('snapshots');
+
+  const page = `http://${(await start('dashboard')).address}:8080`;
+  await admin.reaches(page);
+  const key = `${page}/nodes/n2/kv/greeting`;
+  expect(await admin.run(`curl -s ${key}`)).toBe('hello');
+  expect(await admin.run(`curl -s -X DELETE ${key}`)).toContain('needs-writer');
+});
+
+it('the image has the licences of what each of its parts bundles', async () => {
+  await using network = new Network();
+  const host = network.add('n1');
+  await installImage(host);
+  for (const [part, notice] of Object.entries({
+    'cli/dist': /## commander [^#]*Copyright/,
+    client: /## zod [^#]*Copyright/,
+    'dashboard/dist': /## svelte [^#]*Copyright/,
+    'node/dist': /## swagger-ui-dist [^#]*Apache License/,
+    'supervisor/dist': /## @fastify\/error [^#]*Copyright/,
+  })) {
+    expect(readFileSync(host.path(`/quorate/built/${part}/NOTICES.md`), 'utf8')).toMatch(notice);
+  }
+});

@@ -1,0 +1,109 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { inject, onTestFailed, vi } from 'vitest';
+import { Commands, pathOf } from '../shipped.js';
+
+/** A script for bash, or a program with its arguments. */
+type Command = string | readonly string[];
+
+export interface RunOptions {
+  /** uid:gid */
+  readonly user?: string;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+const environment = {
+  PATH: '/usr/local/bin:/opt/node/bin:/usr/bin:/usr/sbin',
+  HOME: '/home',
+  npm_config_prefix: '/usr/local',
+  npm_config_offline: 'true',
+};
+
+/** A machine with its own network and files. It shares only /usr and Node.js with this one, to read. */
+export class Host {
+  /** The output of all its commands. */
+  log = '';
+  readonly #running = new Set<ChildProcess>();
+
+  constructor(
+    readonly name: string,
+    readonly address: string,
+    readonly namespace: string,
+    private readonly root: string,
+  ) {
+    for (const dir of 'dev etc home local/bin opt/node proc tmp usr var/lib'.split(' ')) {
+      mkdirSync(join(root, dir), { recursive: true });
+    }
+    for (const dir of ['bin', 'lib', 'lib64']) symlinkSync(`usr/${dir}`, join(root, dir));
+    for (const file of ['/dev/null', '/etc/group']) writeFileSync(this.path(file), '');
+    writeFileSync(this.path('/etc/nsswitch.conf'), 'hosts: files\n');
+    chmodSync(this.path('/tmp'), 0o1777);
+    onTestFailed(() => console.log(`${name}:\n${this.log.slice(-2000)}`));
+  }
+
+  /** Where a file of this host is on this machine. */
+  path(file: string): string {
+    return join(this.root, resolve('/home', file));
+  }
+
+  copy(file: string, to: Host, target = file): void {
+    cpSync(this.path(file), to.path(target), { recursive: true });
+  }
+
+  async install(): Promise<void> {
+    const file = inject('packageFile');
+    cpSync(file, this.path(basename(file)));
+    await this.run(new Commands('../docs/operations/set-up.md').with('npm install'));
+  }
+
+  /** Resolves with the output if the command succeeds. */
+  async run(command: Command, options?: RunOptions): Promise<string> {
+    const child = this.start(command, options);
+    let output = '';
+    child.stdout.on('data', (text: string) => (output += text));
+    await once(child, 'close');
+    if (child.exitCode === 0) return output;
+    throw new Error(`${this.name}: ${String(command)}\n${this.log.slice(-600)}`);
+  }
+
+  /** Runs a script in a shell that has the settings of `quorate init` for clients. */
+  operate(script: string): Promise<string> {
+    return this.run(`. quorate-cluster/client.sh\n${script}`);
+  }
+
+  /** Waits until this host gets a 200 from the address, with the authority of `quorate init`. */
+  async reaches(url: string): Promise<void> {
+    await eventually(() => this.run(`curl -sSf --cacert quorate-cluster/ca.pem ${url}`));
+  }
+
+  start(command: Command, { user = '0:0', env }: RunOptions = {}) {
+    const words =
+      typeof command === 'string' ? ['bash', '-eo', 'pipefail', '-c', command] : command;
+    const enter = [pathOf('test/hosts/enter.sh'), this.root, join(process.execPath, '../..'), user];
+    const child = spawn('ip', ['netns', 'exec', this.namespace, 'sh', ...enter, ...words], {
+      env: { ...environment, ...env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+      detached: true,
+    });
+    for (const stream of [child.stdout, child.stderr]) {
+      stream.setEncoding('utf8').on('data', (text: string) => (this.log += text));
+    }
+    this.#running.add(child);
+    child.on('exit', () => this.#running.delete(child));
+    return child;
+  }
+
+  /** Ends all its commands. */
+  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+    for (const child of this.#running) {
+      process.kill(-child.pid!, signal);
+      await once(child, 'close');
+    }
+  }
+}
+
+export function eventually<T>(attempt: () => T | Promise<T>): Promise<T> {
+  return vi.waitFor(attempt, { timeout: 60_000, interval: 500 });
+}

@@ -1,0 +1,66 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { pathOf, textOf } from './shipped.js';
+
+/** A folder without packages. */
+let dir: string;
+beforeAll(() => {
+  dir = mkdtempSync(join(tmpdir(), 'quorate-deploy-'));
+});
+afterAll(() => rmSync(dir, { recursive: true }));
+
+/** Copies a built file of a node into that folder. */
+function copy(name: string, to = name): string {
+  const copied = join(dir, to);
+  copyFileSync(pathOf(`../apps/node/dist/${name}`), copied);
+  return copied;
+}
+
+describe('the metrics that a node exports', () => {
+  let exported: string[];
+  beforeAll(async () => {
+    exported = await exportedMetrics();
+  });
+  const namesIn = (name: string) => [
+    ...new Set(textOf(name).match(/\b(quorate|process)_[a-z_]+/g) ?? []),
+  ];
+
+  it.each(['prometheus-rules.yaml', 'grafana.json'])('include those that %s uses', (file) => {
+    const used = namesIn(file).map((name) => name.replace(/_bucket$/, ''));
+    expect(used.length).toBeGreaterThan(5);
+    expect(used.filter((name) => !exported.includes(name))).toEqual([]);
+  });
+
+  it('are those in docs/metrics.md', () => {
+    expect(namesIn('../docs/metrics.md').toSorted()).toEqual(exported.toSorted());
+  });
+});
+
+async function exportedMetrics(): Promise<string[]> {
+  const port = await freePorts(2);
+  copy('../package.json', 'package.json');
+  copy('main.js');
+  const program = copy('precompiled.cjs');
+  const node = spawn(process.execPath, [program], {
+    env: {
+      HTTP_SERVER_PORT: String(port),
+      RAFT_SERVER_PORT: String(port + 1),
+      RAFT_VOLUME_DIR: join(dir, 'data'),
+    },
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+  });
+  const exit = once(node, 'exit');
+  try {
+    expect(await Promise.race([once(node, 'message'), exit])).toContain('ready');
+    const text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+    return [...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name = '']) => name);
+  } finally {
+    node.kill('SIGKILL');
+    await exit;
+  }
+}

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+/** @param name relative to the folder `deploy` */
+export const pathOf = (name: string) => fileURLToPath(new URL(`../${name}`, import.meta.url));
+export const textOf = (name: string) => readFileSync(pathOf(name), 'utf8');
+
+/** The shell blocks of Markdown pages. */
+export class Commands {
+  readonly #blocks: readonly string[];
+  readonly unused: Set<string>;
+
+  constructor(...pages: string[]) {
+    this.#blocks = pages.flatMap((page) => textOf(page).match(/(?<=```sh\n).*?(?=```)/gs) ?? []);
+    this.unused = new Set(this.#blocks);
+  }
+
+  /** The only block that contains the text. */
+  with(text: string | RegExp): string {
+    const [block, ...others] = new Set(this.#blocks.filter((each) => each.split(text).length > 1));
+    if (block === undefined || others.length > 0) {
+      throw new Error(`Exactly one block must contain ${String(text)}`);
+    }
+    this.unused.delete(block);
+    return block;
+  }
+}

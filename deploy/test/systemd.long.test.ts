@@ -1,0 +1,54 @@
+import { spawnSync } from 'node:child_process';
+import { expect, it } from 'vitest';
+import { Network } from './hosts/network.js';
+import { Commands, pathOf, textOf } from './shipped.js';
+
+const setting = (name: string) =>
+  new RegExp(`(?<=^${name}=).*`, 'm').exec(textOf('quorate.service'))![0];
+
+/** Runs its arguments under the filter of RestrictAddressFamilies. */
+const restricted = `
+import errno, os, seccomp, socket, sys
+allowed = {getattr(socket, name) for name in '${setting('RestrictAddressFamilies')}'.split()}
+rules = seccomp.SyscallFilter(seccomp.ALLOW)
+for family in set(range(64)) - allowed:
+    rules.add_rule(seccomp.ERRNO(errno.EAFNOSUPPORT), 'socket', seccomp.Arg(0, seccomp.EQ, family))
+rules.load()
+os.execv(sys.argv[1], sys.argv[1:])`;
+
+it('systemd accepts each line of the unit', () => {
+  const { status, stderr } = spawnSync('systemd-analyze', ['verify', pathOf('quorate.service')]);
+  expect(String(stderr)).not.toContain('quorate.service');
+  expect(status).toBe(0);
+});
+
+it("the unit's command serves as the service's user, also after root has restored or recovered its volume", async () => {
+  await using network = new Network();
+  const host = network.add('n1.example');
+  await host.install();
+  await host.run('quorate init --members n1=n1.example; cp -r quorate-cluster/n1 /etc/quorate');
+  await host.run(new Commands('README.md').with('groupadd'));
+  const uid = 61_234;
+  const state = `/var/lib/${setting('StateDirectory')}`;
+  // With DynamicUser, the state directory is a link.
+  await host.run(
+    `install -d -o ${uid} -m ${setting('StateDirectoryMode')} /var/private; ln -s /var/private ${state}`,
+  );
+  const whileServing = async (script: string) => {
+    host.start(['/usr/bin/python3', '-c', restricted, ...setting('ExecStart').split(' ')], {
+      user: `${uid}:${setting('SupplementaryGroups')}`,
+    });
+    await host.reaches('https://n1.example:8000/health/ready');
+    const output = await host.operate(script);
+    await host.stop();
+    return output;
+  };
+
+  await whileServing('quorate set a saved; quorate snapshot backup');
+  await host.run(`find ${state}/ -mindepth 1 -delete`);
+  for (const command of ['restore backup', 'recover --reason test']) {
+    await host.run(`quorate ${command} --config /etc/quorate/node.env`);
+    expect(await host.run(`find ${state}/ ! -uid ${uid}`)).toBe('');
+    expect(await whileServing('quorate get a')).toBe('saved');
+  }
+});

@@ -1,0 +1,11 @@
+import { defineConfig } from 'vitest/config';
+
+/** README.md says what these tests need. */
+export default defineConfig({
+  test: {
+    include: ['test/*.long.test.ts'],
+    globalSetup: 'test/hosts/setup.ts',
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+  },
+});

@@ -37,9 +37,14 @@ function createDocument(app: INestApplication): OpenAPIObject {
     .build();
   // An answer with several content types can only refer to its schemas, so they are added here.
   head.components = { ...head.components, schemas: convertSchema(z.object(listings)).components };
+  // Hundreds of answers have the same schema, and the node sends no heartbeat while it converts them.
+  const converted = new Map<unknown, ReturnType<typeof convertSchema>>();
   const document = SwaggerModule.createDocument(app, head, {
     operationIdFactory: (_controller, method) => method,
-    standardSchemaConverter: (schema) => convertSchema(schema as z.ZodType),
+    standardSchemaConverter: (schema) => {
+      if (!converted.has(schema)) converted.set(schema, convertSchema(schema as z.ZodType));
+      return converted.get(schema);
+    },
   });
   return { ...document, paths: Object.fromEntries(Object.entries(document.paths).map(withName)) };
 }

@@ -2,7 +2,7 @@ import { connect } from '@quorate/client';
 import { Etcd3, EtcdLockFailedError } from 'etcd3';
 
 export const waiters = 16;
-const warmUpMs = 1000;
+const warmUpMs = 2000;
 
 interface Waiter {
   /** Takes the lock, calls `holding`, and releases the lock. */

@@ -14,8 +14,9 @@ export class EventSourceFilter extends ErrorFilter {
 
   override catch(error: unknown, host: ArgumentsHost): void {
     const reply = host.switchToHttp().getResponse<FastifyReply>();
-    const { body } = httpErrorOf(error);
-    if (body.retryable && reply.request.headers.accept === 'text/event-stream') {
+    const { status, body } = httpErrorOf(error);
+    const isTemporary = body.retryable || status === 503;
+    if (isTemporary && reply.request.headers.accept === 'text/event-stream') {
       void reply
         .code(200)
         .headers(eventStreamHeaders)

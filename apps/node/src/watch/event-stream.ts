@@ -19,13 +19,16 @@ export class EventStream implements WatchSink {
   }
 
   start(): void {
-    const headers = { ...this.reply.getHeaders(), ...eventStreamHeaders, connection: 'close' };
-    this.reply
-      .hijack()
-      .raw.writeHead(200, headers as OutgoingHttpHeaders)
-      .write(retryText);
+    const {
+      raw: response,
+      request: { socket },
+    } = this.reply.hijack();
+    const headers = { ...this.reply.getHeaders(), ...eventStreamHeaders } as OutgoingHttpHeaders;
+    response.writeHead(200, headers).write(retryText);
     // The server allows half-closed connections, so it would not notice that the client has left.
-    this.reply.request.socket.on('end', () => this.reply.raw.destroy());
+    const leave = () => response.destroy();
+    socket.on('end', leave);
+    response.on('finish', () => socket.off('end', leave));
   }
 
   write(text: string): boolean {

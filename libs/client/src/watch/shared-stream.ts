@@ -64,7 +64,9 @@ export class SharedStream {
       way,
       { timeoutMs, signal },
       async (to, attempt) => {
-        const { status, headers, body } = await to.send({ path: '/watch', query }, attempt);
+        const { status, headers, body } = await to.ifUpgraded(
+          to.send({ path: '/watch', query }, attempt),
+        );
         // The router closes the response of an attempt that has failed.
         signal.throwIfAborted();
         const isStream = headers.get('content-type')?.startsWith('text/event-stream') === true;
@@ -91,9 +93,11 @@ export class SharedStream {
   }
 
   #lost(error: QuorateError): void {
+    // A watch also outlasts what needs an operator, such as the restore of a cluster.
+    const isTemporary = error.retryable || error.status === 503;
     for (const subscription of this.subscriptions) {
       // Without any answer so far, the URLs may be wrong. Waiting would only hide that.
-      if (error.retryable && subscription.wasConnected) subscription.disconnected(error);
+      if (isTemporary && subscription.wasConnected) subscription.disconnected(error);
       else {
         subscription.fail(error);
         this.remove(subscription);

@@ -118,6 +118,15 @@ it('a watch resumes after silence, and after a proxy has answered 503 for longer
   ]);
 });
 
+it('a watch waits while its nodes have no cluster', async () => {
+  const { db, last, open, refusals } = setUp();
+  const { ended } = await collect(db.watch(''));
+  await last().send(reset(1));
+  refusals.push(refusal(503, 'not-bootstrapped'));
+  await last().cut();
+  expect([await after(1000, ended), open().length]).toEqual(['open', 1]);
+});
+
 it('a slow loop leaves its stream, and resumes after the last event that it has queued', async () => {
   const { db, last, open } = setUp();
   const loop = db.watch('');

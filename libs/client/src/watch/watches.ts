@@ -1,5 +1,5 @@
 import { cursorText } from '@quorate/contract';
-import { QuorateError } from '../error.js';
+import { closedError } from '../error.js';
 import { onAbort } from '../routing/on-abort.js';
 import type { Router } from '../routing/router.js';
 import type { Watched, WatchEvent, WatchOptions } from './events.js';
@@ -27,7 +27,7 @@ export class Watches implements StreamOwner {
 
   /** Yields all events that have arrived since the last time. */
   async *follow(watched: Watched, options: WatchOptions): AsyncGenerator<WatchEvent[], void> {
-    if (this.#isClosed) throw new QuorateError('closed', 'The client is closed. Connect again.');
+    if (this.#isClosed) throw closedError();
     const subscription = new Subscription(selectionOf(watched), options);
     const { signal } = options;
     if (signal?.aborted === true) return;

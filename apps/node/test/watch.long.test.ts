@@ -1,0 +1,73 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { connect } from '@quorate/client';
+import { expect, it, onTestFinished } from 'vitest';
+import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { Cluster } from './cluster.js';
+import { NodeProcess } from './node-process.js';
+import { until } from './until.js';
+
+const hasPrograms = ['nginx', 'curl'].every((name) => spawnSync(name, ['-V']).status === 0);
+
+function started(program: string, ...args: string[]) {
+  const child = spawn(program, args);
+  onTestFinished(() => void child.kill());
+  return child;
+}
+
+/** It has no settings but its addresses and files. */
+async function nginxBefore({ url, volumeDir }: NodeProcess): Promise<string> {
+  const [dir, address] = [dirname(volumeDir), `127.0.0.1:${await freePorts(1)}`];
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
+    (kind) => `${kind}_temp_path temp;`,
+  );
+  await writeFile(
+    join(dir, 'nginx.conf'),
+    `daemon off; master_process off; pid nginx.pid; events {}
+     http { access_log off; ${paths.join(' ')} server { listen ${address}; location / { proxy_pass ${url}; } } }`,
+  );
+  started('nginx', '-p', dir, '-c', 'nginx.conf', '-e', 'stderr');
+  await until('nginx', () => fetch(`http://${address}/status`));
+  return address;
+}
+
+it.runIf(hasPrograms)(
+  'curl -N shows a change through a default nginx after 70 quiet seconds',
+  async () => {
+    await using cluster = await Cluster.start(NodeProcess, 1);
+    const node = cluster.nodes[0]!;
+    const curl = started(
+      'curl',
+      '-sN',
+      '--noproxy',
+      '*',
+      `${await nginxBefore(node)}/watch?prefix=config/`,
+    );
+    let output = '';
+    curl.stdout.on('data', (chunk) => (output += String(chunk)));
+    await until('14 times progress', () => output.split('event: progress').length > 14 || null);
+    await node.fetch('/kv/config/color', { method: 'PUT', body: 'red' });
+    await until('the change', () => output.includes('"red"') || null);
+    expect(output).toMatch(/event: reset.*event: change/s);
+  },
+);
+
+it('disconnects a reader that takes nothing, while another gets every change', async () => {
+  await using cluster = await Cluster.start(NodeProcess, 1);
+  const node = cluster.nodes[0]!;
+  const db = connect(node.url);
+  const stuck = await node.fetch('/watch?key=large');
+  const quick = db.watch('large');
+  const after = (await quick.next()).value!.cursor;
+  await until('the end of the stream', async () => {
+    const { index } = await db.set('large', 'x'.repeat(1_000_000));
+    expect.soft((await quick.next()).value).toMatchObject({ type: 'change', index });
+    return (await (await node.fetch('/metrics')).text()).includes('{reason="too-slow"} 1') || null;
+  });
+  await Promise.allSettled([stuck.text()]);
+  expect((await db.watch('large', { after }).next()).value).toMatchObject({
+    reason: 'history-missing',
+  });
+  await db.close();
+});

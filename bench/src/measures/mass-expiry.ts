@@ -5,8 +5,6 @@ import { value } from '../clusters/cluster.js';
 import type { QuorateCluster } from '../clusters/quorate.js';
 
 export const expiringKeys = 100_000;
-/** All keys must be written in this time. */
-const writingMs = 15_000;
 
 export interface MassExpiry {
   readonly elections: number;
@@ -18,17 +16,16 @@ export interface MassExpiry {
 /** Writes keys whose TTLs all end at the same moment. The cluster must be empty, and have a `pauseMeter`. */
 export async function massExpiry(cluster: QuorateCluster): Promise<MassExpiry> {
   const db = connect(await cluster.leaderUrl());
-  const deadline = performance.now() + writingMs;
-  const leftMs = () => Math.ceil(deadline - performance.now());
-  let next = 0;
-  const writer = async () => {
-    while (next < expiringKeys) {
-      if (leftMs() < 1000) throw new Error(`only ${next} keys were written before their deadline`);
-      await db.set(`expiring/${next++}`, value, { ttlMs: leftMs() });
-    }
-  };
   try {
-    await Promise.all(Array.from({ length: 256 }, writer));
+    // A first pass with a long TTL shows how long the writing takes on this machine.
+    const startedAt = performance.now();
+    await forEachKey((key) => db.set(key, value, { ttlMs: 3_600_000 }));
+    const deadline = performance.now() + 2 * (performance.now() - startedAt) + 3000;
+    const leftMs = () => Math.ceil(deadline - performance.now());
+    await forEachKey((key) => {
+      if (leftMs() < 1000) throw new Error(`${key} was not written before its deadline`);
+      return db.set(key, value, { ttlMs: leftMs() });
+    });
     await sleep(leftMs() - 500);
     const { term } = await cluster.leaderStatus();
     await cluster.longestPause();
@@ -44,4 +41,12 @@ export async function massExpiry(cluster: QuorateCluster): Promise<MassExpiry> {
   } finally {
     await db.close();
   }
+}
+
+async function forEachKey(write: (key: string) => Promise<unknown>): Promise<void> {
+  let next = 0;
+  const writer = async () => {
+    while (next < expiringKeys) await write(`expiring/${next++}`);
+  };
+  await Promise.all(Array.from({ length: 1000 }, writer));
 }

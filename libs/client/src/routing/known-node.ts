@@ -51,7 +51,7 @@ export class KnownNode extends Endpoint {
     } catch (cause) {
       if (!hasCode(cause, 'not-found')) throw cause;
       this.foundNoBatch();
-      const message = `${this.url} has no transactions, leases or locks. Check the URL, and upgrade all members.`;
+      const message = `${this.url} has no transactions, leases, locks or watches. Check the URL, and upgrade all members.`;
       throw new QuorateError('older-member', message, { url: this.url, cause });
     }
   }

@@ -25,7 +25,7 @@ export async function readEvents(
   receive: (received: Received) => void,
 ): Promise<never> {
   const parser = eventParser(node, receive);
-  const decoder = new TextDecoder();
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   const reader = body.getReader();
   const cancel = () => void reader.cancel().catch(() => undefined);
   let silence = 0;
@@ -38,7 +38,8 @@ export async function readEvents(
       const { done, value } = await node.receive(reader.read());
       if (done) break;
       silence = 0;
-      parser.feed(decoder.decode(value, { stream: true }));
+      // Decoding is faster without `stream`, which only a chunk that may end inside a character needs.
+      parser.feed(decoder.decode(value, { stream: (value.at(-1) ?? 0x80) >= 0x80 }));
     }
   } finally {
     clearInterval(timer);

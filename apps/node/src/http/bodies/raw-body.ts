@@ -81,12 +81,17 @@ function hasBody({ headers }: FastifyRequest): boolean {
 
 /** Reports an error if the connection has ended first. The rest of a request can still arrive after its answer 408. */
 function whenComplete(request: IncomingMessage, done: (error?: HttpError) => void): void {
+  const { socket } = request;
   const end = () => {
-    if (request.readableEnded && request.socket.writable) done();
+    request.off('close', end);
+    socket.off('close', end);
+    if (request.readableEnded && socket.writable) done();
     else done(badRequest('The connection ended before the request was complete.'));
   };
-  if (request.destroyed) end();
-  else request.on('close', end);
+  if (request.destroyed) return end();
+  request.on('close', end);
+  // A request that has been answered already does not close with its socket.
+  socket.on('close', end);
 }
 
 /** The part of a body that has arrived. */

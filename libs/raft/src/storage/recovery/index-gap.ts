@@ -1,10 +1,10 @@
 import type { LogIndex } from '../../core/entry.js';
 
 const epochMs = Date.UTC(2026, 0, 1);
-const entriesPerMs = 100;
+const entriesPerMs = 20;
 const leastGap = 1_000_000_000;
-/** Indexes have 48 bits. A wrong clock must leave half of them. */
-const highestByClock = 2 ** 47;
+/** Requests can name indexes up to 2 ** 46. A wrong clock must leave half of them. */
+const highestByClock = 2 ** 45;
 
 /**
  * The index after which a restored or recovered cluster continues. Clients may still hold indexes that the old cluster

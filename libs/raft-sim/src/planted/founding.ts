@@ -54,12 +54,15 @@ export const foundingFaults: readonly Planted[] = [
   },
   {
     name: 'founds-with-any-list',
-    what: 'does not compare its list of initial members with those of the others',
-    product: withAnswers((reply, { initialMembers }) => {
-      if (!('identity' in reply) || reply.identity.founding === undefined) return reply;
-      const founding = { ...reply.identity.founding, initialMembers };
-      return { identity: { ...reply.identity, founding } };
-    }),
+    what: 'founds at once, and does not compare its list of initial members with those of the others',
+    product: withAnswers(
+      (reply, { initialMembers }) => {
+        if (!('identity' in reply) || reply.identity.founding === undefined) return reply;
+        const founding = { ...reply.identity.founding, initialMembers };
+        return { identity: { ...reply.identity, founding } };
+      },
+      { waitMs: 0 },
+    ),
     breaks: ['oneCluster', 'liveness'],
     weather: wrongLists,
     nodes: 7,

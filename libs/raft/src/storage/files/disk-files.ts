@@ -16,9 +16,13 @@ import { isCode } from '../storage-fault.js';
 import { synced } from './synced.js';
 import type { VolumeFile, VolumeFiles } from './volume-files.js';
 
+// A volume has all data without encryption, so only its owner may read it.
+const FILE_MODE = 0o600;
+const DIRECTORY_MODE = 0o700;
+
 /** The real file system. */
 export const diskFiles: VolumeFiles = {
-  create: async (path) => new DiskFile(await open(path, 'w+')),
+  create: async (path) => new DiskFile(await open(path, 'w+', FILE_MODE)),
   open: async (path) => new DiskFile(await open(path, 'r+')),
   openSynced,
   openToRead: async (path) => new DiskFile(await open(path, 'r')),
@@ -81,7 +85,7 @@ async function openSynced(path: string): Promise<VolumeFile> {
 
 async function claim(path: string, content: Uint8Array): Promise<void> {
   const whole = `${path}.${randomUUID()}`;
-  await writeFile(whole, content, { flag: 'wx' });
+  await writeFile(whole, content, { flag: 'wx', mode: FILE_MODE });
   try {
     await link(whole, path);
   } finally {
@@ -92,12 +96,12 @@ async function claim(path: string, content: Uint8Array): Promise<void> {
 /** A new directory is durable only when its parent is synced, so each created level syncs its parent. */
 async function makeDirectory(path: string): Promise<void> {
   try {
-    await mkdir(path);
+    await mkdir(path, DIRECTORY_MODE);
   } catch (error) {
     if (isCode(error, 'EEXIST')) return;
     if (!isCode(error, 'ENOENT')) throw error;
     await makeDirectory(dirname(path));
-    await mkdir(path);
+    await mkdir(path, DIRECTORY_MODE);
   }
   await syncDirectory(dirname(path));
 }

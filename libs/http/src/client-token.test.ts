@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { clientToken } from './client-token.js';
 
@@ -27,3 +27,17 @@ it.each(['', 'operator 3f9c alice'])('refuses a file with %j, and does not repea
   expect(read).toThrow('must contain only a token');
   expect(read).not.toThrow('3f9c');
 });
+
+it('finds a file below ~, and names one that is missing', () => {
+  vi.stubEnv('HOME', dirname(fileWith('3f9c')));
+  expect(clientToken('~/token.txt')).toBe('3f9c');
+  expect(() => clientToken('~/other.txt')).toThrow("/other.txt' cannot be read: ENOENT");
+});
+
+it.each(['3f9c'.repeat(12), 'operator 3f9c alice', '-----BEGIN PRIVATE KEY-----\n3f9c'])(
+  'does not repeat %j, given in the place of a path',
+  (secret) => {
+    expect(() => clientToken(secret)).toThrow('not its content');
+    expect(() => clientToken(secret)).not.toThrow('3f9c');
+  },
+);

@@ -1,4 +1,5 @@
-import { readTextFile } from './text-file.js';
+import { meantPath, readSecretFile } from './settings.js';
+import { decodeText } from './text-file.js';
 
 /**
  * Returns the token that this program sends to the nodes; null if it has none.
@@ -15,10 +16,5 @@ export function clientToken(file: string | undefined): string | null {
 }
 
 function contentOf(file: string): string {
-  try {
-    return readTextFile(file);
-  } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new Error(`--token-file ${file} cannot be read: ${reason}`, { cause });
-  }
+  return decodeText(readSecretFile('--token-file', meantPath(file)));
 }

@@ -18,6 +18,7 @@ describe('a request with the Host header', () => {
     '[::1]:8000',
     '192.168.1.5',
     'node1.example:1',
+    'node1.example.:1',
   ])('%s is accepted', (host) => {
     expect(guard.refusal(request({ host }), true)).toBeNull();
   });

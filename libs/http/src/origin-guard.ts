@@ -26,6 +26,18 @@ const notAllowedHeaders = { vary: 'origin' } as const;
 
 const hostHeader = /^(?<name>\[[^\]]+\]|[^:[\]]+)(?::\d+)?$/;
 
+/** `n1.example.` is the same host as `n1.example`. */
+export function withoutFinalDot(host: string): string {
+  return host.replace(/\.$/, '');
+}
+
+/** An origin as browsers send it: in lower case, without a default port or a final slash. null for any other URL. */
+export function originIn(text: string): string | null {
+  if (!URL.canParse(text)) return null;
+  const { href, origin } = new URL(text);
+  return href === `${origin}/` ? origin : null;
+}
+
 /**
  * Protects a server that has no authentication from foreign web pages. Any page that a user visits can send requests
  * to `localhost`; forms, images and links need no permission for that. Requests of curl and other programs are
@@ -40,7 +52,10 @@ export class OriginGuard {
   #knownHost: string | undefined;
 
   constructor(policy: OriginPolicy) {
-    this.#hosts = new Set(['localhost', ...policy.hosts.map((host) => host.toLowerCase())]);
+    this.#hosts = new Set([
+      'localhost',
+      ...policy.hosts.map((host) => withoutFinalDot(host.toLowerCase())),
+    ]);
     this.#hostsSetting = policy.hostsSetting;
     this.#protocol = policy.https === true ? 'https' : 'http';
     this.#origins = new Set(policy.origins);
@@ -103,7 +118,8 @@ export class OriginGuard {
     if (header !== undefined && header === this.#knownHost) return true;
     const name = hostHeader.exec(header ?? '')?.groups?.name?.toLowerCase();
     if (name === undefined) return false;
-    const isKnown = this.#hosts.has(name) || isIP(name.replace(/^\[(.*)\]$/, '$1')) !== 0;
+    const isKnown =
+      this.#hosts.has(withoutFinalDot(name)) || isIP(name.replace(/^\[(.*)\]$/, '$1')) !== 0;
     if (isKnown) this.#knownHost = header;
     return isKnown;
   }

@@ -1,8 +1,12 @@
 import { readFileSync } from 'node:fs';
 
-/** Reads a text file in UTF-8 or, as PowerShell writes it, in UTF-16. A byte order mark is left out. */
 export function readTextFile(path: string): string {
-  const bytes = readFileSync(path);
-  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
-  return new TextDecoder(isUtf16 ? 'utf-16le' : 'utf-8').decode(bytes);
+  return decodeText(readFileSync(path));
+}
+
+/** Decodes UTF-8 or, as PowerShell writes it, UTF-16. A byte order mark is left out. */
+export function decodeText(bytes: Uint8Array): string {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes);
+  return new TextDecoder().decode(bytes);
 }

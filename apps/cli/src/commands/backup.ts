@@ -1,6 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '@quorate/client';
+import { meantPath } from '@quorate/http';
 import { checkBackup } from '../backup/check-backup.js';
 import { createFile } from '../backup/create-file.js';
 import { type BackupDownload, downloadBackup } from '../backup/download-backup.js';
@@ -14,7 +15,7 @@ export async function snapshot(
   file: string,
   { stale = false }: { stale?: boolean },
 ): Promise<void> {
-  const saved = await createFile(file, async (partial) => {
+  const saved = await createFile(meantPath(file), async (partial) => {
     context.progress('waiting for the snapshot');
     const backup = await downloadBackup(context.client, stale);
     await pipeline(
@@ -37,7 +38,7 @@ export async function snapshot(
 }
 
 export async function verify(printer: Printer, file: string): Promise<void> {
-  const found = await checkBackup(file);
+  const found = await checkBackup(meantPath(file));
   const text = `${file} is a complete backup: ${keyCount(found.keys)}, up to entry ${found.index}`;
   await show(printer, { file, ...found }, text);
 }

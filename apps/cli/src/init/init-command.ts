@@ -1,5 +1,5 @@
-import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { meantPath } from '@quorate/http';
 import { type Command, Option } from 'commander';
 import { type Printer, showChange } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
@@ -38,7 +38,7 @@ export function addInitCommand(program: Command, printer: () => Printer): void {
 async function init(printer: Printer, options: InitOptions): Promise<void> {
   // The other commands start faster without the certificate library.
   const { addNodes, createFolder, renewCertificates } = await import('./cluster-folder.js');
-  const dir = resolve(options.dir.replace(/^~(?=\/|$)/, homedir));
+  const dir = resolve(meantPath(options.dir));
   const report = (nodes: PlannedNode[], lines: string[]) =>
     showChange(printer, { dir, nodes }, lines.join('\n'));
 

@@ -1,3 +1,4 @@
+import { withoutFinalDot } from '@quorate/http';
 import { isHost } from './address.js';
 
 /** Returns the host names in a list, and a warning for each item that is not a host name. */
@@ -18,5 +19,7 @@ export function allowedHostsIn(items: readonly string[]): {
 /** Accepts whole addresses: `http://quorate:8000/` and `quorate:8000` mean `quorate`. */
 function hostOf(item: string): string {
   const url = item.includes('://') ? item : `http://${item}`;
-  return URL.canParse(url) ? new URL(url).hostname.replace(/^\[(.*)\]$/, '$1') : item;
+  return URL.canParse(url)
+    ? withoutFinalDot(new URL(url).hostname).replace(/^\[(.*)\]$/, '$1')
+    : item;
 }

@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { parseArgs, parseEnv } from 'node:util';
-import { readTextFile } from '@quorate/http';
+import { meantPath, readTextFile } from '@quorate/http';
 import { ConfigError } from './config.js';
 
 /** Takes `--config FILE` out of the arguments. */
@@ -15,7 +15,10 @@ export function splitConfigOption(args: readonly string[]) {
     .filter((token) => token.kind === 'option')
     .find(({ name }) => name === 'config');
   if (option?.value === undefined) return { file: null, args };
-  return { file: option.value, args: args.toSpliced(option.index, option.inlineValue ? 1 : 2) };
+  return {
+    file: meantPath(option.value),
+    args: args.toSpliced(option.index, option.inlineValue ? 1 : 2),
+  };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { homedir } from 'node:os';
 import { describe, expect, it } from 'vitest';
 import { addressOf } from './address.js';
 import { ConfigError, readConfig } from './config.js';
@@ -65,9 +66,9 @@ describe('readConfig', () => {
     ['HTTP_HOST', 'a b'],
     ['HTTP_HOST', '0.0.0.0'],
     ['QUORATE_ALLOWED_ORIGINS', 'localhost:8080'],
-    ['QUORATE_ALLOWED_ORIGINS', 'http://localhost:8080/'],
+    ['QUORATE_ALLOWED_ORIGINS', 'http://localhost:8080/page'],
     ['RAFT_PRIORITY', '11'],
-    ['RAFT_LEASE_READS', 'true'],
+    ['RAFT_LEASE_READS', 'maybe'],
     ['RAFT_SNAPSHOT_ENTRIES', '0'],
     ['RAFT_TRAILING_ENTRIES', 'all'],
     ['RAFT_AUTOPILOT', 'maybe'],
@@ -201,4 +202,84 @@ it('the help lists the variables with their defaults', () => {
   expect(help()).toMatch(/RAFT_LEASE_READS .*off/);
   expect(help()).toMatch(/RAFT_AUTOPILOT .*off/);
   expect(help()).toMatch(/QUORATE_ALLOWED_HOSTS /);
+});
+
+describe('a value', () => {
+  const clean = {
+    RAFT_NODE_ID: 'n2',
+    HTTP_SERVER_PORT: '8001',
+    HTTP_HOST: 'n2.example',
+    RAFT_INITIAL_MEMBERS: 'n1=n1.example:9000',
+    RAFT_BOOTSTRAP: 'true',
+    QUORATE_TOKENS_FILE: `${homedir()}/tokens`,
+    QUORATE_ALLOWED_HOSTS: 'a.example,b.example',
+    QUORATE_ALLOWED_ORIGINS: 'https://a.example',
+    LOG_LEVEL: 'warn',
+  };
+
+  it.each(['X\r', ' X ', '"X"', "'X'\r", 'X # why', '"X" # why\r'])(
+    'can be delivered as %j',
+    (form) => {
+      const typed = Object.entries(clean).map(
+        ([name, value]) => [name, form.replace('X', value)] as const,
+      );
+      expect(read(Object.fromEntries(typed))).toEqual(read(clean));
+    },
+  );
+
+  it.each([
+    ['HTTP_HOST', 'n2.example.'],
+    ['RAFT_INITIAL_MEMBERS', 'n1=n1.example.:9000'],
+    ['QUORATE_TOKENS_FILE', '"~/tokens"'],
+    ['QUORATE_ALLOWED_HOSTS', '"a.example.","b.example"'],
+    ['QUORATE_ALLOWED_ORIGINS', 'https://A.example:443/'],
+  ])('of %s can be written as %s', (name, value) => {
+    expect(read({ ...clean, [name]: value })).toEqual(read(clean));
+  });
+
+  it.each([
+    'RAFT_BOOTSTRAP',
+    'RAFT_LEASE_READS',
+    'RAFT_AUTOPILOT',
+    'QUORATE_CHAOS',
+    'QUORATE_INSECURE',
+  ])('of %s can be on, off, true or false', (name) => {
+    const withValue = (value: string) => read({ HTTP_HOST: 'n1.example', [name]: value });
+    expect(withValue('True')).toEqual(withValue('on'));
+    expect(withValue('false')).toEqual(withValue('OFF'));
+    expect(withValue('on')).not.toEqual(withValue('off'));
+  });
+});
+
+describe('an unknown variable', () => {
+  it.each([
+    ['QUORATE_TOKEN_FILE', 'QUORATE_TOKENS_FILE'],
+    ['RAFT_TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
+    ['quorate_tokens_file', 'QUORATE_TOKENS_FILE'],
+    ['\uFEFFQUORATE_TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
+    ['RAFT_PORT', 'RAFT_SERVER_PORT'],
+    ['RAFT_VOLUEM_DIR', 'RAFT_VOLUME_DIR'],
+  ])('%j gets a warning that suggests %s and omits the value', (name, meant) => {
+    const { warnings } = read({ [name]: 'sesame' });
+    expect(warnings).toEqual([expect.stringContaining(`Did you mean ${meant}?`)]);
+    expect(warnings[0]).not.toContain('sesame');
+  });
+
+  it('is named beside the error that it causes', () => {
+    expect(faultOf({ QUORATE_TLS_CERT_FILE: 'a', QUORATE_TLS_KEY: 'b' })).toContain(
+      'QUORATE_TLS_KEY is not a setting',
+    );
+  });
+
+  it('gets no warning if it is from Kubernetes or for the command quorate', () => {
+    const env = {
+      QUORATE_SERVICE_HOST: '10.0.0.1',
+      QUORATE_SERVICE_PORT_HTTP: '8000',
+      QUORATE_PORT: 'tcp://10.0.0.1:8000',
+      RAFT_PEERS_PORT_9000_TCP_ADDR: '10.0.0.2',
+      QUORATE_URL: 'n1.example',
+      QUORATE_SUPERVISED: 'on',
+    };
+    expect(read(env).warnings).toEqual([]);
+  });
 });

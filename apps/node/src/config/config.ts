@@ -1,9 +1,11 @@
 import { join } from 'node:path';
+import { plainValue } from '@quorate/http';
 import type { AutopilotOptions, FailedEntry, InitialMember } from '@quorate/raft';
 import { allowedHostsIn } from './allowed-hosts.js';
 import { contradictions } from './contradictions.js';
 import { Environment } from './environment.js';
 import { httpEndpoint, isLoopback, peerEndpoint } from './endpoints.js';
+import { unknownVariables } from './unknown-variables.js';
 import type { LogFormat, LogLevel } from './values.js';
 import { volumeDirOf } from './volume-dir.js';
 
@@ -43,6 +45,8 @@ export interface Config {
   readonly tokensFile: string | null;
   /** Whether everybody in the network can use this node, and the user has not confirmed that this is wanted. */
   readonly isUnprotected: boolean;
+  /** Whether everybody in the network can act as a member, although the node is not meant to be open to all. */
+  readonly isPeerPortOpen: boolean;
   /** Whether faults between this node and its peers may be injected. */
   readonly chaos: boolean;
   readonly allowedOrigins: readonly string[];
@@ -76,19 +80,19 @@ export interface TlsFiles {
  * @throws ConfigError naming each wrong variable with the reason
  */
 export function readConfig(env: NodeJS.ProcessEnv, terminal: boolean): Config {
+  const unknown = unknownVariables(env);
   // Compiling the schema takes longer than using it once.
-  const parsed = Environment.safeParse(env, { jitless: true });
+  const parsed = Environment.safeParse(plainValues(env), { jitless: true });
   if (!parsed.success) {
-    throw new ConfigError(
-      parsed.error.issues.map(({ path, message }) => {
-        const name = String(path[0]);
-        return `${name}='${env[name] ?? ''}': ${message}`;
-      }),
-    );
+    const wrong = parsed.error.issues.map(({ path, message }) => {
+      const name = String(path[0]);
+      return `${name}='${env[name]?.trim() ?? ''}': ${message}`;
+    });
+    throw new ConfigError([...wrong, ...unknown]);
   }
   const values = parsed.data;
   const faults = contradictions(values);
-  if (faults.length > 0) throw new ConfigError(faults);
+  if (faults.length > 0) throw new ConfigError([...faults, ...unknown]);
   const allowed = allowedHostsIn(values.QUORATE_ALLOWED_HOSTS);
   const volume = volumeDirOf(values.RAFT_VOLUME_DIR ?? join('.quorate', values.RAFT_NODE_ID));
   return {
@@ -96,8 +100,12 @@ export function readConfig(env: NodeJS.ProcessEnv, terminal: boolean): Config {
     http: httpEndpoint(values),
     raft: peerEndpoint(values),
     volumeDir: volume.path,
-    warnings: [...(volume.warning === null ? [] : [volume.warning]), ...allowed.warnings],
-    bootstrap: values.RAFT_BOOTSTRAP === 'true' && values.RAFT_INITIAL_MEMBERS.length === 0,
+    warnings: [
+      ...unknown,
+      ...(volume.warning === null ? [] : [volume.warning]),
+      ...allowed.warnings,
+    ],
+    bootstrap: values.RAFT_BOOTSTRAP && values.RAFT_INITIAL_MEMBERS.length === 0,
     initialMembers: values.RAFT_INITIAL_MEMBERS,
     timing: { heartbeatMs: values.RAFT_HEARTBEAT_MS, electionMs: values.RAFT_ELECTION_MS },
     priority: values.RAFT_PRIORITY,
@@ -115,11 +123,27 @@ export function readConfig(env: NodeJS.ProcessEnv, terminal: boolean): Config {
       values.QUORATE_TOKENS_FILE === undefined &&
       !values.QUORATE_INSECURE &&
       !isLoopback(values.HTTP_HOST),
+    isPeerPortOpen: isPeerPortOpen(values),
     chaos: values.QUORATE_CHAOS,
     allowedOrigins: values.QUORATE_ALLOWED_ORIGINS,
     allowedHosts: allowed.hosts,
     log: { level: values.LOG_LEVEL, format: values.LOG_FORMAT ?? (terminal ? 'pretty' : 'json') },
   };
+}
+
+/** Leaves paths as they are, because a file can have quotes or `#` in its name. */
+function plainValues(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return Object.fromEntries(
+    Object.keys(Environment.shape).map((name) => {
+      const value = env[name];
+      return [name, value === undefined || /_(FILE|DIR)$/.test(name) ? value : plainValue(value)];
+    }),
+  );
+}
+
+function isPeerPortOpen(values: Environment): boolean {
+  const isIntended = values.QUORATE_INSECURE && values.QUORATE_TOKENS_FILE === undefined;
+  return !isIntended && tlsOf(values) === null && !isLoopback(peerEndpoint(values).host);
 }
 
 function autopilotOf(values: Environment): AutopilotOptions | null {

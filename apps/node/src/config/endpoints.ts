@@ -31,7 +31,7 @@ export function isWildcard(host: string): boolean {
 
 /** Whether only programs on the same machine can connect to the host. */
 export function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || host.startsWith('127.');
+  return host === 'localhost' || host === '::1' || /^127\.[\d.]+$/.test(host);
 }
 
 function listedAddress({ RAFT_INITIAL_MEMBERS: members, RAFT_NODE_ID: own }: Environment) {

@@ -4,6 +4,7 @@ import { InitialMembers } from './initial-members.js';
 import {
   AutopilotMode,
   Count,
+  Directory,
   File,
   Host,
   List,
@@ -29,22 +30,15 @@ export const Environment = z.object({
   RAFT_SERVER_PORT: Port.optional().describe(
     'Port for the other nodes. Default: the port of this node in RAFT_INITIAL_MEMBERS, or 9000.',
   ),
-  RAFT_VOLUME_DIR: z
-    .string()
-    .min(1, 'must name a directory')
-    .optional()
-    .describe(
-      'Directory of the data; ~ is the home directory. Default: .quorate/ followed by the node id.',
-    ),
+  RAFT_VOLUME_DIR: Directory.optional().describe(
+    'Directory of the data; ~ is the home directory. Default: .quorate/ followed by the node id.',
+  ),
   RAFT_INITIAL_MEMBERS: InitialMembers.prefault('').describe(
     'The nodes that create the cluster: n1=host1:9000,n2=host2:9000,n3=host3:9000. Use the same list on all nodes.',
   ),
-  RAFT_BOOTSTRAP: z
-    .enum(['true', 'false'])
-    .default('false')
-    .describe(
-      'true: create a cluster of this node alone. Ignored if RAFT_INITIAL_MEMBERS is set or the volume has data.',
-    ),
+  RAFT_BOOTSTRAP: Switch.prefault('off').describe(
+    'on: create a cluster of this node alone. Ignored if RAFT_INITIAL_MEMBERS is set or the volume has data.',
+  ),
   HTTP_HOST: Host.default('127.0.0.1').describe('Address on which this node listens for clients.'),
   RAFT_HOST: Host.optional().describe(
     'Address on which this node listens for other nodes. Default: 127.0.0.1.',

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { meantPath, originIn, plainValue, unquoted, withoutFinalDot } from '@quorate/http';
 import { z } from 'zod';
 import { isHost } from './address.js';
 
@@ -15,9 +17,16 @@ export const Port = z
   .transform(Number)
   .refine((port) => port >= 1 && port <= 65_535, 'must be a port, 1 to 65535');
 
-export const Host = z.string().refine(isHost, 'must be a host name or an IP address');
+export const Host = z
+  .string()
+  .transform(withoutFinalDot)
+  .refine(isHost, 'must be a host name or an IP address');
 
-export const Switch = z.enum(['on', 'off']).transform((text) => text === 'on');
+export const Switch = z.stringbool({
+  truthy: ['on', 'true'],
+  falsy: ['off', 'false'],
+  error: 'must be on, off, true or false',
+});
 
 export const Milliseconds = z
   .string()
@@ -46,14 +55,24 @@ export const Priority = z
   .regex(/^(?:\d|10)$/, 'must be a whole number from 0 to 10')
   .transform(Number);
 
-export const AutopilotMode = z.enum(['off', 'dry-run', 'on']);
+export const AutopilotMode = z.union(
+  [z.literal('dry-run'), Switch.transform((isOn) => (isOn ? 'on' : 'off'))],
+  'must be on, off or dry-run',
+);
 
-export const File = z.string().min(1, 'must name a file');
+export const File = z
+  .string()
+  .transform((given) => meantPath(existsSync(meantPath(given)) ? given : plainValue(given)))
+  .refine((path) => path !== '', 'must name a file');
+
+export const Directory = z
+  .string()
+  .refine((given) => unquoted(given) !== '', 'must name a directory');
 
 export const List = z.string().transform((text) =>
   text
     .split(',')
-    .map((item) => item.trim())
+    .map(unquoted)
     .filter((item) => item !== ''),
 );
 
@@ -71,10 +90,6 @@ export const LogPositions = List.refine(
   }),
 );
 
-export const Origins = List.refine((origins) => origins.every(isOrigin), {
-  error: 'must be origins separated by commas, for example http://localhost:8080',
-});
-
-function isOrigin(text: string): boolean {
-  return URL.canParse(text) && new URL(text).origin === text;
-}
+export const Origins = List.transform((items) => items.map(originIn)).pipe(
+  z.array(z.string('must be origins separated by commas, for example http://localhost:8080')),
+);

@@ -14,7 +14,7 @@ it('~ at the start of the path means the home directory; other paths are unchang
   }
 });
 
-it('an existing volume in a directory named ~ is used, with a warning', () => {
+function enterEmptyDirectory(): void {
   const dir = mkdtempSync(join(tmpdir(), 'quorate-home-'));
   const before = process.cwd();
   onTestFinished(() => {
@@ -22,8 +22,37 @@ it('an existing volume in a directory named ~ is used, with a warning', () => {
     rmSync(dir, { recursive: true });
   });
   process.chdir(dir);
+}
+
+it('an existing volume in a directory named ~ is used, with a warning', () => {
+  enterEmptyDirectory();
   mkdirSync('~/data', { recursive: true });
   const { path, warning } = volumeDirOf('~/data', home);
   expect(path).toBe('~/data');
   expect(warning).toContain('/home/ann/data');
 });
+
+const spellings = ['data', 'data\r', 'data ', '"data"', "'data'", '"data"\r'];
+
+it.each(spellings)('a volume in the directory %j is found however the value is written', (dir) => {
+  enterEmptyDirectory();
+  expect(volumeDirOf(dir)).toEqual({ path: 'data', warning: null });
+  mkdirSync('data/lost+found', { recursive: true });
+  mkdirSync(join(dir, 'snapshots'), { recursive: true });
+  for (const given of [...spellings, 'data # why']) expect(volumeDirOf(given).path).toBe(dir);
+});
+
+it('of two volumes, the one with exactly the given name is used, and the warning names both', () => {
+  enterEmptyDirectory();
+  for (const dir of ['data', 'data\r']) mkdirSync(join(dir, 'snapshots'), { recursive: true });
+  const { path, warning } = volumeDirOf('data\r');
+  expect(path).toBe('data\r');
+  expect(warning).toContain(String.raw`"data\r", not "data"`);
+});
+
+it.each(['${STATE}/data', 'data # why', '"data'])(
+  'a new volume named %s gets a warning',
+  (given) => {
+    expect(volumeDirOf(given).warning).toContain("part of the directory's name");
+  },
+);

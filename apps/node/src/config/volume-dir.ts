@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { expandHome, plainValue, unquoted } from '@quorate/http';
 
 /** The directory of the volume, and a warning for the user or null. */
 export interface VolumeDir {
@@ -9,15 +9,42 @@ export interface VolumeDir {
 }
 
 /**
- * Replaces `~` by the home directory. A shell does not do that inside quotes or in the files of a service or
- * container. Earlier versions did not either, so an existing volume in a directory named `~` is still used.
+ * Finds the volume, whatever an env file has left in the value. Earlier versions took quotes, a CR and `~` as part of the
+ * name, so a volume with such a name is still used.
  */
-export function volumeDirOf(given: string, home = homedir()): VolumeDir {
-  if (given !== '~' && !given.startsWith('~/')) return { path: given, warning: null };
-  const path = join(home, given.slice(1));
-  if (!existsSync(given)) return { path, warning: null };
-  const warning =
-    `RAFT_VOLUME_DIR='${given}': using the existing directory './${given}', not ${path}. ` +
-    `Move it there, or write './${given}'.`;
-  return { path: given, warning };
+export function volumeDirOf(given: string, home?: string): VolumeDir {
+  const meant = expandHome(unquoted(given), home);
+  const path =
+    [given, expandHome(given, home), meant].find(hasFiles) ??
+    otherSpellings(given, home).find((dir) => existsSync(join(dir, 'snapshots'))) ??
+    (existsSync(given) ? given : meant);
+  if (path !== meant) {
+    const warning =
+      `RAFT_VOLUME_DIR: using the existing directory ${JSON.stringify(path)}, not ${JSON.stringify(meant)}. ` +
+      'Stop the node, and give the directory and the variable the same plain name.';
+    return { path, warning };
+  }
+  const [literal] = /\$[{(]?\w+[})]?|\s#|^["']|["']$/.exec(path) ?? [];
+  if (literal === undefined) return { path, warning: null };
+  const warning = `RAFT_VOLUME_DIR='${path}': ${literal.trim()} is taken as part of the directory's name. If that is not intended, write the plain path.`;
+  return { path, warning };
+}
+
+/** What a shell makes of the value, and what the value may have been before its env file was corrected. */
+function otherSpellings(given: string, home: string | undefined): string[] {
+  const plain = plainValue(given).replace(/^\$(HOME|\{HOME\})(?=\/)/, '~');
+  return [expandHome(plain, home), `"${plain}"`, `'${plain}'`].flatMap((name) => [
+    name,
+    `${name}\r`,
+    `${name} `,
+  ]);
+}
+
+/** A directory that cannot be read counts too: opening the volume then reports the cause. */
+function hasFiles(dir: string): boolean {
+  try {
+    return readdirSync(dir).some((name) => name !== 'lost+found');
+  } catch {
+    return existsSync(dir);
+  }
 }

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
+import { meantPath } from '@quorate/http';
 import type { Config } from '../config/config.js';
 import type { Log } from '../log/log.js';
 import { recover } from './recover.js';
@@ -28,7 +29,7 @@ function restoreCommand(args: string[]): OfflineCommand | null {
   const [file, ...rest] = positionals;
   if (file === undefined || rest.length > 0) return null;
   return async (config, log) => {
-    const report = await restore(config, file, values.address);
+    const report = await restore(config, meantPath(file), values.address);
     logChange(log, `restore ${file}`);
     return print(report, values.json);
   };

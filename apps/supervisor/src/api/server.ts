@@ -1,5 +1,13 @@
 import type { SupervisorInfo } from '@quorate/contract';
-import { errorBody, HttpError, OpenConnections, OriginGuard, WebRequest } from '@quorate/http';
+import {
+  errorBody,
+  HttpError,
+  OpenConnections,
+  OriginGuard,
+  originIn,
+  plainValue,
+  WebRequest,
+} from '@quorate/http';
 import Fastify, { type FastifyInstance } from 'fastify';
 import { Server } from 'socket.io';
 import { SupervisorError } from '../errors.js';
@@ -43,7 +51,7 @@ export async function serve(init: ApiInit): Promise<FastifyInstance> {
   const guard = new OriginGuard({
     hosts: listIn('QUORATE_ALLOWED_HOSTS'),
     hostsSetting: 'QUORATE_ALLOWED_HOSTS',
-    origins: listIn('QUORATE_ALLOWED_ORIGINS'),
+    origins: listIn('QUORATE_ALLOWED_ORIGINS').map((item) => originIn(item) ?? item),
   });
   app.server.maxConnections = maxConnections;
 
@@ -60,7 +68,9 @@ export async function serve(init: ApiInit): Promise<FastifyInstance> {
 
 /** The same lists that the nodes read, for a page behind a reverse proxy. */
 function listIn(variable: string): string[] {
-  return (process.env[variable] ?? '').split(/[\s,]+/).filter((item) => item !== '');
+  return plainValue(process.env[variable] ?? '')
+    .split(/[\s,]+/)
+    .filter((item) => item !== '');
 }
 
 function guardRequests(app: FastifyInstance, guard: OriginGuard): void {

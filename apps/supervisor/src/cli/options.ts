@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { clientToken } from '@quorate/http';
+import { clientToken, meantPath } from '@quorate/http';
 import { maxNodes, type ClusterOptions } from '../data/cluster-options.js';
 import { messageOf, SupervisorError } from '../errors.js';
 
@@ -30,7 +30,7 @@ export function readOptions(args: readonly string[]): Options {
     host: hostIn(values),
     httpPort: integer('--http-port', values['http-port'], 1, 65535),
     raftPort: integer('--raft-port', values['raft-port'], 1, 65535),
-    dataDir: resolve(values['data-dir'] ?? '.quorate'),
+    dataDir: resolve(meantPath(values['data-dir'] ?? '.quorate')),
     connect: values.connect === undefined ? null : nodeUrl(values),
     token: tokenIn(values['token-file']),
     help: values.help ?? false,

@@ -4,6 +4,7 @@ import type {
   ProcessAction,
   ProcessList,
 } from '@quorate/contract';
+import { plainValue } from '@quorate/http';
 import type { DataDirectory } from '../data/data-directory.js';
 import type { PidFile } from '../data/pid-file.js';
 import { overlap, type Place, placeAt } from '../data/place.js';
@@ -193,7 +194,7 @@ export class Fleet {
   #environmentOf({ id, httpPort, raftPort }: Place): NodeJS.ProcessEnv {
     const origins = dashboardOrigins(this.#init.dashboardPort);
     // Other pages that the user allows, for example the dashboard behind a forwarded port.
-    const { QUORATE_ALLOWED_ORIGINS: others = '' } = process.env;
+    const others = plainValue(process.env.QUORATE_ALLOWED_ORIGINS ?? '');
     if (others !== '') origins.push(others);
     return {
       LOG_FORMAT: 'pretty',

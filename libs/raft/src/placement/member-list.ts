@@ -30,7 +30,7 @@ function memberOf(item: string): InitialMember | string {
   if (!idPattern.test(id)) return `'${item}' does not begin with a node id and '='`;
   const [, bracketed, plain = '', port = ''] =
     /^(?:[A-Za-z][A-Za-z0-9+.-]*:\/\/)?(?:\[([^\]]*)\]|([^:/]*)):(\d{1,5})\/?$/.exec(address) ?? [];
-  const host = (bracketed ?? plain).toLowerCase();
+  const host = (bracketed ?? plain).toLowerCase().replace(/\.$/, '');
   const isPort = Number(port) >= 1 && Number(port) <= 65_535;
   const isHost = isIP(host) !== 0 || /^\w([\w.-]{0,251}\w)?$/.test(host);
   if (!isHost || !isPort) return `'${item}' has no address as host:port`;

@@ -1,0 +1,47 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { getSystemErrorMap } from 'node:util';
+
+// Docker and systemd pass on parts of an env file that a shell would remove or replace.
+
+/** Removes the spaces, the CR and the quotes around a value. */
+export function unquoted(value: string): string {
+  return value.trim().replace(/^(["'])((?:(?!\1).)*)\1$/s, '$2');
+}
+
+/** Also removes a comment after the value. */
+export function plainValue(value: string): string {
+  return unquoted(value.replace(/\s#.*/g, ''));
+}
+
+/** Replaces `~` at the start by the home directory. */
+export function expandHome(path: string, home?: string): string {
+  return /^~(\/|$)/.test(path) ? join(home ?? homedir(), path.slice(1)) : path;
+}
+
+/** The path that a person means. If something has exactly the given name, it is that. */
+export function meantPath(given: string): string {
+  return existsSync(given) ? given : expandHome(unquoted(given));
+}
+
+const likeSecret = /-----BEGIN|(reader|writer|operator)\s|^[^.]*[a-z\d+]{20}[^.]*$|[\w+=-]{32}$/i;
+
+/**
+ * Reads a file with tokens or keys.
+ * @param setting the variable or option that names it
+ * @throws Error with the cause. It leaves out a path that may be the secret itself
+ */
+export function readSecretFile(setting: string, path: string): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (cause) {
+    const { errno = 0, code } = cause as NodeJS.ErrnoException;
+    const reason = getSystemErrorMap().get(errno)?.join(': ') ?? code;
+    const message =
+      likeSecret.test(path) && !existsSync(path)
+        ? `${setting} cannot be read: ${reason}. It must be the path of a file, not its content`
+        : `${setting}='${path}' cannot be read: ${reason}`;
+    throw new Error(message, { cause });
+  }
+}

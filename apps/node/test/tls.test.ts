@@ -125,20 +125,28 @@ describe('a renewed certificate', () => {
 
     const valid = readFileSync(web);
     writeFileSync(web, 'broken');
-    await until('the node reports the wrong file', () =>
-      node.output.includes('The certificate from before stays in use') ? true : null,
+    for (const kind of ['pem', 'key']) {
+      copyFileSync(join(certificates, `n2.${kind}`), join(certificates, `peer.${kind}`));
+    }
+    await until('the node reports both wrong files', () =>
+      ['no complete certificate', 'not for the node id n1'].every((cause) =>
+        node.output.includes(cause),
+      )
+        ? true
+        : null,
     );
+    expect(await servedAt(node.raftPort)).toBe('CN=n1');
     expect(await servedAt(node.httpPort)).toBe('CN=old');
 
     writeFileSync(web, valid);
     openssl(`req -x509 ${newKey} -days 365 -subj /CN=new -keyout web.key -out web.pem`);
-    for (const kind of ['pem', 'key']) {
-      copyFileSync(join(certificates, `n2.${kind}`), join(certificates, `peer.${kind}`));
-    }
+    openssl(`req ${newKey} -subj /CN=n1/O=new -keyout peer.key -out peer.csr`);
+    openssl('x509 -req -in peer.csr -CA ca.pem -CAkey ca.key -CAcreateserial -out peer.pem');
     await until('both ports use the new certificates', async () => {
       const served = [await servedAt(node.httpPort), await servedAt(node.raftPort)];
-      return served.join() === 'CN=new,CN=n2' ? true : null;
+      return served.join() === 'CN=new,CN=n1\nO=new' ? true : null;
     });
+    expect(node.output.match(/\w+(?= has another authority)/g)).toEqual(['QUORATE_TLS_CERT_FILE']);
 
     const options = { port: node.httpPort, path: '/metrics', rejectUnauthorized: false };
     const [answer] = (await once(get(options), 'response')) as [IncomingMessage];

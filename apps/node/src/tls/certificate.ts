@@ -1,51 +1,60 @@
-import { X509Certificate } from 'node:crypto';
-import { createSecureContext } from 'node:tls';
-import { readTextFile } from '@quorate/http';
 import { onFileChange } from '../files/on-file-change.js';
 import type { Log } from '../log/log.js';
-
-/** A PEM file, and the variable that names it. */
-export interface PemFile {
-  readonly variable: string;
-  readonly path: string;
-}
-
-/** A value for each file. The names are those of the TLS options of Node.js: `cert`, `key`, `ca`. */
-type Each<Name extends string, Value> = Readonly<Record<Name | 'cert', Value>>;
+import { Chain } from './chain.js';
+import { type Each, type PemFile, readPems } from './pem-files.js';
+import type { Proof } from './proofs.js';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 const WARN_DAYS = 30;
+/** Refused files can become right without a change, for example when their validity begins. */
+const RETRY_MS = 10_000;
 
 /** A certificate with its private key. Follows changes of the files, and warns before the certificate expires. */
 export class Certificate<Name extends string = 'key'> {
   #pem: Each<Name, string>;
-  #expiresAt: Date;
+  #chain: Chain;
+  /** Why the files on disk are not in use; null if they are. */
+  #refusal: string | null = null;
+  /** Proofs run one after another, so that older files never replace newer ones. */
+  #proving: Promise<void>;
   readonly #listeners: ((pem: Each<Name, string>) => void)[] = [];
 
   /**
    * @param ended stops following the files
-   * @throws Error that names the variable of the wrong file
+   * @throws Error that names the wrong file. Files that only fail the proof are used, because there are no others
    */
   constructor(
     private readonly files: Each<Name, PemFile>,
+    private readonly prove: Proof<Name>,
     private readonly log: Log,
     ended: AbortSignal,
   ) {
-    this.#pem = read(files);
-    this.#expiresAt = expiryOf(this.#pem.cert);
-    this.warnBeforeExpiry();
+    this.#pem = readPems(files);
+    this.#chain = new Chain(files, this.#pem);
+    this.#proving = prove(files, this.#pem, null).then(
+      () => this.warnBeforeExpiry(),
+      (error: unknown) =>
+        log.error(`${(error as Error).message}. Connections may fail until you replace the file.`),
+    );
     const daily = setInterval(() => this.warnBeforeExpiry(), DAY_MS).unref();
-    ended.addEventListener('abort', () => clearInterval(daily));
+    const retries = setInterval(() => {
+      if (this.#refusal !== null) this.queueRenewal(this.#refusal);
+    }, RETRY_MS).unref();
+    ended.addEventListener('abort', () => {
+      clearInterval(daily);
+      clearInterval(retries);
+    });
     const paths = Object.values<PemFile>(files).map(({ path }) => path);
-    onFileChange(paths, () => this.renew(), ended);
+    onFileChange(paths, () => this.queueRenewal(null), ended);
   }
 
   get pem(): Each<Name, string> {
     return this.#pem;
   }
 
+  /** The earliest date of the certificate, its intermediate certificates and its authority. */
   get expiresAt(): Date {
-    return this.#expiresAt;
+    return this.#chain.firstToExpire.expiresAt;
   }
 
   /** Calls the listener with the new files after each change. */
@@ -53,62 +62,42 @@ export class Certificate<Name extends string = 'key'> {
     this.#listeners.push(listener);
   }
 
-  /** Keeps the present certificate if the new files are wrong. */
-  private renew(): void {
-    try {
-      this.#pem = read(this.files);
-    } catch (error) {
-      this.log.error(`${(error as Error).message}. The certificate from before stays in use.`);
-      return;
-    }
-    this.#expiresAt = expiryOf(this.#pem.cert);
+  /** @param logged a refusal that is not logged again */
+  private queueRenewal(logged: string | null): void {
+    this.#proving = this.#proving
+      .then(() => this.renew())
+      .catch((error: unknown) => {
+        this.#refusal = (error as Error).message;
+        if (this.#refusal === logged) return;
+        this.log.error(
+          `${this.#refusal}. The certificate from before stays in use until the node restarts.`,
+        );
+      });
+  }
+
+  private async renew(): Promise<void> {
+    const pem = readPems(this.files);
+    await this.prove(this.files, pem, this.#pem);
+    const { authority } = this.#chain;
+    this.#chain = new Chain(this.files, pem);
+    this.#pem = pem;
+    this.#refusal = null;
+    for (const listener of this.#listeners) listener(pem);
     const { variable } = this.files.cert;
     this.log.info(`${variable} has changed: new connections use the new certificate`);
+    if (this.#chain.authority !== authority) {
+      this.log.warn(`${variable} has another authority now. All who connect must trust it.`);
+    }
     this.warnBeforeExpiry();
-    for (const listener of this.#listeners) listener(this.#pem);
   }
 
   private warnBeforeExpiry(): void {
-    const days = Math.floor((this.#expiresAt.getTime() - Date.now()) / DAY_MS);
+    const days = Math.floor((this.expiresAt.getTime() - Date.now()) / DAY_MS);
     if (days >= WARN_DAYS) return;
-    const { variable, path } = this.files.cert;
     const state = days < 0 ? 'has expired' : `expires in ${days} days`;
     this.log.warn(
-      `${variable}='${path}': the certificate ${state}, ${this.#expiresAt.toISOString()}. ` +
+      `${this.#chain.expiring} ${state}, ${this.expiresAt.toISOString()}. ` +
         'Replace the file. The node does not need a restart.',
     );
   }
-}
-
-function read<Name extends string>(files: Each<Name, PemFile>): Each<Name, string> {
-  const pem = Object.fromEntries(
-    Object.entries<PemFile>(files).map(([name, file]) => [name, readPem(file)]),
-  ) as Each<Name, string>;
-  try {
-    createSecureContext(pem);
-    expiryOf(pem.cert);
-  } catch (cause) {
-    const names = Object.values<PemFile>(files).map(({ variable }) => variable);
-    throw new Error(
-      `the TLS certificates are invalid: check ${names.join(', ')}: ${reasonOf(cause)}`,
-      { cause },
-    );
-  }
-  return pem;
-}
-
-function readPem({ variable, path }: PemFile): string {
-  try {
-    return readTextFile(path);
-  } catch (cause) {
-    throw new Error(`${variable}='${path}' cannot be read: ${reasonOf(cause)}`, { cause });
-  }
-}
-
-function expiryOf(cert: string): Date {
-  return new Date(new X509Certificate(cert).validTo);
-}
-
-function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

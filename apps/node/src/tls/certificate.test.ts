@@ -1,0 +1,192 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { until } from '../../test/until.js';
+import { Log } from '../log/log.js';
+import { Certificate } from './certificate.js';
+import { readPems } from './pem-files.js';
+import { httpsProof, peerProof } from './proofs.js';
+
+const DAY_MS = 24 * 60 * 60 * 1000;
+let dir: string;
+
+const openssl = (command: string) =>
+  execFileSync('openssl', command.split(' '), { cwd: dir, stdio: 'pipe' });
+const file = (name: string) => ({ variable: 'FILE', path: join(dir, name) });
+const filesOf = (cert: string, ca = 'ca') => ({
+  cert: file(cert),
+  key: file('n1.key'),
+  ca: file(ca),
+});
+
+function concatenate(name: string, ...parts: string[]): void {
+  writeFileSync(join(dir, name), Buffer.concat(parts.map((part) => readFileSync(join(dir, part)))));
+}
+
+function issue(
+  name: string,
+  { to = 'n1', by = 'ca', days = 365, extension = 'basicConstraints=CA:FALSE' },
+): void {
+  writeFileSync(join(dir, 'extension'), extension);
+  const signer =
+    to === by ? `-signkey ${by}.key` : `-CA ${by} -CAkey ${by}.key -set_serial ${days}`;
+  openssl(`x509 -req -in ${to}.csr ${signer} -days ${days} -extfile extension -out ${name}`);
+}
+
+beforeAll(() => {
+  dir = mkdtempSync(join(tmpdir(), 'quorate-certificates-'));
+  for (const name of ['ca', 'old-ca', 'middle', 'n1']) {
+    openssl(
+      `req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=${name} -keyout ${name}.key -out ${name}.csr`,
+    );
+  }
+  const extension = 'basicConstraints=CA:TRUE';
+  issue('ca', { to: 'ca', days: 999, extension });
+  issue('old-ca', { to: 'old-ca', by: 'old-ca', days: 5, extension });
+  issue('middle', { to: 'middle', days: 20, extension });
+  issue('right', {});
+  issue('of-old-ca', { by: 'old-ca' });
+  issue('of-middle', { by: 'middle' });
+  issue('server-only', { extension: 'extendedKeyUsage=serverAuth' });
+  issue('client-only', { extension: 'extendedKeyUsage=clientAuth' });
+  issue('other-name', { extension: 'subjectAltName=DNS:n2' });
+  concatenate('chain', 'of-middle', 'middle');
+  concatenate('both-cas', 'old-ca', 'ca');
+  concatenate('empty');
+  openssl('x509 -in right -outform DER -out der');
+  openssl('pkey -in n1.key -outform DER -out der.key');
+  openssl('pkey -in n1.key -aes128 -passout pass:sesame -out locked.key');
+  openssl('pkcs12 -export -in right -inkey n1.key -passout pass: -out pfx');
+});
+afterAll(() => rmSync(dir, { recursive: true }));
+
+function provePeer(cert: string, ca?: string): Promise<void> {
+  return peerProof('n1')(filesOf(cert, ca), readPems<'ca'>(filesOf(cert, ca)), null);
+}
+
+function proveHttps(cert: string, inUse = 'right'): Promise<void> {
+  const files = (name: string) => ({ cert: file(name), key: file('n1.key') });
+  return httpsProof(['n1', '127.0.0.1'], file('ca'))(
+    files(cert),
+    readPems(files(cert)),
+    readPems(files(inUse)),
+  );
+}
+
+function follow(cert: string, ca?: string) {
+  let output = '';
+  const log = new Log({
+    node: 'n1',
+    level: 'info',
+    format: 'pretty',
+    write: (line) => (output += line),
+  });
+  const ended = new AbortController();
+  onTestFinished(() => ended.abort());
+  const certificate = new Certificate<'ca'>(filesOf(cert, ca), peerProof('n1'), log, ended.signal);
+  return {
+    certificate,
+    output: () => output,
+    logged: (text: string) => until(text, () => output.includes(text) || null),
+  };
+}
+
+function moveClock(days: number): void {
+  vi.useFakeTimers({
+    now: Date.now() + days * DAY_MS,
+    toFake: ['Date', 'setInterval', 'clearInterval'],
+  });
+  onTestFinished(() => void vi.useRealTimers());
+}
+
+it.each([
+  ['der', 'n1.key', "/der': the format is DER"],
+  ['right', 'der.key', "/der.key': the format is DER"],
+  ['pfx', 'pfx', "/pfx': the format is PFX"],
+  ['right', 'locked.key', "/locked.key': the key has a passphrase"],
+  ['n1.key', 'right', /n1.key': .* swapped/],
+  ['right', 'right', /right': .* no private key/],
+  ['n1.csr', 'n1.key', "/n1.csr': it has a signing request"],
+  ['right', 'empty', "/empty': the file is empty"],
+  ['right', 'ca.key', /ca.key': .* does not belong to .*right/],
+])('the error for the certificate %s with the key %s names file and cause', (cert, key, cause) => {
+  expect(() => readPems({ cert: file(cert), key: file(key) })).toThrow(cause);
+});
+
+it.each([
+  ['server-only', 'ca', 'both serverAuth and clientAuth'],
+  ['client-only', 'ca', 'both serverAuth and clientAuth'],
+  ['other-name', 'ca', 'is for DNS:n2, not for the node id n1'],
+  ['of-old-ca', 'ca', 'does not confirm'],
+  ['of-middle', 'ca', 'does not confirm'],
+  ['right', 'empty', "/empty': the file is empty"],
+  ['right', 'der', "/der': the format is DER"],
+])('the certificate %s with the authority %s is refused for peers', async (cert, ca, cause) => {
+  await expect(provePeer(cert, ca)).rejects.toThrow(cause);
+});
+
+it.each([
+  ['client-only', 'must allow serverAuth'],
+  ['other-name', 'no longer for n1'],
+  ['of-old-ca', 'unknown authority'],
+  ['of-middle', 'lacks an intermediate'],
+])('the certificate %s does not replace a good one for HTTPS', async (cert, cause) => {
+  await expect(proveHttps(cert)).rejects.toThrow(cause);
+});
+
+it('chains, several authorities, and an authority that only clients know are accepted', async () => {
+  const proofs = [
+    provePeer('chain'),
+    provePeer('of-old-ca', 'both-cas'),
+    proveHttps('chain'),
+    proveHttps('server-only'),
+    proveHttps('of-old-ca', 'of-old-ca'),
+  ];
+  await expect(Promise.all(proofs)).resolves.toBeDefined();
+});
+
+it('an expired certificate is refused on both ports', async () => {
+  moveClock(400);
+  await expect(provePeer('right')).rejects.toThrow('the certificate has expired');
+  await expect(proveHttps('right')).rejects.toThrow('the certificate has expired');
+});
+
+it('a renewal that is not valid yet is used when its time has come', async () => {
+  moveClock(-1);
+  concatenate('renewed', 'right');
+  const { certificate, logged, output } = follow('renewed');
+  const { pem } = certificate;
+  // A change before the first look at the file is missed, so it is repeated.
+  await vi.waitFor(
+    () => {
+      if (output().includes('stays in use')) return;
+      concatenate('renewed', 'chain');
+      throw new Error('the change has not been noticed');
+    },
+    { interval: 2000, timeout: 100_000 },
+  );
+  expect(certificate.pem).toBe(pem);
+  vi.setSystemTime(Date.now() + DAY_MS);
+  vi.advanceTimersToNextTimer();
+  await logged('use the new certificate');
+  expect(certificate.pem).not.toEqual(pem);
+});
+
+it('a node starts with a doubtful certificate, and logs the cause', async () => {
+  expect(await follow('server-only').logged('clientAuth')).toBe(true);
+});
+
+it.each([
+  ['right', 365, ''],
+  ['chain', 20, "/chain': the authority CN=middle expires in 19 days"],
+  ['of-old-ca', 5, "/both-cas': the authority CN=old-ca expires in 4 days"],
+])(
+  'the certificate %s expires with the first of its chain, in %i days',
+  async (cert, days, warning) => {
+    const { certificate, logged } = follow(cert, 'both-cas');
+    expect((certificate.expiresAt.getTime() - Date.now()) / DAY_MS).toBeCloseTo(days, 1);
+    await logged(warning);
+  },
+);

@@ -3,6 +3,7 @@ import { NestFactory, Reflector } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { invalidRequest, OriginGuard } from '@quorate/http';
 import { AccessGuard } from './access/access.guard.js';
+import { Audit } from './access/audit.js';
 import { Tokens } from './access/tokens.js';
 import { AppModule } from './app.module.js';
 import type { Config } from './config/config.js';
@@ -44,7 +45,7 @@ export async function createApp(
     },
   );
   app.useGlobalGuards(
-    new AccessGuard(app.get(Reflector), origins, tokens, app.get(AllowedMethods)),
+    new AccessGuard(app.get(Reflector), origins, tokens, app.get(AllowedMethods), app.get(Audit)),
   );
   app.useGlobalPipes(new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }));
   app.useGlobalFilters(new ErrorFilter(log));

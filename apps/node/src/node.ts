@@ -1,5 +1,5 @@
 import { RaftError } from '@quorate/raft';
-import { networkWarning } from './access/network-warning.js';
+import { networkWarning, peerPortWarning } from './access/network-warning.js';
 import { createApp } from './app.js';
 import type { Config } from './config/config.js';
 import type { Log } from './log/log.js';
@@ -19,9 +19,9 @@ export interface RunningNode {
 
 /** Starts the Raft node and then the HTTP server. If one of them fails, everything is closed again. */
 export async function startNode(config: Config, log: Log): Promise<RunningNode> {
-  for (const warning of config.warnings) log.warn(warning);
-  const risk = networkWarning(config);
-  if (risk !== null) log.warn(risk);
+  for (const warning of [...config.warnings, networkWarning(config), peerPortWarning(config)]) {
+    if (warning !== null) log.warn(warning);
+  }
   const ended = new AbortController();
   const app = await createApp(config, log, ended.signal);
   const stop = (): Promise<void> => {

@@ -1,4 +1,4 @@
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { io, type Socket } from 'socket.io-client';
@@ -173,6 +173,96 @@ it('a follower passes the token on to the leader, and both log who has asked for
   }
   await failure(node.fetch('/members/n9/promote', { method: 'POST' }), 404);
   expect(node.output).toMatch(/ POST \/members\/n9\/promote: 404 unknown-member\n/);
+});
+
+describe('the audit', () => {
+  /** The audit lines that a request causes. */
+  async function linesOf(who: string, request: string, body?: object | string, more = {}) {
+    const [method = '', path = ''] = request.split(' ');
+    const before = node.output.length;
+    const answer = await node.fetch(path, {
+      method,
+      headers: { ...as(`${who}-token`), 'content-type': 'application/json', ...more },
+      body: typeof body === 'object' ? JSON.stringify(body) : (body ?? null),
+    });
+    expect(await answer.text()).not.toContain(`${who}-name`);
+    const lines = node.output.slice(before).match(/(?<=AUDIT n1 {2}).*/g) ?? [];
+    return lines.map((line) => line.replace(`${who}-name at 127.0.0.1: `, ''));
+  }
+  const padding = 'x'.repeat(5000);
+  const steps = (type: string, ...keys: string[]) =>
+    keys.map((key) => ({ type, key, ...(type === 'set' && { value: 'sesame' }) }));
+
+  it.each([
+    ['writer', 'DELETE /kv?_=PAD&prefix=a%2F+b', 'DELETE /kv?prefix=a/%20b: done'],
+    ['writer', 'DELETE /kv?all=true', 'DELETE /kv?all=true: done'],
+    ['writer', 'DELETE /kv?prefix=', 'DELETE /kv?prefix=: done'],
+    ['reader', 'DELETE /kv?PAD=1&all=true', 'DELETE /kv?all=true: 403 needs-writer'],
+    ['reader', 'GET /set?value=sesame&key=a', 'GET /set?key=a: 403 needs-writer'],
+    ['reader', 'PUT /kv/a/b', 'PUT /kv/a/b: 403 needs-writer'],
+    ['writer', 'DELETE /members/n2', 'DELETE /members/n2: 403 needs-operator'],
+  ])('has a line when a %s sends %s', async (who, request, line) => {
+    expect(await linesOf(who, request.replace('PAD', padding))).toEqual([line]);
+  });
+
+  it('has a line when a foreign page sends a known token', async () => {
+    const lines = await linesOf('writer', 'PUT /kv/a', '', { origin: 'https://other.example' });
+    expect(lines).toEqual(['PUT /kv/a: 403 forbidden']);
+  });
+
+  it('has no line for a stranger, or for the removal of one key', async () => {
+    expect(await linesOf('stranger', 'DELETE /kv?all=true')).toEqual([]);
+    expect(await linesOf('writer', 'DELETE /kv?key=a')).toEqual([]);
+    const operations = [...steps('set', 'a'), ...steps('remove', 'a')];
+    expect(await linesOf('writer', 'POST /batch', { operations })).toEqual([]);
+  });
+
+  it('shows a change that follows padding in a body', async () => {
+    const changes = '"changes":[{"type":"promote","id":"n9"}]';
+    const json = `{${' '.repeat(5000)}"pad":"${padding}",${changes}}`;
+    expect(await linesOf('operator', 'POST /members/changes', json)).toEqual([
+      expect.stringContaining(changes),
+    ]);
+    expect(
+      await linesOf('operator', 'POST /leadership/transfer', { _: padding, to: 'n9' }),
+    ).toEqual([expect.stringContaining('/transfer?to=n9: ')]);
+  });
+
+  const removals = [...steps('get', 'p'), ...steps('remove', 'missing', 'p', 'q')];
+  it.each([
+    ['a batch', 'POST /batch', { operations: removals }],
+    ['a transaction in a batch', 'POST /batch', { operations: [{ type: 'txn', then: removals }] }],
+    ['a transaction', 'POST /txn', { if: [{ key: 'p', exists: false }], else: removals }],
+  ])('has one line for %s that is refused or removes keys', async (_what, request, body) => {
+    expect(await linesOf('writer', 'POST /txn', { then: steps('set', 'p', 'q') })).toEqual([]);
+    expect(await linesOf('reader', request, body)).toEqual([`${request}: 403 needs-writer`]);
+    expect(await linesOf('writer', request, body)).toEqual([
+      `${request} removes 2 keys (p q): done`,
+    ]);
+  });
+});
+
+it('a new volume is readable by its owner only', async () => {
+  await success(node.fetch('/snapshot', { method: 'POST' }));
+  const names = ['.', ...readdirSync(node.volumeDir, { recursive: true, encoding: 'utf8' })];
+  const readable = names.filter((name) => {
+    const stats = statSync(join(node.volumeDir, name), { throwIfNoEntry: false });
+    // The socket of the lock has no data.
+    return stats !== undefined && !stats.isSocket() && (stats.mode & 0o077) !== 0;
+  });
+  expect(readable).toEqual([]);
+});
+
+it('a node with tokens reports a peer port without TLS in its log and its status', async () => {
+  await using alone = await Cluster.prepare(GuardedNode, 1);
+  const open = alone.nodes[0]!;
+  await open.start({
+    QUORATE_TOKENS_FILE: file,
+    RAFT_HOST: '0.0.0.0',
+    RAFT_ADVERTISE_HOST: '127.0.0.1',
+  });
+  expect(open.output).toMatch(/WARN .* the peer port \d+ has no TLS/);
+  expect(await open.status()).toMatchObject({ isPeerPortOpen: true, isUnprotected: false });
 });
 
 describe('a socket', () => {

@@ -111,6 +111,8 @@ export const NodeStatus = z.object({
    * node.
    */
   isUnprotected: z.boolean().optional(),
+  /** Whether everybody in the network can act as a member, because the peer port has no TLS. Missing likewise. */
+  isPeerPortOpen: z.boolean().optional(),
 });
 export type NodeStatus = z.infer<typeof NodeStatus>;
 

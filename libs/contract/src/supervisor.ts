@@ -93,3 +93,6 @@ export interface SupervisorToClient {
   /** Sent once, before the first list. */
   supervisor: (info: SupervisorInfo) => void;
 }
+
+/** Carries a page's token to the supervisor. A reverse proxy in between may need `Authorization` for its own password. */
+export const pageTokenHeader = 'quorate-token';

@@ -3,14 +3,17 @@ import type { Reflector } from '@nestjs/core';
 import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyRequest } from 'fastify';
 import type { AllowedMethods } from '../http/allowed-methods.js';
+import type { Audit } from './audit.js';
 import type { Token } from './parse-tokens.js';
-import { checkRole, isChanging, NeedsRole } from './roles.js';
+import { checkRole, isChanging, NeedsRole, type Role } from './roles.js';
 import type { Tokens } from './tokens.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
     /** The token of the request; undefined on a node without tokens. */
-    token?: Token;
+    token?: Token | undefined;
+    /** Kept for the audit, because `ip` is no longer known when the client has closed its connection. */
+    senderAddress?: string;
   }
 }
 
@@ -24,6 +27,7 @@ export class AccessGuard implements CanActivate {
     private readonly origins: OriginGuard,
     private readonly tokens: Tokens | null,
     private readonly methods: AllowedMethods,
+    private readonly audit: Audit,
   ) {}
 
   canActivate(context: ExecutionContext): boolean {
@@ -33,22 +37,30 @@ export class AccessGuard implements CanActivate {
     const needed = this.reflector.get(NeedsRole, context.getHandler());
     if (needed === undefined) throw forbidden('This route has no role. Declare it with @Endpoint.');
 
-    const refusal = this.origins.refusal(
-      request,
-      isChanging(needed) || !safeMethods.has(request.method),
-    );
-    if (refusal !== null) throw forbidden(refusal);
-
-    if (this.tokens !== null && needed !== 'anyone') {
-      const token = this.tokens.inHeader(request.headers.authorization);
-      if (token === null) throw unauthorized(request);
-      checkRole(token, needed);
-      request.token = token;
+    request.token = this.tokens?.inHeader(request.headers.authorization) ?? undefined;
+    request.senderAddress = request.ip;
+    try {
+      this.checkSender(request, needed);
+    } catch (error) {
+      // Strangers must not be able to fill the log.
+      if (request.token !== undefined) this.audit.recordFailure(request, error);
+      throw error;
     }
 
     // Fastify handles HEAD like GET, but HEAD must not change anything, and some GET routes do.
     if (request.method === 'HEAD' && isChanging(needed)) throw this.methods.refusal(request);
     return true;
+  }
+
+  private checkSender(request: FastifyRequest, needed: Role | 'anyone'): void {
+    const refusal = this.origins.refusal(
+      request,
+      isChanging(needed) || !safeMethods.has(request.method),
+    );
+    if (refusal !== null) throw forbidden(refusal);
+    if (this.tokens === null || needed === 'anyone') return;
+    if (request.token === undefined) throw unauthorized(request);
+    checkRole(request.token, needed);
   }
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readConfig } from '../config/config.js';
-import { networkWarning } from './network-warning.js';
+import { networkWarning, peerPortWarning } from './network-warning.js';
 
 const network = { HTTP_HOST: '0.0.0.0', HTTP_ADVERTISE_HOST: 'n1.example' };
 
@@ -23,4 +23,16 @@ it.each([
   const config = readConfig(env, false);
   expect(config.isUnprotected).toBe(false);
   expect(networkWarning(config)).toBeNull();
+});
+
+it.each([
+  [{}, true],
+  [{ QUORATE_TOKENS_FILE: 'tokens' }, true],
+  [{ QUORATE_TOKENS_FILE: 'tokens', QUORATE_INSECURE: 'on' }, true],
+  [{ QUORATE_INSECURE: 'on' }, false],
+  [{ RAFT_HOST: 'localhost' }, false],
+  [{ RAFT_TLS_CERT_FILE: 'a', RAFT_TLS_KEY_FILE: 'b', RAFT_TLS_CA_FILE: 'c' }, false],
+])('warns about the peer port of a node with %j: %s', (env, warns) => {
+  const config = readConfig({ RAFT_HOST: 'n1.example', ...env }, false);
+  expect(peerPortWarning(config) !== null).toBe(warns);
 });

@@ -9,3 +9,13 @@ export function networkWarning({ http, chaos, isUnprotected }: Config): string |
     `remove members${faults}. To prevent this, set QUORATE_TOKENS_FILE. If it is intended, set QUORATE_INSECURE=on.`
   );
 }
+
+/** What everybody in the network can do at the port for the other nodes; null if it is protected. */
+export function peerPortWarning({ raft, isPeerPortOpen }: Config): string | null {
+  if (!isPeerPortOpen) return null;
+  return (
+    `RAFT_HOST=${raft.host}: the peer port ${raft.port} has no TLS. Everybody who can reach it can act as a member, and ` +
+    'read and change all keys without a token. To prevent this, set RAFT_TLS_CERT_FILE, RAFT_TLS_KEY_FILE and ' +
+    "RAFT_TLS_CA_FILE. 'quorate init' creates these files."
+  );
+}

@@ -36,3 +36,38 @@ it.each([
   expect(parse).toThrow(reason);
   expect(parse).not.toThrow(/3f9c\b(?!0)|77aa/);
 });
+
+const [first, second] = ['3f9c'.repeat(8), 'a71b'.repeat(8)];
+
+function withWarnings(text: string) {
+  const warnings: string[] = [];
+  return { tokens: parseTokens(text, (warning) => warnings.push(warning)), warnings };
+}
+
+it.each([
+  [`reader ${first} boboperator ${second} alice`, 'without a line end'],
+  [`reader ${first} bob operator sesame alice`, 'without a line end'],
+  [`reader ${first} bob # laptopoperator ${second} alice`, 'line end after its comment'],
+  [`reader ${first} ${second} bob`, 'in the place of the name'],
+  [`operator alice ${first}`, 'in the place of the name'],
+  ['operator christopher sesame', 'in the place of the name'],
+  ['operator alice@mail.example sesame1', 'in the place of the name'],
+  ['operator ${TOKEN} alice', 'not replaced'],
+  ['operator $(openssl rand -hex 24) alice', 'not replaced'],
+  ['operator %TOKEN% alice', 'not replaced'],
+  [`operator "${first}" alice`, 'quotes'],
+  ['operator 3f9c alice', 'easy to guess'],
+])('%s stays valid, gets a warning, and shows no secret', (line, doubt) => {
+  const { tokens, warnings } = withWarnings(`# tokens\n${line}`);
+  expect(tokens.map(({ digest }) => digest)).toEqual([digestOf(line.split(' ')[1]!)]);
+  expect(warnings).toEqual([expect.stringMatching(`^line 2 .*${doubt}`)]);
+  expect([...warnings, tokens[0]!.name].join()).not.toMatch(/3f9c|a71b|sesame/);
+});
+
+it.each(['prometheus-eu-west-1', 'alice@mail.example', 'k8s-operator', 'Büro 2'])(
+  'the name %s is kept without a warning',
+  (name) => {
+    const text = `#reader ${second} bob\nreader ${first} ${name}`;
+    expect(withWarnings(text)).toMatchObject({ tokens: [{ name }], warnings: [] });
+  },
+);

@@ -1,12 +1,18 @@
 import { hash } from 'node:crypto';
 import { type Role, roles } from './roles.js';
+import { doubtAbout, hidesLine } from './token-doubts.js';
 
 export interface Token {
   readonly role: Role;
-  /** Who uses the token. */
+  /** Who uses the token; `line 3` if the name in the file may be a secret. */
   readonly name: string;
   /** SHA-256 of the token. All digests have the same length, so they can be compared in constant time. */
   readonly digest: Buffer;
+}
+
+interface Line extends Pick<Token, 'role' | 'name'> {
+  readonly number: number;
+  readonly token: string;
 }
 
 /** Every request compares its token with all of them. */
@@ -19,29 +25,42 @@ export function digestOf(token: string): Buffer {
 
 /**
  * Reads one token from each line: `role token name`. Ignores empty lines and comments, which begin with `#`.
+ * @param warn gets a message for each line that is valid, but probably not what its author meant
  * @throws Error that names the wrong line. It never contains a word of that line, which could be the token
  */
-export function parseTokens(text: string): readonly Token[] {
-  const tokens: Token[] = [];
-  const lineOf = new Map<string, number>();
-  for (const [index, line] of text.split(/\r\n|\r|\n/).entries()) {
-    const words = line.replace(/(^|\s)#.*$/, '').trim();
-    if (words === '') continue;
-    const token = parseLine(words, index + 1);
-    const digest = token.digest.toString('hex');
-    const earlier = lineOf.get(digest);
-    if (earlier !== undefined) {
-      throw new Error(`line ${index + 1} has the same token as line ${earlier}`);
+export function parseTokens(text: string, warn?: (message: string) => void): readonly Token[] {
+  const lines = new Map<string, Line>();
+  for (const [index, whole] of text.split(/\r\n|\r|\n/).entries()) {
+    const words = whole.replace(/(^|\s)#.*$/, '');
+    if (hidesLine(whole.slice(words.length))) {
+      warn?.(
+        `line ${index + 1} seems to lack a line end after its comment. A token in a comment is not valid`,
+      );
     }
-    lineOf.set(digest, index + 1);
-    tokens.push(token);
+    if (words.trim() === '') continue;
+    const line = parseLine(words.trim(), index + 1);
+    const earlier = lines.get(line.token);
+    if (earlier !== undefined) {
+      throw new Error(`line ${line.number} has the same token as line ${earlier.number}`);
+    }
+    lines.set(line.token, line);
   }
-  if (tokens.length === 0) throw new Error(`there is no token in it. ${example}`);
-  if (tokens.length > MAX_TOKENS) throw new Error(`it has more than ${MAX_TOKENS} tokens`);
-  return tokens;
+  if (lines.size === 0) throw new Error(`there is no token in it. ${example}`);
+  if (lines.size > MAX_TOKENS) throw new Error(`it has more than ${MAX_TOKENS} tokens`);
+
+  const tokens = new Set(lines.keys());
+  return [...lines.values()].map(({ number, role, token, name }) => {
+    const doubt = doubtAbout(token, name, tokens);
+    if (doubt !== null) warn?.(`line ${number} ${doubt.text}`);
+    return {
+      role,
+      name: doubt?.nameMayBeSecret ? `line ${number}` : name,
+      digest: digestOf(token),
+    };
+  });
 }
 
-function parseLine(line: string, number: number): Token {
+function parseLine(line: string, number: number): Line {
   const [first = '', token, ...name] = line.split(/\s+/);
   const role = roles.find((each) => each === first.toLowerCase());
   if (role === undefined) {
@@ -54,5 +73,5 @@ function parseLine(line: string, number: number): Token {
     );
   }
   if (name.length === 0) throw new Error(`line ${number} has no name after the token. ${example}`);
-  return { role, name: name.join(' '), digest: digestOf(token) };
+  return { number, role, token, name: name.join(' ') };
 }

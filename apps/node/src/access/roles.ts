@@ -21,11 +21,8 @@ export function includes(role: Role, needed: Role): boolean {
  * @param token undefined on a node without tokens, where every client has every role
  * @throws HttpError 403 if the role of the token is too low
  */
-export function checkRole(
-  token: { readonly role: Role; readonly name: string } | undefined,
-  needed: Role,
-): void {
+export function checkRole(token: { readonly role: Role } | undefined, needed: Role): void {
   if (token === undefined || includes(token.role, needed)) return;
-  const message = `This request needs a token with the role ${needed}. The token of ${token.name} has the role ${token.role}. Nothing was changed.`;
+  const message = `This request needs a token with the role ${needed}. Your token has the role ${token.role}. Nothing was changed.`;
   throw new HttpError(403, errorBody(`needs-${needed}`, message));
 }

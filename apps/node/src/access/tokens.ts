@@ -1,5 +1,5 @@
 import { timingSafeEqual } from 'node:crypto';
-import { readTextFile } from '@quorate/http';
+import { decodeText, readSecretFile } from '@quorate/http';
 import { onFileChange } from '../files/on-file-change.js';
 import type { Log } from '../log/log.js';
 import { digestOf, parseTokens, type Token } from './parse-tokens.js';
@@ -18,7 +18,7 @@ export class Tokens {
     private readonly log: Log,
     ended: AbortSignal,
   ) {
-    this.#tokens = read(path);
+    this.#tokens = read(path, log);
     onFileChange([path], () => this.reload(), ended);
   }
 
@@ -44,7 +44,7 @@ export class Tokens {
   /** Keeps the present tokens if the file is wrong. */
   private reload(): void {
     try {
-      this.#tokens = read(this.path);
+      this.#tokens = read(this.path, this.log);
     } catch (error) {
       this.log.error(`${(error as Error).message}. The tokens from before the change stay valid.`);
       return;
@@ -54,9 +54,10 @@ export class Tokens {
   }
 }
 
-function read(path: string): readonly Token[] {
+function read(path: string, log: Log): readonly Token[] {
+  const text = decodeText(readSecretFile('QUORATE_TOKENS_FILE', path));
   try {
-    return parseTokens(readTextFile(path));
+    return parseTokens(text, (doubt) => log.warn(`QUORATE_TOKENS_FILE='${path}': ${doubt}.`));
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new Error(`QUORATE_TOKENS_FILE='${path}': ${reason}`, { cause });

@@ -12,7 +12,7 @@ import {
 } from '@quorate/contract';
 import { BatchService } from '@quorate/kv';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { checkRole } from '../access/roles.js';
+import { Audit } from '../access/audit.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
@@ -23,7 +23,10 @@ import { BatchAnswers } from './batch-answers.js';
 export class BatchController {
   readonly #answers = new BatchAnswers();
 
-  constructor(private readonly batches: BatchService) {}
+  constructor(
+    private readonly batches: BatchService,
+    private readonly audit: Audit,
+  ) {}
 
   @Post('batch')
   @Endpoint({
@@ -35,10 +38,11 @@ export class BatchController {
   async runBatch(
     @Body({ schema: BatchRequest }) { operations }: BatchRequest,
     @Query({ schema: ReadQuery }) query: ReadQuery,
-    @Req() { token }: FastifyRequest,
+    @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    const outcomes = await this.batches.run(operations, query, () => checkRole(token, 'writer'));
+    const outcomes = await this.batches.run(operations, query, this.audit.writerCheck(request));
+    this.audit.recordRemovals(request, operations, outcomes);
     await this.#answers.send(reply, outcomes);
   }
 

@@ -20,8 +20,12 @@ export class ClusterService {
 
   get status(): NodeStatus {
     const faults = this.peers.faults?.list() ?? null;
-    const { isUnprotected } = this.config;
-    return { ...nodeStatus(this.raft.node.status, this.machine.size, faults), isUnprotected };
+    const { isUnprotected, isPeerPortOpen } = this.config;
+    return {
+      ...nodeStatus(this.raft.node.status, this.machine.size, faults),
+      isUnprotected,
+      isPeerPortOpen,
+    };
   }
 
   /** What the autopilot of this node would do now about members that have failed. */

@@ -1,4 +1,5 @@
 import { type DynamicModule, Module } from '@nestjs/common';
+import { Audit } from '../access/audit.js';
 import { Tokens } from '../access/tokens.js';
 import { Certificates } from '../tls/certificates.js';
 import { Log } from '../log/log.js';
@@ -7,7 +8,7 @@ import type { Config } from './config.js';
 /** Injection token of the `Config`. */
 export const CONFIG = Symbol('Config');
 
-/** Provides the configuration, the log, the certificates and the tokens to all modules. */
+/** Provides the configuration, the log, the audit, the certificates and the tokens to all modules. */
 @Module({})
 export class ConfigModule {
   static forRoot(
@@ -24,8 +25,9 @@ export class ConfigModule {
         { provide: Log, useValue: log },
         { provide: Certificates, useValue: certificates },
         { provide: Tokens, useValue: tokens },
+        Audit,
       ],
-      exports: [CONFIG, Log, Certificates, Tokens],
+      exports: [CONFIG, Log, Audit, Certificates, Tokens],
     };
   }
 }

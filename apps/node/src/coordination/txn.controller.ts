@@ -9,15 +9,19 @@ import {
 } from '@quorate/contract';
 import { KvService, type RequestHeaders, txnAnswer, writeOptions } from '@quorate/kv';
 import type { FastifyRequest } from 'fastify';
-import { checkRole } from '../access/roles.js';
+import { Audit } from '../access/audit.js';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
+import { httpErrorOf } from '../http/error-filter.js';
 import { ApiRepeatable } from '../kv/descriptions.js';
 
 @ApiTags('transactions')
 @Controller('txn')
 export class TxnController {
-  constructor(private readonly kv: KvService) {}
+  constructor(
+    private readonly kv: KvService,
+    private readonly audit: Audit,
+  ) {}
 
   @Post()
   @Endpoint({
@@ -32,9 +36,18 @@ export class TxnController {
     @Body({ schema: TxnRequest }) txn: TxnRequest,
     @Query({ schema: WriteQuery }) query: WriteQuery,
     @Headers() headers: RequestHeaders,
-    @Req() { token }: FastifyRequest,
+    @Req() request: FastifyRequest,
   ): Promise<TxnAnswer> {
-    const checkWriter = () => checkRole(token, 'writer');
-    return txnAnswer(await this.kv.transact(txn, writeOptions(query, headers), checkWriter));
+    const checkWriter = this.audit.writerCheck(request);
+    const operations = [{ type: 'txn', ...txn } as const];
+    try {
+      const done = await this.kv.transact(txn, writeOptions(query, headers), checkWriter);
+      this.audit.recordRemovals(request, operations, [done]);
+      return txnAnswer(done);
+    } catch (error) {
+      const { status, body } = httpErrorOf(error);
+      this.audit.recordRemovals(request, operations, [{ status, error: body }]);
+      throw error;
+    }
   }
 }

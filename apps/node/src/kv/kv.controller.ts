@@ -10,6 +10,7 @@ import {
 } from '@quorate/contract';
 import { encodeKeyList, KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
+import { Audit } from '../access/audit.js';
 import { Endpoint } from '../http/endpoint.js';
 import { LargeAnswers } from '../http/large-answers.js';
 import { Log } from '../log/log.js';
@@ -28,6 +29,7 @@ export class KvController {
   constructor(
     private readonly kv: KvService,
     private readonly log: Log,
+    private readonly audit: Audit,
   ) {}
 
   @Get()
@@ -98,6 +100,7 @@ export class KvController {
         'removing all keys because the prefix is empty. This is deprecated: use DELETE /kv?all=true',
       );
     }
-    return this.kv.removeSelected(query, options);
+    const removal = this.kv.removeSelected(query, options);
+    return query.key === undefined ? this.audit.record(reply.request, removal) : removal;
   }
 }

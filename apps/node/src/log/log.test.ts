@@ -46,3 +46,14 @@ it('the lines of a stack trace are indented, so that none looks like a log line'
   expect(stack.length).toBeGreaterThan(2);
   for (const line of stack) expect(line).toMatch(/^ {4}\S/);
 });
+
+it.each(['pretty', 'json'] as const)(
+  'the %s format also escapes the controls that JSON allows',
+  (format) => {
+    const { log, lines } = record('info', format);
+    const text = 'a\u007f\u0085\u009b\u2028\u2029\u202eb';
+    log.info(text, { stack: text });
+    expect(lines[0]).toContain(String.raw`a\u007f\u0085\u009b\u2028\u2029\u202eb`);
+    expect(lines[0]).toMatch(/^[ -~\n]+$/);
+  },
+);

@@ -49,7 +49,7 @@ export class Log {
     this.print('error', text, fields);
   }
 
-  /** Logs an administrative change, at every `LOG_LEVEL`. */
+  /** Logs who has made or tried a change, at every `LOG_LEVEL`. */
   audit(change: AdministrativeChange): void {
     const { who, address, what, result } = change;
     this.print('audit', `${who} at ${address}: ${what}: ${result}`, { ...change });
@@ -66,7 +66,7 @@ export class Log {
     if (rank[level] < rank[this.options.level]) return;
     const time = new Date().toISOString();
     if (format === 'json') {
-      write(`${JSON.stringify({ time, level, node, text, ...fields })}\n`);
+      write(`${onOneLine(JSON.stringify({ time, level, node, text, ...fields }))}\n`);
     } else {
       const line = `${time.slice(11, 23)} ${level.toUpperCase().padEnd(5)} ${node}  ${onOneLine(text)}`;
       write(`${line}${indentedStack(fields.stack)}\n`);
@@ -74,11 +74,15 @@ export class Log {
   }
 }
 
-const controlCharacters = /[\p{Cc}\u2028\u2029]/gu;
+const controlCharacters = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
-/** Escapes control characters. Text from a request must not look like another log line or control the terminal. */
+/** Escapes control characters as in JSON. Text from a request must not look like another log line or control the terminal. */
 function onOneLine(text: string): string {
-  return text.replace(controlCharacters, (character) => JSON.stringify(character).slice(1, -1));
+  return text.replace(controlCharacters, (character) =>
+    character < ' '
+      ? JSON.stringify(character).slice(1, -1)
+      : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 /** Indents all lines of a stack trace. No log line starts with a space, so the trace cannot contain a forged one. */

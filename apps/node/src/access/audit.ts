@@ -1,0 +1,73 @@
+import { Injectable } from '@nestjs/common';
+import type { BatchRequest } from '@quorate/contract';
+import type { Outcome } from '@quorate/kv';
+import type { FastifyRequest } from 'fastify';
+import { httpErrorOf } from '../http/error-filter.js';
+import { Log } from '../log/log.js';
+import { describeRemoval, describeRequest } from './describe-request.js';
+import { removedKeys } from './removed-keys.js';
+import { checkRole } from './roles.js';
+
+/** Logs requests with their sender and their result. */
+@Injectable()
+export class Audit {
+  constructor(private readonly log: Log) {}
+
+  /** Logs the request when its work has ended, even if the client has left. */
+  async record<T>(request: FastifyRequest, work: Promise<T>): Promise<T> {
+    try {
+      const result = await work;
+      this.write(request, describeRequest(request, 200), 'done');
+      return result;
+    } catch (error) {
+      this.recordFailure(request, error);
+      throw error;
+    }
+  }
+
+  recordFailure(request: FastifyRequest, error: unknown): void {
+    const { status, body } = httpErrorOf(error);
+    this.write(request, describeRequest(request, status), `${status} ${body.code}`);
+  }
+
+  /** Logs a request that has removed several keys. Removing one key is an ordinary write on every route. */
+  recordRemovals(
+    request: FastifyRequest,
+    operations: BatchRequest['operations'],
+    outcomes: readonly Outcome[],
+  ): void {
+    const keys: string[] = [];
+    let result = 'done';
+    outcomes.forEach((outcome, i) => {
+      const operation = operations[i];
+      for (const key of operation === undefined ? [] : removedKeys(operation, outcome)) {
+        keys.push(key);
+        if ('error' in outcome) result = `${outcome.status} ${outcome.error.code}`;
+      }
+    });
+    if (keys.length > 1) this.write(request, describeRemoval(request, keys), result);
+  }
+
+  /** For routes that readers may use too: returns the check for each write, which logs its first refusal. */
+  writerCheck(request: FastifyRequest): () => void {
+    let isLogged = false;
+    return () => {
+      try {
+        checkRole(request.token, 'writer');
+      } catch (error) {
+        if (!isLogged) this.recordFailure(request, error);
+        isLogged = true;
+        throw error;
+      }
+    };
+  }
+
+  private write({ token, senderAddress }: FastifyRequest, what: string, result: string): void {
+    this.log.audit({
+      who: token?.name ?? 'no token',
+      address: senderAddress ?? 'unknown',
+      what,
+      result,
+    });
+  }
+}

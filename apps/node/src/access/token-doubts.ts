@@ -1,0 +1,56 @@
+/** A likely slip in a valid line of the tokens file. */
+export interface Doubt {
+  /** Continues `line 3 …`, and has no word of that line. */
+  readonly text: string;
+  readonly nameMayBeSecret: boolean;
+}
+
+const MIN_TOKEN_LENGTH = 16;
+
+/** @param tokens all tokens of the file */
+export function doubtAbout(token: string, name: string, tokens: ReadonlySet<string>): Doubt | null {
+  const text = doubtAboutName(token, name, tokens);
+  const texts = [text, doubtAboutToken(token)].filter((each) => each !== null);
+  return texts.length === 0
+    ? null
+    : { text: texts.join('. It also '), nameMayBeSecret: text !== null };
+}
+
+/** Whether a line was appended to a comment that had no line end. `#reader …` is a token that was switched off. */
+export function hidesLine(comment: string): boolean {
+  return /[^\s#](reader|writer|operator)\s+\S{16,}\s+\S/i.test(comment);
+}
+
+function doubtAboutName(token: string, name: string, tokens: ReadonlySet<string>): string | null {
+  if (/(reader|writer|operator) \S+ \S/i.test(name)) {
+    return 'looks like two lines without a line end between them. Only the first token is valid';
+  }
+  const hasToken = name.split(' ').some((word) => tokens.has(word) || looksRandom(word));
+  return hasToken || looksSwapped(token, name)
+    ? 'may have a token in the place of the name. The order is role, token, name: the second word gives access'
+    : null;
+}
+
+function doubtAboutToken(token: string): string | null {
+  if (/^(\$|`|\{\{|%.*%$|<.*>$)/.test(token)) {
+    return 'has a variable or placeholder as its token. It is not replaced: that very text gives access';
+  }
+  if (/^["']|["',;]$/.test(token)) {
+    return 'has quotes or a separator that count as part of the token';
+  }
+  return token.length < MIN_TOKEN_LENGTH
+    ? `has a token of fewer than ${MIN_TOKEN_LENGTH} characters, which is easy to guess`
+    : null;
+}
+
+/** Unlike `prometheus-eu-west-1`, a random word has a long unbroken part, or often changes its kind of character. */
+function looksRandom(word: string): boolean {
+  const changes = word.match(/\d(?=[a-zA-Z])|[a-zA-Z](?=\d)|[a-z](?=[A-Z])/g) ?? [];
+  return changes.length >= 5 || /[a-z\d]{20}|[a-f\d]{12}/i.test(word);
+}
+
+/** Whether the token reads like a name, and the name would make at least as good a password. */
+function looksSwapped(token: string, name: string): boolean {
+  if (looksRandom(token) || !/^[a-z][\w.@-]*$/i.test(token)) return false;
+  return /^[a-z]+\d*$/i.test(token) || name.length > token.length || /[^\p{Ll} .@-]/u.test(name);
+}

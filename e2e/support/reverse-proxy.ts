@@ -4,14 +4,22 @@ import { type AddressInfo, connect } from 'node:net';
 import { pipeline } from 'node:stream';
 
 const folder = /^\/quorate/;
+const challenge = 'Basic realm="proxy"';
 
 /** Serves everything of another local server below the path /quorate/, as a web server in front of it does. */
 export class ReverseProxy {
   private constructor(private readonly server: Server) {}
 
-  static async start(port: number): Promise<ReverseProxy> {
+  /** @param login `user:password` that each request must have, as with `auth_basic` of nginx */
+  static async start(port: number, login?: string): Promise<ReverseProxy> {
+    const isRefused = ({ headers }: IncomingMessage) =>
+      login !== undefined && headers.authorization !== `Basic ${btoa(login)}`;
     const pathOf = ({ url = '' }: IncomingMessage) => url.replace(folder, '');
     const server = createServer((incoming, response) => {
+      if (isRefused(incoming)) {
+        response.writeHead(401, { 'www-authenticate': challenge }).end();
+        return;
+      }
       const { method, headers } = incoming;
       const target = { host: '127.0.0.1', port, method, path: pathOf(incoming), headers };
       const outgoing = request(target, (answer) => {
@@ -22,6 +30,10 @@ export class ReverseProxy {
       incoming.pipe(outgoing);
     });
     server.on('upgrade', (incoming, socket) => {
+      if (isRefused(incoming)) {
+        socket.end(`HTTP/1.1 401 Unauthorized\r\nwww-authenticate: ${challenge}\r\n\r\n`);
+        return;
+      }
       const upstream = connect(port, '127.0.0.1');
       const headers = Object.entries(incoming.headers).map(
         ([name, value]) => `${name}: ${String(value)}`,

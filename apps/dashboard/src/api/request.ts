@@ -5,6 +5,7 @@ import {
   QuorateError,
   type Schema,
 } from '@quorate/client';
+import { pageTokenHeader } from '@quorate/contract';
 import { backend } from './backend.js';
 import { RequestFailure } from './failure.js';
 import { nodeToken } from './node-token.js';
@@ -61,11 +62,18 @@ async function withClient<T>(
 ): Promise<T> {
   const { method, body = null, type, timeoutMs = defaultTimeoutMs } = ask;
   const { origin, pathname, search } = new URL(ask.url, location.href);
-  const headers = { ...ask.headers, ...(type !== undefined && { 'content-type': type }) };
   const token = nodeToken.value;
+  const toSupervisor = ['api/', 'nodes/'].some((folder) =>
+    (origin + pathname).startsWith(new URL(folder, location.href).href),
+  );
+  const headers = {
+    ...ask.headers,
+    ...(type !== undefined && { 'content-type': type }),
+    ...(toSupervisor && token !== null && { [pageTokenHeader]: token }),
+  };
   try {
     const client = connectNode(origin, {
-      token,
+      token: toSupervisor ? null : token,
       timeoutMs,
       fetch: (url, init) => backend().fetch(url, { ...init, cache: 'no-store' }),
     });

@@ -16,12 +16,13 @@
     ...(cluster.supervisorSkew ? [say(words.supervisorSkew, cluster.supervisorSkew)] : []),
     ...(skewed.length > 0 ? [words.skew(skewed.map(({ id }) => id))] : []),
   ]);
-  /** Everybody in the network can change these nodes. */
-  const unprotected = $derived(
+  /** The warnings about access do not apply to a recording. */
+  const nodesWith = (risk: 'isUnprotected' | 'isPeerPortOpen') =>
     cluster.recording === null
-      ? view.nodes.filter(({ status }) => status?.isUnprotected === true).map(({ id }) => id)
-      : [],
-  );
+      ? view.nodes.filter(({ status }) => status?.[risk] === true).map(({ id }) => id)
+      : [];
+  const unprotected = $derived(nodesWith('isUnprotected'));
+  const openToPeers = $derived(nodesWith('isPeerPortOpen'));
   const age = $derived.by(() => {
     const ages = view.nodes.flatMap(({ ageMs }) => (ageMs === null ? [] : [ageMs]));
     return ages.length === 0 ? null : Math.min(...ages);
@@ -44,6 +45,9 @@
 {/if}
 {#if unprotected.length > 0}
   <div class="warn"><p>{words.unprotected(unprotected)}</p></div>
+{/if}
+{#if openToPeers.length > 0}
+  <div class="warn"><p>{words.openPeerPort(openToPeers)}</p></div>
 {/if}
 {#if skews.length > 0}
   <div class="warn">

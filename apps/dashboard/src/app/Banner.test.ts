@@ -45,3 +45,13 @@ test('the banner says what everybody in the network can do to nodes without toke
   render(Banner, { context: around(deskSeeing({ ...view, nodes })) });
   expect(screen.getByText(/^Everybody in the network can .* all data of n1 and n3/)).toBeTruthy();
 });
+
+test('the banner names the nodes whose peer port is on the network without TLS', () => {
+  const view = observed();
+  const nodes = view.nodes.map((node) => ({
+    ...node,
+    status: node.status && { ...node.status, isPeerPortOpen: node.id === 'n2' },
+  }));
+  render(Banner, { context: around(deskSeeing({ ...view, nodes })) });
+  expect(screen.getByText(/^The peer port of n2 has no TLS/)).toBeTruthy();
+});

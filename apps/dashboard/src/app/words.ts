@@ -104,6 +104,8 @@ export const shell = {
     enterToken: 'Enter a token',
     unprotected: (who: readonly string[]) =>
       `Everybody in the network can change and delete all data of ${list(who)}, and remove members. To prevent this, set QUORATE_TOKENS_FILE. If it is intended, set QUORATE_INSECURE=on.`,
+    openPeerPort: (who: readonly string[]) =>
+      `The peer port of ${list(who)} has no TLS. Everybody who reaches it can read and change all data without a token. The command quorate init creates the certificates.`,
     notices: 'Notices',
     dismiss: 'Dismiss',
   },

@@ -329,6 +329,8 @@ const shell: Catalogue['shell'] = {
     enterToken: 'Token eingeben',
     unprotected: (who) =>
       `Jeder im Netzwerk kann alle Daten von ${list(who)} ändern und löschen und Mitglieder entfernen. Um das zu verhindern, setzen Sie QUORATE_TOKENS_FILE. Wenn es so gewollt ist, setzen Sie QUORATE_INSECURE=on.`,
+    openPeerPort: (who) =>
+      `Der Peer-Port von ${list(who)} hat kein TLS. Wer ihn erreicht, kann ohne Token alle Daten lesen und ändern. Der Befehl quorate init erstellt die Zertifikate.`,
     notices: 'Hinweise',
     dismiss: 'Ausblenden',
   },

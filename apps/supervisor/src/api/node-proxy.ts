@@ -1,8 +1,9 @@
 import { type IncomingHttpHeaders, type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
-import { connect as connectTcp } from 'node:net';
+import { connect as connectTcp, isIP } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
+import { pageTokenHeader } from '@quorate/contract';
 import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import type { Nodes } from './nodes.js';
@@ -11,6 +12,8 @@ import type { Nodes } from './nodes.js';
 const proxiedPath = /^\/nodes\/([^/]+)(\/.*)$/;
 /** These headers describe one connection, so they are not passed on. */
 const connectionHeaders = ['connection', 'keep-alive', 'transfer-encoding'];
+/** Not passed on either. `Authorization` may have the password of a reverse proxy. */
+const pageHeaders = ['origin', 'referer', 'authorization', pageTokenHeader];
 
 interface ProxyInit {
   readonly fleet: Pick<Nodes, 'urlOf'>;
@@ -45,10 +48,7 @@ export async function proxyNodes(
       const headers = Object.entries(answer.headers).filter(
         ([name]) => !connectionHeaders.includes(name),
       );
-      return reply
-        .code(answer.statusCode ?? 502)
-        .headers(Object.fromEntries(headers))
-        .send(answer);
+      return reply.code(statusFor(raw, answer)).headers(Object.fromEntries(headers)).send(answer);
     });
     done();
   });
@@ -128,7 +128,9 @@ function connectToNode(
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
   const isSecure = protocol === 'https:';
   const port = Number(target.port) || (isSecure ? 443 : 80);
-  const node = isSecure ? connectTls({ host, port, servername: host }) : connectTcp(port, host);
+  // TLS does not allow an IP address as the name of a server.
+  const named = isIP(host) === 0 && { servername: host };
+  const node = isSecure ? connectTls({ host, port, ...named }) : connectTcp(port, host);
   const lines = Object.entries(headersFor(target, headers, token)).map(
     ([name, value]) => `${name}: ${String(value)}\r\n`,
   );
@@ -149,14 +151,25 @@ function headersFor(
   token: string | null,
 ): IncomingHttpHeaders {
   const kept = Object.entries(headers).filter(
-    ([name]) => !['origin', 'referer'].includes(name) && !name.startsWith('sec-fetch-'),
+    ([name]) => !pageHeaders.includes(name) && !name.startsWith('sec-fetch-'),
   );
+  const sent = tokenOfPage(headers) ?? token;
   return {
-    ...(token !== null && { authorization: `Bearer ${token}` }),
+    ...(sent !== null && { authorization: `Bearer ${sent}` }),
     ...Object.fromEntries(kept),
     host: node.host,
     'user-agent': 'quorate',
   };
+}
+
+function tokenOfPage(headers: IncomingHttpHeaders): string | undefined {
+  const { [pageTokenHeader]: token, authorization = '' } = headers;
+  return typeof token === 'string' ? token : /^bearer\b *(.*)$/i.exec(authorization)?.[1];
+}
+
+/** A browser would take a node's 401 for a refusal of the reverse proxy's password. */
+function statusFor({ headers }: IncomingMessage, { statusCode = 502 }: IncomingMessage): number {
+  return statusCode === 401 && /^basic /i.test(headers.authorization ?? '') ? 403 : statusCode;
 }
 
 function addressOf(fleet: Pick<Nodes, 'urlOf'>, id: string): URL | null {

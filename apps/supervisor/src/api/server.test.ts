@@ -286,6 +286,9 @@ it('adds its token to requests for a node, unless the page has sent another one'
       .authorization;
   expect(await tokenOf({})).toBe('Bearer ours');
   expect(await tokenOf({ authorization: 'Bearer theirs' })).toBe('Bearer theirs');
+  const ofProxy = { authorization: `Basic ${btoa('user:password')}` };
+  expect(await tokenOf(ofProxy)).toBe('Bearer ours');
+  expect(await tokenOf({ ...ofProxy, 'quorate-token': 'theirs' })).toBe('Bearer theirs');
   const socket = connect(port, '127.0.0.1').setEncoding('utf8');
   const headers = 'host: localhost\r\nconnection: upgrade\r\nupgrade: websocket';
   socket.write(`GET /nodes/n1/socket.io/ HTTP/1.1\r\n${headers}\r\n\r\n`);

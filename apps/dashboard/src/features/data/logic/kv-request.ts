@@ -84,15 +84,32 @@ export function requestOf(
 
 /** The same request as a curl command. Binary values are read from a file. */
 export function curlOf({ method, url, headers, body }: KvRequest): string {
+  const isPiped = typeof body === 'string' && body.search(controls) >= 0;
   return [
+    ...(isPiped ? ['printf %b', shellQuoted(printfEscaped(body)), '|'] : []),
     'curl',
     ...(method === 'GET' ? [] : ['-X', method]),
     ...Object.entries(headers).flatMap(([name, value]) => ['-H', shellQuoted(`${name}: ${value}`)]),
-    ...(body === null
-      ? []
-      : ['--data-binary', typeof body === 'string' ? shellQuoted(body) : '@value.bin']),
+    ...(isPiped ? ['--data-binary', '@-'] : bodyOption(body)),
     shellQuoted(url),
   ].join(' ');
+}
+
+/** A terminal would act on these characters when the command is pasted. */
+const controls = /(?!\n)\p{Cc}/gu;
+
+function printfEscaped(text: string): string {
+  const octal = (byte: number) => `\\0${byte.toString(8).padStart(3, '0')}`;
+  return text
+    .replaceAll('\\', '\\\\')
+    .replace(controls, (control) => Array.from(new TextEncoder().encode(control), octal).join(''));
+}
+
+function bodyOption(body: KvRequest['body']): string[] {
+  if (body === null) return [];
+  if (typeof body !== 'string') return ['--data-binary', '@value.bin'];
+  // For --data-binary, `@note` is the file `note`.
+  return [body.startsWith('@') ? '--data-raw' : '--data-binary', shellQuoted(body)];
 }
 
 const get = (url: string): KvRequest => ({ method: 'GET', url, headers: {}, body: null });

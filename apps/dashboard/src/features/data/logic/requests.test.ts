@@ -68,3 +68,18 @@ test('keys with a prefix can be listed as a tree, searched and counted', () => {
   });
   expect(url({ verb: 'remove-prefix', prefix: '' })).toBe(`${base}/kv?prefix=&all=true`);
 });
+
+test.each([
+  ['@note', `curl -X PUT --data-raw '@note'`],
+  [
+    '@\\n\r\x001\u009b',
+    String.raw`printf %b '@\\n\0015\00001\0302\0233' | curl -X PUT --data-binary @-`,
+  ],
+])(
+  'the curl command sends %j as text, which neither curl nor a terminal acts on',
+  (value, command) => {
+    expect(curlOf(requestOf(base, { verb: 'set', key: 'k', value }))).toBe(
+      `${command} '${base}/kv/k'`,
+    );
+  },
+);

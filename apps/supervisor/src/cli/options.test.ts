@@ -57,7 +57,7 @@ it.each([
 it('describes every option in the text of --help', () => {
   const source = readFileSync(new URL('options.ts', import.meta.url), 'utf8');
   const names = [...source.matchAll(/^ {8}'?([a-z-]+)'?: \{ type:/gm)].map((match) => match[1]);
-  expect(names).toHaveLength(9);
+  expect(names).toHaveLength(10);
   for (const name of names) expect(helpText()).toContain(`--${name ?? ''} `);
 });
 

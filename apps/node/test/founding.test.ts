@@ -1,10 +1,10 @@
-import { rm } from 'node:fs/promises';
+import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type ClusterNode, quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
-import { NodeProcess } from './node-process.js';
+import { NodeProcess, runToEnd } from './node-process.js';
 import { failure, success } from './http-assertions.js';
 import { until } from './until.js';
 
@@ -112,5 +112,54 @@ describe('a node with RAFT_BOOTSTRAP that has founded a second cluster', () => {
     await rm(join(founder.volumeDir, 'notes.json'));
     await founder.start({ RAFT_BOOTSTRAP: 'true' });
     expect(await (await founder.fetch('/kv/a')).text()).toBe('second');
+  });
+});
+
+describe('a member whose cluster has no majority without it', () => {
+  const advises = (node: ClusterNode, advice: string) =>
+    until(
+      advice,
+      async () => (await (await node.fetch('/health/ready')).text()).includes(advice) || null,
+    );
+
+  async function recoverAndJoin(survivor: HostedNode, emptied: HostedNode): Promise<void> {
+    await survivor.stop();
+    await runToEnd(['recover', '--reason', 'no majority'], survivor.environment());
+    await survivor.start();
+    await success(survivor.fetch(`/join?nodeId=${emptied.id}&raftPort=${emptied.raftPort}`));
+    await ready(emptied);
+  }
+
+  it('returns with an empty volume after the recovery that it advises', async () => {
+    await using cluster = await Cluster.start(HostedNode, 2, quickElections);
+    const [node, survivor] = cluster.nodes as [HostedNode, HostedNode];
+    await until('a write', () => success(survivor.fetch('/set?key=a&value=1')));
+    await empty(node);
+    await until('no leader', async () => (await survivor.status()).leader === null || null);
+    await node.start(initialMembers([node]));
+    await advises(node, 'recover the cluster from one of them');
+    await recoverAndJoin(survivor, node);
+    expect(await (await node.fetch('/kv/a')).text()).toBe('1');
+  });
+
+  it('is named in its log and status after a rollback, and returns after the recovery that it advises', async () => {
+    await using cluster = await Cluster.start(HostedNode, 2, quickElections);
+    const [survivor, node] = cluster.nodes as [HostedNode, HostedNode];
+    const image = `${node.volumeDir}.image`;
+    await node.stop();
+    await cp(node.volumeDir, image, { recursive: true });
+    await node.start();
+    await until('a write', () => success(survivor.fetch('/set?key=a&value=1')));
+    await empty(node);
+    await cp(image, node.volumeDir, { recursive: true });
+    await until('no leader', async () => (await survivor.status()).leader === null || null);
+    await node.start();
+    await advises(node, 'recover the cluster from the member with the most recent log');
+    expect((await node.status()).rolledBack).toEqual(['n2']);
+    await until('a log line', () => node.output.includes('was rolled back') || null);
+    await empty(node);
+    await node.start();
+    await recoverAndJoin(survivor, node);
+    expect(await (await node.fetch('/kv/a')).text()).toBe('1');
   });
 });

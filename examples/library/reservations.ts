@@ -7,6 +7,7 @@ interface Reservation {
 }
 
 export class Reservations {
+  raftExtensions = this;
   features = ['reserve'];
   deadlines = new Deadlines();
   owners = new Map<string, string>();

@@ -100,7 +100,13 @@ export type { SessionEvent, SessionsStatus } from './node/sessions/session-event
 export type { Reconfiguration } from './node/settings.js';
 export type { ExportOptions } from './node/snapshots/own-snapshots.js';
 export type { RestoredVolume, RestoreOptions } from './node/snapshots/restore-volume.js';
-export type { Command, LogPlace, Restoration, StateMachine } from './node/state-machine.js';
+export type {
+  Command,
+  LogPlace,
+  RaftExtensions,
+  Restoration,
+  StateMachine,
+} from './node/state-machine.js';
 export type { PeerConnection, RaftStatus } from './node/status.js';
 export type { Features, FeaturesStatus } from './node/features/features.js';
 export { Deadlines } from './node/time/deadlines.js';

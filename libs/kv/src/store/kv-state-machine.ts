@@ -22,6 +22,7 @@ const MAX_EXPIRY_CHANGES = 1000;
 
 /** The replicated key-value store. Nodes that have applied the same entries have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
+  readonly raftExtensions = this;
   readonly features = [coordination];
   readonly deadlines = new Deadlines();
   readonly lockWaits = new LockWaits();

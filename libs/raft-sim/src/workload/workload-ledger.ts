@@ -31,10 +31,11 @@ export class WorkloadLedger extends Ledger {
     const machine = run.withOwnGlobals(() => run.workload.create());
     this.machine = machine;
     this.perform = applyWith(machine, run.workload);
+    const extensions = machine.raftExtensions ?? {};
     this.hooks = {
-      ...(machine.deadlines && { deadlines: machine.deadlines }),
-      expired: (names, at) => run.withOwnGlobals(() => machine.expired?.(names, at)),
-      sessionEnded: (id, at) => run.withOwnGlobals(() => machine.sessionEnded?.(id, at)),
+      ...(extensions.deadlines && { deadlines: extensions.deadlines }),
+      expired: (names, at) => run.withOwnGlobals(() => extensions.expired?.(names, at)),
+      sessionEnded: (id, at) => run.withOwnGlobals(() => extensions.sessionEnded?.(id, at)),
     };
   }
 

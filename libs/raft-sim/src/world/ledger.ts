@@ -1,4 +1,4 @@
-import type { Command, LogIndex, Restoration, StateMachine } from '@quorate/raft';
+import type { Command, LogIndex, RaftExtensions, Restoration, StateMachine } from '@quorate/raft';
 import type { Value } from '../linearizability/operation.js';
 import { decodeCommand } from './command.js';
 
@@ -22,7 +22,7 @@ export interface Observation {
 export class Ledger implements StateMachine<Observation> {
   checkpoint: Checkpoint = { index: 0, digest: 0 };
   /** What a replica passes on besides commands. */
-  hooks: Pick<StateMachine<unknown>, 'deadlines' | 'expired' | 'sessionEnded'> = {};
+  hooks: Pick<RaftExtensions, 'deadlines' | 'expired' | 'sessionEnded'> = {};
   private values = new Map<number, number>();
 
   apply({ index, data }: Command): Observation {

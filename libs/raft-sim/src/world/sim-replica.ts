@@ -13,7 +13,7 @@ export class SimReplica extends Replica<Observation> {
       seen(observation.checkpoint);
       return observation;
     };
-    super({ stateMachine: { ...ledger.hooks, apply }, tell: () => undefined });
+    super({ stateMachine: { raftExtensions: ledger.hooks, apply }, tell: () => undefined });
     this.ledger = ledger;
   }
 }

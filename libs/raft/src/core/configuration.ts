@@ -28,7 +28,7 @@ export interface Configuration {
    * both. Otherwise null.
    */
   readonly outgoing: readonly Member[] | null;
-  /** The features that are switched on: see `StateMachine.features`. Missing if there are none. */
+  /** The features that are switched on: see `RaftExtensions.features`. Missing if there are none. */
   readonly features?: readonly string[];
   /** The first entry of a cluster that was restored or recovered. Missing if an older version did that. */
   readonly replacedAt?: LogIndex;

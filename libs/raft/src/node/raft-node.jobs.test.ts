@@ -9,7 +9,7 @@ import type { Leading } from './while-leading.js';
 test('once is true for one of all calls with a key', async () => {
   await using cluster = new TestCluster();
   const options = {
-    stateMachine: { features: ['once'], apply: () => 0 },
+    stateMachine: { raftExtensions: { features: ['once'] }, apply: () => 0 },
     initialMembers: listOf('a', 'b'),
   };
   const all = await Promise.all(['a', 'b'].map((id) => cluster.open(id, options)));
@@ -24,7 +24,7 @@ test('once is true for one of all calls with a key', async () => {
 test('once says that the state machine must list its feature', async () => {
   await using cluster = new TestCluster();
   const [{ node }] = await cluster.form(1);
-  await expect(node.once('k')).rejects.toThrow('once must be listed in stateMachine.features');
+  await expect(node.once('k')).rejects.toThrow('once must be listed in raftExtensions.features');
 });
 
 test('a claim that is sent again still wins, and old claims are removed', () => {

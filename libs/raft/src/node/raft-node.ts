@@ -372,7 +372,7 @@ export class RaftNode<Result> implements AsyncDisposable {
 
   /**
    * Resolves with true for at most one of all calls with this key, at any node. The cluster stores a key for about 24
-   * hours, and at most 100,000 keys. `stateMachine.features` must list `once`, as it does for typed state.
+   * hours, and at most 100,000 keys. `raftExtensions.features` must list `once`, as it does for typed state.
    * @throws RaftError. With the outcome `unknown`, this call may have taken the key, so that no call gets true.
    */
   once(key: string, options: CallOptions = {}): Promise<boolean> {

@@ -90,7 +90,7 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
     elections,
     limits,
     attributes,
-    features: checkedFeatures(options.stateMachine.features),
+    features: checkedFeatures(options.stateMachine.raftExtensions?.features),
     initialMembers,
     foundingWaitMs,
     autopilot,
@@ -98,12 +98,11 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   };
 }
 
-function checkedFeatures(features: unknown): readonly string[] {
-  // A state machine may use this name for something of its own.
-  if (!Array.isArray(features) || !features.every((one) => typeof one === 'string')) return [];
-  const name = 'stateMachine.features';
+function checkedFeatures(features: readonly string[] = []): readonly string[] {
+  const name = 'raftExtensions.features';
   const isName = (one: unknown) => isKey(one) && Buffer.byteLength(one) <= maxFeatureBytes;
-  must(features.every(isName), name, `a list of names of 1 to ${maxFeatureBytes} bytes`);
+  const isList = Array.isArray(features) && features.every(isName);
+  must(isList, name, `a list of names of 1 to ${maxFeatureBytes} bytes`);
   const bytes = Buffer.byteLength(JSON.stringify(features));
   must(bytes <= maxFeaturesBytes, name, `at most ${maxFeaturesBytes} bytes as JSON`);
   return [...new Set(features)];

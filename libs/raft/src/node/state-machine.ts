@@ -11,7 +11,7 @@ export interface Command {
   readonly session?: number;
   /**
    * The time of the cluster. It is the same on every node and never goes back. It can be a minute old, and stops while
-   * nothing can expire, so do not compute the end of a lease from it: use `StateMachine.deadlines`. A node always sets it.
+   * nothing can expire, so do not compute the end of a lease from it: use `RaftExtensions.deadlines`. A node always sets it.
    */
   readonly clusterTimeMs?: number;
 }
@@ -49,6 +49,12 @@ export interface StateMachine<Result> {
   /** Starts to replace the state by that of a snapshot, which another node may have taken. */
   restore?(): Restoration;
 
+  /** Upgrades, deadlines and more. A class that has these members itself sets this to `this`. */
+  readonly raftExtensions?: RaftExtensions<Result>;
+}
+
+/** What a state machine can use besides commands and snapshots. It stands apart, because applications use such names too. */
+export interface RaftExtensions<Result = unknown> {
   /**
    * Names for the commands that earlier versions of this state machine cannot apply. The cluster switches a feature on when
    * all its members have it, and from then on refuses programs that lack it. So never remove a name. Call
@@ -63,7 +69,7 @@ export interface StateMachine<Result> {
    * These deadlines have passed: at most 1,000, the earliest first. Each one is deleted as its name is read. Those that are
    * not read during this call follow with the next entry.
    *
-   * Like `apply`, this method and the next two are called at the same entry on every node, and may change the state. If
+   * Like `StateMachine.apply`, this method and the next two are called at the same entry on every node, and may change the state. If
    * they throw, the node stops.
    */
   expired?(names: Iterable<string>, at: LogPlace): void;

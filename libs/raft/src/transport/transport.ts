@@ -27,7 +27,7 @@ export interface LocalIdentity {
   readonly isRolledBack?: boolean;
   /** Whether the node knows a leader of its cluster. Missing from nodes of older versions. */
   readonly hasLeader?: boolean;
-  /** See `StateMachine.features`. Missing if the node has none. */
+  /** See `RaftExtensions.features`. Missing if the node has none. */
   readonly features?: readonly string[];
 }
 

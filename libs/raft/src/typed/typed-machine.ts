@@ -35,6 +35,7 @@ export interface Definition {
  * state would get one result from the log, and another from a snapshot.
  */
 export class TypedMachine implements StateMachine<Answers> {
+  readonly raftExtensions = this;
   readonly features: readonly string[];
   readonly listeners = new Listeners();
   private state: object;

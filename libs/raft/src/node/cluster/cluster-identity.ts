@@ -12,7 +12,7 @@ export class ClusterIdentity {
   private storing: Promise<void> | null = null;
   /** The address at which peers reach this node; empty until it listens. */
   address = '';
-  /** See `StateMachine.features`. */
+  /** See `RaftExtensions.features`. */
   features: readonly string[] = [];
 
   constructor(

@@ -202,3 +202,21 @@ it.each(['restored', 'recovered'])(
     }
   },
 );
+
+it('a state machine may use the names of extensions for members of its own', async () => {
+  const stateMachine = {
+    features: ['dark mode'],
+    deadlines: new Map<string, number>(),
+    sessionEnded: false,
+    resultBytes: 0,
+    apply: (): number => stateMachine.features.splice(0).length,
+  };
+  const { node } = await cluster.open('n1', { stateMachine });
+  await node.bootstrap(patient);
+  const session = await node.openSession(patient);
+  await session.propose(word('a'), patient);
+  await session.close(patient);
+  await cluster.open('n2');
+  await node.membership.add({ id: 'n2', address: 'n2:1' }, patient);
+  expect(node.features.status).toEqual({ enabled: [], waiting: [] });
+});

@@ -20,7 +20,7 @@ export interface FeaturesStatus {
   readonly waiting: readonly { readonly feature: string; readonly members: readonly NodeId[] }[];
 }
 
-/** The features that the cluster has switched on: see `StateMachine.features`. */
+/** The features that the cluster has switched on: see `RaftExtensions.features`. */
 export interface Features {
   readonly status: FeaturesStatus;
   /** Whether this node knows that the feature is on. It then stays on. */
@@ -70,7 +70,7 @@ export class FeatureSwitch implements Features {
     if (this.has(name)) return;
     const { program, caller, clock, peers } = this.parts;
     const isOwn = program.features?.includes(name) === true;
-    must(isOwn, `the feature ${name}`, 'listed in stateMachine.features');
+    must(isOwn, `the feature ${name}`, 'listed in raftExtensions.features');
     const terms = caller.begin(options);
     const downAt = clock.now() + Math.min(connectMs, terms.timeoutMs / 2);
     for (;;) {

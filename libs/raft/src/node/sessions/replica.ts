@@ -3,7 +3,7 @@ import type { Entry } from '../../core/entry.js';
 import { mustSupport } from '../features/support.js';
 import type { Proposed } from '../calls/call.js';
 import type { FailureOptions } from '../options.js';
-import type { Command, Restoration, StateMachine } from '../state-machine.js';
+import type { Command, RaftExtensions, Restoration, StateMachine } from '../state-machine.js';
 import type { SnapshotMachine } from '../snapshots/snapshot-io.js';
 import { StartedChunks } from '../snapshots/started-chunks.js';
 import { Deadlines } from '../time/deadlines.js';
@@ -30,7 +30,7 @@ export interface ReplicaOptions<Result> extends FailureOptions {
 export class Replica<Result> {
   readonly sessions: SessionTable<Result | CommandFailure>;
   readonly deadlines: Deadlines;
-  private readonly machine: StateMachine<Result>;
+  private readonly extensions: RaftExtensions<Result>;
   private readonly perform: (command: Command) => Result | CommandFailure;
   private readonly results: ResultCodec<Result>;
 
@@ -38,10 +38,9 @@ export class Replica<Result> {
     const { stateMachine, results, rules } = options;
     this.perform = applyWith(stateMachine, options);
     this.results = results ?? jsonResults();
-    this.machine = stateMachine;
-    // A state machine may use this name for something of its own.
-    const { deadlines } = stateMachine;
-    this.deadlines = typeof deadlines?.advance === 'function' ? deadlines : new Deadlines();
+    const extensions = stateMachine.raftExtensions ?? {};
+    this.extensions = extensions;
+    this.deadlines = extensions.deadlines ?? new Deadlines();
     const ports: SessionTablePorts<Result | CommandFailure> = {
       apply: this.perform,
       detach: (answer) =>
@@ -49,11 +48,11 @@ export class Replica<Result> {
           ? answer
           : detached(answer as Proposed<Result>, this.results),
       tell: (event) => options.tell(event),
-      sessionEnded: (session, at) => stateMachine.sessionEnded?.(session, at),
+      sessionEnded: (session, at) => extensions.sessionEnded?.(session, at),
       timePassed: (at) =>
-        this.deadlines.advance(at.clusterTimeMs, (names) => stateMachine.expired?.(names, at)),
+        this.deadlines.advance(at.clusterTimeMs, (names) => extensions.expired?.(names, at)),
       resultBytes: (result) =>
-        result instanceof CommandFailure ? 0 : (stateMachine.resultBytes?.(result) ?? 0),
+        result instanceof CommandFailure ? 0 : (extensions.resultBytes?.(result) ?? 0),
       droppedResult,
     };
     this.sessions = new SessionTable(ports, rules);
@@ -70,9 +69,9 @@ export class Replica<Result> {
         return this.sessions.apply(entry);
       case 'configuration': {
         const configuration = decodeConfiguration(data);
-        mustSupport('this node', this.machine, configuration);
+        mustSupport('this node', this.extensions, configuration);
         if (configuration.replacedAt === index) {
-          this.machine.clusterReplaced?.({ index, term, clusterTimeMs });
+          this.extensions.clusterReplaced?.({ index, term, clusterTimeMs });
         }
         return { index, term, result: undefined };
       }

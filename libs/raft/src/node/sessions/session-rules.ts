@@ -20,7 +20,7 @@ export const sessionRules: SessionRules = {
   keyTtlMs: 24 * 60 * 60 * 1000,
 };
 
-/** The size of all kept results together: see `StateMachine.resultBytes`. */
+/** The size of all kept results together: see `RaftExtensions.resultBytes`. */
 export const maxKeptBytes = 64 * 1024 * 1024;
 
 /** For sessions, cluster time advances at most once a second, so a shorter TTL would have no effect. */

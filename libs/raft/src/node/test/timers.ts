@@ -4,6 +4,7 @@ import { KeptWords } from './snapshots.js';
 
 /** The command `name ms` sets a deadline, and `name ms count` sets many. Notes everything that it learns. */
 export class Timers extends KeptWords {
+  readonly raftExtensions = this;
   readonly deadlines = new Deadlines();
   readonly ends = new Map<string, { readonly index: number; readonly at: number }>();
 

@@ -6,7 +6,7 @@ const maxAfterMs = 2 ** 45;
 const maxPerEntry = 1000;
 
 /**
- * The named deadlines of a state machine: see `StateMachine.deadlines`. They are replicated state, so change them only
+ * The named deadlines of a state machine: see `RaftExtensions.deadlines`. They are replicated state, so change them only
  * while an entry is applied. The node saves them in snapshots, and restores them.
  */
 export class Deadlines {

@@ -10,6 +10,7 @@ import { maxKeptBytes, type SessionRules } from '../session-rules.js';
 
 /** A state machine that appends words to a list. A result is the word and its position. */
 export class WordList {
+  readonly raftExtensions = this;
   words: string[] = [];
   /** The last command that it applied. */
   last: Command | null = null;

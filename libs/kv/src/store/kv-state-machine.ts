@@ -25,6 +25,8 @@ export class KvStateMachine implements StateMachine<KvResult> {
   readonly raftExtensions = this;
   readonly features = [coordination];
   readonly deadlines = new Deadlines();
+  /** A copy would encode every value that a transaction has read, on every node. */
+  readonly hasImmutableResults = true;
   readonly lockWaits = new LockWaits();
   /** Since this process started, for metrics. */
   readonly counts = { transactions: 0, expiredKeys: 0, expiredLeases: 0, lockGrants: 0 };

@@ -1,6 +1,8 @@
 import { maxLeaseKeys, maxTxnReadBytes } from '@quorate/contract';
-import { expect, it } from 'vitest';
+import { encodeSessionEntry, Replica } from '@quorate/raft/internals';
+import { expect, it, vi } from 'vitest';
 import type { Check, Operation } from './json-command.js';
+import { encodeCommand } from './kv-command.js';
 import { text } from './test/machine.js';
 import { TimedStore } from './test/timed-store.js';
 
@@ -102,4 +104,25 @@ it('the values that a transaction has read count for the limit of kept results',
   const store = new TimedStore();
   expect(store.machine.resultBytes(store.set('a', {}, 'x'.repeat(5000)))).toBe(0);
   expect(store.machine.resultBytes(store.txn([get('a'), get('a')]))).toBeGreaterThan(10_000);
+});
+
+it('the result of a transaction is kept without a copy of its values, and later writes do not change it', () => {
+  const store = new TimedStore();
+  for (const value of ['first', 'second']) store.set('a', {}, value);
+  const replica = new Replica({ stateMachine: store.machine, tell: () => undefined });
+  const txn = encodeCommand({
+    type: 'txn',
+    checks: [],
+    success: [get('a'), set('a')],
+    failure: [],
+  });
+  const data = encodeSessionEntry({ type: 'keyed', key: 'once', data: txn });
+  const send = () => replica.apply({ index: ++store.index, term: 1, type: 'session', data });
+  const apply = vi.spyOn(store.machine, 'apply');
+  send();
+  store.set('a', {}, 'later');
+  const repeated = send();
+  const kept = typeof repeated === 'object' && repeated.result;
+  expect(kept).toBe(apply.mock.results[0]?.value);
+  expect(kept).toMatchObject({ results: [{ found: { value: 'second', version: 2 } }, {}] });
 });

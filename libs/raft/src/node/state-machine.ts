@@ -36,6 +36,9 @@ export interface StateMachine<Result> {
    */
   apply(command: Command): Result;
 
+  /** Promises that nothing changes a result after `apply`. Sessions and idempotency keys then keep it without a copy. */
+  readonly hasImmutableResults?: boolean;
+
   /**
    * Returns the current state in chunks of about 64 KiB. The node reads the first chunk at once. It reads the others
    * later, and applies commands in between: these must not change any chunk. So a generator copies the state before

@@ -44,7 +44,7 @@ export class Replica<Result> {
     const ports: SessionTablePorts<Result | CommandFailure> = {
       apply: this.perform,
       detach: (answer) =>
-        answer.result instanceof CommandFailure
+        stateMachine.hasImmutableResults === true || answer.result instanceof CommandFailure
           ? answer
           : detached(answer as Proposed<Result>, this.results),
       tell: (event) => options.tell(event),

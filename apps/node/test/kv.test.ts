@@ -91,6 +91,12 @@ it.each(['/kv/expected', '/kv?key=expected', '/get?key=expected'])(
   },
 );
 
+it.each(['7', '', '"1", x'])("a read ignores the invalid If-Match '%s'", async (tag) => {
+  await written('/kv/unquoted', '1');
+  const answer = await follower.fetch('/kv/unquoted', { headers: { 'if-match': tag } });
+  expect(await answer.text()).toBe('1');
+});
+
 describe('a write with a condition', () => {
   it('If-Match: "index" requires that this entry last wrote the key', async () => {
     const first = await written('/kv/matched', '1');

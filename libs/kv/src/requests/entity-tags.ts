@@ -44,10 +44,10 @@ export function preconditionOf(headers: RequestHeaders): Condition | Preconditio
     (noneMatch === undefined || !matches(noneMatch, found, true));
 }
 
-/** Whether a read has no `If-Match`, or one that contains the current tag. */
+/** Whether `If-Match` of a read contains the current tag. An invalid header counts as none, as in earlier versions. */
 export function isExpected(headers: RequestHeaders, index: number): boolean {
-  const tags = tagsIn(headers, 'if-match');
-  return tags === undefined || matches(tags, index, false);
+  const tags = parseTags(headers['if-match'] ?? '*');
+  return tags === null || matches(tags, index, false);
 }
 
 /** Whether `If-None-Match` of a read contains the current tag, so that the answer is 304. */
@@ -68,15 +68,22 @@ function tagsIn(
 ): readonly EntityTag[] | '*' | undefined {
   const header = headers[name];
   if (header === undefined) return undefined;
+  const tags = parseTags(header);
+  if (tags !== null) return tags;
+  const title = name === 'if-match' ? 'If-Match' : 'If-None-Match';
+  throw badRequest(
+    `${title}: ${header} is neither * nor a list of entity tags in quotes. Send the ETag of an earlier answer.`,
+  );
+}
+
+/** null if the header is invalid. */
+function parseTags(header: string): readonly EntityTag[] | '*' | null {
   if (header.trim() === '*') return '*';
-  return header.split(',').map((tag) => {
+  const tags: EntityTag[] = [];
+  for (const tag of header.split(',')) {
     const [, weak, text] = tagPattern.exec(tag) ?? [];
-    if (text === undefined) {
-      const title = name === 'if-match' ? 'If-Match' : 'If-None-Match';
-      throw badRequest(
-        `${title}: ${header} is neither * nor a list of entity tags in quotes. Send the ETag of an earlier answer.`,
-      );
-    }
-    return { isWeak: weak !== undefined, text };
-  });
+    if (text === undefined) return null;
+    tags.push({ isWeak: weak !== undefined, text });
+  }
+  return tags;
 }

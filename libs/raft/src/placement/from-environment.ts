@@ -22,6 +22,7 @@ const names = [
   ...tlsNames,
 ] as const;
 
+/** @inline */
 type Environment = Readonly<Record<string, string | undefined>>;
 type Variables = Partial<Record<(typeof names)[number], string>>;
 

@@ -56,6 +56,15 @@ export const RefusedCopy = z.object({
 });
 export type RefusedCopy = z.infer<typeof RefusedCopy>;
 
+/** How full the store is. A write that would take it above the limit gets 507. */
+export const QuotaStatus = z.object({
+  /** Keys, values, TTLs, leases, locks and kept results, each with its overhead. */
+  usedBytes: z.number().int(),
+  /** null while there is no limit, for example because a member still has an older program. */
+  limitBytes: z.number().int().nullable(),
+});
+export type QuotaStatus = z.infer<typeof QuotaStatus>;
+
 /** The state of a node as the node itself sees it: answer of `GET /status`, and part of each status frame. */
 export const NodeStatus = z.object({
   id: z.string(),
@@ -113,6 +122,8 @@ export const NodeStatus = z.object({
   isUnprotected: z.boolean().optional(),
   /** Whether everybody in the network can act as a member, because the peer port has no TLS. Missing likewise. */
   isPeerPortOpen: z.boolean().optional(),
+  /** Missing likewise. */
+  quota: QuotaStatus.optional(),
 });
 export type NodeStatus = z.infer<typeof NodeStatus>;
 

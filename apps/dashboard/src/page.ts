@@ -1,12 +1,17 @@
 import { mount, unmount } from 'svelte';
 import { type Backend, useBackend } from './api/backend.js';
 import App from './app/App.svelte';
+import { type Embedding, embeddingKey } from './embedding.js';
 import './styles/tokens.css';
 import './styles/base.css';
 
 /** Shows the page until the returned function is called. There can be only one at a time. */
-export function openPage(target: Element, backend: Backend): () => Promise<void> {
+export function openPage(
+  target: Element,
+  backend: Backend,
+  embedding: Embedding = {},
+): () => Promise<void> {
   useBackend(backend);
-  const app = mount(App, { target });
+  const app = mount(App, { target, context: new Map([[embeddingKey, embedding]]) });
   return () => unmount(app);
 }

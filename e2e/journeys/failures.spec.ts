@@ -13,7 +13,7 @@ test('after the leader is killed, another is elected, no acknowledged write is l
   await expect.poll(() => writer.acknowledged.size).toBeGreaterThan(20);
 
   await dashboard.actAndConfirm(first, 'Kill');
-  await expect(dashboard.panel(first)).toHaveAttribute('data-vitality', 'dead');
+  await expect(dashboard.panel(first)).toHaveAttribute('data-liveness', 'dead');
   await expect(dashboard.fact(first, 'process')).toHaveAttribute('data-value', 'exited');
   const second = await dashboard.leaderAfter(first);
   await dashboard.expectHealth('at-risk');

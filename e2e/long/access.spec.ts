@@ -42,5 +42,5 @@ test('a node can be killed with the keyboard only', async ({ dashboard }) => {
   // The button is disabled for a moment, so that pressing a key twice by mistake does not confirm.
   await expect(confirm).toBeEnabled();
   await dashboard.page.keyboard.press('Enter');
-  await expect(panel).toHaveAttribute('data-vitality', 'dead');
+  await expect(panel).toHaveAttribute('data-liveness', 'dead');
 });

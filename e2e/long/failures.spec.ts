@@ -11,13 +11,13 @@ test('the dashboard shows the state of each node while one after another is kill
   await dashboard.expectHealthy();
   for (const id of ids) {
     await dashboard.actAndConfirm(id, 'Kill');
-    await expect(dashboard.panel(id)).toHaveAttribute('data-vitality', 'dead');
+    await expect(dashboard.panel(id)).toHaveAttribute('data-liveness', 'dead');
     const leader = await dashboard.leaderAfter(id);
     await dashboard.expectHealth('at-risk');
     await cluster.until(async () => (await cluster.leader()) === leader, `${leader} to lead`);
 
     await dashboard.act(id, 'Start');
-    await expect(dashboard.panel(id)).toHaveAttribute('data-vitality', 'live');
+    await expect(dashboard.panel(id)).toHaveAttribute('data-liveness', 'live');
     await dashboard.expectHealthy();
   }
   expect(loads).toBe(0);
@@ -32,7 +32,7 @@ test('after all nodes are killed and started on the dashboard, the cluster has i
   for (const id of ids) await dashboard.actAndConfirm(id, 'Kill');
   for (const id of ids) {
     await dashboard.openNode(id);
-    await expect(dashboard.panel(id)).toHaveAttribute('data-vitality', 'dead');
+    await expect(dashboard.panel(id)).toHaveAttribute('data-liveness', 'dead');
   }
   await dashboard.expectHealth('quorum-lost');
 
@@ -51,7 +51,7 @@ test('a node that is restarted on the dashboard rejoins the cluster', async ({
   await dashboard.actAndConfirm(leader, 'Restart');
   await expect.poll(async () => (await cluster.node(leader)).pid).not.toBe(pid);
   await dashboard.expectHealthy();
-  await expect(dashboard.panel(leader)).toHaveAttribute('data-vitality', 'live');
+  await expect(dashboard.panel(leader)).toHaveAttribute('data-liveness', 'live');
 });
 
 test('the dashboard shows a paused follower, which catches up after it is resumed', async ({

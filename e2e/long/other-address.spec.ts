@@ -29,7 +29,7 @@ test('the dashboard works in a folder of a reverse proxy, although the browser c
   const panel = dashboard.panel(follower);
   await panel.getByRole('button', { name: `Kill ${follower}` }).click();
   await panel.getByRole('button', { name: `Confirm kill ${follower}` }).click();
-  await expect(panel).toHaveAttribute('data-vitality', 'dead');
+  await expect(panel).toHaveAttribute('data-liveness', 'dead');
   expect(elsewhere).toEqual([]);
   await page.close();
   await proxy.stop();

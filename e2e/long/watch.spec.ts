@@ -15,7 +15,7 @@ test('the dashboard shows the three nodes, the leader, the failure tolerance and
   for (const id of ['n1', 'n2', 'n3']) {
     await dashboard.openNode(id);
     const panel = dashboard.panel(id);
-    await expect(panel).toHaveAttribute('data-vitality', 'live');
+    await expect(panel).toHaveAttribute('data-liveness', 'live');
     await expect(panel.locator('[data-field="role"]')).toHaveText(
       id === leader ? 'Leader' : 'Follower',
     );

@@ -7,7 +7,7 @@
   const { cluster, playhead } = desk;
   const words = $derived(desk.t.shell.connection);
   const { supervisor, nodes } = $derived(desk.view);
-  const heard = $derived(nodes.filter(({ vitality }) => vitality === 'live').length);
+  const heard = $derived(nodes.filter(({ liveness }) => liveness === 'live').length);
 </script>
 
 <p class={supervisor} data-field="supervisor">

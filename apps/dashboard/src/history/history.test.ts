@@ -110,10 +110,10 @@ test('thinning out frames keeps a node live, and keeps the length of gaps', () =
   }
   const { frames } = history.of('n1');
   expect(frames.dropped).toBeGreaterThan(0);
-  const vitality = (ms: number) => history.viewAt(now + ms).nodes[0]?.vitality;
-  for (let ms = 0; ms < 60_000; ms += 500) expect([ms, vitality(ms)]).toEqual([ms, 'live']);
-  expect(vitality(hourMs + 2_000)).toBe('live');
-  expect(vitality(hourMs + 2_001)).toBe('silent');
-  expect(vitality(hourMs + 4_999)).toBe('silent');
-  expect(vitality(hourMs + 5_000)).toBe('live');
+  const liveness = (ms: number) => history.viewAt(now + ms).nodes[0]?.liveness;
+  for (let ms = 0; ms < 60_000; ms += 500) expect([ms, liveness(ms)]).toEqual([ms, 'live']);
+  expect(liveness(hourMs + 2_000)).toBe('live');
+  expect(liveness(hourMs + 2_001)).toBe('silent');
+  expect(liveness(hourMs + 4_999)).toBe('silent');
+  expect(liveness(hourMs + 5_000)).toBe('live');
 });

@@ -4,7 +4,7 @@ import type { Standing } from '../actions/what-if/what-if.js';
 import type { Missing } from '../features/why/logic/pending.js';
 import type { Refusal } from '../features/why/logic/refused.js';
 import type { Absent } from '../features/why/logic/voters.js';
-import { exitInWords, type Vitality } from '../history/cluster/observation.js';
+import { exitInWords, type Liveness } from '../history/cluster/observation.js';
 import type { Share } from '../history/cluster/reasons.js';
 import type { Risk } from '../history/cluster/verdict.js';
 import { paired, type Way } from '../history/faults/ways.js';
@@ -76,7 +76,7 @@ const cluster: Catalogue['cluster'] = {
     stopping: 'Wird beendet',
     unreachable: 'Nicht erreichbar',
   },
-  vitality: {
+  liveness: {
     live: 'läuft',
     silent: 'meldet nichts',
     paused: 'angehalten',
@@ -87,8 +87,8 @@ const cluster: Catalogue['cluster'] = {
   },
   membership: { voter: 'Voter', learner: 'Learner' },
   announcements: {
-    vitality: ({ node, vitality, how }) =>
-      say(verdict.reasons, { kind: 'away', node, vitality, how }),
+    liveness: ({ node, liveness, how }) =>
+      say(verdict.reasons, { kind: 'away', node, liveness, how }),
     leader: ({ leader, term }) => `${leader} ist Leader in Term ${term}.`,
     verdict: ({ headline }) => say(verdict.headlines, headline),
     faults: ({ count: number }) =>
@@ -102,7 +102,7 @@ const cluster: Catalogue['cluster'] = {
 
 // State of the cluster: top bar and Overview
 
-const nodeStates: Record<Vitality, string> = {
+const nodeStates: Record<Liveness, string> = {
   live: 'läuft',
   silent: 'ist verbunden, meldet aber nichts',
   paused: 'ist angehalten',
@@ -113,7 +113,7 @@ const nodeStates: Record<Vitality, string> = {
 };
 
 const verdictReasons: Catalogue['verdict']['reasons'] = {
-  away: ({ node, vitality: how, how: why }) =>
+  away: ({ node, liveness: how, how: why }) =>
     `${node} ${nodeStates[how]}${why === null ? '' : ` (${why})`}.`,
   unheard: ({ node }) => `${node} hat dieser Seite noch nie etwas gemeldet.`,
   emptied: ({ node }) =>
@@ -605,8 +605,8 @@ const keys: Catalogue['keys'] = {
     bounded: 'bounded: höchstens 1 s alt',
     local: 'local: vielleicht veraltet',
   },
-  node: (id, leads, vitality) =>
-    leads ? `${id} (Leader)` : vitality === 'live' ? id : `${id} (${cluster.vitality[vitality]})`,
+  node: (id, leads, liveness) =>
+    leads ? `${id} (Leader)` : liveness === 'live' ? id : `${id} (${cluster.liveness[liveness]})`,
   all: 'Alle Schlüssel',
   key: 'Schlüssel',
   value: 'Wert',
@@ -1116,7 +1116,7 @@ const time: Catalogue['time'] = {
 
 const nodes: Catalogue['nodes'] = {
   states: {
-    ...cluster.vitality,
+    ...cluster.liveness,
     ...cluster.membership,
     leader: 'Leader',
     candidate: 'Kandidat',
@@ -1145,7 +1145,7 @@ const nodes: Catalogue['nodes'] = {
     resources: 'Ressourcen',
   },
   rows: {
-    vitality: 'Zustand',
+    liveness: 'Zustand',
     role: 'Rolle',
     membership: 'Mitgliedschaft',
     term: 'Term',
@@ -1784,11 +1784,11 @@ const metrics: Catalogue['metrics'] = {
 
 // Why: explanations
 
-const absentNode = ({ id: node, vitality, how }: Absent): string => {
+const absentNode = ({ id: node, liveness, how }: Absent): string => {
   const reason =
-    vitality === 'unknown'
+    liveness === 'unknown'
       ? ({ kind: 'unheard', node } as const)
-      : ({ kind: 'away', node, vitality, how } as const);
+      : ({ kind: 'away', node, liveness, how } as const);
   return say(verdict.reasons, reason).replace(/\.$/, '');
 };
 
@@ -1945,7 +1945,7 @@ const causes: Catalogue['explanations']['causes'] = {
   'unknown-node': ({ node }) => `Es gibt keinen Knoten ${node}.`,
   'not-behind': ({ node }) =>
     `${node} liegt nicht zurück: Er hat jeden committeten Eintrag angewendet.`,
-  'not-running': ({ node, vitality, how }) => `${absentNode({ id: node, vitality, how })}.`,
+  'not-running': ({ node, liveness, how }) => `${absentNode({ id: node, liveness, how })}.`,
   'not-a-member': ({ node }) =>
     `${node} ist kein Mitglied dieses Clusters und erhält deshalb keine Einträge.`,
   'nobody-leads': ({ node }) => `Es gibt keinen Leader, der ${node} Einträge senden könnte.`,

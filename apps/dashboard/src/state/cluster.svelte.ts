@@ -105,7 +105,7 @@ export class Cluster {
 
   /** Whether a node answers. */
   isLive(id: string): boolean {
-    return this.present.nodes.some((node) => node.id === id && node.vitality === 'live');
+    return this.present.nodes.some((node) => node.id === id && node.liveness === 'live');
   }
 
   /** Connects to the supervisor and all nodes. Call the returned function to disconnect. */

@@ -49,7 +49,7 @@ export class Desk {
       announce: (news) => {
         this.announcer.say(news.map((one) => say(this.t.cluster.announcements, one)));
         for (const one of news) {
-          if (one.kind === 'vitality' && one.vitality === 'live') this.acts.returned(one.node);
+          if (one.kind === 'liveness' && one.liveness === 'live') this.acts.returned(one.node);
         }
       },
       notice: this.notices.add,

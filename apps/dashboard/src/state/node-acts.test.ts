@@ -16,6 +16,6 @@ test('the error of a failed start goes once the node reports again', async () =>
   const desk = deskSeeing(observed());
   await desk.acts.perform('n3', 'start');
   expect(desk.acts.problem('n3')?.message).toBe(failure.message);
-  desk.cluster.tell.announce([{ kind: 'vitality', node: 'n3', vitality: 'live', how: null }]);
+  desk.cluster.tell.announce([{ kind: 'liveness', node: 'n3', liveness: 'live', how: null }]);
   expect(desk.acts.problem('n3')).toBeNull();
 });

@@ -19,7 +19,7 @@ export function ifLinks(rules: readonly LinkRule[], view: ClusterView): LinksIf 
   const passes = passageUnder(rules, view);
   const both = (one: string, other: string) => passes(one, other) && passes(other, one);
   const { electorate } = view.configuration;
-  const up = view.nodes.filter(({ vitality }) => vitality === 'live').map(({ id }) => id);
+  const up = view.nodes.filter(({ liveness }) => liveness === 'live').map(({ id }) => id);
   const heardBy = new Map(
     up
       .filter((id) => electorate.some((voters) => voters.includes(id)))

@@ -36,7 +36,7 @@ export function ifMembers(view: ClusterView, changes: readonly MemberChange[]): 
   const before = standingOf(view);
   const voters = new Set(before.voters);
   const up = new Set(before.working);
-  for (const { id } of view.nodes.filter(({ vitality }) => vitality === 'live')) up.add(id);
+  for (const { id } of view.nodes.filter(({ liveness }) => liveness === 'live')) up.add(id);
   // A live voter that does not follow the leader will not follow it after the change either.
   for (const id of before.voters) if (!before.working.includes(id)) up.delete(id);
   for (const change of changes) {

@@ -15,10 +15,10 @@
   /** Live nodes that were started without fault injection. */
   const closed = $derived(
     desk.view.nodes
-      .filter(({ vitality, status }) => vitality === 'live' && status?.faults === null)
+      .filter(({ liveness, status }) => liveness === 'live' && status?.faults === null)
       .map(({ id }) => id),
   );
-  const live = $derived(desk.view.nodes.filter(({ vitality }) => vitality === 'live'));
+  const live = $derived(desk.view.nodes.filter(({ liveness }) => liveness === 'live'));
 </script>
 
 <header>

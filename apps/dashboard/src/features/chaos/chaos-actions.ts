@@ -77,8 +77,8 @@ function isolations(desk: Desk): Action[] {
   const chaos = chaosOf(desk);
   const ends = endsOf(cluster.present);
   const words = t.chaos.isolate;
-  const up = cluster.present.nodes.filter(({ id, vitality }) => {
-    return vitality === 'live' && ends.includes(id);
+  const up = cluster.present.nodes.filter(({ id, liveness }) => {
+    return liveness === 'live' && ends.includes(id);
   });
   return up.map(({ id: node }) => {
     const id = `isolate:${node}`;

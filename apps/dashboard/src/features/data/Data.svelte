@@ -35,7 +35,7 @@
       nodes.find(({ id }) => id === params.node) ??
       nodes.find(({ leads }) => leads) ??
       nodes.find(({ id }) => id === before) ??
-      nodes.find(({ vitality }) => vitality === 'live') ??
+      nodes.find(({ liveness }) => liveness === 'live') ??
       nodes[0];
     before = chosen?.id ?? null;
     return before;

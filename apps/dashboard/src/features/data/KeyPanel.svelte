@@ -63,8 +63,8 @@
         onchange={({ currentTarget }) => (chosen = currentTarget.value)}
         disabled={node === null}
       >
-        {#each nodes as { id, leads, vitality } (id)}
-          <option value={id}>{words.node(id, leads, vitality)}</option>
+        {#each nodes as { id, leads, liveness } (id)}
+          <option value={id}>{words.node(id, leads, liveness)}</option>
         {/each}
       </select>
     </label>

@@ -1,4 +1,4 @@
-import type { Vitality } from '../../history/cluster/observation.js';
+import type { Liveness } from '../../history/cluster/observation.js';
 import type { KvAnswer } from './logic/kv-exchange.js';
 import { integer } from '../../i18n/notation.js';
 import { count } from '../../i18n/phrases.js';
@@ -16,8 +16,8 @@ export const keys = {
     bounded: 'bounded: at most 1 s old',
     local: 'local: may be stale',
   },
-  node: (id: string, leads: boolean, vitality: Vitality) =>
-    leads ? `${id} (leader)` : vitality === 'live' ? id : `${id} (${cluster.vitality[vitality]})`,
+  node: (id: string, leads: boolean, liveness: Liveness) =>
+    leads ? `${id} (leader)` : liveness === 'live' ? id : `${id} (${cluster.liveness[liveness]})`,
   all: 'All keys',
   key: 'Key',
   value: 'Value',

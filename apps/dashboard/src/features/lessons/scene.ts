@@ -43,12 +43,12 @@ export class Scene {
 
   /** Whether the nodes run, and can be reached by this page. */
   isUp(...parts: readonly Part[]): boolean {
-    return parts.every((part) => this.node(part)?.vitality === 'live');
+    return parts.every((part) => this.node(part)?.liveness === 'live');
   }
 
   /** Whether the nodes are killed, stopped or paused. */
   isDown(...parts: readonly Part[]): boolean {
-    return parts.every((part) => ['dead', 'paused'].includes(this.node(part)?.vitality ?? ''));
+    return parts.every((part) => ['dead', 'paused'].includes(this.node(part)?.liveness ?? ''));
   }
 
   /** Whether the node has stored and applied everything that is committed. */

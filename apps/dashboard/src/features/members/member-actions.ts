@@ -25,7 +25,7 @@ export function memberActions(desk: Desk): Action[] {
 function foundings(desk: Desk): Action[] {
   const { bootstrap } = desk.t.actions;
   return desk.cluster.present.nodes
-    .filter(({ membership, vitality }) => membership === 'blank' && vitality === 'live')
+    .filter(({ membership, liveness }) => membership === 'blank' && liveness === 'live')
     .map(({ id }) =>
       action({
         id: `bootstrap:${id}`,
@@ -79,7 +79,7 @@ function handover(id: string, desk: Desk): Action[] {
   const { leader } = present.leadership;
   if (leader === null || leader === id) return [];
   const words = desk.t.actions.members.transfer;
-  const live = present.nodes.some((node) => node.id === id && node.vitality === 'live');
+  const live = present.nodes.some((node) => node.id === id && node.liveness === 'live');
   return [
     action({
       id: `transfer:${id}`,

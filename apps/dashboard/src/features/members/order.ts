@@ -77,8 +77,8 @@ function foundingSeen(id: string, view: ClusterView): Stage | null {
 
 function committed(index: number, { nodes }: ClusterView): Stage {
   const up = nodes.filter(
-    ({ vitality, membership }) =>
-      vitality === 'live' && (membership === 'voter' || membership === 'learner'),
+    ({ liveness, membership }) =>
+      liveness === 'live' && (membership === 'voter' || membership === 'learner'),
   );
   const known = up.filter(
     ({ status }) =>

@@ -7,7 +7,7 @@ import { action, type Action, type Confirm } from '../../actions/action.js';
 /** Actions that a node performs itself. */
 export function nodeActions(desk: Desk): Action[] {
   return desk.cluster.present.nodes
-    .filter(({ vitality }) => vitality === 'live')
+    .filter(({ liveness }) => liveness === 'live')
     .flatMap((node) => [
       ...(node.membership === 'voter' && !node.leads ? [election(node, desk)] : []),
       ...(isMember(node) ? [snapshot(node.id, desk)] : []),

@@ -5,7 +5,7 @@ import { count } from '../../i18n/phrases.js';
 import { cluster } from '../../i18n/en/cluster.js';
 
 const states: Record<StateName, string> = {
-  ...cluster.vitality,
+  ...cluster.liveness,
   ...cluster.membership,
   leader: 'leader',
   candidate: 'candidate',
@@ -36,7 +36,7 @@ const sections: Record<SectionId, string> = {
 };
 
 const rows: Record<RowId, string> = {
-  vitality: 'State',
+  liveness: 'State',
   role: 'Role',
   membership: 'Membership',
   term: 'Term',

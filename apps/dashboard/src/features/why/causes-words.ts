@@ -9,11 +9,11 @@ import { count, list, say, type Sentences } from '../../i18n/phrases.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
 import { verdict } from '../../i18n/en/verdict.js';
 
-const absent = ({ id: node, vitality, how }: Absent): string => {
+const absent = ({ id: node, liveness, how }: Absent): string => {
   const reason =
-    vitality === 'unknown'
+    liveness === 'unknown'
       ? ({ kind: 'unheard', node } as const)
-      : ({ kind: 'away', node, vitality, how } as const);
+      : ({ kind: 'away', node, liveness, how } as const);
   return say(verdict.reasons, reason).replace(/\.$/, '');
 };
 
@@ -154,7 +154,7 @@ export const causes: Sentences<Cause> = {
   // Behind
   'unknown-node': ({ node }) => `There is no node ${node}.`,
   'not-behind': ({ node }) => `${node} is not behind: it has applied every committed entry.`,
-  'not-running': ({ node, vitality, how }) => `${absent({ id: node, vitality, how })}.`,
+  'not-running': ({ node, liveness, how }) => `${absent({ id: node, liveness, how })}.`,
   'not-a-member': ({ node }) =>
     `${node} is not a member of this cluster, so it receives no entries.`,
   'nobody-leads': ({ node }) => `There is no leader to send entries to ${node}.`,

@@ -1,14 +1,14 @@
 import { standingFaults } from '../faults/standing-faults.js';
 import type { ClusterView } from './cluster-view.js';
-import { exitInWords, type Vitality } from './observation.js';
+import { exitInWords, type Liveness } from './observation.js';
 import type { Headline } from './verdict.js';
 
 /** A change that screen readers should announce. */
 export type Announcement =
   | {
-      readonly kind: 'vitality';
+      readonly kind: 'liveness';
       readonly node: string;
-      readonly vitality: Vitality;
+      readonly liveness: Liveness;
       readonly how: string | null;
     }
   | { readonly kind: 'leader'; readonly leader: string; readonly term: number }
@@ -27,12 +27,12 @@ export function announcements(before: ClusterView, after: ClusterView): Announce
 }
 
 function deathsAndReturns(before: ClusterView, after: ClusterView): Announcement[] {
-  return after.nodes.flatMap(({ id, vitality, process }): Announcement[] => {
-    const was = before.nodes.find((node) => node.id === id)?.vitality;
-    if (was === undefined || was === vitality) return [];
-    if (vitality !== 'live' && was !== 'live') return [];
-    const how = vitality === 'dead' && process ? exitInWords(process) : null;
-    return [{ kind: 'vitality', node: id, vitality, how }];
+  return after.nodes.flatMap(({ id, liveness, process }): Announcement[] => {
+    const was = before.nodes.find((node) => node.id === id)?.liveness;
+    if (was === undefined || was === liveness) return [];
+    if (liveness !== 'live' && was !== 'live') return [];
+    const how = liveness === 'dead' && process ? exitInWords(process) : null;
+    return [{ kind: 'liveness', node: id, liveness, how }];
   });
 }
 

@@ -17,7 +17,7 @@ const node = (view: ReturnType<typeof observed>, id: string) =>
 
 test('a killed node is dead at once, although its last status is recent', () => {
   const view = observed({ n2: { process: process('n2', killed), ageMs: 5 } });
-  expect(node(view, 'n2')).toMatchObject({ vitality: 'dead', ageMs: 5, membership: 'voter' });
+  expect(node(view, 'n2')).toMatchObject({ liveness: 'dead', ageMs: 5, membership: 'voter' });
   expect(faceOf(node(view, 'n2'))).toEqual({ shape: 'dead', word: 'dead' });
 });
 

@@ -5,7 +5,7 @@ import {
   type Configuration,
   type Leadership,
 } from './leadership.js';
-import { vitalityOf, type Link, type Observation, type Vitality } from './observation.js';
+import { livenessOf, type Link, type Observation, type Liveness } from './observation.js';
 import { verdictOf, type Verdict } from './verdict.js';
 
 /**
@@ -27,7 +27,7 @@ export interface Differences {
 }
 
 export interface NodeView extends Observation {
-  readonly vitality: Vitality;
+  readonly liveness: Liveness;
   readonly membership: Membership;
   /** Age of its latest status, ms; null without one. */
   readonly ageMs: number | null;
@@ -65,12 +65,12 @@ export function viewOf(observed: Observed): ClusterView {
   const { supervisor, at } = observed;
   const seen = observed.observations.map((observation) => ({
     observation,
-    vitality: vitalityOf(observation, supervisor, at),
+    liveness: livenessOf(observation, supervisor, at),
   }));
-  const live = seen.filter((node) => node.vitality === 'live');
+  const live = seen.filter((node) => node.liveness === 'live');
   const testimonies = statuses(live.map((node) => node.observation));
   const configuration = configurationInForce(testimonies, statuses(observed.observations));
-  const silent = seen.filter(({ vitality }) => vitality === 'silent' || vitality === 'unreachable');
+  const silent = seen.filter(({ liveness }) => liveness === 'silent' || liveness === 'unreachable');
   const leadership = leadershipOf(
     testimonies,
     configuration,
@@ -79,12 +79,12 @@ export function viewOf(observed: Observed): ClusterView {
   const leader = testimonies.find((status) => status.id === leadership.leader) ?? null;
 
   const nodes = seen
-    .map(({ observation, vitality }): NodeView => {
+    .map(({ observation, liveness }): NodeView => {
       const { id, status, heardAt } = observation;
-      const differs = differences(vitality === 'live' ? status : null, leader);
+      const differs = differences(liveness === 'live' ? status : null, leader);
       return {
         ...observation,
-        vitality,
+        liveness,
         membership: membershipOf(id, status, configuration),
         ageMs: heardAt === null ? null : at - heardAt,
         leads: id === leadership.leader,

@@ -21,14 +21,14 @@ export interface Face {
 }
 
 export function faceOf(node: NodeView): Face {
-  if (node.vitality === 'stopping') return { shape: 'dead', word: 'stopping' };
-  if (node.vitality === 'unreachable') return { shape: 'silent', word: 'unreachable' };
+  if (node.liveness === 'stopping') return { shape: 'dead', word: 'stopping' };
+  if (node.liveness === 'unreachable') return { shape: 'silent', word: 'unreachable' };
   const shape = shapeOf(node);
   return { shape, word: shape };
 }
 
-function shapeOf({ vitality, membership, status }: NodeView): Shape {
-  switch (vitality) {
+function shapeOf({ liveness, membership, status }: NodeView): Shape {
+  switch (liveness) {
     case 'dead':
     case 'stopping':
       return 'dead';

@@ -27,7 +27,7 @@ export interface Observation {
  * - `paused`, `stopping`, `dead`, `starting`: the supervisor says so
  * - `unreachable`: no connection, for an unknown reason
  */
-export type Vitality =
+export type Liveness =
   | 'live'
   | 'silent'
   | 'paused'
@@ -40,7 +40,7 @@ export type Vitality =
 export const staleAfterMs = 2_000;
 
 /** While the supervisor is connected, its report about the process counts more than the node's status. */
-export function vitalityOf(seen: Observation, supervisor: Link, now: number): Vitality {
+export function livenessOf(seen: Observation, supervisor: Link, now: number): Liveness {
   const state = supervisor === 'open' ? seen.process?.state : undefined;
   if (state === 'exited') return 'dead';
   if (state === 'paused') return 'paused';

@@ -1,6 +1,6 @@
 import type { NodeView } from './cluster-view.js';
 import { electors } from './leadership.js';
-import { exitInWords, type Vitality } from './observation.js';
+import { exitInWords, type Liveness } from './observation.js';
 import type { Situation } from './verdict.js';
 
 /** Why a configured voter does not work. */
@@ -8,7 +8,7 @@ export type Trouble =
   | {
       readonly kind: 'away';
       readonly node: string;
-      readonly vitality: Vitality;
+      readonly liveness: Liveness;
       /** For example `SIGKILL`; null if unknown. */
       readonly how: string | null;
     }
@@ -55,7 +55,7 @@ export function troubles({ nodes, configuration, leadership }: Situation): Troub
   return electors(configuration).flatMap((id): Trouble[] => {
     if (leadership.unheard.includes(id)) return [];
     const node = find(nodes, id);
-    if (node?.vitality !== 'live') return [away(id, node)];
+    if (node?.liveness !== 'live') return [away(id, node)];
     if (node.membership === 'blank') return [{ kind: 'emptied', node: id }];
     if (node.status?.storageFault) return [{ kind: 'disk', node: id }];
     const { leader, confirmed, agreeing } = leadership;
@@ -66,14 +66,14 @@ export function troubles({ nodes, configuration, leadership }: Situation): Troub
 
 export function away(id: string, node: NodeView | undefined): Trouble {
   if (!node) return { kind: 'unheard', node: id };
-  const { vitality, process } = node;
-  const how = vitality === 'dead' && process ? exitInWords(process) : null;
-  return { kind: 'away', node: id, vitality, how };
+  const { liveness, process } = node;
+  const how = liveness === 'dead' && process ? exitInWords(process) : null;
+  return { kind: 'away', node: id, liveness, how };
 }
 
 export function campaigns(nodes: readonly NodeView[]): Reason[] {
-  return nodes.flatMap(({ id, vitality, status }): Reason[] => {
-    if (vitality !== 'live' || !status) return [];
+  return nodes.flatMap(({ id, liveness, status }): Reason[] => {
+    if (liveness !== 'live' || !status) return [];
     if (status.role !== 'candidate' && status.role !== 'pre-candidate') return [];
     const pre = status.role === 'pre-candidate';
     return [{ kind: 'campaign', node: id, term: status.term, pre }];
@@ -82,14 +82,14 @@ export function campaigns(nodes: readonly NodeView[]): Reason[] {
 
 export function laggards(nodes: readonly NodeView[]): Extract<Reason, { kind: 'behind' }>[] {
   return nodes
-    .filter((node) => node.vitality === 'live' && node.membership === 'voter')
+    .filter((node) => node.liveness === 'live' && node.membership === 'voter')
     .filter((node) => node.differs.lagging)
     .map((node) => ({ kind: 'behind', node: node.id, entries: node.differs.behind }));
 }
 
 export function newcomers(nodes: readonly NodeView[]): Reason[] {
-  return nodes.flatMap(({ id, vitality, membership }): Reason[] => {
-    if (vitality !== 'live') return [];
+  return nodes.flatMap(({ id, liveness, membership }): Reason[] => {
+    if (liveness !== 'live') return [];
     if (membership === 'learner') return [{ kind: 'learner', node: id }];
     if (membership === 'blank') return [{ kind: 'newcomer', node: id }];
     return [];

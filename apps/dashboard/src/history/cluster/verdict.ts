@@ -84,7 +84,7 @@ export function verdictOf(situation: Situation): Verdict {
 const nothing = { tolerance: null, working: [] };
 
 function unseen({ supervisor, nodes }: Situation): Verdict | null {
-  if (nodes.some((node) => node.vitality === 'live')) return null;
+  if (nodes.some((node) => node.liveness === 'live')) return null;
   if (supervisor === 'open') return null;
   if (supervisor === 'connecting' && nodes.length === 0) {
     const reasons = [{ kind: 'waiting-for-list' } as const];
@@ -100,8 +100,8 @@ function empty({ nodes, configuration }: Situation): Verdict | null {
     const reasons = [{ kind: 'add-node' } as const];
     return { health: 'empty', headline: { kind: 'no-nodes' }, reasons, ...nothing };
   }
-  const live = nodes.filter((node) => node.vitality === 'live');
-  if (live.length === 0 && nodes.some((node) => node.vitality === 'starting')) {
+  const live = nodes.filter((node) => node.liveness === 'live');
+  if (live.length === 0 && nodes.some((node) => node.liveness === 'starting')) {
     const reasons = [{ kind: 'waiting-for', nodes: nodes.map((node) => node.id) } as const];
     return { health: 'connecting', headline: { kind: 'starting' }, reasons, ...nothing };
   }
@@ -180,7 +180,7 @@ function riskOf({ nodes, configuration }: Situation, tolerance: number): Risk | 
 
 const unheard = ({ nodes, leadership }: Situation): Reason[] =>
   leadership.unheard.map((node) => {
-    const connected = find(nodes, node)?.vitality === 'silent';
+    const connected = find(nodes, node)?.liveness === 'silent';
     return { kind: 'works-unheard', node, connected };
   });
 
@@ -198,5 +198,5 @@ const shareOf = (some: readonly string[], { voters, quorum }: Configuration): Sh
 
 const upOf = ({ nodes, configuration, leadership }: Situation) =>
   electors(configuration).filter(
-    (id) => find(nodes, id)?.vitality === 'live' || leadership.unheard.includes(id),
+    (id) => find(nodes, id)?.liveness === 'live' || leadership.unheard.includes(id),
   );

@@ -48,7 +48,7 @@ function linkView(
 ): LinkView {
   const faults = all.filter(({ ways }) => ways.some((one) => isSameWay(one, way)));
   const connection =
-    sender?.vitality === 'live'
+    sender?.liveness === 'live'
       ? sender.status?.connections.find(({ id }) => id === way.to)
       : undefined;
   const error = connection?.connected === false ? (connection.error ?? '') : null;
@@ -67,7 +67,7 @@ function withoutFaults(
 
 /** A node that this page cannot reach may still be reachable for the others. */
 const runs = (node: NodeView | undefined): boolean =>
-  node?.vitality === 'live' || node?.vitality === 'unreachable';
+  node?.liveness === 'live' || node?.liveness === 'unreachable';
 
 const bySeverity = ['cut', 'flapping', 'lossy', 'delayed'] as const;
 const passages = { cut: 'cut', flap: 'flapping', loss: 'lossy', delay: 'delayed' } as const;

@@ -16,8 +16,8 @@ export interface StandingFault extends Omit<Fault, 'owner'> {
 
 /** All reported faults that have not expired. The faults of a node end with its process. */
 export function standingFaults(view: ClusterView): StandingFault[] {
-  return view.nodes.flatMap(({ id: at, vitality, status, ageMs }) => {
-    if (vitality === 'dead') return [];
+  return view.nodes.flatMap(({ id: at, liveness, status, ageMs }) => {
+    if (liveness === 'dead') return [];
     return (status?.faults ?? []).flatMap((fault) => {
       const leftMs = fault.leftMs - (ageMs ?? 0);
       if (leftMs <= 0) return [];

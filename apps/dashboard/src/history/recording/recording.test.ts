@@ -59,7 +59,7 @@ test('a node whose frames were thinned out looks as live in a recording as on th
   const { frame } = history.of('n1').frames.last!;
   history.take({ t: now, kind: 'frame', node: 'n1', frame, until: now + 9_000 });
   const { history: again } = await readRecording(await packed(history));
-  expect(again.viewAt(now + 9_000).nodes[0]?.vitality).toBe('live');
+  expect(again.viewAt(now + 9_000).nodes[0]?.liveness).toBe('live');
 });
 
 prop.prop([

@@ -1,7 +1,7 @@
 import type { Announcement } from '../../history/cluster/announcements.js';
 import type { Face } from '../../history/cluster/face.js';
 import type { LogTail } from '../../history/cluster/log-tail.js';
-import type { Vitality } from '../../history/cluster/observation.js';
+import type { Liveness } from '../../history/cluster/observation.js';
 import { duration, integer } from '../notation.js';
 import { count, say, type Sentences } from '../phrases.js';
 import { verdict } from './verdict.js';
@@ -22,7 +22,7 @@ const faces: Record<Face['word'], string> = {
   unreachable: 'Unreachable',
 };
 
-const vitality: Record<Vitality, string> = {
+const liveness: Record<Liveness, string> = {
   live: 'up',
   silent: 'silent',
   paused: 'paused',
@@ -33,8 +33,8 @@ const vitality: Record<Vitality, string> = {
 };
 
 const announcements: Sentences<Announcement> = {
-  vitality: ({ node, vitality, how }) =>
-    say(verdict.reasons, { kind: 'away', node, vitality, how }),
+  liveness: ({ node, liveness, how }) =>
+    say(verdict.reasons, { kind: 'away', node, liveness, how }),
   leader: ({ leader, term }) => `${leader} leads term ${term}.`,
   verdict: ({ headline }) => say(verdict.headlines, headline),
   faults: ({ count: number }) =>
@@ -49,7 +49,7 @@ function ago(ms: number): string {
 /** Words for nodes and the cluster that several pages use. */
 export const cluster = {
   faces,
-  vitality,
+  liveness,
   membership: { voter: 'voter', learner: 'learner' },
   announcements,
   ago,

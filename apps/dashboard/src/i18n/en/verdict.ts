@@ -1,9 +1,9 @@
 import type { Reason, Share } from '../../history/cluster/reasons.js';
 import type { Headline, Health, Risk } from '../../history/cluster/verdict.js';
-import type { Vitality } from '../../history/cluster/observation.js';
+import type { Liveness } from '../../history/cluster/observation.js';
 import { count, list, say, type Sentences } from '../phrases.js';
 
-const vitality: Record<Vitality, string> = {
+const liveness: Record<Liveness, string> = {
   live: 'is up',
   silent: 'is connected but does not report',
   paused: 'is paused',
@@ -24,8 +24,8 @@ const health: Record<Health, string> = {
 };
 
 const reasons: Sentences<Reason> = {
-  away: ({ node, vitality: how, how: why }) =>
-    `${node} ${vitality[how]}${why === null ? '' : ` (${why})`}.`,
+  away: ({ node, liveness: how, how: why }) =>
+    `${node} ${liveness[how]}${why === null ? '' : ` (${why})`}.`,
   unheard: ({ node }) => `${node} has never reported to this page.`,
   emptied: ({ node }) => `${node} has an empty volume: join it again.`,
   disk: ({ node }) => `${node} cannot write to its disk.`,

@@ -32,7 +32,7 @@ export function place(rules: readonly LinkRule[], view: ClusterView): Placed {
     } else if (takesFaults(nodes.get(to))) {
       placements.push({ rule, node: to, request: { peer: from, direction: 'in', effect } });
     } else {
-      const someLive = [from, to].some((id) => nodes.get(id)?.vitality === 'live');
+      const someLive = [from, to].some((id) => nodes.get(id)?.liveness === 'live');
       unplaced.push({ rule, why: someLive ? 'chaos-off' : 'unreachable' });
     }
   }
@@ -40,7 +40,7 @@ export function place(rules: readonly LinkRule[], view: ClusterView): Placed {
 }
 
 export function takesFaults(node: NodeView | undefined): boolean {
-  return node?.vitality === 'live' && node.status !== null && node.status.faults !== null;
+  return node?.liveness === 'live' && node.status !== null && node.status.faults !== null;
 }
 
 /** Rules for both directions between each node of the one group and each of the other. */

@@ -40,8 +40,8 @@
       disabled={node === null}
       onchange={({ currentTarget }) => set({ node: currentTarget.value })}
     >
-      {#each nodes as { id, leads, vitality } (id)}
-        <option value={id}>{leads ? t.leads(id) : vitality === 'live' ? id : `${id} ✕`}</option>
+      {#each nodes as { id, leads, liveness } (id)}
+        <option value={id}>{leads ? t.leads(id) : liveness === 'live' ? id : `${id} ✕`}</option>
       {/each}
     </select>
   </label>

@@ -58,7 +58,7 @@
               {t.parts[part]}
               {#if needed}<b class="needed">{t.needed}</b>{/if}
             </td>
-            <td>{node ? desk.t.nodes.states[node.vitality] : ''}</td>
+            <td>{node ? desk.t.nodes.states[node.liveness] : ''}</td>
             <td>
               {#if catchUp}
                 <CatchUpBar {catchUp} name={member.id} />
@@ -82,7 +82,7 @@
             <tr data-node={node.id} data-part="none">
               {@render name(node.id, node)}
               <td>{desk.t.nodes.states[node.membership]}</td>
-              <td>{desk.t.nodes.states[node.vitality]}</td>
+              <td>{desk.t.nodes.states[node.liveness]}</td>
               <td>{desk.t.nodes.none}</td>
               <td class="mono">{node.process ? `:${node.process.raftPort}` : ''}</td>
               {@render acts(node.id)}

@@ -5,7 +5,7 @@ import type { Candidate } from './draft.js';
 export function memberToAsk(view: ClusterView): string | null {
   const members = view.nodes.filter(
     (node) =>
-      node.vitality === 'live' && (node.membership === 'voter' || node.membership === 'learner'),
+      node.liveness === 'live' && (node.membership === 'voter' || node.membership === 'learner'),
   );
   return (members.find((node) => node.leads) ?? members[0])?.id ?? null;
 }
@@ -15,9 +15,9 @@ export function memberToAsk(view: ClusterView): string | null {
  * other. A member that lost its volume is one of them.
  */
 export function candidatesOf(view: ClusterView): Candidate[] {
-  return view.nodes.flatMap(({ id, vitality, membership, status, process }) => {
+  return view.nodes.flatMap(({ id, liveness, membership, status, process }) => {
     const outside = membership === 'blank' || status?.removed === true;
-    if (!process || vitality !== 'live' || !outside) return [];
+    if (!process || liveness !== 'live' || !outside) return [];
     return [{ id, address: peerAddress(process.raftPort, view) }];
   });
 }

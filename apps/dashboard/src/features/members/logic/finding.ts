@@ -31,8 +31,8 @@ export function findingOf(probed: Probed, address: string, view: ClusterView): F
   if (!member) return probed.clusterId === null ? 'blank' : 'returning';
   if (probed.clusterId === null) {
     const lives = view.nodes.some(
-      ({ id, vitality, membership }) =>
-        id === probed.id && vitality === 'live' && membership !== 'blank',
+      ({ id, liveness, membership }) =>
+        id === probed.id && liveness === 'live' && membership !== 'blank',
     );
     return lives ? 'namesake' : 'emptied';
   }

@@ -72,7 +72,7 @@
                 {/if}
               </th>
               {#each row.cells as cell (cell.node)}
-                <ComparedCell {cell} live={nodes.get(cell.node)?.vitality === 'live'} />
+                <ComparedCell {cell} live={nodes.get(cell.node)?.liveness === 'live'} />
               {/each}
             </tr>
           {/each}

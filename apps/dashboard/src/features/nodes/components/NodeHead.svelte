@@ -15,7 +15,7 @@
   const desk = useDesk();
   const t = $derived(desk.t.nodes);
   const face = $derived(faceOf(node));
-  const live = $derived(node.vitality === 'live');
+  const live = $derived(node.liveness === 'live');
   const order = $derived(membershipOf(desk).about(node.id));
   const stage = $derived(order && stageOf(order, desk.cluster.present));
   const problem = $derived(

@@ -18,7 +18,7 @@
   <span class="mono">{node.id}</span>
 </a>
 <p>{desk.t.cluster.faces[face.word]}</p>
-{#if node.vitality !== 'live'}
+{#if node.liveness !== 'live'}
   <p class="age">{node.ageMs === null ? t.neverHeard : desk.t.cluster.lastWord(node.ageMs)}</p>
 {/if}
 

@@ -49,12 +49,12 @@
   <article
     aria-label={t.nodeNamed(id)}
     data-node={id}
-    data-vitality={node.vitality}
+    data-liveness={node.liveness}
     data-membership={node.membership}
     tabindex="-1"
   >
     <NodeHead {node} />
-    <div class={['cards', { old: node.vitality !== 'live' }]}>
+    <div class={['cards', { old: node.liveness !== 'live' }]}>
       {#if status}
         <Beliefs {node} />
         {#if node.leads}<FollowerTable {status} />{/if}

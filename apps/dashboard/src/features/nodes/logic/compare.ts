@@ -67,7 +67,7 @@ function comparedRow(
 
 /** Values of a silent node are outdated, and a blank node has none. */
 function isComparable({ node }: Subject): boolean {
-  return node.vitality === 'live' && node.membership !== 'blank';
+  return node.liveness === 'live' && node.membership !== 'blank';
 }
 
 function figureOf(kind: Kind, value: Figure['value'] | null | undefined): Figure | null {

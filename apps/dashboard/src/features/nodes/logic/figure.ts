@@ -1,11 +1,11 @@
 import type { NodeStatus, ProcessState, Progress, Role } from '@quorate/contract';
 import type { Membership } from '../../../history/cluster/cluster-view.js';
-import type { Vitality } from '../../../history/cluster/observation.js';
+import type { Liveness } from '../../../history/cluster/observation.js';
 
 /** A state that has a name: the words for it stand in the catalogue. */
 export type StateName =
   | Role
-  | Vitality
+  | Liveness
   | Membership
   | ProcessState
   | Progress['state']

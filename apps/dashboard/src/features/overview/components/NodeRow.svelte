@@ -15,7 +15,7 @@
   const words = $derived(desk.t.overview);
   const { at, supervisor } = $derived(desk.view);
   const face = $derived(faceOf(node));
-  const live = $derived(node.vitality === 'live');
+  const live = $derived(node.liveness === 'live');
   const status = $derived(node.membership === 'blank' ? null : node.status);
   const { differs, process } = $derived(node);
   /** For a live node, show its last contact with the leader: its last contact with this page is always recent. */
@@ -29,7 +29,7 @@
 <tr
   class={{ gone: !live, leads: node.leads }}
   data-node={node.id}
-  data-vitality={node.vitality}
+  data-liveness={node.liveness}
   data-membership={node.membership}
 >
   <th scope="row">

@@ -34,8 +34,8 @@
         return t.now.steady(leadership.leader ?? '', followers);
       }
       case 'no-leader': {
-        const electing = nodes.some(({ vitality, status }) => {
-          return vitality === 'live' && (status?.role.endsWith('candidate') ?? false);
+        const electing = nodes.some(({ liveness, status }) => {
+          return liveness === 'live' && (status?.role.endsWith('candidate') ?? false);
         });
         return electing ? t.now.electing : t.now.leaderless;
       }

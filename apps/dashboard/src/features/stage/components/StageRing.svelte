@@ -62,9 +62,9 @@
 
   function draw(pen: Pen): void {
     const { time, speed, cluster } = stage;
-    for (const { id, vitality, leads } of scene.view.nodes) {
+    for (const { id, liveness, leads } of scene.view.nodes) {
       const node = cluster.history.nodes.get(id);
-      const timer = vitality === 'live' && !leads && node ? electionTimerAt(node, time) : null;
+      const timer = liveness === 'live' && !leads && node ? electionTimerAt(node, time) : null;
       const place = places.get(id);
       if (timer && place) paintTimer(pen, place, radius + 6, timer, time);
     }

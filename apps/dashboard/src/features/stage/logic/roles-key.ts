@@ -4,7 +4,7 @@ import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 export function rolesKey({ nodes }: ClusterView): string {
   return nodes
     .map(
-      ({ id, vitality, status }) => `${id} ${vitality} ${status?.role ?? ''} ${status?.term ?? ''}`,
+      ({ id, liveness, status }) => `${id} ${liveness} ${status?.role ?? ''} ${status?.term ?? ''}`,
     )
     .join(', ');
 }

@@ -45,8 +45,8 @@ function notFollowing(evidence: Evidence): Answer<AtRiskCause> | null {
   const { leader, agreeing } = leadership;
   if (leader === null) return null;
   const voters = nodes
-    .filter(({ id, vitality, membership }) => {
-      const counts = vitality === 'live' && membership === 'voter';
+    .filter(({ id, liveness, membership }) => {
+      const counts = liveness === 'live' && membership === 'voter';
       return counts && configuration.voters.includes(id) && !agreeing.includes(id);
     })
     .map(({ id }) => id);
@@ -61,8 +61,8 @@ function notFollowing(evidence: Evidence): Answer<AtRiskCause> | null {
 
 function lagging({ view }: Evidence): Answer<AtRiskCause> | null {
   const voters = view.nodes
-    .filter(({ vitality, membership, differs }) => {
-      return vitality === 'live' && membership === 'voter' && differs.lagging;
+    .filter(({ liveness, membership, differs }) => {
+      return liveness === 'live' && membership === 'voter' && differs.lagging;
     })
     .map(({ id }) => id);
   const [first] = voters;

@@ -1,6 +1,6 @@
 import type { SnapshotTransfer } from '@quorate/contract';
 import type { NodeView } from '../../../history/cluster/cluster-view.js';
-import { exitInWords, type Vitality } from '../../../history/cluster/observation.js';
+import { exitInWords, type Liveness } from '../../../history/cluster/observation.js';
 import type { StandingFault } from '../../../history/faults/standing-faults.js';
 import { answer, type Answer } from './answer.js';
 import type { Evidence } from './evidence.js';
@@ -12,7 +12,7 @@ export type BehindCause = { readonly node: string } & (
   | { readonly kind: 'not-behind' }
   | {
       readonly kind: 'not-running';
-      readonly vitality: Exclude<Vitality, 'live'>;
+      readonly liveness: Exclude<Liveness, 'live'>;
       readonly how: string | null;
     }
   | { readonly kind: 'not-a-member' }
@@ -53,12 +53,12 @@ export function whyBehind(evidence: Evidence, id: string): Answer<BehindCause>[]
 }
 
 /** The node is down or not a member, so it receives no entries. */
-function apart(evidence: Evidence, { id, vitality, process, membership }: NodeView) {
-  if (vitality !== 'live') {
-    const how = vitality === 'dead' && process ? exitInWords(process) : null;
+function apart(evidence: Evidence, { id, liveness, process, membership }: NodeView) {
+  if (liveness !== 'live') {
+    const how = liveness === 'dead' && process ? exitInWords(process) : null;
     return answer<BehindCause>(
-      { kind: 'not-running', node: id, vitality, how },
-      { proofs: evidence.absenceProof(id), remedies: [reviving(vitality, id)] },
+      { kind: 'not-running', node: id, liveness, how },
+      { proofs: evidence.absenceProof(id), remedies: [reviving(liveness, id)] },
     );
   }
   if (membership === 'blank' || membership === 'outsider') {

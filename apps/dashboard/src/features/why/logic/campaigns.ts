@@ -100,9 +100,9 @@ export function leaderAlive(evidence: Evidence): Answer<CampaignCause> | null {
 
 /** An election is in progress. */
 export function underWay(evidence: Evidence): Answer<CampaignCause> | null {
-  const standing = evidence.view.nodes.filter(({ vitality, status }) => {
+  const standing = evidence.view.nodes.filter(({ liveness, status }) => {
     return (
-      vitality === 'live' && (status?.role === 'candidate' || status?.role === 'pre-candidate')
+      liveness === 'live' && (status?.role === 'candidate' || status?.role === 'pre-candidate')
     );
   });
   if (standing.length === 0) return null;
@@ -115,8 +115,8 @@ export function underWay(evidence: Evidence): Answer<CampaignCause> | null {
 
 /** No node has started an election yet. The first election timeout will. */
 export function electionDue(evidence: Evidence): Answer<CampaignCause> | null {
-  const waiting = evidence.view.nodes.find(({ vitality, membership }) => {
-    return vitality === 'live' && membership === 'voter';
+  const waiting = evidence.view.nodes.find(({ liveness, membership }) => {
+    return liveness === 'live' && membership === 'voter';
   });
   if (!waiting?.status) return null;
   const lost = evidence.events(['leader-changed', 'stepped-down'], recentMs);

@@ -27,7 +27,7 @@ export class Evidence {
 
   /** Whether a configured voter answers this page. */
   isUp(id: string): boolean {
-    return this.node(id)?.vitality === 'live';
+    return this.node(id)?.liveness === 'live';
   }
 
   /** Events of these types of the last `withinMs`, oldest first; of one node, or of all. */
@@ -66,7 +66,7 @@ export class Evidence {
       return [{ kind: 'process', node: id, t: turn.t, what: turn.what, how: turn.how }];
     }
     const link = this.history.nodes.get(id)?.links.at(this.t);
-    if (node?.vitality === 'unreachable' && link) return [{ kind: 'link', node: id, ...link }];
+    if (node?.liveness === 'unreachable' && link) return [{ kind: 'link', node: id, ...link }];
     return [];
   }
 

@@ -33,8 +33,8 @@ test('a lost quorum is the first cause, with the missing voters and actions that
   expect(answers[1]).toMatchObject({
     cause: {
       absent: [
-        { id: 'n2', vitality: 'dead', how: 'SIGKILL' },
-        { id: 'n3', vitality: 'paused', how: null },
+        { id: 'n2', liveness: 'dead', how: 'SIGKILL' },
+        { id: 'n3', liveness: 'paused', how: null },
       ],
     },
     proofs: [

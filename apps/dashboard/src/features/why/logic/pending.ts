@@ -165,7 +165,7 @@ class Pending {
   }
 
   #done(): Answer<PendingCause> {
-    const heard = this.evidence.view.nodes.filter(({ vitality }) => vitality === 'live');
+    const heard = this.evidence.view.nodes.filter(({ liveness }) => liveness === 'live');
     const applied = heard
       .filter(({ status }) => (status?.appliedIndex ?? 0) >= this.index)
       .map(({ id }) => id);

@@ -1,4 +1,4 @@
-import type { Vitality } from '../../../history/cluster/observation.js';
+import type { Liveness } from '../../../history/cluster/observation.js';
 import { exitInWords } from '../../../history/cluster/observation.js';
 import { answer, type Answer } from './answer.js';
 import type { Evidence } from './evidence.js';
@@ -6,7 +6,7 @@ import type { Evidence } from './evidence.js';
 /** A voter that is down, and why. */
 export interface Absent {
   readonly id: string;
-  readonly vitality: Exclude<Vitality, 'live'> | 'unknown';
+  readonly liveness: Exclude<Liveness, 'live'> | 'unknown';
   /** For example `SIGKILL`; null if unknown. */
   readonly how: string | null;
 }
@@ -24,24 +24,24 @@ export type VoterCause =
 export function votersDown(evidence: Evidence): Answer<VoterCause> | null {
   const absent = evidence.view.configuration.voters.flatMap((id): Absent[] => {
     const node = evidence.node(id);
-    if (!node) return [{ id, vitality: 'unknown', how: null }];
-    const { vitality, process } = node;
-    if (vitality === 'live') return [];
-    return [{ id, vitality, how: vitality === 'dead' && process ? exitInWords(process) : null }];
+    if (!node) return [{ id, liveness: 'unknown', how: null }];
+    const { liveness, process } = node;
+    if (liveness === 'live') return [];
+    return [{ id, liveness, how: liveness === 'dead' && process ? exitInWords(process) : null }];
   });
   if (absent.length === 0) return null;
   return answer(
     { kind: 'voters-down', absent },
     {
       proofs: absent.flatMap(({ id }) => evidence.absenceProof(id)),
-      remedies: absent.map(({ id, vitality }) => reviving(vitality, id)),
+      remedies: absent.map(({ id, liveness }) => reviving(liveness, id)),
     },
   );
 }
 
 /** The action that brings a node back. */
-export const reviving = (vitality: Vitality | 'unknown', id: string): string =>
-  `${vitality === 'paused' ? 'resume' : 'start'}:${id}`;
+export const reviving = (liveness: Liveness | 'unknown', id: string): string =>
+  `${liveness === 'paused' ? 'resume' : 'start'}:${id}`;
 
 /** A voter with another volume than the one that the cluster knows does not count. */
 export function emptiedVoters(evidence: Evidence): Answer<VoterCause> | null {
@@ -57,8 +57,8 @@ const diskEvents = ['storage-fault', 'disk-stalled', 'write-failed'] as const;
 
 export function sickDisks(evidence: Evidence): Answer<VoterCause> | null {
   const { configuration, nodes } = evidence.view;
-  const sick = nodes.flatMap(({ id, vitality, status }) => {
-    const fault = configuration.voters.includes(id) && vitality === 'live' && status?.storageFault;
+  const sick = nodes.flatMap(({ id, liveness, status }) => {
+    const fault = configuration.voters.includes(id) && liveness === 'live' && status?.storageFault;
     return fault ? [{ id, fault }] : [];
   });
   const [first] = sick;

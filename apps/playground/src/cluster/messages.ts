@@ -5,7 +5,7 @@ import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 // Reads requests and writes answers, which the web framework does in a real node.
 
 /** @throws HttpError 400 */
-export function queryIn<T>({ path }: ClusterRequest, schema: z.ZodType<T>): T {
+export function queryIn<T>({ path }: Pick<ClusterRequest, 'path'>, schema: z.ZodType<T>): T {
   return checked(parseQuery(path.replace(/^[^?]*\??/, '')), schema);
 }
 

@@ -27,6 +27,25 @@ test('a batch in a session is applied once, however often it is sent', async () 
   expect((await ask('DELETE', `/sessions/${id}`)).status).toBe(204);
 });
 
+test('a lock passes on when its lease expires, and the old token can no longer write', async () => {
+  const post = async (path: string) =>
+    JSON.parse((await ask('POST', path)).text) as { id: number; token: number };
+  const [long, short] = [await post('/leases?ttlMs=60000'), await post('/leases?ttlMs=3000')];
+  const first = await post(`/locks/a%2Fb?lease=${short.id}`);
+  const fenced = `/kv/fenced?lock=a/b&token=${first.token}`;
+  expect((await ask('PUT', fenced, {})).status).toBe(200);
+  await simulation.runUntil(simulation.timeline.now + 5_000);
+  const second = await post(`/locks/a%2Fb?lease=${long.id}`);
+  expect(second.token).toBeGreaterThan(first.token);
+  expect((await ask('PUT', fenced, {})).text).toContain('lock-lost');
+  const txn = {
+    if: [{ lock: 'a/b', token: second.token }],
+    then: [{ type: 'remove', key: 'fenced' }],
+  };
+  expect((await ask('POST', '/txn', txn)).text).toContain('"succeeded":true');
+  expect((await ask('POST', `/leases/${long.id}/renew`)).status).toBe(200);
+});
+
 test.each([
   ['DELETE', '/kv', "'prefix' is missing"],
   ['GET', '/kv/a?consistency=none', "consistency='none'"],

@@ -17,15 +17,23 @@ import {
   WriteKeyQuery,
   WriteQuery,
 } from '@quorate/contract';
-import { errorBody, HttpError } from '@quorate/http';
 import { batchAnswer, encodeKeyList, valueAnswer, writeOptions } from '@quorate/kv';
 import { logPage } from '@quorate/observe';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
+import { answerCoordination } from './coordination-requests.js';
 import { bytesIn, checked, json, jsonIn, queryIn } from './messages.js';
 import type { RunningNode } from './running-node.js';
 
 /** The paths that end with a key or an id. */
 const pathWithName = /^(\/(?:kv|sessions|faults)\/)(.*)/;
+
+/** Whether a node answers this from what it has. That sends no message, so a run is the same with and without it. */
+export function onlyObserves({ method, path }: ClusterRequest): boolean {
+  const { pathname, searchParams } = new URL(path, 'http://node');
+  const isLocalRead = searchParams.get('consistency') === 'local' && !searchParams.has('minIndex');
+  const isReport = /^\/(api|log|status)\b/.test(pathname);
+  return method === 'HEAD' || (method === 'GET' && (isLocalRead || isReport));
+}
 
 /** Passes the requests of a dashboard to the services of a node, in place of its controllers. */
 export class NodeRequests {
@@ -116,7 +124,7 @@ export class NodeRequests {
       case 'DELETE /faults/':
         return json(faults.heal(name));
       default:
-        throw new HttpError(404, errorBody('not-found', `${method} ${path} does not exist.`));
+        return json(await answerCoordination(node, request));
     }
   }
 

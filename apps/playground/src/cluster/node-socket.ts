@@ -1,4 +1,5 @@
-import type { EventBatch, Resume } from '@quorate/contract';
+import { type EventBatch, type Resume, WatchQuery } from '@quorate/contract';
+import { type Watch, watchRequest } from '@quorate/kv';
 import {
   eventBatch,
   KeySubscription,
@@ -7,6 +8,7 @@ import {
   Viewer,
 } from '@quorate/observe';
 import { version } from '../../package.json';
+import { queryIn } from './messages.js';
 import type { WatchedNode } from './run.js';
 
 type Send = (name: string, message: unknown) => void;
@@ -16,6 +18,7 @@ export class NodeSocket {
   private readonly frames: StatusFrames;
   private readonly metrics: MetricsSampler;
   private viewer: Viewer | null = null;
+  private watch: Watch | undefined;
 
   constructor(
     readonly node: WatchedNode,
@@ -50,6 +53,7 @@ export class NodeSocket {
       };
       this.viewer = new Viewer({ emit: send }, source, message as Resume);
     } else if (name === 'trace') viewer?.follow(message === true ? trace.open() : null);
+    else if (name === 'watch') this.openWatch(message as string);
     else if (name === 'keys') {
       viewer?.subscribe(message === null ? null : new KeySubscription(store, message as string));
     }
@@ -57,6 +61,7 @@ export class NodeSocket {
 
   /** Sends what is new. */
   update(): void {
+    if (this.watch) this.node.watches?.tick();
     if (this.viewer === null) return;
     const now = performance.now();
     const { status } = this.node;
@@ -68,6 +73,19 @@ export class NodeSocket {
 
   close(): void {
     this.viewer?.leave();
+    this.watch?.close();
+  }
+
+  /** Sends the body of `GET /watch`. Unlike a real node, it makes no linearizable read first: that would change the run. */
+  private openWatch(path: string): void {
+    const { watches, status } = this.node;
+    const request = watchRequest(queryIn({ path }, WatchQuery));
+    const write = (text: string) => {
+      this.send('watch', text);
+      return true;
+    };
+    const end = () => this.send('disconnect', 'transport close');
+    this.watch = watches?.open({ ...request, clusterId: status.clusterId ?? '' }, { write, end });
   }
 }
 

@@ -1,5 +1,5 @@
 import type { NodeProcess, NodeStatus } from '@quorate/contract';
-import type { KvStateMachine } from '@quorate/kv';
+import type { KvStateMachine, WatchHub } from '@quorate/kv';
 import type { TraceService } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
 import type { Random, Timeline } from '@quorate/raft-sim/parts';
@@ -14,6 +14,8 @@ export interface WatchedNode {
     'eventsAfter' | 'lastEventSeq' | 'log' | 'marks' | 'metrics' | 'status' | 'traffic'
   >;
   readonly store: KvStateMachine;
+  /** A run of the simulator has none. */
+  readonly watches?: WatchHub;
   readonly trace: TraceService;
   readonly status: NodeStatus;
 }

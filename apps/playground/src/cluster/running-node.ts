@@ -1,5 +1,13 @@
 import { FaultsService, LeadershipService, MembershipService } from '@quorate/admin';
-import { BatchService, KvService, type KvResult, KvStateMachine } from '@quorate/kv';
+import {
+  BatchService,
+  KvService,
+  type KvResult,
+  KvStateMachine,
+  LeaseService,
+  LockService,
+  WatchHub,
+} from '@quorate/kv';
 import { nodeStatus, TraceService } from '@quorate/observe';
 import { type Clock, faultyTransport, type InitialMember, RaftNode } from '@quorate/raft';
 import {
@@ -23,6 +31,7 @@ import type { WatchedNode } from './run.js';
 const dir = '/volume';
 const segmentBytes = 256 * 1024;
 const largeBytes = 32 * 1024;
+const historyBytes = 1024 * 1024;
 
 export interface NodeParts {
   readonly id: string;
@@ -49,6 +58,8 @@ export interface RunningNode extends WatchedNode {
   readonly raft: RaftNode<KvResult>;
   readonly kv: KvService;
   readonly batches: BatchService;
+  readonly leases: LeaseService;
+  readonly locks: LockService;
   readonly membership: MembershipService;
   readonly leadership: LeadershipService;
   readonly faults: FaultsService;
@@ -60,6 +71,16 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
   const { id, url, address, run, disk, lifetime, timeline, network, random, safety } = parts;
   const files = disk.filesFor(lifetime);
   const store = new KvStateMachine();
+  // A watch sets no timer, so that it cannot change the run.
+  const watches = new WatchHub(
+    store,
+    {
+      now: () => timeline.now,
+      soon: (task) => queueMicrotask(task),
+      appliedIndex: () => raft.marks.applied,
+    },
+    { historyBytes },
+  );
   const transport = new NetworkTransport(address, network, lifetime, timeline);
   const log = new FileLog({
     dir,
@@ -96,6 +117,9 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     kv,
     trace,
     batches: new BatchService({ node: raft }, kv),
+    leases: new LeaseService(kv, store),
+    locks: new LockService({ node: raft }, kv, store),
+    watches,
     membership: new MembershipService({ node: raft }),
     leadership: new LeadershipService({ node: raft }, status),
     faults: new FaultsService(id, faults),

@@ -7,6 +7,7 @@ import {
   startTime,
   type ToWorker,
 } from '../protocol.js';
+import { watchResponse } from './watch-response.js';
 
 type Hear = (message: never) => void;
 
@@ -55,6 +56,7 @@ export class WorkerBackend implements Backend {
   async fetch(url: string, { method = 'GET', headers, body }: RequestInit): Promise<Response> {
     const id = ++this.lastId;
     const { path, node } = addressOf(url);
+    if (path.startsWith('/watch?')) return watchResponse(this.socket(url), path);
     const request = {
       node,
       method,

@@ -35,6 +35,8 @@ export interface MessageInFlight {
 
 /** What only a simulation knows and can do. The page reads it for each frame that it draws. */
 export interface Simulation {
+  /** Whether its time stands still. */
+  readonly isStopped: boolean;
   readonly messages: readonly MessageInFlight[];
   /** When the node's election timer runs out, by `Backend.now`; null if none runs. */
   electionAt(node: string): number | null;

@@ -2,7 +2,7 @@ import { configure } from '@testing-library/svelte';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { useBackend } from '../src/api/backend.js';
 import { realBackend } from '../src/api/real-backend.js';
-import { Wording } from '../src/state/wording.svelte.js';
+import { I18n } from '../src/state/i18n.svelte.js';
 
 // Timeout of `findBy…`. Long enough for a busy machine.
 configure({ asyncUtilTimeout: 50_000 });
@@ -24,7 +24,7 @@ useBackend(realBackend);
 globalThis.fetch = () => Promise.reject(new TypeError('no server in tests'));
 
 // A test shows its component without the loader that waits for the words.
-beforeAll(() => new Wording().loadPageWords());
+beforeAll(() => new I18n().loadPageWords());
 
 // All test files share one window, so reset it before each.
 beforeAll(() => {

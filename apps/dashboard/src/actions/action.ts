@@ -14,7 +14,7 @@ export interface Action {
   /** The node that it affects; null for none. */
   readonly node: string | null;
   /** The label of the button, for example `Kill`. */
-  readonly face: string;
+  readonly label: string;
   /** The full name, for example `Kill n1`. Used by screen readers and tests. */
   readonly name: string;
   /** The shortcut: one key, or two in succession such as `g o`; null for none. */
@@ -59,7 +59,7 @@ export function action(simple: Simple): Action {
     unavailable: null,
     inPast: false,
   };
-  return { ...quiet, face: simple.name, ...simple };
+  return { ...quiet, label: simple.name, ...simple };
 }
 
 /** Groups the actions. Empty groups are left out. */

@@ -1,46 +1,49 @@
-import type { Desk } from '../state/desk.svelte.js';
+import type { Access, AccessRole } from '../state/access.svelte.js';
+import type { Cluster } from '../state/cluster.svelte.js';
+import type { I18n } from '../state/i18n.svelte.js';
+import type { Playhead } from '../state/playhead.svelte.js';
 import { type Action, changesCluster } from './action.js';
 
-/** Lists what a user can do in one area, for the cluster as it is now. Called within a reaction. */
-export type Provider = (desk: Desk) => readonly Action[];
+interface Dependencies {
+  readonly access: Access;
+  readonly cluster: Cluster;
+  readonly i18n: I18n;
+  readonly playhead: Playhead;
+}
 
 /** All actions that exist now. */
 export class Actions {
-  readonly #all = $derived.by(() => this.#gathered());
+  readonly all: readonly Action[];
 
+  /** @param list called again whenever something that it reads has changed */
   constructor(
-    readonly desk: Desk,
-    readonly providers: readonly Provider[],
-  ) {}
-
-  get all(): readonly Action[] {
-    return this.#all;
+    private readonly deps: Dependencies,
+    list: () => readonly Action[],
+  ) {
+    this.all = $derived(list().map((action) => this.#restricted(action)));
   }
 
   /** The actions on one node. */
   of(node: string): Action[] {
-    return this.#all.filter((action) => action.node === node);
+    return this.all.filter((action) => action.node === node);
   }
 
   find(id: string): Action | null {
-    return this.#all.find((action) => action.id === id) ?? null;
+    return this.all.find((action) => action.id === id) ?? null;
   }
 
-  /** Why actions on the cluster are not available, for example in a recording; null if they are. */
-  get hindrance(): string | null {
-    const { cluster, playhead, t } = this.desk;
-    if (cluster.recording) return t.actions.recorded;
-    return playhead.isLive ? null : t.actions.past;
+  /** Why the user cannot make a change that needs this role now, as a sentence; null if they can. */
+  whyNot(needed: AccessRole, { inPast = false } = {}): string | null {
+    const { access, cluster, i18n, playhead } = this.deps;
+    const words = i18n.t.actions;
+    if (cluster.recording) return words.recorded;
+    if (!access.allows(needed)) return words.needsRole(needed);
+    return playhead.isLive || inPast ? null : words.past;
   }
 
-  #gathered(): Action[] {
-    const { hindrance } = this;
-    const { recording } = this.desk.cluster;
-    const all = this.providers.flatMap((provide) => provide(this.desk));
-    if (hindrance === null) return all;
-    return all.map((action) => {
-      const free = !changesCluster(action) || (action.inPast && !recording);
-      return free ? action : { ...action, unavailable: hindrance };
-    });
+  #restricted(action: Action): Action {
+    if (!changesCluster(action)) return action;
+    const reason = this.whyNot(action.group === 'data' ? 'writer' : 'operator', action);
+    return reason === null ? action : { ...action, unavailable: reason };
   }
 }

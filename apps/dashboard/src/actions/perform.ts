@@ -1,9 +1,10 @@
+import { backend } from '../api/backend.js';
 import type { Confirmation } from '../state/confirmation.svelte.js';
 import type { Action } from './action.js';
 
 /** Handles a click on an action's button. The first click on a dangerous action asks for confirmation. */
 export function press(action: Action, confirmation: Confirmation): void {
-  if (action.confirm?.grade !== 'click') return invoke(action, confirmation);
+  if (confirmOf(action)?.grade !== 'click') return invoke(action, confirmation);
   if (!isPossible(action)) return;
   if (!confirmation.isArmed(action.id)) confirmation.arm(action.id);
   else if (confirmation.settled) perform(action, confirmation);
@@ -12,7 +13,7 @@ export function press(action: Action, confirmation: Confirmation): void {
 /** Runs an action from a shortcut or the palette. All confirmations use the dialog. */
 export function invoke(action: Action, confirmation: Confirmation): void {
   if (!isPossible(action)) return;
-  if (action.confirm) confirmation.ask(action);
+  if (confirmOf(action)) confirmation.ask(action);
   else perform(action, confirmation);
 }
 
@@ -23,3 +24,6 @@ export function perform(action: Action, confirmation: Confirmation): void {
 }
 
 const isPossible = ({ busy, unavailable }: Action) => busy === null && unavailable === null;
+
+/** Nothing can be lost in a simulated cluster. */
+const confirmOf = ({ confirm }: Action) => (backend().isSimulated ? null : confirm);

@@ -2,7 +2,7 @@ import type { ProcessAction } from '@quorate/contract';
 import type { Group } from './action.js';
 
 interface ProcessWords {
-  readonly face: string;
+  readonly label: string;
   /** For example `Kill n1`. */
   readonly name: (node: string) => string;
   /** For example `Confirm kill n1`. */
@@ -10,11 +10,11 @@ interface ProcessWords {
   readonly busy: (node: string) => string;
 }
 
-function process(face: string, doing: string): ProcessWords {
+function process(label: string, doing: string): ProcessWords {
   return {
-    face,
-    name: (node) => `${face} ${node}`,
-    confirm: (node) => `Confirm ${face.toLowerCase()} ${node}`,
+    label,
+    name: (node) => `${label} ${node}`,
+    confirm: (node) => `Confirm ${label.toLowerCase()} ${node}`,
     busy: (node) => `${doing} ${node}…`,
   };
 }
@@ -43,16 +43,17 @@ const groups: Record<Group, string> = {
 export const actions = {
   groups,
   processes,
+  needsRole: (role: string) => `This needs a token with the role ${role}.`,
   past: 'The page shows the past. Go back to live to do this.',
   recorded: 'The page shows a recording. Go back to the live cluster to do this.',
   noSupervisor: 'The supervisor does not answer.',
   bootstrap: {
-    face: 'Make it the first member',
+    label: 'Make it the first member',
     name: (node: string) => `Make ${node} the first member`,
     busy: (node: string) => `${node} is creating a cluster…`,
   },
   join: {
-    face: 'Join',
+    label: 'Join',
     name: (node: string) => `Join ${node}`,
     busy: (node: string) => `Joining ${node}…`,
   },
@@ -61,7 +62,7 @@ export const actions = {
     demote: process('Demote', 'Demoting'),
     remove: process('Remove', 'Removing'),
     transfer: {
-      face: 'Hand leadership over',
+      label: 'Hand leadership over',
       name: (node: string) => `Hand leadership over to ${node}`,
       confirm: (node: string) => `Hand over to ${node}`,
       busy: (node: string) => `Handing over to ${node}…`,
@@ -73,19 +74,19 @@ export const actions = {
   },
   nodes: {
     forget: {
-      face: 'Forget',
+      label: 'Forget',
       name: (node: string) => `Forget ${node}`,
       confirm: (node: string) => `Forget ${node}`,
       busy: (node: string) => `Forgetting ${node}…`,
     },
     election: {
-      face: 'Force an election',
+      label: 'Force an election',
       name: (node: string) => `Force an election at ${node}`,
       confirm: (node: string) => `Confirm election at ${node}`,
       busy: (node: string) => `${node} is starting an election…`,
     },
     snapshot: {
-      face: 'Take a snapshot',
+      label: 'Take a snapshot',
       name: (node: string) => `Take a snapshot on ${node}`,
       busy: (node: string) => `${node} is taking a snapshot…`,
     },

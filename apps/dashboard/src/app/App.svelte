@@ -1,8 +1,7 @@
 <script lang="ts">
-  import { onMount, setContext, untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { invoke } from '../actions/perform.js';
   import { Keyboard, nodeOf, opensPalette } from './shortcuts.js';
-  import { placeOf as lessonPlaceOf } from '../features/lessons/place.svelte.js';
   import FaultStrip from '../features/chaos/FaultStrip.svelte';
   import RecordingBanner from '../features/playback/RecordingBanner.svelte';
   import Banner from './Banner.svelte';
@@ -12,33 +11,31 @@
   import Rail from './Rail.svelte';
   import TopBar from './TopBar.svelte';
   import TransportBar from '../features/playback/TransportBar.svelte';
-  import { href } from '../state/place.js';
+  import { href } from '../state/route.js';
   import { languageOf } from '../i18n/catalogue.js';
   import { loadLessons, loadPage } from './pages.js';
-  import { providers } from './providers.js';
-  import { Desk, deskKey } from '../state/desk.svelte.js';
+  import { createServices, provideServices } from './services.js';
   import { browserMemory } from '../state/preferences.svelte.js';
 
-  const desk = new Desk(window, browserMemory(), providers);
-  setContext(deskKey, desk);
-  const { actions, cluster, confirmation, overlay, playhead, preferences, router, timeInAddress } =
-    desk;
+  const services = createServices(window, browserMemory());
+  provideServices(services);
+  const { actions, announcer, appearance, cluster, confirmation, drafts, i18n } = services;
+  const { lessons, overlay, playhead, preferences, router, timeInAddress } = services;
   const keyboard = new Keyboard();
-  const lessons = lessonPlaceOf(desk);
   /** Height of the time bar, px: the inspector ends above it. */
   let footHeight = $state(0);
 
-  const verdict = $derived(desk.view.verdict);
-  const t = $derived(desk.t.shell);
+  const verdict = $derived(cluster.view.verdict);
+  const t = $derived(i18n.t.shell);
   /** The page comes first, so that browser tabs can be distinguished. */
   const title = $derived.by(() => {
     const name = router.missing === null ? t.pages[router.page] : t.missing.title;
     const place = router.item === null ? name : `${router.item} · ${name}`;
-    return `${place} · ${desk.t.verdict.health[verdict.health]} · Quorate`;
+    return `${place} · ${i18n.t.verdict.health[verdict.health]} · Quorate`;
   });
   // Do not load the page again when only the parameters of its address change.
   const pageName = $derived(router.page);
-  const page = $derived(loadPage(pageName, desk.wording));
+  const page = $derived(loadPage(pageName, i18n));
 
   onMount(() => cluster.start());
   onMount(() => () => timeInAddress.stop());
@@ -76,13 +73,13 @@
 
   $effect(() => {
     const { language } = preferences.chosen;
-    void desk.wording.use(language === 'system' ? languageOf(navigator.languages) : language);
+    void i18n.use(language === 'system' ? languageOf(navigator.languages) : language);
   });
 
   $effect(() => {
     const root = document.documentElement;
-    root.lang = desk.wording.spoken;
-    Object.assign(root.dataset, desk.appearance.attributes);
+    root.lang = i18n.spoken;
+    Object.assign(root.dataset, appearance.attributes);
   });
 
   function onkeydown(event: KeyboardEvent): void {
@@ -114,16 +111,21 @@
   <title>{title}</title>
 </svelte:head>
 <svelte:document {onkeydown} />
-<svelte:window onhashchange={router.moved} />
+<svelte:window
+  onhashchange={router.moved}
+  onbeforeunload={(event) => {
+    if (drafts.unsaved.length > 0) event.preventDefault();
+  }}
+/>
 
 <a class="button skip" href="#main" onclick={skip}>{t.skip}</a>
 <TopBar />
-<p class="hidden-text" role="status" aria-label={t.announcements}>{desk.announcer.message}</p>
+<p class="hidden-text" role="status" aria-label={t.announcements}>{announcer.message}</p>
 
 <div class={['frame', { taught: lessons.place !== null }]} style:--foot="{footHeight}px">
   <Rail />
   {#if lessons.place !== null}
-    {#await loadLessons(desk.wording) then Lessons}
+    {#await loadLessons(i18n) then Lessons}
       <Lessons />
     {/await}
   {/if}

@@ -1,13 +1,14 @@
 <script lang="ts">
   import { say } from '../i18n/phrases.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useAccess, useCluster, useI18n } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
 
   /** Warns when the page below is old or incomplete. */
-  const desk = useDesk();
-  const { access, cluster } = desk;
-  const words = $derived(desk.t.shell.banner);
-  const view = $derived(desk.view);
+  const access = useAccess();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.shell.banner);
+  const view = $derived(cluster.view);
   /** A node with an open connection and unreadable messages has another protocol version. */
   const skewed = $derived(
     view.nodes.filter(({ link, problem }) => link === 'open' && problem !== null),
@@ -30,7 +31,7 @@
 </script>
 
 {#if view.verdict.health === 'disconnected'}
-  <section class="crit" aria-label={desk.t.verdict.health.disconnected}>
+  <section class="crit" aria-label={i18n.t.verdict.health.disconnected}>
     <p><b>{words.old(age)}</b> {words.again}</p>
     <button type="button" class="button" onclick={cluster.retry}>
       <Icon name="retry" size={15} />{words.retry}

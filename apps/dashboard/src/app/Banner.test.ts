@@ -1,6 +1,6 @@
-import { render, screen } from '@testing-library/svelte';
+import { screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { around, deskSeeing } from '../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../test/services.js';
 import { now, observed, observedHistory } from '../../test/observed.js';
 import Banner from './Banner.svelte';
 
@@ -10,7 +10,7 @@ test('without a connection, the page shows the age of its data and a button to r
   for (const node of ['n1', 'n2', 'n3']) {
     history.take({ t: now, kind: 'link', node, link: 'closed', problem: 'transport close' });
   }
-  render(Banner, { context: around(deskSeeing(history.viewAt(now + 12_000))) });
+  renderWith(servicesSeeing(history.viewAt(now + 12_000)), Banner, {});
   expect(screen.getByText(/last known state, from 12 s ago/)).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Retry now' })).toBeTruthy();
 });
@@ -18,21 +18,21 @@ test('without a connection, the page shows the age of its data and a button to r
 test('the banner names a node with another protocol version', () => {
   const history = observedHistory();
   history.take({ t: now, kind: 'link', node: 'n2', link: 'open', problem: 'status unreadable' });
-  render(Banner, { context: around(deskSeeing(history.viewAt(now))) });
+  renderWith(servicesSeeing(history.viewAt(now)), Banner, {});
   expect(screen.getByText(/n2 uses a protocol version/)).toBeTruthy();
 });
 
 test('the banner names a supervisor with another version, with both versions', () => {
-  const desk = deskSeeing(observed());
+  const services = servicesSeeing(observed());
   const skew = { kind: 'version', supervisor: '9.9.9', page: '0.1.0' } as const;
-  Object.defineProperty(desk.cluster, 'supervisorSkew', { get: () => skew });
-  render(Banner, { context: around(desk) });
+  Object.defineProperty(services.cluster, 'supervisorSkew', { get: () => skew });
+  renderWith(services, Banner, {});
   expect(screen.getByText(/^The supervisor has version 9.9.9, this page 0.1.0/)).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Reload the page' })).toBeTruthy();
 });
 
 test('a healthy page shows no banner', () => {
-  render(Banner, { context: around(deskSeeing(observed())) });
+  renderWith(servicesSeeing(observed()), Banner, {});
   expect(document.body.textContent.trim()).toBe('');
 });
 
@@ -42,7 +42,7 @@ test('the banner says what everybody in the network can do to nodes without toke
     ...node,
     status: node.status && { ...node.status, isUnprotected: node.id !== 'n2' },
   }));
-  render(Banner, { context: around(deskSeeing({ ...view, nodes })) });
+  renderWith(servicesSeeing({ ...view, nodes }), Banner, {});
   expect(screen.getByText(/^Everybody in the network can .* all data of n1 and n3/)).toBeTruthy();
 });
 
@@ -52,6 +52,6 @@ test('the banner names the nodes whose peer port is on the network without TLS',
     ...node,
     status: node.status && { ...node.status, isPeerPortOpen: node.id === 'n2' },
   }));
-  render(Banner, { context: around(deskSeeing({ ...view, nodes })) });
+  renderWith(servicesSeeing({ ...view, nodes }), Banner, {});
   expect(screen.getByText(/^The peer port of n2 has no TLS/)).toBeTruthy();
 });

@@ -1,12 +1,13 @@
 <script lang="ts">
   import { clock } from '../i18n/notation.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead } from '../state/context.js';
 
   /** Shows whether the page is live, and how many nodes are connected. */
-  const desk = useDesk();
-  const { cluster, playhead } = desk;
-  const words = $derived(desk.t.shell.connection);
-  const { supervisor, nodes } = $derived(desk.view);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const words = $derived(i18n.t.shell.connection);
+  const { supervisor, nodes } = $derived(cluster.view);
   const heard = $derived(nodes.filter(({ liveness }) => liveness === 'live').length);
 </script>
 
@@ -15,7 +16,7 @@
     {#if !cluster.recording}
       <button type="button" class="button" onclick={() => playhead.live()}>{words.goLive}</button>
     {/if}
-    <span class="past mono">{words.past(clock(desk.view.at))}</span>
+    <span class="past mono">{words.past(clock(cluster.view.at))}</span>
   {:else if supervisor === 'open'}
     <i aria-hidden="true"></i>
     <span class="words" title={words.heard(heard, nodes.length)}>

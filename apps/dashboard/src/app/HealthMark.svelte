@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Health } from '../history/cluster/verdict.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useI18n } from '../state/context.js';
 
   interface Props {
     health: Health;
@@ -10,7 +10,7 @@
   /** The verdict as a word or a sentence, with its symbol. */
   const { health, said }: Props = $props();
 
-  const desk = useDesk();
+  const i18n = useI18n();
   const faces: Record<Health, { tone: string; path: string }> = {
     healthy: { tone: 'ok', path: 'M3.5 8.5 6.5 11.5 12.5 4.5' },
     'at-risk': { tone: 'warn', path: 'M8 2.5 14 13H2ZM8 6.5V9.5M8 11.2V11.4' },
@@ -27,7 +27,7 @@
   <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true">
     <path d={face.path} />
   </svg>
-  <span class="word">{desk.t.verdict.health[health]}</span>
+  <span class="word">{i18n.t.verdict.health[health]}</span>
   <span class="said">{said}</span>
 </span>
 

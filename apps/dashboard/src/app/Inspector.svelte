@@ -1,5 +1,11 @@
 <script lang="ts">
-  import { useDesk } from '../state/desk.svelte.js';
+  import {
+    useConfirmation,
+    useI18n,
+    useOverlay,
+    usePreferences,
+    useRouter,
+  } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
   import { inspectionKinds, loadInspection } from './inspections.js';
   import WidthHandle from './WidthHandle.svelte';
@@ -9,11 +15,14 @@
    * so nothing moves when it opens. The address says what it shows: `router.set({ why: 'no-leader' })`
    * opens it. To add a kind of thing, add a line in inspections.ts. Esc closes the panel.
    */
-  const desk = useDesk();
-  const { confirmation, overlay, preferences, router } = desk;
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
+  const overlay = useOverlay();
+  const preferences = usePreferences();
+  const router = useRouter();
 
   const kind = $derived(inspectionKinds.find((name) => router.params[name] !== undefined));
-  const words = $derived(desk.t.shell.inspector);
+  const words = $derived(i18n.t.shell.inspector);
 
   function close(): void {
     if (kind) router.set({ [kind]: null });
@@ -48,15 +57,15 @@
     <WidthHandle />
     <header>
       <h2>{words.titles[kind]}</h2>
-      <button type="button" class="button icon" aria-label={desk.t.shell.close} onclick={close}>
+      <button type="button" class="button icon" aria-label={i18n.t.shell.close} onclick={close}>
         <Icon name="close" />
       </button>
     </header>
     <div class="content">
-      {#await loadInspection(kind, desk.wording) then Inspection}
+      {#await loadInspection(kind, i18n) then Inspection}
         <Inspection subject={router.params[kind] ?? ''} />
       {:catch problem}
-        <p role="alert">{desk.t.shell.notLoaded(String(problem))}</p>
+        <p role="alert">{i18n.t.shell.notLoaded(String(problem))}</p>
       {/await}
     </div>
   </aside>

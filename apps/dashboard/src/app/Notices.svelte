@@ -1,21 +1,21 @@
 <script lang="ts">
   import { say } from '../i18n/phrases.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useI18n, useNotices } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
 
   /** Short-lived notices of the page itself. They do not cover the time bar. */
-  const desk = useDesk();
-  const { notices } = desk;
+  const i18n = useI18n();
+  const notices = useNotices();
 </script>
 
-<div role="log" aria-label={desk.t.shell.banner.notices}>
+<div role="log" aria-label={i18n.t.shell.banner.notices}>
   {#each notices.all as { id, notice } (id)}
     <p>
-      <span>{say(desk.t.shell.notices, notice)}</span>
+      <span>{say(i18n.t.shell.notices, notice)}</span>
       <button
         type="button"
         class="button icon"
-        aria-label={desk.t.shell.banner.dismiss}
+        aria-label={i18n.t.shell.banner.dismiss}
         onclick={() => notices.dismiss(id)}
       >
         <Icon name="close" size={14} />

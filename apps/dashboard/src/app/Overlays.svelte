@@ -1,15 +1,17 @@
 <script lang="ts">
   import type { Component } from 'svelte';
-  import { useDesk } from '../state/desk.svelte.js';
-  import type { Over } from '../state/overlay.svelte.js';
+  import { useAccess, useConfirmation, useI18n, useOverlay } from '../state/context.js';
+  import type { OverlayName } from '../state/overlay.svelte.js';
   import ConfirmDialog from '../ui/ConfirmDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
 
   /** The dialog that is open: at most one. A confirmation never waits for the network. */
-  const desk = useDesk();
-  const { access, confirmation, overlay } = desk;
+  const access = useAccess();
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
+  const overlay = useOverlay();
 
-  const dialogs: Readonly<Record<Over, () => Promise<{ readonly default: Component }>>> = {
+  const dialogs: Readonly<Record<OverlayName, () => Promise<{ readonly default: Component }>>> = {
     help: () => import('./Shortcuts.svelte'),
     palette: () => import('./Palette.svelte'),
     settings: () => import('./Settings.svelte'),
@@ -28,8 +30,8 @@
   {#await dialogs[overlay.open]() then { default: Content }}
     <Content />
   {:catch problem}
-    <Dialog title={desk.t.shell[overlay.open].title} onclose={overlay.close}>
-      <p role="alert">{desk.t.shell.notLoaded(String(problem))}</p>
+    <Dialog title={i18n.t.shell[overlay.open].title} onclose={overlay.close}>
+      <p role="alert">{i18n.t.shell.notLoaded(String(problem))}</p>
     </Dialog>
   {/await}
 {/if}

@@ -2,14 +2,16 @@
   import type { Action } from '../actions/action.js';
   import { invoke } from '../actions/perform.js';
   import { fuzzyFilter } from './fuzzy.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useActions, useConfirmation, useI18n, useOverlay } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
   import Keys from '../ui/Keys.svelte';
 
   /** Finds every action by its name. The arrow keys select one, Enter runs it. */
-  const desk = useDesk();
-  const { actions, confirmation, overlay } = desk;
-  const words = $derived(desk.t.shell.palette);
+  const actions = useActions();
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
+  const overlay = useOverlay();
+  const words = $derived(i18n.t.shell.palette);
   const listId = $props.id();
   /** Rows shown at most. */
   const shown = 60;
@@ -21,7 +23,7 @@
   const current = $derived(found[Math.min(chosen, found.length - 1)]);
 
   function nameIn({ name, group }: Action): string {
-    return `${name} ${desk.t.actions.groups[group]}`;
+    return `${name} ${i18n.t.actions.groups[group]}`;
   }
 
   function take(action: Action | undefined): void {
@@ -74,7 +76,7 @@
         {@attach action === current && intoView}
       >
         <span>{action.name}</span>
-        <small>{action.unavailable ?? desk.t.actions.groups[action.group]}</small>
+        <small>{action.unavailable ?? i18n.t.actions.groups[action.group]}</small>
         {#if action.key && action.node === null}<Keys keys={action.key} />{/if}
       </li>
     {/each}

@@ -1,16 +1,16 @@
-import { fireEvent, render, screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { around, deskSeeing } from '../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../test/services.js';
 import { observed } from '../../test/observed.js';
-import type { Desk } from '../state/desk.svelte.js';
+import type { Services } from './services.js';
 import Palette from './Palette.svelte';
 
-let desk: Desk;
+let services: Services;
 
 beforeEach(() => {
-  desk = deskSeeing(observed());
-  desk.overlay.show('palette');
-  render(Palette, { context: around(desk) });
+  services = servicesSeeing(observed());
+  services.overlay.show('palette');
+  renderWith(services, Palette, {});
 });
 
 const field = () => screen.getByRole('combobox');
@@ -24,10 +24,10 @@ async function type(value: string): Promise<void> {
 test('typing finds an action, the arrow keys select it, and Enter runs it', async () => {
   await type('gosta');
   expect(options()[0]).toBe('Go to Stage');
-  const go = vi.spyOn(desk.router, 'go');
+  const go = vi.spyOn(services.router, 'go');
   await fireEvent.keyDown(field(), { key: 'Enter' });
   expect(go).toHaveBeenCalledWith('stage');
-  expect(desk.overlay.open).toBeNull();
+  expect(services.overlay.open).toBeNull();
 });
 
 test('the field names the option that the arrow keys have selected', async () => {
@@ -42,7 +42,7 @@ test('the field names the option that the arrow keys have selected', async () =>
 test('a dangerous action from the palette is confirmed in the dialog', async () => {
   await type('kill n2');
   await fireEvent.keyDown(field(), { key: 'Enter' });
-  expect(desk.confirmation.asked?.id).toBe('kill:n2');
+  expect(services.confirmation.asked?.id).toBe('kill:n2');
 });
 
 test('the palette says when no action matches', async () => {

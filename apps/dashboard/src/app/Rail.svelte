@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { href, pages } from '../state/place.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { href, pages } from '../state/route.js';
+  import { useI18n, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
 
   /** Links to the pages: a column on the left, or a scrolling row on a narrow screen. */
-  const desk = useDesk();
-  const { router } = desk;
+  const i18n = useI18n();
+  const router = useRouter();
   let nav: HTMLElement;
 
   // In the scrolling row, the current page may be out of sight.
@@ -16,12 +16,12 @@
   });
 </script>
 
-<nav bind:this={nav} aria-label={desk.t.shell.navigation}>
+<nav bind:this={nav} aria-label={i18n.t.shell.navigation}>
   {#each pages as page (page)}
     {@const isCurrent = router.missing === null && router.page === page}
     <a href={href(page)} data-page={page} aria-current={isCurrent ? 'page' : undefined}>
       <Icon name={page} />
-      {desk.t.shell.pages[page]}
+      {i18n.t.shell.pages[page]}
     </a>
   {/each}
 </nav>

@@ -1,12 +1,13 @@
 <script lang="ts">
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useI18n, useOverlay, usePreferences } from '../state/context.js';
   import { choices, type Choices } from '../state/preferences.svelte.js';
   import Dialog from '../ui/Dialog.svelte';
 
   /** Settings of the page, stored in this browser. */
-  const desk = useDesk();
-  const { overlay, preferences } = desk;
-  const words = $derived(desk.t.shell.settings);
+  const i18n = useI18n();
+  const overlay = useOverlay();
+  const preferences = usePreferences();
+  const words = $derived(i18n.t.shell.settings);
   const names = Object.keys(choices) as (keyof Choices)[];
 </script>
 

@@ -1,6 +1,6 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { around, deskSeeing } from '../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../test/services.js';
 import { observed } from '../../test/observed.js';
 import { Preferences, type Memory } from '../state/preferences.svelte.js';
 import Settings from './Settings.svelte';
@@ -14,12 +14,12 @@ function memory(kept: Record<string, string>): Memory {
 }
 
 test('settings take effect at once', async () => {
-  const desk = deskSeeing(observed());
-  render(Settings, { context: around(desk) });
+  const services = servicesSeeing(observed());
+  renderWith(services, Settings, {});
   const colours = within(screen.getByRole('group', { name: 'Colours' }));
   await fireEvent.click(colours.getByRole('radio', { name: 'High contrast' }));
   await fireEvent.click(screen.getByRole('radio', { name: 'Reduced' }));
-  expect(desk.appearance.attributes).toMatchObject({ contrast: 'more', motion: 'reduced' });
+  expect(services.appearance.attributes).toMatchObject({ contrast: 'more', motion: 'reduced' });
 });
 
 test('settings are restored at the next visit, and invalid ones are ignored', () => {

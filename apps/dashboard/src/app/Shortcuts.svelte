@@ -1,22 +1,24 @@
 <script lang="ts">
   import { byGroup } from '../actions/action.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useActions, useI18n, useOverlay, usePreferences } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
   import Keys from '../ui/Keys.svelte';
 
   /** All shortcuts, read from the actions themselves. */
-  const desk = useDesk();
-  const { actions, overlay, preferences } = desk;
-  const words = $derived(desk.t.shell.help);
+  const actions = useActions();
+  const i18n = useI18n();
+  const overlay = useOverlay();
+  const preferences = usePreferences();
+  const words = $derived(i18n.t.shell.help);
 
   const withKeys = $derived(actions.all.filter(({ key }) => key !== null));
   const sections = $derived(byGroup(withKeys.filter(({ node }) => node === null)));
   /** Actions on nodes appear once, not once for each node. */
   const onNodes = $derived(
     withKeys.filter(
-      ({ key, face, node }, at) =>
+      ({ key, label, node }, at) =>
         node !== null &&
-        withKeys.findIndex((one) => one.node && one.key === key && one.face === face) === at,
+        withKeys.findIndex((one) => one.node && one.key === key && one.label === label) === at,
     ),
   );
 </script>
@@ -26,7 +28,7 @@
     <p>{words.off}</p>
   {/if}
   {#each sections as { group, actions: rows } (group)}
-    <h3>{desk.t.actions.groups[group]}</h3>
+    <h3>{i18n.t.actions.groups[group]}</h3>
     <dl>
       {#each rows as { id, key, name: what } (id)}
         <div>
@@ -38,10 +40,10 @@
   {/each}
   <h3>{words.onNodes}</h3>
   <dl>
-    {#each onNodes as { id, key, face } (id)}
+    {#each onNodes as { id, key, label } (id)}
       <div>
         <dt><Keys keys={key ?? ''} /></dt>
-        <dd>{face}</dd>
+        <dd>{label}</dd>
       </div>
     {/each}
     <div>

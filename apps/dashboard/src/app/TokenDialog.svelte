@@ -1,12 +1,12 @@
 <script lang="ts">
   import { nodeToken } from '../api/node-token.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useAccess, useI18n } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
 
   /** Asks for the token that the nodes want. */
-  const desk = useDesk();
-  const { access } = desk;
-  const words = $derived(desk.t.shell.token);
+  const access = useAccess();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.shell.token);
   let token = $state('');
 
   function onsubmit(event: SubmitEvent): void {

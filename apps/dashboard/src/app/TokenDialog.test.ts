@@ -1,13 +1,13 @@
-import { fireEvent, render, screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { expect, onTestFinished, test } from 'vitest';
-import { around, deskSeeing } from '../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../test/services.js';
 import { observed } from '../../test/observed.js';
 import { nodeToken } from '../api/node-token.js';
 import Overlays from './Overlays.svelte';
 
 test('the dialog opens when a node refuses the page, and keeps the entered token', async () => {
   onTestFinished(() => nodeToken.keep(''));
-  render(Overlays, { context: around(deskSeeing(observed())) });
+  renderWith(servicesSeeing(observed()), Overlays, {});
   nodeToken.refused(null);
   const field = await screen.findByLabelText('Token');
   await fireEvent.input(field, { target: { value: ' 3f9c ' } });

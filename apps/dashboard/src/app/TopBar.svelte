@@ -1,18 +1,20 @@
 <script lang="ts">
-  import { placeOf as lessonPlaceOf } from '../features/lessons/place.svelte.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { usePlaceKeeper } from '../features/lessons/place.svelte.js';
+  import { useCluster, useI18n, useOverlay, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
   import Keys from '../ui/Keys.svelte';
   import Connection from './Connection.svelte';
   import VerdictPill from './VerdictPill.svelte';
 
   /** The bar above every page: state of the cluster, search, settings. */
-  const desk = useDesk();
-  const { overlay, router } = desk;
-  const lessons = lessonPlaceOf(desk);
-  const words = $derived(desk.t.shell.bar);
-  const cluster = $derived(desk.t.verdict);
-  const { leadership, configuration, verdict } = $derived(desk.view);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const overlay = useOverlay();
+  const router = useRouter();
+  const lessons = usePlaceKeeper();
+  const words = $derived(i18n.t.shell.bar);
+  const verdictWords = $derived(i18n.t.verdict);
+  const { leadership, configuration, verdict } = $derived(cluster.view);
   const onMac = /Mac|iPhone|iPad/.test(navigator.platform);
 </script>
 
@@ -41,7 +43,7 @@
     </span>
     <span>
       {words.spare}
-      <b>{verdict.tolerance === null ? '–' : cluster.voters(verdict.tolerance)}</b>
+      <b>{verdict.tolerance === null ? '–' : verdictWords.voters(verdict.tolerance)}</b>
     </span>
   </p>
   <Connection />
@@ -53,7 +55,7 @@
       onclick={() => overlay.show('palette')}
     >
       <Icon name="search" size={15} /><span aria-hidden="true">{words.search}</span>
-      <span class="hidden-text">{desk.t.actions.palette}</span>
+      <span class="hidden-text">{i18n.t.actions.palette}</span>
       <span aria-hidden="true"><Keys keys={onMac ? '⌘K' : 'Ctrl+K'} /></span>
     </button>
     {#if lessons.isOffered}

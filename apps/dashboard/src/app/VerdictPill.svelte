@@ -1,23 +1,24 @@
 <script lang="ts">
-  import { href } from '../state/place.js';
+  import { href } from '../state/route.js';
   import { questionAbout, questionText } from '../features/why/question.js';
   import { say } from '../i18n/phrases.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useCluster, useI18n, useRouter } from '../state/context.js';
   import HealthMark from './HealthMark.svelte';
 
   /** The verdict in words, with a link to the reasons if there are any. */
-  const desk = useDesk();
-  const { router } = desk;
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
 
-  const { health, headline } = $derived(desk.view.verdict);
-  const said = $derived(say(desk.t.verdict.headlines, headline).replace(/\.$/, ''));
+  const { health, headline } = $derived(cluster.view.verdict);
+  const said = $derived(say(i18n.t.verdict.headlines, headline).replace(/\.$/, ''));
   const question = $derived(questionAbout(health));
 </script>
 
 {#if question}
   <a
     href={href(router.page, router.item, { ...router.params, why: questionText(question) })}
-    aria-label={desk.t.shell.bar.why(said)}
+    aria-label={i18n.t.shell.bar.why(said)}
   >
     <HealthMark {health} {said} />
   </a>

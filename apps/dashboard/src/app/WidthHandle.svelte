@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useI18n, usePreferences } from '../state/context.js';
   import { inspectorWidths } from '../state/preferences.svelte.js';
 
   /** The edge that resizes the inspector: drag it, or use the arrow keys. */
-  const desk = useDesk();
-  const { preferences } = desk;
+  const i18n = useI18n();
+  const preferences = usePreferences();
   const step = 32;
 
   function onpointerdown(event: PointerEvent): void {
@@ -30,7 +30,7 @@
   role="separator"
   tabindex="0"
   aria-orientation="vertical"
-  aria-label={desk.t.shell.inspector.width}
+  aria-label={i18n.t.shell.inspector.width}
   aria-valuenow={preferences.inspectorWidth}
   aria-valuemin={inspectorWidths.least}
   aria-valuemax={inspectorWidths.most}

@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { Wording } from '../state/wording.svelte.js';
+import type { I18n } from '../state/i18n.svelte.js';
 
 /** Shows one thing; `subject` is the value of its parameter in the address. */
 export type Inspection = Component<{ subject: string }>;
@@ -22,7 +22,7 @@ export type InspectionKind = keyof typeof loaders;
 export const inspectionKinds = Object.keys(loaders) as readonly InspectionKind[];
 
 /** Loads what shows one kind of thing, and its words. */
-export async function loadInspection(kind: InspectionKind, wording: Wording): Promise<Inspection> {
-  const [loaded] = await Promise.all([loaders[kind](), wording.loadPageWords()]);
+export async function loadInspection(kind: InspectionKind, i18n: I18n): Promise<Inspection> {
+  const [loaded] = await Promise.all([loaders[kind](), i18n.loadPageWords()]);
   return loaded.default;
 }

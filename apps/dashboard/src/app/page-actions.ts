@@ -1,10 +1,21 @@
-import { type Page, pages } from '../state/place.js';
-import type { Desk } from '../state/desk.svelte.js';
-import type { Over } from '../state/overlay.svelte.js';
+import { type Page, pages } from '../state/route.js';
+import type { Catalogue } from '../i18n/catalogue.js';
+import type { Cluster } from '../state/cluster.svelte.js';
+import type { Overlay } from '../state/overlay.svelte.js';
+import type { Preferences } from '../state/preferences.svelte.js';
+import type { OverlayName } from '../state/overlay.svelte.js';
 import { type Choices, choices } from '../state/preferences.svelte.js';
 import type { Router } from '../state/router.svelte.js';
 import { action, type Action } from '../actions/action.js';
-import { places } from '../actions/places.js';
+import { elementIds } from '../actions/element-ids.js';
+
+interface Dependencies {
+  readonly cluster: Cluster;
+  readonly overlay: Overlay;
+  readonly preferences: Preferences;
+  readonly router: Router;
+  readonly t: Catalogue;
+}
 
 /** The second key after `g`. */
 const chords = {
@@ -19,11 +30,11 @@ const chords = {
 } as const;
 
 /** Actions that are available on every page. */
-export function pageActions(desk: Desk): Action[] {
-  return [...goings(desk), ...choosings(desk), ...overlays(desk)];
+export function pageActions(deps: Dependencies): Action[] {
+  return [...goings(deps), ...choosings(deps), ...overlays(deps)];
 }
 
-function goings({ cluster, router, t }: Desk): Action[] {
+function goings({ cluster, router, t }: Dependencies): Action[] {
   const go = (id: string, name: string, key: string | null, run: () => void) =>
     action({ id, group: 'go', name, key, run });
   return [
@@ -32,8 +43,8 @@ function goings({ cluster, router, t }: Desk): Action[] {
         router.go(page),
       ),
     ),
-    go('write', t.actions.write, 'w', () => goTo('overview', places.key, router)),
-    go('search', t.actions.search, '/', () => goTo('data', places.prefix, router)),
+    go('write', t.actions.write, 'w', () => goTo('overview', elementIds.key, router)),
+    go('search', t.actions.search, '/', () => goTo('data', elementIds.prefix, router)),
     ...cluster.present.nodes.map(({ id }, at) =>
       go(`go:${id}`, t.actions.goTo(id), at < 9 ? String(at + 1) : null, () =>
         router.go('nodes', id),
@@ -43,8 +54,8 @@ function goings({ cluster, router, t }: Desk): Action[] {
   ];
 }
 
-function overlays({ overlay, t }: Desk): Action[] {
-  const show = (over: Over, name: string, key: string | null) =>
+function overlays({ overlay, t }: Dependencies): Action[] {
+  const show = (over: OverlayName, name: string, key: string | null) =>
     action({ id: over, group: 'view', name, key, run: () => overlay.show(over) });
   return [
     show('help', t.actions.help, '?'),
@@ -54,7 +65,7 @@ function overlays({ overlay, t }: Desk): Action[] {
 }
 
 /** One action for each value of each setting, and a key that changes the theme. */
-function choosings({ preferences, t }: Desk): Action[] {
+function choosings({ preferences, t }: Dependencies): Action[] {
   const { settings } = t.shell;
   const view = (id: string, name: string, key: string | null, run: () => void) =>
     action({ id, group: 'view', name, key, run });

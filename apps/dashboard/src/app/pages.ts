@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
-import type { Page } from '../state/place.js';
-import type { Wording } from '../state/wording.svelte.js';
+import type { Page } from '../state/route.js';
+import type { I18n } from '../state/i18n.svelte.js';
 import Overview from '../features/overview/Overview.svelte';
 
 const loaders: Readonly<
@@ -16,17 +16,17 @@ const loaders: Readonly<
 };
 
 /** Loads the panel with the lessons when it is first opened. */
-export async function loadLessons(wording: Wording): Promise<Component> {
+export async function loadLessons(i18n: I18n): Promise<Component> {
   const [loaded] = await Promise.all([
     import('../features/lessons/Lessons.svelte'),
-    wording.loadPageWords(),
+    i18n.loadPageWords(),
   ]);
   return loaded.default;
 }
 
 /** Loads a page when it is first opened. The Overview and its words are always there. */
-export async function loadPage(page: Page, wording: Wording): Promise<Component> {
+export async function loadPage(page: Page, i18n: I18n): Promise<Component> {
   if (page === 'overview') return Overview;
-  const [loaded] = await Promise.all([loaders[page](), wording.loadPageWords()]);
+  const [loaded] = await Promise.all([loaders[page](), i18n.loadPageWords()]);
   return loaded.default;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { deskSeeing } from '../../test/desk.js';
+import { servicesSeeing } from '../../test/services.js';
 import { blank, killed, leading, member, process, three } from '../../test/fixtures.js';
 import { observed } from '../../test/observed.js';
 import { languages, type Language } from '../i18n/catalogue.js';
@@ -15,10 +15,10 @@ test.each(Object.keys(languages) as Language[])(
       n5: { words: blank('n5') },
       n6: { words: blank('n6'), process: process('n6', killed) },
     });
-    const desk = deskSeeing(view);
-    await desk.wording.use(language);
-    for (const { face, name } of desk.actions.all) {
-      expect(name.toLowerCase()).toContain(face.toLowerCase());
+    const services = servicesSeeing(view);
+    await services.i18n.use(language);
+    for (const { label, name } of services.actions.all) {
+      expect(name.toLowerCase()).toContain(label.toLowerCase());
     }
   },
 );

@@ -1,9 +1,15 @@
 import { nodeToken } from '../api/node-token.js';
 
+/** Each role may do everything that those before it may. */
+const roles = ['reader', 'writer', 'operator'] as const;
+export type AccessRole = (typeof roles)[number];
+
 /** Whether the nodes accept this page, or want another token from its user. */
 export class Access {
   #isRefused = $state(false);
   #isAsking = $state(false);
+  /** null while it is unknown. */
+  role = $state<AccessRole | null>(null);
 
   constructor() {
     nodeToken.listen(() => {
@@ -11,6 +17,11 @@ export class Access {
       if (!this.#isRefused) this.#isAsking = true;
       this.#isRefused = true;
     });
+  }
+
+  /** True while the role is unknown: the node then decides. */
+  allows(needed: AccessRole): boolean {
+    return this.role === null || roles.indexOf(this.role) >= roles.indexOf(needed);
   }
 
   get isRefused(): boolean {

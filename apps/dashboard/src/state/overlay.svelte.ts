@@ -1,15 +1,15 @@
 /** What can lie over the page. */
-export type Over = 'help' | 'palette' | 'settings';
+export type OverlayName = 'help' | 'palette' | 'settings';
 
 /** Which dialog of the frame is open: at most one. */
 export class Overlay {
-  #open = $state<Over | null>(null);
+  #open = $state<OverlayName | null>(null);
 
-  get open(): Over | null {
+  get open(): OverlayName | null {
     return this.#open;
   }
 
-  show(over: Over): void {
+  show(over: OverlayName): void {
     this.#open = over;
   }
 

@@ -1,36 +1,36 @@
-import { href, type Page, type Place, placeOf } from './place.js';
+import { href, type Page, type Route, routeOf } from './route.js';
 
 /** The current page, read from the address. */
 export class Router {
-  #place: Place;
-  /** The address that `#place` was read from. */
+  #route: Route;
+  /** The address that `#route` was read from. */
   #known: string;
 
   /** @param window whose address it is */
   constructor(private readonly window: Pick<Window, 'location' | 'history'>) {
     this.#known = window.location.hash;
-    this.#place = $state.raw(placeOf(this.#known));
+    this.#route = $state.raw(routeOf(this.#known));
   }
 
   get page(): Page {
-    return this.#place.page;
+    return this.#route.page;
   }
 
   /** The unknown page name in the address; null if the page exists. */
   get missing(): string | null {
-    return this.#place.missing ?? null;
+    return this.#route.missing ?? null;
   }
 
   get item(): string | null {
-    return this.#place.item;
+    return this.#route.item;
   }
 
-  get params(): Place['params'] {
-    return this.#place.params;
+  get params(): Route['params'] {
+    return this.#route.params;
   }
 
   /** Goes to another page, with an entry in the browser's history. */
-  go(page: Page, item: string | null = null, params: Place['params'] = {}): void {
+  go(page: Page, item: string | null = null, params: Route['params'] = {}): void {
     this.window.location.hash = href(page, item, params);
   }
 
@@ -38,18 +38,18 @@ export class Router {
   set(changes: Readonly<Record<string, string | null>>): void {
     // The user has followed a link, and `hashchange` has not fired yet: do not overwrite its address.
     if (this.window.location.hash !== this.#known) return;
-    const { page, item, params } = this.#place;
+    const { page, item, params } = this.#route;
     const merged = Object.entries({ ...params, ...changes }).flatMap(([name, value]) =>
       value === null ? [] : [[name, value]],
     );
-    this.#place = { page, item, params: Object.fromEntries(merged) as Place['params'] };
-    this.window.history.replaceState(null, '', href(page, item, this.#place.params));
+    this.#route = { page, item, params: Object.fromEntries(merged) as Route['params'] };
+    this.window.history.replaceState(null, '', href(page, item, this.#route.params));
     this.#known = this.window.location.hash;
   }
 
   /** Call this when the address has changed. */
   readonly moved = (): void => {
     this.#known = this.window.location.hash;
-    this.#place = placeOf(this.#known);
+    this.#route = routeOf(this.#known);
   };
 }

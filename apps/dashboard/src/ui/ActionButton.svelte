@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Action } from '../actions/action.js';
   import { press } from '../actions/perform.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useConfirmation } from '../state/context.js';
 
   interface Props {
     action: Action;
@@ -11,7 +11,7 @@
   /** A button for one action. A dangerous action needs a second click. */
   const { action, named = false }: Props = $props();
 
-  const { confirmation } = useDesk();
+  const confirmation = useConfirmation();
   const armed = $derived(confirmation.isArmed(action.id));
   const waiting = $derived(armed && !confirmation.settled);
   let button: HTMLButtonElement;
@@ -40,7 +40,7 @@
   title={action.unavailable ?? undefined}
   onclick={click}
 >
-  {armed ? action.confirm?.name : (action.busy ?? (named ? action.name : action.face))}
+  {armed ? action.confirm?.name : (action.busy ?? (named ? action.name : action.label))}
 </button>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type Action, byRank } from '../actions/action.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useConfirmation, useI18n } from '../state/context.js';
   import ActionButton from './ActionButton.svelte';
   import Icon from './Icon.svelte';
 
@@ -12,8 +12,8 @@
   /** A menu with the less important actions. Esc closes it. */
   const { actions, name }: Props = $props();
 
-  const desk = useDesk();
-  const { confirmation } = desk;
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
   const id = $props.id();
   const armed = $derived(actions.find((action) => confirmation.isArmed(action.id)));
   /** Between the menu and its button or the edge of the screen, px. */
@@ -60,7 +60,7 @@
         {#if action === armed && action.confirm}
           <p id="{action.id}-impact" data-field="impact">
             {action.confirm.impact}
-            {desk.t.actions.confirm.takeBack}
+            {i18n.t.actions.confirm.takeBack}
           </p>
         {/if}
       {/each}

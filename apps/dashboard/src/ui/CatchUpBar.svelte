@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { CatchUp } from '../history/cluster/catch-up.js';
   import { bytes } from '../i18n/notation.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useI18n } from '../state/context.js';
 
   /** A follower's replication progress as a bar and in words. */
   const { catchUp, name }: { catchUp: CatchUp; name: string } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes.catchUp);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes.catchUp);
   const percent = $derived(Math.floor(catchUp.share * 100));
   const words = $derived(
     catchUp.missing === 0

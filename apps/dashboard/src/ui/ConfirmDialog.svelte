@@ -1,18 +1,19 @@
 <script lang="ts">
   import type { Action } from '../actions/action.js';
   import { perform } from '../actions/perform.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useActions, useConfirmation, useI18n } from '../state/context.js';
   import Dialog from './Dialog.svelte';
   import WhatIfTable from './WhatIfTable.svelte';
 
   /** Shows the effect of an action and asks for confirmation. For the most dangerous actions, a word must be typed. */
   const { asked }: { asked: Action } = $props();
 
-  const desk = useDesk();
-  const { confirmation } = desk;
-  const words = $derived(desk.t.actions.confirm);
+  const actions = useActions();
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.actions.confirm);
   /** The cluster may change while the dialog is open, so show the current effect. */
-  const action = $derived(desk.actions.find(asked.id) ?? asked);
+  const action = $derived(actions.find(asked.id) ?? asked);
   const confirm = $derived(action.confirm ?? asked.confirm);
   let typed = $state('');
   let accepted = false;

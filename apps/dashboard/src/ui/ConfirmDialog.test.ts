@@ -1,29 +1,29 @@
-import { fireEvent, render, screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { expect, test, vi } from 'vitest';
-import { around, deskSeeing } from '../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../test/services.js';
 import { killed, process } from '../../test/fixtures.js';
 import { observed } from '../../test/observed.js';
 import { press } from '../actions/perform.js';
 import type { ClusterView } from '../history/cluster/cluster-view.js';
-import type { Desk } from '../state/desk.svelte.js';
+import type { Services } from '../app/services.js';
 import ConfirmDialog from './ConfirmDialog.svelte';
 
 /** Presses an action that wants the dialog, and shows it. */
-function ask(id: string, view: ClusterView): { desk: Desk; run: ReturnType<typeof vi.fn> } {
-  const desk = deskSeeing(view);
+function ask(id: string, view: ClusterView): { services: Services; run: ReturnType<typeof vi.fn> } {
+  const services = servicesSeeing(view);
   const run = vi.fn();
-  const asked = { ...desk.actions.find(id)!, run };
-  desk.actions.find = () => asked;
-  press(asked, desk.confirmation);
-  expect(desk.confirmation.asked).toBe(asked);
-  render(ConfirmDialog, { props: { asked }, context: around(desk) });
-  return { desk, run };
+  const asked = { ...services.actions.find(id)!, run };
+  services.actions.find = () => asked;
+  press(asked, services.confirmation);
+  expect(services.confirmation.asked).toBe(asked);
+  renderWith(services, ConfirmDialog, { asked });
+  return { services, run };
 }
 
 const button = (name: string) => screen.getByRole<HTMLButtonElement>('button', { name });
 
 test('the dialog for killing the leader shows the state afterwards, and needs one click', async () => {
-  const { desk, run } = ask('kill:n1', observed());
+  const { services, run } = ask('kill:n1', observed());
   expect(screen.getByText(/n1 leads; another must be elected/)).toBeTruthy();
   const row = screen.getByRole('row', { name: /Tolerated failures/ });
   expect([...row.children].map((cell) => cell.textContent)).toEqual([
@@ -33,7 +33,7 @@ test('the dialog for killing the leader shows the state afterwards, and needs on
   ]);
   await fireEvent.click(button('Confirm kill n1'));
   expect(run).toHaveBeenCalledOnce();
-  expect(desk.confirmation.asked).toBeNull();
+  expect(services.confirmation.asked).toBeNull();
 });
 
 test('an action that loses the quorum needs the typed name of the node', async () => {
@@ -53,8 +53,8 @@ test('after the loss of the quorum, the preview shows no leader', () => {
 });
 
 test('cancelling does nothing', async () => {
-  const { desk, run } = ask('kill:n1', observed());
+  const { services, run } = ask('kill:n1', observed());
   await fireEvent.click(button('Cancel'));
   expect(run).not.toHaveBeenCalled();
-  expect(desk.confirmation.asked).toBeNull();
+  expect(services.confirmation.asked).toBeNull();
 });

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useI18n } from '../state/context.js';
 
   /** Copies a text to the clipboard, or says that the browser forbids it. */
-  const { text, name, face }: { text: string; name: string; face?: string } = $props();
+  const { text, name, label }: { text: string; name: string; label?: string } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.shell.copy);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.shell.copy);
 
   let told = $state<'copied' | 'forbidden' | null>(null);
 
@@ -21,5 +21,5 @@
 </script>
 
 <button type="button" class="button" aria-label={told ? words[told] : name} onclick={copy}>
-  {told ? words[told] : (face ?? words.copy)}
+  {told ? words[told] : (label ?? words.copy)}
 </button>

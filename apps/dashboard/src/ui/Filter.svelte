@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useI18n } from '../state/context.js';
 
   /** Toggle buttons that select some of several options. No selection means all. */
   const {
@@ -17,7 +17,7 @@
     choose: (names: string | null) => void;
   } = $props();
 
-  const desk = useDesk();
+  const i18n = useI18n();
 
   function toggle(option: string): void {
     const next = chosen?.includes(option)
@@ -29,7 +29,7 @@
 
 <div role="group" aria-label={label}>
   <button type="button" aria-pressed={chosen === null} onclick={() => choose(null)}>
-    {desk.t.shell.all}
+    {i18n.t.shell.all}
   </button>
   {#each options as option (option)}
     <button

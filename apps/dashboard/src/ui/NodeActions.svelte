@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type Action, byRank } from '../actions/action.js';
   import type { Problem } from '../api/failure.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useConfirmation, useI18n } from '../state/context.js';
   import ActionButton from './ActionButton.svelte';
 
   interface Props {
@@ -12,9 +12,9 @@
   }
   const { actions, problem, name }: Props = $props();
 
-  const desk = useDesk();
-  const { confirmation } = desk;
-  const words = $derived(desk.t.actions.confirm);
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.actions.confirm);
   const armed = $derived(actions.find(({ id }) => confirmation.isArmed(id)));
 </script>
 
@@ -36,7 +36,7 @@
   </p>
 {/if}
 {#if problem}
-  <p class="problem" role="status" data-field="problem">{desk.t.failure.explain(problem)}</p>
+  <p class="problem" role="status" data-field="problem">{i18n.t.failure.explain(problem)}</p>
 {/if}
 
 <style>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Standing, WhatIf } from '../actions/what-if/what-if.js';
-  import { useDesk } from '../state/desk.svelte.js';
+  import { useI18n } from '../state/context.js';
 
   /** Voters, quorum, tolerance and leader before and after an action. */
   const { whatIf }: { whatIf: WhatIf } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.impact.table);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.impact.table);
   const rows = $derived([
     { name: words.voters, of: ({ voters }: Standing) => String(voters.length) },
     { name: words.working, of: ({ working }: Standing) => String(working.length) },

@@ -7,22 +7,23 @@
   import Presets from './components/Presets.svelte';
   import ProcessFaults from './components/ProcessFaults.svelte';
   import { endsOf } from '../../history/faults/reachability.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../state/context.js';
 
   /** The page that injects and heals faults. The address contains the planned faults. */
-  const desk = useDesk();
-  const t = $derived(desk.t.chaos);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.chaos);
   /** Live nodes that were started without fault injection. */
   const closed = $derived(
-    desk.view.nodes
+    cluster.view.nodes
       .filter(({ liveness, status }) => liveness === 'live' && status?.faults === null)
       .map(({ id }) => id),
   );
-  const live = $derived(desk.view.nodes.filter(({ liveness }) => liveness === 'live'));
+  const live = $derived(cluster.view.nodes.filter(({ liveness }) => liveness === 'live'));
 </script>
 
 <header>
-  <h1>{desk.t.shell.pages.chaos}</h1>
+  <h1>{i18n.t.shell.pages.chaos}</h1>
   <p class="lead">{t.lead}</p>
 </header>
 
@@ -31,7 +32,7 @@
 {/if}
 
 <div class="chaos">
-  {#if endsOf(desk.view).length < 2}
+  {#if endsOf(cluster.view).length < 2}
     <p class="card empty">{t.noNodes}</p>
   {:else}
     <div class="matrix"><Matrix /><LinkEditor /></div>

@@ -1,11 +1,10 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { eventually } from '../../../test/eventually.js';
-import { chaosOf } from './state/chaos.svelte.js';
-import { around, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { fault, killed, leading, process, status } from '../../../test/fixtures.js';
 import { observed, type Seen } from '../../../test/observed.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Services } from '../../app/services.js';
 import Chaos from './Chaos.svelte';
 import FaultStrip from './FaultStrip.svelte';
 
@@ -28,16 +27,16 @@ afterEach(() => vi.unstubAllGlobals());
 const open = { faults: [] };
 
 /** Three nodes that take faults. */
-function show(seen: Record<string, Seen> = {}): Desk {
+function show(seen: Record<string, Seen> = {}): Services {
   const view = observed({
     n1: { words: leading('n1', open) },
     n2: { words: status('n2', open) },
     n3: { words: status('n3', open) },
     ...seen,
   });
-  const desk = deskSeeing(view);
-  render(Chaos, { context: around(desk) });
-  return desk;
+  const services = servicesSeeing(view);
+  renderWith(services, Chaos, {});
+  return services;
 }
 
 const button = (name: string | RegExp) => screen.getByRole<HTMLButtonElement>('button', { name });
@@ -45,13 +44,13 @@ const plan = () => within(screen.getByTestId('plan'));
 const settled = () => eventually(() => expect(screen.queryByText('Applying…')).toBeNull());
 
 test('selected nodes are separated from the others after a preview', async () => {
-  const desk = show();
+  const services = show();
   await fireEvent.click(button('n1'));
   expect(plan().getByText('Separate n1 from n2 and n3')).toBeTruthy();
   expect(plan().getByText(/n1 leads now and will be cut off/)).toBeTruthy();
   expect(asked).toEqual([]);
 
-  chaosOf(desk).owner = 'ann';
+  services.chaos.owner = 'ann';
   await fireEvent.click(button(/^Apply/));
   await settled();
   expect(asked.map(({ url, body }) => [url, (body as { peer: string }).peer])).toEqual([
@@ -65,12 +64,12 @@ test('selected nodes are separated from the others after a preview', async () =>
     body: { direction: 'out', effect: { type: 'cut' }, owner: 'ann', ttlMs: 60_000 },
   });
   // Done is only what a node says; the plan is put away.
-  await eventually(() => expect(desk.router.params.side).toBeUndefined());
+  await eventually(() => expect(services.router.params.side).toBeUndefined());
   expect(screen.getByText('No fault is in force.')).toBeTruthy();
 });
 
 test('a line across the ring separates the nodes', async () => {
-  const desk = show();
+  const services = show();
   const ring = screen.getByTestId('partition-ring');
   const rect = { left: 0, top: 0, width: 300, height: 300 };
   ring.getBoundingClientRect = () => rect as DOMRect;
@@ -79,16 +78,16 @@ test('a line across the ring separates the nodes', async () => {
   await fireEvent.pointerDown(ring, { button: 0, clientX: 290, clientY: 120 });
   await fireEvent.pointerMove(ring, { clientX: 10, clientY: 120 });
   await fireEvent.pointerUp(ring);
-  expect(desk.router.params.side).toBe('n2,n3');
+  expect(services.router.params.side).toBe('n2,n3');
   expect(button('n2 side B').getAttribute('aria-pressed')).toBe('true');
 });
 
 test('a fault that loses the quorum needs a confirmation in the dialog before it is sent', async () => {
-  const desk = show({ n3: { process: process('n3', killed) } });
+  const services = show({ n3: { process: process('n3', killed) } });
   await fireEvent.click(button('n2'));
   expect(plan().getByText('No node reaches a quorum of 2: nothing can be written.')).toBeTruthy();
   await fireEvent.click(button(/^Apply/));
-  expect(desk.confirmation.asked?.confirm?.grade).toBe('dialog');
+  expect(services.confirmation.asked?.confirm?.grade).toBe('dialog');
   expect(asked).toEqual([]);
 });
 
@@ -105,16 +104,16 @@ test('arrow keys move between the cells of the matrix and skip the diagonal; onl
 });
 
 test('a cell opens the editor of its link, which plans effect, amount and direction', async () => {
-  const desk = show();
+  const services = show();
   await fireEvent.click(button('n1 to n2: up'));
   await fireEvent.click(screen.getByRole('radio', { name: 'Loss' }));
   await fireEvent.input(screen.getByLabelText('Loss, %'), { target: { value: '35' } });
   await fireEvent.click(screen.getByRole('radio', { name: 'both ways' }));
   expect(plan().getByText('n1 ↔ n2 35 % lost')).toBeTruthy();
-  expect(desk.router.params).toMatchObject({ link: 'n1>n2', effect: 'loss:35', both: '1' });
+  expect(services.router.params).toMatchObject({ link: 'n1>n2', effect: 'loss:35', both: '1' });
   // A figure that no node would take is not taken over.
   await fireEvent.input(screen.getByLabelText('Loss, %'), { target: { value: '350' } });
-  expect(desk.router.params.effect).toBe('loss:35');
+  expect(services.router.params.effect).toBe('loss:35');
 });
 
 test('a new fault replaces the earlier one of its link after it is in force', async () => {
@@ -130,13 +129,13 @@ test('a new fault replaces the earlier one of its link after it is in force', as
 });
 
 test('healing one fault or all faults needs no confirmation', async () => {
-  const desk = show({ n1: { words: leading('n1', { faults: [fault()] }) } });
+  const services = show({ n1: { words: leading('n1', { faults: [fault()] }) } });
   await fireEvent.click(button('Heal n1 → n2 (cut)'));
   expect(asked.map(({ method, url }) => `${method} ${url}`)).toEqual([
     'DELETE http://localhost:8000/faults/f1',
   ]);
   await eventually(() => expect(screen.queryByText('Healing…')).toBeNull());
-  render(FaultStrip, { context: around(desk) });
+  renderWith(services, FaultStrip, {});
   await fireEvent.click(button('Heal all'));
   expect(asked.slice(1).map(({ method, url }) => `${method} ${url}`)).toEqual([
     'DELETE http://localhost:8000/faults',
@@ -158,7 +157,7 @@ test('if no node allows faults, the page says why', async () => {
 });
 
 test('if a node refuses a fault, the error is shown and the preview stays', async () => {
-  const desk = show();
+  const services = show();
   vi.stubGlobal('fetch', () => {
     const refusal = { code: 'bad-request', message: '64 faults last already.' };
     const body = { ...refusal, outcome: 'not-applied', retryable: false, leader: null };
@@ -167,5 +166,5 @@ test('if a node refuses a fault, the error is shown and the preview stays', asyn
   await fireEvent.click(button('n1'));
   await fireEvent.click(button(/^Apply/));
   await eventually(() => expect(plan().getByText(/64 faults last already/)).toBeTruthy());
-  expect(desk.router.params.side).toBe('n1');
+  expect(services.router.params.side).toBe('n1');
 });

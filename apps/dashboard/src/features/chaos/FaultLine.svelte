@@ -1,14 +1,15 @@
 <script lang="ts">
   import type { StandingFault } from '../../history/faults/standing-faults.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useActions, useI18n } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
 
   /** One fault in force: effect, owner, remaining time, and a button that heals it. */
   const { fault }: { fault: StandingFault } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.chaos);
-  const heal = $derived(desk.actions.find(`heal:${fault.key}`));
+  const actions = useActions();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.chaos);
+  const heal = $derived(actions.find(`heal:${fault.key}`));
 </script>
 
 <div data-fault={fault.key}>

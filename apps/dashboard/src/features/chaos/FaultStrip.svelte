@@ -2,23 +2,26 @@
   import { healAllId } from './chaos-actions.js';
   import { isolatedNode } from './logic/isolated-node.js';
   import { standingFaults } from '../../history/faults/standing-faults.js';
-  import { href } from '../../state/place.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { href } from '../../state/route.js';
+  import { useActions, useCluster, useI18n, usePlayhead } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
 
   /**
    * Above every page while any injected fault is active, whatever moment the page shows, so that its effects
    * are not mistaken for a bug.
    */
-  const desk = useDesk();
-  const t = $derived(desk.t.chaos);
-  const faults = $derived(standingFaults(desk.cluster.present));
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const t = $derived(i18n.t.chaos);
+  const faults = $derived(standingFaults(cluster.present));
   const soonest = $derived(Math.min(...faults.map(({ leftMs }) => leftMs)));
   const owners = $derived([...new Set(faults.flatMap(({ owner }) => owner ?? []))]);
   const isolated = $derived(
     isolatedNode(
       faults,
-      desk.cluster.present.nodes.map(({ id }) => id),
+      cluster.present.nodes.map(({ id }) => id),
     ),
   );
   /** Faults with the same effect, grouped. */
@@ -28,7 +31,7 @@
       return { effect, ways: t.ways(alike.flatMap(({ ways }) => ways)) };
     }),
   );
-  const healAll = $derived(desk.actions.find(healAllId));
+  const healAll = $derived(actions.find(healAllId));
 </script>
 
 {#if faults.length > 0}
@@ -39,7 +42,7 @@
     <strong>
       {isolated === null ? t.strip.count(faults.length) : t.strip.isolated(isolated)}
     </strong>
-    {#if !desk.playhead.isLive}<span>{t.strip.now}</span>{/if}
+    {#if !playhead.isLive}<span>{t.strip.now}</span>{/if}
     {#if isolated === null}
       <span class="what">
         {#each kinds as { effect, ways } (effect)}

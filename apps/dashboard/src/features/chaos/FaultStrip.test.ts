@@ -1,7 +1,7 @@
-import { render, screen } from '@testing-library/svelte';
+import { screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { expect, test } from 'vitest';
-import { around, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { fault, leading } from '../../../test/fixtures.js';
 import { now, observed } from '../../../test/observed.js';
 import FaultStrip from './FaultStrip.svelte';
@@ -9,7 +9,7 @@ import FaultStrip from './FaultStrip.svelte';
 test('the strip shows the number of faults, their owners, and when the first one heals', () => {
   const faults = [fault({ leftMs: 30_100 }), fault({ id: 'f2', peer: 'n3', leftMs: 12_000 })];
   const view = observed({ n1: { words: leading('n1', { faults }) } });
-  render(FaultStrip, { context: around(deskSeeing(view)) });
+  renderWith(servicesSeeing(view), FaultStrip, {});
   const strip = screen.getByTestId('fault-strip');
   expect(strip.textContent).toContain('2 faults in force');
   expect(strip.textContent).toContain('n1 → n2 and n1 → n3 cut');
@@ -19,11 +19,11 @@ test('the strip shows the number of faults, their owners, and when the first one
 
 test('while the page shows the past, the strip shows the present faults and can heal them', () => {
   const words = leading('n1', { faults: [fault()] });
-  const desk = deskSeeing(observed({ n1: { words } }));
-  render(FaultStrip, { context: around(desk) });
+  const services = servicesSeeing(observed({ n1: { words } }));
+  renderWith(services, FaultStrip, {});
   const strip = screen.getByTestId('fault-strip');
   expect(strip.textContent).not.toContain('active now');
-  desk.playhead.seek(now - 5_000);
+  services.playhead.seek(now - 5_000);
   flushSync();
   expect(strip.textContent).toContain(
     '1 fault in force These faults are active now; the page below shows the past.',
@@ -32,6 +32,6 @@ test('while the page shows the past, the strip shows the present faults and can 
 });
 
 test('without faults, there is no strip', () => {
-  render(FaultStrip, { context: around(deskSeeing(observed())) });
+  renderWith(servicesSeeing(observed()), FaultStrip, {});
   expect(screen.queryByTestId('fault-strip')).toBeNull();
 });

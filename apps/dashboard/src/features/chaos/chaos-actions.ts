@@ -5,30 +5,39 @@ import type { LinkRule } from '../../history/faults/ways.js';
 import { endsOf } from '../../history/faults/reachability.js';
 import { type StandingFault, standingFaults } from '../../history/faults/standing-faults.js';
 import { ifLinks } from '../../actions/what-if/if-links.js';
-import { chaosOf } from './state/chaos.svelte.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Catalogue } from '../../i18n/catalogue.js';
+import type { Chaos } from './state/chaos.svelte.js';
+import type { Cluster } from '../../state/cluster.svelte.js';
+import type { Router } from '../../state/router.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
+
+interface Dependencies {
+  readonly chaos: Chaos;
+  readonly cluster: Cluster;
+  readonly router: Router;
+  readonly t: Catalogue;
+}
 
 export const healAllId = 'heal-all';
 export const applyId = 'apply-plan';
 
 /** Actions that heal and inject faults between nodes. */
-export function chaosActions(desk: Desk): Action[] {
-  const faults = standingFaults(desk.cluster.present);
-  const draft = draftOf(desk.router.params, desk.cluster.present);
+export function chaosActions(deps: Dependencies): Action[] {
+  const faults = standingFaults(deps.cluster.present);
+  const draft = draftOf(deps.router.params, deps.cluster.present);
   return [
-    healAll(faults, desk),
-    ...presetActions(desk),
-    ...isolations(desk),
-    ...faults.map((fault) => heal(fault, desk)),
-    ...(desk.router.page === 'chaos' && draft ? [apply(draft, desk)] : []),
+    healAll(faults, deps),
+    ...presetActions(deps),
+    ...isolations(deps),
+    ...faults.map((fault) => heal(fault, deps)),
+    ...(deps.router.page === 'chaos' && draft ? [apply(draft, deps)] : []),
   ];
 }
 
 /** Never asks for confirmation, and also works while the page shows the past, so healing is always one click away. */
-function healAll(faults: readonly StandingFault[], desk: Desk): Action {
-  const chaos = chaosOf(desk);
-  const words = desk.t.chaos.heal;
+function healAll(faults: readonly StandingFault[], deps: Dependencies): Action {
+  const { chaos } = deps;
+  const words = deps.t.chaos.heal;
   return action({
     id: healAllId,
     group: 'fault',
@@ -41,14 +50,14 @@ function healAll(faults: readonly StandingFault[], desk: Desk): Action {
   });
 }
 
-function heal(fault: StandingFault, desk: Desk): Action {
-  const chaos = chaosOf(desk);
-  const words = desk.t.chaos.heal;
+function heal(fault: StandingFault, deps: Dependencies): Action {
+  const { chaos } = deps;
+  const words = deps.t.chaos.heal;
   const id = `heal:${fault.key}`;
   return action({
     id,
     group: 'fault',
-    face: words.face,
+    label: words.label,
     name: words.name(fault.ways, fault.effect),
     busy: chaos.isPending(id) ? words.busy : null,
     inPast: true,
@@ -57,7 +66,7 @@ function heal(fault: StandingFault, desk: Desk): Action {
 }
 
 /** Opens the preview; it does not apply the preset. */
-function presetActions({ cluster, router, t }: Desk): Action[] {
+function presetActions({ cluster, router, t }: Dependencies): Action[] {
   return presets.map((preset) =>
     action({
       id: `preset:${preset}`,
@@ -72,9 +81,9 @@ function presetActions({ cluster, router, t }: Desk): Action[] {
 }
 
 /** Only nodes that are up can be isolated. */
-function isolations(desk: Desk): Action[] {
-  const { cluster, t } = desk;
-  const chaos = chaosOf(desk);
+function isolations(deps: Dependencies): Action[] {
+  const { cluster, t } = deps;
+  const { chaos } = deps;
   const ends = endsOf(cluster.present);
   const words = t.chaos.isolate;
   const up = cluster.present.nodes.filter(({ id, liveness }) => {
@@ -89,32 +98,32 @@ function isolations(desk: Desk): Action[] {
       group: 'fault',
       node,
       key: 'i',
-      face: words.face,
+      label: words.label,
       name: words.name(node),
-      confirm: confirmation(words.confirm(node), rules, desk),
+      confirm: confirmation(words.confirm(node), rules, deps),
       busy: chaos.isPending(id) ? words.busy(node) : null,
-      unavailable: hindrance(rules, desk),
+      unavailable: hindrance(rules, deps),
       run: () => void chaos.inject(id, rules),
     });
   });
 }
 
-function apply(draft: Draft, desk: Desk): Action {
-  const { router, t } = desk;
-  const chaos = chaosOf(desk);
+function apply(draft: Draft, deps: Dependencies): Action {
+  const { router, t } = deps;
+  const { chaos } = deps;
   const words = t.chaos.plan;
-  const what = draftName(draft, desk);
+  const what = draftName(draft, t);
   return action({
     id: applyId,
     group: 'fault',
-    face: words.apply,
+    label: words.apply,
     name: words.applyName(what),
     // The preview is enough as a confirmation, unless the quorum would be lost.
-    confirm: losesQuorum(draft.rules, desk)
-      ? confirmation(words.confirm(what), draft.rules, desk)
+    confirm: losesQuorum(draft.rules, deps)
+      ? confirmation(words.confirm(what), draft.rules, deps)
       : null,
     busy: chaos.isPending(applyId) ? words.busy : null,
-    unavailable: hindrance(draft.rules, desk),
+    unavailable: hindrance(draft.rules, deps),
     run: () => {
       void chaos.inject(applyId, draft.rules).then(() => {
         if (chaos.problems.length === 0) router.set(noDraft);
@@ -123,7 +132,7 @@ function apply(draft: Draft, desk: Desk): Action {
   });
 }
 
-export function draftName(draft: Draft, { t }: Desk): string {
+export function draftName(draft: Draft, t: Catalogue): string {
   const words = t.chaos;
   switch (draft.kind) {
     case 'preset':
@@ -135,9 +144,9 @@ export function draftName(draft: Draft, { t }: Desk): string {
   }
 }
 
-function confirmation(name: string, rules: readonly LinkRule[], desk: Desk): Confirm {
-  const words = desk.t.chaos.plan;
-  const links = ifLinks(rules, desk.cluster.present);
+function confirmation(name: string, rules: readonly LinkRule[], deps: Dependencies): Confirm {
+  const words = deps.t.chaos.plan;
+  const links = ifLinks(rules, deps.cluster.present);
   const lost = links.ableToLead.length === 0;
   return {
     grade: lost ? 'dialog' : 'click',
@@ -150,11 +159,11 @@ function confirmation(name: string, rules: readonly LinkRule[], desk: Desk): Con
   };
 }
 
-const losesQuorum = (rules: readonly LinkRule[], { cluster }: Desk): boolean =>
+const losesQuorum = (rules: readonly LinkRule[], { cluster }: Dependencies): boolean =>
   ifLinks(rules, cluster.present).ableToLead.length === 0;
 
 /** Why no node can apply these rules; null if at least one rule can be applied. */
-function hindrance(rules: readonly LinkRule[], { cluster, t }: Desk): string | null {
+function hindrance(rules: readonly LinkRule[], { cluster, t }: Dependencies): string | null {
   const { placements, unplaced } = place(rules, cluster.present);
   if (placements.length > 0) return null;
   if (!cluster.present.nodes.some(takesFaults)) return t.chaos.off;

@@ -67,7 +67,7 @@ export const faults = {
     left: (seconds: number) => (seconds < 60 ? `${seconds} s` : `${Math.ceil(seconds / 60)} min`),
   },
   heal: {
-    face: 'Heal',
+    label: 'Heal',
     name: (ways: readonly Way[], it: FaultEffect) =>
       `Heal ${waysInWords(ways)} (${effectInWords(it)})`,
     busy: 'Healing…',
@@ -76,7 +76,7 @@ export const faults = {
     allNone: 'No fault is in force now.',
   },
   isolate: {
-    face: 'Isolate',
+    label: 'Isolate',
     name: (node: string) => `Isolate ${node}`,
     confirm: (node: string) => `Confirm isolate ${node}`,
     busy: (node: string) => `Isolating ${node}…`,

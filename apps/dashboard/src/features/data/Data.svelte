@@ -3,9 +3,9 @@
   import { onDestroy, untrack } from 'svelte';
   import { groupId, keyId, type Row } from './logic/tree-rows.js';
   import { DataDesk } from './state/data-desk.svelte.js';
-  import { draftsOf } from './state/drafts.js';
+  import { useDrafts } from './state/drafts.js';
   import type { Source } from './state/key-browser.svelte.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
   import GroupPane from './components/GroupPane.svelte';
   import KeyEditor from './components/KeyEditor.svelte';
   import KeyPane from './components/KeyPane.svelte';
@@ -13,10 +13,13 @@
   import Toolbar from './components/Toolbar.svelte';
   import WriteList from './components/WriteList.svelte';
 
-  const desk = useDesk();
-  const { cluster, router, playhead } = desk;
-  const t = $derived(desk.t.data);
-  const data = new DataDesk(draftsOf(desk));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const router = useRouter();
+  const drafts = useDrafts();
+  const t = $derived(i18n.t.data);
+  const data = new DataDesk(drafts);
   onDestroy(() => data.close());
 
   // The address says what is looked at; each value stays the same while what it is made of does.
@@ -90,7 +93,7 @@
 
 <div class={['page', { detail: key !== null || data.edit !== null }]}>
   <div class="top">
-    <h1>{desk.t.shell.pages.data}</h1>
+    <h1>{i18n.t.shell.pages.data}</h1>
     <Toolbar
       {node}
       {consistency}

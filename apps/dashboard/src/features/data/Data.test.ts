@@ -1,15 +1,15 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { eventually } from '../../../test/eventually.js';
-import { around, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { FakeStore } from '../../../test/fake-store.js';
 import { leading, status } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Services } from '../../app/services.js';
 import Data from './Data.svelte';
 
 let store: FakeStore;
-let desk: Desk;
+let services: Services;
 
 beforeEach(() => {
   store = new FakeStore();
@@ -26,9 +26,9 @@ afterEach(() => {
 /** The page at an address, with a cluster that n1 leads, or another. */
 function visit(hash: string, view = observed()): void {
   window.location.hash = hash;
-  desk = deskSeeing(view);
-  window.addEventListener('hashchange', desk.router.moved);
-  render(Data, { context: around(desk) });
+  services = servicesSeeing(view);
+  window.addEventListener('hashchange', services.router.moved);
+  renderWith(services, Data, {});
 }
 
 /** The same, with its keys read. */
@@ -51,7 +51,7 @@ test('the tree shows groups and keys, and a click opens a group', async () => {
   await fireEvent.click(screen.getAllByRole('treeitem')[0]!);
   await screen.findByText('motd');
   expect(screen.getAllByRole('treeitem')[0]?.getAttribute('aria-expanded')).toBe('true');
-  await eventually(() => expect(desk.router.params.prefix).toBe('config/'));
+  await eventually(() => expect(services.router.params.prefix).toBe('config/'));
 });
 
 test('the tree can be used by keyboard', async () => {
@@ -67,7 +67,7 @@ test('the tree can be used by keyboard', async () => {
   expect(screen.queryByText('motd')).toBeNull();
   await press('ArrowDown');
   await press('Enter');
-  await eventually(() => expect(desk.router.params.key).toBe('greeting'));
+  await eventually(() => expect(services.router.params.key).toBe('greeting'));
 });
 
 test('an address with a key opens the key and its groups', async () => {
@@ -83,7 +83,7 @@ test('JSON is laid out without a change to its numbers, and every value can be s
   expect(screen.getByRole('tabpanel').textContent).toContain('"bytes": 12345678901234567890');
   await fireEvent.click(screen.getByRole('tab', { name: 'Hex' }));
   await screen.findByText('000000');
-  expect(desk.router.params.view).toBe('hex');
+  expect(services.router.params.view).toBe('hex');
 });
 
 test('a missing key can be created', async () => {
@@ -170,7 +170,7 @@ test('without a leader, writes are disabled with a reason, and a local read is o
   store.failure = null;
   await fireEvent.click(screen.getAllByRole('button', { name: 'Read the local copy of n1' })[0]!);
   await screen.findByText('hi');
-  expect(desk.router.params.level).toBe('local');
+  expect(services.router.params.level).toBe('local');
   expect(button('Edit').disabled).toBe(true);
 });
 

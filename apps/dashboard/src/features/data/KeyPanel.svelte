@@ -1,41 +1,43 @@
 <script lang="ts">
   import { Consistency } from '@quorate/contract';
-  import { places } from '../../actions/places.js';
+  import { elementIds } from '../../actions/element-ids.js';
   import type { KeyOperation } from './logic/kv-request.js';
-  import { href } from '../../state/place.js';
-  import { keysOf } from './state/keys.svelte.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { href } from '../../state/route.js';
+  import { useKeys } from './state/keys.svelte.js';
+  import { useActions, useCluster, useConfirmation, useI18n } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import { keyRemoval } from './components/key-removal.js';
   import Exchanges from './components/Exchanges.svelte';
 
   /** Sets, reads or removes one key, on a selected node and with a selected consistency. */
-  const desk = useDesk();
-  const { actions } = desk;
-  const keys = keysOf(desk);
-  const words = $derived(desk.t.keys);
+  const actions = useActions();
+  const cluster = useCluster();
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
+  const keys = useKeys();
+  const words = $derived(i18n.t.keys);
 
   let chosen = $state<string | null>(null);
   let consistency = $state<Consistency>('linearizable');
   let key = $state('');
   let value = $state('');
 
-  const nodes = $derived(desk.view.nodes.filter(({ url }) => url !== null));
+  const nodes = $derived(cluster.view.nodes.filter(({ url }) => url !== null));
   /** Keeps the user's choice even if the node is down. */
   const node = $derived(
     nodes.some(({ id }) => id === chosen)
       ? chosen
       : (nodes.find(({ leads }) => leads)?.id ?? nodes[0]?.id ?? null),
   );
-  const health = $derived(desk.view.verdict.health);
-  const possible = $derived(node !== null && key !== '' && actions.hindrance === null);
+  const health = $derived(cluster.view.verdict.health);
+  const possible = $derived(node !== null && key !== '' && actions.whyNot('writer') === null);
   const note = $derived(
-    actions.hindrance ??
+    actions.whyNot('writer') ??
       (health === 'quorum-lost' ? words.noQuorum : health === 'no-leader' ? words.noLeader : null),
   );
   const removal = $derived(
-    keyRemoval(desk, key, {
-      face: words.verbs.remove,
+    keyRemoval(i18n.t, key, {
+      label: words.verbs.remove,
       name: words.verbs.remove,
       unavailable: possible && health !== 'quorum-lost' ? null : (note ?? words.noKey),
       run: () => ask({ verb: 'remove', key }),
@@ -85,7 +87,7 @@
     <label class="field">
       {words.key}
       <input
-        id={places.key}
+        id={elementIds.key}
         bind:value={key}
         autocomplete="off"
         autocapitalize="off"
@@ -109,10 +111,10 @@
       <ActionButton action={removal} />
     </div>
   </form>
-  {#if desk.confirmation.isArmed(removal.id)}
+  {#if confirmation.isArmed(removal.id)}
     <p class="note" id="{removal.id}-impact">
       {words.removeImpact}
-      {desk.t.actions.confirm.takeBack}
+      {i18n.t.actions.confirm.takeBack}
     </p>
   {/if}
   {#if note}<p class="note" data-field="note">{note}</p>{/if}

@@ -1,6 +1,6 @@
-import { fireEvent, render, screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { around, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { eventually } from '../../../test/eventually.js';
 import { now, observed } from '../../../test/observed.js';
 import KeyPanel from './KeyPanel.svelte';
@@ -17,7 +17,7 @@ beforeEach(() => {
     (url: string, init: RequestInit) =>
       new Promise<Response>((answer) => open.push({ url, init, answer })),
   );
-  render(KeyPanel, { context: around(deskSeeing(observed())) });
+  renderWith(servicesSeeing(observed()), KeyPanel, {});
 });
 
 afterEach(() => {

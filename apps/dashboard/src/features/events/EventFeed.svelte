@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { places } from '../../actions/places.js';
+  import { elementIds } from '../../actions/element-ids.js';
   import { type EventLine, eventLines } from './logic/event-lines.js';
   import { clock } from '../../i18n/notation.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../state/context.js';
   import Filter from '../../ui/Filter.svelte';
   import ScrollingList from '../../ui/ScrollingList.svelte';
 
   /** The events of one node, or of the nodes that the user selects. */
   const { of = null }: { of?: string | null } = $props();
 
-  const desk = useDesk();
-  const { cluster } = desk;
-  const words = $derived(desk.t.events);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.events);
   /** Lines shown at most, and events that they are made from. */
   const most = 100;
   const read = 300;
@@ -78,7 +78,7 @@
       </div>
     {/if}
   </header>
-  <ScrollingList id={places.events} height="24rem" aria-label={words.list} aria-live="off">
+  <ScrollingList id={elementIds.events} height="24rem" aria-label={words.list} aria-live="off">
     {#each lines as line (line.key)}
       {#if line.kind === 'event'}
         <li

@@ -1,12 +1,12 @@
-import { fireEvent, render, screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { around, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { observed } from '../../../test/observed.js';
 import { EventLog } from '../../history/event-log.js';
 import EventFeed from './EventFeed.svelte';
 
 function show(log: EventLog): void {
-  render(EventFeed, { context: around(deskSeeing(observed(), log)) });
+  renderWith(servicesSeeing(observed(), log), EventFeed, {});
 }
 
 function happened(log: EventLog, node: string, seqs: number[]): void {

@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useI18n } from '../../state/context.js';
   import type { Lesson } from './lesson.js';
-  import { placeOf } from './place.svelte.js';
+  import { usePlaceKeeper } from './place.svelte.js';
   import RichText from './RichText.svelte';
   import StepView from './StepView.svelte';
 
   /** One lesson, up to the step that the visitor has reached. */
   const { lesson, onnext }: { lesson: Lesson; onnext: (() => void) | null } = $props();
 
-  const desk = useDesk();
-  const keeper = placeOf(desk);
-  const words = $derived(desk.t.lessons);
+  const i18n = useI18n();
+  const keeper = usePlaceKeeper();
+  const words = $derived(i18n.t.lessons);
   const place = $derived(keeper.place);
   const cast = $derived(place?.cast ?? null);
   const reached = $derived(place?.step ?? 0);

@@ -1,20 +1,23 @@
 <script lang="ts">
   import { backend } from '../../api/backend.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
   import Icon from '../../ui/Icon.svelte';
   import { course } from './course.js';
   import type { Lesson } from './lesson.js';
   import LessonView from './LessonView.svelte';
-  import { noLesson, placeOf } from './place.svelte.js';
+  import { noLesson, usePlaceKeeper } from './place.svelte.js';
   import Preparation from './Preparation.svelte';
   import { progressed } from './progress.js';
   import { translated, type Translate, translationTo } from './translation.js';
 
   /** The column with the lessons: a list, or one lesson. It lies beside the page, so that the visitor sees both. */
-  const desk = useDesk();
-  const keeper = placeOf(desk);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const router = useRouter();
+  const keeper = usePlaceKeeper();
   const { beginLesson } = backend();
-  const words = $derived(desk.t.lessons);
+  const words = $derived(i18n.t.lessons);
   /** null until the texts are loaded. */
   let translate = $state.raw<Translate | null>(null);
 
@@ -23,23 +26,23 @@
   const following = $derived(course[at + 1]);
 
   $effect(() => {
-    const language = desk.wording.spoken;
+    const language = i18n.spoken;
     void translationTo(language).then((loaded) => {
-      if (language === desk.wording.spoken) translate = loaded;
+      if (language === i18n.spoken) translate = loaded;
     });
   });
 
   $effect(() => {
     const { place } = keeper;
     if (place === null || lesson === undefined) return;
-    const next = progressed(place, lesson, desk.cluster.present);
+    const next = progressed(place, lesson, cluster.present);
     if (next !== place) keeper.place = next;
   });
 
   function begin({ id, start }: Lesson): void {
     keeper.place = { ...noLesson, lesson: id };
-    desk.playhead.live();
-    desk.router.go(start.page);
+    playhead.live();
+    router.go(start.page);
     beginLesson?.(start);
   }
 
@@ -72,7 +75,7 @@
   {#key keeper.place?.lesson}
     <div class="content">
       {#if !translate}
-        <p role="status">{desk.t.shell.loading}</p>
+        <p role="status">{i18n.t.shell.loading}</p>
       {:else if !lesson}
         <p>{words.lead}</p>
         <ol>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../state/context.js';
   import type { Lesson } from './lesson.js';
   import RichText from './RichText.svelte';
   import { learnersOf } from './scene.js';
@@ -7,10 +7,11 @@
   /** What is missing before a lesson can begin. */
   const { lesson }: { lesson: Lesson } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.lessons.preparation);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.lessons.preparation);
   const { voters, learners = 0 } = $derived(lesson.start);
-  const present = $derived(desk.cluster.present);
+  const present = $derived(cluster.present);
   const missing = $derived.by(() => {
     const now = present.configuration.voters.length;
     if (now < voters) return words.fewer(now);

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { useDesk } from '../../state/desk.svelte.js';
-  import { href } from '../../state/place.js';
+  import { useI18n } from '../../state/context.js';
+  import { href } from '../../state/route.js';
   import { piecesOf } from './rich-text.js';
   import type { Cast } from './scene.js';
 
   /** A text of a lesson. */
   const { text, cast }: { text: string; cast: Cast | null } = $props();
-  const desk = useDesk();
+  const i18n = useI18n();
 </script>
 
-{#each piecesOf(text, cast, desk.t) as { text: words, kind, page }, at (at)}{#if page}<a
+{#each piecesOf(text, cast, i18n.t) as { text: words, kind, page }, at (at)}{#if page}<a
       href={href(page)}
     >
       {words}

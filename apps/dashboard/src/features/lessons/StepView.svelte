@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type Problem, problemOf } from '../../api/failure.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../state/context.js';
   import { perform } from './acts.js';
   import { askFrom } from './ask.js';
   import type { Step } from './lesson.js';
@@ -20,11 +20,12 @@
   /** One step of a lesson: a question, what to do, and then what has happened. */
   const { step, cast, answer, isReached, isFirst, onanswer }: Props = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.lessons);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.lessons);
   const { question } = $derived(step);
   const plain = (text: string) =>
-    piecesOf(text, cast, desk.t)
+    piecesOf(text, cast, i18n.t)
       .map((piece) => piece.text)
       .join('');
   const answers = $derived(question?.answers.map((text, at) => ({ at, text: plain(text) })) ?? []);
@@ -39,7 +40,7 @@
     isActing = true;
     problem = null;
     try {
-      await perform(step.acts, cast, desk.cluster.present, askFrom(desk));
+      await perform(step.acts, cast, cluster.present, askFrom(cluster));
     } catch (error) {
       problem = problemOf(error, 'change');
     }
@@ -74,7 +75,7 @@
         {words.atOnce}
       </button>
       {#if problem}
-        <p class="problem" role="alert" {@attach inSight}>{desk.t.failure.explain(problem)}</p>
+        <p class="problem" role="alert" {@attach inSight}>{i18n.t.failure.explain(problem)}</p>
       {/if}
     {/if}
   {:else}

@@ -1,10 +1,10 @@
 import { noAddress, problemOf } from '../../api/failure.js';
 import { request } from '../../api/request.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Ask } from './acts.js';
 
 /** Sends the requests of a lesson from this page. A request that fails rejects. */
-export function askFrom({ cluster }: Desk): Ask {
+export function askFrom(cluster: Cluster): Ask {
   return async (node, method, path, body) => {
     const address = node === null ? null : cluster.addressOf(node);
     if (node !== null && address === null) throw noAddress(node);

@@ -1,5 +1,5 @@
 import type { LessonStart } from '../../api/backend.js';
-import type { Page } from '../../state/place.js';
+import type { Page } from '../../state/route.js';
 import type { Scene } from './scene.js';
 
 /**

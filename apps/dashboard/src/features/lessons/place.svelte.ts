@@ -1,5 +1,5 @@
+import { createContext } from 'svelte';
 import type { Cluster } from '../../state/cluster.svelte.js';
-import { featureState } from '../../state/feature-state.js';
 import type { Cast, Mark } from './scene.js';
 
 /** Where a visitor is in the lessons. */
@@ -24,7 +24,7 @@ const key = 'quorate.lessons';
  * The place in the lessons; null while they are closed. This browser tab keeps it, as long as the cluster is likely to be
  * the same. The page loads this file at its start, and the lessons themselves when they are opened.
  */
-class PlaceKeeper {
+export class PlaceKeeper {
   #place = $state.raw<Place | null>(stored());
   /** Lessons write keys and break the cluster, so they are not offered on one that runs elsewhere. */
   readonly isOffered = $derived.by(() => {
@@ -57,7 +57,7 @@ class PlaceKeeper {
   };
 }
 
-export const placeOf = featureState(({ cluster }) => new PlaceKeeper(cluster));
+export const [usePlaceKeeper, providePlaceKeeper] = createContext<PlaceKeeper>();
 
 function stored(): Place | null {
   try {

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../i18n/catalogue.js';
-import { type Page, pages } from '../../state/place.js';
+import { type Page, pages } from '../../state/route.js';
 import { labels } from './labels.js';
 import type { Cast } from './scene.js';
 

@@ -1,15 +1,23 @@
 import { action, type Action, type Confirm } from '../../actions/action.js';
 import { backend, type MachineAct, machineActs } from '../../api/backend.js';
 import type { NodeView } from '../../history/cluster/cluster-view.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Catalogue } from '../../i18n/catalogue.js';
+import type { Cluster } from '../../state/cluster.svelte.js';
+import type { NodeCommands } from '../../state/node-commands.svelte.js';
+
+interface Dependencies {
+  readonly cluster: Cluster;
+  readonly nodeCommands: NodeCommands;
+  readonly t: Catalogue;
+}
 
 const needPower: readonly MachineAct[] = ['power-cut', 'torn-write'];
 
 /** Faults of a simulated node's clock, disk and power. */
-export function machineActions(desk: Desk): Action[] {
+export function machineActions(deps: Dependencies): Action[] {
   if (!backend().isSimulated) return [];
-  return desk.cluster.present.nodes.flatMap((node) =>
-    possible(node).map((act) => machineAction(act, node.id, desk)),
+  return deps.cluster.present.nodes.flatMap((node) =>
+    possible(node).map((act) => machineAction(act, node.id, deps)),
   );
 }
 
@@ -20,8 +28,8 @@ function possible({ process }: NodeView): readonly MachineAct[] {
     : machineActs;
 }
 
-function machineAction(act: MachineAct, id: string, desk: Desk): Action {
-  const { acts, confirm: question } = desk.t.machines;
+function machineAction(act: MachineAct, id: string, deps: Dependencies): Action {
+  const { acts, confirm: question } = deps.t.machines;
   const words = acts[act];
   const name = words.name(id);
   // The confirmation explains what to expect. Nothing here is beyond repair, so a second click is enough.
@@ -36,10 +44,10 @@ function machineAction(act: MachineAct, id: string, desk: Desk): Action {
     id: `${act}:${id}`,
     group: 'fault',
     node: id,
-    face: words.face,
+    label: words.label,
     name,
     confirm: act === 'clock-right' ? null : confirm,
-    busy: desk.acts.pending(id) === act ? words.face : null,
-    run: () => void desk.acts.perform(id, act),
+    busy: deps.nodeCommands.pending(id) === act ? words.label : null,
+    run: () => void deps.nodeCommands.perform(id, act),
   });
 }

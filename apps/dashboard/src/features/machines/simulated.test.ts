@@ -1,9 +1,9 @@
-import { render, screen } from '@testing-library/svelte';
+import { screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { around, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { killed, process } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
-import { deskWithRecording } from '../../../test/recording-desk.js';
+import { servicesWithRecording } from '../../../test/recording-services.js';
 import { useBackend } from '../../api/backend.js';
 import { realBackend } from '../../api/real-backend.js';
 import Metrics from '../metrics/Metrics.svelte';
@@ -14,7 +14,7 @@ afterEach(() => useBackend(realBackend));
 
 const seen = { n1: { process: process('n1') }, n3: { process: process('n3', killed) } };
 const faultsOf = (node: string) =>
-  deskSeeing(observed(seen))
+  servicesSeeing(observed(seen))
     .actions.of(node)
     .map(({ id }) => id)
     .filter((id) => /clock|disk|power|torn/.test(id));
@@ -30,10 +30,10 @@ test('the machine of a simulated node can be disturbed, and its power cut only w
 });
 
 test('a simulated node has no process log and no charts of its process', async () => {
-  const desk = deskSeeing(observed(seen));
-  render(NodePage, { props: { id: 'n1' }, context: around(desk) });
-  expect(screen.queryByText(desk.t.nodes.log.title)).toBeNull();
-  render(Metrics, { context: around(await deskWithRecording()) });
+  const services = servicesSeeing(observed(seen));
+  renderWith(services, NodePage, { id: 'n1' });
+  expect(screen.queryByText(services.i18n.t.nodes.log.title)).toBeNull();
+  renderWith(await servicesWithRecording(), Metrics, {});
   const charts = screen.getAllByRole('img').map((chart) => chart.getAttribute('aria-label'));
   expect(charts.some((name) => name?.startsWith('Entries committed'))).toBe(true);
   expect(charts.filter((name) => /^(Memory|CPU|Event loop)/i.test(name ?? ''))).toEqual([]);

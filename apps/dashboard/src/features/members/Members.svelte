@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../state/context.js';
   import DraftCard from './components/DraftCard.svelte';
   import OrderList from './components/OrderList.svelte';
   import QuorumCard from './components/QuorumCard.svelte';
@@ -7,17 +7,18 @@
   import WizardCard from './components/WizardCard.svelte';
 
   /** Who is in the cluster, who decides in it, and how that changes. */
-  const desk = useDesk();
+  const cluster = useCluster();
+  const i18n = useI18n();
 </script>
 
-<h1>{desk.t.shell.pages.members}</h1>
+<h1>{i18n.t.shell.pages.members}</h1>
 <div class="page">
   <QuorumCard />
   <WizardCard />
   <div class="wide"><RollCard /></div>
   <div class="wide side">
     <OrderList />
-    {#if desk.view.configuration.members.length > 0}<DraftCard />{/if}
+    {#if cluster.view.configuration.members.length > 0}<DraftCard />{/if}
   </div>
 </div>
 

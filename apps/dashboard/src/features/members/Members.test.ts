@@ -1,10 +1,9 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { membershipOf } from './membership.svelte.js';
-import { around, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { blank, killed, leading, member, process, status, three } from '../../../test/fixtures.js';
 import { now, observed, type Seen } from '../../../test/observed.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Services } from '../../app/services.js';
 import Members from './Members.svelte';
 
 const asked: string[] = [];
@@ -23,10 +22,10 @@ beforeEach(() => {
 
 afterEach(() => vi.unstubAllGlobals());
 
-function show(seen: Record<string, Seen> = {}): Desk {
-  const desk = deskSeeing(observed(seen));
-  render(Members, { context: around(desk) });
-  return desk;
+function show(seen: Record<string, Seen> = {}): Services {
+  const services = servicesSeeing(observed(seen));
+  renderWith(services, Members, {});
+  return services;
 }
 
 const words = (element: Element | null) => element?.textContent.trim().replaceAll(/\s+/g, ' ');
@@ -94,10 +93,10 @@ test('a learner shows how far it is, by the bytes of its snapshot', () => {
 });
 
 test('removing a voter shows what would be left before it is asked for', async () => {
-  const desk = show();
+  const services = show();
   await fireEvent.click(button('Remove n3'));
   expect(asked).toEqual([]);
-  const { confirm } = desk.confirmation.asked!;
+  const { confirm } = services.confirmation.asked!;
   expect(confirm).toMatchObject({
     grade: 'dialog',
     impact: '2 of 2 voters would be up, 2 needed: writes continue; one more failure stops them.',
@@ -125,8 +124,11 @@ test('without a leader the membership cannot change', () => {
 
 test('what was asked for is followed by what nodes say', async () => {
   const members = [...three, member('n4')];
-  const desk = show({ n1: { words: leading('n1', { members, configurationIndex: 11 }) }, n4: {} });
-  await membershipOf(desk).change([{ type: 'promote', id: 'n4' }]);
+  const services = show({
+    n1: { words: leading('n1', { members, configurationIndex: 11 }) },
+    n4: {},
+  });
+  await services.membership.change([{ type: 'promote', id: 'n4' }]);
   const order = await region('Your changes').findByText('Promote n4');
   expect(words(order.closest('li'))).toContain('at index 11, known to 1 of 4 nodes');
 });
@@ -143,8 +145,8 @@ test('a refusal is said in words', async () => {
       },
       { status: 409 },
     );
-  const desk = show();
-  await membershipOf(desk).change([{ type: 'remove', id: 'n1' }]);
+  const services = show();
+  await services.membership.change([{ type: 'remove', id: 'n1' }]);
   const refusal = await region('Your changes').findByRole('status');
   expect(words(refusal)).toBe('the cluster would be left without a voter. Nothing was changed.');
 });
@@ -185,7 +187,7 @@ test('what is no address is not asked about', async () => {
 });
 
 test('several changes are one, and it is said when two configurations will be in force', async () => {
-  const desk = show({ n4: { words: blank('n4') } });
+  const services = show({ n4: { words: blank('n4') } });
   const choose = (id: string, value: string) =>
     fireEvent.change(screen.getByLabelText(`New role of ${id}`), { target: { value } });
   await choose('n2', 'out');
@@ -194,7 +196,7 @@ test('several changes are one, and it is said when two configurations will be in
     'Add n4, promote n4 and remove n2. More than one voter changes: until the change is committed, each decision needs a majority of the old and of the new voters.',
   );
   await fireEvent.click(button('Change the membership'));
-  desk.confirmation.asked?.run();
+  services.confirmation.asked?.run();
   expect(asked).toEqual([
     'http://localhost:8000/members/changes {"changes":[{"type":"add","id":"n4","address":"127.0.0.1:9003"},{"type":"promote","id":"n4"},{"type":"remove","id":"n2"}],"expectedIndex":5}',
   ]);
@@ -211,9 +213,9 @@ test('without a cluster one node can be made the first member', () => {
 });
 
 test('while the page shows the past nothing can be changed', () => {
-  const desk = deskSeeing(observed());
-  desk.playhead.seek(now - 5_000);
-  render(Members, { context: around(desk) });
+  const services = servicesSeeing(observed());
+  services.playhead.seek(now - 5_000);
+  renderWith(services, Members, {});
   expect(button('Remove n2')).toHaveProperty('disabled', true);
   expect(button('Start a new node')).toHaveProperty('disabled', true);
 });

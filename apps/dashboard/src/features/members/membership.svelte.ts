@@ -1,4 +1,4 @@
-import { featureState } from '../../state/feature-state.js';
+import { createContext } from 'svelte';
 import type { MemberChange, Written } from '@quorate/contract';
 import { bootstrap, changeMembers, transferLeadership } from '../../api/node-api.js';
 import type { Address } from '../../api/node-streams.js';
@@ -91,4 +91,4 @@ export class Membership {
   }
 }
 
-export const membershipOf = featureState(({ cluster }) => new Membership(cluster));
+export const [useMembership, provideMembership] = createContext<Membership>();

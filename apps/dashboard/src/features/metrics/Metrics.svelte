@@ -4,16 +4,18 @@
   import { csvOf, curvesOf, timesOf } from '../../history/metrics/curves.js';
   import { measures, measuresOfProcess } from '../../history/metrics/measures.js';
   import { backend } from '../../api/backend.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n, useRouter, useTimeRange } from '../../state/context.js';
   import { download } from '../../ui/download.js';
   import FigureTable from './components/FigureTable.svelte';
   import Legend from './components/Legend.svelte';
   import MetricChart from './components/MetricChart.svelte';
 
   /** Small multiples over time, a line for each node. */
-  const desk = useDesk();
-  const { cluster, range, router } = desk;
-  const words = $derived(desk.t.metrics);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const range = useTimeRange();
+  const router = useRouter();
+  const words = $derived(i18n.t.metrics);
   /** Points of a line at most. */
   const most = 300;
   const shown = backend().isSimulated
@@ -67,7 +69,7 @@
 </script>
 
 <header>
-  <h1>{desk.t.shell.pages.metrics}</h1>
+  <h1>{i18n.t.shell.pages.metrics}</h1>
   <div class="tools">
     <label>
       <span>{words.quantile}</span>

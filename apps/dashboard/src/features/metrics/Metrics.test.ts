@@ -1,15 +1,15 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { around } from '../../../test/desk.js';
-import { deskWithRecording } from '../../../test/recording-desk.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import { renderWith } from '../../../test/services.js';
+import { servicesWithRecording } from '../../../test/recording-services.js';
+import type { Services } from '../../app/services.js';
 import Metrics from './Metrics.svelte';
 
-let desk: Desk;
+let services: Services;
 
 beforeEach(async () => {
-  desk = await deskWithRecording();
-  render(Metrics, { context: around(desk) });
+  services = await servicesWithRecording();
+  renderWith(services, Metrics, {});
 });
 
 afterEach(() => window.history.replaceState(null, '', '#/'));
@@ -23,7 +23,7 @@ test('each measure is a chart that says its figures in words', () => {
 
 test('the same stands in a table, and the address remembers it', async () => {
   await fireEvent.click(screen.getByRole('button', { name: 'Table' }));
-  expect(desk.router.params.as).toBe('table');
+  expect(services.router.params.as).toBe('table');
   expect(screen.queryAllByRole('img')).toEqual([]);
   const rows = within(screen.getByRole('table')).getAllByRole('row');
   expect(rows).toHaveLength(1 + 15 * 3);
@@ -32,7 +32,7 @@ test('the same stands in a table, and the address remembers it', async () => {
 test('one node can be asked for', async () => {
   await fireEvent.click(screen.getByRole('button', { name: 'n2' }));
   expect(screen.getAllByRole('img')[0]?.getAttribute('aria-label')).not.toContain('n1');
-  expect(desk.router.params.of).toBe('n2');
+  expect(services.router.params.of).toBe('n2');
 });
 
 test('the figures are saved as CSV', async () => {

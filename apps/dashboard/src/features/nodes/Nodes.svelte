@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../state/context.js';
   import Comparison from './components/Comparison.svelte';
   import NodePage from './components/NodePage.svelte';
 
   /** All nodes side by side, or the page of one. */
-  const desk = useDesk();
-  const { router } = desk;
+  const i18n = useI18n();
+  const router = useRouter();
 </script>
 
 {#if router.item === null}
-  <h1>{desk.t.shell.pages.nodes}</h1>
+  <h1>{i18n.t.shell.pages.nodes}</h1>
   <Comparison />
 {:else}
   <NodePage id={router.item} />

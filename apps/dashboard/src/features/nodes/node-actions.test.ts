@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { deskSeeing } from '../../../test/desk.js';
+import { servicesSeeing } from '../../../test/services.js';
 import { blank, killed, leading, member, process, three } from '../../../test/fixtures.js';
 import { observed, type Seen } from '../../../test/observed.js';
 
 const actionsOf = (node: string, seen: Record<string, Seen> = {}) =>
-  deskSeeing(observed(seen)).actions.of(node);
+  servicesSeeing(observed(seen)).actions.of(node);
 const ids = (node: string, seen: Record<string, Seen> = {}) =>
   actionsOf(node, seen).map(({ id }) => id.replace(`:${node}`, ''));
 const grade = (id: string, seen: Record<string, Seen> = {}) =>
-  deskSeeing(observed(seen)).actions.find(id)?.confirm?.grade ?? null;
+  servicesSeeing(observed(seen)).actions.find(id)?.confirm?.grade ?? null;
 
 test('a follower can start an election or receive the leadership, the leader cannot', () => {
   expect(ids('n2')).toEqual(expect.arrayContaining(['election', 'transfer', 'snapshot']));

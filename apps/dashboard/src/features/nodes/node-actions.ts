@@ -1,16 +1,24 @@
 import type { NodeView } from '../../history/cluster/cluster-view.js';
 import { gradeOf } from '../../actions/what-if/grade.js';
 import { ifLed } from '../../actions/what-if/what-if.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Catalogue } from '../../i18n/catalogue.js';
+import type { Cluster } from '../../state/cluster.svelte.js';
+import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
 
+interface Dependencies {
+  readonly cluster: Cluster;
+  readonly nodeCommands: NodeCommands;
+  readonly t: Catalogue;
+}
+
 /** Actions that a node performs itself. */
-export function nodeActions(desk: Desk): Action[] {
-  return desk.cluster.present.nodes
+export function nodeActions(deps: Dependencies): Action[] {
+  return deps.cluster.present.nodes
     .filter(({ liveness }) => liveness === 'live')
     .flatMap((node) => [
-      ...(node.membership === 'voter' && !node.leads ? [election(node, desk)] : []),
-      ...(isMember(node) ? [snapshot(node.id, desk)] : []),
+      ...(node.membership === 'voter' && !node.leads ? [election(node, deps)] : []),
+      ...(isMember(node) ? [snapshot(node.id, deps)] : []),
     ]);
 }
 
@@ -18,13 +26,13 @@ const isMember = ({ membership }: NodeView): boolean =>
   membership === 'voter' || membership === 'learner';
 
 /** The node may lose the election, but the leader may change. */
-function election({ id }: NodeView, desk: Desk): Action {
-  const words = desk.t.actions.nodes.election;
-  const { present } = desk.cluster;
+function election({ id }: NodeView, deps: Dependencies): Action {
+  const words = deps.t.actions.nodes.election;
+  const { present } = deps.cluster;
   const confirm: Confirm = {
     grade: gradeOf(ifLed(present, id)),
     name: words.confirm(id),
-    impact: desk.t.impact.election(id, present.leadership.leader),
+    impact: deps.t.impact.election(id, present.leadership.leader),
     whatIf: null,
     word: id,
   };
@@ -32,24 +40,24 @@ function election({ id }: NodeView, desk: Desk): Action {
     id: `election:${id}`,
     group: 'node',
     node: id,
-    face: words.face,
+    label: words.label,
     name: words.name(id),
     key: 'v',
     confirm,
-    busy: desk.acts.pending(id) === 'election' ? words.busy(id) : null,
-    run: () => void desk.acts.perform(id, 'election'),
+    busy: deps.nodeCommands.pending(id) === 'election' ? words.busy(id) : null,
+    run: () => void deps.nodeCommands.perform(id, 'election'),
   });
 }
 
-function snapshot(id: string, desk: Desk): Action {
-  const words = desk.t.actions.nodes.snapshot;
+function snapshot(id: string, deps: Dependencies): Action {
+  const words = deps.t.actions.nodes.snapshot;
   return action({
     id: `snapshot:${id}`,
     group: 'node',
     node: id,
-    face: words.face,
+    label: words.label,
     name: words.name(id),
-    busy: desk.acts.pending(id) === 'snapshot' ? words.busy(id) : null,
-    run: () => void desk.acts.perform(id, 'snapshot'),
+    busy: deps.nodeCommands.pending(id) === 'snapshot' ? words.busy(id) : null,
+    run: () => void deps.nodeCommands.perform(id, 'snapshot'),
   });
 }

@@ -1,8 +1,16 @@
 import type { ProcessAction } from '@quorate/contract';
 import type { NodeView } from '../../history/cluster/cluster-view.js';
 import { impactOf, type Disruption } from '../../actions/what-if/impact.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Catalogue } from '../../i18n/catalogue.js';
+import type { Cluster } from '../../state/cluster.svelte.js';
+import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
+
+interface Dependencies {
+  readonly cluster: Cluster;
+  readonly nodeCommands: NodeCommands;
+  readonly t: Catalogue;
+}
 
 const keys: Record<ProcessAction, string | null> = {
   pause: 'p',
@@ -17,10 +25,10 @@ const keys: Record<ProcessAction, string | null> = {
 const disruptions: readonly ProcessAction[] = ['kill', 'stop', 'pause', 'restart', 'wipe'];
 
 /** Actions of the supervisor on node processes. */
-export function processActions(desk: Desk): Action[] {
-  return desk.cluster.present.nodes.flatMap((node) => [
-    ...possible(node).map((act) => processAction(act, node, desk)),
-    ...(isForgettable(node) ? [forgetting(node.id, desk)] : []),
+export function processActions(deps: Dependencies): Action[] {
+  return deps.cluster.present.nodes.flatMap((node) => [
+    ...possible(node).map((act) => processAction(act, node, deps)),
+    ...(isForgettable(node) ? [forgetting(node.id, deps)] : []),
   ]);
 }
 
@@ -41,20 +49,20 @@ function possible({ process }: NodeView): readonly ProcessAction[] {
   }
 }
 
-function processAction(act: ProcessAction, node: NodeView, desk: Desk): Action {
-  const words = desk.t.actions.processes[act];
-  const { supervisor } = desk.cluster.present;
+function processAction(act: ProcessAction, node: NodeView, deps: Dependencies): Action {
+  const words = deps.t.actions.processes[act];
+  const { supervisor } = deps.cluster.present;
   return action({
     id: `${act}:${node.id}`,
     group: 'node',
     node: node.id,
-    face: words.face,
+    label: words.label,
     name: words.name(node.id),
     key: keys[act],
-    confirm: isDisruption(act) ? confirmation(act, node, desk) : null,
-    busy: desk.acts.pending(node.id) === act ? words.busy(node.id) : null,
-    unavailable: supervisor === 'open' ? null : desk.t.actions.noSupervisor,
-    run: () => void desk.acts.perform(node.id, act),
+    confirm: isDisruption(act) ? confirmation(act, node, deps) : null,
+    busy: deps.nodeCommands.pending(node.id) === act ? words.busy(node.id) : null,
+    unavailable: supervisor === 'open' ? null : deps.t.actions.noSupervisor,
+    run: () => void deps.nodeCommands.perform(node.id, act),
   });
 }
 
@@ -64,33 +72,33 @@ function isForgettable({ process, membership }: NodeView): boolean {
 }
 
 /** Also deletes the node's data. */
-function forgetting(id: string, desk: Desk): Action {
-  const words = desk.t.actions.nodes.forget;
+function forgetting(id: string, deps: Dependencies): Action {
+  const words = deps.t.actions.nodes.forget;
   return action({
     id: `forget:${id}`,
     group: 'node',
     node: id,
-    face: words.face,
+    label: words.label,
     name: words.name(id),
     confirm: {
       grade: 'dialog',
       name: words.confirm(id),
-      impact: desk.t.impact.forget(id),
+      impact: deps.t.impact.forget(id),
       whatIf: null,
       word: id,
     },
-    busy: desk.acts.pending(id) === 'forget' ? words.busy(id) : null,
-    unavailable: desk.cluster.present.supervisor === 'open' ? null : desk.t.actions.noSupervisor,
-    run: () => void desk.acts.perform(id, 'forget'),
+    busy: deps.nodeCommands.pending(id) === 'forget' ? words.busy(id) : null,
+    unavailable: deps.cluster.present.supervisor === 'open' ? null : deps.t.actions.noSupervisor,
+    run: () => void deps.nodeCommands.perform(id, 'forget'),
   });
 }
 
-function confirmation(act: Disruption, node: NodeView, desk: Desk): Confirm {
-  const impact = impactOf(act, node, desk.cluster.present);
+function confirmation(act: Disruption, node: NodeView, deps: Dependencies): Confirm {
+  const impact = impactOf(act, node, deps.cluster.present);
   return {
     grade: impact.grade,
-    name: desk.t.actions.processes[act].confirm(node.id),
-    impact: desk.t.impact.ofNode(impact),
+    name: deps.t.actions.processes[act].confirm(node.id),
+    impact: deps.t.impact.ofNode(impact),
     whatIf: impact.votes ? impact.whatIf : null,
     word: node.id,
   };

@@ -1,13 +1,13 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { around, deskAt, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesAt, servicesSeeing } from '../../../test/services.js';
 import { blank, killed, process, status } from '../../../test/fixtures.js';
 import { sample } from '../../../test/heard.js';
 import { now, observed } from '../../../test/observed.js';
 import { Story } from '../../../test/story.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import { settleMs } from '../../state/confirmation.svelte.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Services } from '../../app/services.js';
 import Overview from './Overview.svelte';
 
 const asked: string[] = [];
@@ -26,10 +26,10 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function show(view: ClusterView = observed()): Desk {
-  const desk = deskSeeing(view);
-  render(Overview, { context: around(desk) });
-  return desk;
+function show(view: ClusterView = observed()): Services {
+  const services = servicesSeeing(view);
+  renderWith(services, Overview, {});
+  return services;
 }
 
 function row(id: string): HTMLElement {
@@ -113,9 +113,9 @@ test('an action that the server forbids says so', async () => {
 });
 
 test('while the page shows the past, actions on nodes are disabled, with the reason on the button', () => {
-  const desk = deskSeeing(observed());
-  desk.playhead.seek(now - 5_000);
-  render(Overview, { context: around(desk) });
+  const services = servicesSeeing(observed());
+  services.playhead.seek(now - 5_000);
+  renderWith(services, Overview, {});
   const kill = button(row('n2'), 'Kill n2') as HTMLButtonElement;
   expect([kill.disabled, kill.title]).toEqual([
     true,
@@ -147,8 +147,8 @@ test('the traffic and the latency of the cluster are shown while they are fresh'
     sample: sample({ writes: { rate: 40, failed: 0, latency } }),
   });
   const figures = (t: number) => {
-    const desk = deskAt(history, t);
-    const { container, unmount } = render(Overview, { context: around(desk) });
+    const services = servicesAt(history, t);
+    const { container, unmount } = renderWith(services, Overview, {});
     const said = ['writes', 'latency'].map((name) => field(container, name));
     unmount();
     return said;

@@ -1,15 +1,16 @@
 <script lang="ts">
-  import { places } from '../../actions/places.js';
-  import { recordingsOf } from './recordings.svelte.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { elementIds } from '../../actions/element-ids.js';
+  import { useRecordings } from './recordings.svelte.js';
+  import { useActions, useCluster, useI18n } from '../../state/context.js';
   import DropZone from './components/DropZone.svelte';
   import RecordingTrouble from './components/RecordingTrouble.svelte';
 
   /** Which recording is shown, why one could not be opened, and where to open one without a cluster. */
-  const desk = useDesk();
-  const { cluster } = desk;
-  const recordings = recordingsOf(desk);
-  const words = $derived(desk.t.time.recording);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const recordings = useRecordings();
+  const words = $derived(i18n.t.time.recording);
   const open = $derived(recordings.open);
   const alone = $derived(
     open === null && cluster.present.supervisor === 'closed' && cluster.present.nodes.length === 0,
@@ -23,7 +24,7 @@
   }
 
   function day(time: number): string {
-    return new Intl.DateTimeFormat(desk.wording.spoken, {
+    return new Intl.DateTimeFormat(i18n.spoken, {
       dateStyle: 'medium',
       timeStyle: 'short',
     }).format(time);
@@ -31,11 +32,11 @@
 </script>
 
 <input
-  id={places.recording}
+  id={elementIds.recording}
   hidden
   type="file"
   accept=".raftrec"
-  aria-label={desk.t.time.actions.open}
+  aria-label={i18n.t.time.actions.open}
   onchange={({ currentTarget }) => take(currentTarget)}
 />
 <DropZone />
@@ -56,18 +57,14 @@
       {#if recordings.skipped > 0}{words.skipped(recordings.skipped)}{/if}
     </p>
     <button type="button" class="button" onclick={() => recordings.close()}>
-      {desk.t.time.actions.close}
+      {i18n.t.time.actions.close}
     </button>
   </section>
 {:else if alone}
-  <section class="note" aria-label={desk.t.time.actions.open}>
+  <section class="note" aria-label={i18n.t.time.actions.open}>
     <p>{words.offer}</p>
-    <button
-      type="button"
-      class="button primary"
-      onclick={() => desk.actions.find('time:open')?.run()}
-    >
-      {desk.t.time.actions.open}
+    <button type="button" class="button primary" onclick={() => actions.find('time:open')?.run()}>
+      {i18n.t.time.actions.open}
     </button>
   </section>
 {/if}

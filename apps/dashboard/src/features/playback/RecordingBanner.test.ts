@@ -1,9 +1,8 @@
-import { fireEvent, render, screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { recordingsOf } from './recordings.svelte.js';
-import { around, deskSeeing } from '../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { observed } from '../../../test/observed.js';
-import { deskWithRecording } from '../../../test/recording-desk.js';
+import { servicesWithRecording } from '../../../test/recording-services.js';
 import { viewOf } from '../../history/cluster/cluster-view.js';
 import RecordingBanner from './RecordingBanner.svelte';
 
@@ -11,24 +10,24 @@ afterEach(() => vi.unstubAllGlobals());
 
 test('the banner of a recording shows its cluster and date, and a button back to the live cluster', async () => {
   vi.stubGlobal('fetch', () => Promise.reject(new Error('nobody')));
-  const desk = await deskWithRecording();
-  render(RecordingBanner, { context: around(desk) });
+  const services = await servicesWithRecording();
+  renderWith(services, RecordingBanner, {});
   expect(
     screen.getByText(/This is a recording of cluster [0-9a-f]{8}, made .*20\d\d/),
   ).toBeTruthy();
   expect(screen.getByText(/The output of the processes was left out/)).toBeTruthy();
-  expect(desk.actions.hindrance).toContain('The page shows a recording');
+  expect(services.actions.whyNot('operator')).toContain('The page shows a recording');
   await fireEvent.click(screen.getByRole('button', { name: 'Back to the live cluster' }));
   expect(screen.queryByText(/This is a recording/)).toBeNull();
-  expect([desk.playhead.isLive, desk.actions.hindrance]).toEqual([true, null]);
+  expect([services.playhead.isLive, services.actions.whyNot('operator')]).toEqual([true, null]);
 });
 
 test('a file that is not a recording shows an error, and the page stays as it is', async () => {
-  const desk = deskSeeing(observed());
-  render(RecordingBanner, { context: around(desk) });
-  await recordingsOf(desk).read(new Blob(['hello']));
+  const services = servicesSeeing(observed());
+  renderWith(services, RecordingBanner, {});
+  await services.recordings.read(new Blob(['hello']));
   expect((await screen.findByRole('alert')).textContent).toContain('This file is not a recording.');
-  expect(desk.cluster.recording).toBeNull();
+  expect(services.cluster.recording).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
   expect(screen.queryByRole('alert')).toBeNull();
 });
@@ -41,15 +40,15 @@ test('where no cluster answers, a recording is offered', () => {
     commitRates: [],
     at: 0,
   });
-  render(RecordingBanner, { context: around(deskSeeing(nobody)) });
+  renderWith(servicesSeeing(nobody), RecordingBanner, {});
   expect(screen.getByText(/No cluster answers/)).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Open a recording' })).toBeTruthy();
 });
 
 test('a recording can be dropped anywhere on the page', async () => {
-  const desk = deskSeeing(observed());
-  const read = vi.spyOn(recordingsOf(desk), 'read').mockResolvedValue();
-  render(RecordingBanner, { context: around(desk) });
+  const services = servicesSeeing(observed());
+  const read = vi.spyOn(services.recordings, 'read').mockResolvedValue();
+  renderWith(services, RecordingBanner, {});
   const file = new Blob(['x']);
   const dataTransfer = { types: ['Files'], files: [file] };
   await fireEvent.dragOver(window, { dataTransfer });

@@ -1,16 +1,17 @@
 <script lang="ts">
-  import { recordingsOf } from './recordings.svelte.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useRecordings } from './recordings.svelte.js';
+  import { useCluster, useI18n, useTimeRange } from '../../state/context.js';
   import { download } from '../../ui/download.js';
   import Dialog from '../../ui/Dialog.svelte';
 
   /** Writes all that is known, or the visible part of it, into a file. */
   const { onclose }: { onclose: () => void } = $props();
 
-  const desk = useDesk();
-  const { cluster, range } = desk;
-  const recordings = recordingsOf(desk);
-  const words = $derived(desk.t.time.recording);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const range = useTimeRange();
+  const recordings = useRecordings();
+  const words = $derived(i18n.t.time.recording);
   let part = $state<'whole' | 'visible'>('whole');
   let redacted = $state(false);
 
@@ -36,7 +37,7 @@
     <p class="eyebrow">{words.contains}</p>
     <div>
       <button type="button" class="button" onclick={onclose}>
-        {desk.t.actions.confirm.cancel}
+        {i18n.t.actions.confirm.cancel}
       </button>
       <button class="button primary" disabled={recordings.busy !== null}>{words.save}</button>
     </div>

@@ -1,22 +1,36 @@
 <script lang="ts">
-  import type { Page } from '../../state/place.js';
+  import type { Page } from '../../state/route.js';
   import { press } from '../../actions/perform.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import {
+    useActions,
+    useAppearance,
+    useCluster,
+    useConfirmation,
+    useI18n,
+    usePlayhead,
+    useRouter,
+    useTimeRange,
+  } from '../../state/context.js';
   import { speeds } from '../../state/playhead.svelte.js';
   import Icon from '../../ui/Icon.svelte';
   import RangeChoice from './components/RangeChoice.svelte';
   import TermTape from './components/TermTape.svelte';
   import TimeField from './components/TimeField.svelte';
-  import { timeActions } from './time-actions.js';
 
   /** The time bar. Shown on pages with a time range, and on all pages while they show the past. */
-  const desk = useDesk();
-  const { cluster, confirmation, playhead, router } = desk;
+  const allActions = useActions();
+  const appearance = useAppearance();
+  const cluster = useCluster();
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const range = useTimeRange();
+  const router = useRouter();
   const timely: readonly Page[] = ['stage', 'timeline', 'metrics'];
 
-  const words = $derived(desk.t.time);
-  /** Not from `desk.actions`, which would compute all actions again with each status of a node. */
-  const actions = $derived(timeActions(desk));
+  const words = $derived(i18n.t.time);
+  /** Not from `allActions`, which would compute all actions again with each status of a node. */
+  const actions = $derived(allActions.all.filter(({ group }) => group === 'time'));
   const shown = $derived(timely.includes(router.page) || !playhead.isLive);
 </script>
 
@@ -56,7 +70,7 @@
         class={['button', 'live', { on: playhead.isLive }]}
         aria-pressed={cluster.recording ? undefined : playhead.isLive}
         onclick={() => {
-          desk.range.follow();
+          range.follow();
           playhead.live();
         }}
       >
@@ -65,7 +79,7 @@
     </div>
     <div class="tape">
       <!-- A canvas does not follow the theme by itself. -->
-      {#key desk.appearance.colours}<TermTape />{/key}
+      {#key appearance.colours}<TermTape />{/key}
     </div>
     <RangeChoice />
   </section>

@@ -1,12 +1,12 @@
-import { fireEvent, render, screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
-import { around, deskAt } from '../../../test/desk.js';
+import { renderWith, servicesAt } from '../../../test/services.js';
 import { leading } from '../../../test/fixtures.js';
 import { now } from '../../../test/observed.js';
 import { Recorded } from '../../../test/recorded.js';
-import { deskWithRecording } from '../../../test/recording-desk.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import { servicesWithRecording } from '../../../test/recording-services.js';
+import type { Services } from '../../app/services.js';
 import TransportBar from './TransportBar.svelte';
 
 afterEach(() => window.history.replaceState(null, '', '#/'));
@@ -19,9 +19,9 @@ function told(): Recorded {
   return story.frame('n1', 0, leading());
 }
 
-function show(desk: Desk): Desk {
-  render(TransportBar, { context: around(desk) });
-  return desk;
+function show(services: Services): Services {
+  renderWith(services, TransportBar, {});
+  return services;
 }
 
 const scrubber = () => screen.getByRole('slider', { name: 'Time shown' });
@@ -29,43 +29,43 @@ const press = (key: string, shiftKey = false) => fireEvent.keyDown(scrubber(), {
 
 test('the time bar is shown on pages with a time range, and while a page shows the past', () => {
   const story = told();
-  const desk = deskAt(story.history, now);
-  desk.playhead.live();
-  show(desk);
+  const services = servicesAt(story.history, now);
+  services.playhead.live();
+  show(services);
   expect(screen.queryByRole('slider')).toBeNull();
-  desk.playhead.seek(now - 100);
+  services.playhead.seek(now - 100);
   flushSync();
   expect(scrubber()).toBeTruthy();
 });
 
 test('arrow keys step to the next event, with Shift by a second', async () => {
-  const desk = show(deskAt(told().history, now - 300));
+  const services = show(servicesAt(told().history, now - 300));
   await press('ArrowLeft');
-  expect(desk.playhead.time).toBe(now - 400);
+  expect(services.playhead.time).toBe(now - 400);
   await press('ArrowRight');
-  expect(desk.playhead.time).toBe(now - 200);
-  desk.playhead.seek(now);
+  expect(services.playhead.time).toBe(now - 200);
+  services.playhead.seek(now);
   await press('ArrowLeft', true);
-  expect(desk.playhead.time).toBe(now - 1_000);
+  expect(services.playhead.time).toBe(now - 1_000);
 });
 
 test('Home goes to the first known time, End to the present', async () => {
-  const desk = show(deskAt(told().history, now - 300));
+  const services = show(servicesAt(told().history, now - 300));
   await press('Home');
-  expect(desk.playhead.time).toBe(now - 1_000);
+  expect(services.playhead.time).toBe(now - 1_000);
   await press('End');
-  expect(desk.playhead.isLive).toBe(true);
+  expect(services.playhead.isLive).toBe(true);
 });
 
 test('the slider announces time, term and leader', () => {
-  show(deskAt(told().history, now - 300));
+  show(servicesAt(told().history, now - 300));
   expect(scrubber().getAttribute('aria-valuetext')).toMatch(
     /^\d\d:\d\d:\d\d\.\d{3}, term 3, n1 leads$/,
   );
 });
 
 test('a time of day can be typed, and an invalid one is refused', async () => {
-  const desk = show(deskAt(told().history, now - 300));
+  const services = show(servicesAt(told().history, now - 300));
   const field = screen.getByRole('textbox', { name: 'Time of day' });
   const wanted = new Date(now - 500);
   const part = (value: number) => String(value).padStart(2, '0');
@@ -76,29 +76,29 @@ test('a time of day can be typed, and an invalid one is refused', async () => {
   await fireEvent.input(field, { target: { value: text } });
   await fireEvent.change(field);
   expect(screen.queryByRole('alert')).toBeNull();
-  expect(desk.playhead.time).toBe(now - 500);
+  expect(services.playhead.time).toBe(now - 500);
 });
 
 test('play, pause and speed control the playhead', async () => {
-  const desk = show(deskAt(told().history, now - 300));
+  const services = show(servicesAt(told().history, now - 300));
   await fireEvent.click(screen.getByRole('button', { name: 'Play' }));
-  desk.playhead.advance(100);
-  expect(desk.playhead.time).toBe(now - 200);
+  services.playhead.advance(100);
+  expect(services.playhead.time).toBe(now - 200);
   await fireEvent.change(screen.getByRole('combobox', { name: 'Speed' }), {
     target: { value: '0.1' },
   });
   await fireEvent.click(screen.getByRole('button', { name: 'Pause playback' }));
-  desk.playhead.advance(100);
-  expect(desk.playhead.time).toBe(now - 200);
+  services.playhead.advance(100);
+  expect(services.playhead.time).toBe(now - 200);
 });
 
 test('a recording ends, and is never live', async () => {
-  const desk = show(await deskWithRecording());
-  const { to } = desk.playhead.bounds();
-  expect(desk.view.leadership.leader).not.toBeNull();
+  const services = show(await servicesWithRecording());
+  const { to } = services.playhead.bounds();
+  expect(services.cluster.view.leadership.leader).not.toBeNull();
   await press('End');
-  expect([desk.playhead.time, desk.playhead.isLive]).toEqual([to, false]);
-  desk.playhead.play();
-  desk.playhead.advance(1_000);
-  expect([desk.playhead.time, desk.playhead.playing]).toEqual([to, false]);
+  expect([services.playhead.time, services.playhead.isLive]).toEqual([to, false]);
+  services.playhead.play();
+  services.playhead.advance(1_000);
+  expect([services.playhead.time, services.playhead.playing]).toEqual([to, false]);
 });

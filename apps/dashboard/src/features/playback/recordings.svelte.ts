@@ -1,4 +1,4 @@
-import { featureState } from '../../state/feature-state.js';
+import { createContext } from 'svelte';
 import { version } from '../../../package.json';
 import type { RecordingHeader } from '../../history/recording/header.js';
 import type { Span } from '../../history/recording/kept-record.js';
@@ -91,4 +91,4 @@ export class Recordings {
   }
 }
 
-export const recordingsOf = featureState(({ cluster, range }) => new Recordings(cluster, range));
+export const [useRecordings, provideRecordings] = createContext<Recordings>();

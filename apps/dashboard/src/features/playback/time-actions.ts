@@ -1,24 +1,37 @@
 import { hiddenKinds } from '../stage/hidden-kinds.js';
 import { nextMoment, previousMoment } from './logic/moments.js';
-import { recordingsOf } from './recordings.svelte.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Catalogue } from '../../i18n/catalogue.js';
+import type { Cluster } from '../../state/cluster.svelte.js';
+import type { Playhead } from '../../state/playhead.svelte.js';
+import type { TimeRange } from '../../state/time-range.svelte.js';
+import type { Recordings } from './recordings.svelte.js';
+import type { Router } from '../../state/router.svelte.js';
 import { speeds } from '../../state/playhead.svelte.js';
 import { action, type Action } from '../../actions/action.js';
-import { places } from '../../actions/places.js';
+import { elementIds } from '../../actions/element-ids.js';
+
+interface Dependencies {
+  readonly cluster: Cluster;
+  readonly playhead: Playhead;
+  readonly range: TimeRange;
+  readonly recordings: Recordings;
+  readonly router: Router;
+  readonly t: Catalogue;
+}
 
 /** Actions that move the playhead. None of them changes the cluster. */
-export function timeActions(desk: Desk): Action[] {
-  const { cluster, playhead, range } = desk;
-  const recordings = recordingsOf(desk);
-  const words = desk.t.time.actions;
+export function timeActions(deps: Dependencies): Action[] {
+  const { cluster, playhead, range } = deps;
+  const { recordings } = deps;
+  const words = deps.t.time.actions;
   const time = (id: string, key: string | null, name: string, run: () => void) =>
     action({ id: `time:${id}`, group: 'time', key, name, run });
   return [
     playhead.playing
       ? time('pause', 'Space', words.pause, () => playhead.pause())
       : time('play', 'Space', words.play, () => playhead.play()),
-    time('back', ',', words.back, () => step(previousMoment, desk)),
-    time('step', '.', words.step, () => step(nextMoment, desk)),
+    time('back', ',', words.back, () => step(previousMoment, deps)),
+    time('step', '.', words.step, () => step(nextMoment, deps)),
     time('slower', '[', words.slower, () => (playhead.speed = beside(playhead.speed, -1))),
     time('faster', ']', words.faster, () => (playhead.speed = beside(playhead.speed, 1))),
     cluster.recording
@@ -27,12 +40,12 @@ export function timeActions(desk: Desk): Action[] {
           range.follow();
           playhead.live();
         }),
-    time('open', 'o', words.open, () => document.getElementById(places.recording)?.click()),
+    time('open', 'o', words.open, () => document.getElementById(elementIds.recording)?.click()),
   ];
 }
 
 /** On the Stage, a step also stops at each visible message. */
-function step(find: typeof nextMoment, { cluster, playhead, router }: Desk): void {
+function step(find: typeof nextMoment, { cluster, playhead, router }: Dependencies): void {
   playhead.pause();
   const hidden = router.page === 'stage' ? hiddenKinds(router.params) : null;
   const t = find(cluster.history, playhead.time, hidden);

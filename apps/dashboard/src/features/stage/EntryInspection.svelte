@@ -1,7 +1,7 @@
 <script lang="ts">
   import { nodeLogAt, termAt } from '../../history/logs/node-log.js';
   import { cellOf, markOf } from './logic/log-cells.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../state/context.js';
   import EntryContent from './components/EntryContent.svelte';
   import EntryTimes from './components/EntryTimes.svelte';
   import Facts from './components/Facts.svelte';
@@ -9,14 +9,15 @@
   /** One entry of one node's log. `subject` is the node and the index, as `n1:42`. */
   const { subject }: { subject: string } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.stage.entry);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.stage.entry);
   const node = $derived(subject.slice(0, subject.lastIndexOf(':')));
   const index = $derived(Number(subject.slice(subject.lastIndexOf(':') + 1)));
-  const view = $derived(desk.view);
+  const view = $derived(cluster.view);
   const logs = $derived(
     view.nodes.flatMap(({ id }) => {
-      const history = desk.cluster.history.nodes.get(id);
+      const history = cluster.history.nodes.get(id);
       return (history && nodeLogAt(history, view.at)) ?? [];
     }),
   );
@@ -33,8 +34,8 @@
     <dd class="mono">{term ?? '?'}</dd>
     <dt>{t.state}</dt>
     <dd>
-      {desk.t.stage.log.cells[cellOf(log, leader, log.last, index)]}{mark
-        ? `; ${desk.t.stage.log.marks[mark]}`
+      {i18n.t.stage.log.cells[cellOf(log, leader, log.last, index)]}{mark
+        ? `; ${i18n.t.stage.log.marks[mark]}`
         : ''}
     </dd>
   </Facts>

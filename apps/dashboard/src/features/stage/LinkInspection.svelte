@@ -1,26 +1,27 @@
 <script lang="ts">
   import { latestFlights } from './logic/latest-flights.js';
-  import { href } from '../../state/place.js';
+  import { href } from '../../state/route.js';
   import { linkOf, trafficAt } from './logic/traffic.js';
   import { clock } from '../../i18n/notation.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n, useRouter } from '../../state/context.js';
   import { fateInWords, messageInWords } from './components/message-words.js';
 
   /** The link between two nodes. `subject` names them, as `n1~n2`. */
   const { subject }: { subject: string } = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.stage);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.stage);
   const latest = 12;
   const [one, other] = $derived(subject.split('~') as [string, string | undefined]);
   const ways = $derived([
     { from: one, to: other ?? '' },
     { from: other ?? '', to: one },
   ]);
-  const traffic = $derived(trafficAt(desk.cluster.history, desk.view.at));
+  const traffic = $derived(trafficAt(cluster.history, cluster.view.at));
   const flights = $derived(
-    latestFlights(desk.cluster.history.flights.all, desk.view.at, latest, ({ from, to }) =>
+    latestFlights(cluster.history.flights.all, cluster.view.at, latest, ({ from, to }) =>
       ways.some((way) => way.from === from && way.to === to),
     ),
   );
@@ -42,7 +43,7 @@
       <a href={href(router.page, router.item, { ...router.params, message: flight.key })}>
         {flight.from} → {flight.to} · {messageInWords(flight.message, t)}
       </a>
-      <span class="eyebrow">{fateInWords(flight, desk.view.at, t)}</span>
+      <span class="eyebrow">{fateInWords(flight, cluster.view.at, t)}</span>
     </li>
   {:else}
     <li class="eyebrow">{t.inspect.quiet}</li>

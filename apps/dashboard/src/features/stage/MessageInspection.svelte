@@ -1,9 +1,9 @@
 <script lang="ts">
   import { isReply } from '../../history/flights/message-kind.js';
   import { flightTime } from '../../history/flights/flight.js';
-  import { href } from '../../state/place.js';
+  import { href } from '../../state/route.js';
   import { clock } from '../../i18n/notation.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
   import Facts from './components/Facts.svelte';
   import MessageShape from './components/MessageShape.svelte';
   import { fateInWords, messageInWords } from './components/message-words.js';
@@ -11,11 +11,13 @@
   /** A message with all its fields. `subject` is the key of its flight. */
   const { subject }: { subject: string } = $props();
 
-  const desk = useDesk();
-  const { playhead, router } = desk;
-  const t = $derived(desk.t.stage.message);
-  const flight = $derived(desk.cluster.history.flights.find(subject));
-  const answer = $derived(flight && desk.cluster.history.flights.answerTo(flight));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const router = useRouter();
+  const t = $derived(i18n.t.stage.message);
+  const flight = $derived(cluster.history.flights.find(subject));
+  const answer = $derived(flight && cluster.history.flights.answerTo(flight));
   const took = $derived(flight && flightTime(flight));
   /** Fields that every message has are listed above. */
   const fields = $derived(
@@ -36,7 +38,7 @@
   {@const { message, entries } = { message: flight.message, entries: flight.message.entries }}
   <p class="head">
     <MessageShape kind={flight.kind} reply={isReply(message)} />
-    <b>{messageInWords(message, desk.t.stage)}</b>
+    <b>{messageInWords(message, i18n.t.stage)}</b>
     {flight.from} → {flight.to}
   </p>
   <Facts>
@@ -47,19 +49,19 @@
     <dt>{t.took}</dt>
     <dd class="mono">{took === null ? '–' : `${took.toFixed(3)} ms`}</dd>
     <dt>{t.fate}</dt>
-    <dd>{fateInWords(flight, playhead.time, desk.t.stage)}</dd>
+    <dd>{fateInWords(flight, playhead.time, i18n.t.stage)}</dd>
     {#if flight.answers}
       <dt>{t.answers}</dt>
       <dd>
         <a href={other(flight.answers.key)}>
-          {messageInWords(flight.answers.message, desk.t.stage)}, {clock(flight.answers.t)}
+          {messageInWords(flight.answers.message, i18n.t.stage)}, {clock(flight.answers.t)}
         </a>
       </dd>
     {/if}
     {#if answer}
       <dt>{t.answer}</dt>
       <dd>
-        <a href={other(answer.key)}>{messageInWords(answer.message, desk.t.stage)}</a>
+        <a href={other(answer.key)}>{messageInWords(answer.message, i18n.t.stage)}</a>
       </dd>
     {/if}
   </Facts>

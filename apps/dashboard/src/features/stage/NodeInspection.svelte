@@ -1,8 +1,8 @@
 <script lang="ts">
   import { faceOf } from '../../history/cluster/face.js';
-  import { href } from '../../state/place.js';
+  import { href } from '../../state/route.js';
   import { integer } from '../../i18n/notation.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useActions, useCluster, useI18n, useNodeCommands } from '../../state/context.js';
   import NodeActions from '../../ui/NodeActions.svelte';
   import Glyph from '../../ui/Glyph.svelte';
   import Facts from './components/Facts.svelte';
@@ -10,11 +10,14 @@
   /** A node, and what can be done with it. `subject` is its id. */
   const { subject }: { subject: string } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.stage);
-  const node = $derived(desk.view.nodes.find(({ id }) => id === subject));
+  const allActions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const nodeCommands = useNodeCommands();
+  const t = $derived(i18n.t.stage);
+  const node = $derived(cluster.view.nodes.find(({ id }) => id === subject));
   const face = $derived(node && faceOf(node));
-  const actions = $derived(desk.actions.of(subject));
+  const actions = $derived(allActions.of(subject));
 </script>
 
 {#if node && face}
@@ -22,7 +25,7 @@
     <p class="head">
       <Glyph shape={face.shape} />
       <b class="mono">{subject}</b>
-      {desk.t.cluster.faces[face.word]}
+      {i18n.t.cluster.faces[face.word]}
     </p>
     {#if node.status}
       <Facts>
@@ -38,7 +41,7 @@
         <dd class="mono">{integer(node.status.appliedIndex)}</dd>
       </Facts>
     {/if}
-    <NodeActions {actions} problem={desk.acts.problem(subject)} name={subject} />
+    <NodeActions {actions} problem={nodeCommands.problem(subject)} name={subject} />
     {#if actions.length === 0}
       <p class="eyebrow">{t.inspect.none}</p>
     {/if}

@@ -10,18 +10,29 @@
   import { hiddenKinds, withoutParam } from './hidden-kinds.js';
   import { type MessageKind, messageKinds } from '../../history/flights/message-kind.js';
   import { integer } from '../../i18n/notation.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import {
+    useAppearance,
+    useCluster,
+    useI18n,
+    usePlayhead,
+    usePreferences,
+    useRouter,
+  } from '../../state/context.js';
   import { Stage } from './state/stage.svelte.js';
 
-  const desk = useDesk();
-  const { playhead, preferences, router } = desk;
-  const stage = new Stage(desk.cluster, playhead);
+  const appearance = useAppearance();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const preferences = usePreferences();
+  const router = useRouter();
+  const stage = new Stage(cluster, playhead);
   const phone = new MediaQuery('(max-width: 44rem)');
 
   onMount(() => stage.start());
 
-  const t = $derived(desk.t.stage);
-  const still = $derived(desk.appearance.reducedMotion);
+  const t = $derived(i18n.t.stage);
+  const still = $derived(appearance.reducedMotion);
   const asTable = $derived.by(() => {
     const { stage: chosen } = preferences.chosen;
     return chosen === 'suited' ? still && phone.current : chosen === 'table';
@@ -39,7 +50,7 @@
 </script>
 
 <header>
-  <h1>{desk.t.shell.pages.stage}</h1>
+  <h1>{i18n.t.shell.pages.stage}</h1>
   <p class="eyebrow">
     {playhead.isLive && stage.lagMs >= 1_000 ? t.lag(stage.lagMs / 1_000) : ''}
   </p>

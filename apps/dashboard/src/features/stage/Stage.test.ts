@@ -1,6 +1,6 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import { around, deskAt } from '../../../test/desk.js';
+import { renderWith, servicesAt } from '../../../test/services.js';
 import { leading, status } from '../../../test/fixtures.js';
 import { append, heartbeat, Recorded, voteAnswer, voteRequest } from '../../../test/recorded.js';
 import Stage from './Stage.svelte';
@@ -26,10 +26,10 @@ function recorded(): Recorded {
 }
 
 function show(told = recorded()) {
-  const desk = deskAt(told.history, told.t(0));
-  desk.preferences.choose('stage', 'table');
-  render(Stage, { context: around(desk) });
-  return desk;
+  const services = servicesAt(told.history, told.t(0));
+  services.preferences.choose('stage', 'table');
+  renderWith(services, Stage, {});
+  return services;
 }
 
 const region = (name: string) => screen.getByRole('region', { name });
@@ -58,13 +58,13 @@ test('the table has the latest messages, and says what became of each', () => {
 });
 
 test('a kind of message can be taken away, and the address remembers it', async () => {
-  const desk = show();
+  const services = show();
   await fireEvent.click(screen.getByRole('button', { name: /Heartbeat/ }));
   expect(rows('Messages').flat()).not.toContain('Heartbeat');
-  expect(desk.router.params).toEqual({ without: 'heartbeat' });
+  expect(services.router.params).toEqual({ without: 'heartbeat' });
   await fireEvent.click(screen.getByRole('button', { name: /Heartbeat/ }));
   expect(rows('Messages').flat()).toContain('Heartbeat');
-  expect(desk.router.params).toEqual({});
+  expect(services.router.params).toEqual({});
 });
 
 test('the logs say what each node has at each index', () => {
@@ -84,15 +84,15 @@ test('who hears whom is a table, each way by itself', () => {
 });
 
 test('the choice between ring and table is remembered', async () => {
-  const desk = show();
+  const services = show();
   await fireEvent.click(screen.getByLabelText('View as table'));
-  expect(desk.preferences.chosen.stage).toBe('ring');
+  expect(services.preferences.chosen.stage).toBe('ring');
   expect(screen.queryByRole('region', { name: 'Nodes' })).toBeNull();
 });
 
 test('on the ring each node and each link is a link with a name', async () => {
-  const desk = show();
-  desk.preferences.choose('stage', 'ring');
+  const services = show();
+  services.preferences.choose('stage', 'ring');
   const ring = await screen.findByRole('group', {
     name: 'Nodes and the messages between them',
   });
@@ -107,8 +107,8 @@ test('on the ring each node and each link is a link with a name', async () => {
 });
 
 test('the log matrix is walked with the keys, and says where it is', async () => {
-  const desk = show();
-  desk.preferences.choose('stage', 'ring');
+  const services = show();
+  services.preferences.choose('stage', 'ring');
   const matrix = await screen.findByRole('application');
   matrix.focus();
   await fireEvent.keyDown(matrix, { key: 'End' });
@@ -117,5 +117,5 @@ test('the log matrix is walked with the keys, and says where it is', async () =>
   await fireEvent.keyDown(matrix, { key: 'ArrowLeft' });
   expect(screen.getByText('n2, entry 10, term 3: committed and applied')).toBeTruthy();
   await fireEvent.keyDown(matrix, { key: 'Enter' });
-  expect(desk.router.params).toEqual({ entry: 'n2:10' });
+  expect(services.router.params).toEqual({ entry: 'n2:10' });
 });

@@ -1,8 +1,8 @@
 import { type MessageKind, messageKinds } from '../../history/flights/message-kind.js';
-import type { Place } from '../../state/place.js';
+import type { Route } from '../../state/route.js';
 
 /** The kinds of messages that are hidden on the Stage, read from the address. */
-export function hiddenKinds({ without }: Place['params']): ReadonlySet<MessageKind> {
+export function hiddenKinds({ without }: Route['params']): ReadonlySet<MessageKind> {
   const named = without?.split(',');
   return new Set(messageKinds.filter((kind) => named?.includes(kind)));
 }

@@ -1,8 +1,8 @@
-import { fireEvent, render, screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { around, deskAt } from '../../../test/desk.js';
+import { renderWith, servicesAt } from '../../../test/services.js';
 import { append, appendAnswer, Recorded } from '../../../test/recorded.js';
-import { placeOf } from '../../state/place.js';
+import { routeOf } from '../../state/route.js';
 import EntryInspection from './EntryInspection.svelte';
 import LinkInspection from './LinkInspection.svelte';
 import MessageInspection from './MessageInspection.svelte';
@@ -32,7 +32,7 @@ function recorded(): Recorded {
   return told;
 }
 
-const deskOf = (told: Recorded, ms: number) => deskAt(told.history, told.t(ms));
+const servicesOf = (told: Recorded, ms: number) => servicesAt(told.history, told.t(ms));
 const shown = () => document.body.textContent.replaceAll(/\s+/g, ' ');
 const flightsOf = ({ history }: Recorded) => history.flights.all.all();
 
@@ -40,33 +40,33 @@ test('a message tells its fields, both its times, and the answer that it got', (
   const told = recorded();
   const [request, answer] = flightsOf(told);
   const props = { subject: request!.key };
-  render(MessageInspection, { props, context: around(deskOf(told, 9)) });
+  renderWith(servicesOf(told, 9), MessageInspection, props);
   expect(shown()).toContain('Latency 0.500 ms');
   expect(shown()).toContain('entries 11…11, 100 bytes');
   const link = screen.getByRole('link', { name: 'Append accepted' });
-  const place = placeOf(link.getAttribute('href') ?? '');
+  const place = routeOf(link.getAttribute('href') ?? '');
   expect(place.params).toEqual({ message: answer!.key });
 });
 
 test('an answer names its request, and its moment can be shown', async () => {
   const told = recorded();
   const answer = flightsOf(told)[1]!;
-  const desk = deskOf(told, 9);
-  render(MessageInspection, { props: { subject: answer.key }, context: around(desk) });
+  const services = servicesOf(told, 9);
+  renderWith(services, MessageInspection, { subject: answer.key });
   expect(screen.getByRole('link', { name: /^Append, / })).toBeTruthy();
   await fireEvent.click(screen.getByRole('button', { name: 'Go to this moment' }));
-  expect(answer.t - desk.playhead.time).toBeGreaterThan(0);
-  expect(desk.playhead.speed).toBe(1 / 1_000);
+  expect(answer.t - services.playhead.time).toBeGreaterThan(0);
+  expect(services.playhead.speed).toBe(1 / 1_000);
 });
 
 test('a message that nobody knows is said to be unknown', () => {
-  render(MessageInspection, { props: { subject: 'x/1' }, context: around(deskOf(recorded(), 9)) });
+  renderWith(servicesOf(recorded(), 9), MessageInspection, { subject: 'x/1' });
   expect(shown()).toContain('no longer in the history');
 });
 
 test('an entry tells when each node had it, counted from its first append', () => {
-  const context = around(deskOf(recorded(), 9));
-  render(EntryInspection, { props: { subject: 'n1:11' }, context });
+  const services = servicesOf(recorded(), 9);
+  renderWith(services, EntryInspection, { subject: 'n1:11' });
   const rows = screen
     .getAllByRole('row')
     .map((row) => [...row.children].map((cell) => cell.textContent.trim()));
@@ -84,21 +84,21 @@ test('live, what is in an entry is asked of its node', async () => {
     const page = { firstIndex: 1, lastIndex: 11, commitIndex: 11, entries: [entry] };
     return Promise.resolve(Response.json(page));
   });
-  const desk = deskOf(recorded(), 9);
-  desk.playhead.live();
-  render(EntryInspection, { props: { subject: 'n1:11' }, context: around(desk) });
+  const services = servicesOf(recorded(), 9);
+  services.playhead.live();
+  renderWith(services, EntryInspection, { subject: 'n1:11' });
   await screen.findByText('colour');
   expect(asked).toEqual(['http://localhost:8000/log?from=11&limit=1']);
 });
 
 test('an entry that is not there is said not to be', () => {
-  const context = around(deskOf(recorded(), 9));
-  render(EntryInspection, { props: { subject: 'n3:12' }, context });
+  const services = servicesOf(recorded(), 9);
+  renderWith(services, EntryInspection, { subject: 'n3:12' });
   expect(shown()).toContain('n3 has no entry 12 in its log.');
 });
 
 test('a link tells both its ways, its latest messages, and where it can be cut', () => {
-  render(LinkInspection, { props: { subject: 'n1~n2' }, context: around(deskOf(recorded(), 9)) });
+  renderWith(servicesOf(recorded(), 9), LinkInspection, { subject: 'n1~n2' });
   expect(shown()).toContain('n1 → n2: 1 message per second');
   const links = screen.getAllByRole('link').map((link) => link.getAttribute('href'));
   expect(links).toContain('#/chaos?link=n1%3En2&effect=cut');
@@ -106,9 +106,9 @@ test('a link tells both its ways, its latest messages, and where it can be cut',
 });
 
 test('a node tells how far it is and what can be done with it', () => {
-  const desk = deskOf(recorded(), 9);
-  desk.playhead.live();
-  render(NodeInspection, { props: { subject: 'n2' }, context: around(desk) });
+  const services = servicesOf(recorded(), 9);
+  services.playhead.live();
+  renderWith(services, NodeInspection, { subject: 'n2' });
   expect(shown()).toContain('Commit 10');
   expect(screen.getByRole('button', { name: 'Kill n2' })).toBeTruthy();
 });

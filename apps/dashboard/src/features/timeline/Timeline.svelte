@@ -2,16 +2,19 @@
   import SaveRecording from '../playback/SaveRecording.svelte';
   import { happeningsOf, kinds, type Kind } from '../../history/timeline/happenings.js';
   import { timelineOf } from '../../history/timeline/timeline.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useActions, useCluster, useI18n, useRouter, useTimeRange } from '../../state/context.js';
   import Elections from './components/Elections.svelte';
   import Failovers from './components/Failovers.svelte';
   import Filter from '../../ui/Filter.svelte';
   import Happenings from './components/Happenings.svelte';
   import Lanes from './components/Lanes.svelte';
 
-  const desk = useDesk();
-  const { cluster, range, router } = desk;
-  const words = $derived(desk.t.timeline);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const range = useTimeRange();
+  const router = useRouter();
+  const words = $derived(i18n.t.timeline);
   let saving = $state(false);
 
   const timeline = $derived(timelineOf(cluster.history));
@@ -38,13 +41,13 @@
 </script>
 
 <header>
-  <h1>{desk.t.shell.pages.timeline}</h1>
+  <h1>{i18n.t.shell.pages.timeline}</h1>
   <div class="tools">
-    <button type="button" class="button" onclick={() => desk.actions.find('time:open')?.run()}>
-      {desk.t.time.actions.open}
+    <button type="button" class="button" onclick={() => actions.find('time:open')?.run()}>
+      {i18n.t.time.actions.open}
     </button>
     <button type="button" class="button" onclick={() => (saving = true)}>
-      {desk.t.time.recording.export}
+      {i18n.t.time.recording.export}
     </button>
   </div>
 </header>

@@ -1,21 +1,21 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { around } from '../../../test/desk.js';
-import { deskWithRecording } from '../../../test/recording-desk.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import { renderWith } from '../../../test/services.js';
+import { servicesWithRecording } from '../../../test/recording-services.js';
+import type { Services } from '../../app/services.js';
 import { timelineOf } from '../../history/timeline/timeline.js';
 import Timeline from './Timeline.svelte';
 
-let desk: Desk;
+let services: Services;
 let leader: string;
 let killed: string;
 
 beforeEach(async () => {
-  desk = await deskWithRecording();
-  const { elections, turns } = timelineOf(desk.cluster.history);
+  services = await servicesWithRecording();
+  const { elections, turns } = timelineOf(services.cluster.history);
   leader = elections.findLast(({ outcome }) => outcome === 'won')?.candidate ?? '';
   killed = turns.findLast(({ what }) => what === 'killed')?.node ?? '';
-  render(Timeline, { context: around(desk) });
+  renderWith(services, Timeline, {});
 });
 
 afterEach(() => window.history.replaceState(null, '', '#/'));
@@ -44,7 +44,7 @@ test('the selected kind of events is stored in the address', async () => {
   const list = () => within(region('Other events')).getAllByRole('listitem');
   const before = list().length;
   await fireEvent.click(screen.getByRole('button', { name: 'Processes' }));
-  expect(desk.router.params.kinds).toBe('process');
+  expect(services.router.params.kinds).toBe('process');
   expect(list().length).toBeLessThan(before);
   expect(
     list()

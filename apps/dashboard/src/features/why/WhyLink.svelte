@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { href } from '../../state/place.js';
+  import { href } from '../../state/route.js';
   import { type Question, questionText } from './question.js';
   import { say } from '../../i18n/phrases.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../state/context.js';
 
   interface Props {
     question: Question;
@@ -11,16 +11,16 @@
   }
   const { question, short = false }: Props = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
-  const sentence = $derived(say(desk.t.why.questions, question));
+  const i18n = useI18n();
+  const router = useRouter();
+  const sentence = $derived(say(i18n.t.why.questions, question));
 </script>
 
 <a
   href={href(router.page, router.item, { ...router.params, why: questionText(question) })}
   aria-label={sentence}
 >
-  {short ? desk.t.why.ask : sentence}
+  {short ? i18n.t.why.ask : sentence}
 </a>
 
 <style>

@@ -3,20 +3,22 @@
   import { questionOf } from './question.js';
   import { clock } from '../../i18n/notation.js';
   import { say } from '../../i18n/phrases.js';
-  import { useDesk } from '../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead } from '../../state/context.js';
   import WhyAnswer from './components/WhyAnswer.svelte';
 
   /** Answers a question such as `no-leader` or `behind:n3`, for the time that the page shows. */
   const { subject }: { subject: string } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.explanations);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const words = $derived(i18n.t.explanations);
   const question = $derived(questionOf(subject));
-  const answers = $derived(question ? explainWhy(question, desk.cluster.history, desk.view) : []);
+  const answers = $derived(question ? explainWhy(question, cluster.history, cluster.view) : []);
 </script>
 
 {#if question}
-  <h3>{say(desk.t.why.questions, question)}</h3>
+  <h3>{say(i18n.t.why.questions, question)}</h3>
   <ol data-testid="answers">
     {#each answers as answer, at (answer.cause.kind)}
       <WhyAnswer {answer} main={at === 0} {subject} />
@@ -24,8 +26,8 @@
       <li>{words.unknown}</li>
     {/each}
   </ol>
-  {#if !desk.playhead.isLive}
-    <p class="eyebrow">{words.seen(clock(desk.view.at))}</p>
+  {#if !playhead.isLive}
+    <p class="eyebrow">{words.seen(clock(cluster.view.at))}</p>
   {/if}
 {:else}
   <p>{words.nobodyAsked(subject)}</p>

@@ -1,17 +1,17 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { around, deskAt } from '../../../test/desk.js';
+import { renderWith, servicesAt } from '../../../test/services.js';
 import { killed, leading, process, status } from '../../../test/fixtures.js';
 import { now } from '../../../test/observed.js';
 import { Story } from '../../../test/story.js';
-import type { Desk } from '../../state/desk.svelte.js';
+import type { Services } from '../../app/services.js';
 import WhyLink from './WhyLink.svelte';
 import WhyPanel from './WhyPanel.svelte';
 
-function show(subject: string, story: Story): Desk {
-  const desk = deskAt(story.history, now);
-  render(WhyPanel, { props: { subject }, context: around(desk) });
-  return desk;
+function show(subject: string, story: Story): Services {
+  const services = servicesAt(story.history, now);
+  renderWith(services, WhyPanel, { subject });
+  return services;
 }
 
 const answers = () => [...screen.getByTestId('answers').children] as HTMLElement[];
@@ -74,14 +74,11 @@ test('the panel says if there is no explanation, or the question is unknown', ()
 });
 
 test('a link to a question keeps the current page, and its name is the question', () => {
-  const desk = deskAt(new Story().history, now);
-  desk.router.set({ side: 'n1' });
-  render(WhyLink, {
-    props: { question: { kind: 'behind', node: 'n3' }, short: true },
-    context: around(desk),
-  });
+  const services = servicesAt(new Story().history, now);
+  services.router.set({ side: 'n1' });
+  renderWith(services, WhyLink, { question: { kind: 'behind', node: 'n3' }, short: true });
   const link = screen.getByRole('link', { name: 'Why is n3 behind?' });
   expect(link.textContent).toBe('Why?');
   expect(link.getAttribute('href')).toContain('side=n1');
-  desk.router.set({ side: null });
+  services.router.set({ side: null });
 });

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { FaultEffect } from '@quorate/contract';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** The parameters of an effect. Values that a node would refuse are ignored. */
   interface Props {
@@ -9,8 +9,8 @@
   }
   const { effect, change }: Props = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.chaos.link);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.chaos.link);
 
   const fields = $derived.by(() => {
     switch (effect.type) {

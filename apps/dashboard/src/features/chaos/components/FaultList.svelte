@@ -1,12 +1,13 @@
 <script lang="ts">
   import { standingFaults } from '../../../history/faults/standing-faults.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
   import FaultLine from '../FaultLine.svelte';
 
   /** All faults in force. */
-  const desk = useDesk();
-  const words = $derived(desk.t.chaos.list);
-  const faults = $derived(standingFaults(desk.view));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.chaos.list);
+  const faults = $derived(standingFaults(cluster.view));
 </script>
 
 <section class="card" aria-labelledby="faults-title">

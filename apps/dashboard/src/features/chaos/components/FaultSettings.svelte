@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { chaosOf, ttls } from '../state/chaos.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useChaos, ttls } from '../state/chaos.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** The owner and the duration of faults that are injected from this page. */
-  const desk = useDesk();
-  const chaos = chaosOf(desk);
-  const words = $derived(desk.t.chaos.settings);
+  const i18n = useI18n();
+  const chaos = useChaos();
+  const words = $derived(i18n.t.chaos.settings);
 </script>
 
 <div>

@@ -4,17 +4,18 @@
   import { effectText, usual } from '../logic/effect-text.js';
   import { endsOf, reachability } from '../../../history/faults/reachability.js';
   import { isSameWay } from '../../../history/faults/ways.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
   import Amounts from './Amounts.svelte';
   import FaultLine from '../FaultLine.svelte';
 
   /** The link from one node to another: its faults, and an editor for a new one. The address contains the draft. */
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.chaos);
-  const way = $derived(wayOf(router.params.link, endsOf(desk.view)));
-  const link = $derived(reachability(desk.view).find((one) => way && isSameWay(one, way)));
-  const draft = $derived(draftOf(router.params, desk.view));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.chaos);
+  const way = $derived(wayOf(router.params.link, endsOf(cluster.view)));
+  const link = $derived(reachability(cluster.view).find((one) => way && isSameWay(one, way)));
+  const draft = $derived(draftOf(router.params, cluster.view));
   const effect = $derived(draft?.kind === 'link' ? draft.effect : usual.cut);
   const both = $derived(router.params.both !== undefined);
   const types = Object.keys(usual) as FaultEffect['type'][];

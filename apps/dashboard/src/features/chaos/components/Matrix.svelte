@@ -1,17 +1,18 @@
 <script lang="ts">
   import { noDraft } from '../logic/draft.js';
   import { endsOf, type LinkView, reachability } from '../../../history/faults/reachability.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
   import MatrixCell from './MatrixCell.svelte';
   import PassageMark from './PassageMark.svelte';
 
   /** The state of the link from each node to each other node. */
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.chaos);
-  const ends = $derived(endsOf(desk.view));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.chaos);
+  const ends = $derived(endsOf(cluster.view));
   const links = $derived(
-    new Map(reachability(desk.view).map((link) => [`${link.from}>${link.to}`, link])),
+    new Map(reachability(cluster.view).map((link) => [`${link.from}>${link.to}`, link])),
   );
   const chosen = $derived(router.params.link ?? null);
   /** The only cell in the Tab order; the arrow keys move from there. */

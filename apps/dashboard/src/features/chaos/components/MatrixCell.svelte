@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FaultEffect } from '@quorate/contract';
   import type { LinkView, Passage } from '../../../history/faults/reachability.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import PassageMark from './PassageMark.svelte';
 
   interface Props {
@@ -15,8 +15,8 @@
   /** The state of the link from one node to another. */
   const { link, chosen, entry, onclick, onkeydown }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.chaos);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.chaos);
   const label = $derived(
     t.matrix.cell(
       link,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { faceOf } from '../../../history/cluster/face.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
 
   /** A node in the ring. A click moves it to the other side. */
@@ -14,8 +14,9 @@
   }
   const { id, left, top, side, toggle }: Props = $props();
 
-  const desk = useDesk();
-  const node = $derived(desk.view.nodes.find((one) => one.id === id));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const node = $derived(cluster.view.nodes.find((one) => one.id === id));
   const apart = $derived(side === 'B');
 </script>
 
@@ -25,7 +26,7 @@
   {/if}
   <span class="mono">{id}</span>
   {#if side}
-    <span class="side"><span class="hidden-text">{desk.t.chaos.partition.side}</span> {side}</span>
+    <span class="side"><span class="hidden-text">{i18n.t.chaos.partition.side}</span> {side}</span>
   {/if}
 </button>
 

@@ -3,25 +3,26 @@
   import { endsOf, reachability } from '../../../history/faults/reachability.js';
   import { cutOff, type Stroke } from '../logic/ring-cut.js';
   import { between, type Point, ringLayout } from '../../../ui/ring-layout.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
   import PartitionNode from './PartitionNode.svelte';
 
   /** The nodes in a ring. Draw a line across the ring, or click nodes, to separate them. */
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.chaos);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.chaos);
 
   /** From the middle to the edges of the picture, and to the nodes. */
   const half = 150;
   const radius = 112;
 
-  const ends = $derived(endsOf(desk.view));
+  const ends = $derived(endsOf(cluster.view));
   const points = $derived(ringLayout(ends.length, radius));
   const places = $derived(ends.map((id, at) => ({ id, at: points[at] ?? { x: 0, y: 0 } })));
   /** No higher than the nodes need. */
   const height = $derived(half + 38 + Math.max(0, ...points.map(({ y }) => y)));
-  const links = $derived(reachability(desk.view));
-  const draft = $derived(draftOf(router.params, desk.view));
+  const links = $derived(reachability(cluster.view));
+  const draft = $derived(draftOf(router.params, cluster.view));
   let stroke = $state.raw<Stroke | null>(null);
   let ring: HTMLDivElement;
 

@@ -3,24 +3,26 @@
   import { draftOf, noDraft } from '../logic/draft.js';
   import { place, type Unplaceable } from '../logic/plan.js';
   import { ifLinks } from '../../../actions/what-if/if-links.js';
-  import { chaosOf } from '../state/chaos.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useChaos } from '../state/chaos.svelte.js';
+  import { useActions, useCluster, useI18n, useRouter } from '../../../state/context.js';
   import NodeActions from '../../../ui/NodeActions.svelte';
   import WhatIfTable from '../../../ui/WhatIfTable.svelte';
   import FaultSettings from './FaultSettings.svelte';
 
   /** The preview: the planned faults and their effect on the cluster. */
-  const desk = useDesk();
-  const { router } = desk;
-  const chaos = chaosOf(desk);
-  const t = $derived(desk.t.chaos);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+  const chaos = useChaos();
+  const t = $derived(i18n.t.chaos);
   const words = $derived(t.plan);
-  const draft = $derived(draftOf(router.params, desk.view));
-  const links = $derived(draft && ifLinks(draft.rules, desk.view));
-  const unplaced = $derived(draft ? place(draft.rules, desk.view).unplaced : []);
+  const draft = $derived(draftOf(router.params, cluster.view));
+  const links = $derived(draft && ifLinks(draft.rules, cluster.view));
+  const unplaced = $derived(draft ? place(draft.rules, cluster.view).unplaced : []);
   const reasons = $derived([...new Set(unplaced.map(({ why }) => why))]);
-  const problems = $derived([...new Set(chaos.problems.map((one) => desk.t.failure.explain(one)))]);
-  const apply = $derived(desk.actions.find(applyId));
+  const problems = $derived([...new Set(chaos.problems.map((one) => i18n.t.failure.explain(one)))]);
+  const apply = $derived(actions.find(applyId));
 
   const waysOf = (reason: Unplaceable) =>
     unplaced.filter(({ why }) => why === reason).map(({ rule }) => rule);
@@ -29,7 +31,7 @@
 <section class="card" aria-labelledby="plan-title" data-testid="plan">
   <h2 id="plan-title">{words.title}</h2>
   {#if draft && links}
-    <p class="what">{draftName(draft, desk)}</p>
+    <p class="what">{draftName(draft, i18n.t)}</p>
     <ul data-field="consequence">
       <li>{words.sides(links)}</li>
       <li class={{ lost: links.ableToLead.length === 0 }}>{words.able(links)}</li>

@@ -1,22 +1,24 @@
 <script lang="ts">
   import { presets } from '../logic/presets.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useActions, useI18n, useRouter } from '../../../state/context.js';
 
   /** Ready-made faults. Each is previewed before it is applied. */
-  const desk = useDesk();
-  const t = $derived(desk.t.chaos);
+  const actions = useActions();
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.chaos);
 </script>
 
 <section class="card" aria-labelledby="presets-title">
   <h2 id="presets-title">{t.partition.presets}</h2>
   <ul>
     {#each presets as preset (preset)}
-      {@const action = desk.actions.find(`preset:${preset}`)}
+      {@const action = actions.find(`preset:${preset}`)}
       <li>
         <button
           type="button"
           class="preset"
-          aria-pressed={desk.router.params.preset === preset}
+          aria-pressed={router.params.preset === preset}
           disabled={action?.unavailable !== null}
           title={action?.unavailable ?? undefined}
           onclick={action?.run}

@@ -1,12 +1,15 @@
 <script lang="ts">
   import { faceOf } from '../../../history/cluster/face.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useActions, useCluster, useI18n, useNodeCommands } from '../../../state/context.js';
   import NodeActions from '../../../ui/NodeActions.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
 
   /** Faults of whole processes. */
-  const desk = useDesk();
-  const words = $derived(desk.t.chaos.processes);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const nodeCommands = useNodeCommands();
+  const words = $derived(i18n.t.chaos.processes);
   const acts = ['isolate', 'pause', 'resume', 'kill', 'start'];
 </script>
 
@@ -14,15 +17,15 @@
   <h2 id="processes-title">{words.title}</h2>
   <p class="eyebrow">{words.hint}</p>
   <ul>
-    {#each desk.view.nodes as node (node.id)}
+    {#each cluster.view.nodes as node (node.id)}
       {@const face = faceOf(node)}
       <li data-node={node.id} tabindex="-1">
         <Glyph shape={face.shape} />
         <span class="mono">{node.id}</span>
-        <span class="soft">{desk.t.cluster.faces[face.word]}</span>
+        <span class="soft">{i18n.t.cluster.faces[face.word]}</span>
         <NodeActions
-          actions={acts.flatMap((act) => desk.actions.find(`${act}:${node.id}`) ?? [])}
-          problem={desk.acts.problem(node.id)}
+          actions={acts.flatMap((act) => actions.find(`${act}:${node.id}`) ?? [])}
+          problem={nodeCommands.problem(node.id)}
           name={node.id}
         />
       </li>

@@ -1,4 +1,4 @@
-import { featureState } from '../../../state/feature-state.js';
+import { createContext } from 'svelte';
 import { healAllFaults, healFault, injectFault } from './fault-api.js';
 import type { Address } from '../../../api/node-streams.js';
 import { place, takesFaults } from '../logic/plan.js';
@@ -117,4 +117,4 @@ export class Chaos {
   }
 }
 
-export const chaosOf = featureState(({ cluster, memory }) => new Chaos(cluster, memory));
+export const [useChaos, provideChaos] = createContext<Chaos>();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Conflict } from '../state/key-edit.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   interface Props {
     readonly conflict: Conflict;
@@ -12,8 +12,8 @@
   /** Another client has written the key meanwhile: shows both values and the possible actions. */
   const { conflict, isBusy, overwrite, takeTheirs, editAgain }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   const signs = { same: ' ', theirs: '−', yours: '+' };
 </script>
 

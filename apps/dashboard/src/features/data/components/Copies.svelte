@@ -5,14 +5,14 @@
   import { bytes, integer } from '../../../i18n/notation.js';
   import { Copies } from '../state/copies.svelte.js';
   import type { OpenKey } from '../state/open-key.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   /** Compares the copies of a key on all nodes. */
   const { open }: { open: OpenKey } = $props();
 
-  const desk = useDesk();
-  const { cluster } = desk;
-  const t = $derived(desk.t.data);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   /** Characters of a value shown at most. */
   const previewLength = 40;
 
@@ -89,7 +89,7 @@
                 <td>{comparison ? t.comparisons[comparison] : ''}</td>
               {:else}
                 <td colspan="3">
-                  {copy.state === 'failed' ? desk.t.failure.explain(copy.problem) : t.reading}
+                  {copy.state === 'failed' ? i18n.t.failure.explain(copy.problem) : t.reading}
                 </td>
               {/if}
             </tr>

@@ -2,15 +2,16 @@
   import type { KvExchange } from '../logic/kv-exchange.js';
   import { textOf } from '../logic/value-text.js';
   import { latency } from '../../../i18n/notation.js';
-  import { keysOf } from '../state/keys.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useKeys } from '../state/keys.svelte.js';
+  import { useActions, useI18n } from '../../../state/context.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import WriteLife from './WriteLife.svelte';
 
   /** The latest requests and their results. */
-  const desk = useDesk();
-  const keys = keysOf(desk);
-  const words = $derived(desk.t.keys);
+  const actions = useActions();
+  const i18n = useI18n();
+  const keys = useKeys();
+  const words = $derived(i18n.t.keys);
 
   /** The value that a read returned, as text; null if there is none. */
   function valueOf({ result }: KvExchange): string | null {
@@ -41,7 +42,7 @@
             type="button"
             class="button undo"
             aria-label={words.undoName(operation.key)}
-            disabled={desk.actions.hindrance !== null}
+            disabled={actions.whyNot('writer') !== null}
             onclick={() => void keys.undo(exchange)}
           >
             {words.undo}
@@ -50,7 +51,7 @@
         <CopyButton text={curl} name={words.curl} />
       </header>
       {#if result.state === 'failed'}
-        <p class="failed" data-field="problem">{desk.t.failure.explain(result.problem)}</p>
+        <p class="failed" data-field="problem">{i18n.t.failure.explain(result.problem)}</p>
       {:else if result.state === 'answered'}
         {#if value !== null}
           <!-- Only an element that takes the focus can be scrolled by keyboard. -->

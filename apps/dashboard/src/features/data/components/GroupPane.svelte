@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { DataDesk } from '../state/data-desk.svelte.js';
   import { PrefixRemoval } from '../state/prefix-removal.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useActions, useCluster, useI18n } from '../../../state/context.js';
   import PaneHead from './PaneHead.svelte';
   import ReadProblem from './ReadProblem.svelte';
   import RemovalDialog from './RemovalDialog.svelte';
@@ -16,13 +16,15 @@
   }
   const { data, prefix, go }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   const source = $derived(data.source);
   /** Counts the keys that a removal would delete, and again when another node is selected. */
   const counted = $derived(source && new PrefixRemoval(prefix, source.address));
   let removal = $state.raw<PrefixRemoval | null>(null);
-  const hindrance = $derived(writeHindrance(desk));
+  const hindrance = $derived(writeHindrance(actions, cluster.present, i18n.t));
 
   $effect(() => {
     if (counted) untrack(count);

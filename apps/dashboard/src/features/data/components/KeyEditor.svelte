@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { DataDesk } from '../state/data-desk.svelte.js';
   import type { KeyEdit } from '../state/key-edit.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useActions, useCluster, useI18n } from '../../../state/context.js';
   import ConflictView from './ConflictView.svelte';
   import { writeHindrance } from './write-hindrance.js';
 
@@ -13,12 +13,14 @@
   }
   const { data, edit, written }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   /** The change that was reported after the key was read. It does not touch the draft. */
   const change = $derived(edit.isNew ? null : (data.open?.change ?? null));
-  const hindrance = $derived(writeHindrance(desk));
-  const problem = $derived(edit.problem ? desk.t.failure.explain(edit.problem) : hindrance);
+  const hindrance = $derived(writeHindrance(actions, cluster.present, i18n.t));
+  const problem = $derived(edit.problem ? i18n.t.failure.explain(edit.problem) : hindrance);
   const jsonProblem = $derived(edit.jsonProblem);
   let newValue = $state<HTMLTextAreaElement>();
   const possible = $derived(

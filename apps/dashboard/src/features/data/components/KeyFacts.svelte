@@ -2,13 +2,13 @@
   import { bytes, integer } from '../../../i18n/notation.js';
   import type { Found } from '../logic/kv-exchange.js';
   import type { Answer } from '../state/open-key.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** Where a value comes from: entry, version, node and consistency. */
   const { answer, found }: { answer: Answer; found: Found } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   const { address, consistency } = $derived(answer.source);
 </script>
 

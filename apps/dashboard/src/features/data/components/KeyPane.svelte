@@ -5,7 +5,7 @@
   import { curlOf, requestOf } from '../logic/kv-request.js';
   import type { DataDesk } from '../state/data-desk.svelte.js';
   import type { OpenKey } from '../state/open-key.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useActions, useCluster, useConfirmation, useI18n } from '../../../state/context.js';
   import Copies from './Copies.svelte';
   import { keyRemoval } from './key-removal.js';
   import KeyFacts from './KeyFacts.svelte';
@@ -21,12 +21,15 @@
   }
   const { data, open, go }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const actions = useActions();
+  const cluster = useCluster();
+  const confirmation = useConfirmation();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   const { key } = $derived(open);
   const { answer, found } = $derived(open);
   const faces = $derived(found && facesOf(found.value));
-  const hindrance = $derived(writeHindrance(desk));
+  const hindrance = $derived(writeHindrance(actions, cluster.present, i18n.t));
   const curl = $derived(
     data.source &&
       curlOf(
@@ -38,8 +41,8 @@
       ),
   );
   const removal = $derived(
-    keyRemoval(desk, key, {
-      face: t.remove,
+    keyRemoval(i18n.t, key, {
+      label: t.remove,
       name: t.removeName(key),
       unavailable: hindrance,
       run: () => void remove(),
@@ -77,14 +80,14 @@
       </button>
       <ActionButton action={removal} />
       {#if faces.text !== null}
-        <CopyButton text={faces.text} name={t.copyValue} face={t.copyValue} />
+        <CopyButton text={faces.text} name={t.copyValue} label={t.copyValue} />
       {/if}
-      {#if curl}<CopyButton text={curl} name={t.copyCurl} face={t.copyCurl} />{/if}
+      {#if curl}<CopyButton text={curl} name={t.copyCurl} label={t.copyCurl} />{/if}
     </div>
-    {#if desk.confirmation.isArmed(removal.id)}
+    {#if confirmation.isArmed(removal.id)}
       <p class="impact" id="{removal.id}-impact">
-        {desk.t.keys.removeImpact}
-        {desk.t.actions.confirm.takeBack}
+        {i18n.t.keys.removeImpact}
+        {i18n.t.actions.confirm.takeBack}
       </p>
     {/if}
     <ValueView value={found.value} {faces} />

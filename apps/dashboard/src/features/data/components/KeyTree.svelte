@@ -1,7 +1,7 @@
 <script lang="ts">
   import VirtualRows from '../../../ui/VirtualRows.svelte';
   import { groupId, type Row, type TreeRows } from '../logic/tree-rows.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import TreeRow, { rowHeight } from './TreeRow.svelte';
 
   interface Props {
@@ -18,7 +18,8 @@
   }
   const { name, rows, selected, fresh, choose, toggle, more }: Props = $props();
 
-  const { t } = $derived(useDesk());
+  const i18n = useI18n();
+  const { t } = $derived(i18n);
   const id = $props.id();
   let list: { readonly reveal: (at: number) => void };
   /** Id of the focused row. An index would change when rows are added above it. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Row } from '../logic/tree-rows.js';
   import type { DataDesk } from '../state/data-desk.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import KeyTree from './KeyTree.svelte';
   import ReadProblem from './ReadProblem.svelte';
 
@@ -17,8 +17,8 @@
   }
   const { data, node, text, selected, choose, newKey }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   const { browser, search } = $derived(data);
   const isSearch = $derived(text !== '');
   const rows = $derived(isSearch ? search.rows : browser.rows);

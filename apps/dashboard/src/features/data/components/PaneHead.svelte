@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { groupsAround } from '../logic/key-tree.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   interface Props {
     /** A key, or the prefix of a group. */
@@ -12,8 +12,8 @@
   /** The path of a key or group, with a link to each group in it. */
   const { name, go, children }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   const groups = $derived(groupsAround(name).filter((group) => group !== name));
   const own = $derived(name.slice(groups.at(-1)?.length ?? 0));
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Problem } from '../../../api/failure.js';
   import type { DataDesk } from '../state/data-desk.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
 
   interface Props {
     readonly data: DataDesk;
@@ -11,20 +11,17 @@
   /** Why a read failed, with an offer to read the node's local copy. */
   const { data, problem, again }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.data);
   const source = $derived(data.source);
 </script>
 
 <div role="alert">
-  <p data-field="problem">{desk.t.failure.explain(problem)}</p>
+  <p data-field="problem">{i18n.t.failure.explain(problem)}</p>
   <button type="button" class="button" onclick={again}>{t.tryAgain}</button>
   {#if source && source.consistency !== 'local'}
-    <button
-      type="button"
-      class="button primary"
-      onclick={() => desk.router.set({ level: 'local' })}
-    >
+    <button type="button" class="button primary" onclick={() => router.set({ level: 'local' })}>
       {t.readLocally(source.address.id)}
     </button>
   {/if}

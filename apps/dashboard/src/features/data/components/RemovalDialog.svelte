@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type PrefixRemoval, typedAbove } from '../state/prefix-removal.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   interface Props {
     readonly removal: PrefixRemoval;
@@ -9,8 +9,8 @@
   /** Shows which keys will be deleted, then the progress. */
   const { removal, onclose }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
   const { extent, removed, state: stage } = $derived(removal);
   const keys = $derived(extent?.keys ?? 0);
   let typed = $state('');
@@ -58,7 +58,7 @@
     {/if}
     {#if removal.problem}
       <p class="problem" role="alert" data-field="problem">
-        {desk.t.failure.explain(removal.problem)}
+        {i18n.t.failure.explain(removal.problem)}
       </p>
       {#if extent}<p>{t.removedSoFar(removed, keys)}</p>{/if}
     {/if}

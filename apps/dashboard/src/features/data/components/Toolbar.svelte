@@ -1,7 +1,7 @@
 <script lang="ts">
   import { Consistency } from '@quorate/contract';
-  import { places } from '../../../actions/places.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { elementIds } from '../../../actions/element-ids.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   interface Props {
     readonly node: string | null;
@@ -13,17 +13,18 @@
   }
   const { node, consistency, text, set, newKey }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
-  const nodes = $derived(desk.cluster.present.nodes.filter(({ url }) => url !== null));
-  const leader = $derived(desk.cluster.present.leadership.leader);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
+  const nodes = $derived(cluster.present.nodes.filter(({ url }) => url !== null));
+  const leader = $derived(cluster.present.leadership.leader);
 </script>
 
 <div class="tools" role="group" aria-label={t.allKeys}>
   <label class="field search">
     {t.search}
     <input
-      id={places.prefix}
+      id={elementIds.prefix}
       type="search"
       value={text}
       placeholder={t.searchHint}
@@ -53,7 +54,7 @@
         set({ level: value === 'linearizable' ? null : value })}
     >
       {#each Consistency.options as level (level)}
-        <option value={level}>{desk.t.keys.levels[level]}</option>
+        <option value={level}>{i18n.t.keys.levels[level]}</option>
       {/each}
     </select>
   </label>

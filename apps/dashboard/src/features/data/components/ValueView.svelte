@@ -7,7 +7,7 @@
     type ValueView,
     valueViews,
   } from '../logic/value-view.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
 
   interface Props {
     readonly value: Uint8Array;
@@ -18,10 +18,11 @@
   /** Longer texts are shown in part until the user asks for the rest, because their layout takes long. */
   const maxCharacters = 50_000;
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.data);
   const id = $props.id();
-  const view = $derived(valueViews.find((one) => one === desk.router.params.view) ?? faces.best);
+  const view = $derived(valueViews.find((one) => one === router.params.view) ?? faces.best);
   const text = $derived(
     view === 'json'
       ? faces.json && 'pretty' in faces.json
@@ -40,7 +41,7 @@
   const isCut = $derived(text !== null && text.length > maxCharacters && !showsAll);
 
   function show(next: ValueView): void {
-    desk.router.set({ view: next === faces.best ? null : next });
+    router.set({ view: next === faces.best ? null : next });
   }
 
   /** The tabs are one stop in the Tab order. The arrow keys change the tab. */

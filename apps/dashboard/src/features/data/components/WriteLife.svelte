@@ -2,7 +2,7 @@
   import WhyLink from '../../why/WhyLink.svelte';
   import { latency } from '../../../i18n/notation.js';
   import { type FollowedWrite, lifeOf } from '../logic/life.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   interface Props {
     write: FollowedWrite;
@@ -12,16 +12,17 @@
   /** Requested → accepted → committed → applied on k of n nodes. Each step appears only when it has been reported. */
   const { write, failed = false }: Props = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.write);
-  const members = $derived(desk.view.configuration.members.map(({ id }) => id));
-  const life = $derived(lifeOf(desk.cluster.history, write, members, desk.view.at));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.write);
+  const members = $derived(cluster.view.configuration.members.map(({ id }) => id));
+  const life = $derived(lifeOf(cluster.history, write, members, cluster.view.at));
   /** A write that takes longer than this gets a link to the explanation, ms. */
   const patientMs = 1_500;
   const stuck = $derived(
     life.accepted !== null &&
       life.committedAt === null &&
-      desk.view.at - life.accepted.at > patientMs,
+      cluster.view.at - life.accepted.at > patientMs,
   );
   const all = $derived([
     { step: 'requested', says: words.requested, at: write.askedAt, done: true },

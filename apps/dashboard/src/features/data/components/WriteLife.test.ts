@@ -1,6 +1,6 @@
-import { render, screen } from '@testing-library/svelte';
+import { screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { around, deskSeeing } from '../../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../../test/services.js';
 import { frame, status } from '../../../../test/fixtures.js';
 import { now, observedHistory } from '../../../../test/observed.js';
 import WriteLife from './WriteLife.svelte';
@@ -15,11 +15,11 @@ function show(afterMs: number, answeredMs: number | null = null): void {
   const placed = { kind: 'placed', at: 2, trace: 'w1', index: 11, term: 3 } as const;
   const batch = { run: 'run-n3', dropped: 0, records: [placed] };
   history.take({ t: now + 3, kind: 'trace', node: 'n3', batch });
-  const desk = deskSeeing(history.viewAt(now + afterMs));
-  Object.defineProperty(desk.cluster, 'history', { get: () => history });
+  const services = servicesSeeing(history.viewAt(now + afterMs));
+  Object.defineProperty(services.cluster, 'history', { get: () => history });
   const answered = answeredMs === null ? null : { index: 11, term: 3, at: now + answeredMs };
   const write = { trace: 'w1', askedAt: now, answered };
-  render(WriteLife, { props: { write }, context: around(desk) });
+  renderWith(services, WriteLife, { write });
 }
 
 const says = () =>

@@ -2,13 +2,13 @@
   import WriteLife from './WriteLife.svelte';
   import type { DataDesk } from '../state/data-desk.svelte.js';
   import type { Write } from '../state/writes.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** Writes from this page, newest first, with a button to undo each. */
   const { data }: { data: DataDesk } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.data);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
 
   function nameOf({ operation, isUndo }: Write): string {
     const name = operation.verb === 'set' ? t.wrote(operation.key) : t.deleted(operation.key);
@@ -24,7 +24,7 @@
       case 'refused':
         return t.refused;
       case 'failed':
-        return desk.t.failure.explain(result.problem);
+        return i18n.t.failure.explain(result.problem);
     }
   }
 
@@ -52,10 +52,10 @@
             <button
               type="button"
               class="button"
-              aria-label={desk.t.keys.undoName(write.operation.key)}
+              aria-label={i18n.t.keys.undoName(write.operation.key)}
               onclick={() => void undo(write)}
             >
-              {desk.t.keys.undo}
+              {i18n.t.keys.undo}
             </button>
           {/if}
         </li>

@@ -1,11 +1,11 @@
 import { type Action, action } from '../../../actions/action.js';
-import type { Desk } from '../../../state/desk.svelte.js';
+import type { Catalogue } from '../../../i18n/catalogue.js';
 
 /** Deletes a key after a second click. A first click counts only for the key that it was made for. */
 export function keyRemoval(
-  { t }: Desk,
+  t: Catalogue,
   key: string,
-  button: Pick<Action, 'face' | 'name' | 'unavailable' | 'run'>,
+  button: Pick<Action, 'label' | 'name' | 'unavailable' | 'run'>,
 ): Action {
   const name = t.keys.removeConfirm(key);
   return action({

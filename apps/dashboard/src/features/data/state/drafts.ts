@@ -1,4 +1,4 @@
-import { featureState } from '../../../state/feature-state.js';
+import { createContext } from 'svelte';
 import type { Found } from '../logic/kv-exchange.js';
 import { KeyEdit } from './key-edit.svelte.js';
 import { Writes } from './writes.svelte.js';
@@ -29,10 +29,4 @@ export class Drafts {
   }
 }
 
-export const draftsOf = featureState(() => {
-  const drafts = new Drafts();
-  window.addEventListener('beforeunload', (event) => {
-    if (drafts.unsaved.length > 0) event.preventDefault();
-  });
-  return drafts;
-});
+export const [useDrafts, provideDrafts] = createContext<Drafts>();

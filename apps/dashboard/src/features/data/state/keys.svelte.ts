@@ -1,4 +1,4 @@
-import { featureState } from '../../../state/feature-state.js';
+import { createContext } from 'svelte';
 import { performKv, readKey } from './kv-api.js';
 import type { Address } from '../../../api/node-streams.js';
 import { problemOf } from '../../../api/failure.js';
@@ -89,4 +89,4 @@ async function settle(exchange: KvExchange, address: Address): Promise<KvExchang
   }
 }
 
-export const keysOf = featureState(({ cluster }) => new Keys((id) => cluster.addressOf(id)));
+export const [useKeys, provideKeys] = createContext<Keys>();

@@ -6,14 +6,15 @@
   import { candidatesOf, configurationIndex } from '../logic/candidates.js';
   import { changesOf, type Draft, isJoint, type Target } from '../logic/draft.js';
   import { ifMembers } from '../../../actions/what-if/what-if.js';
-  import { membershipOf } from '../membership.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useMembership } from '../membership.svelte.js';
+  import { useActions, useCluster, useI18n } from '../../../state/context.js';
 
   /** Changes the role of several nodes at once, with a preview. */
-  const desk = useDesk();
-  const { cluster } = desk;
-  const membership = membershipOf(desk);
-  const t = $derived(desk.t.members.draft);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const membership = useMembership();
+  const t = $derived(i18n.t.members.draft);
 
   let draft = $state.raw<Draft>({});
 
@@ -39,9 +40,9 @@
       id: 'members:change',
       group: 'member',
       name: t.apply,
-      confirm: memberConfirm(whatIf, t.confirm, t.word, desk),
+      confirm: memberConfirm(whatIf, t.confirm, t.word, i18n.t),
       busy: applying ? t.applying : null,
-      unavailable: desk.actions.hindrance ?? hindrance(desk),
+      unavailable: actions.whyNot('operator') ?? hindrance(cluster.present, i18n.t),
       run: () => {
         void membership.change(changes, configurationIndex(present));
         draft = {};

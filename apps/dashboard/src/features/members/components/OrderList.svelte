@@ -1,18 +1,19 @@
 <script lang="ts">
   import WhyLink from '../../why/WhyLink.svelte';
   import { stageOf } from '../order.js';
-  import { membershipOf } from '../membership.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useMembership } from '../membership.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   /** The membership changes from this page, with the progress that the nodes report. */
-  const desk = useDesk();
-  const membership = membershipOf(desk);
-  const t = $derived(desk.t.members.orders);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const membership = useMembership();
+  const t = $derived(i18n.t.members.orders);
   const steps = ['requested', 'accepted', 'committed'] as const;
 
   /** Always shows the present, also while the page shows the past. */
   const orders = $derived(
-    membership.orders.map((given) => ({ ...given, stage: stageOf(given, desk.cluster.present) })),
+    membership.orders.map((given) => ({ ...given, stage: stageOf(given, cluster.present) })),
   );
 </script>
 

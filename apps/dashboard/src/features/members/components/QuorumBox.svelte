@@ -1,8 +1,8 @@
 <script lang="ts">
   import Glyph from '../../../ui/Glyph.svelte';
   import { faceOf } from '../../../history/cluster/face.js';
-  import { href } from '../../../state/place.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { href } from '../../../state/route.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   interface Props {
     title: string;
@@ -13,12 +13,13 @@
   /** One set of voters, and whether enough of them work. */
   const { title, voters, needed }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.members.quorum);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.members.quorum);
   const seats = $derived(
     voters.map((id) => {
-      const node = desk.view.nodes.find((one) => one.id === id);
-      const works = desk.view.verdict.working.includes(id);
+      const node = cluster.view.nodes.find((one) => one.id === id);
+      const works = cluster.view.verdict.working.includes(id);
       return { id, works, shape: node ? faceOf(node).shape : ('silent' as const) };
     }),
   );

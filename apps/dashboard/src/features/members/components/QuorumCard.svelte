@@ -1,13 +1,15 @@
 <script lang="ts">
   import { majorityOf } from '../../../history/cluster/quorum.js';
   import { standingOf } from '../../../actions/what-if/what-if.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
   import QuorumBox from './QuorumBox.svelte';
 
   /** The voters; two sets of them while two configurations are in force. */
-  const desk = useDesk();
-  const t = $derived(desk.t.members.quorum);
-  const view = $derived(desk.view);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const t = $derived(i18n.t.members.quorum);
+  const view = $derived(cluster.view);
   const electorate = $derived(view.configuration.electorate);
   const joint = $derived(electorate.length > 1);
   const standing = $derived(standingOf(view));
@@ -37,7 +39,7 @@
         {leader.configurationCommitted
           ? t.committed(leader.configurationIndex)
           : t.uncommitted(leader.configurationIndex)}
-        {#if !desk.playhead.isLive}{t.past}{/if}
+        {#if !playhead.isLive}{t.past}{/if}
       </p>
     {/if}
   {/if}

@@ -5,17 +5,19 @@
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { faceOf } from '../../../history/cluster/face.js';
   import { rollOf } from '../logic/roll.js';
-  import { href } from '../../../state/place.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { href } from '../../../state/route.js';
+  import { useActions, useCluster, useI18n } from '../../../state/context.js';
 
   /** All members with role and replication progress, and the nodes that are not members. */
-  const desk = useDesk();
-  const t = $derived(desk.t.members.roll);
-  const roll = $derived(rollOf(desk.view));
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.members.roll);
+  const roll = $derived(rollOf(cluster.view));
   const outsiders = $derived(
-    desk.view.nodes.filter(({ id }) => !roll.some(({ member }) => member.id === id)),
+    cluster.view.nodes.filter(({ id }) => !roll.some(({ member }) => member.id === id)),
   );
-  const actionsOf = (id: string) => desk.actions.of(id).filter(({ group }) => group === 'member');
+  const actionsOf = (id: string) => actions.of(id).filter(({ group }) => group === 'member');
   const shapeOf = (node: NodeView | null) => (node ? faceOf(node).shape : 'silent');
 </script>
 
@@ -58,14 +60,14 @@
               {t.parts[part]}
               {#if needed}<b class="needed">{t.needed}</b>{/if}
             </td>
-            <td>{node ? desk.t.nodes.states[node.liveness] : ''}</td>
+            <td>{node ? i18n.t.nodes.states[node.liveness] : ''}</td>
             <td>
               {#if catchUp}
                 <CatchUpBar {catchUp} name={member.id} />
               {:else if node?.leads}
                 {t.leads}
               {:else}
-                {desk.t.nodes.none}
+                {i18n.t.nodes.none}
               {/if}
             </td>
             <td class="mono">{member.address}</td>
@@ -81,9 +83,9 @@
           {#each outsiders as node (node.id)}
             <tr data-node={node.id} data-part="none">
               {@render name(node.id, node)}
-              <td>{desk.t.nodes.states[node.membership]}</td>
-              <td>{desk.t.nodes.states[node.liveness]}</td>
-              <td>{desk.t.nodes.none}</td>
+              <td>{i18n.t.nodes.states[node.membership]}</td>
+              <td>{i18n.t.nodes.states[node.liveness]}</td>
+              <td>{i18n.t.nodes.none}</td>
               <td class="mono">{node.process ? `:${node.process.raftPort}` : ''}</td>
               {@render acts(node.id)}
             </tr>

@@ -1,19 +1,20 @@
 <script lang="ts">
-  import { joinWizardOf } from '../state/join-wizard.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useJoinWizard } from '../state/join-wizard.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
   import WizardChoice from './WizardChoice.svelte';
   import WizardJoining from './WizardJoining.svelte';
   import WizardLook from './WizardLook.svelte';
 
   /** Adds one node in steps: choose, check, learner, voter. */
-  const desk = useDesk();
-  const joinWizard = joinWizardOf(desk);
-  const t = $derived(desk.t.members.wizard);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const joinWizard = useJoinWizard();
+  const t = $derived(i18n.t.members.wizard);
   const steps = ['choose', 'look', 'learner', 'voter'] as const;
 
   const applicant = $derived(joinWizard.applicant);
   const membership = $derived(
-    desk.cluster.present.nodes.find(({ id }) => id === applicant?.probed?.id)?.membership,
+    cluster.present.nodes.find(({ id }) => id === applicant?.probed?.id)?.membership,
   );
   const step = $derived.by(() => {
     if (!applicant) return 'choose';

@@ -1,27 +1,29 @@
 <script lang="ts">
   import { memberToAsk } from '../logic/candidates.js';
-  import { joinWizardOf } from '../state/join-wizard.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useJoinWizard } from '../state/join-wizard.svelte.js';
+  import { useActions, useCluster, useI18n, useRouter } from '../../../state/context.js';
 
   /** First step: a new process of the supervisor, or a node that runs at an address. */
-  const desk = useDesk();
-  const { router } = desk;
-  const joinWizard = joinWizardOf(desk);
-  const t = $derived(desk.t.members.wizard);
-  const present = $derived(desk.cluster.present);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+  const joinWizard = useJoinWizard();
+  const t = $derived(i18n.t.members.wizard);
+  const present = $derived(cluster.present);
 
   let address = $state('');
   let wrong = $state(false);
 
   const nobody = $derived(
-    desk.actions.hindrance ??
+    actions.whyNot('operator') ??
       (present.configuration.members.length === 0
-        ? desk.t.members.quorum.none
+        ? i18n.t.members.quorum.none
         : memberToAsk(present) === null
-          ? desk.t.actions.members.nobody
+          ? i18n.t.actions.members.nobody
           : null),
   );
-  const noSupervisor = $derived(present.supervisor === 'open' ? null : desk.t.actions.noSupervisor);
+  const noSupervisor = $derived(present.supervisor === 'open' ? null : i18n.t.actions.noSupervisor);
 
   function look(event: SubmitEvent): void {
     event.preventDefault();

@@ -2,20 +2,21 @@
   import CatchUpBar from '../../../ui/CatchUpBar.svelte';
   import { stageOf } from '../order.js';
   import { rollOf } from '../logic/roll.js';
-  import { joinWizardOf } from '../state/join-wizard.svelte.js';
-  import { membershipOf } from '../membership.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useJoinWizard } from '../state/join-wizard.svelte.js';
+  import { useMembership } from '../membership.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   /** Third and fourth step: the node is a learner and catches up, then it is a voter. */
   const { id }: { id: string } = $props();
 
-  const desk = useDesk();
-  const joinWizard = joinWizardOf(desk);
-  const membership = membershipOf(desk);
-  const t = $derived(desk.t.members.wizard);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const membership = useMembership();
+  const joinWizard = useJoinWizard();
+  const t = $derived(i18n.t.members.wizard);
   const order = $derived(membership.about(id));
-  const stage = $derived(order && stageOf(order, desk.cluster.present));
-  const entry = $derived(rollOf(desk.cluster.present).find(({ member }) => member.id === id));
+  const stage = $derived(order && stageOf(order, cluster.present));
+  const entry = $derived(rollOf(cluster.present).find(({ member }) => member.id === id));
   const stays = $derived(
     order?.order.kind === 'change' &&
       order.order.changes.some((change) => change.type === 'add' && change.learner === true),
@@ -32,7 +33,7 @@
 
 <div role="status" data-field="joining">
   {#if stage?.at === 'failed'}
-    <p class="problem">{desk.t.failure.explain(stage.problem)}</p>
+    <p class="problem">{i18n.t.failure.explain(stage.problem)}</p>
   {:else}
     <p><b>{words}</b></p>
   {/if}

@@ -1,28 +1,28 @@
 <script lang="ts">
   import { hindrance } from '../member-actions.js';
   import { findingOf, welcome } from '../logic/finding.js';
-  import { joinWizardOf } from '../state/join-wizard.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useJoinWizard } from '../state/join-wizard.svelte.js';
+  import { useActions, useCluster, useI18n } from '../../../state/context.js';
   import type { Applicant } from '../state/join-wizard.svelte.js';
 
   /** Second step: which node answers at the address, and whether it can join. */
   const { applicant }: { applicant: Applicant } = $props();
 
-  const desk = useDesk();
-  const joinWizard = joinWizardOf(desk);
-  const t = $derived(desk.t.members.wizard);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const joinWizard = useJoinWizard();
+  const t = $derived(i18n.t.members.wizard);
   const { address, via, probed, problem } = $derived(applicant);
-  const finding = $derived(
-    probed && address ? findingOf(probed, address, desk.cluster.present) : null,
-  );
-  const hindered = $derived(desk.actions.hindrance ?? hindrance(desk));
+  const finding = $derived(probed && address ? findingOf(probed, address, cluster.present) : null);
+  const hindered = $derived(actions.whyNot('operator') ?? hindrance(cluster.present, i18n.t));
   const facts = $derived(
     probed
       ? [
           [t.identity.id, probed.id],
           [t.identity.cluster, probed.clusterId ?? t.noCluster],
           [t.identity.incarnation, probed.incarnation],
-          [t.identity.url, probed.url ?? desk.t.nodes.none],
+          [t.identity.url, probed.url ?? i18n.t.nodes.none],
         ]
       : [],
   );
@@ -32,7 +32,7 @@
 
 <div class="look" role="status" data-finding={finding}>
   {#if problem}
-    <p class="problem">{desk.t.failure.explain(problem)}</p>
+    <p class="problem">{i18n.t.failure.explain(problem)}</p>
     {#if t.advice[problem.code]}<p>{t.advice[problem.code]}</p>{/if}
   {:else if probed && finding}
     <p><b>{t.findings[finding](probed.id)}</b></p>

@@ -1,4 +1,4 @@
-import { featureState } from '../../../state/feature-state.js';
+import { createContext } from 'svelte';
 import type { Probed } from '@quorate/contract';
 import { probe } from '../../../api/node-api.js';
 import type { Address } from '../../../api/node-streams.js';
@@ -6,7 +6,7 @@ import { addNode } from '../../../api/supervisor-api.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { nobodyToAsk, type Problem, problemOf } from '../../../api/failure.js';
 import { memberToAsk, peerAddress } from '../logic/candidates.js';
-import { type Membership, membershipOf } from '../membership.svelte.js';
+import type { Membership } from '../membership.svelte.js';
 
 /** The page waits this long for a new process to answer, ms. */
 const reachableWithinMs = 20_000;
@@ -111,6 +111,4 @@ export class JoinWizard {
   }
 }
 
-export const joinWizardOf = featureState(
-  (desk) => new JoinWizard(desk.cluster, membershipOf(desk)),
-);
+export const [useJoinWizard, provideJoinWizard] = createContext<JoinWizard>();

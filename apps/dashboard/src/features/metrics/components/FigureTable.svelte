@@ -1,14 +1,14 @@
 <script lang="ts">
   import { type Curves, summariesOf } from '../../../history/metrics/curves.js';
   import { type Measure, unitOf } from '../../../history/metrics/measures.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import { figureText } from './figures.js';
 
   /** The same as the charts, in figures. */
   const { all }: { all: ReadonlyMap<Measure, Curves> } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.metrics);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.metrics);
   const figures = ['last', 'lowest', 'median', 'highest'] as const;
 </script>
 
@@ -17,7 +17,7 @@
   <table>
     <thead>
       <tr>
-        <th scope="col">{desk.t.shell.pages.metrics}</th>
+        <th scope="col">{i18n.t.shell.pages.metrics}</th>
         <th scope="col">{words.node}</th>
         <th scope="col">{words.now}</th>
         <th scope="col">{words.lowest}</th>

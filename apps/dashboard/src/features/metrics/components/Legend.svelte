@@ -1,18 +1,19 @@
 <script lang="ts">
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
   import { lineStyle } from './line-style.js';
 
   /** Which line belongs to which node, with links to the nodes' Prometheus metrics. */
   const { nodes }: { nodes: readonly string[] } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.metrics);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.metrics);
 </script>
 
 <ul aria-label={words.nodes}>
   {#each nodes as node (node)}
     {@const { colour, dash } = lineStyle(node)}
-    {@const url = desk.cluster.addressOf(node)?.url}
+    {@const url = cluster.addressOf(node)?.url}
     <li>
       <svg width="34" height="8" viewBox="0 0 34 8" aria-hidden="true">
         <path d="M1 4H33" style:stroke="var({colour})" stroke-dasharray={dash.join(' ')} />

@@ -4,7 +4,7 @@
   import { type Curves, summariesOf } from '../../../history/metrics/curves.js';
   import { type Measure, unitOf } from '../../../history/metrics/measures.js';
   import type { Span } from '../../../history/recording/kept-record.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useAppearance, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
   import { Chart } from './draw-chart.js';
   import { figureText, scaled } from './figures.js';
   import { lineStyle } from './line-style.js';
@@ -20,9 +20,11 @@
     span: Span;
   } = $props();
 
-  const desk = useDesk();
-  const { playhead, range } = desk;
-  const words = $derived(desk.t.metrics);
+  const appearance = useAppearance();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const range = useTimeRange();
+  const words = $derived(i18n.t.metrics);
   const unit = $derived(unitOf[measure]);
   const figures = $derived(
     summariesOf(curves).map(({ node, last, highest }) =>
@@ -47,7 +49,7 @@
   $effect(() => {
     if (width === 0) return;
     chart ??= new Chart(parent, { seek, look: (span) => range.look(span) });
-    const { colours } = desk.appearance;
+    const { colours } = appearance;
     const drawing = { span, times: curves.times, lines, at };
     const over = width;
     // The theme is applied in the next frame.

@@ -2,14 +2,15 @@
   import { figureInWords } from './figure-words.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { beliefsOf } from '../logic/beliefs.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   /** The cluster as this node sees it, compared with what the others report. */
   const { node }: { node: NodeView } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes);
-  const beliefs = $derived(beliefsOf(node, desk.view));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes);
+  const beliefs = $derived(beliefsOf(node, cluster.view));
 </script>
 
 {#if beliefs.length > 0}

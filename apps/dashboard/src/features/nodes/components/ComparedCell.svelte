@@ -2,13 +2,13 @@
   import { figureInWords } from './figure-words.js';
   import type { Cell } from '../logic/compare.js';
   import { integer } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** One value. A symbol marks it if it differs from the leader's. */
   const { cell, live }: { cell: Cell; live: boolean } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes);
   /** What may be too long for its column. */
   const whole = $derived(
     cell.figure?.kind === 'digest' || cell.figure?.kind === 'name' ? cell.figure.value : undefined,

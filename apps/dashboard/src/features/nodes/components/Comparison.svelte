@@ -2,22 +2,23 @@
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { compare, onlyVaried } from '../logic/compare.js';
   import { subjectsOf } from '../logic/subject.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
   import ComparedCell from './ComparedCell.svelte';
   import NodeHeading from './NodeHeading.svelte';
 
   /** Compares the nodes: a row for each variable, a column for each node. Differences from the leader are marked. */
-  const desk = useDesk();
-  const { cluster, router } = desk;
-  const t = $derived(desk.t.nodes);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.nodes);
   const subjects = $derived(
-    subjectsOf(desk.view, (id) => cluster.history.metricsAt(id, desk.view.at)),
+    subjectsOf(cluster.view, (id) => cluster.history.metricsAt(id, cluster.view.at)),
   );
   const all = $derived(compare(subjects));
   const varied = $derived(onlyVaried(all));
   const variedOnly = $derived(router.params.only === 'varied');
   const sections = $derived(variedOnly ? varied : all);
-  const nodes = $derived(new Map(desk.view.nodes.map((node) => [node.id, node])));
+  const nodes = $derived(new Map(cluster.view.nodes.map((node) => [node.id, node])));
 </script>
 
 {#if subjects.length === 0}
@@ -38,7 +39,7 @@
       <li><b class="old" aria-hidden="true">12</b> {t.legend.old}</li>
     </ul>
     <CopyButton
-      text={JSON.stringify({ at: desk.view.at, nodes: subjects }, null, 2)}
+      text={JSON.stringify({ at: cluster.view.at, nodes: subjects }, null, 2)}
       name={t.copy}
     />
   </div>

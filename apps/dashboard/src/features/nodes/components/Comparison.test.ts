@@ -1,13 +1,13 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { around, deskSeeing } from '../../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../../test/services.js';
 import { killed, process, status } from '../../../../test/fixtures.js';
 import { observed, type Seen } from '../../../../test/observed.js';
 import Comparison from './Comparison.svelte';
 
 function show(seen: Record<string, Seen> = {}): void {
   location.hash = '#/nodes';
-  render(Comparison, { context: around(deskSeeing(observed(seen))) });
+  renderWith(servicesSeeing(observed(seen)), Comparison, {});
 }
 
 const words = (element: Element) => element.textContent.trim().replaceAll(/\s+/g, ' ');

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Connection } from '@quorate/contract';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** The node's connections to its peers, with the error if there is none. */
   const { connections }: { connections: readonly Connection[] } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes.connections);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes.connections);
 </script>
 
 <section class="card" aria-labelledby="connections-title">

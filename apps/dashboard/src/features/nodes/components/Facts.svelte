@@ -3,7 +3,7 @@
   import { figureInWords } from './figure-words.js';
   import type { ComparedSection } from '../logic/compare.js';
   import { integer } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   interface Props {
     section: ComparedSection;
@@ -14,8 +14,8 @@
   /** One section of variables of one node. Unknown ones are left out. */
   const { section, of, children }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes);
   const facts = $derived(
     section.rows.flatMap(({ id, cells }) => {
       const cell = cells.find(({ node }) => node === of);

@@ -2,15 +2,15 @@
   import type { NodeStatus } from '@quorate/contract';
   import CatchUpBar from '../../../ui/CatchUpBar.svelte';
   import { catchUpOf } from '../../../history/cluster/catch-up.js';
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import { duration, integer } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** What a leader knows of its followers. */
   const { status }: { status: NodeStatus } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes);
 </script>
 
 <section class="card" aria-labelledby="followers-title">

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { NodeStatus } from '@quorate/contract';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import { logTail } from '../../../history/cluster/log-tail.js';
 
-  const desk = useDesk();
+  const i18n = useI18n();
 
   /** The newest entries of the whole cluster, and how many of them this node has. */
   const { status, end }: { status: NodeStatus; end: number } = $props();
@@ -17,7 +17,7 @@
       <li class={state}></li>
     {/each}
   </ol>
-  <figcaption class="hidden-text">{desk.t.cluster.logTail(tail)}</figcaption>
+  <figcaption class="hidden-text">{i18n.t.cluster.logTail(tail)}</figcaption>
 </figure>
 
 <style>

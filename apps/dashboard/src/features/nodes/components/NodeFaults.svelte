@@ -2,15 +2,16 @@
   import FaultLine from '../../chaos/FaultLine.svelte';
   import { standingFaults } from '../../../history/faults/standing-faults.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   /** Injected faults on the links of this node. */
   const { node }: { node: NodeView } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes.faults);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes.faults);
   const faults = $derived(
-    standingFaults(desk.view).filter(({ ways }) =>
+    standingFaults(cluster.view).filter(({ ways }) =>
       ways.some(({ from, to }) => from === node.id || to === node.id),
     ),
   );

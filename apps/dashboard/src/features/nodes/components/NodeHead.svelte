@@ -5,23 +5,27 @@
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { faceOf } from '../../../history/cluster/face.js';
   import { stageOf } from '../../members/order.js';
-  import { href } from '../../../state/place.js';
-  import { membershipOf } from '../../members/membership.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { href } from '../../../state/route.js';
+  import { useMembership } from '../../members/membership.svelte.js';
+  import { useActions, useCluster, useI18n, useNodeCommands } from '../../../state/context.js';
 
   /** Name, state and actions of a node. */
   const { node }: { node: NodeView } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const nodeCommands = useNodeCommands();
+  const membership = useMembership();
+  const t = $derived(i18n.t.nodes);
   const face = $derived(faceOf(node));
   const live = $derived(node.liveness === 'live');
-  const order = $derived(membershipOf(desk).about(node.id));
-  const stage = $derived(order && stageOf(order, desk.cluster.present));
+  const order = $derived(membership.about(node.id));
+  const stage = $derived(order && stageOf(order, cluster.present));
   const problem = $derived(
-    desk.acts.problem(node.id) ?? (stage?.at === 'failed' ? stage.problem : null),
+    nodeCommands.problem(node.id) ?? (stage?.at === 'failed' ? stage.problem : null),
   );
-  const all = $derived(desk.view.nodes.map(({ id }) => id));
+  const all = $derived(cluster.view.nodes.map(({ id }) => id));
   const notes = $derived([
     ...(node.status?.clusterId === null ? [t.blank] : []),
     ...(node.status?.removed ? [t.removed] : []),
@@ -34,7 +38,7 @@
   <div class="who">
     <Glyph shape={face.shape} size={26} />
     <h1 class="mono">{node.id}</h1>
-    <p class="role" data-field="role">{desk.t.cluster.faces[face.word]}</p>
+    <p class="role" data-field="role">{i18n.t.cluster.faces[face.word]}</p>
     {#if node.membership === 'voter' || node.membership === 'learner'}
       <p class="membership" data-field="membership">{t.states[node.membership]}</p>
     {/if}
@@ -46,7 +50,7 @@
     {/if}
     {#if !live}
       <p class="age" data-field="age">
-        {node.ageMs === null ? t.neverHeard : desk.t.cluster.lastWord(node.ageMs)}
+        {node.ageMs === null ? t.neverHeard : i18n.t.cluster.lastWord(node.ageMs)}
       </p>
     {/if}
     <nav aria-label={t.others}>
@@ -61,7 +65,7 @@
   {#each notes as note (note)}
     <p class="note">{note}</p>
   {/each}
-  <NodeActions actions={desk.actions.of(node.id)} {problem} name={node.id} />
+  <NodeActions actions={actions.of(node.id)} {problem} name={node.id} />
 </header>
 
 <style>

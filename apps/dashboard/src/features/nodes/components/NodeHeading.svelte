@@ -2,14 +2,14 @@
   import Glyph from '../../../ui/Glyph.svelte';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { faceOf } from '../../../history/cluster/face.js';
-  import { href } from '../../../state/place.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { href } from '../../../state/route.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** The header of a node's column, with a link to its page. */
   const { node }: { node: NodeView } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes);
   const face = $derived(faceOf(node));
 </script>
 
@@ -17,9 +17,9 @@
   <Glyph shape={face.shape} />
   <span class="mono">{node.id}</span>
 </a>
-<p>{desk.t.cluster.faces[face.word]}</p>
+<p>{i18n.t.cluster.faces[face.word]}</p>
 {#if node.liveness !== 'live'}
-  <p class="age">{node.ageMs === null ? t.neverHeard : desk.t.cluster.lastWord(node.ageMs)}</p>
+  <p class="age">{node.ageMs === null ? t.neverHeard : i18n.t.cluster.lastWord(node.ageMs)}</p>
 {/if}
 
 <style>

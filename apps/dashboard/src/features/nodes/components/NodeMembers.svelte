@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { NodeStatus } from '@quorate/contract';
-  import { href } from '../../../state/place.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { href } from '../../../state/route.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** Who is a member, by the newest configuration in this node's log. */
   const { status }: { status: NodeStatus } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes);
   const leaving = $derived(
     (status.outgoing ?? []).filter(({ id }) => !status.members.some((one) => one.id === id)),
   );

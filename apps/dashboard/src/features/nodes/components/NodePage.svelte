@@ -6,8 +6,8 @@
   import type { SectionId } from '../logic/sections.js';
   import { subjectsOf } from '../logic/subject.js';
   import { backend } from '../../../api/backend.js';
-  import { href } from '../../../state/place.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { href } from '../../../state/route.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
   import Beliefs from './Beliefs.svelte';
   import Connections from './Connections.svelte';
   import Facts from './Facts.svelte';
@@ -20,13 +20,13 @@
   /** The page of one node. */
   const { id }: { id: string } = $props();
 
-  const desk = useDesk();
-  const { cluster } = desk;
-  const t = $derived(desk.t.nodes);
-  const node = $derived(desk.view.nodes.find((one) => one.id === id));
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes);
+  const node = $derived(cluster.view.nodes.find((one) => one.id === id));
   const status = $derived(node?.status ?? null);
   const sections = $derived(
-    compare(subjectsOf(desk.view, (one) => cluster.history.metricsAt(one, desk.view.at))),
+    compare(subjectsOf(cluster.view, (one) => cluster.history.metricsAt(one, cluster.view.at))),
   );
 </script>
 
@@ -34,7 +34,7 @@
   {#each sections.filter((one) => one.id === section) as compared (compared.id)}
     <Facts section={compared} of={id}>
       {#if section === 'log' && status && status.clusterId !== null}
-        <LogTail {status} end={desk.view.lastIndex} />
+        <LogTail {status} end={cluster.view.lastIndex} />
       {:else if section === 'timers' && status && !node?.leads}
         <ElectionTimer left={status.electionInMs} span={status.timing.electionMs[1]} />
       {/if}

@@ -1,6 +1,6 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { around, deskSeeing } from '../../../../test/desk.js';
+import { renderWith, servicesSeeing } from '../../../../test/services.js';
 import {
   blank,
   killed,
@@ -13,7 +13,7 @@ import {
 import { now, observed } from '../../../../test/observed.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { settleMs } from '../../../state/confirmation.svelte.js';
-import type { Desk } from '../../../state/desk.svelte.js';
+import type { Services } from '../../../app/services.js';
 import NodePage from './NodePage.svelte';
 
 const asked: string[] = [];
@@ -32,8 +32,12 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function show(id: string, view: ClusterView = observed(), desk: Desk = deskSeeing(view)) {
-  render(NodePage, { props: { id }, context: around(desk) });
+function show(
+  id: string,
+  view: ClusterView = observed(),
+  services: Services = servicesSeeing(view),
+) {
+  renderWith(services, NodePage, { id });
   return screen.getByRole('article', { name: `Node ${id}` });
 }
 
@@ -108,7 +112,7 @@ test('faults are told with their owner and the time that is left', () => {
 });
 
 test('a node that nobody knows is said to be unknown, with the way to the others', () => {
-  render(NodePage, { props: { id: 'n9' }, context: around(deskSeeing(observed())) });
+  renderWith(servicesSeeing(observed()), NodePage, { id: 'n9' });
   expect(screen.getByText(/There is no node n9/)).toBeTruthy();
   expect(screen.getByRole('link', { name: 'All nodes' }).getAttribute('href')).toBe('#/nodes');
 });
@@ -176,9 +180,9 @@ test('a failed action shows the reason, and whether it may have taken effect', a
 });
 
 test('while the page shows the past, no action on the node is available', () => {
-  const desk = deskSeeing(observed());
-  desk.playhead.seek(now - 5_000);
-  show('n2', observed(), desk);
+  const services = servicesSeeing(observed());
+  services.playhead.seek(now - 5_000);
+  show('n2', observed(), services);
   const actions = within(screen.getByRole('group', { name: 'Actions on n2' }));
   for (const one of actions.getAllByRole('button')) expect(one).toHaveProperty('disabled', true);
 });

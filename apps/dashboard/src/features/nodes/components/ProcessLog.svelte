@@ -2,13 +2,14 @@
   import type { NodeLog, NodeProcess } from '@quorate/contract';
   import { logOf } from '../../../api/supervisor-api.js';
   import { type Problem, problemOf } from '../../../api/failure.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, usePlayhead } from '../../../state/context.js';
 
   /** The latest output of a node's process; on request, everything that the supervisor keeps. */
   const { process }: { process: NodeProcess } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.nodes.log);
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const t = $derived(i18n.t.nodes.log);
   const shownLines = 60;
 
   /** The node is stored with the answer, because the page may show another node by then. */
@@ -39,11 +40,11 @@
     {#if all}
       <p class="eyebrow">{t.kept(all.lines.length, all.earlier)}</p>
       <button type="button" class="button" onclick={() => (fetched = null)}>{t.follow}</button>
-    {:else if desk.playhead.isLive}
+    {:else if playhead.isLive}
       <button type="button" class="button" onclick={() => void fetchAll()}>{t.more}</button>
     {/if}
   </header>
-  {#if problem}<p class="problem" role="status">{desk.t.failure.explain(problem)}</p>{/if}
+  {#if problem}<p class="problem" role="status">{i18n.t.failure.explain(problem)}</p>{/if}
   {#if lines.length === 0}
     <p class="eyebrow">{t.none}</p>
   {:else}

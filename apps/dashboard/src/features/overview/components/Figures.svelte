@@ -4,21 +4,22 @@
   import { leadsSince } from '../logic/tenure.js';
   import { trendMs, trendUntil } from '../logic/trend.js';
   import { integer, latency } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   /** Leader, tolerated failures, write rate and latency, now and over the last minutes. */
-  const desk = useDesk();
-  const words = $derived(desk.t.overview);
-  const verdictWords = $derived(desk.t.verdict);
-  const { at, leadership, verdict } = $derived(desk.view);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.overview);
+  const verdictWords = $derived(i18n.t.verdict);
+  const { at, leadership, verdict } = $derived(cluster.view);
   const since = $derived(
     leadership.leader === null || leadership.term === null
       ? null
-      : leadsSince(desk.cluster.history, leadership.leader, leadership.term, at),
+      : leadsSince(cluster.history, leadership.leader, leadership.term, at),
   );
   /** Figures arrive once a second. */
   const second = $derived(Math.floor(at / 1_000) * 1_000);
-  const trend = $derived(trendUntil(desk.cluster.history, second));
+  const trend = $derived(trendUntil(cluster.history, second));
   const charts = $derived([
     { name: 'writes', title: words.writes, figures: trend.writes, say: rateSaid },
     { name: 'latency', title: words.latency, figures: trend.latency, say: latency },

@@ -5,22 +5,24 @@
   import WhyLink from '../../why/WhyLink.svelte';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { faceOf } from '../../../history/cluster/face.js';
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import { duration, integer } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useActions, useCluster, useI18n } from '../../../state/context.js';
 
   const { node }: { node: NodeView } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.overview);
-  const { at, supervisor } = $derived(desk.view);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.overview);
+  const { at, supervisor } = $derived(cluster.view);
   const face = $derived(faceOf(node));
   const live = $derived(node.liveness === 'live');
   const status = $derived(node.membership === 'blank' ? null : node.status);
   const { differs, process } = $derived(node);
   /** For a live node, show its last contact with the leader: its last contact with this page is always recent. */
   const contact = $derived.by(() => {
-    if (!live) return node.ageMs === null ? '–' : desk.t.cluster.ago(node.ageMs);
+    if (!live) return node.ageMs === null ? '–' : i18n.t.cluster.ago(node.ageMs);
     const heardMs = node.leads ? null : (status?.leaderContactMs ?? null);
     return heardMs === null ? '–' : duration(heardMs);
   });
@@ -38,7 +40,7 @@
     </a>
   </th>
   <td>
-    <span data-field="role">{desk.t.cluster.faces[face.word]}</span>
+    <span data-field="role">{i18n.t.cluster.faces[face.word]}</span>
     {#if live && status && (differs.leader || status.leader === null)}
       <small class="odd" data-field="leader">
         {status.leader ? words.believes(status.leader.id) : words.believesNobody}
@@ -69,7 +71,7 @@
     {process ? words.processOf(process, supervisor === 'open', at) : words.foreign}
   </td>
   <td class="menu">
-    <ActionMenu actions={desk.actions.of(node.id)} name={desk.t.actions.confirm.on(node.id)} />
+    <ActionMenu actions={actions.of(node.id)} name={i18n.t.actions.confirm.on(node.id)} />
   </td>
 </tr>
 

@@ -1,16 +1,18 @@
 <script lang="ts">
-  import { href } from '../../../state/place.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { href } from '../../../state/route.js';
+  import { useCluster, useI18n, useNodeCommands } from '../../../state/context.js';
   import NodeRow from './NodeRow.svelte';
 
   /** All nodes. Differences from the leader are marked with a symbol. */
-  const desk = useDesk();
-  const words = $derived(desk.t.overview);
-  const { nodes } = $derived(desk.view);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const nodeCommands = useNodeCommands();
+  const words = $derived(i18n.t.overview);
+  const { nodes } = $derived(cluster.view);
   const problems = $derived(
     nodes.flatMap(({ id }) => {
-      const problem = desk.acts.problem(id);
-      return problem ? [{ id, said: desk.t.failure.explain(problem) }] : [];
+      const problem = nodeCommands.problem(id);
+      return problem ? [{ id, said: i18n.t.failure.explain(problem) }] : [];
     }),
   );
 </script>
@@ -29,7 +31,7 @@
         <tr>
           <th scope="col">{words.node}</th>
           <th scope="col">{words.role}</th>
-          <th scope="col" class="number">{desk.t.verdict.term}</th>
+          <th scope="col" class="number">{i18n.t.verdict.term}</th>
           <th scope="col" class="number">{words.commit}</th>
           <th scope="col" class="number">{words.applied}</th>
           <th scope="col" class="number">{words.last}</th>

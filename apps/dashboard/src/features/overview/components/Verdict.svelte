@@ -4,15 +4,17 @@
   import WhyLink from '../../why/WhyLink.svelte';
   import { questionAbout } from '../../why/question.js';
   import { say } from '../../../i18n/phrases.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useActions, useCluster, useI18n } from '../../../state/context.js';
 
   /** State of the cluster, with reasons and suggested actions. */
-  const desk = useDesk();
-  const words = $derived(desk.t.verdict);
-  const { verdict } = $derived(desk.view);
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.verdict);
+  const { verdict } = $derived(cluster.view);
   const question = $derived(verdict.health === 'healthy' ? null : questionAbout(verdict.health));
   const remedies = $derived(
-    verdict.health === 'healthy' ? [] : desk.actions.all.filter(helps).slice(0, 4),
+    verdict.health === 'healthy' ? [] : actions.all.filter(helps).slice(0, 4),
   );
 
   /** Available actions that bring a node back or add one. */

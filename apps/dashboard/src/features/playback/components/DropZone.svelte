@@ -1,9 +1,10 @@
 <script lang="ts">
-  import { recordingsOf } from '../recordings.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useRecordings } from '../recordings.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** A recording can be dropped anywhere on the page. */
-  const desk = useDesk();
+  const i18n = useI18n();
+  const recordings = useRecordings();
   let over = $state(false);
 
   const bringsFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
@@ -24,13 +25,13 @@
     event.preventDefault();
     over = false;
     const file = event.dataTransfer?.files[0];
-    if (file) await recordingsOf(desk).read(file);
+    if (file) await recordings.read(file);
   }
 </script>
 
 <svelte:window {ondragover} {ondragleave} {ondrop} />
 {#if over}
-  <p>{desk.t.time.recording.drop}</p>
+  <p>{i18n.t.time.recording.drop}</p>
 {/if}
 
 <style>

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useTimeRange } from '../../../state/context.js';
   import { lengths } from '../../../state/time-range.svelte.js';
 
   /** Selects the length of the visible range. */
-  const desk = useDesk();
-  const { range } = desk;
-  const words = $derived(desk.t.time);
+  const i18n = useI18n();
+  const range = useTimeRange();
+  const words = $derived(i18n.t.time);
   const value = $derived(lengths.find((ms) => ms === range.lengthMs));
 
   function choose(text: string): void {

@@ -1,13 +1,14 @@
 <script lang="ts">
-  import { recordingsOf } from '../recordings.svelte.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useRecordings } from '../recordings.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import type { RecordingTrouble } from '../recordings.svelte.js';
 
   /** Why a file could not be opened or written. */
   const { trouble }: { trouble: RecordingTrouble } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.time.recording);
+  const i18n = useI18n();
+  const recordings = useRecordings();
+  const words = $derived(i18n.t.time.recording);
   const sentence = $derived.by(() => {
     switch (trouble.kind) {
       case 'foreign':
@@ -26,7 +27,7 @@
 
 <div role="alert">
   <p>{sentence}</p>
-  <button type="button" class="button" onclick={recordingsOf(desk).dismiss}>{words.dismiss}</button>
+  <button type="button" class="button" onclick={recordings.dismiss}>{words.dismiss}</button>
 </div>
 
 <style>

@@ -1,15 +1,17 @@
 <script lang="ts">
   import { nextMoment, previousMoment } from '../logic/moments.js';
   import { tapeOf } from '../logic/tape.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
   import { paintTape, tapeHeight } from './paint-tape.js';
   import { tellMoment } from './tell-moment.js';
 
   /** The time bar: a slider with the events of the visible range. */
-  const desk = useDesk();
-  const { cluster, playhead, range } = desk;
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const range = useTimeRange();
   /** Width of one bar of the write rate, px. */
   const partPx = 3;
 
@@ -24,7 +26,7 @@
   const tape = $derived(tapeOf(cluster.history, { from, to }, parts));
   const at = $derived(playhead.isLive ? to : playhead.time);
   const { term, leader } = $derived(cluster.view.leadership);
-  const words = $derived(desk.t.time);
+  const words = $derived(i18n.t.time);
   const draw = (pen: Pen) => paintTape(pen, tape);
   const place = (t: number) => `${(100 * (t - from)) / (to - from)}%`;
 

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { momentNear } from '../logic/moments.js';
   import { clock } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
 
   /** Time of day of the playhead. It can be edited. */
-  const desk = useDesk();
-  const { cluster, playhead } = desk;
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
 
   const shown = $derived(clock(cluster.view.at));
   let typed = $state<string | null>(null);
@@ -30,9 +31,9 @@
   class="mono"
   type="text"
   size="12"
-  aria-label={desk.t.time.at}
+  aria-label={i18n.t.time.at}
   aria-invalid={wrong}
-  title={wrong ? desk.t.time.wrongTime : undefined}
+  title={wrong ? i18n.t.time.wrongTime : undefined}
   value={typed ?? shown}
   oninput={({ currentTarget }) => (typed = currentTarget.value)}
   onchange={go}
@@ -42,7 +43,7 @@
   }}
 />
 {#if wrong}
-  <span role="alert">{desk.t.time.wrongTime}</span>
+  <span role="alert">{i18n.t.time.wrongTime}</span>
 {/if}
 
 <style>

@@ -1,19 +1,19 @@
 <script lang="ts">
   import { commentaryAt } from '../logic/commentary.js';
   import { evidenceOf } from '../logic/evidence-links.js';
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import { clock, integer } from '../../../i18n/notation.js';
   import { say } from '../../../i18n/phrases.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
   import ScrollingList from '../../../ui/ScrollingList.svelte';
   import type { Stage } from '../state/stage.svelte.js';
 
   /** Explains what the ring shows: a sentence for each event up to the time shown. */
   const { stage }: { stage: Stage } = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.commentary);
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.commentary);
   /** Sentences shown at most. */
   const most = 24;
 

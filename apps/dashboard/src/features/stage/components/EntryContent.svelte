@@ -2,15 +2,17 @@
   import { readEntry } from '../../../api/node-api.js';
   import { problemOf } from '../../../api/failure.js';
   import { integer } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
   import Facts from './Facts.svelte';
 
   /** The content of an entry. Only available live, because it is read from the node. */
   const { node, index }: { node: string; index: number } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.stage.entry);
-  const url = $derived(desk.playhead.isLive ? (desk.cluster.addressOf(node)?.url ?? null) : null);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const t = $derived(i18n.t.stage.entry);
+  const url = $derived(playhead.isLive ? (cluster.addressOf(node)?.url ?? null) : null);
   const reading = $derived(url === null ? null : readEntry({ id: node, url }, index));
 </script>
 
@@ -41,7 +43,7 @@
       </Facts>
     {/if}
   {:catch problem}
-    <p role="status">{desk.t.failure.explain(problemOf(problem, 'read'))}</p>
+    <p role="status">{i18n.t.failure.explain(problemOf(problem, 'read'))}</p>
   {/await}
 {:else}
   <p class="eyebrow">{t.past}</p>

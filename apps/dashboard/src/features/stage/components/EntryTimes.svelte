@@ -1,17 +1,18 @@
 <script lang="ts">
   import { entryTimes } from '../logic/entry-times.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   /** When each node received and committed an entry, as a small chart. */
   const { index, term }: { index: number; term: number } = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.stage.entry);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.stage.entry);
   const steps = ['appended', 'durable', 'committed', 'applied'] as const;
   const all = $derived(
-    desk.view.nodes.flatMap(({ id }) => {
-      const node = desk.cluster.history.nodes.get(id);
-      return node ? [entryTimes(node, index, term, desk.view.at)] : [];
+    cluster.view.nodes.flatMap(({ id }) => {
+      const node = cluster.history.nodes.get(id);
+      return node ? [entryTimes(node, index, term, cluster.view.at)] : [];
     }),
   );
   const moments = $derived(

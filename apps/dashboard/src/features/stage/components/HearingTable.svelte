@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import type { Scene } from '../logic/scene.js';
   import { linkOf } from '../logic/traffic.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
   import StageTable from './StageTable.svelte';
 
   /** Who sends to whom, and how much: the ring as a table. */
   const { scene }: { scene: Scene } = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.stage.hearing);
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.stage.hearing);
   const ids = $derived(scene.view.nodes.map(({ id }) => id));
   const address = (changes: Record<string, string>) =>
     href('stage', null, { ...router.params, ...changes });
@@ -24,7 +24,7 @@
     const status = scene.view.nodes.find(({ id }) => id === from)?.status;
     const connected = status?.connections.find(({ id }) => id === to)?.connected;
     const rate = scene.traffic.get(linkOf(from, to))?.rate ?? 0;
-    if (rate > 0) return desk.t.stage.perSecond(Math.round(rate));
+    if (rate > 0) return i18n.t.stage.perSecond(Math.round(rate));
     return connected === false ? t.not : t.quiet;
   }
 </script>

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
-  const desk = useDesk();
-  const t = $derived(desk.t.stage.log.legend);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.stage.log.legend);
   const boxes = ['solid', 'hatched', 'missing', 'snapshot'] as const;
   const bars = ['durable', 'commit', 'applied'] as const;
 </script>

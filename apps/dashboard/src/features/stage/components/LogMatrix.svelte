@@ -2,7 +2,7 @@
   import { cellOf } from '../logic/log-cells.js';
   import type { Scene } from '../logic/scene.js';
   import { termAt } from '../../../history/logs/node-log.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
   import { cell, columnsIn, head, paintMatrix, rowHeight } from './log-matrix-painter.js';
@@ -11,9 +11,9 @@
 
   const { scene }: { scene: Scene } = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.stage.log);
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.stage.log);
   /** Empty places behind the end. */
   const ahead = 2;
   let width = $state(0);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   interface Props {
     /** The first index that is shown. */
@@ -15,8 +15,8 @@
   /** Which part of the logs is shown. */
   const { from, tail, following, show, select }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.stage.log);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.stage.log);
   let wanted = $state<number | null>(null);
 
   function jump(event: SubmitEvent): void {

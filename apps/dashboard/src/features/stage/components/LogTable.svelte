@@ -1,18 +1,18 @@
 <script lang="ts">
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import { termAt } from '../../../history/logs/node-log.js';
   import { cellOf, markOf } from '../logic/log-cells.js';
   import type { Scene } from '../logic/scene.js';
   import { integer } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
   import LogPlace from './LogPlace.svelte';
   import StageTable from './StageTable.svelte';
 
   const { scene }: { scene: Scene } = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.stage);
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.stage);
   const shown = 20;
   let held = $state<number | null>(null);
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type MessageKind, messageKinds } from '../../../history/flights/message-kind.js';
   import type { Traffic } from '../logic/traffic.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import MessageShape from './MessageShape.svelte';
 
   interface Props {
@@ -12,8 +12,8 @@
   /** The kinds of messages, how many there are of each, and which are shown: the legend too. */
   const { traffic, hidden, toggle }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.stage);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.stage);
   const rates = $derived(
     messageKinds.map((kind) => ({
       kind,

@@ -2,9 +2,9 @@
   import { fateAt, flightTime } from '../../../history/flights/flight.js';
   import { latestFlights } from '../logic/latest-flights.js';
   import { isReply, type MessageKind } from '../../../history/flights/message-kind.js';
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import { clock } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
   import type { Stage } from '../state/stage.svelte.js';
   import MessageShape from './MessageShape.svelte';
   import { fateInWords, messageInWords } from './message-words.js';
@@ -20,9 +20,9 @@
   /** The latest messages, newest first. */
   const { stage, hidden, most }: Props = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.stage.table);
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.stage.table);
   const { at } = $derived(stage.scene.view);
   const flights = $derived(
     latestFlights(
@@ -37,7 +37,7 @@
 
 <StageTable title={t.messages} {columns} caption={t.messagesCaption(most)}>
   {#each flights as flight (flight.key)}
-    {@const words = messageInWords(flight.message, desk.t.stage)}
+    {@const words = messageInWords(flight.message, i18n.t.stage)}
     <tr>
       <td class="mono">{clock(flight.t)}</td>
       <td>{flight.from}</td>
@@ -49,7 +49,7 @@
         </a>
       </td>
       <td class={fateAt(flight, at)}>
-        {fateInWords(flight, at, desk.t.stage)}
+        {fateInWords(flight, at, i18n.t.stage)}
         {flightTime(flight) === null ? '' : `(${flightTime(flight)?.toFixed(2)} ms)`}
       </td>
     </tr>

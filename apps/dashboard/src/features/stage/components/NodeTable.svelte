@@ -1,17 +1,17 @@
 <script lang="ts">
   import { faceOf } from '../../../history/cluster/face.js';
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import type { Scene } from '../logic/scene.js';
   import { duration, integer } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import StageTable from './StageTable.svelte';
 
   const { scene }: { scene: Scene } = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
-  const t = $derived(desk.t.stage.table);
+  const i18n = useI18n();
+  const router = useRouter();
+  const t = $derived(i18n.t.stage.table);
   const rows = $derived(
     scene.view.nodes.map((node) => ({
       node,
@@ -34,15 +34,15 @@
       <th scope="row">
         <a
           href={href('stage', null, { ...router.params, who: node.id })}
-          aria-label={desk.t.stage.inspect.node(node.id)}
+          aria-label={i18n.t.stage.inspect.node(node.id)}
         >
           {node.id}
         </a>
       </th>
       <td>
-        <span class="role"><Glyph shape={face.shape} /> {desk.t.cluster.faces[face.word]}</span>
+        <span class="role"><Glyph shape={face.shape} /> {i18n.t.cluster.faces[face.word]}</span>
         {#if ballot}
-          · {desk.t.stage.ballot(
+          · {i18n.t.stage.ballot(
             ballot.preVote,
             ballot.votes.filter(({ state }) => state === 'granted').length,
             ballot.needed,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { between, type Point } from '../../../ui/ring-layout.js';
   import type { Scene } from '../logic/scene.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   interface Props {
     scene: Scene;
@@ -14,7 +14,7 @@
   }
   const { scene, places, radius, address, selected }: Props = $props();
 
-  const desk = useDesk();
+  const i18n = useI18n();
   const pairs = $derived(
     scene.view.nodes.flatMap((one, at) =>
       scene.view.nodes.slice(at + 1).map((other) => ({
@@ -46,7 +46,7 @@
     <a
       href={address({ between: key })}
       class={{ cut }}
-      aria-label={desk.t.stage.link(...ids)}
+      aria-label={i18n.t.stage.link(...ids)}
       aria-current={selected === key ? 'true' : undefined}
     >
       <line class="reach" x1={from.x} y1={from.y} x2={to.x} y2={to.y} />

@@ -5,7 +5,7 @@
   import type { Ballot } from '../logic/ballot.js';
   import type { RingPlace, Side } from '../logic/ring-places.js';
   import { integer } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import { termStyle } from '../../../ui/palette.js';
   import NodeDisc from './NodeDisc.svelte';
   import VotePips from './VotePips.svelte';
@@ -22,11 +22,11 @@
   }
   const { node, log, ballot, at, radius, href, selected }: Props = $props();
 
-  const desk = useDesk();
+  const i18n = useI18n();
   const face = $derived(faceOf(node));
-  const word = $derived(desk.t.cluster.faces[face.word]);
+  const word = $derived(i18n.t.cluster.faces[face.word]);
   const term = $derived(node.status?.term ?? null);
-  const t = $derived(desk.t.stage);
+  const t = $derived(i18n.t.stage);
 
   /** Votes stand between a candidate and its words. */
   const gap = $derived(radius + (ballot ? 34 : 13));

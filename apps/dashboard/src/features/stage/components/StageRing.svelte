@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { MessageKind } from '../../../history/flights/message-kind.js';
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import { electionTimerAt } from '../logic/election-timer.js';
   import { ringIn, type RingPlace } from '../logic/ring-places.js';
   import { linkOf } from '../logic/traffic.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
   import type { Stage } from '../state/stage.svelte.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
@@ -25,8 +25,8 @@
   }
   const { stage, hidden, moving, summary }: Props = $props();
 
-  const desk = useDesk();
-  const { router } = desk;
+  const i18n = useI18n();
+  const router = useRouter();
   let width = $state(0);
   let height = $state(0);
 
@@ -92,7 +92,7 @@
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div class="ring" bind:clientWidth={width} bind:clientHeight={height} onclick={openNearest}>
   <div class="canvas"><Canvas {draw} {moving} /></div>
-  <svg viewBox="0 0 {width || 1} {height || 1}" role="group" aria-label={desk.t.stage.ring}>
+  <svg viewBox="0 0 {width || 1} {height || 1}" role="group" aria-label={i18n.t.stage.ring}>
     <StageLinks
       {scene}
       {places}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Ballot, VoteState } from '../logic/ballot.js';
   import type { Side } from '../logic/ring-places.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** The votes of an election, drawn around the candidate. */
   interface Props {
@@ -12,8 +12,8 @@
   }
   const { ballot, radius, side }: Props = $props();
 
-  const desk = useDesk();
-  const t = $derived(desk.t.stage);
+  const i18n = useI18n();
+  const t = $derived(i18n.t.stage);
   const signs: Record<VoteState, string> = {
     granted: 'M-3 0-.8 2.4 3.2-2.4',
     refused: 'M-2.6-2.6 2.6 2.6M2.6-2.6-2.6 2.6',

@@ -2,14 +2,14 @@
   import { termStyle } from '../../../ui/palette.js';
   import type { Election, Vote } from '../../../history/timeline/elections.js';
   import { clock, duration } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import OnStage from './OnStage.svelte';
 
   /** One election. Opened, it shows every vote with its reason. */
   const { election }: { election: Election } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.timeline.elections);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.timeline.elections);
   let open = $state(false);
 
   const last = $derived(election.rounds.at(-1));

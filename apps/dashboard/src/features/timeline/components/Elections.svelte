@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { Election } from '../../../history/timeline/elections.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import ElectionRow from './ElectionRow.svelte';
 
   /** All elections: candidate, trigger, votes and result. */
   const { elections }: { elections: readonly Election[] } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.timeline.elections);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.timeline.elections);
   const most = 100;
 </script>
 
@@ -37,7 +37,7 @@
       </table>
     </div>
     {#if elections.length > most}
-      <p class="eyebrow">{desk.t.timeline.happenings.more(elections.length - most)}</p>
+      <p class="eyebrow">{i18n.t.timeline.happenings.more(elections.length - most)}</p>
     {/if}
   {/if}
 </section>

@@ -4,15 +4,16 @@
   import { quantile } from '../../../history/metrics/quantile.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
   import { duration } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
 
   /** How long the cluster was without a leader: median and p99 of each phase. */
   const { timeline, span }: { timeline: Timeline; span: Span } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.timeline.failovers);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.timeline.failovers);
   const seen = $derived(
-    failoversOf(desk.cluster.history, timeline).filter(({ t }) => t >= span.from && t <= span.to),
+    failoversOf(cluster.history, timeline).filter(({ t }) => t >= span.from && t <= span.to),
   );
   const unplanned = $derived(seen.filter(({ planned }) => !planned));
   const parts = $derived([

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { clock } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import { inWords, type Other } from './in-words.js';
   import OnStage from './OnStage.svelte';
 
   /** All events except elections, newest first. */
   const { happenings, now }: { happenings: readonly Other[]; now: number } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.timeline.happenings);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.timeline.happenings);
   const most = 200;
 </script>
 
@@ -22,7 +22,7 @@
         {@const { what, more } = inWords(happening, now, words)}
         <li>
           <time class="mono">{clock(happening.t)}</time>
-          <span class="kind">{desk.t.timeline.kinds[happening.kind]}</span>
+          <span class="kind">{i18n.t.timeline.kinds[happening.kind]}</span>
           <span class="what">{what} <small>{more}</small></span>
           <OnStage t={happening.t} />
         </li>

@@ -2,7 +2,7 @@
   import { termStyle } from '../../../ui/palette.js';
   import { downSpans } from '../../../history/timeline/lives.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
   import type { Scale } from './scale.js';
 
   interface Props {
@@ -13,8 +13,8 @@
   /** One node's terms as leader, its campaigns, and the times when it was down. */
   const { node, timeline, scale }: Props = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.timeline);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.timeline);
   const { span } = $derived(scale);
 </script>
 
@@ -48,8 +48,8 @@
       class={['stood', outcome]}
       style:left="{scale.at(t)}%"
       title={outcome === 'won'
-        ? desk.t.time.marks.won(node, term)
-        : desk.t.time.marks.election(node, term)}
+        ? i18n.t.time.marks.won(node, term)
+        : i18n.t.time.marks.election(node, term)}
     >
       ▲
     </i>

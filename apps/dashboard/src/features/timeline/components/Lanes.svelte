@@ -3,7 +3,7 @@
   import { axisTimes } from '../logic/axis.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
   import { clock } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useCluster, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
   import Lane from './Lane.svelte';
   import { Scale } from './scale.js';
 
@@ -15,9 +15,11 @@
   const { timeline, span, nodes }: { timeline: Timeline; span: Span; nodes: readonly string[] } =
     $props();
 
-  const desk = useDesk();
-  const { range, playhead, cluster } = desk;
-  const words = $derived(desk.t.timeline);
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const playhead = usePlayhead();
+  const range = useTimeRange();
+  const words = $derived(i18n.t.timeline);
 
   let width = $state(600);
   let lanes: HTMLElement;
@@ -102,7 +104,7 @@
       {/each}
       {#each timeline.faults.filter((one) => scale.shows(one)) as fault (fault.key)}
         {@const { node, peer, owner } = fault}
-        <span class="fault" style={scale.bar(fault)} title={desk.t.time.fault(node, peer, owner)}
+        <span class="fault" style={scale.bar(fault)} title={i18n.t.time.fault(node, peer, owner)}
         ></span>
       {/each}
       <i class="playhead" style:left="{scale.at(at)}%"></i>

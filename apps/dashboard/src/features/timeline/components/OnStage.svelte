@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import { clock } from '../../../i18n/notation.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** A link to the Stage at a given time. */
   const { t }: { t: number } = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.timeline.happenings);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.timeline.happenings);
 </script>
 
 <a href={href('stage', null, { t: String(t) })} aria-label={words.onStageAt(clock(t))}>

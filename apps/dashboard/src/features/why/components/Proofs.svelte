@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { href } from '../../../state/place.js';
+  import { href } from '../../../state/route.js';
   import type { Proof } from '../logic/answer.js';
   import { clock } from '../../../i18n/notation.js';
   import { say } from '../../../i18n/phrases.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useI18n } from '../../../state/context.js';
 
   interface Props {
     proofs: readonly Proof[];
@@ -12,8 +12,8 @@
   }
   const { proofs, subject }: Props = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.explanations);
+  const i18n = useI18n();
+  const words = $derived(i18n.t.explanations);
 
   /** Lines visible without a click. */
   const shown = 8;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Answer } from '../logic/answer.js';
   import { say } from '../../../i18n/phrases.js';
-  import { useDesk } from '../../../state/desk.svelte.js';
+  import { useActions, useI18n } from '../../../state/context.js';
   import NodeActions from '../../../ui/NodeActions.svelte';
   import Proofs from './Proofs.svelte';
   import WhyLink from '../WhyLink.svelte';
@@ -15,13 +15,14 @@
   }
   const { answer, main, subject }: Props = $props();
 
-  const desk = useDesk();
-  const words = $derived(desk.t.explanations);
+  const actions = useActions();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.explanations);
   /** Each button names its node, because buttons of several nodes are side by side. */
   const remedies = $derived(
     answer.remedies
-      .flatMap((id) => desk.actions.find(id) ?? [])
-      .map((action) => ({ ...action, face: action.name })),
+      .flatMap((id) => actions.find(id) ?? [])
+      .map((action) => ({ ...action, label: action.name })),
   );
 </script>
 

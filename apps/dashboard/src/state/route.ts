@@ -10,7 +10,7 @@ export const pages = [
 ] as const;
 export type Page = (typeof pages)[number];
 
-export interface Place {
+export interface Route {
   readonly page: Page;
   /** What the page shows in detail, for example a node's id; null for the whole page. */
   readonly item: string | null;
@@ -24,13 +24,13 @@ export interface Place {
 const aliases: Readonly<Record<string, Page>> = { membership: 'members' };
 
 /** For example `#/nodes/n1?t=5`. A fragment, so that the page works on any server and from a file. */
-export function href(page: Page, item: string | null = null, params: Place['params'] = {}): string {
+export function href(page: Page, item: string | null = null, params: Route['params'] = {}): string {
   const query = new URLSearchParams(params).toString();
   const path = item === null ? page : `${page}/${encodeURIComponent(item)}`;
   return `#/${path}${query === '' ? '' : `?${query}`}`;
 }
 
-export function placeOf(hash: string): Place {
+export function routeOf(hash: string): Route {
   const [path = '', query = ''] = hash.replace(/^#\/?/, '').split('?');
   const [name = '', item] = path.split('/');
   const page = pages.find((candidate) => candidate === name) ?? aliases[name];

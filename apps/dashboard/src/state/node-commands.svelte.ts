@@ -6,16 +6,16 @@ import { actOn, forgetNode } from '../api/supervisor-api.js';
 import { noAddress, type Problem, problemOf } from '../api/failure.js';
 
 /** What a node, or the supervisor for its process or machine, can do. */
-export type NodeAct = ProcessAction | MachineAct | 'forget' | 'election' | 'snapshot';
+export type NodeCommand = ProcessAction | MachineAct | 'forget' | 'election' | 'snapshot';
 
 /** For each node: the action that is running, and the error of the last one. */
-export class NodeActs {
-  #pending = $state.raw<Readonly<Record<string, NodeAct>>>({});
+export class NodeCommands {
+  #pending = $state.raw<Readonly<Record<string, NodeCommand>>>({});
   #problems = $state.raw<Readonly<Record<string, Problem>>>({});
 
   constructor(readonly addressOf: (id: string) => Address | null) {}
 
-  pending(id: string): NodeAct | null {
+  pending(id: string): NodeCommand | null {
     return this.#pending[id] ?? null;
   }
 
@@ -30,12 +30,12 @@ export class NodeActs {
   }
 
   /** Runs one action on a node. Ignored while another one runs there. */
-  async perform(id: string, act: NodeAct): Promise<void> {
+  async perform(id: string, command: NodeCommand): Promise<void> {
     if (this.#pending[id]) return;
-    this.#pending = { ...this.#pending, [id]: act };
+    this.#pending = { ...this.#pending, [id]: command };
     this.#problems = without(this.#problems, id);
     try {
-      await this.#ask(id, act);
+      await this.#ask(id, command);
     } catch (error) {
       this.#problems = { ...this.#problems, [id]: problemOf(error, 'change') };
     } finally {
@@ -43,12 +43,12 @@ export class NodeActs {
     }
   }
 
-  async #ask(id: string, act: NodeAct): Promise<void> {
-    if (act === 'forget') return forgetNode(id);
-    if (act !== 'election' && act !== 'snapshot') return actOn(id, act);
+  async #ask(id: string, command: NodeCommand): Promise<void> {
+    if (command === 'forget') return forgetNode(id);
+    if (command !== 'election' && command !== 'snapshot') return actOn(id, command);
     const node = this.addressOf(id);
     if (!node) throw noAddress(id);
-    await (act === 'election' ? forceElection(node) : takeSnapshot(node));
+    await (command === 'election' ? forceElection(node) : takeSnapshot(node));
   }
 }
 

@@ -1,5 +1,5 @@
 /** Elements that an action goes to, by their ids. */
-export const places = {
+export const elementIds = {
   key: 'key-name',
   prefix: 'key-prefix',
   events: 'events',

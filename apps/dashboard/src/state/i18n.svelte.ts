@@ -5,7 +5,7 @@ import { en } from '../i18n/en.js';
 let english = en as Catalogue;
 
 /** The words of the page, in the chosen language. */
-export class Wording {
+export class I18n {
   /** The language that was requested last. */
   #wanted: Language = 'en';
   #spoken = $state<Language>('en');

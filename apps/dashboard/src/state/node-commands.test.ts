@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { deskSeeing } from '../../test/desk.js';
+import { servicesSeeing } from '../../test/services.js';
 import { observed } from '../../test/observed.js';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -13,9 +13,9 @@ test('the error of a failed start goes once the node reports again', async () =>
     leader: null,
   };
   vi.stubGlobal('fetch', () => Promise.resolve(Response.json(failure, { status: 504 })));
-  const desk = deskSeeing(observed());
-  await desk.acts.perform('n3', 'start');
-  expect(desk.acts.problem('n3')?.message).toBe(failure.message);
-  desk.cluster.tell.announce([{ kind: 'liveness', node: 'n3', liveness: 'live', how: null }]);
-  expect(desk.acts.problem('n3')).toBeNull();
+  const services = servicesSeeing(observed());
+  await services.nodeCommands.perform('n3', 'start');
+  expect(services.nodeCommands.problem('n3')?.message).toBe(failure.message);
+  services.cluster.tell.announce([{ kind: 'liveness', node: 'n3', liveness: 'live', how: null }]);
+  expect(services.nodeCommands.problem('n3')).toBeNull();
 });

@@ -1,0 +1,123 @@
+import { Chaos, provideChaos } from '../features/chaos/state/chaos.svelte.js';
+import { Recordings, provideRecordings } from '../features/playback/recordings.svelte.js';
+import { Keys, provideKeys } from '../features/data/state/keys.svelte.js';
+import { Drafts, provideDrafts } from '../features/data/state/drafts.js';
+import { Membership, provideMembership } from '../features/members/membership.svelte.js';
+import { JoinWizard, provideJoinWizard } from '../features/members/state/join-wizard.svelte.js';
+import { PlaceKeeper, providePlaceKeeper } from '../features/lessons/place.svelte.js';
+import { chaosActions } from '../features/chaos/chaos-actions.js';
+import { machineActions } from '../features/machines/machine-actions.js';
+import { memberActions } from '../features/members/member-actions.js';
+import { nodeActions } from '../features/nodes/node-actions.js';
+import { processActions } from '../features/nodes/process-actions.js';
+import { timeActions } from '../features/playback/time-actions.js';
+import { say } from '../i18n/phrases.js';
+import { Access } from '../state/access.svelte.js';
+import { Actions } from '../actions/actions.svelte.js';
+import { Appearance } from '../state/appearance.svelte.js';
+import { Cluster } from '../state/cluster.svelte.js';
+import { Confirmation } from '../state/confirmation.svelte.js';
+import { I18n } from '../state/i18n.svelte.js';
+import { NodeCommands } from '../state/node-commands.svelte.js';
+import { Notices } from '../state/notices.svelte.js';
+import { Overlay } from '../state/overlay.svelte.js';
+import { Playhead } from '../state/playhead.svelte.js';
+import { type Memory, Preferences } from '../state/preferences.svelte.js';
+import { TimeRange } from '../state/time-range.svelte.js';
+import { Router } from '../state/router.svelte.js';
+import { Announcer } from '../state/announcer.svelte.js';
+import * as context from '../state/context.js';
+import { TimeInAddress } from '../state/time-in-address.js';
+import { pageActions } from './page-actions.js';
+
+/** Shortcuts, the palette and the menus of nodes contain the actions that these functions list. */
+const actionProviders = [
+  pageActions,
+  processActions,
+  timeActions,
+  nodeActions,
+  machineActions,
+  memberActions,
+  chaosActions,
+];
+
+/**
+ * Creates and connects the state that lives as long as the page. Only `App` and tests see all of it.
+ * @param memory what the browser keeps between visits; null for nothing
+ */
+export function createServices(
+  window: Pick<Window, 'location' | 'history'>,
+  memory: Memory | null,
+) {
+  const announcer = new Announcer();
+  const i18n = new I18n();
+  const notices = new Notices();
+  const preferences = new Preferences(memory);
+  const router = new Router(window);
+  const playhead: Playhead = new Playhead(() => cluster.bounds);
+  const range = new TimeRange(playhead);
+  const nodeCommands = new NodeCommands((id) => cluster.addressOf(id));
+  const cluster: Cluster = new Cluster(window.location, playhead, {
+    announce: (news) => {
+      announcer.say(news.map((one) => say(i18n.t.cluster.announcements, one)));
+      for (const one of news) {
+        if (one.kind === 'liveness' && one.liveness === 'live') nodeCommands.returned(one.node);
+      }
+    },
+    notice: notices.add,
+  });
+  const membership = new Membership(cluster);
+  const services = {
+    access: new Access(),
+    announcer,
+    appearance: new Appearance(preferences),
+    chaos: new Chaos(cluster, memory),
+    cluster,
+    confirmation: new Confirmation(),
+    drafts: new Drafts(),
+    i18n,
+    joinWizard: new JoinWizard(cluster, membership),
+    keys: new Keys((id) => cluster.addressOf(id)),
+    lessons: new PlaceKeeper(cluster),
+    membership,
+    nodeCommands,
+    notices,
+    overlay: new Overlay(),
+    playhead,
+    preferences,
+    range,
+    recordings: new Recordings(cluster, range),
+    router,
+    timeInAddress: new TimeInAddress(router, playhead, range),
+  };
+  const actions = new Actions(services, () =>
+    actionProviders.flatMap((list) => list({ ...services, t: i18n.t })),
+  );
+  return { ...services, actions };
+}
+
+export type Services = ReturnType<typeof createServices>;
+
+/** Puts each service into its context. Call this while a component is created. */
+export function provideServices(services: Services): void {
+  providePlaceKeeper(services.lessons);
+  context.provideAccess(services.access);
+  context.provideActions(services.actions);
+  context.provideAppearance(services.appearance);
+  context.provideCluster(services.cluster);
+  context.provideConfirmation(services.confirmation);
+  context.provideI18n(services.i18n);
+  context.provideNodeCommands(services.nodeCommands);
+  context.provideNotices(services.notices);
+  context.provideOverlay(services.overlay);
+  context.providePlayhead(services.playhead);
+  context.providePreferences(services.preferences);
+  context.provideTimeRange(services.range);
+  context.provideRouter(services.router);
+  provideChaos(services.chaos);
+  provideRecordings(services.recordings);
+  provideKeys(services.keys);
+  provideDrafts(services.drafts);
+  provideMembership(services.membership);
+  provideJoinWizard(services.joinWizard);
+}

@@ -1,0 +1,102 @@
+import type { Liveness } from '../../history/cluster/observation.js';
+import type { Risk } from '../../history/cluster/verdict.js';
+import type { Catalogue } from '../catalogue.js';
+import { list, shareOfVoters, needed, runningVoters } from './phrases.js';
+import { count, type Sentences, say } from '../phrases.js';
+
+const nodeStates: Record<Liveness, string> = {
+  live: 'läuft',
+  silent: 'ist verbunden, meldet aber nichts',
+  paused: 'ist angehalten',
+  stopping: 'wird beendet',
+  dead: 'läuft nicht',
+  starting: 'startet',
+  unreachable: 'ist nicht erreichbar',
+};
+
+const verdictReasons: Catalogue['verdict']['reasons'] = {
+  away: ({ node, liveness: how, how: why }) =>
+    `${node} ${nodeStates[how]}${why === null ? '' : ` (${why})`}.`,
+  unheard: ({ node }) => `${node} hat dieser Seite noch nie etwas gemeldet.`,
+  emptied: ({ node }) =>
+    `${node} hat ein leeres Datenverzeichnis: Nehmen Sie den Knoten erneut auf.`,
+  disk: ({ node }) => `${node} kann nicht auf seinen Datenträger schreiben.`,
+  'not-following': ({ node, leader }) => `${node} folgt ${leader} nicht.`,
+  'waiting-for-list': () => 'Der Supervisor hat die Liste der Knoten noch nicht gesendet.',
+  'waiting-for': ({ nodes }) => `Noch keine Antwort von ${list(nodes)}.`,
+  old: () =>
+    'Die Seite zeigt den letzten bekannten Stand und stellt die Verbindung automatisch wieder her.',
+  'start-cluster': () => 'Wenn der Cluster beendet wurde, starten Sie ihn mit: npm start',
+  'add-node': () => 'Fügen Sie einen Knoten hinzu.',
+  bootstrap: () =>
+    'Kein Knoten gehört zu einem Cluster. Machen Sie einen zum ersten Mitglied und nehmen Sie dann die anderen auf.',
+  'start-node': () => 'Kein Knoten läuft. Starten Sie einen.',
+  'voters-needed': ({ missing }) =>
+    `Schreiben ist erst wieder möglich, wenn ${missing === 1 ? 'ein weiterer Voter läuft' : `${missing} weitere Voter laufen`}.`,
+  agreement: ({ leader, term, ...share }) =>
+    `${leader} ist Leader in Term ${term}; ${shareOfVoters(share)} ${share.some === 1 ? 'bestätigt' : 'bestätigen'} das, ${needed(share.quorum)}.`,
+  'enough-to-elect': (share) => `${runningVoters(share)}, ${needed(share.quorum)} für eine Wahl.`,
+  campaign: ({ node, term, pre }) =>
+    pre
+      ? `${node} fragt, ob er eine Wahl gewinnen könnte.`
+      : `${node} bittet in Term ${term} um Stimmen.`,
+  behind: ({ node, entries }) => `${node} liegt ${count(entries, 'Eintrag', 'Einträge')} zurück.`,
+  learner: ({ node }) => `${node} ist Learner und wird Voter, sobald er aufgeholt hat.`,
+  'works-unheard': ({ node, connected }) =>
+    connected
+      ? `${node} arbeitet, aber seine Meldungen an diese Seite verspäten sich.`
+      : `${node} arbeitet, nimmt aber keine Verbindung von dieser Seite an. Starten Sie ihn mit QUORATE_ALLOWED_ORIGINS und der Adresse dieser Seite.`,
+  newcomer: ({ node }) => `${node} ist noch kein Mitglied.`,
+  'too-few-voters': ({ voters }) =>
+    voters === 1
+      ? 'Es gibt nur einen Voter. Mit zwei weiteren darf einer ausfallen.'
+      : 'Bei zwei Votern verhindert jeder Ausfall das Schreiben. Fügen Sie einen dritten hinzu.',
+};
+
+const risks: Sentences<Risk> = {
+  away: verdictReasons.away,
+  unheard: verdictReasons.unheard,
+  emptied: ({ node }) => `${node} hat ein leeres Datenverzeichnis`,
+  disk: verdictReasons.disk,
+  'not-following': verdictReasons['not-following'],
+  lagging: ({ node }) => `${node} liegt hinter dem Leader zurück`,
+  'few-voters': ({ voters }) => `nur ${voters} Voter`,
+};
+
+const headlines: Catalogue['verdict']['headlines'] = {
+  connecting: () => 'Verbindung wird hergestellt …',
+  starting: () => 'Die Knoten starten …',
+  disconnected: () => 'Nicht verbunden: Weder der Supervisor noch ein Knoten antwortet.',
+  'no-nodes': () => 'Keine Knoten.',
+  'no-cluster': () => 'Noch kein Cluster.',
+  'quorum-lost': (share) => `Quorum verloren: ${runningVoters(share)}, ${needed(share.quorum)}.`,
+  contested: ({ claimant }) =>
+    `Kein bestätigter Leader: ${claimant} meldet sich als Leader, aber noch kein Quorum bestätigt das.`,
+  'no-leader': ({ because, electing }) => {
+    const why = because === null ? '' : `: ${say(verdictReasons, because).replace(/\.$/, '')}`;
+    return `Kein Leader${why}. ${electing ? 'Eine Wahl läuft' : 'Eine Wahl steht bevor'}.`;
+  },
+  healthy: () => 'In Ordnung.',
+  'at-risk': ({ because }) => `Gefährdet: ${say(risks, because).replace(/\.$/, '')}.`,
+};
+
+export const verdict: Catalogue['verdict'] = {
+  health: {
+    healthy: 'In Ordnung',
+    'at-risk': 'Gefährdet',
+    'no-leader': 'Kein Leader',
+    'quorum-lost': 'Quorum verloren',
+    disconnected: 'Nicht verbunden',
+    empty: 'Kein Cluster',
+    connecting: 'Verbindet',
+  },
+  headlines,
+  reasons: verdictReasons,
+  term: 'Term',
+  leader: 'Leader',
+  none: 'keiner',
+  canLose: 'Toleriert',
+  voters: (tolerance) =>
+    tolerance > 0 ? count(tolerance, 'Ausfall', 'Ausfälle') : 'keinen Ausfall',
+  remedies: 'Empfohlene Aktionen',
+};

@@ -1,0 +1,40 @@
+import { render } from '@testing-library/svelte';
+import type { Component } from 'svelte';
+import type { ClusterView } from '../src/history/cluster/cluster-view.js';
+import { EventLog } from '../src/history/event-log.js';
+import type { History } from '../src/history/history.js';
+import { createServices, provideServices, type Services } from '../src/app/services.js';
+
+/** The state of a page that shows this view, without sockets. */
+export function servicesSeeing(view: ClusterView, events = new EventLog()): Services {
+  const services = createServices(window, null);
+  Object.defineProperty(services.cluster, 'view', { get: () => view });
+  Object.defineProperty(services.cluster, 'present', { get: () => view });
+  services.cluster.latestEvents = (limit, of) => events.latest(limit, of);
+  return services;
+}
+
+/** Renders a component with these services in its context. */
+export function renderWith<Props extends object>(
+  services: Services,
+  component: Component<Props>,
+  props: NoInfer<Props>,
+) {
+  const withContext: Component = (internals) => {
+    provideServices(services);
+    return component(internals, props);
+  };
+  return render(withContext);
+}
+
+/** The state of a page that shows one time of a history. */
+export function servicesAt(history: History, t: number): Services {
+  const services = servicesSeeing(history.viewAt(t));
+  const { from = 0, to = 0 } = history.span ?? {};
+  Object.defineProperty(services.cluster, 'history', { get: () => history });
+  Object.defineProperty(services.cluster, 'bounds', {
+    get: () => ({ from, to: Math.max(t, to), live: true }),
+  });
+  services.playhead.seek(t);
+  return services;
+}

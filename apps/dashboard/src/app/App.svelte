@@ -64,7 +64,7 @@
   $effect(() => timeInAddress.read());
   $effect(() => timeInAddress.write());
 
-  // A link that opens the lessons on any page, for example `#/overview?lessons=open`.
+  // A link that opens the lessons on any page, for example `#/cluster?lessons=open`.
   $effect(() => {
     if (router.params.lessons === undefined) return;
     lessons.open();
@@ -129,7 +129,7 @@
       <Lessons />
     {/await}
   {/if}
-  <div class={['page', { whole: router.page === 'stage' }]}>
+  <div class={['page', { whole: router.page === 'cluster' }]}>
     <RecordingBanner />
     <FaultStrip />
     <Banner />
@@ -142,7 +142,7 @@
       {#if router.missing !== null}
         <h1>{t.missing.title}</h1>
         <p>{t.missing.text(router.missing)}</p>
-        <p><a class="button" href={href('overview')}>{t.missing.toOverview}</a></p>
+        <p><a class="button" href={href('cluster')}>{t.missing.toOverview}</a></p>
       {:else}
         {#await page}
           <p class="eyebrow">{t.loading}</p>

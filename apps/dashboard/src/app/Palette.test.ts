@@ -26,7 +26,7 @@ test('typing finds an action, the arrow keys select it, and Enter runs it', asyn
   expect(options()[0]).toBe('Go to Stage');
   const go = vi.spyOn(services.router, 'go');
   await fireEvent.keyDown(field(), { key: 'Enter' });
-  expect(go).toHaveBeenCalledWith('stage');
+  expect(go).toHaveBeenCalledWith('cluster');
   expect(services.overlay.open).toBeNull();
 });
 

@@ -35,7 +35,7 @@
   {/if}
   <VerdictPill />
   <!-- The Overview itself shows these values. -->
-  <p class={['facts', { elsewhere: router.page === 'overview' }]}>
+  <p class={['facts', { elsewhere: router.page === 'cluster' }]}>
     <span>{words.term} <b class="mono">{leadership.term ?? '–'}</b></span>
     <span>
       {words.leader}

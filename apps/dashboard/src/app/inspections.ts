@@ -6,7 +6,7 @@ export type Inspection = Component<{ subject: string }>;
 
 /**
  * What the inspector can show, by the parameter of the address that opens it, for example
- * `#/stage?why=no-leader`. It works on every page, and is loaded when first opened. The titles are in
+ * `#/cluster?why=no-leader`. It works on every page, and is loaded when first opened. The titles are in
  * `t.shell.inspector.titles`. If the address has several of these parameters, the first in this list wins.
  */
 const loaders = {

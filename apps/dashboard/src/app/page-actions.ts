@@ -18,16 +18,7 @@ interface Dependencies {
 }
 
 /** The second key after `g`. */
-const chords = {
-  overview: 'o',
-  stage: 's',
-  nodes: 'n',
-  data: 'd',
-  timeline: 't',
-  chaos: 'c',
-  members: 'm',
-  metrics: 'e',
-} as const;
+const chords = { cluster: 'c', nodes: 'n', data: 'd', timeline: 't', metrics: 'm' } as const;
 
 /** Actions that are available on every page. */
 export function pageActions(deps: Dependencies): Action[] {
@@ -43,14 +34,14 @@ function goings({ cluster, router, t }: Dependencies): Action[] {
         router.go(page),
       ),
     ),
-    go('write', t.actions.write, 'w', () => goTo('overview', elementIds.key, router)),
+    go('write', t.actions.write, 'w', () => goTo('cluster', elementIds.key, router)),
     go('search', t.actions.search, '/', () => goTo('data', elementIds.prefix, router)),
     ...cluster.present.nodes.map(({ id }, at) =>
       go(`go:${id}`, t.actions.goTo(id), at < 9 ? String(at + 1) : null, () =>
         router.go('nodes', id),
       ),
     ),
-    go('add', t.actions.add, 'a', () => router.go('members', null, { add: 'node' })),
+    go('add', t.actions.add, 'a', () => router.go('nodes', null, { add: 'node' })),
   ];
 }
 

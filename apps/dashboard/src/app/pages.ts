@@ -1,17 +1,14 @@
 import type { Component } from 'svelte';
 import type { Page } from '../state/route.js';
 import type { I18n } from '../state/i18n.svelte.js';
-import Overview from '../features/overview/Overview.svelte';
 
 const loaders: Readonly<
-  Record<Exclude<Page, 'overview'>, () => Promise<{ readonly default: Component }>>
+  Record<Page, () => Promise<{ readonly default: Component }>>
 > = {
-  stage: () => import('../features/stage/Stage.svelte'),
+  cluster: () => import('../features/stage/Stage.svelte'),
   nodes: () => import('../features/nodes/Nodes.svelte'),
   data: () => import('../features/data/Data.svelte'),
   timeline: () => import('../features/timeline/Timeline.svelte'),
-  chaos: () => import('../features/chaos/Chaos.svelte'),
-  members: () => import('../features/members/Members.svelte'),
   metrics: () => import('../features/metrics/Metrics.svelte'),
 };
 
@@ -24,9 +21,8 @@ export async function loadLessons(i18n: I18n): Promise<Component> {
   return loaded.default;
 }
 
-/** Loads a page when it is first opened. The Overview and its words are always there. */
+/** Loads a page when it is first opened. */
 export async function loadPage(page: Page, i18n: I18n): Promise<Component> {
-  if (page === 'overview') return Overview;
   const [loaded] = await Promise.all([loaders[page](), i18n.loadPageWords()]);
   return loaded.default;
 }

@@ -6,13 +6,10 @@ import { count } from '../i18n/phrases.js';
 export const shell: Catalogue['shell'] = {
   skip: 'Zum Inhalt springen',
   pages: {
-    overview: 'Übersicht',
-    stage: 'Bühne',
+    cluster: 'Cluster',
     nodes: 'Knoten',
     data: 'Daten',
     timeline: 'Zeitleiste',
-    chaos: 'Störungen',
-    members: 'Mitglieder',
     metrics: 'Messwerte',
   },
   navigation: 'Seiten',

@@ -41,13 +41,10 @@ const supervisorSkew: Sentences<SupervisorSkew> = {
 export const shell = {
   skip: 'Skip to the page',
   pages: {
-    overview: 'Overview',
-    stage: 'Stage',
+    cluster: 'Cluster',
     nodes: 'Nodes',
     data: 'Data',
     timeline: 'Timeline',
-    chaos: 'Chaos',
-    members: 'Membership',
     metrics: 'Metrics',
   },
   navigation: 'Pages',

@@ -11,7 +11,7 @@ test('what is selected, and when, stands in the address, whatever its letters', 
 });
 
 test.each(['', '#', '#/'])('%j is the first page', (hash) => {
-  expect(routeOf(hash)).toEqual({ page: 'overview', item: null, params: {} });
+  expect(routeOf(hash)).toEqual({ page: 'cluster', item: null, params: {} });
 });
 
 test('an address without a page keeps the name that was asked for', () => {
@@ -19,7 +19,7 @@ test('an address without a page keeps the name that was asked for', () => {
 });
 
 test('#/membership leads to the members', () => {
-  expect(routeOf('#/membership')).toEqual({ page: 'members', item: null, params: {} });
+  expect(routeOf('#/membership')).toEqual({ page: 'nodes', item: null, params: {} });
 });
 
 test('a broken address is taken as it stands', () => {

@@ -1,13 +1,4 @@
-export const pages = [
-  'overview',
-  'stage',
-  'nodes',
-  'data',
-  'timeline',
-  'chaos',
-  'members',
-  'metrics',
-] as const;
+export const pages = ['cluster', 'nodes', 'data', 'timeline', 'metrics'] as const;
 export type Page = (typeof pages)[number];
 
 export interface Route {
@@ -20,8 +11,8 @@ export interface Route {
   readonly missing?: string;
 }
 
-/** Other names that an address may use for a page. */
-const aliases: Readonly<Record<string, Page>> = { membership: 'members' };
+/** The pages of earlier versions. Links to them keep working, with their parameters. */
+const formerPages = new Map<string, Page>([['overview','cluster'],['stage','cluster'],['chaos','cluster'],['members','nodes'],['membership','nodes']]);
 
 /** For example `#/nodes/n1?t=5`. A fragment, so that the page works on any server and from a file. */
 export function href(page: Page, item: string | null = null, params: Route['params'] = {}): string {
@@ -33,9 +24,9 @@ export function href(page: Page, item: string | null = null, params: Route['para
 export function routeOf(hash: string): Route {
   const [path = '', query = ''] = hash.replace(/^#\/?/, '').split('?');
   const [name = '', item] = path.split('/');
-  const page = pages.find((candidate) => candidate === name) ?? aliases[name];
+  const page = pages.find((candidate) => candidate === name) ?? formerPages.get(name);
   return {
-    page: page ?? 'overview',
+    page: page ?? 'cluster',
     ...(page === undefined && name !== '' ? { missing: decoded(name) } : {}),
     item: item ? decoded(item) : null,
     params: Object.fromEntries(new URLSearchParams(query)),

@@ -11,16 +11,16 @@ function fakeWindow(hash: string) {
 }
 
 test('parameters are set beside those that are there, and taken away', () => {
-  const window = fakeWindow('#/stage?t=5&entry=n1%3A3');
+  const window = fakeWindow('#/cluster?t=5&entry=n1%3A3');
   const router = new Router(window);
   router.set({ t: null, message: '7' });
-  expect(window.location.hash).toBe('#/stage?entry=n1%3A3&message=7');
+  expect(window.location.hash).toBe('#/cluster?entry=n1%3A3&message=7');
   router.set({ entry: null });
   expect(router.params).toEqual({ message: '7' });
 });
 
 test('what is set while a link is being followed does not lead back', () => {
-  const window = fakeWindow('#/stage?t=5');
+  const window = fakeWindow('#/cluster?t=5');
   const router = new Router(window);
   window.location.hash = '#/data?t=9';
   router.set({ t: '6' });

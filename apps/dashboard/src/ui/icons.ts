@@ -1,7 +1,7 @@
 /** Outlines on a 24 × 24 grid, drawn with a line of 1.75. Always use them with a text or a name. */
 export const icons = {
   overview: 'M4 13h7V4H4zM13 20h7v-9h-7zM13 4v4h7V4zM4 20h7v-4H4z',
-  stage:
+  cluster:
     'M12 6.5a2.5 2.5 0 1 0 0-5 2.5 2.5 0 0 0 0 5zM4.5 21a2.5 2.5 0 1 0 0-5 2.5 2.5 0 0 0 0 5zM19.5 21a2.5 2.5 0 1 0 0-5 2.5 2.5 0 0 0 0 5zM10.5 6.2 5.8 16.1M13.5 6.2l4.7 9.9M7 18.5h10',
   nodes: 'M4 4h16v6H4zM4 14h16v6H4zM7.5 7h.01M7.5 17h.01',
   data: 'M12 9c4.4 0 8-1.3 8-3s-3.6-3-8-3-8 1.3-8 3 3.6 3 8 3zM4 6v12c0 1.7 3.6 3 8 3s8-1.3 8-3V6M4 12c0 1.7 3.6 3 8 3s8-1.3 8-3',

@@ -58,7 +58,7 @@
       )}
     </span>
     <span class="acts">
-      <a class="button" href={href('chaos')}>{t.strip.show}</a>
+      <a class="button" href={href('cluster')}>{t.strip.show}</a>
       {#if healAll}
         <ActionButton action={healAll} />
       {/if}

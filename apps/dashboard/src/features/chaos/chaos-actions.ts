@@ -30,7 +30,7 @@ export function chaosActions(deps: Dependencies): Action[] {
     ...presetActions(deps),
     ...isolations(deps),
     ...faults.map((fault) => heal(fault, deps)),
-    ...(deps.router.page === 'chaos' && draft ? [apply(draft, deps)] : []),
+    ...(deps.router.page === 'cluster' && draft ? [apply(draft, deps)] : []),
   ];
 }
 
@@ -74,7 +74,7 @@ function presetActions({ cluster, router, t }: Dependencies): Action[] {
       name: t.chaos.presets[preset],
       unavailable: rulesOf(preset, cluster.present) ? null : t.chaos.noPreset,
       run: () => {
-        router.go('chaos', null, { preset });
+        router.go('cluster', null, { preset });
       },
     }),
   );

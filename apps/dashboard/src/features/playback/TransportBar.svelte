@@ -26,10 +26,9 @@
   const playhead = usePlayhead();
   const range = useTimeRange();
   const router = useRouter();
-  const timely: readonly Page[] = ['stage', 'timeline', 'metrics'];
+  const timely: readonly Page[] = ['cluster', 'timeline', 'metrics'];
 
   const words = $derived(i18n.t.time);
-  /** Not from `allActions`, which would compute all actions again with each status of a node. */
   const actions = $derived(allActions.all.filter(({ group }) => group === 'time'));
   const shown = $derived(timely.includes(router.page) || !playhead.isLive);
 </script>

@@ -47,7 +47,7 @@ export function timeActions(deps: Dependencies): Action[] {
 /** On the Stage, a step also stops at each visible message. */
 function step(find: typeof nextMoment, { cluster, playhead, router }: Dependencies): void {
   playhead.pause();
-  const hidden = router.page === 'stage' ? hiddenKinds(router.params) : null;
+  const hidden = router.page === 'cluster' ? hiddenKinds(router.params) : null;
   const t = find(cluster.history, playhead.time, hidden);
   if (t !== null) playhead.seek(t);
 }

@@ -30,7 +30,7 @@
 {#each ways as { from, to } (from)}
   <p class="way">
     {t.inspect.way(from, to, Math.round(traffic.get(linkOf(from, to))?.rate ?? 0))}
-    <a class="button" href={href('chaos', null, { link: linkOf(from, to), effect: 'cut' })}>
+    <a class="button" href={href('cluster', null, { link: linkOf(from, to), effect: 'cut' })}>
       {t.inspect.faults}
     </a>
   </p>

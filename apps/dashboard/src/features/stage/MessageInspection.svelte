@@ -30,7 +30,7 @@
     playhead.pause();
     playhead.seek(at - 0.05);
     playhead.speed = 1 / 1_000;
-    router.go('stage', null, { message: subject });
+    router.go('cluster', null, { message: subject });
   }
 </script>
 

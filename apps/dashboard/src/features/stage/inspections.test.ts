@@ -101,7 +101,7 @@ test('a link tells both its ways, its latest messages, and where it can be cut',
   renderWith(servicesOf(recorded(), 9), LinkInspection, { subject: 'n1~n2' });
   expect(shown()).toContain('n1 → n2: 1 message per second');
   const links = screen.getAllByRole('link').map((link) => link.getAttribute('href'));
-  expect(links).toContain('#/chaos?link=n1%3En2&effect=cut');
+  expect(links).toContain('#/cluster?link=n1%3En2&effect=cut');
   expect(shown()).toContain('n2 → n1 · Append accepted');
 });
 

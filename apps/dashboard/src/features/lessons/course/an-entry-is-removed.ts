@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const anEntryIsRemoved: Lesson = {
   id: 'an-entry-is-removed',
   title: 'An entry that is not committed',
-  start: { page: 'overview', voters: 3, seed: 7 },
+  start: { page: 'cluster', voters: 3, seed: 7 },
   intro: [
     'A committed entry cannot be lost. What about an entry that only the leader has stored?',
     'A leader that is cut off gives up after one second. Until then it still accepts writes, but cannot send them to other nodes.',

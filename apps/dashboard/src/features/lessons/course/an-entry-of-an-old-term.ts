@@ -7,7 +7,7 @@ import type { Lesson } from '../lesson.js';
 export const anEntryOfAnOldTerm: Lesson = {
   id: 'an-entry-of-an-old-term',
   title: 'Two copies, and not committed',
-  start: { page: 'overview', voters: 3, seed: 10 },
+  start: { page: 'cluster', voters: 3, seed: 10 },
   intro: [
     'An entry is committed when a majority has stored it. This rule has one exception: a new leader must not count the copies of an entry from an earlier term.',
     'To see why, you need an entry that two of three nodes have, but that is not committed.',

@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const commitAWrite: Lesson = {
   id: 'commit-a-write',
   title: 'Commit a write',
-  start: { page: 'overview', voters: 3, seed: 2 },
+  start: { page: 'cluster', voters: 3, seed: 2 },
   intro: [
     'Each node has a *log* on its disk: a list of all changes, in their order. A change in this list is called an *entry*.',
     'When you write something, the leader adds an entry to its log and sends it to the followers. They store it in their logs too.',

@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const cutOff: Lesson = {
   id: 'cut-off',
   title: 'A leader that is cut off',
-  start: { page: 'overview', voters: 3, seed: 6 },
+  start: { page: 'cluster', voters: 3, seed: 6 },
   intro: [
     'Sometimes all nodes work, but the network between them does not. Then some nodes cannot reach the others. This is called a *partition*.',
   ],

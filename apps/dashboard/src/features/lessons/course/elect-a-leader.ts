@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const electALeader: Lesson = {
   id: 'elect-a-leader',
   title: 'Elect a leader',
-  start: { page: 'stage', voters: 3, seed: 1 },
+  start: { page: 'cluster', voters: 3, seed: 1 },
   intro: [
     'Three computers, called *nodes*, keep the same data. One of them is the leader, with the crown: every change goes through it. The other two are followers.',
     'The dots between the nodes are messages. With them the leader shows that it is alive. Each follower has a timer, drawn as a ring around it. Every message of the leader restarts the timer.',

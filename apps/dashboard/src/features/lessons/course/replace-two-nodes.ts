@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const replaceTwoNodes: Lesson = {
   id: 'replace-two-nodes',
   title: 'Replace two of three nodes at once',
-  start: { page: 'members', voters: 3, learners: 2, seed: 9 },
+  start: { page: 'nodes', voters: 3, learners: 2, seed: 9 },
   intro: [
     'The nodes that vote can be changed while the cluster works. {new} and {other} are *learners*: they receive all entries, but have no vote yet. They will replace {a} and {b}.',
     'This is dangerous. {a} and {b} are a majority of the old nodes, {new} and {other} of the new ones. If each pair decided alone, there could be two leaders in one term.',

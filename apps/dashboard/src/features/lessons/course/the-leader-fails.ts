@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const theLeaderFails: Lesson = {
   id: 'the-leader-fails',
   title: 'The leader fails after a write',
-  start: { page: 'overview', voters: 3, seed: 4 },
+  start: { page: 'cluster', voters: 3, seed: 4 },
   intro: [
     'Every write goes through the leader. So is a write lost when the leader fails directly after it?',
   ],

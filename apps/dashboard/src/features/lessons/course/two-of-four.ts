@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const twoOfFour: Lesson = {
   id: 'two-of-four',
   title: 'Why two of four are not enough',
-  start: { page: 'chaos', voters: 4, seed: 8 },
+  start: { page: 'cluster', voters: 4, seed: 8 },
   intro: [
     'This cluster has four nodes. The network will break in the middle: {leader} and {a} on one side, {b} and {c} on the other.',
   ],

@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const whyNothingIsLost: Lesson = {
   id: 'why-nothing-is-lost',
   title: 'Why a committed entry cannot be lost',
-  start: { page: 'overview', voters: 3, seed: 5 },
+  start: { page: 'cluster', voters: 3, seed: 5 },
   intro: [
     'A committed entry is on at least two of three nodes. The third node may not have it. All nodes copy the log of their leader. So if the third node became the leader, the entry would be lost.',
     'Try to make this happen. In this lesson {b} misses an entry, and then has the chance to become the leader.',

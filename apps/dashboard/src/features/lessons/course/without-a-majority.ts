@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.js';
 export const withoutAMajority: Lesson = {
   id: 'without-a-majority',
   title: 'Without a majority',
-  start: { page: 'overview', voters: 3, seed: 3 },
+  start: { page: 'cluster', voters: 3, seed: 3 },
   intro: ['One of three nodes may fail, and the cluster continues. Now two of them will fail.'],
   steps: [
     {

@@ -21,7 +21,7 @@
   <header>
     <h2 id="nodes-title">{words.nodes}</h2>
     <a class="button" href={href('nodes')}>{words.compare}</a>
-    <a class="button" href={href('members')}>{words.members}</a>
+    <a class="button" href={href('nodes')}>{words.members}</a>
   </header>
   <!-- Only an element that takes the focus can be scrolled by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -47,7 +47,7 @@
   });
 
   const show = (changes: Readonly<Record<string, string>>) =>
-    href('stage', null, { ...router.params, ...changes });
+    href('cluster', null, { ...router.params, ...changes });
 </script>
 
 <section class="card" aria-labelledby="commentary-title">

@@ -13,7 +13,7 @@
   const t = $derived(i18n.t.stage.hearing);
   const ids = $derived(scene.view.nodes.map(({ id }) => id));
   const address = (changes: Record<string, string>) =>
-    href('stage', null, { ...router.params, ...changes });
+    href('cluster', null, { ...router.params, ...changes });
 
   /** Both ways of a link are one subject, named in the order of the nodes. */
   function subjectOf(from: string, to: string): string {

@@ -44,7 +44,7 @@
             {t.log.cells[state]}
           {:else}
             <a
-              href={href('stage', null, { ...router.params, entry: `${log.id}:${index}` })}
+              href={href('cluster', null, { ...router.params, entry: `${log.id}:${index}` })}
               aria-label={t.log.cell(log.id, index, term, state)}
             >
               {t.term}

@@ -43,7 +43,7 @@
       <td>{flight.from}</td>
       <td>{flight.to}</td>
       <td>
-        <a class="message" href={href('stage', null, { ...router.params, message: flight.key })}>
+        <a class="message" href={href('cluster', null, { ...router.params, message: flight.key })}>
           <MessageShape kind={flight.kind} reply={isReply(flight.message)} />
           {words}
         </a>

@@ -33,7 +33,7 @@
     <tr data-node={node.id}>
       <th scope="row">
         <a
-          href={href('stage', null, { ...router.params, who: node.id })}
+          href={href('cluster', null, { ...router.params, who: node.id })}
           aria-label={i18n.t.stage.inspect.node(node.id)}
         >
           {node.id}

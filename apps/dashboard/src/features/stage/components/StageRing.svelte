@@ -85,7 +85,7 @@
   }
 
   const address = (changes: Record<string, string>) =>
-    href('stage', null, { ...router.params, ...changes });
+    href('cluster', null, { ...router.params, ...changes });
 </script>
 
 <!-- Moving messages cannot be selected by keyboard. The table lists all of them. -->

@@ -10,7 +10,7 @@
   const words = $derived(i18n.t.timeline.happenings);
 </script>
 
-<a href={href('stage', null, { t: String(t) })} aria-label={words.onStageAt(clock(t))}>
+<a href={href('cluster', null, { t: String(t) })} aria-label={words.onStageAt(clock(t))}>
   {words.onStage}
 </a>
 

@@ -37,7 +37,7 @@
         <span class="said">{say(words.proofs, proof)}</span>
         <a
           class="stage"
-          href={href('stage', null, at(proof.t))}
+          href={href('cluster', null, at(proof.t))}
           aria-label={words.onStageAt(time)}
           title={words.onStage}
         >

@@ -46,25 +46,3 @@ test('the editor keeps line ends and drafts, and warns when JSON becomes invalid
   await editor.getByRole('textbox', { name: 'Key', exact: true }).pressSequentially('other\n');
   await expect(editor.getByRole('textbox', { name: 'Value' })).toBeFocused();
 });
-
-test('a lesson stops at an act that fails, and shows its error', async ({
-  cluster,
-  dashboard,
-  page,
-}) => {
-  await dashboard.expectHealthy();
-  const json = {
-    code: 'forbidden',
-    message: 'Faults are switched off.',
-    outcome: 'not-applied',
-    retryable: false,
-    leader: null,
-  };
-  await page.route('**/faults', (route) => route.fulfill({ status: 403, json }));
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  const lessons = page.getByRole('complementary', { name: 'Lessons' });
-  await lessons.getByRole('button', { name: /^7/ }).click();
-  await lessons.getByRole('button', { name: 'Do it now' }).click();
-  await expect(lessons.getByRole('alert')).toContainText(json.message);
-  expect(await cluster.get('n1', 'lessons/colour')).toBeNull();
-});

@@ -35,7 +35,7 @@ test('the dashboard works in a folder of a reverse proxy, although the browser c
   await proxy.stop();
 });
 
-test('a dashboard can show a cluster that runs elsewhere, given the address of one node, and offers no lessons there', async ({
+test('a dashboard can show a cluster that runs elsewhere, given the address of one node', async ({
   cluster,
   page,
 }) => {
@@ -50,10 +50,9 @@ test('a dashboard can show a cluster that runs elsewhere, given the address of o
   await dashboard.expectHealthy((await cluster.leader()) ?? '');
   await dashboard.goTo('data');
   await expect(dashboard.main.getByText('greeting')).toBeVisible();
-  await page.goto(`http://localhost:${port}/#/overview?lessons=open`);
+  await page.goto(`http://localhost:${port}/#/overview`);
   await cluster.act('n3', 'kill');
   await dashboard.expectHealth('at-risk');
-  await expect(page.getByLabel('Lessons', { exact: true })).toHaveCount(0);
   program.kill('SIGTERM');
   expect(await once(program, 'exit')).toEqual([0, null]);
 });

@@ -72,41 +72,6 @@ test('a visitor goes back to a moment and continues differently', async ({ page 
   await expect(page.getByRole('link', { name: 'Healthy: why?' })).toBeVisible();
 });
 
-test('a lesson notices that its tasks are done, and continues after a reload', async ({ page }) => {
-  await page.goto(server.url);
-  await page.getByRole('link', { name: 'Lessons' }).click();
-  const lessons = page.getByRole('complementary', { name: 'Lessons' });
-  await lessons.getByRole('button', { name: 'Elect a leader' }).click();
-  await lessons.getByRole('radio', { name: 'The follower whose timer ends first' }).check();
-  const first = await leader(page).innerText();
-  await page.getByRole('link', { name: new RegExp(`^${first}\\b.*Leader`) }).click();
-  await page.getByRole('button', { name: `Pause ${first}` }).click();
-  await page.getByRole('button', { name: `Confirm pause ${first}` }).click();
-  await expect(lessons.getByText('You were right.')).toBeVisible();
-  const second = await leader(page).innerText();
-
-  await page.reload();
-  await expect(lessons.getByText('You were right.')).toBeVisible();
-  await expect(leader(page)).toHaveText(second);
-  await page.getByRole('button', { name: `Resume ${first}` }).click();
-  await expect(lessons.getByRole('heading', { name: 'Remember' })).toBeVisible();
-});
-
-test('in a German browser, the bar and the lessons are German, and a button does what a visitor is too slow for', async ({
-  browser,
-}) => {
-  const page = await (await browser.newContext({ locale: 'de-DE' })).newPage();
-  await page.goto(server.url);
-  await expect(page.getByRole('button', { name: 'Cluster anhalten' })).toBeVisible();
-  await page.getByRole('link', { name: 'Lektionen' }).click();
-  const lessons = page.getByRole('complementary', { name: 'Lektionen' });
-  await lessons.getByRole('button', { name: 'Ein Eintrag, der nicht committet ist' }).click();
-  await lessons.getByRole('button', { name: 'Jetzt ausführen' }).click();
-  await lessons.getByRole('radio', { name: /entfernt ihn aus seinem Log$/ }).check();
-  await page.getByRole('button', { name: 'Alle beheben', exact: true }).click();
-  await expect(lessons.getByText('Das war richtig.')).toBeVisible();
-});
-
 test('a seed of the simulator runs in the page until it breaks a rule', async ({ page }) => {
   const read = (path: string) =>
     JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')) as object;

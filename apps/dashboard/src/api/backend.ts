@@ -18,15 +18,6 @@ export interface BackendSocket {
   on(name: string, hear: (message: unknown) => void): unknown;
 }
 
-/** The cluster at the beginning of a lesson. */
-export interface LessonStart {
-  readonly voters: 3 | 4 | 5;
-  /** Members without a vote; 0 if missing. */
-  readonly learners?: number;
-  /** Decides, in the playground, everything that is left to chance. */
-  readonly seed: number;
-}
-
 /** What a page can do to the machine of a simulated node. */
 export const machineActs = [
   'clock-fast',
@@ -52,11 +43,6 @@ export interface Backend {
   readonly lagMs: number;
   /** Simulated nodes have no processes that could be measured, but the page can do a `MachineAct` to their machines. */
   readonly isSimulated: boolean;
-  /**
-   * Replaces the cluster by a new one for a lesson, and this page by a new page. Missing where the visitor has to prepare
-   * the cluster.
-   */
-  readonly beginLesson?: (start: LessonStart) => void;
 }
 
 let chosen: Backend | null = null;

@@ -13,14 +13,14 @@
   import TransportBar from '../features/playback/TransportBar.svelte';
   import { href } from '../state/route.js';
   import { languageOf } from '../i18n/catalogue.js';
-  import { loadLessons, loadPage } from './pages.js';
+  import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
   import { browserMemory } from '../state/preferences.svelte.js';
 
   const services = createServices(window, browserMemory());
   provideServices(services);
   const { actions, announcer, appearance, cluster, confirmation, drafts, i18n } = services;
-  const { lessons, overlay, playhead, preferences, router, timeInAddress } = services;
+  const { overlay, playhead, preferences, router, timeInAddress } = services;
   const keyboard = new Keyboard();
   /** Height of the time bar, px: the inspector ends above it. */
   let footHeight = $state(0);
@@ -63,13 +63,6 @@
   // Follow links that contain a time, and keep the address up to date.
   $effect(() => timeInAddress.read());
   $effect(() => timeInAddress.write());
-
-  // A link that opens the lessons on any page, for example `#/cluster?lessons=open`.
-  $effect(() => {
-    if (router.params.lessons === undefined) return;
-    lessons.open();
-    router.set({ lessons: null });
-  });
 
   $effect(() => {
     const { language } = preferences.chosen;
@@ -122,13 +115,8 @@
 <TopBar />
 <p class="hidden-text" role="status" aria-label={t.announcements}>{announcer.message}</p>
 
-<div class={['frame', { taught: lessons.place !== null }]} style:--foot="{footHeight}px">
+<div class="frame" style:--foot="{footHeight}px">
   <Rail />
-  {#if lessons.place !== null}
-    {#await loadLessons(i18n) then Lessons}
-      <Lessons />
-    {/await}
-  {/if}
   <div class={['page', { whole: router.page === 'cluster' }]}>
     <RecordingBanner />
     <FaultStrip />
@@ -177,17 +165,6 @@
   .frame {
     display: grid;
     grid-template-columns: max-content minmax(0, 1fr);
-  }
-
-  /* With the lessons between the navigation and the page. */
-  .taught {
-    --lessons: min(40dvh, 24rem);
-
-    grid-template-columns: max-content 21rem minmax(0, 1fr);
-  }
-
-  .taught .page {
-    grid-column: -2;
   }
 
   .page {
@@ -241,11 +218,6 @@
   @media (max-width: 60rem) {
     .frame {
       grid-template-columns: minmax(0, 1fr);
-    }
-
-    /* The lessons are fixed there. */
-    .taught footer {
-      position: static;
     }
   }
 

@@ -104,20 +104,13 @@
     overscroll-behavior: contain;
   }
 
-  /* The lessons are at the bottom there, and stay visible. */
-  @media (max-width: 60rem) {
-    aside {
-      height: calc(100dvh - var(--bar) - var(--lessons, var(--foot, 0px)));
-    }
-  }
-
   @media (max-width: 44rem) {
     aside {
       top: auto;
-      bottom: var(--lessons, 0);
+      bottom: 0;
       left: 0;
       width: auto;
-      height: min(70dvh, 36rem, 100dvh - var(--bar) - var(--lessons, 0px));
+      height: min(70dvh, 36rem, 100dvh - var(--bar));
       border-top: 1px solid var(--control-line);
       border-left: 0;
     }

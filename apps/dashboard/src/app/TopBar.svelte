@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { usePlaceKeeper } from '../features/lessons/place.svelte.js';
   import { useCluster, useI18n, useOverlay, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
   import Keys from '../ui/Keys.svelte';
@@ -11,7 +10,6 @@
   const i18n = useI18n();
   const overlay = useOverlay();
   const router = useRouter();
-  const lessons = usePlaceKeeper();
   const words = $derived(i18n.t.shell.bar);
   const verdictWords = $derived(i18n.t.verdict);
   const { leadership, configuration, verdict } = $derived(cluster.view);
@@ -58,18 +56,6 @@
       <span class="hidden-text">{i18n.t.actions.palette}</span>
       <span aria-hidden="true"><Keys keys={onMac ? '⌘K' : 'Ctrl+K'} /></span>
     </button>
-    {#if lessons.isOffered}
-      <button
-        type="button"
-        class="button icon"
-        aria-label={words.lessons}
-        title={words.lessons}
-        aria-pressed={lessons.place !== null}
-        onclick={lessons.place === null ? lessons.open : lessons.close}
-      >
-        <Icon name="lessons" />
-      </button>
-    {/if}
     <button
       type="button"
       class="button icon"

@@ -12,15 +12,6 @@ const loaders: Readonly<
   metrics: () => import('../features/metrics/Metrics.svelte'),
 };
 
-/** Loads the panel with the lessons when it is first opened. */
-export async function loadLessons(i18n: I18n): Promise<Component> {
-  const [loaded] = await Promise.all([
-    import('../features/lessons/Lessons.svelte'),
-    i18n.loadPageWords(),
-  ]);
-  return loaded.default;
-}
-
 /** Loads a page when it is first opened. */
 export async function loadPage(page: Page, i18n: I18n): Promise<Component> {
   const [loaded] = await Promise.all([loaders[page](), i18n.loadPageWords()]);

@@ -4,7 +4,6 @@ import { Keys, provideKeys } from '../features/data/state/keys.svelte.js';
 import { Drafts, provideDrafts } from '../features/data/state/drafts.js';
 import { Membership, provideMembership } from '../features/members/membership.svelte.js';
 import { JoinWizard, provideJoinWizard } from '../features/members/state/join-wizard.svelte.js';
-import { PlaceKeeper, providePlaceKeeper } from '../features/lessons/place.svelte.js';
 import { chaosActions } from '../features/chaos/chaos-actions.js';
 import { machineActions } from '../features/machines/machine-actions.js';
 import { memberActions } from '../features/members/member-actions.js';
@@ -78,7 +77,6 @@ export function createServices(
     i18n,
     joinWizard: new JoinWizard(cluster, membership),
     keys: new Keys((id) => cluster.addressOf(id)),
-    lessons: new PlaceKeeper(cluster),
     membership,
     nodeCommands,
     notices,
@@ -100,7 +98,6 @@ export type Services = ReturnType<typeof createServices>;
 
 /** Puts each service into its context. Call this while a component is created. */
 export function provideServices(services: Services): void {
-  providePlaceKeeper(services.lessons);
   context.provideAccess(services.access);
   context.provideActions(services.actions);
   context.provideAppearance(services.appearance);

@@ -6,7 +6,6 @@ import { keys } from '../features/data/keys-words.de.js';
 import { data } from '../features/data/words.de.js';
 import { write } from '../features/data/write-words.de.js';
 import { events } from '../features/events/words.de.js';
-import { lessons } from '../features/lessons/words.de.js';
 import { machines } from '../features/machines/words.de.js';
 import { members } from '../features/members/words.de.js';
 import { metrics } from '../features/metrics/words.de.js';
@@ -41,7 +40,6 @@ export const de: Catalogue = {
   failure,
   impact,
   keys,
-  lessons,
   machines,
   members,
   metrics,

@@ -2,7 +2,6 @@ import { commentary } from '../features/stage/commentary-words.js';
 import { chaos } from '../features/chaos/words.js';
 import { data } from '../features/data/words.js';
 import { explanations } from '../features/why/explanation-words.js';
-import { lessons } from '../features/lessons/words.js';
 import { members } from '../features/members/words.js';
 import { metrics } from '../features/metrics/words.js';
 import { nodes } from '../features/nodes/words.js';
@@ -15,7 +14,6 @@ export const enPages = {
   commentary,
   data,
   explanations,
-  lessons,
   members,
   metrics,
   nodes,

@@ -5,6 +5,7 @@ export default defineConfig({
   test: {
     ...sharedTestOptions,
     isolate: false,
+    execArgv: ['--expose-gc'],
     exclude: [...configDefaults.exclude, '**/*.long.test.ts'],
     // Import CommonJS packages like Node.js does, so that tests run the same code as users.
     deps: { interopDefault: false },

@@ -10,7 +10,7 @@ import { foundValue, txnAnswer } from '../requests/kv-answers.js';
 import type { TxnDone } from '../store/kv-result.js';
 import type { StoredValue } from '../store/stored-keys.js';
 
-/** The result of an operation. A value is still that of the store, so it takes no memory of its own. */
+/** The result of an operation. A large value is still that of the store, so it takes no memory of its own. */
 export type Outcome = StoredValue | Written | Removed | (Written & TxnDone) | BatchFailure;
 
 /** A control character takes this many bytes of JSON. */

@@ -2,7 +2,6 @@ import type { CommandOf, KvCommand } from './kv-command.js';
 import { type KvResult, refusal } from './kv-result.js';
 import { listKeys } from './queries/list-keys.js';
 import type { Store } from './store.js';
-import { toStored } from './stored-bytes.js';
 import { transact } from './transaction.js';
 
 /** Applies the command of the entry at `index`. */
@@ -53,8 +52,7 @@ function set(store: Store, command: CommandOf<'set'>, index: number): KvResult {
     const refused = store.leases.refusalOfKeys(lease, store.leases.leaseOf(key) === lease ? 0 : 1);
     if (refused !== null) return refused;
   }
-  // Copied, because the value is a view of a much larger buffer of the log.
-  return { existed: store.set(key, toStored(value), command, index) };
+  return { existed: store.set(key, value, command, index) };
 }
 
 function removePrefix(store: Store, { prefix, limit }: CommandOf<'remove-prefix'>): KvResult {

@@ -138,7 +138,7 @@ describe('a snapshot', () => {
     const { machine, apply } = store();
     apply(full);
     const { keys, visits } = withVisitCount(machine.keys);
-    vi.spyOn(machine.keys, 'clone').mockReturnValue(keys as ReturnType<typeof keys.clone>);
+    vi.spyOn(machine.keys, 'clone').mockReturnValue(keys);
     const snapshot = machine.snapshot(SMALL_CHUNK)[Symbol.iterator]();
     snapshot.next();
     expect(visits()).toBe(0);

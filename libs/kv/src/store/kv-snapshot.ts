@@ -1,8 +1,8 @@
 import { compareKeys } from '@quorate/contract';
+import { isUtf8 } from '../platform.js';
 import { LeaseRecord } from './lease-records.js';
+import { HEADER_BYTES, readKey, recordEnd, valueStart } from './memory/key-record.js';
 import type { Store } from './store.js';
-import { toStored, writeStored } from './stored-bytes.js';
-import type { StoredEntry } from './stored-keys.js';
 
 /** The snapshot is damaged, or a later version of this program has written it. */
 export class KvSnapshotError extends Error {
@@ -16,7 +16,6 @@ export class KvSnapshotError extends Error {
 const KEYS_ONLY = 2;
 const WITH_LEASES = 3;
 const COUNT_BYTES = 6;
-const RECORD_HEADER_BYTES = 24;
 /** A chunk ends with the record with which it reaches this size, so a large value makes it longer. */
 const CHUNK_BYTES = 64 * 1024;
 
@@ -24,8 +23,7 @@ const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
  * Encodes the store in chunks. Nodes with the same state produce the same bytes. The first chunk is the header:
- * version u8, number of keys u48. The others contain records in key order: length of the key u16, length of the
- * value u32, index u48, index of the creation u48, version of the key u48, key in UTF-8, value. Integers are
+ * version u8, number of keys u48. The others contain the records of memory/key-record.ts, in key order. Integers are
  * little-endian.
  *
  * In version 3, the header ends with the number of `LeaseRecord`s, u48. They follow the keys, each chunk a JSON array.
@@ -38,7 +36,7 @@ export function encodeSnapshot(
 ): Iterable<Uint8Array> {
   return concatenated([
     [encodeHeader(keys.size, leases.recordCount + locks.requests)],
-    keyChunks(keys.clone().entries(), chunkBytes),
+    keyChunks(keys.clone().records(), chunkBytes),
     leaseChunks(concatenated([leases.records(), locks.records()]), chunkBytes),
   ]);
 }
@@ -66,35 +64,18 @@ function* leaseChunks(records: Iterable<LeaseRecord>, chunkBytes: number): Gener
   if (json !== '') yield Buffer.from(`${json}]`);
 }
 
-function* keyChunks(entries: Iterable<StoredEntry>, chunkBytes: number): Generator<Uint8Array> {
-  let records: StoredEntry[] = [];
+function* keyChunks(all: Iterable<Buffer>, chunkBytes: number): Generator<Uint8Array> {
+  let records: Buffer[] = [];
   let bytes = 0;
-  for (const entry of entries) {
-    const [key, { value }] = entry;
-    records.push(entry);
-    bytes += RECORD_HEADER_BYTES + Buffer.byteLength(key) + value.length;
+  for (const record of all) {
+    records.push(record);
+    bytes += record.length;
     if (bytes < chunkBytes) continue;
-    yield encodeRecords(records, bytes);
+    yield Buffer.concat(records, bytes);
     records = [];
     bytes = 0;
   }
-  if (records.length > 0) yield encodeRecords(records, bytes);
-}
-
-function encodeRecords(records: readonly StoredEntry[], bytes: number): Uint8Array {
-  const chunk = Buffer.allocUnsafe(bytes);
-  let at = 0;
-  for (const [key, { value, index, createdIndex, version }] of records) {
-    const keyBytes = chunk.write(key, at + RECORD_HEADER_BYTES);
-    chunk.writeUInt16LE(keyBytes, at);
-    chunk.writeUInt32LE(value.length, at + 2);
-    chunk.writeUIntLE(index, at + 6, 6);
-    chunk.writeUIntLE(createdIndex, at + 12, 6);
-    chunk.writeUIntLE(version, at + 18, 6);
-    writeStored(chunk, at + RECORD_HEADER_BYTES + keyBytes, value);
-    at += RECORD_HEADER_BYTES + keyBytes + value.length;
-  }
-  return chunk;
+  if (records.length > 0) yield Buffer.concat(records, bytes);
 }
 
 /** Decodes the chunks of a snapshot one after another. Each chunk must be as `encodeSnapshot` returned it. */
@@ -107,8 +88,8 @@ export class SnapshotReader {
 
   constructor(private readonly onLeaseRecord?: (record: LeaseRecord) => void) {}
 
-  /** Returns the keys of the next chunk, with copies of their values. @throws KvSnapshotError */
-  *read(chunk: Uint8Array): Generator<StoredEntry, void, undefined> {
+  /** Returns the records of the keys in the next chunk, as views of it. @throws KvSnapshotError */
+  *read(chunk: Uint8Array): Generator<Buffer, void, undefined> {
     const view = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
     if (this.#header === null) {
       this.#header = readHeader(view);
@@ -119,10 +100,10 @@ export class SnapshotReader {
       return;
     }
     for (let at = 0; at < view.length;) {
-      const { record, end } = readRecord(view, at);
-      this.#checkOrder(record[0]);
+      const record = recordAt(view, at);
+      this.#checkOrder(keyOf(record));
       yield record;
-      at = end;
+      at += record.length;
     }
   }
 
@@ -190,24 +171,18 @@ function decodeLeaseRecords(chunk: Buffer): LeaseRecord[] {
   }
 }
 
-function readRecord(view: Buffer, at: number): { record: StoredEntry; end: number } {
-  const keyStart = at + RECORD_HEADER_BYTES;
-  if (keyStart > view.length) throw new KvSnapshotError('a record is incomplete');
-  const valueStart = keyStart + view.readUInt16LE(at);
-  const end = valueStart + view.readUInt32LE(at + 2);
-  if (end > view.length) throw new KvSnapshotError('a record is incomplete');
-  const key = decodeKey(view.subarray(keyStart, valueStart));
-  const value = toStored(view.subarray(valueStart, end));
-  const index = view.readUIntLE(at + 6, 6);
-  const createdIndex = view.readUIntLE(at + 12, 6);
-  const version = view.readUIntLE(at + 18, 6);
-  return { record: [key, { value, index, createdIndex, version }], end };
+function recordAt(view: Buffer, at: number): Buffer {
+  if (at + HEADER_BYTES > view.length || recordEnd(view, at) > view.length) {
+    throw new KvSnapshotError('a record is incomplete');
+  }
+  return view.subarray(at, recordEnd(view, at));
 }
 
-function decodeKey(bytes: Uint8Array): string {
-  try {
-    return utf8.decode(bytes);
-  } catch {
+function keyOf(record: Buffer): string {
+  const key = readKey(record, 0);
+  // Invalid bytes become U+FFFD, so only a key with this character needs the slower check.
+  if (key.includes('\ufffd') && !isUtf8(record.subarray(HEADER_BYTES, valueStart(record, 0)))) {
     throw new KvSnapshotError('a key is not valid UTF-8');
   }
+  return key;
 }

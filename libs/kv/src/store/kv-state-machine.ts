@@ -14,7 +14,7 @@ import type { KvResult } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { LockWaits } from './lock-waits.js';
 import { Store } from './store.js';
-import type { KeysView } from './stored-keys.js';
+import type { KeysView, StoredKeys } from './stored-keys.js';
 import { Watchers } from './watchers.js';
 
 /** After this many changes, further deadlines wait for the next entry, so that heartbeats are not delayed. */
@@ -39,7 +39,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     return this.#store.keys.size;
   }
 
-  get keys(): KeysView {
+  get keys(): KeysView & Pick<StoredKeys, 'clone'> {
     return this.#store.keys;
   }
 
@@ -97,7 +97,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     const reader = new SnapshotReader((record) => store.load(record));
     return {
       write: (chunk) => {
-        for (const [key, stored] of reader.read(chunk)) store.keys.set(key, stored);
+        for (const record of reader.read(chunk)) store.keys.load(record);
       },
       finish: () => {
         reader.finish();

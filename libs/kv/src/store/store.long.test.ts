@@ -49,6 +49,6 @@ it('with a million keys, each chunk of a snapshot is quick to read and restore, 
   const others = setInterval(() => turns++);
   expect(await countKeys(machine.keys.clone(), 'user/')).toBe(KEYS);
   clearInterval(others);
-  console.info(`${KEYS} keys withVisitCount, with ${turns} breaks for other work`);
+  console.info(`${KEYS} keys counted, with ${turns} breaks for other work`);
   expect(turns).toBeGreaterThan(0);
 });

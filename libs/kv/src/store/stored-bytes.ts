@@ -7,7 +7,7 @@ export type StoredBytes = string | Uint8Array;
 const MAX_TEXT_BYTES = 512;
 
 /**
- * Copies a value for the store. A short ASCII value becomes a string: it needs less memory and time than a byte
+ * Copies a value that is kept or passed on. A short ASCII value becomes a string: it needs less memory and time than a byte
  * array, and can be sent without a conversion.
  */
 export function toStored(bytes: Uint8Array): StoredBytes {

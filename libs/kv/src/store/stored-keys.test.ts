@@ -1,7 +1,8 @@
 import { fc, test } from '../../../../vitest.properties.js';
 import { compareKeys } from '@quorate/contract';
-import { expect } from 'vitest';
-import { StoredKeys, type StoredValue } from './stored-keys.js';
+import { expect, it, vi } from 'vitest';
+import { bytesOf } from './stored-bytes.js';
+import { type KeysView, StoredKeys, type StoredValue } from './stored-keys.js';
 
 /** Characters on both sides of the range where the orders of UTF-8 and UTF-16 differ. */
 const key = fc.string({ unit: fc.constantFrom('a', 'b', '\ud7ff', '\u{1f600}', '\uff5e') });
@@ -11,7 +12,7 @@ test.prop([fc.uniqueArray(key, { maxLength: 200 })])(
   (keys) => {
     const stored = new StoredKeys();
     for (const [index, one] of keys.entries()) {
-      stored.set(one, { value: '', index, createdIndex: index, version: 1 });
+      stored.write(one, '', index);
     }
     expect(keys.map((one) => stored.get(one)?.index)).toEqual([...keys.keys()]);
     expect([...stored.keys()]).toEqual([...keys].sort(compareKeys));
@@ -49,3 +50,97 @@ test.prop([fc.array(step, { minLength: 40 })])(
     for (const check of laterChecks) check();
   },
 );
+
+const linesOf = (keys: KeysView, first?: string) =>
+  Array.from(
+    keys.entries(first),
+    ([one, { value }]) => `${one} ${bytesOf(value).toString().trimEnd()} ${value.length}`,
+  );
+
+/** Enough keys in one step to split and join pages, and to fill and empty slabs. */
+const bulkStep = fc.record({
+  action: fc.constantFrom('write', 'write', 'write', 'delete', 'delete', 'clone'),
+  first: fc.nat(999),
+  count: fc.constantFrom(1, 40, 400, 950),
+  stride: fc.constantFrom(1, 999, 7),
+  bytes: fc.constantFrom(8, 300, 1500, 4067, 5000),
+});
+
+test.prop([fc.array(bulkStep, { minLength: 8, maxLength: 12 })])(
+  'the store and its clones keep their values while many keys of different sizes come and go',
+  (steps) => {
+    const stored = new StoredKeys();
+    const model = new Map<string, { index: number; bytes: number }>();
+    const expected = () =>
+      Array.from(model, ([one, { index, bytes }]) => `${one} ${index} ${bytes}`).sort();
+    const clones = new Map<KeysView, string[]>();
+    let index = 0;
+    for (const { action, first, count, stride, bytes } of steps) {
+      if (action === 'clone') clones.set(stored.clone(), expected());
+      for (let n = 0; n < count; n++) {
+        const one = `ä${(first + n * stride) % 1000}`;
+        if (action === 'write') {
+          stored.write(one, String(++index).padEnd(bytes), index);
+          model.set(one, { index, bytes });
+        } else if (action === 'delete') {
+          stored.delete(one);
+          model.delete(one);
+        }
+      }
+    }
+    expect(linesOf(stored)).toEqual(expected());
+    expect(linesOf(stored, 'ä55')).toEqual(expected().filter((line) => line >= 'ä55'));
+    expect(stored.size).toBe(model.size);
+    expect(stored.bytes).toBe(
+      [...model].reduce((sum, [one, { bytes }]) => sum + Buffer.byteLength(one) + bytes, 0),
+    );
+    for (const [clone, lines] of clones) expect(linesOf(clone)).toEqual(lines);
+  },
+);
+
+it.each([1, 600, 4071, 4072])(
+  'a value of %i bytes that was read stays the same when its memory is free again',
+  (bytes) => {
+    const stored = new StoredKeys();
+    const { value } = stored.write('a', Buffer.alloc(bytes, 0xff), 1);
+    stored.delete('a');
+    stored.write('b', Buffer.alloc(bytes, 0xee), 2);
+    expect(bytesOf(value).toString('hex')).toBe('ff'.repeat(bytes));
+  },
+);
+
+const KEYS = 10_000;
+
+/** Writes keys that are spread over all slabs. */
+function writeSpread(stored: StoredKeys, writes: number, stride = 7919): StoredKeys {
+  for (let n = 0; n < writes; n++) stored.write(`k${(n * stride) % KEYS}`, 'v'.repeat(500), n);
+  return stored;
+}
+
+it('memory is released when most keys of each slab are removed', () => {
+  const stored = writeSpread(new StoredKeys(), KEYS, 1);
+  for (let n = 0; n < KEYS; n++) if (n % 5 !== 0) stored.delete(`k${n}`);
+  expect(stored.allocatedBytes / stored.bytes).toBeLessThan(1.4);
+});
+
+it('overwriting takes at most a sixth more memory, even if a clone is never dropped', () => {
+  const stored = writeSpread(new StoredKeys(), KEYS, 1);
+  const [before, clone] = [stored.allocatedBytes, stored.clone()];
+  expect(writeSpread(stored, KEYS).allocatedBytes / before).toBeLessThan(7 / 6);
+  expect(clone.get('k1')?.version).toBe(1);
+});
+
+it('free memory is used again after the last clone has been dropped', async () => {
+  const stored = new StoredKeys();
+  stored.clone();
+  const offsetAfterWrite = () => {
+    stored.delete('a');
+    stored.write('a', '', 1);
+    return [...stored.records()][0]?.byteOffset;
+  };
+  expect(offsetAfterWrite()).not.toBe(offsetAfterWrite());
+  await vi.waitFor(() => {
+    gc?.();
+    expect(offsetAfterWrite()).toBe(offsetAfterWrite());
+  }, 20_000);
+});

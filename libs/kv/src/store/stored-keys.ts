@@ -1,16 +1,22 @@
-import { compareKeys } from '@quorate/contract';
-import sortedBTree from 'sorted-btree';
-import type { StoredBytes } from './stored-bytes.js';
+import { Allocator, MAX_SLOT_BYTES } from './memory/allocator.js';
+import { type Address, BufferTable, type BufferView, offsetOf } from './memory/buffer-table.js';
+import { KeyIndex, type Position } from './memory/key-index.js';
+import {
+  HEADER_BYTES,
+  type Origin,
+  readKey,
+  readOrigin,
+  readSortKey,
+  recordEnd,
+  sortKeyOf,
+  valueStart,
+  writeRecord,
+} from './memory/key-record.js';
+import { type StoredBytes, toStored } from './stored-bytes.js';
 
-/** A value with its origin. */
-export interface StoredValue {
+/** A value with its origin. Later writes do not change it. */
+export interface StoredValue extends Origin {
   readonly value: StoredBytes;
-  /** Index of the entry that wrote the value. */
-  readonly index: number;
-  /** Index of the entry that created the key. */
-  readonly createdIndex: number;
-  /** Number of writes since the key was created, that one included. */
-  readonly version: number;
 }
 
 export type StoredEntry = readonly [key: string, stored: StoredValue];
@@ -19,81 +25,136 @@ export interface StoredKey extends StoredValue {
   readonly key: string;
 }
 
-/** A read-only view of the keys. To keep its entries across later writes, copy them or read them from a clone. */
-export type KeysView = Pick<
-  StoredKeys,
-  'size' | 'get' | 'keys' | 'entries' | 'clone' | 'getPairOrNextHigher' | 'nextHigherPair'
->;
+/** Reads keys, in the order of their UTF-8 bytes. To iterate across later writes, use a clone. */
+export class KeysView {
+  constructor(
+    protected readonly buffers: BufferView,
+    protected readonly index: KeyIndex,
+  ) {}
 
-/** A larger map would block the node for too long each time it grows. */
-const MAX_RECENT_KEYS = 16_384;
-
-type ChangingValue = { -readonly [Field in keyof StoredValue]: StoredValue[Field] };
-
-/** All keys, in the order of their UTF-8 bytes. Once it is filled, only `write` and `delete` may change it. */
-export class StoredKeys extends sortedBTree.default<string, StoredValue> {
-  /**
-   * Values that were overwritten since the last clone. No clone contains them, so a further write changes them in place.
-   * That saves two searches in the tree, which take longer than the rest of applying a command.
-   */
-  #recent = new Map<string, ChangingValue>();
-
-  constructor() {
-    super(undefined, searchOrder());
+  get size(): number {
+    return this.index.size;
   }
 
-  /** Later writes do not change the result. */
-  override get(key: string): StoredValue | undefined {
-    const recent = this.#recent.get(key);
-    return recent === undefined ? super.get(key) : { ...recent };
+  get(key: string): StoredValue | undefined {
+    const { address } = this.index.find(sortKeyOf(key));
+    return address === undefined ? undefined : this.storedAt(address);
   }
 
-  /** Stores the value of the entry at `index`. Later writes do not change the result. */
-  write(key: string, value: StoredBytes, index: number): StoredValue {
-    const recent = this.#recent.get(key);
-    if (recent !== undefined) {
-      recent.value = value;
-      recent.index = index;
-      recent.version++;
-      return { ...recent };
+  *keys(first = ''): Generator<string, void, undefined> {
+    for (const address of this.index.from(sortKeyOf(first))) {
+      yield readKey(this.buffers.at(address), offsetOf(address));
     }
-    const before = super.get(key);
-    const createdIndex = before?.createdIndex ?? index;
-    const stored = { value, index, createdIndex, version: (before?.version ?? 0) + 1 };
-    this.set(key, stored);
-    if (before === undefined || this.#recent.size >= MAX_RECENT_KEYS) return stored;
-    this.#recent.set(key, stored);
-    return { ...stored };
   }
 
-  override delete(key: string): boolean {
-    this.#recent.delete(key);
-    return super.delete(key);
+  *entries(first = ''): Generator<StoredEntry, void, undefined> {
+    for (const address of this.index.from(sortKeyOf(first))) {
+      yield [readKey(this.buffers.at(address), offsetOf(address)), this.storedAt(address)];
+    }
   }
 
-  override clone() {
-    this.#recent = new Map();
-    return super.clone();
+  /** The records as a snapshot has them. They are the store's own memory, so copy each in the same turn. */
+  *records(): Generator<Buffer, void, undefined> {
+    for (const address of this.index.from('')) {
+      const buffer = this.buffers.at(address);
+      yield buffer.subarray(offsetOf(address), recordEnd(buffer, offsetOf(address)));
+    }
+  }
+
+  protected storedAt(address: Address): StoredValue {
+    const buffer = this.buffers.at(address);
+    const at = offsetOf(address);
+    const end = recordEnd(buffer, at);
+    const bytes = buffer.subarray(valueStart(buffer, at), end);
+    const { index, createdIndex, version } = readOrigin(buffer, at);
+    // A slot is used again for another record, so its value is copied.
+    return {
+      value: end - at > MAX_SLOT_BYTES ? bytes : toStored(bytes),
+      index,
+      createdIndex,
+      version,
+    };
   }
 }
 
-const hasHighUnit = /[\ud800-\uffff]/;
+/** All keys and values. They are outside of the JavaScript heap, so that garbage collection stays short. */
+export class StoredKeys extends KeysView {
+  readonly #table: BufferTable;
+  readonly #allocator: Allocator;
+  #bytes = 0;
 
-/**
- * Compares like `compareKeys`, but faster for a search, which compares one key with many. JavaScript's `<` is
- * faster, and its order differs only if both keys have a unit from U+D800 on. So it is enough to check the sought
- * key once.
- */
-function searchOrder(): (stored: string, sought: string) => number {
-  let last = '';
-  let isPlain = true;
-  return (stored, sought) => {
-    if (sought !== last) {
-      last = sought;
-      isPlain = !hasHighUnit.test(sought);
-    }
-    if (!isPlain) return compareKeys(stored, sought);
-    if (stored === sought) return 0;
-    return stored < sought ? -1 : 1;
-  };
+  constructor() {
+    const table = new BufferTable();
+    super(table, new KeyIndex(table));
+    this.#table = table;
+    this.#allocator = new Allocator(table, (address) => {
+      this.index.set(this.index.find(readSortKey(table.at(address), offsetOf(address))), address);
+    });
+  }
+
+  /** Of all keys in UTF-8 and all values. It is the same on every node. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** The memory that holds them, with its free room. It differs between nodes. */
+  get allocatedBytes(): number {
+    return this.#table.bytes;
+  }
+
+  /** Takes constant time. Later writes do not change the clone. */
+  clone(): KeysView {
+    const buffers = this.#table.view();
+    return new KeysView(buffers, this.index.clone(buffers));
+  }
+
+  /** Stores a copy of the value of the entry at `index`. */
+  write(key: string, value: StoredBytes, index: number): StoredValue {
+    const sortKey = sortKeyOf(key);
+    const position = this.index.find(sortKey);
+    const old = position.address;
+    const before = old === undefined ? undefined : readOrigin(this.buffers.at(old), offsetOf(old));
+    const address = this.#allocate(HEADER_BYTES + sortKey.length + value.length);
+    writeRecord(this.buffers.at(address), offsetOf(address), sortKey, value, {
+      index,
+      createdIndex: before?.createdIndex ?? index,
+      version: (before?.version ?? 0) + 1,
+    });
+    const stored = this.storedAt(address);
+    this.#replace(position, address);
+    return stored;
+  }
+
+  /** Stores a copy of one of `records()`. */
+  load(record: Buffer): void {
+    const address = this.#allocate(record.length);
+    this.buffers.at(address).set(record, offsetOf(address));
+    this.#replace(this.index.find(readSortKey(record, 0)), address);
+  }
+
+  /** Returns whether the key existed. */
+  delete(key: string): boolean {
+    const position = this.index.find(sortKeyOf(key));
+    if (position.address === undefined) return false;
+    this.index.delete(position);
+    this.#free(position.address);
+    return true;
+  }
+
+  #replace(position: Position, address: Address): void {
+    this.index.set(position, address);
+    if (position.address !== undefined) this.#free(position.address);
+  }
+
+  #allocate(recordBytes: number): Address {
+    this.#bytes += recordBytes - HEADER_BYTES;
+    return this.#allocator.allocate(recordBytes);
+  }
+
+  /** May move other records, so it is the last step of a change. */
+  #free(address: Address): void {
+    const recordBytes = recordEnd(this.buffers.at(address), offsetOf(address)) - offsetOf(address);
+    this.#bytes -= recordBytes - HEADER_BYTES;
+    this.#allocator.free(address, recordBytes);
+  }
 }

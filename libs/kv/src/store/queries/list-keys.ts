@@ -1,5 +1,5 @@
 import { compareKeys } from '@quorate/contract';
-import type { KeysView, StoredKey, StoredValue } from '../stored-keys.js';
+import type { KeysView, StoredEntry, StoredKey } from '../stored-keys.js';
 
 /** The range of keys that a request selects. */
 export interface Range {
@@ -39,7 +39,7 @@ export function listKeys(keys: KeysView, range: Range, maxBytes = MAX_PAGE_BYTES
 export function* keysIn(
   keys: KeysView,
   { prefix, after }: Range,
-): Generator<[string, StoredValue], void, undefined> {
+): Generator<StoredEntry, void, undefined> {
   const start = after !== null && compareKeys(after, prefix) > 0 ? after : prefix;
   for (const pair of keys.entries(start)) {
     if (!pair[0].startsWith(prefix)) return;

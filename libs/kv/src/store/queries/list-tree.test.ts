@@ -66,6 +66,5 @@ it('a listing visits only one key of each group', () => {
     storeWith(Array.from({ length: 500 }, (_, i) => `g${i % 10}/${i}`)).keys,
   );
   expect(listTree(keys, { prefix: '', after: null, limit: 1000 }, '/').items).toHaveLength(10);
-  // After the last group, it visits one more key.
-  expect(visits()).toBe(11);
+  expect(visits()).toBe(10);
 });

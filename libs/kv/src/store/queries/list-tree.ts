@@ -1,5 +1,5 @@
 import { compareKeys, type KeyTree } from '@quorate/contract';
-import type { KeysView } from '../stored-keys.js';
+import type { KeysView, StoredEntry } from '../stored-keys.js';
 import { endOfPrefix } from './end-of-prefix.js';
 import type { Range } from './list-keys.js';
 
@@ -17,7 +17,7 @@ export function listTree(
   let pair =
     after !== null && compareKeys(after, prefix) >= 0
       ? next(keys, after, groupOf(after, prefix, delimiter))
-      : keys.getPairOrNextHigher(prefix);
+      : firstFrom(keys, prefix);
   while (pair?.[0].startsWith(prefix)) {
     if (items.length === limit) return { items, next: last };
     const [key, { value, index }] = pair;
@@ -38,7 +38,12 @@ function groupOf(key: string, prefix: string, delimiter: string): string | null 
 
 /** The first key after `key` and, if it belongs to a group, after that group. */
 function next(keys: KeysView, key: string, group: string | null) {
-  if (group === null) return keys.nextHigherPair(key);
+  if (group === null) return firstFrom(keys, `${key}\0`);
   const end = endOfPrefix(group);
-  return end === null ? undefined : keys.getPairOrNextHigher(end);
+  return end === null ? undefined : firstFrom(keys, end);
+}
+
+function firstFrom(keys: KeysView, key: string): StoredEntry | undefined {
+  const [first] = keys.entries(key);
+  return first;
 }

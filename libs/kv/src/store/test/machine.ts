@@ -22,7 +22,7 @@ export function storeWith(keys: Iterable<string>, value = ''): KvStateMachine {
 }
 
 /** Counts how many keys are visited through a view. Unlike a time, this number is the same on every machine. */
-export function withVisitCount(keys: KeysView): {
+export function withVisitCount(keys: KvStateMachine['keys']): {
   readonly keys: KeysView;
   readonly visits: () => number;
 } {
@@ -36,13 +36,6 @@ export function withVisitCount(keys: KeysView): {
   }
   view.entries = (first) => each(keys.entries(first));
   view.keys = (first) => each(keys.keys(first));
-  view.getPairOrNextHigher = (key) => {
-    visits++;
-    return keys.getPairOrNextHigher(key);
-  };
-  view.nextHigherPair = (key) => {
-    visits++;
-    return keys.nextHigherPair(key);
-  };
+  view.records = () => each(keys.records());
   return { keys: view, visits: () => visits };
 }

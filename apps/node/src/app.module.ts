@@ -82,7 +82,9 @@ function raftOptions(
     timing: config.timing,
     elections: { priority: config.priority },
     limits: {
-      snapshotEntries: config.snapshots.everyEntries,
+      ...(config.snapshots.everyEntries !== null && {
+        snapshotEntries: config.snapshots.everyEntries,
+      }),
       trailingEntries: config.snapshots.trailingEntries,
     },
     leaseReads: config.leaseReads,

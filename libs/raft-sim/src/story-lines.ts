@@ -42,6 +42,7 @@ function describeInput(input: Input): string {
       return `${input.peer} has seen it with term ${input.seen.term} and entry ${input.seen.index}`;
     case 'tick':
     case 'disk-stalled':
+    case 'evict-entries':
     case 'reconfigure':
     case 'retire':
       return input.type;

@@ -126,7 +126,12 @@ function limits(random: Random): Limits {
     maxUncommittedBytes: random.pick([500, 5000, 1_000_000]),
     maxWaiting: random.pick([4, 50, 1000]),
     snapshotEntries: random.pick([20, 60, 200]),
-    snapshotBytes: random.pick([5000, 1_000_000]),
+    ...random.pick([
+      { snapshotBytes: 5000, snapshotPercent: 0 },
+      { snapshotBytes: 5000, snapshotPercent: 2000 },
+      { snapshotBytes: 1_000_000, snapshotPercent: 0 },
+      { snapshotBytes: 1_000_000, snapshotPercent: 500 },
+    ]),
     trailingEntries: random.pick([0, 5, 50]),
   };
 }

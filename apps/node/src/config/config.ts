@@ -32,7 +32,7 @@ export interface Config {
   /** 0 to 10. The lower it is, the later this node campaigns. 0: only on request. */
   readonly priority: number;
   readonly leaseReads: boolean;
-  readonly snapshots: { readonly everyEntries: number; readonly trailingEntries: number };
+  readonly snapshots: { readonly everyEntries: number | null; readonly trailingEntries: number };
   /** Log positions of commands that are not applied. */
   readonly skipCommands: readonly FailedEntry[];
   /** null when the autopilot is off. */
@@ -111,7 +111,7 @@ export function readConfig(env: NodeJS.ProcessEnv, terminal: boolean): Config {
     priority: values.RAFT_PRIORITY,
     leaseReads: values.RAFT_LEASE_READS,
     snapshots: {
-      everyEntries: values.RAFT_SNAPSHOT_ENTRIES,
+      everyEntries: values.RAFT_SNAPSHOT_ENTRIES ?? null,
       trailingEntries: values.RAFT_TRAILING_ENTRIES,
     },
     skipCommands: values.RAFT_SKIP_COMMANDS,

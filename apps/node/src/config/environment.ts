@@ -61,8 +61,8 @@ export const Environment = z.object({
   RAFT_LEASE_READS: Switch.prefault('off').describe(
     'on: lease reads need no messages. The clock speeds of the machines must differ by less than 10 %. Use the same value on all nodes.',
   ),
-  RAFT_SNAPSHOT_ENTRIES: Count.prefault('100000').describe(
-    'Number of applied entries after which the node takes the next snapshot.',
+  RAFT_SNAPSHOT_ENTRIES: Count.optional().describe(
+    'Number of applied entries after which the node takes the next snapshot. Default: it grows with the data.',
   ),
   RAFT_TRAILING_ENTRIES: Count.prefault('10000').describe(
     'Number of entries before a snapshot that stay in the log, for followers that are behind.',

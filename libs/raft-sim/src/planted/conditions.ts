@@ -68,7 +68,7 @@ export const startsFromSnapshots: TargetedWeather = {
   clients: { count: 8, keys: 1, maxBytes: 64, thinkMs: [0, 20] },
   conditions: { ...reordering, delayMs: [0.1, 5] },
   diskMs: [0.1, 1],
-  limits: { ...defaultLimits, snapshotEntries: 20, trailingEntries: 0 },
+  limits: { ...defaultLimits, snapshotEntries: 20, snapshotPercent: 0, trailingEntries: 0 },
   faults: { kinds: ['crash'], everyMs: [0, 500] },
 };
 
@@ -90,7 +90,7 @@ export const crashesInLargeWrites: TargetedWeather = {
 /** Frequent snapshots, short disk failures and crashes. */
 export const snapshotsOnFailingDisks: TargetedWeather = {
   ...startsFromSnapshots,
-  limits: { ...defaultLimits, snapshotEntries: 5, trailingEntries: 0 },
+  limits: { ...defaultLimits, snapshotEntries: 5, snapshotPercent: 0, trailingEntries: 0 },
   faults: { kinds: ['disk-failure', 'crash', 'power-loss'], everyMs: [0, 200] },
 };
 

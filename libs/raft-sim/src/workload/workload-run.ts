@@ -43,7 +43,9 @@ export class WorkloadRun {
 
   /** A state machine without snapshots keeps its whole log. */
   get limits(): Partial<Limits> {
-    return this.hasSnapshots ? {} : { snapshotEntries: Infinity, snapshotBytes: Infinity };
+    return this.hasSnapshots
+      ? {}
+      : { snapshotEntries: Infinity, snapshotBytes: Infinity, snapshotPercent: 0 };
   }
 
   newLedger(): WorkloadLedger {

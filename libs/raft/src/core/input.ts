@@ -1,7 +1,7 @@
 import type { Acknowledged } from './acknowledgements.js';
 import type { ChangeRequest, Member } from './configuration.js';
 import type { StorageFault } from './disk-progress.js';
-import type { NewCommand, NodeId } from './entry.js';
+import type { NewCommand, LogIndex, NodeId } from './entry.js';
 import type { Message } from './message.js';
 import type { Limits, Timing } from './options.js';
 import type { SnapshotInfo } from './snapshot.js';
@@ -37,6 +37,8 @@ export type Input =
   | { readonly type: 'disk-stalled' }
   /** The runner has stored a snapshot of this node's state machine. */
   | { readonly type: 'snapshot-taken'; readonly snapshot: SnapshotInfo }
+  /** Frees the memory of older entries. The state machine has applied those up to `appliedIndex`. */
+  | { readonly type: 'evict-entries'; readonly appliedIndex: LogIndex }
   /** A chunk of a snapshot for a follower; `data` is null when it cannot be read. */
   | {
       readonly type: 'snapshot-read';

@@ -6,7 +6,7 @@ import { type LogBase, noBase, type SnapshotMeta } from './snapshot.js';
 
 /**
  * The replicated log of one node in memory, with its configurations. The entries up to the base are compacted: a snapshot
- * covers them (paper §7).
+ * covers them (paper §7), or they are applied and only the disk still has them (`evictEntries`).
  */
 export class RaftLog {
   private start: LogBase;
@@ -62,6 +62,11 @@ export class RaftLog {
   /** The configuration after the entry at `index`, which must not be before the base. */
   configurationAt(index: LogIndex): PlacedConfiguration {
     return this.configurations.findLast((one) => one.index <= index) ?? noConfiguration;
+  }
+
+  /** Whether the log has all entries after this snapshot. */
+  follows(snapshot: LogBase | null): boolean {
+    return (snapshot?.index ?? 0) >= this.start.index;
   }
 
   entryAt(index: LogIndex): Entry | undefined {

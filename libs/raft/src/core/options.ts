@@ -47,10 +47,16 @@ export interface Limits {
   readonly maxUncommittedBytes: number;
   /** Number of waiting reads and forwarded requests. Further ones are refused with `overloaded`. Default 65,536. */
   readonly maxWaiting: number;
-  /** A snapshot is taken after this number of applied entries. Default 100,000. */
+  /** A snapshot is taken after this number of applied entries, but see `snapshotPercent`. Default 100,000. */
   readonly snapshotEntries: number;
   /** A snapshot is also taken when the applied entries since the last one have this size. Default 64 MiB. */
   readonly snapshotBytes: number;
+  /**
+   * Lets the log on disk grow beyond these two limits, up to this percentage of the last snapshot's size (thesis
+   * §5.1.2). They then limit the applied entries in memory. The members take their snapshots in turns, from half of the
+   * log's limit on. 0 turns both off. Default 100, but 0 if `snapshotEntries` or `snapshotBytes` is given.
+   */
+  readonly snapshotPercent: number;
   /**
    * Number of entries that the log keeps although a snapshot covers them, so that a slightly lagging follower needs no
    * snapshot. Their size is limited by `snapshotBytes`. Default 10,000.
@@ -78,6 +84,7 @@ export const defaultLimits: Limits = {
   maxWaiting: 65_536,
   snapshotEntries: 100_000,
   snapshotBytes: 64 * 1024 * 1024,
+  snapshotPercent: 100,
   trailingEntries: 10_000,
 };
 

@@ -49,6 +49,8 @@ export class Progress {
   readPosition = 0;
   /** The snapshot that is being sent. Not null exactly while the state is `snapshot`. */
   outgoing: OutgoingSnapshot | null = null;
+  /** The follower has needed a snapshot, and has not reached `catchUpTarget` since. */
+  isCatchingUp = false;
   /** Time at which the latest answered heartbeat was sent, on the leader's lease clock. */
   confirmedAt = -Infinity;
   /** Until this time of the leader's lease clock, the follower elects no other leader. */
@@ -168,6 +170,7 @@ export class Progress {
 
   heartbeatSent(commit: LogIndex, now: number): void {
     this.answered = this.inflight.length === 0;
+    if (this.match >= this.catchUpTarget) this.isCatchingUp = false;
     this.catchUpTarget = commit;
     this.freshness.note(commit, now);
     this.caughtUpAt = this.freshness.asOf(this.match);

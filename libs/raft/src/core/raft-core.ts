@@ -1,5 +1,5 @@
 import type { Acknowledged } from './acknowledgements.js';
-import { snapshotTaken } from './compaction.js';
+import { evictEntries, snapshotTaken } from './compaction.js';
 import { findMember, type Member, type PlacedConfiguration } from './configuration.js';
 import type { Effects } from './effects.js';
 import {
@@ -230,6 +230,8 @@ export class RaftCore {
         return raft.reconfigure(input);
       case 'snapshot-taken':
         return snapshotTaken(raft, input.snapshot);
+      case 'evict-entries':
+        return evictEntries(raft, input.appliedIndex);
       case 'snapshot-read':
         return snapshotRead(raft, input);
       case 'snapshot-stored':

@@ -15,7 +15,7 @@ import type { RaftState } from './raft-state.js';
 export function replicate(raft: RaftState): void {
   if (raft.leadership === null) return;
   for (const progress of raft.leadership.progress.values()) {
-    if (awaitsReadmission(raft, progress.id)) continue;
+    if (awaitsReadmission(raft, progress.id) || awaitsNewSnapshot(raft, progress)) continue;
     while (progress.needsRequest(raft.log.lastIndex, raft.commitIndex, raft.limits)) {
       sendAppend(raft, progress);
     }
@@ -32,6 +32,11 @@ function awaitsReadmission(raft: RaftState, peer: NodeId): boolean {
   const member = findMember(raft.configuration, peer);
   if (before === undefined || member?.role !== 'learner') return false;
   return member.incarnation !== before.incarnation;
+}
+
+/** Whether the peer lacks entries that are neither in memory nor in the latest snapshot. */
+function awaitsNewSnapshot({ log, snapshot }: RaftState, { next }: Progress): boolean {
+  return next <= log.base.index && !log.follows(snapshot);
 }
 
 function sendAppend(raft: RaftState, progress: Progress): void {
@@ -151,6 +156,8 @@ export function handleHeartbeatResponse(
   progress.confirmed(response);
   progress.heartbeatAnswered();
   progress.outgoing?.heartbeatAnswered(raft.now);
+  // Only on an answer, so that a follower that is down causes no snapshots.
+  if (awaitsNewSnapshot(raft, progress)) raft.effects.snapshots.push({ type: 'take' });
 }
 
 /**

@@ -10,18 +10,20 @@ import { currentStream, reportProgress } from './replication.js';
 export function sendSnapshots(raft: RaftState): void {
   for (const progress of raft.leadership?.progress.values() ?? []) {
     const needsSnapshot = progress.next <= raft.log.base.index;
-    if (needsSnapshot && progress.outgoing === null) begin(raft, progress);
-    else if (!needsSnapshot && progress.outgoing !== null) {
+    const { outgoing } = progress;
+    if (outgoing !== null && !(needsSnapshot && raft.log.follows(outgoing.snapshot))) {
       progress.endSnapshot();
       reportProgress(raft, progress);
     }
+    if (needsSnapshot) progress.isCatchingUp = true;
+    if (needsSnapshot && progress.outgoing === null) begin(raft, progress);
     readChunk(raft, progress);
   }
 }
 
 function begin(raft: RaftState, progress: Progress): void {
   const { snapshot } = raft;
-  if (snapshot === null) return;
+  if (snapshot === null || !raft.log.follows(snapshot)) return;
   progress.beginSnapshot(new OutgoingSnapshot(snapshot, raft.timing.electionMs[0]));
   const { index, bytes } = snapshot;
   raft.emit({ type: 'snapshot-sending', peer: progress.id, index, bytes });

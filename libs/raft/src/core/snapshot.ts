@@ -39,6 +39,8 @@ export interface Installing {
 
 /** A task for the runner. Tasks must be executed in order. */
 export type SnapshotTask =
+  /** Take a snapshot, unless one is being taken: the latest is too old for a follower. */
+  | { readonly type: 'take' }
   /** Read a chunk of a snapshot for a follower. The input `snapshot-read` returns it. */
   | {
       readonly type: 'read';

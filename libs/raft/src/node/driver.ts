@@ -294,6 +294,13 @@ export class Driver<Result> {
     return this.parts.core.snapshotMeta(this.appliedIndex);
   }
 
+  /** This node's place among the members, in [0, 1). */
+  get snapshotTurn(): number {
+    const { members } = this.parts.core.configuration;
+    const place = members.findIndex(({ id }) => id === this.parts.id);
+    return place < 0 ? 0 : place / members.length;
+  }
+
   /** The state is about to be replaced. No entries are applied until `stateRestored`. */
   holdState(): void {
     this.applier.hold();

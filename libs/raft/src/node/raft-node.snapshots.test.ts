@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { Limits } from '../core/options.js';
 import { memoryLog } from '../storage/memory-log.js';
 import type { LogStore } from '../storage/log-store.js';
 import type { OwnAddress } from '../storage/recovery/own-address.js';
@@ -27,7 +28,7 @@ const limits = { snapshotEntries: 10, trailingEntries: 0 };
 async function open(
   id: string,
   { log = memoryLog(), snapshots = new TestSnapshots() } = {},
-  options: { readonly limits?: Partial<typeof limits> } = { limits },
+  options: { readonly limits?: Partial<Limits> } = { limits },
 ) {
   const stateMachine = new KeptWords();
   const opened = await cluster.open(id, { log, snapshots, stateMachine, ...options });
@@ -50,6 +51,23 @@ describe('a node with a snapshot store', () => {
     await write(first.node, 100);
     const status = await until(first, ({ snapshotIndex }) => snapshotIndex >= 90);
     expect(status.lastIndex - status.firstIndex).toBeLessThan(30);
+  });
+
+  it('keeps a long log only on disk, and still restarts and takes a new member', async () => {
+    const stores = { log: memoryLog(), snapshots: new TestSnapshots() };
+    const options = { limits: { ...limits, snapshotPercent: 1_000_000 } };
+    const first = await open('n1', stores, options);
+    await first.node.bootstrap();
+    await write(first.node, 100);
+    const status = await until(first, ({ firstIndex }) => firstIndex > 80);
+    expect(status.snapshotIndex).toBeLessThan(20);
+    await first.node.close();
+    const again = await open('n1', stores, options);
+    expect(await again.node.read(() => again.words.list)).toHaveLength(100);
+    await until(again, ({ firstIndex }) => firstIndex > 80);
+    const second = await open('n2');
+    await cluster.join(second, again);
+    expect(await second.node.read(() => second.words.list)).toEqual(again.words.list);
   });
 
   it('restores its latest snapshot and the later entries after a restart', async () => {

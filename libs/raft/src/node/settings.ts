@@ -63,13 +63,13 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   checkId('id', options.id);
   const timing = timingOf(options.timing);
   const elections = { ...defaultElections, ...options.elections };
-  const limits = { ...defaultLimits, ...options.limits };
+  const limits = limitsOf(options.limits);
   const attributes = { ...options.attributes };
   checkTiming(timing);
   checkElections(elections);
   checkFailures(options);
   for (const [name, limit] of Object.entries(limits)) {
-    const least = name === 'trailingEntries' ? 0 : 1;
+    const least = name === 'trailingEntries' || name === 'snapshotPercent' ? 0 : 1;
     const rule = `a whole number from ${least} on`;
     must(Number.isSafeInteger(limit) && limit >= least, `limits.${name}`, rule);
   }
@@ -177,6 +177,11 @@ export function differences<S extends object>(before: S, after: S): Partial<S> {
 function timingOf(given: Partial<Timing> = {}): Timing {
   const electionMs = given.electionMs ?? defaultTiming.electionMs;
   return { ...defaultTiming, stallMs: 2 * electionMs[1], ...given };
+}
+
+function limitsOf(given: Partial<Limits> | undefined): Limits {
+  const isFixed = given?.snapshotEntries !== undefined || given?.snapshotBytes !== undefined;
+  return { ...defaultLimits, ...(isFixed && { snapshotPercent: 0 }), ...given };
 }
 
 function checkTiming({ heartbeatMs, electionMs: [min, max], stallMs }: Timing): void {

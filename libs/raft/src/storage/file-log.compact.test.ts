@@ -106,10 +106,12 @@ describe('compacting a log', () => {
     expect((await reopen()).held).toEqual(Array.from({ length: 12 }, (_, at) => `${at + 7}/1`));
   });
 
-  test('keeps at most four files for reuse, and removes them at the next start', async () => {
+  test('keeps fewer files for reuse when the log gets shorter, and removes them at the next start', async () => {
     await write(1, 21);
     await log.compact(18);
     expect(await segments()).toEqual(['00000007.log']);
+    expect(await free()).toHaveLength(6);
+    await log.compact(19);
     expect(await free()).toHaveLength(4);
     await reopen();
     expect(await free()).toEqual([]);

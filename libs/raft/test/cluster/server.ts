@@ -84,6 +84,7 @@ export class Server {
 
   /** Executes a snapshot task and returns the input that reports its result, or null for no result. */
   outcome(task: SnapshotTask): Input | null {
+    if (task.type === 'take') return this.takeSnapshot();
     if (task.type === 'read') {
       const { to, session, snapshot, offset } = task;
       const data = this.snapshots.read(snapshot, offset);

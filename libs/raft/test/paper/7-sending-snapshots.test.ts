@@ -159,3 +159,42 @@ describe('§7 a leader that sends a snapshot', () => {
     expect(net.sent({ to: 'S3' })).toEqual([]);
   });
 });
+
+describe('a leader that has evicted entries after its latest snapshot from memory', () => {
+  const limits = { trailingEntries: 0, snapshotEntries: 1, snapshotPercent: 100_000 };
+
+  function writeAndEvict(net: Network, ...commands: string[]): void {
+    net.propose('S1', ...commands);
+    net.settle();
+    net.step('S1', { type: 'evict-entries', appliedIndex: net.status('S1').commitIndex });
+  }
+
+  test('takes a snapshot for a follower that lacks them, but only when it answers', () => {
+    const net = withLaggingFollower({ limits });
+    net.elapse(11_000);
+    writeAndEvict(net, 'c', 'd', 'e');
+    net.elapse(1000);
+    expect(net.status('S1')).toMatchObject({ snapshotIndex: 4, firstIndex: 7 });
+    net.heal();
+    net.elapse(500);
+    expect(net.applied('S3')).toEqual('abcde'.split(''));
+    expect(net.events('S3', 'snapshot-receiving')).toMatchObject([{ index: 7 }]);
+  });
+
+  test('keeps all entries that are written during a transfer, so one snapshot is enough', () => {
+    const net = sendingSnapshot({ limits });
+    net.take({ type: 'snapshot-request' });
+    writeAndEvict(net, ...'defghij'.split(''));
+    while (net.events('S1', 'snapshot-sent').length === 0) {
+      if (net.sent().length === 0) net.expire('S1');
+      net.deliver();
+    }
+    net.take({ to: 'S3' });
+    writeAndEvict(net, 'k');
+    net.elapse(500);
+    expect(net.applied('S3')).toEqual('abcdefghijk'.split(''));
+    expect(net.events('S1', 'snapshot-sending')).toHaveLength(1);
+    writeAndEvict(net, 'l');
+    expect(net.log('S1')).toHaveLength(1);
+  });
+});

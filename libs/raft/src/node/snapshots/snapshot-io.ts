@@ -5,8 +5,10 @@ import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import type { Ending } from '../ending.js';
 import type { Restoration, StateMachine } from '../state-machine.js';
 
-/** Bytes of a snapshot that are sent to a follower in one message. */
+/** Bytes of a snapshot that are exported, or sent to a follower, in one piece. */
 export const pieceBytes = 256 * 1024;
+/** Each piece costs a round trip, and a transfer must be faster than the log grows. So large snapshots have larger pieces. */
+const large = { snapshotBytes: 64 * 1024 * 1024, pieceBytes: 1024 * 1024 };
 
 /** A state machine that can save and restore its state. */
 export type SnapshotMachine = Required<Pick<StateMachine<unknown>, 'snapshot' | 'restore'>>;
@@ -60,7 +62,8 @@ export class SnapshotIo {
   }
 
   read(snapshot: SnapshotInfo, offset: number, ending: Ending<Uint8Array>): void {
-    this.run(this.snapshots.read(snapshot, offset, pieceBytes), ending);
+    const bytes = snapshot.bytes < large.snapshotBytes ? pieceBytes : large.pieceBytes;
+    this.run(this.snapshots.read(snapshot, offset, bytes), ending);
   }
 
   receive(snapshot: SnapshotInfo, offset: number, data: Uint8Array, ending: Ending<number>): void {

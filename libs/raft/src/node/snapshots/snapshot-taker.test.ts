@@ -22,8 +22,11 @@ function setup(limits: Partial<typeof defaultLimits> = {}) {
     taken: ({ index }) => void told.push(`taken ${index}`),
     failed: (attempt, error) => void told.push(`${attempt} failed: ${String(error)}`),
   };
-  const tuning = { timing: defaultTiming, limits: { ...defaultLimits, ...limits } };
-  const taker = new SnapshotTaker(snapshots, { tuning }, systemClock);
+  const tuning = {
+    timing: defaultTiming,
+    limits: { ...defaultLimits, snapshotPercent: 0, ...limits },
+  };
+  const taker = new SnapshotTaker(snapshots, { tuning, snapshotTurn: 0 }, systemClock);
   const apply = (count: number, bytes = 0) => {
     for (let i = 0; i < count; i++) {
       const data = new Uint8Array(bytes);
@@ -68,6 +71,15 @@ describe('SnapshotTaker', () => {
     expect(begun()).toEqual([]);
     apply(1, 900);
     expect(begun()).toEqual([2]);
+  });
+
+  it('lets the log grow with the size of a restored snapshot', () => {
+    const { taker, apply, begun } = setup({ snapshotEntries: 10, snapshotPercent: 100 });
+    taker.restored({ ...infoAt(0), bytes: 100_000 });
+    apply(45, 1000);
+    expect(begun()).toEqual([]);
+    apply(55, 1000);
+    expect(begun()).toEqual([100]);
   });
 
   it('takes one snapshot at a time, and counts entries applied meanwhile for the next one', () => {

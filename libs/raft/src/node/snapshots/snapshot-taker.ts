@@ -1,8 +1,9 @@
-import { type Entry, entrySize } from '../../core/entry.js';
+import type { Entry } from '../../core/entry.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import type { Driver } from '../driver.js';
 import type { Ending } from '../ending.js';
 import type { SteadyClock } from '../options.js';
+import { isSnapshotDue, LogGrowth } from './schedule.js';
 import type { Snapshots } from './snapshots.js';
 
 const firstRetryMs = 1000;
@@ -13,8 +14,7 @@ const lastRetryMs = 60_000;
  * failed one later.
  */
 export class SnapshotTaker {
-  private entries = 0;
-  private bytes = 0;
+  private growth = new LogGrowth();
   private latest: SnapshotInfo | null = null;
   /** Requests that wait for the snapshot that is being saved. null if none is being saved. */
   private saving: readonly Ending<SnapshotInfo>[] | null = null;
@@ -26,20 +26,24 @@ export class SnapshotTaker {
 
   constructor(
     private readonly snapshots: Pick<Snapshots, 'present' | 'save' | 'taken' | 'failed'>,
-    private readonly driver: Pick<Driver<unknown>, 'tuning'>,
+    private readonly driver: Pick<Driver<unknown>, 'tuning' | 'snapshotTurn'>,
     private readonly clock: SteadyClock,
   ) {}
 
   applied(entry: Entry): void {
-    this.entries++;
-    this.bytes += entrySize(entry);
+    this.growth.add(entry);
   }
 
   /** Call this after entries were applied. Takes a snapshot if one is due. */
   look(): void {
-    const { snapshotEntries, snapshotBytes } = this.driver.tuning.limits;
-    const isDue = this.entries >= snapshotEntries || this.bytes >= snapshotBytes;
+    const { tuning, snapshotTurn } = this.driver;
+    const isDue = isSnapshotDue(this.growth, this.latest?.bytes ?? 0, tuning.limits, snapshotTurn);
     if ((isDue && this.cancelRetry === null) || this.asking.length > 0) this.take();
+  }
+
+  /** Takes a snapshot that is not due, unless one is being taken or waits for its retry. */
+  takeEarly(): void {
+    if (this.cancelRetry === null) this.take();
   }
 
   /** Requests a snapshot that includes everything applied so far. */
@@ -51,8 +55,7 @@ export class SnapshotTaker {
   /** The state was replaced by this snapshot. */
   restored(snapshot: SnapshotInfo): void {
     this.latest = snapshot;
-    this.entries = 0;
-    this.bytes = 0;
+    this.growth = new LogGrowth();
     this.look();
   }
 
@@ -76,8 +79,7 @@ export class SnapshotTaker {
       return;
     }
     this.saving = askers;
-    this.entries = 0;
-    this.bytes = 0;
+    this.growth = new LogGrowth();
     this.snapshots.save(meta, {
       done: (snapshot) => this.saved(snapshot, askers),
       failed: (error) => this.failed(error, askers),

@@ -7,6 +7,7 @@ import type { Ending } from '../ending.js';
 import type { SnapshotAttempt } from '../event.js';
 import { messageOf } from '../../any-error.js';
 import { Restorer } from './restorer.js';
+import { LogGrowth } from './schedule.js';
 import type { SnapshotIo } from './snapshot-io.js';
 import { SnapshotTaker } from './snapshot-taker.js';
 import { StartedChunks } from './started-chunks.js';
@@ -14,8 +15,18 @@ import { StartedChunks } from './started-chunks.js';
 type Task<T extends SnapshotTask['type']> = Extract<SnapshotTask, { readonly type: T }>;
 type SnapshotsDriver = Pick<
   Driver<unknown>,
-  'tuning' | 'step' | 'tell' | 'snapshotMeta' | 'holdState' | 'stateRestored' | 'fail'
+  | 'tuning'
+  | 'step'
+  | 'tell'
+  | 'snapshotMeta'
+  | 'snapshotTurn'
+  | 'holdState'
+  | 'stateRestored'
+  | 'fail'
 >;
+
+/** Entries are evicted from memory whenever this share of the snapshot limits was applied. */
+const evictedShare = 1 / 8;
 
 /**
  * Takes a node's snapshots and performs the core's snapshot tasks. Before a snapshot is stored, the log writes that it
@@ -29,6 +40,7 @@ export class Snapshots {
   private isStoring = false;
   private compactTo: LogIndex = 0;
   private isCompacting = false;
+  private sinceEviction = new LogGrowth();
   private stopped = false;
 
   constructor(
@@ -43,6 +55,8 @@ export class Snapshots {
 
   perform(task: SnapshotTask): void {
     switch (task.type) {
+      case 'take':
+        return this.taker.takeEarly();
       case 'read':
         return this.read(task);
       case 'store':
@@ -59,11 +73,13 @@ export class Snapshots {
 
   applied(entry: Entry): void {
     this.taker.applied(entry);
+    this.sinceEviction.add(entry);
   }
 
   /** Call this after entries were applied. */
   advanced(): void {
     this.taker.look();
+    this.evict();
   }
 
   /** Requests a snapshot that includes everything applied so far. */
@@ -169,6 +185,15 @@ export class Snapshots {
     this.writer.whenDurable(() =>
       this.io.receive(snapshot, offset, data, { done: stored, failed }),
     );
+  }
+
+  private evict(): void {
+    const { limits } = this.driver.tuning;
+    if (limits.snapshotPercent === 0 || this.sinceEviction.shareOf(limits) < evictedShare) return;
+    const appliedIndex = this.sinceEviction.lastIndex;
+    this.sinceEviction = new LogGrowth();
+    // Later, because the driver may still be performing the effects of a step.
+    this.clock.soon(() => this.driver.step({ type: 'evict-entries', appliedIndex }));
   }
 
   /** Entries that remain after a failure are removed with the next snapshot. */

@@ -1,12 +1,9 @@
 import { join } from '../../platform.js';
 import { removeIfThere } from '../files/leftovers.js';
 import type { VolumeFile, VolumeFiles } from '../files/volume-files.js';
-import { isCode, storageFault } from '../storage-fault.js';
+import { attempt, isCode, storageFault } from '../storage-fault.js';
 import { segmentName } from './segment.js';
 import type { SegmentHeader } from './segment.js';
-
-/** With default limits, a snapshot frees this many files, and the log needs them before the next snapshot. */
-const maxFreeFiles = 4;
 
 /**
  * The files of removed segments, which new segments reuse. Filling new files with zeros would cost the disk as
@@ -33,7 +30,7 @@ export class FreeFiles {
     const { files, dir } = this;
     const path = join(dir, segmentName(number, 'log'));
     const free = join(dir, segmentName(number, 'free'));
-    const isReusable = bytes === this.segmentBytes && this.paths.length < maxFreeFiles;
+    const isReusable = bytes === this.segmentBytes;
     try {
       const isKept = isReusable && (await this.renamed(path, free));
       if (!isKept) await removeIfThere(files, path);
@@ -42,6 +39,14 @@ export class FreeFiles {
     } catch (error) {
       throw storageFault(`cannot remove ${path}`, error);
     }
+  }
+
+  /** Removes the free files beyond this number. @throws StorageError */
+  async limit(maxFiles: number): Promise<void> {
+    const surplus = this.paths.slice(maxFiles);
+    this.paths = this.paths.slice(0, maxFiles);
+    for (const path of surplus)
+      await attempt(`cannot remove ${path}`, removeIfThere(this.files, path));
   }
 
   /** Renames a free file to `path` and opens it. null if there is no free file of this size. */

@@ -2,6 +2,8 @@ import type { LogIndex } from '../../core/entry.js';
 import type { FreeFiles } from './free-files.js';
 import type { SegmentHeader } from './segment.js';
 
+const minFreeFiles = 4;
+
 /** The segments that make up the log, from the first to the one that is being written. */
 export class LiveSegments {
   private readonly free: FreeFiles;
@@ -29,12 +31,15 @@ export class LiveSegments {
    * @throws StorageError
    */
   async compact(upTo: LogIndex): Promise<void> {
+    // Until the next snapshot, the log will need about as many files as it has now.
+    const needed = Math.max(minFreeFiles, this.segments.length);
     for (;;) {
       const [first, second] = this.segments;
       // `second.before.last` is the last entry of the first segment.
-      if (first === undefined || second === undefined || second.before.last.index > upTo) return;
+      if (first === undefined || second === undefined || second.before.last.index > upTo) break;
       await this.free.add(first);
       this.segments = this.segments.filter((segment) => segment !== first);
     }
+    await this.free.limit(needed);
   }
 }

@@ -86,7 +86,7 @@ describe('saving a snapshot', () => {
   test('writes a large chunk in slices, with a sync every few MiB', async () => {
     await store.save(metaAt(1), [Buffer.alloc(9 * mebibyte)]);
     const kinds = operations.map(({ kind }) => kind);
-    expect(kinds.filter((kind) => kind === 'write').length).toBeGreaterThanOrEqual(36);
+    expect(kinds.filter((kind) => kind === 'write').length).toBeGreaterThanOrEqual(9);
     expect(kinds.filter((kind) => kind === 'datasync')).toHaveLength(3);
     expect(kinds.indexOf('datasync')).toBeLessThan(kinds.length / 2);
   });
@@ -106,7 +106,7 @@ describe('saving a snapshot', () => {
       taken += 1;
       return taken > 3 ? 'ENOSPC' : null;
     };
-    const saving = store.save(metaAt(5), [Buffer.alloc(mebibyte)]);
+    const saving = store.save(metaAt(5), [Buffer.alloc(4 * mebibyte)]);
     await expect(saving).rejects.toMatchObject({ code: 'full' });
     await expect(saving).rejects.toThrow('cannot write /s/own.tmp');
     await log.write([logWrite({ hardState: { term: 2, votedFor: 'n1' } })]);
@@ -171,7 +171,7 @@ describe('receiving a snapshot', () => {
   });
 
   test('reads the complete snapshot in slices to check it', async () => {
-    const { snapshot, whole } = await sent(9, [Buffer.alloc(4 * mebibyte, 1)]);
+    const { snapshot, whole } = await sent(9, [Buffer.alloc(16 * mebibyte, 1)]);
     await store.receive(snapshot, 0, whole);
     const reads = operations.filter(
       ({ kind, path }) => kind === 'read' && path.endsWith('partial'),

@@ -20,7 +20,7 @@ export const maxChunkBytes = 64 * 1024 * 1024;
 export const maxMetaBytes = 16 * 1024 * 1024;
 
 /** The largest number of bytes that one call reads or writes. */
-export const sliceBytes = 256 * 1024;
+export const sliceBytes = 1024 * 1024;
 
 export const headBytes = magic.length + 8;
 export const trailerBytes = 12;

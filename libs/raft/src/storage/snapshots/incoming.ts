@@ -113,5 +113,6 @@ async function countValidBytes(file: ReadableFile, path: string): Promise<number
 async function rewrite(file: VolumeFile, bytes: number): Promise<void> {
   for (let at = 0; at < bytes; at += sliceBytes) {
     await file.write(await file.read(at, Math.min(sliceBytes, bytes - at)), at);
+    if ((at + sliceBytes) % syncBytes === 0) await file.datasync();
   }
 }

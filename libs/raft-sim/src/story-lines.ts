@@ -122,9 +122,9 @@ function* describeEffects({ write, snapshots, answers, events }: Effects): Gener
     yield `write ${id}: ${describeEntries(entries)}${vote}`;
   }
   for (const task of snapshots) {
-    yield task.type === 'compact'
-      ? `compacts the log up to ${task.upTo}`
-      : `${task.type}s snapshot ${task.snapshot.index}`;
+    if (task.type === 'compact') yield `compacts the log up to ${task.upTo}`;
+    else if (task.type === 'take') yield 'asks for a new snapshot';
+    else yield `${task.type}s snapshot ${task.snapshot.index}`;
   }
   for (const { type, id } of answers) yield `#${id} ${type}`;
 }

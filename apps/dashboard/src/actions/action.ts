@@ -1,4 +1,3 @@
-import { machineActs } from '../api/backend.js';
 import type { Grade } from './what-if/grade.js';
 import type { WhatIf } from './what-if/what-if.js';
 
@@ -17,7 +16,7 @@ export interface Action {
   readonly label: string;
   /** The full name, for example `Kill n1`. Used by screen readers and tests. */
   readonly name: string;
-  /** The shortcut: one key, or two in succession such as `g o`; null for none. */
+  /** The shortcut: one key, or two in succession such as `g c`; null for none. */
   readonly key: string | null;
   /** The confirmation that it needs; null for none. Healing and undoing never need one. */
   readonly confirm: Confirm | null;
@@ -27,6 +26,8 @@ export interface Action {
   readonly unavailable: string | null;
   /** Whether it is available while the page shows the past. It still changes the present cluster. */
   readonly inPast: boolean;
+  /** Whether it deletes data or removes a member. */
+  readonly loses: boolean;
   readonly run: () => void;
 }
 
@@ -51,15 +52,16 @@ type Simple = Pick<Action, 'id' | 'group' | 'name' | 'run'> & Partial<Action>;
 
 /** Creates an action. By default, it needs no confirmation and is always available. */
 export function action(simple: Simple): Action {
-  const quiet = {
+  const defaults = {
     node: null,
     key: null,
     confirm: null,
     busy: null,
     unavailable: null,
     inPast: false,
+    loses: false,
   };
-  return { ...quiet, label: simple.name, ...simple };
+  return { ...defaults, label: simple.name, ...simple };
 }
 
 /** Groups the actions. Empty groups are left out. */
@@ -69,38 +71,19 @@ export function byGroup(actions: readonly Action[]): { group: Group; actions: Ac
     .filter((section) => section.actions.length > 0);
 }
 
-/**
- * - `main`: brings a node back or adds one
- * - `plain`: everything else
- * - `danger`: stops or removes a node, or deletes its data
- * - `machine`: disturbs the clock, disk or power of a simulated node
- */
-export const ranks = ['main', 'plain', 'danger', 'machine'] as const;
-export type Rank = (typeof ranks)[number];
+/** Whether data, a member or the quorum would be lost. Only these actions are red. */
+export const isLoss = ({ loses, confirm }: Action): boolean => loses || confirm?.grade === 'typed';
 
-const mainActs = new Set(['start', 'resume', 'bootstrap', 'join', 'heal']);
-const dangerousActs = new Set([
-  'pause',
-  'restart',
-  'stop',
-  'kill',
-  'wipe',
-  'forget',
-  'isolate',
-  'demote',
-  'remove',
-]);
+/** Kinds of actions on a node, the most useful first. */
+const addingKinds = ['start', 'resume', 'bootstrap', 'join', 'promote'];
+const processKinds = ['kill', 'restart', 'pause'];
+/** For a node whose process this page does not control. */
+const remoteKinds = ['snapshot', 'transfer', 'demote'];
 
-export function rankOf({ id }: Action): Rank {
-  const act = id.split(':')[0] ?? '';
-  if (machineActs.some((one) => one === act)) return 'machine';
-  if (mainActs.has(act)) return 'main';
-  return dangerousActs.has(act) ? 'danger' : 'plain';
-}
-
-/** Groups the actions by rank: main actions first, dangerous ones last. Empty ranks are left out. */
-export function byRank(actions: readonly Action[]): { rank: Rank; actions: Action[] }[] {
-  return ranks
-    .map((rank) => ({ rank, actions: actions.filter((one) => rankOf(one) === rank) }))
-    .filter((section) => section.actions.length > 0);
+/** Chooses, from the actions on one node, the three that get a button. */
+export function mainActionsOf(actions: readonly Action[]): Action[] {
+  const ofKinds = (kinds: readonly string[]) =>
+    kinds.flatMap((kind) => actions.filter(({ id }) => id.startsWith(`${kind}:`)));
+  const hasProcess = ofKinds(['start', 'kill']).length > 0;
+  return ofKinds([...addingKinds, ...(hasProcess ? processKinds : remoteKinds)]).slice(0, 3);
 }

@@ -85,6 +85,9 @@ export const actions: Catalogue['actions'] = {
   theme: 'Farben wechseln',
   settings: 'Einstellungen',
   add: 'Knoten hinzufügen',
+  adding: 'Knoten wird hinzugefügt …',
+  addInSteps: 'Knoten schrittweise hinzufügen',
+  more: (node) => `Weitere Aktionen für ${node}`,
   goTo: (place) => `Gehe zu ${place}`,
   confirm: {
     type: (word) => `Geben Sie zur Bestätigung ${word} ein`,

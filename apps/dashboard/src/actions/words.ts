@@ -98,6 +98,9 @@ export const actions = {
   theme: 'Change theme',
   settings: 'Settings',
   add: 'Add a node',
+  adding: 'Adding a node…',
+  addInSteps: 'Add a node step by step',
+  more: (node: string) => `More actions on ${node}`,
   goTo: (place: string) => `Go to ${place}`,
   confirm: {
     type: (word: string) => `Type ${word} to confirm`,

@@ -48,7 +48,7 @@
 <Dialog title={words.title} onclose={overlay.close}>
   <!-- svelte-ignore a11y_autofocus -->
   <input
-    type="search"
+    type="text"
     role="combobox"
     aria-label={words.field}
     aria-expanded="true"

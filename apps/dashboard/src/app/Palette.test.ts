@@ -22,8 +22,8 @@ async function type(value: string): Promise<void> {
 }
 
 test('typing finds an action, the arrow keys select it, and Enter runs it', async () => {
-  await type('gosta');
-  expect(options()[0]).toBe('Go to Stage');
+  await type('goclu');
+  expect(options()[0]).toBe('Go to Cluster');
   const go = vi.spyOn(services.router, 'go');
   await fireEvent.keyDown(field(), { key: 'Enter' });
   expect(go).toHaveBeenCalledWith('cluster');

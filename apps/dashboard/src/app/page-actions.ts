@@ -1,10 +1,8 @@
 import { type Page, pages } from '../state/route.js';
 import type { Catalogue } from '../i18n/catalogue.js';
 import type { Cluster } from '../state/cluster.svelte.js';
-import type { Overlay } from '../state/overlay.svelte.js';
-import type { Preferences } from '../state/preferences.svelte.js';
-import type { OverlayName } from '../state/overlay.svelte.js';
-import { type Choices, choices } from '../state/preferences.svelte.js';
+import type { Overlay, OverlayName } from '../state/overlay.svelte.js';
+import { type Choices, choices, type Preferences } from '../state/preferences.svelte.js';
 import type { Router } from '../state/router.svelte.js';
 import { action, type Action } from '../actions/action.js';
 import { elementIds } from '../actions/element-ids.js';
@@ -22,10 +20,10 @@ const chords = { cluster: 'c', nodes: 'n', data: 'd', timeline: 't', metrics: 'm
 
 /** Actions that are available on every page. */
 export function pageActions(deps: Dependencies): Action[] {
-  return [...goings(deps), ...choosings(deps), ...overlays(deps)];
+  return [...navigation(deps), ...settingChoices(deps), ...overlays(deps)];
 }
 
-function goings({ cluster, router, t }: Dependencies): Action[] {
+function navigation({ cluster, router, t }: Dependencies): Action[] {
   const go = (id: string, name: string, key: string | null, run: () => void) =>
     action({ id, group: 'go', name, key, run });
   return [
@@ -41,13 +39,13 @@ function goings({ cluster, router, t }: Dependencies): Action[] {
         router.go('nodes', id),
       ),
     ),
-    go('add', t.actions.add, 'a', () => router.go('nodes', null, { add: 'node' })),
+    go('add', t.actions.addInSteps, 'a', () => router.go('nodes', null, { add: 'node' })),
   ];
 }
 
 function overlays({ overlay, t }: Dependencies): Action[] {
-  const show = (over: OverlayName, name: string, key: string | null) =>
-    action({ id: over, group: 'view', name, key, run: () => overlay.show(over) });
+  const show = (id: OverlayName, name: string, key: string | null) =>
+    action({ id, group: 'view', name, key, run: () => overlay.show(id) });
   return [
     show('help', t.actions.help, '?'),
     show('settings', t.actions.settings, null),
@@ -56,7 +54,7 @@ function overlays({ overlay, t }: Dependencies): Action[] {
 }
 
 /** One action for each value of each setting, and a key that changes the theme. */
-function choosings({ preferences, t }: Dependencies): Action[] {
+function settingChoices({ preferences, t }: Dependencies): Action[] {
   const { settings } = t.shell;
   const view = (id: string, name: string, key: string | null, run: () => void) =>
     action({ id, group: 'view', name, key, run });
@@ -83,11 +81,11 @@ function choosings({ preferences, t }: Dependencies): Action[] {
 /** Wait this long for the element, because its page may still be loading, ms. */
 const fetchedWithinMs = 2_000;
 
-function goTo(page: Page, place: string, router: Router): void {
+function goTo(page: Page, elementId: string, router: Router): void {
   router.go(page);
   const deadline = performance.now() + fetchedWithinMs;
   requestAnimationFrame(function look() {
-    const element = document.getElementById(place);
+    const element = document.getElementById(elementId);
     element?.focus({ preventScroll: true });
     element?.scrollIntoView({ block: 'nearest' });
     if (!element && performance.now() < deadline) requestAnimationFrame(look);

@@ -65,7 +65,7 @@ export function createServices(
     },
     notice: notices.add,
   });
-  const membership = new Membership(cluster);
+  const membership = new Membership(cluster, (problem) => notices.add({ kind: 'failed', problem }));
   const services = {
     access: new Access(),
     announcer,

@@ -33,11 +33,11 @@ function keyOf({ key, shiftKey }: KeyPress): string {
 /** Maximum time between two keys of one shortcut, ms. */
 const chordMs = 1_500;
 
-/** Recognizes shortcuts of one key, or of two in succession, for example `g o`. */
+/** Recognizes shortcuts of one key, or of two in succession, for example `g c`. */
 export class Keyboard {
   #first: { readonly key: string; readonly at: number } | null = null;
 
-  /** The first action with this shortcut; null while the user is typing in a field. */
+  /** The first action with this shortcut; null while the user is in a field or a dialog. */
   press(press: KeyPress, actions: readonly Action[], now: number): Action | null {
     if (press.ctrlKey || press.metaKey || press.altKey || press.repeat) return null;
     if (isTyping(press.target)) return null;
@@ -61,6 +61,6 @@ function isPressed(target: EventTarget | null): boolean {
 function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof Element &&
-    target.closest('input, textarea, select, [contenteditable]') !== null
+    target.closest('dialog, input, textarea, select, [contenteditable]') !== null
   );
 }

@@ -1,5 +1,6 @@
 import type { Catalogue } from '../i18n/catalogue.js';
 import { list } from '../i18n/de/phrases.js';
+import { failure } from '../i18n/de/failure.js';
 import { duration, integer } from '../i18n/notation.js';
 import { count } from '../i18n/phrases.js';
 
@@ -83,6 +84,7 @@ export const shell: Catalogue['shell'] = {
     dismiss: 'Ausblenden',
   },
   notices: {
+    failed: ({ problem }) => failure.explain(problem),
     returned: ({ node, events, missing }) => {
       const received = `Wieder mit ${node} verbunden: ${count(events, 'Ereignis', 'Ereignisse')} empfangen`;
       return missing === 0

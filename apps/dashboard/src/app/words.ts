@@ -1,6 +1,7 @@
 import type { SupervisorSkew } from '../api/supervisor-stream.js';
 import type { Choices } from '../state/preferences.svelte.js';
 import type { Notice } from '../state/notices.svelte.js';
+import { failure } from '../i18n/en/failure.js';
 import { duration } from '../i18n/notation.js';
 import { count, list, type Sentences } from '../i18n/phrases.js';
 
@@ -25,6 +26,7 @@ const choiceTitles: Record<keyof Choices, string> = {
 };
 
 const notices: Sentences<Notice> = {
+  failed: ({ problem }) => failure.explain(problem),
   returned: ({ node, events, missing }) =>
     missing > 0
       ? `Reconnected to ${node}: ${count(events, 'event')} received, ${count(missing, 'event')} missing. The feed shows where.`

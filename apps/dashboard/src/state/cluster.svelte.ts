@@ -83,6 +83,11 @@ export class Cluster {
     return this.#supervisorSkew;
   }
 
+  /** Whether the supervisor only shows this cluster, and can start no nodes: `quorate dashboard --connect`. */
+  get runsElsewhere(): boolean {
+    return this.history.processes.last?.list.elsewhere !== undefined;
+  }
+
   /** The range in which the playhead can move. */
   get bounds(): Bounds {
     const { recording } = this;

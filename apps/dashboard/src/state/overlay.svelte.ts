@@ -1,4 +1,3 @@
-/** What can lie over the page. */
 export type OverlayName = 'help' | 'palette' | 'settings';
 
 /** Which dialog of the frame is open: at most one. */
@@ -9,8 +8,8 @@ export class Overlay {
     return this.#open;
   }
 
-  show(over: OverlayName): void {
-    this.#open = over;
+  show(name: OverlayName): void {
+    this.#open = name;
   }
 
   readonly close = (): void => {

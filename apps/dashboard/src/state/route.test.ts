@@ -5,7 +5,7 @@ test.each(pages)('the address of %s leads to it', (page) => {
   expect(routeOf(href(page))).toEqual({ page, item: null, params: {} });
 });
 
-test('what is selected, and when, stands in the address, whatever its letters', () => {
+test('an address keeps item and parameters, whatever characters they contain', () => {
   const params = { t: '1700000000000', prefix: 'a/b&c=d #?' };
   expect(routeOf(href('nodes', 'n/1 ü', params))).toEqual({ page: 'nodes', item: 'n/1 ü', params });
 });
@@ -16,12 +16,19 @@ test.each(['', '#', '#/'])('%j is the first page', (hash) => {
 
 test('an address without a page keeps the name that was asked for', () => {
   expect(routeOf('#/nope').missing).toBe('nope');
+  expect(routeOf('#/constructor').missing).toBe('constructor');
 });
 
-test('#/membership leads to the members', () => {
-  expect(routeOf('#/membership')).toEqual({ page: 'nodes', item: null, params: {} });
+test.each([
+  ['#/overview?why=no-leader', '#/cluster?why=no-leader'],
+  ['#/stage?t=5&entry=n1:42', '#/cluster?t=5&entry=n1:42'],
+  ['#/chaos?link=n1%3En2&effect=cut', '#/cluster?link=n1%3En2&effect=cut'],
+  ['#/members?add=node', '#/nodes?add=node'],
+  ['#/membership', '#/nodes'],
+])('the former address %s leads to %s', (former, present) => {
+  expect(routeOf(former)).toEqual(routeOf(present));
 });
 
-test('a broken address is taken as it stands', () => {
+test('an item that cannot be decoded is kept as it is', () => {
   expect(routeOf('#/nodes/%E0%A4%A').item).toBe('%E0%A4%A');
 });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Action } from '../actions/action.js';
+  import { type Action, isLoss } from '../actions/action.js';
   import { press } from '../actions/perform.js';
   import { useConfirmation } from '../state/context.js';
 
@@ -31,28 +31,32 @@
 <button
   bind:this={button}
   type="button"
-  class={['button', { armed }]}
+  class={['button', { armed, loss: isLoss(action) }]}
   disabled={action.unavailable !== null}
   aria-disabled={action.busy !== null || waiting}
   aria-label={armed ? action.confirm?.name : (action.busy ?? action.name)}
   aria-describedby={armed ? `${action.id}-impact` : undefined}
   aria-keyshortcuts={action.key ?? undefined}
-  title={action.unavailable ?? undefined}
+  title={action.unavailable ?? action.confirm?.impact}
   onclick={click}
 >
   {armed ? action.confirm?.name : (action.busy ?? (named ? action.name : action.label))}
 </button>
 
 <style>
-  .armed {
-    border-color: var(--crit);
-    background: var(--crit-wash);
+  .loss:enabled {
     color: var(--crit);
+  }
+
+  .button.armed {
+    border-color: currentColor;
+    background: var(--warn-wash);
+    color: var(--warn);
     font-weight: 600;
   }
 
-  .armed[aria-disabled='true'] {
+  .armed.loss {
+    background: var(--crit-wash);
     color: var(--crit);
-    opacity: 0.75;
   }
 </style>

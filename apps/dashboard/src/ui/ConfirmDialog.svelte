@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Action } from '../actions/action.js';
+  import { type Action, isLoss } from '../actions/action.js';
   import { perform } from '../actions/perform.js';
   import { useActions, useConfirmation, useI18n } from '../state/context.js';
   import Dialog from './Dialog.svelte';
@@ -18,13 +18,13 @@
   let typed = $state('');
   let accepted = false;
 
-  const hindered = $derived(
+  const isBlocked = $derived(
     action.unavailable !== null || (confirm?.grade === 'typed' && typed.trim() !== confirm.word),
   );
 
   function accept(event: SubmitEvent): void {
     event.preventDefault();
-    if (hindered) return;
+    if (isBlocked) return;
     accepted = true;
     perform(action, confirmation);
   }
@@ -57,7 +57,9 @@
     {/if}
     <footer>
       <button type="button" class="button" onclick={confirmation.withdraw}>{words.cancel}</button>
-      <button class="button danger" disabled={hindered}>{confirm?.name ?? action.name}</button>
+      <button class={['button', isLoss(action) ? 'danger' : 'primary']} disabled={isBlocked}>
+        {confirm?.name ?? action.name}
+      </button>
     </footer>
   </form>
 </Dialog>

@@ -24,12 +24,19 @@
     };
   }
 
+  /** Selecting text in a field may end outside of the dialog. The browser reports that as a click there. */
+  let wasPressedOutside = false;
+
+  function onpointerdown({ target, currentTarget }: PointerEvent): void {
+    wasPressedOutside = target === currentTarget;
+  }
+
   function onclick({ target, currentTarget }: MouseEvent): void {
-    if (target === currentTarget) onclose();
+    if (wasPressedOutside && target === currentTarget) onclose();
   }
 </script>
 
-<dialog {@attach open} aria-labelledby="{id}-title" {onclose} {onclick}>
+<dialog {@attach open} aria-labelledby="{id}-title" {onclose} {onpointerdown} {onclick}>
   <div>
     <header>
       <h2 id="{id}-title">{title}</h2>

@@ -1,82 +1,49 @@
 <script lang="ts">
-  import { type Action, byRank } from '../actions/action.js';
-  import type { Problem } from '../api/failure.js';
-  import { useConfirmation, useI18n } from '../state/context.js';
-  import ActionButton from './ActionButton.svelte';
+  import { byGroup, mainActionsOf } from '../actions/action.js';
+  import { useActions, useConfirmation, useI18n, useNodeCommands } from '../state/context.js';
+  import ActionList from './ActionList.svelte';
+  import Menu from './Menu.svelte';
 
-  interface Props {
-    actions: readonly Action[];
-    /** The error of the last action. */
-    problem: Problem | null;
-    name: string;
-  }
-  const { actions, problem, name }: Props = $props();
+  /** Up to three actions on a node as buttons, and the others in a menu. */
+  const { node }: { node: string } = $props();
 
+  const actions = useActions();
   const confirmation = useConfirmation();
   const i18n = useI18n();
-  const words = $derived(i18n.t.actions.confirm);
-  const armed = $derived(actions.find(({ id }) => confirmation.isArmed(id)));
+  const nodeCommands = useNodeCommands();
+  const all = $derived(actions.of(node));
+  const main = $derived(mainActionsOf(all));
+  const others = $derived(all.filter((action) => !main.includes(action)));
+  /** A touch screen shows no tooltips. */
+  const reasons = $derived(new Set(all.flatMap(({ unavailable }) => unavailable ?? [])));
+
+  /** A dialog that an action opens closes the menu too, and must stay open. */
+  function onclose(): void {
+    if (others.some(({ id }) => confirmation.isArmed(id))) confirmation.withdraw();
+  }
 </script>
 
-{#if actions.length > 0}
-  <div class="buttons" role="group" aria-label={words.on(name)}>
-    {#each byRank(actions) as { rank, actions: acts } (rank)}
-      <span class={rank}>
-        {#each acts as action (action.id)}
-          <ActionButton {action} />
-        {/each}
-      </span>
-    {/each}
-  </div>
-{/if}
-{#if armed?.confirm}
-  <p class="impact" id="{armed.id}-impact" data-field="impact">
-    {armed.confirm.impact}
-    {words.takeBack}
-  </p>
-{/if}
-{#if problem}
-  <p class="problem" role="status" data-field="problem">{i18n.t.failure.explain(problem)}</p>
-{/if}
+<ActionList actions={main} problem={nodeCommands.problem(node)} name={node}>
+  {#if others.length > 0}
+    <Menu name={i18n.t.actions.more(node)} {onclose}>
+      {#each byGroup(others) as section (section.group)}
+        <section><ActionList actions={section.actions} stacked /></section>
+      {/each}
+      {#each reasons as reason (reason)}
+        <p class="eyebrow">{reason}</p>
+      {/each}
+    </Menu>
+  {/if}
+</ActionList>
 
 <style>
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-5);
+  section + :is(section, p) {
+    margin-top: var(--space-1);
+    padding-top: var(--space-1);
+    border-top: 1px solid var(--line);
   }
 
-  span {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-
-  .main > :global(.button:not(.armed)) {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--surface);
-  }
-
-  .danger > :global(.button:not(.armed, :disabled)) {
-    background: none;
-    color: var(--crit);
-  }
-
-  :is(.danger, .machine):not(:first-child) {
-    padding-left: var(--space-5);
-    border-left: 1px solid var(--line);
-  }
-
-  .impact {
-    color: var(--crit);
-    font-size: var(--text-s);
-  }
-
-  .problem {
-    padding: var(--space-2);
-    border-radius: var(--radius-s);
-    background: var(--crit-wash);
-    color: var(--crit);
+  p {
+    padding-inline: 0.625rem;
   }
 </style>

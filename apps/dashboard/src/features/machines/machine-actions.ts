@@ -32,7 +32,7 @@ function machineAction(act: MachineAct, id: string, deps: Dependencies): Action 
   const { acts, confirm: question } = deps.t.machines;
   const words = acts[act];
   const name = words.name(id);
-  // The confirmation explains what to expect. Nothing here is beyond repair, so a second click is enough.
+  // A simulated cluster asks for no confirmation, but the button shows the effect as its tooltip.
   const confirm: Confirm = {
     grade: 'click',
     name: question(name),
@@ -47,6 +47,7 @@ function machineAction(act: MachineAct, id: string, deps: Dependencies): Action 
     label: words.label,
     name,
     confirm: act === 'clock-right' ? null : confirm,
+    loses: act === 'lose-disk',
     busy: deps.nodeCommands.pending(id) === act ? words.label : null,
     run: () => void deps.nodeCommands.perform(id, act),
   });

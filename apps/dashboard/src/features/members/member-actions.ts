@@ -6,10 +6,12 @@ import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Membership } from './membership.svelte.js';
+import type { JoinWizard } from './state/join-wizard.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
+  readonly joinWizard: JoinWizard;
   readonly membership: Membership;
   readonly t: Catalogue;
 }
@@ -18,8 +20,9 @@ interface Dependencies {
 export function memberActions(deps: Dependencies): Action[] {
   const { present } = deps.cluster;
   const { members } = present.configuration;
-  if (members.length === 0) return foundings(deps);
+  if (members.length === 0) return bootstrapActions(deps);
   return [
+    ...(deps.cluster.runsElsewhere ? [] : [addNode(deps)]),
     ...candidatesOf(present).map(({ id, address }) => joining(id, address, deps)),
     ...members.flatMap(({ id, role }) =>
       role === 'learner'
@@ -29,8 +32,20 @@ export function memberActions(deps: Dependencies): Action[] {
   ];
 }
 
+function addNode({ cluster, joinWizard, t }: Dependencies): Action {
+  const { present } = cluster;
+  return action({
+    id: 'add-node',
+    group: 'member',
+    name: t.actions.add,
+    busy: joinWizard.isAdding ? t.actions.adding : null,
+    unavailable: present.supervisor === 'open' ? hindrance(present, t) : t.actions.noSupervisor,
+    run: () => void joinWizard.startAndJoin(),
+  });
+}
+
 /** A blank node can become the first member of a new cluster. */
-function foundings(deps: Dependencies): Action[] {
+function bootstrapActions(deps: Dependencies): Action[] {
   const { bootstrap } = deps.t.actions;
   return deps.cluster.present.nodes
     .filter(({ membership, liveness }) => membership === 'blank' && liveness === 'live')
@@ -74,6 +89,7 @@ function changing(type: 'promote' | 'demote' | 'remove', id: string, deps: Depen
     node: id,
     label: words.label,
     name: words.name(id),
+    loses: type === 'remove',
     confirm: memberConfirm(ifMembers(present, changes), words.confirm(id), id, deps.t),
     busy: deps.membership.isPending(type, id) ? words.busy(id) : null,
     unavailable: hindrance(deps.cluster.present, deps.t),

@@ -3,7 +3,7 @@ import type { MemberChange, Written } from '@quorate/contract';
 import { bootstrap, changeMembers, transferLeadership } from '../../api/node-api.js';
 import type { Address } from '../../api/node-streams.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
-import { nobodyToAsk, problemOf } from '../../api/failure.js';
+import { nobodyToAsk, type Problem, problemOf } from '../../api/failure.js';
 import { configurationIndex, memberToAsk } from './logic/candidates.js';
 import { type GivenOrder, type Order, type OrderPart, partsFor } from './order.js';
 
@@ -21,7 +21,10 @@ export class Membership {
   #orders = $state.raw<readonly GivenOrder[]>([]);
   #keys = 0;
 
-  constructor(readonly around: Surroundings) {}
+  constructor(
+    readonly around: Surroundings,
+    readonly onFailure: (problem: Problem) => void = () => undefined,
+  ) {}
 
   /** The newest first. */
   get orders(): readonly GivenOrder[] {
@@ -80,7 +83,9 @@ export class Membership {
       if (!member) throw nobodyToAsk();
       this.#answer(key, { written: await ask(member) });
     } catch (error) {
-      this.#answer(key, { problem: problemOf(error, 'change') });
+      const problem = problemOf(error, 'change');
+      this.#answer(key, { problem });
+      this.onFailure(problem);
     }
   }
 

@@ -59,6 +59,7 @@ function processAction(act: ProcessAction, node: NodeView, deps: Dependencies): 
     label: words.label,
     name: words.name(node.id),
     key: keys[act],
+    loses: act === 'wipe',
     confirm: isDisruption(act) ? confirmation(act, node, deps) : null,
     busy: deps.nodeCommands.pending(node.id) === act ? words.busy(node.id) : null,
     unavailable: supervisor === 'open' ? null : deps.t.actions.noSupervisor,
@@ -80,6 +81,7 @@ function forgetting(id: string, deps: Dependencies): Action {
     node: id,
     label: words.label,
     name: words.name(id),
+    loses: true,
     confirm: {
       grade: 'dialog',
       name: words.confirm(id),

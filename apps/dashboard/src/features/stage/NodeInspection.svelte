@@ -3,7 +3,7 @@
   import { href } from '../../state/route.js';
   import { integer } from '../../i18n/notation.js';
   import { useActions, useCluster, useI18n, useNodeCommands } from '../../state/context.js';
-  import NodeActions from '../../ui/NodeActions.svelte';
+  import ActionList from '../../ui/ActionList.svelte';
   import Glyph from '../../ui/Glyph.svelte';
   import Facts from './components/Facts.svelte';
 
@@ -41,7 +41,7 @@
         <dd class="mono">{integer(node.status.appliedIndex)}</dd>
       </Facts>
     {/if}
-    <NodeActions {actions} problem={nodeCommands.problem(subject)} name={subject} />
+    <ActionList {actions} problem={nodeCommands.problem(subject)} name={subject} />
     {#if actions.length === 0}
       <p class="eyebrow">{t.inspect.none}</p>
     {/if}

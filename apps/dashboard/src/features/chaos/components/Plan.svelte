@@ -5,7 +5,7 @@
   import { ifLinks } from '../../../actions/what-if/if-links.js';
   import { useChaos } from '../state/chaos.svelte.js';
   import { useActions, useCluster, useI18n, useRouter } from '../../../state/context.js';
-  import NodeActions from '../../../ui/NodeActions.svelte';
+  import ActionList from '../../../ui/ActionList.svelte';
   import WhatIfTable from '../../../ui/WhatIfTable.svelte';
   import FaultSettings from './FaultSettings.svelte';
 
@@ -47,7 +47,7 @@
   <FaultSettings />
   {#if draft && apply}
     <div class="acts" data-field="acts">
-      <NodeActions actions={[apply]} problem={null} name={words.title} />
+      <ActionList actions={[apply]} problem={null} name={words.title} />
       <button type="button" class="button" onclick={() => router.set(noDraft)}>
         {t.partition.clear}
       </button>

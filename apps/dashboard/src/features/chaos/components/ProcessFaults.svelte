@@ -1,7 +1,7 @@
 <script lang="ts">
   import { faceOf } from '../../../history/cluster/face.js';
   import { useActions, useCluster, useI18n, useNodeCommands } from '../../../state/context.js';
-  import NodeActions from '../../../ui/NodeActions.svelte';
+  import ActionList from '../../../ui/ActionList.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
 
   /** Faults of whole processes. */
@@ -23,7 +23,7 @@
         <Glyph shape={face.shape} />
         <span class="mono">{node.id}</span>
         <span class="soft">{i18n.t.cluster.faces[face.word]}</span>
-        <NodeActions
+        <ActionList
           actions={acts.flatMap((act) => actions.find(`${act}:${node.id}`) ?? [])}
           problem={nodeCommands.problem(node.id)}
           name={node.id}

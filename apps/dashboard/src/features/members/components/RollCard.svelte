@@ -1,6 +1,6 @@
 <script lang="ts">
   import CatchUpBar from '../../../ui/CatchUpBar.svelte';
-  import NodeActions from '../../../ui/NodeActions.svelte';
+  import ActionList from '../../../ui/ActionList.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { faceOf } from '../../../history/cluster/face.js';
@@ -32,7 +32,7 @@
 
 {#snippet acts(id: string)}
   <td>
-    <NodeActions actions={actionsOf(id)} problem={null} name={id} />
+    <ActionList actions={actionsOf(id)} problem={null} name={id} />
   </td>
 {/snippet}
 

@@ -5,6 +5,7 @@ import type { Address } from '../../../api/node-streams.js';
 import { addNode } from '../../../api/supervisor-api.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { nobodyToAsk, type Problem, problemOf } from '../../../api/failure.js';
+import { pageTime } from '../../../state/page-clock.js';
 import { memberToAsk, peerAddress } from '../logic/candidates.js';
 import type { Membership } from '../membership.svelte.js';
 
@@ -38,6 +39,7 @@ export class JoinWizard {
   #applicant = $state.raw<Applicant | null>(null);
   /** Increases with each start, so that results of earlier attempts are ignored. */
   #attempt = 0;
+  #isAdding = $state(false);
 
   constructor(
     readonly around: Surroundings,
@@ -48,7 +50,22 @@ export class JoinWizard {
     return this.#applicant;
   }
 
-  /** Begins anew. */
+  /** Whether `startAndJoin` is running. */
+  get isAdding(): boolean {
+    return this.#isAdding;
+  }
+
+  /** All steps at once: starts a new node, and adds it as a future voter. */
+  async startAndJoin(): Promise<void> {
+    this.#isAdding = true;
+    await this.startNew();
+    const problem = this.#applicant?.problem;
+    if (problem) this.membership.onFailure(problem);
+    else await this.join(false);
+    this.reset();
+    this.#isAdding = false;
+  }
+
   reset(): void {
     this.#attempt += 1;
     this.#applicant = null;
@@ -101,9 +118,9 @@ export class JoinWizard {
   }
 
   async #untilLive(id: string): Promise<void> {
-    const deadline = performance.now() + reachableWithinMs;
+    const deadline = pageTime() + reachableWithinMs;
     while (!this.around.isLive(id)) {
-      if (performance.now() > deadline) {
+      if (pageTime() > deadline) {
         throw new Error(`${id} was started but does not answer. Its page shows its last lines.`);
       }
       await new Promise((resolve) => setTimeout(resolve, pollMs));

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { termStyle } from '../../../ui/palette.js';
-  import NodeActions from '../../../ui/NodeActions.svelte';
+  import ActionList from '../../../ui/ActionList.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { faceOf } from '../../../history/cluster/face.js';
@@ -65,7 +65,7 @@
   {#each notes as note (note)}
     <p class="note">{note}</p>
   {/each}
-  <NodeActions actions={actions.of(node.id)} {problem} name={node.id} />
+  <ActionList actions={actions.of(node.id)} {problem} name={node.id} />
 </header>
 
 <style>

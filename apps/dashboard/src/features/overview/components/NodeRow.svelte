@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ActionMenu from '../../../ui/ActionMenu.svelte';
+  import NodeActions from '../../../ui/NodeActions.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
   import { termStyle } from '../../../ui/palette.js';
   import WhyLink from '../../why/WhyLink.svelte';
@@ -71,7 +71,7 @@
     {process ? words.processOf(process, supervisor === 'open', at) : words.foreign}
   </td>
   <td class="menu">
-    <ActionMenu actions={actions.of(node.id)} name={i18n.t.actions.confirm.on(node.id)} />
+    <NodeActions node={node.id} />
   </td>
 </tr>
 

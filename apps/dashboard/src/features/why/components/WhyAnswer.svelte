@@ -2,7 +2,7 @@
   import type { Answer } from '../logic/answer.js';
   import { say } from '../../../i18n/phrases.js';
   import { useActions, useI18n } from '../../../state/context.js';
-  import NodeActions from '../../../ui/NodeActions.svelte';
+  import ActionList from '../../../ui/ActionList.svelte';
   import Proofs from './Proofs.svelte';
   import WhyLink from '../WhyLink.svelte';
 
@@ -29,7 +29,7 @@
 <li class={{ main }} data-cause={answer.cause.kind}>
   <p class="sentence">{say(words.causes, answer.cause)}</p>
   {#if remedies.length > 0}
-    <NodeActions actions={remedies} problem={null} name={words.remedies} />
+    <ActionList actions={remedies} problem={null} name={words.remedies} />
   {/if}
   {#if answer.next}
     <p>→ <WhyLink question={answer.next} /></p>

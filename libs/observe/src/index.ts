@@ -3,6 +3,7 @@ export { describeMembers } from './events/describe-members.js';
 export { eventBatch } from './events/event-batch.js';
 export { logPage } from './status/log-page.js';
 export { nodeStatus } from './status/node-status.js';
+export { tracedMessage } from './trace/traced-message.js';
 export { TraceService } from './trace/trace-service.js';
 export { KeySubscription } from './viewers/key-subscription.js';
 export { MetricsSampler } from './viewers/metrics-sampler.js';

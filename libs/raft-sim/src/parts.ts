@@ -6,14 +6,15 @@ export {
   safetyRules,
   SafetyWatch,
 } from './oracles/safety-watch.js';
-export { Random } from './time/random.js';
+export { Random, type Span } from './time/random.js';
 export { Timeline } from './time/timeline.js';
 export type { Cluster } from './world/cluster.js';
 export { decodeCommand } from './world/command.js';
 export { calm } from './world/conditions.js';
 export { Disk, type Ending } from './world/disk.js';
+export { setElectionDeadline } from './world/election-timer.js';
 export { Lifetime } from './world/lifetime.js';
-export { LinkConditions } from './world/link-conditions.js';
+export { type Lane, LinkConditions } from './world/link-conditions.js';
 export { Network } from './world/network.js';
 export { NetworkTransport } from './world/network-transport.js';
 export type { Process } from './world/process.js';

@@ -9,7 +9,7 @@ const patienceMs = 10_000;
 
 /** Answers what a page asks of the nodes of a simulation and of their supervisor. */
 export class ClusterRequests {
-  private readonly nodes = new NodeRequests((id) => this.machineOf(id)?.node ?? null);
+  private readonly nodes = new NodeRequests((id) => this.simulation.machine(id)?.node ?? null);
 
   constructor(private readonly simulation: Simulation) {}
 
@@ -17,13 +17,9 @@ export class ClusterRequests {
   async answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
     const { node } = request;
     if (node === null) return answerSupervisor(this.simulation, request);
-    const machine = this.machineOf(node);
+    const machine = this.simulation.machine(node);
     if (!machine?.node || !(await this.isAwake(machine))) return null;
     return this.nodes.answer(machine.node, request);
-  }
-
-  private machineOf(id: string): Machine | undefined {
-    return this.simulation.machines.find((machine) => machine.id === id);
   }
 
   /** A paused process answers when it is resumed, if the page still waits then. */

@@ -1,6 +1,13 @@
 import type { NodeProcess, ProcessState } from '@quorate/contract';
 import type { InitialMember } from '@quorate/raft';
-import { Disk, type Ending, Lifetime, type Random } from '@quorate/raft-sim/parts';
+import {
+  Disk,
+  type Ending,
+  Lifetime,
+  type Random,
+  setElectionDeadline,
+} from '@quorate/raft-sim/parts';
+import { startTime } from '../protocol.js';
 import { openNode, type RunningNode } from './running-node.js';
 import type { WatchedMachine } from './run.js';
 import type { Simulation } from './simulation.js';
@@ -32,6 +39,8 @@ export class Machine implements WatchedMachine {
   readonly random: Random;
   /** The running node; null while there is none. A paused one answers nothing. */
   node: RunningNode | null = null;
+  /** The length of each election timer that starts from now on; null for a random one. */
+  electionTimeoutMs: number | null = null;
   private lifetime: Lifetime | null = null;
   private state: ProcessState = 'exited';
   private startedAt: number | null = null;
@@ -62,10 +71,28 @@ export class Machine implements WatchedMachine {
     return this.state === 'paused';
   }
 
+  get isUp(): boolean {
+    return this.state !== 'exited';
+  }
+
+  /** When the election timer runs out, ms since the start; null if none runs. */
+  get electionAt(): number | null {
+    const leftMs = this.node?.raft.status.electionInMs ?? null;
+    if (leftMs === null || this.isPaused) return null;
+    return this.simulation.timeline.now + leftMs / this.clock.rate;
+  }
+
+  /** Lets the running election timer end after this time, unless the node resets it before. */
+  setElectionTimer(ms: number): void {
+    const { node, lifetime } = this;
+    if (node === null || lifetime === null || this.electionAt === null) return;
+    this.simulation.timeline.expectPromises();
+    setElectionDeadline(node.raft, lifetime.now + ms);
+  }
+
   describe(): NodeProcess {
-    const { id, url, state, startedAt, starts, exitSignal } = this;
+    const { id, url, state, startedAt, starts, exitSignal, isUp } = this;
     const { httpPort, raftPort } = this.address;
-    const isUp = state !== 'exited';
     return {
       id,
       state,
@@ -89,13 +116,13 @@ export class Machine implements WatchedMachine {
   /** Resolves when the node accepts requests. */
   async start(): Promise<void> {
     if (this.lifetime !== null) return;
-    const { timeline, startedAt, network, safety, createCore } = this.simulation;
+    const { timeline, network, links, safety, createCore, setup } = this.simulation;
     const lifetime = new Lifetime(timeline);
     this.lifetime = lifetime;
     lifetime.drift(this.clock.rate);
     lifetime.setWall(this.clock.aheadMs);
     this.starts++;
-    this.startedAt = startedAt + timeline.now;
+    this.startedAt = startTime + timeline.now;
     this.state = 'starting';
     const { id, url, address, disk, random, initialMembers } = this;
     const node = await openNode({
@@ -111,10 +138,13 @@ export class Machine implements WatchedMachine {
       random,
       safety,
       createCore,
-      startedAt,
+      links,
+      setup,
+      electionTimeoutMs: () => this.electionTimeoutMs,
     });
     if (this.lifetime !== lifetime) return;
     this.node = node;
+    this.simulation.cutLinksOf(this);
     this.state = 'running';
   }
 

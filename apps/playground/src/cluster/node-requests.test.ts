@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { Server } from './server.js';
 import { Simulation } from './simulation.js';
 
-const simulation = new Simulation(1);
+const simulation = new Simulation({ seed: 1 });
 const server = new Server(simulation, () => undefined);
 
 beforeAll(async () => {

@@ -31,7 +31,7 @@ const wellKnownMs = 3_000;
 export class Player {
   private inbox: ToWorker[] = [];
   private outbox: FromWorker[] = [];
-  private current: Run = new Simulation(0);
+  private current: Run = new Simulation({ seed: 0 });
   private server = new Server(this.current, (message) => this.outbox.push(message));
   private number = 0;
   private speed = 0;
@@ -137,7 +137,8 @@ export class Player {
   }: Extract<ToWorker, { type: 'open' }>): Promise<void> {
     this.outbox = [];
     this.number = run;
-    this.current = job === null ? new Simulation(seed, fault, nextTask) : await simulatorRun(job);
+    this.current =
+      job === null ? new Simulation({ seed, fault }, nextTask) : await simulatorRun(job);
     simulateGlobals(this.current);
     const { current, outbox } = this;
     this.server = new Server(current, (message) => outbox.push(message));

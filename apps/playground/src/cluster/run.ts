@@ -2,7 +2,7 @@ import type { NodeProcess, NodeStatus } from '@quorate/contract';
 import type { KvStateMachine, WatchHub } from '@quorate/kv';
 import type { TraceService } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
-import type { Random, Timeline } from '@quorate/raft-sim/parts';
+import type { Timeline } from '@quorate/raft-sim/parts';
 import type { ClusterAnswer, ClusterRequest, SafetyViolation } from '../protocol.js';
 
 /** What a page watches of a running node. */
@@ -31,7 +31,6 @@ export interface WatchedMachine {
 /** A run that a page can watch: of the visitor's own cluster, or of the simulator. */
 export interface Run {
   readonly timeline: Timeline;
-  readonly random: Random;
   readonly machines: readonly WatchedMachine[];
   readonly violations: readonly SafetyViolation[];
   /** Whether its time has ended. */

@@ -9,7 +9,13 @@ import {
   WatchHub,
 } from '@quorate/kv';
 import { nodeStatus, TraceService } from '@quorate/observe';
-import { type Clock, faultyTransport, type InitialMember, RaftNode } from '@quorate/raft';
+import {
+  type Clock,
+  faultyTransport,
+  type InitialMember,
+  RaftNode,
+  type Transport,
+} from '@quorate/raft';
 import {
   type CoreOptions,
   FileLog,
@@ -26,7 +32,10 @@ import {
   type SafetyWatch,
   type Timeline,
 } from '@quorate/raft-sim/parts';
+import { startTime } from '../protocol.js';
+import type { Links } from './links.js';
 import type { WatchedNode } from './run.js';
+import type { Setup } from './setup.js';
 
 const dir = '/volume';
 const segmentBytes = 256 * 1024;
@@ -49,8 +58,10 @@ export interface NodeParts {
   readonly random: Random;
   readonly safety: SafetyWatch;
   readonly createCore: (options: CoreOptions) => RaftCore;
-  /** Wall clock at the start of the simulation. */
-  readonly startedAt: number;
+  readonly links: Links;
+  readonly setup: Setup;
+  /** See `Machine`. */
+  readonly electionTimeoutMs: () => number | null;
 }
 
 /** A node that the page can also change. */
@@ -92,18 +103,20 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
   });
   const faulty = faultyTransport(transport, { random: () => random.next() });
   const options: SimulatedNodeOptions<KvResult> = {
+    ...parts.setup.nodeOptions,
     id,
     stateMachine: store,
     log: safety.log(id, log),
     snapshots: new FileSnapshots({ dir: `${dir}/snapshots`, files, retain: 2 }),
-    transport: faulty,
+    transport: watched(faulty, parts),
     attributes: { http: url },
     initialMembers: parts.initialMembers,
     // The visitor should see the first election at once.
     foundingWaitMs: 0,
     clock: clockOf(parts),
     random: () => random.next(),
-    createCore: (coreOptions) => safety.core(id, parts.createCore(coreOptions)),
+    createCore: (coreOptions) =>
+      safety.core(id, parts.createCore(withFixedTimeouts(coreOptions, parts))),
   };
   const raft = await RaftNode.open(options);
   const trace = new TraceService({ node: raft }, run);
@@ -130,8 +143,36 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
   };
 }
 
+/** Reports discarded messages to the links, and hides closed connections if crashes are silent. */
+function watched(transport: Transport, { id, links, setup }: NodeParts): Transport {
+  const listen = transport.listen.bind(transport);
+  transport.listen = (handler) => {
+    const lost = handler.lost?.bind(handler);
+    handler.lost = (loss) => {
+      if (loss.direction === 'in') links.discardedByReceiver();
+      else links.discardedBySender({ from: id, to: loss.peer, message: loss.message });
+      lost?.(loss);
+    };
+    if (setup.silentCrashes) handler.disconnected = () => undefined;
+    return listen(handler);
+  };
+  return transport;
+}
+
+/** Gives a core the random numbers that lead to its machine's fixed election timeout, while there is one. */
+function withFixedTimeouts(options: CoreOptions, { electionTimeoutMs }: NodeParts): CoreOptions {
+  const [min, max] = options.timing.electionMs;
+  let draws = 0;
+  const random = () => {
+    // The first number starts the lease clock. All later ones are for election timers.
+    const fixed = draws++ === 0 ? null : electionTimeoutMs();
+    return fixed === null ? options.random() : (fixed - min) / (max - min);
+  };
+  return { ...options, random };
+}
+
 /** The clock of the process: it stops while the process is paused. */
-function clockOf({ lifetime, timeline, startedAt }: NodeParts): Clock {
+function clockOf({ lifetime, timeline }: NodeParts): Clock {
   const setTimer: Clock['setTimer'] = (delayMs, fire) =>
     lifetime.setTimer(delayMs, () => {
       timeline.expectPromises();
@@ -139,7 +180,7 @@ function clockOf({ lifetime, timeline, startedAt }: NodeParts): Clock {
     });
   return {
     now: () => lifetime.now,
-    wall: () => startedAt + lifetime.wall,
+    wall: () => startTime + lifetime.wall,
     setTimer,
     soon: (fire) => void setTimer(0, fire),
   };

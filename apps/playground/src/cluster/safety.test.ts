@@ -6,7 +6,7 @@ import { Simulation } from './simulation.js';
 
 /** A cluster with a leader, and what a visitor can do to it. */
 async function visited(fault: FaultName | null, seed: number) {
-  const simulation = new Simulation(seed, fault);
+  const simulation = new Simulation({ seed, fault });
   const server = new Server(simulation, () => undefined);
   const { machines, timeline } = simulation;
   for (const machine of machines) void machine.start();

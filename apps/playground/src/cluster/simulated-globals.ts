@@ -1,4 +1,4 @@
-import type { Random } from '@quorate/raft-sim/parts';
+import { Random } from '@quorate/raft-sim/parts';
 import { startTime } from '../protocol.js';
 import type { Run } from './run.js';
 
@@ -6,7 +6,8 @@ import type { Run } from './run.js';
  * Replaces the clocks, timers and random numbers of this worker by those of a simulation. So everything that runs in it
  * is repeatable, and stops while the simulation is paused. Call it again for the next simulation.
  */
-export function simulateGlobals({ timeline, random }: Pick<Run, 'timeline' | 'random'>): void {
+export function simulateGlobals({ timeline }: Pick<Run, 'timeline'>): void {
+  const random = new Random(0);
   const timers = new Map<number, () => void>();
   let lastTimer = 0;
   const define = (target: object, values: Record<string, unknown>) => {

@@ -1,9 +1,8 @@
+import type { RaftEvent } from '@quorate/raft';
 import { type CoreOptions, RaftCore } from '@quorate/raft/internals';
 import { coreFaults } from '@quorate/raft-sim/core-faults';
 import {
-  calm,
   Journal,
-  LinkConditions,
   Network,
   Random,
   type SafetyRule,
@@ -11,47 +10,64 @@ import {
   SafetyWatch,
   Timeline,
 } from '@quorate/raft-sim/parts';
-import {
-  type ClusterAnswer,
-  type ClusterRequest,
-  type SafetyViolation,
-  startTime,
-} from '../protocol.js';
+import type { ClusterAnswer, ClusterRequest, SafetyViolation } from '../protocol.js';
 import { ClusterRequests } from './cluster-requests.js';
+import { Links, type MessageFilter } from './links.js';
 import { type Address, Machine } from './machine.js';
 import type { Run } from './run.js';
+import type { RunningNode } from './running-node.js';
+import type { Setup } from './setup.js';
 
-const founders = 3;
 /** How many lines the journal of the simulator keeps. */
 const storyLines = 50;
+const maxEvents = 10_000;
+/** The longest fault that a node accepts. Here such a fault is renewed until it is healed. */
+const longestFaultMs = 3_600_000;
 
-/** A cluster with its own time, network and disks. Everything in it follows from the seed and the calls from outside. */
+/** `at` is in milliseconds since the start. */
+export type NodeEvent = RaftEvent & { readonly node: string };
+
+/** A cluster with its own time, network and disks. Everything in it follows from the setup and the calls from outside. */
 export class Simulation implements Run {
   readonly isOver = false;
-  readonly startedAt = startTime;
   readonly timeline: Timeline;
   readonly random: Random;
+  readonly links: Links;
   readonly network: Network;
   readonly safety: SafetyWatch;
   readonly createCore: (options: CoreOptions) => RaftCore;
+  /** The latest events of all nodes, oldest first. */
+  readonly events: NodeEvent[] = [];
+  /** Asked when a message would arrive. */
+  loses: MessageFilter | null = null;
   private readonly requests = new ClusterRequests(this);
+  private readonly lastEventSeq = new WeakMap<RunningNode, number>();
   private all: readonly Machine[] = [];
+  private groups: readonly (readonly string[])[] = [];
   private lastNumber = 0;
 
-  /**
-   * @param fault name of a fault that all nodes have; null for none
-   * @param settled see `Timeline`
-   */
-  constructor(seed: number, fault: string | null = null, settled?: () => Promise<void>) {
+  /** @param settled see `Timeline` */
+  constructor(
+    readonly setup: Setup,
+    settled?: () => Promise<void>,
+  ) {
+    const { seed, fault, founders = 3, delayMs = [10, 15] } = setup;
     this.timeline = new Timeline(settled);
     this.safety = new SafetyWatch(this.timeline);
     const broken = coreFaults.find(({ name }) => name === fault);
     this.createCore = broken?.createCore ?? ((options) => new RaftCore(options));
     this.random = new Random(seed);
     const { timeline, random } = this;
+    this.links = new Links(
+      delayMs,
+      timeline,
+      random.fork(),
+      (sent) => !this.machine(sent.to)?.isUp || this.loses?.(sent) === true,
+    );
     this.network = new Network({
-      links: new LinkConditions(calm, timeline, random.fork()),
+      links: this.links,
       checksIncarnation: true,
+      isPunctual: true,
       timeline,
       journal: new Journal(timeline, storyLines),
       random: random.fork(),
@@ -72,9 +88,13 @@ export class Simulation implements Run {
     });
   }
 
+  machine(id: string): Machine | undefined {
+    return this.all.find((machine) => machine.id === id);
+  }
+
   async begin(): Promise<void> {
     for (const machine of this.all) void machine.start();
-    while (this.all.some(({ node }) => node === null)) await this.runUntil(this.timeline.now + 1);
+    await this.runUntil(Infinity, () => this.all.every(({ node }) => node !== null));
   }
 
   /** Adds a machine whose node belongs to no cluster. */
@@ -88,13 +108,55 @@ export class Simulation implements Run {
     this.all = this.all.filter((other) => other !== machine);
   }
 
-  async runUntil(time: number): Promise<void> {
-    this.timeline.expectPromises();
-    await this.timeline.runUntil(time, () => false);
+  /** Cuts all links between the groups until `heal`, also across restarts. Nodes that are not named form one more group. */
+  partition(groups: readonly (readonly string[])[]): void {
+    this.groups = groups;
+    for (const machine of this.all) {
+      machine.node?.faults.healAll();
+      this.cutLinksOf(machine);
+    }
+  }
+
+  heal(): void {
+    this.partition([]);
+  }
+
+  /** Applies the present partition to a node, which has no faults after its start. */
+  cutLinksOf({ id, node }: Machine): void {
+    const groupOf = (member: string) => this.groups.find((group) => group.includes(member));
+    for (const { id: peer } of this.all) {
+      if (groupOf(peer) === groupOf(id)) continue;
+      const cut = { peer, direction: 'both', effect: { type: 'cut' } } as const;
+      node?.faults.inject({ ...cut, owner: 'the playground', ttlMs: longestFaultMs });
+    }
+  }
+
+  /** Never stops between two events of the same time, so that a time is enough to find the moment again. */
+  async runUntil(time: number, isOver: () => boolean = () => false): Promise<void> {
+    const { timeline } = this;
+    timeline.expectPromises();
+    await timeline.runUntil(time, () => {
+      for (const machine of this.all) this.collectEvents(machine);
+      return timeline.nextAt !== timeline.now && isOver();
+    });
   }
 
   answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
+    // Otherwise the next restart would bring back a partition that the visitor has healed.
+    if (request.method === 'DELETE' && request.path.startsWith('/faults')) this.groups = [];
     return this.requests.answer(request);
+  }
+
+  private collectEvents({ id, node }: Machine): void {
+    if (node === null) return;
+    const seq = this.lastEventSeq.get(node) ?? 0;
+    if (seq === node.raft.lastEventSeq) return;
+    this.lastEventSeq.set(node, node.raft.lastEventSeq);
+    for (const event of node.raft.eventsAfter(seq).events) {
+      this.events.push({ ...event, node: id, at: this.timeline.now });
+      renewLongestFault(node, event);
+    }
+    this.events.splice(0, this.events.length - maxEvents);
   }
 
   private nextAddress(): Address {
@@ -102,4 +164,10 @@ export class Simulation implements Run {
     const [httpPort, raftPort] = [8000 + number, 9000 + number];
     return { id: `n${number + 1}`, httpPort, raftPort, peers: `localhost:${raftPort}` };
   }
+}
+
+function renewLongestFault({ faults }: RunningNode, event: RaftEvent): void {
+  if (event.type !== 'fault-healed' || event.why !== 'expired') return;
+  const { peer, direction, effect, owner, ttlMs } = event;
+  if (ttlMs === longestFaultMs) faults.inject({ peer, direction, effect, owner, ttlMs });
 }

@@ -2,8 +2,10 @@ import type { CoreOptions, RaftCore } from '@quorate/raft/internals';
 import { commitFaults } from './committing.js';
 import { votingFaults } from './voting.js';
 
-/** Faults whose effect somebody can cause by hand, with a few partitions and writes. */
+/** Faults whose effect the playground shows with a few partitions and writes. */
 const names = [
+  'forgets-its-vote',
+  'counts-older-terms',
   'votes-for-any-log',
   'takes-refusals-for-votes',
   'leads-on-in-a-later-term',

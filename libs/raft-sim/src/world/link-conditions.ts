@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/raft';
+import type { Message, NodeId } from '@quorate/raft';
 import type { Random } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
 import { type Barrier, calm, type Conditions } from './conditions.js';
@@ -24,7 +24,7 @@ export class LinkConditions {
 
   constructor(
     private usual: Conditions,
-    private readonly timeline: Timeline,
+    protected readonly timeline: Timeline,
     private readonly random: Random,
   ) {}
 
@@ -70,7 +70,12 @@ export class LinkConditions {
     });
   }
 
-  private arrival(lane: Lane): number {
+  /** Like `travel`, for a message. A subclass can treat each one differently. */
+  carry(from: NodeId, to: NodeId, lane: Lane, arrive: () => void, _message: Message): void {
+    this.travel(from, to, lane, arrive);
+  }
+
+  protected arrival(lane: Lane): number {
     const { random, timeline } = this;
     const { delayMs, overtakeChance, lateChance, lateMs } = this.conditions;
     const usual = timeline.now + random.between(delayMs);

@@ -28,6 +28,8 @@ export interface NetworkOptions {
   readonly links: LinkConditions;
   /** Whether a listener refuses diallers that expect another incarnation, as the real transports do. */
   readonly checksIncarnation: boolean;
+  /** Whether each frame arrives in one piece, and no answer to a probe is late. Default false. */
+  readonly isPunctual?: boolean;
   readonly timeline: Timeline;
   readonly random: Random;
   readonly journal: Journal;
@@ -104,7 +106,7 @@ export class Network {
       if (!port.isOpen || !host.isAwake || !links.passes(id, host.id)) return;
       host.greeted(port.host.identity, null);
       const { identity } = host;
-      timeline.after(random.early(probeMs), () => {
+      timeline.after(random.early(this.options.isPunctual ? dialMs : probeMs), () => {
         if (links.passes(host.id, id)) answer({ identity });
       });
     });
@@ -239,9 +241,8 @@ export class Network {
     const frame = messageFrame(message);
     for (let copies = twice ? 2 : 1; copies > 0; copies--) {
       if (random.chance(lossChance)) continue;
-      links.travel(port.host.id, to, near.lane, () =>
-        this.arrive(connection, near, frame, traceId),
-      );
+      const arrive = () => this.arrive(connection, near, frame, traceId);
+      links.carry(port.host.id, to, near.lane, arrive, message);
     }
     return true;
   }
@@ -262,7 +263,8 @@ export class Network {
       far.stream.isCorrupted = true;
       journal.counts.framesGarbled++;
     } else far.stream.arrived(frame, traceId);
-    const cut = random.chance(cutChance) ? random.integer([0, far.stream.waitingBytes]) : 0;
+    const isCut = !this.options.isPunctual && random.chance(cutChance);
+    const cut = isCut ? random.integer([0, far.stream.waitingBytes]) : 0;
     this.deliver(connection, near, cut);
     if (cut > 0) {
       timeline.after(random.between(restMs), () => this.deliver(connection, near, 0));

@@ -6,7 +6,6 @@ import {
   type Cluster,
   type Process,
   type ProcessWatch,
-  Random,
   safetyRules,
   type Spectator,
 } from '@quorate/raft-sim/parts';
@@ -19,8 +18,6 @@ import { SimulatedMachine } from './simulated-machine.js';
 /** A run of `npm run sim`, with the same events at the same times. The page can watch it, but not change it. */
 export class SimulatorRun implements Run, Spectator {
   readonly timeline: PacedTimeline;
-  /** For the page only: the simulator has its own random numbers. */
-  readonly random = new Random(0);
   machines: readonly SimulatedMachine[] = [];
   private cluster: Cluster | null = null;
 

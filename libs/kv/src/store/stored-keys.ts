@@ -1,6 +1,6 @@
 import { Allocator, MAX_SLOT_BYTES } from './memory/allocator.js';
 import { type Address, BufferTable, type BufferView, offsetOf } from './memory/buffer-table.js';
-import { KeyIndex, type Position } from './memory/key-index.js';
+import { KeyIndex } from './memory/key-index.js';
 import {
   HEADER_BYTES,
   type Origin,
@@ -37,7 +37,7 @@ export class KeysView {
   }
 
   get(key: string): StoredValue | undefined {
-    const { address } = this.index.find(sortKeyOf(key));
+    const address = this.index.get(sortKeyOf(key));
     return address === undefined ? undefined : this.storedAt(address);
   }
 
@@ -88,7 +88,7 @@ export class StoredKeys extends KeysView {
     super(table, new KeyIndex(table));
     this.#table = table;
     this.#allocator = new Allocator(table, (address) => {
-      this.index.set(this.index.find(readSortKey(table.at(address), offsetOf(address))), address);
+      this.index.set(readSortKey(table.at(address), offsetOf(address)), address);
     });
   }
 
@@ -111,39 +111,31 @@ export class StoredKeys extends KeysView {
   /** Stores a copy of the value of the entry at `index`. */
   write(key: string, value: StoredBytes, index: number): StoredValue {
     const sortKey = sortKeyOf(key);
-    const position = this.index.find(sortKey);
-    const old = position.address;
-    const before = old === undefined ? undefined : readOrigin(this.buffers.at(old), offsetOf(old));
     const address = this.#allocate(HEADER_BYTES + sortKey.length + value.length);
+    const old = this.index.set(sortKey, address);
+    const before = old === undefined ? undefined : readOrigin(this.buffers.at(old), offsetOf(old));
     writeRecord(this.buffers.at(address), offsetOf(address), sortKey, value, {
       index,
       createdIndex: before?.createdIndex ?? index,
       version: (before?.version ?? 0) + 1,
     });
     const stored = this.storedAt(address);
-    this.#replace(position, address);
+    if (old !== undefined) this.#free(old);
     return stored;
   }
 
-  /** Stores a copy of one of `records()`. */
+  /** Stores a copy of one of `records()`. Its key must be new. */
   load(record: Buffer): void {
     const address = this.#allocate(record.length);
     this.buffers.at(address).set(record, offsetOf(address));
-    this.#replace(this.index.find(readSortKey(record, 0)), address);
+    this.index.set(readSortKey(record, 0), address);
   }
 
   /** Returns whether the key existed. */
   delete(key: string): boolean {
-    const position = this.index.find(sortKeyOf(key));
-    if (position.address === undefined) return false;
-    this.index.delete(position);
-    this.#free(position.address);
-    return true;
-  }
-
-  #replace(position: Position, address: Address): void {
-    this.index.set(position, address);
-    if (position.address !== undefined) this.#free(position.address);
+    const old = this.index.delete(sortKeyOf(key));
+    if (old !== undefined) this.#free(old);
+    return old !== undefined;
   }
 
   #allocate(recordBytes: number): Address {

@@ -2,26 +2,34 @@ import sortedBTree from 'sorted-btree';
 import { type Address, type BufferView, offsetOf } from './buffer-table.js';
 import { compareWithKey, readSortKey, type SortKey } from './key-record.js';
 
-const MAX_PAGE_KEYS = 256;
+const MAX_PAGE_KEYS = 128;
+const HASHES = 1024;
+
+/**
+ * The address of a record times `HASHES`, plus a hash of its key. Records are spread over the memory, so reading one is
+ * slow. With the hash, a search usually reads only the right one.
+ */
+type Pointer = number;
+
+const addressIn = (pointer: Pointer): Address => Math.floor(pointer / HASHES);
+
+/** FNV-1a. If keys have equal hashes, a search reads at most the records of one page. */
+function hashOf(key: SortKey): number {
+  let hash = 0x811c9dc5 | 0;
+  for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
+  return hash & (HASHES - 1);
+}
 
 /** Neighbouring keys. An array of numbers is one object for the garbage collector. */
 interface Page {
   /** No key of the page is lower, and all keys of earlier pages are. The first page has '', and always exists. */
   readonly start: SortKey;
-  readonly addresses: Address[];
+  readonly pointers: Pointer[];
   /** The number of clones before this page was made. Later clones share it. */
   readonly generation: number;
 }
 
-const firstPage: Page = { start: '', addresses: [], generation: -1 };
-
-/** Where a key is, or where it belongs. Valid until the index changes. */
-export interface Position {
-  readonly page: Page;
-  readonly at: number;
-  /** undefined if the key does not exist. */
-  readonly address: Address | undefined;
-}
+const firstPage: Page = { start: '', pointers: [], generation: -1 };
 
 /** The addresses of all records, in the order of their keys. */
 export class KeyIndex {
@@ -41,61 +49,104 @@ export class KeyIndex {
     return new KeyIndex(buffers, this.pages.clone(), this.size);
   }
 
-  find(key: SortKey): Position {
-    const page = this.pages.getPairOrNextLower(key)?.[1] ?? firstPage;
-    let low = 0;
-    let high = page.addresses.length;
-    while (low < high) {
-      const at = (low + high) >>> 1;
-      const address = page.addresses[at] ?? NaN;
-      const order = compareWithKey(this.buffers.at(address), offsetOf(address), key);
-      if (order === 0) return { page, at, address };
-      if (order < 0) low = at + 1;
-      else high = at;
-    }
-    return { page, at: low, address: undefined };
+  get(key: SortKey): Address | undefined {
+    const page = this.#pageOf(key);
+    const at = this.#positionOf(page, key);
+    return at === -1 ? undefined : addressIn(page.pointers[at] ?? NaN);
   }
 
   *from(first: SortKey): Generator<Address, void, undefined> {
-    const { page: firstFound, at } = this.find(first);
-    for (const page of this.pages.values(firstFound.start)) {
-      yield* page === firstFound ? page.addresses.slice(at) : page.addresses;
+    const found = this.#pageOf(first);
+    for (const page of this.pages.values(found.start)) {
+      yield* page.pointers.slice(page === found ? this.#countBelow(page, first) : 0).map(addressIn);
     }
   }
 
-  set(position: Position, address: Address): void {
-    const addresses = this.#writable(position.page);
-    if (position.address !== undefined) {
-      addresses[position.at] = address;
-      return;
+  /** Returns the former address of the key. The record at the new address may be written afterwards. */
+  set(key: SortKey, address: Address): Address | undefined {
+    const page = this.#writablePageOf(key);
+    const pointer = address * HASHES + hashOf(key);
+    const at = this.#positionOf(page, key);
+    if (at !== -1) {
+      const former = addressIn(page.pointers[at] ?? NaN);
+      page.pointers[at] = pointer;
+      return former;
     }
-    addresses.splice(position.at, 0, address);
+    if (page.pointers.length === MAX_PAGE_KEYS) {
+      this.#split(page);
+      return this.set(key, address);
+    }
+    page.pointers.splice(this.#countBelow(page, key), 0, pointer);
     this.size++;
-    if (addresses.length <= MAX_PAGE_KEYS) return;
-    const half = MAX_PAGE_KEYS / 2;
-    const middle = addresses[half] ?? NaN;
-    this.#setPage(position.page.start, addresses.slice(0, half));
-    this.#setPage(readSortKey(this.buffers.at(middle), offsetOf(middle)), addresses.slice(half));
+    return undefined;
   }
 
-  /** The key must exist. */
-  delete({ page, at }: Position): void {
-    const addresses = this.#writable(page);
-    addresses.splice(at, 1);
+  /** Returns the former address of the key. */
+  delete(key: SortKey): Address | undefined {
+    const page = this.#writablePageOf(key);
+    const at = this.#positionOf(page, key);
+    if (at === -1) return undefined;
+    const [pointer = NaN] = page.pointers.splice(at, 1);
     this.size--;
-    if (addresses.length > MAX_PAGE_KEYS / 8) return;
-    const before = this.pages.nextLowerPair(page.start)?.[1];
-    if (before === undefined || before.addresses.length + addresses.length > MAX_PAGE_KEYS) return;
-    this.#setPage(before.start, before.addresses.concat(addresses));
-    this.pages.delete(page.start);
+    if (page.pointers.length <= MAX_PAGE_KEYS / 8) this.#joinWithPrevious(page);
+    return addressIn(pointer);
   }
 
-  #writable({ start, addresses, generation }: Page): Address[] {
-    return generation === this.#generation ? addresses : this.#setPage(start, [...addresses]);
+  #pageOf(key: SortKey): Page {
+    return this.pages.getPairOrNextLower(key)?.[1] ?? firstPage;
   }
 
-  #setPage(start: SortKey, addresses: Address[]): Address[] {
-    this.pages.set(start, { start, addresses, generation: this.#generation });
-    return addresses;
+  #writablePageOf(key: SortKey): Page {
+    const page = this.#pageOf(key);
+    return page.generation === this.#generation
+      ? page
+      : this.#setPage(page.start, [...page.pointers]);
+  }
+
+  /** -1 if the key does not exist. */
+  #positionOf({ pointers }: Page, key: SortKey): number {
+    const hash = hashOf(key);
+    for (let at = 0; at < pointers.length; at++) {
+      const pointer = pointers[at] ?? NaN;
+      if ((pointer & (HASHES - 1)) === hash && this.#compare(pointer, key) === 0) return at;
+    }
+    return -1;
+  }
+
+  #countBelow({ pointers }: Page, key: SortKey): number {
+    let low = 0;
+    let high = pointers.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (this.#compare(pointers[middle] ?? NaN, key) < 0) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  #compare(pointer: Pointer, key: SortKey): number {
+    const address = addressIn(pointer);
+    return compareWithKey(this.buffers.at(address), offsetOf(address), key);
+  }
+
+  #split({ start, pointers }: Page): void {
+    const half = MAX_PAGE_KEYS / 2;
+    const middle = addressIn(pointers[half] ?? NaN);
+    this.#setPage(start, pointers.slice(0, half));
+    this.#setPage(readSortKey(this.buffers.at(middle), offsetOf(middle)), pointers.slice(half));
+  }
+
+  #joinWithPrevious({ start, pointers }: Page): void {
+    const previous = this.pages.nextLowerPair(start)?.[1];
+    if (previous === undefined || previous.pointers.length + pointers.length > MAX_PAGE_KEYS)
+      return;
+    this.#setPage(previous.start, previous.pointers.concat(pointers));
+    this.pages.delete(start);
+  }
+
+  #setPage(start: SortKey, pointers: Pointer[]): Page {
+    const page = { start, pointers, generation: this.#generation };
+    this.pages.set(start, page);
+    return page;
   }
 }

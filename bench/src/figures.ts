@@ -3,6 +3,7 @@ import type { Machine } from './machine.js';
 import type { Delays } from './measures/fan-out.js';
 import type { HttpFigure } from './measures/http.js';
 import type { IdleWatches } from './measures/idle-watches.js';
+import type { LargeStore } from './measures/large-store.js';
 import type { MassExpiry } from './measures/mass-expiry.js';
 import type { Million } from './measures/million.js';
 import type { TypedRates } from './measures/typed.js';
@@ -43,6 +44,7 @@ export interface Figures {
   readonly expiry?: MassExpiry;
   readonly restart?: { readonly entries: number; readonly ms: number };
   readonly million?: Million;
+  readonly large?: readonly LargeStore[];
   readonly watched?: readonly {
     readonly closed: number;
     readonly open: number;

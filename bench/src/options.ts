@@ -16,6 +16,7 @@ export const parts = [
   'watched',
   'restart',
   'million',
+  'large',
   'soak',
 ] as const;
 export type Part = (typeof parts)[number];
@@ -35,7 +36,7 @@ export interface Options {
 
 export const help = `Measures Quorate on this machine. Compares it with etcd and a service on hashicorp/raft, if they are at hand.
 
-  npm run bench                 all parts; about 40 minutes
+  npm run bench                 all parts; about an hour
   npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
   npm run bench -- --only http,failover     the comparison with the other systems; about 10 minutes
   npm run bench -- --rounds 10  each load of the part http, and each failover, ten times

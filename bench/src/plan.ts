@@ -17,6 +17,9 @@ export interface Plan {
   readonly watchedWrites: number;
   readonly entries: number;
   readonly keys: number;
+  /** Of the part `large`, which compares them with a tenth of the keys. */
+  readonly largeKeys: number;
+  readonly largeSeconds: number;
   readonly soakMinutes: number;
 }
 
@@ -36,6 +39,8 @@ export const fullPlan: Plan = {
   watchedWrites: 50,
   entries: 1_000_000,
   keys: 1_000_000,
+  largeKeys: 2_000_000,
+  largeSeconds: 300,
   soakMinutes: 10,
 };
 
@@ -49,4 +54,6 @@ export const quickPlan: Plan = {
   librarySeconds: 1,
   failovers: 1,
   watchedWrites: 20,
+  largeKeys: 100_000,
+  largeSeconds: 5,
 };

@@ -14,6 +14,7 @@ import { fanOut } from './measures/fan-out.js';
 import { handOvers, lockers } from './measures/hand-overs.js';
 import { type HttpFigure, httpRound } from './measures/http.js';
 import { idleWatches } from './measures/idle-watches.js';
+import { largeStore } from './measures/large-store.js';
 import { libraryRates } from './measures/library.js';
 import { logStoreRate } from './measures/log-store.js';
 import { massExpiry } from './measures/mass-expiry.js';
@@ -218,6 +219,18 @@ export class Run {
       this.printProgress(`${this.plan.keys} keys: writing, snapshot, new node`);
       return million(cluster, this.plan.keys);
     });
+  }
+
+  private async large() {
+    const stores = [];
+    for (const start of this.quorateAndEtcd) {
+      const measured = await this.with(start(), (cluster) => {
+        this.printProgress(`a store that grows to ${this.plan.largeKeys} keys: ${cluster.name}`);
+        return largeStore(cluster, this.plan);
+      });
+      stores.push(measured);
+    }
+    return stores;
   }
 
   private soak() {

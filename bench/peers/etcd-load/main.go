@@ -63,10 +63,11 @@ func measure(ctx context.Context, client *clientv3.Client) map[string]float64 {
 	all := slices.Concat(latencies...)
 	slices.Sort(all)
 	return map[string]float64{
-		"rate":   float64(len(all)) / elapsed.Seconds(),
-		"p50":    percentileMs(all, 50),
-		"p99":    percentileMs(all, 99),
-		"errors": float64(failures.Load()),
+		"rate":    float64(len(all)) / elapsed.Seconds(),
+		"p50":     percentileMs(all, 50),
+		"p99":     percentileMs(all, 99),
+		"longest": percentileMs(all, 100),
+		"errors":  float64(failures.Load()),
 	}
 }
 
@@ -85,5 +86,5 @@ func percentileMs(sorted []time.Duration, percent int) float64 {
 	if len(sorted) == 0 {
 		return 0
 	}
-	return sorted[len(sorted)*percent/100].Seconds() * 1000
+	return sorted[min(len(sorted)*percent/100, len(sorted)-1)].Seconds() * 1000
 }

@@ -15,6 +15,7 @@ export interface KvCluster {
   readonly name: System;
   /** HTTP origins of the running nodes. */
   readonly urls: readonly string[];
+  readonly pids: readonly number[];
   /** HTTP origin of the leader. */
   leaderUrl(): Promise<string>;
   /** A durable write of `value`. */

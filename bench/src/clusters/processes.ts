@@ -23,6 +23,10 @@ export abstract class Processes<Member extends Process> {
     return this.running.map(({ url }) => url);
   }
 
+  get pids(): readonly number[] {
+    return this.running.map(({ child }) => child.pid);
+  }
+
   async leaderUrl(): Promise<string> {
     return (await this.leader()).url;
   }

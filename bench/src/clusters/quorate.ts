@@ -44,10 +44,6 @@ export class QuorateCluster extends Processes<Member> implements KvCluster {
     return cluster;
   }
 
-  get pids(): readonly number[] {
-    return this.running.map(({ child }) => child.pid);
-  }
-
   /** Starts another node and returns its HTTP origin once it is a voter. */
   async add(id: string, first = false): Promise<string> {
     const httpPort = await freePorts(2);

@@ -2,10 +2,10 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { type KvCluster, value } from '../clusters/cluster.js';
 import { etcdLoadProgram } from '../clusters/peer-programs.js';
-import { keyPrefix, type Load, type Outcome } from './load.js';
+import { keyPrefix, type Load, type OutcomeWithLongest } from './load.js';
 
 /** Runs peers/etcd-load. */
-export async function goClientLoad(cluster: KvCluster, load: Load): Promise<Outcome> {
+export async function goClientLoad(cluster: KvCluster, load: Load): Promise<OutcomeWithLongest> {
   if (etcdLoadProgram === null) throw new Error('`npm run bench:peers` has not been run');
   const { stdout } = await promisify(execFile)(etcdLoadProgram, [
     `-endpoint=${await cluster.leaderUrl()}`,
@@ -16,5 +16,5 @@ export async function goClientLoad(cluster: KvCluster, load: Load): Promise<Outc
     `-prefix=${keyPrefix}`,
     `-value=${value}`,
   ]);
-  return JSON.parse(stdout) as Outcome;
+  return JSON.parse(stdout) as OutcomeWithLongest;
 }

@@ -21,5 +21,9 @@ export interface Outcome {
   readonly errors: number;
 }
 
+export interface OutcomeWithLongest extends Outcome {
+  readonly longest: number;
+}
+
 export const keyPrefix = 'bench-';
 export const keyOf = (at: number): string => `${keyPrefix}${at}`;

@@ -2,19 +2,19 @@ import { createHistogram } from 'node:perf_hooks';
 import { connect } from '@quorate/client';
 import { Etcd3 } from 'etcd3';
 import { type KvCluster, value } from '../clusters/cluster.js';
-import { keyOf, type Load, type Outcome } from './load.js';
+import { keyOf, type Load, type OutcomeWithLongest } from './load.js';
 
 interface KeyClient {
   set(key: string, value: string): Promise<unknown>;
   get(key: string): Promise<string | null>;
 }
 
-export async function clientLoad(cluster: KvCluster, load: Load): Promise<Outcome> {
+export async function clientLoad(cluster: KvCluster, load: Load): Promise<OutcomeWithLongest> {
   const client = connect(await cluster.leaderUrl());
   return measureCalls(client, load).finally(() => client.close());
 }
 
-export async function etcd3Load(cluster: KvCluster, load: Load): Promise<Outcome> {
+export async function etcd3Load(cluster: KvCluster, load: Load): Promise<OutcomeWithLongest> {
   const etcd = new Etcd3({ hosts: await cluster.leaderUrl() });
   const client: KeyClient = {
     set: (key, text) => etcd.put(key).value(text).exec(),
@@ -27,7 +27,7 @@ export async function etcd3Load(cluster: KvCluster, load: Load): Promise<Outcome
 export async function measureCalls(
   client: KeyClient,
   { operation, callers, seconds, keys }: Load,
-): Promise<Outcome> {
+): Promise<OutcomeWithLongest> {
   const succeeds = async () => {
     const key = keyOf(Math.floor(Math.random() * keys));
     try {
@@ -57,6 +57,7 @@ export async function measureCalls(
     rate: (microseconds.count * 1000) / (performance.now() - startedAt),
     p50: microseconds.percentile(50) / 1000,
     p99: microseconds.percentile(99) / 1000,
+    longest: microseconds.max / 1000,
     errors,
   };
 }

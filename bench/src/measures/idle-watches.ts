@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 import type { QuorateCluster } from '../clusters/quorate.js';
 import { clientLoad } from '../load/node-clients.js';
 import type { Plan } from '../plan.js';
-import { rssOf } from './million.js';
+import { rssOf } from '../clusters/process-usage.js';
 
 export const idleStreams = 10_000;
 /** Each stream gets one progress event in this time. */

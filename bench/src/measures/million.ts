@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { NodeStatus, SnapshotTaken } from '@quorate/contract';
 import { until } from '../clusters/child.js';
+import { rssOf } from '../clusters/process-usage.js';
 import type { QuorateCluster } from '../clusters/quorate.js';
 import { fill } from '../load/fill.js';
 
@@ -40,15 +40,4 @@ export async function million(cluster: QuorateCluster, keys: number): Promise<Mi
   const installMs = performance.now() - installStart;
   const installMBps = snapshotBytes / 1e6 / (installMs / 1000);
   return { keys, rssBytes, snapshotMs, snapshotBytes, pauseMs, installMs, installMBps };
-}
-
-/** Resident memory of a process in bytes. NaN on systems without /proc. */
-export function rssOf(pid: number): number {
-  try {
-    const [, kilobytes] =
-      /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
-    return Number(kilobytes) * 1024;
-  } catch {
-    return NaN;
-  }
 }

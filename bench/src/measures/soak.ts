@@ -1,6 +1,6 @@
 import type { QuorateCluster } from '../clusters/quorate.js';
 import { wrkLoad } from '../load/wrk.js';
-import { rssOf } from './million.js';
+import { rssOf } from '../clusters/process-usage.js';
 
 const sliceSeconds = 30;
 

@@ -5,6 +5,7 @@ import type { Setup } from '../measures/http.js';
 import { logBatch } from '../plan.js';
 import { median, ratio, uncertainty } from '../stats.js';
 import { coordinationTargets } from './coordination.js';
+import { largeStoreTargets } from './large-store.js';
 import type { Target } from './target.js';
 
 interface Comparison {
@@ -60,6 +61,7 @@ export function checkTargets(figures: Figures): Target[] {
     ...coordinationTargets(figures),
     ...restart(figures),
     ...snapshot(figures),
+    ...largeStoreTargets(figures),
     ...watched(figures),
     ...soak(figures),
   ];

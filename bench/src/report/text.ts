@@ -3,6 +3,7 @@ import { operations } from '../load/load.js';
 import { logBatch } from '../plan.js';
 import { median, quantile, spread } from '../stats.js';
 import { coordinationRows } from './coordination.js';
+import { largeStoreTable } from './large-store.js';
 import { table } from './table.js';
 import { checkTargets, medianOutcome, roundsOf } from './targets.js';
 
@@ -12,6 +13,7 @@ export function report(figures: Figures): string {
     machine(figures),
     http(figures),
     failovers(figures),
+    largeStoreTable(figures),
     library(figures),
     others(figures),
     targets(figures),

@@ -273,6 +273,17 @@ describe('a socket', () => {
     expect(await refusalOf(connect({}, as('reader-token')))).toBeNull();
   });
 
+  it("learns the role of its token; that of a page replaces a proxy's", async () => {
+    const accessOf = (socket: Socket) =>
+      new Promise((resolve) => {
+        socket.on('access', resolve).emit('resume', { run: null, seq: 0 });
+      });
+    expect(await accessOf(connect({}, as('reader-token')))).toEqual({ role: 'reader' });
+    expect(await accessOf(connect({ token: 'writer-token' }, as('reader-token')))).toEqual({
+      role: 'writer',
+    });
+  });
+
   it('is closed when its token is removed from the file, and a wrong file changes nothing', async () => {
     const [removed, kept] = [
       connect({ token: 'reader-token' }),

@@ -220,6 +220,8 @@ export interface NodeToClient {
   metrics: (sample: MetricsSample) => void;
   trace: (batch: TraceBatch) => void;
   keys: (changed: KeysChanged) => void;
+  /** Sent by a node with tokens: after `resume`, and when its tokens have changed. */
+  access: (access: SocketAccess) => void;
 }
 export interface ClientToNode {
   /** Starts the stream of status, events and metrics. The node sends nothing before this message. */
@@ -229,3 +231,11 @@ export interface ClientToNode {
   /** Subscribes to changes of keys with this prefix, at most four messages per second; null to stop. */
   keys: (prefix: string | null) => void;
 }
+
+/** What the owner of a token may do. Each role includes the ones before it. */
+export const AccessRole = z.enum(['reader', 'writer', 'operator']);
+export type AccessRole = z.infer<typeof AccessRole>;
+
+/** The role of the token with which a socket has connected. */
+export const SocketAccess = z.object({ role: AccessRole });
+export type SocketAccess = z.infer<typeof SocketAccess>;

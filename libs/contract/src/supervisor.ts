@@ -96,3 +96,9 @@ export interface SupervisorToClient {
 
 /** Carries a page's token to the supervisor. A reverse proxy in between may need `Authorization` for its own password. */
 export const pageTokenHeader = 'quorate-token';
+
+/**
+ * Marks a `HEAD /nodes/{id}/…` that only asks whether the node is up. If it is not, the supervisor answers 204 with this
+ * header instead of 502, because a browser logs each error status in its console.
+ */
+export const probeHeader = 'quorate-probe';

@@ -1,4 +1,5 @@
-import type { Access, AccessRole } from '../state/access.svelte.js';
+import type { AccessRole } from '@quorate/contract';
+import type { Access } from '../state/access.svelte.js';
 import type { Cluster } from '../state/cluster.svelte.js';
 import type { I18n } from '../state/i18n.svelte.js';
 import type { Playhead } from '../state/playhead.svelte.js';

@@ -1,9 +1,19 @@
+import type { AccessRole } from '@quorate/contract';
+
 const storageKey = 'quorate.token';
+
+/** What the nodes answer to the present token. */
+interface TokenListener {
+  accepted(role: AccessRole): void;
+  unknown(): void;
+  /** The token is valid, but a request needed this higher role. */
+  needs(role: AccessRole): void;
+}
 
 /** The user's token for the nodes. It is kept until the browser tab is closed. */
 class NodeToken {
   #value = tabStorage()?.getItem(storageKey) ?? '';
-  #onRefusal: (() => void) | null = null;
+  #listener: TokenListener | null = null;
 
   /** null: the nodes need no token, or the user has not entered one yet. */
   get value(): string | null {
@@ -16,17 +26,22 @@ class NodeToken {
     tabStorage()?.setItem(storageKey, value);
   }
 
-  /**
-   * Call this when a node has answered 401.
-   * @param sent the token of that request. The user may have entered another one since
-   */
-  refused(sent: string | null): void {
-    if (sent === this.value) this.#onRefusal?.();
+  /** @param sent the token of that socket. The user may have entered another one since */
+  accepted(sent: string | null, role: AccessRole): void {
+    if (sent === this.value) this.#listener?.accepted(role);
   }
 
-  /** Calls the listener after each refusal of the present token. Only the latest listener is active. */
-  listen(onRefusal: () => void): void {
-    this.#onRefusal = onRefusal;
+  /** Call this with the error code of each failed request. Codes that are not about the token are ignored. */
+  refused(sent: string | null, code: string | undefined): void {
+    if (sent !== this.value) return;
+    if (code === 'unauthorized') this.#listener?.unknown();
+    if (code === 'needs-writer') this.#listener?.needs('writer');
+    if (code === 'needs-operator') this.#listener?.needs('operator');
+  }
+
+  /** Only the latest listener is active. */
+  listen(listener: TokenListener): void {
+    this.#listener = listener;
   }
 }
 

@@ -80,7 +80,7 @@ async function withClient<T>(
     return await send(client, { method, path: pathname + search, headers, body });
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
-    if (error.code === 'unauthorized') nodeToken.refused(token);
+    nodeToken.refused(token, error.code);
     throw failureOf(error, ask, origin);
   }
 }

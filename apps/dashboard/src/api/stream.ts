@@ -1,3 +1,4 @@
+import { probeHeader, SocketAccess } from '@quorate/contract';
 import type { Link } from '../history/cluster/observation.js';
 import { backend, type BackendSocket } from './backend.js';
 import { nodeToken } from './node-token.js';
@@ -7,7 +8,7 @@ export type OnLink = (link: Link, problem: string | null) => void;
 
 /** Timeout of a probe, ms. */
 const timeoutMs = 2_000;
-/** The answer of a supervisor that passes requests on to a node, when the node does not answer. */
+/** The answer of a proxy whose server does not answer. */
 const badGateway = 502;
 /** Delays between attempts: the first one and the longest one, ms. */
 const firstWaitMs = 100;
@@ -63,8 +64,12 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
     onLink('open', null);
   });
   socket.on('connect_error', (error) => {
-    if (error.data?.code === 'unauthorized') nodeToken.refused(token);
+    nodeToken.refused(token, error.data?.code);
     lost(`no connection to ${url}: ${error.message}`);
+  });
+  socket.on('access', (message) => {
+    const access = SocketAccess.safeParse(message);
+    if (access.success) nodeToken.accepted(token, access.data.role);
   });
   socket.on('disconnect', (reason) => lost(`the connection to ${url} was lost: ${reason}`));
   window.addEventListener('online', online);
@@ -82,13 +87,16 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   };
 }
 
-/** Any answer is enough. `no-cors` hides its content. */
+/** Any answer is enough. `no-cors` hides its content, and leaves out the header, which only the supervisor reads. */
 async function whyUnreachable(url: string): Promise<string | null> {
   try {
     const signal = AbortSignal.timeout(timeoutMs);
-    const options = { method: 'HEAD', mode: 'no-cors', cache: 'no-store', signal } as const;
+    const mode = new URL(url).origin === window.origin ? 'same-origin' : 'no-cors';
+    const headers = { [probeHeader]: 'on' };
+    const options = { method: 'HEAD', mode, headers, cache: 'no-store', signal } as const;
     const answer = await backend().fetch(url, options);
-    return answer.status === badGateway ? `${url} does not answer` : null;
+    const isDown = answer.status === badGateway || answer.headers.has(probeHeader);
+    return isDown ? `${url} does not answer` : null;
   } catch (error) {
     const late = error instanceof DOMException && error.name === 'TimeoutError';
     return late

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import { backend } from '../api/backend.js';
   import { invoke } from '../actions/perform.js';
   import { Keyboard, nodeOf, opensPalette } from './shortcuts.js';
   import FaultStrip from '../features/chaos/FaultStrip.svelte';
@@ -8,10 +9,9 @@
   import Inspector from './Inspector.svelte';
   import Notices from './Notices.svelte';
   import Overlays from './Overlays.svelte';
-  import Rail from './Rail.svelte';
   import TopBar from './TopBar.svelte';
   import TransportBar from '../features/playback/TransportBar.svelte';
-  import { href } from '../state/route.js';
+  import { href, lessonsUrl } from '../state/route.js';
   import { languageOf } from '../i18n/catalogue.js';
   import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
@@ -64,6 +64,12 @@
   $effect(() => timeInAddress.read());
   $effect(() => timeInAddress.write());
 
+  // Earlier versions opened the lessons with `#/overview?lessons=open`.
+  $effect(() => {
+    if (router.params.lessons !== undefined)
+      location.replace(backend().isSimulated ? '?lesson' : lessonsUrl);
+  });
+
   $effect(() => {
     const { language } = preferences.chosen;
     void i18n.use(language === 'system' ? languageOf(navigator.languages) : language);
@@ -115,8 +121,7 @@
 <TopBar />
 <p class="hidden-text" role="status" aria-label={t.announcements}>{announcer.message}</p>
 
-<div class="frame" style:--foot="{footHeight}px">
-  <Rail />
+<div style:--foot="{footHeight}px">
   <div class={['page', { whole: router.page === 'cluster' }]}>
     <RecordingBanner />
     <FaultStrip />
@@ -125,12 +130,12 @@
       id="main"
       tabindex="-1"
       data-page={router.missing === null ? router.page : 'missing'}
-      class={{ cold: verdict.health === 'disconnected' }}
+      class={{ outdated: verdict.health === 'disconnected' }}
     >
       {#if router.missing !== null}
         <h1>{t.missing.title}</h1>
         <p>{t.missing.text(router.missing)}</p>
-        <p><a class="button" href={href('cluster')}>{t.missing.toOverview}</a></p>
+        <p><a class="button" href={href('cluster')}>{t.missing.toCluster}</a></p>
       {:else}
         {#await page}
           <p class="eyebrow">{t.loading}</p>
@@ -162,11 +167,6 @@
     top: var(--space-2);
   }
 
-  .frame {
-    display: grid;
-    grid-template-columns: max-content minmax(0, 1fr);
-  }
-
   .page {
     display: flex;
     flex-direction: column;
@@ -174,7 +174,7 @@
     min-height: calc(100dvh - var(--bar));
   }
 
-  /* The Stage fills the screen, and scrolls within its parts. */
+  /* The Cluster page fills the screen, and scrolls within its parts. */
   @media (min-width: 60rem) and (min-height: 40rem) {
     .whole {
       height: calc(100dvh - var(--bar));
@@ -211,14 +211,8 @@
   }
 
   /* Neither the supervisor nor a node answers: the page shows old values. */
-  .cold {
+  .outdated {
     filter: grayscale(0.9);
-  }
-
-  @media (max-width: 60rem) {
-    .frame {
-      grid-template-columns: minmax(0, 1fr);
-    }
   }
 
   @media (max-width: 44rem) {

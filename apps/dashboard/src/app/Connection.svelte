@@ -29,7 +29,7 @@
 
 <style>
   p {
-    flex: 1 1 auto;
+    flex: 1 0.01 auto;
     display: flex;
     align-items: center;
     justify-content: flex-end;

@@ -4,14 +4,14 @@
 
   interface Props {
     health: Health;
-    /** Show the whole sentence instead of one word. */
-    said: string;
+    /** Shown instead of one word where there is room. */
+    headline: string;
   }
   /** The verdict as a word or a sentence, with its symbol. */
-  const { health, said }: Props = $props();
+  const { health, headline }: Props = $props();
 
   const i18n = useI18n();
-  const faces: Record<Health, { tone: string; path: string }> = {
+  const symbols: Record<Health, { tone: string; path: string }> = {
     healthy: { tone: 'ok', path: 'M3.5 8.5 6.5 11.5 12.5 4.5' },
     'at-risk': { tone: 'warn', path: 'M8 2.5 14 13H2ZM8 6.5V9.5M8 11.2V11.4' },
     'no-leader': { tone: 'crit', path: 'M8 3.5V9M8 12V12.3' },
@@ -20,15 +20,15 @@
     empty: { tone: 'none', path: 'M3.5 8H12.5' },
     connecting: { tone: 'none', path: 'M3 8H3.2M8 8H8.2M13 8H13.2' },
   };
-  const face = $derived(faces[health]);
+  const symbol = $derived(symbols[health]);
 </script>
 
-<span class={['pill', face.tone]} data-field="health" data-health={health}>
+<span class={['pill', symbol.tone]} data-field="health" data-health={health}>
   <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true">
-    <path d={face.path} />
+    <path d={symbol.path} />
   </svg>
   <span class="word">{i18n.t.verdict.health[health]}</span>
-  <span class="said">{said}</span>
+  <span class="headline">{headline}</span>
 </span>
 
 <style>
@@ -78,17 +78,17 @@
   }
 
   .word,
-  .said {
+  .headline {
     overflow: hidden;
     text-overflow: ellipsis;
   }
 
-  @media (max-width: 60rem) {
+  @media (max-width: 80rem) {
     .word {
       display: inline;
     }
 
-    .said {
+    .headline {
       display: none;
     }
   }

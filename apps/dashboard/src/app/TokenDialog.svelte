@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { nodeToken } from '../api/node-token.js';
   import { useAccess, useI18n } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
 
@@ -7,6 +6,11 @@
   const access = useAccess();
   const i18n = useI18n();
   const words = $derived(i18n.t.shell.token);
+  const reason = $derived.by(() => {
+    if (access.neededRole) return i18n.t.actions.needsRole(access.neededRole);
+    if (!access.isRefused) return words.replaces;
+    return access.hasOwnToken ? words.wrong : words.missing;
+  });
   let token = $state('');
 
   function onsubmit(event: SubmitEvent): void {
@@ -17,14 +21,14 @@
 
 <Dialog title={words.title} onclose={access.cancel}>
   <form {onsubmit}>
-    <p>{nodeToken.value === null ? words.missing : words.wrong}</p>
+    <p>{reason}</p>
     <label class="field">
       {words.field}
       <!-- svelte-ignore a11y_autofocus -->
       <input type="password" bind:value={token} autocomplete="off" autofocus />
     </label>
     <p class="eyebrow">{words.kept}</p>
-    <button class="button">{words.use}</button>
+    <button class="button primary">{words.use}</button>
   </form>
 </Dialog>
 

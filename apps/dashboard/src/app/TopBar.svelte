@@ -1,11 +1,15 @@
 <script lang="ts">
+  import { backend } from '../api/backend.js';
+  import { lessonsUrl } from '../state/route.js';
   import { useCluster, useI18n, useOverlay, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
   import Keys from '../ui/Keys.svelte';
   import Connection from './Connection.svelte';
+  import Navigation from './Navigation.svelte';
+  import TokenMenu from './TokenMenu.svelte';
   import VerdictPill from './VerdictPill.svelte';
 
-  /** The bar above every page: state of the cluster, search, settings. */
+  /** The bar above every page: navigation, state of the cluster, search, settings. */
   const cluster = useCluster();
   const i18n = useI18n();
   const overlay = useOverlay();
@@ -13,6 +17,7 @@
   const words = $derived(i18n.t.shell.bar);
   const verdictWords = $derived(i18n.t.verdict);
   const { leadership, configuration, verdict } = $derived(cluster.view);
+  const { isSimulated } = backend();
   const onMac = /Mac|iPhone|iPad/.test(navigator.platform);
 </script>
 
@@ -26,26 +31,32 @@
     </svg>
     <span>Quorate</span>
   </p>
-  {#if configuration.clusterId}
+  {#if configuration.clusterId && !isSimulated}
     <p class="cluster mono" title={words.cluster(configuration.clusterId)}>
       <span class="hidden-text">{words.cluster('')}</span>{configuration.clusterId.slice(0, 8)}
     </p>
   {/if}
+  <Navigation />
   <VerdictPill />
-  <!-- The Overview itself shows these values. -->
-  <p class={['facts', { elsewhere: router.page === 'cluster' }]}>
-    <span>{words.term} <b class="mono">{leadership.term ?? '–'}</b></span>
+  <!-- The Cluster page itself shows these values. Without a connection, they are unknown. -->
+  <p class={['facts', { hidden: router.page === 'cluster' || leadership.term === null }]}>
+    <span>{words.term} <b class="mono">{leadership.term}</b></span>
     <span>
       {words.leader}
       <b class="mono" data-field="leader">{leadership.leader ?? words.none}</b>
     </span>
-    <span>
-      {words.spare}
-      <b>{verdict.tolerance === null ? '–' : verdictWords.voters(verdict.tolerance)}</b>
-    </span>
+    {#if verdict.tolerance !== null}<span class="tolerance">
+        {words.tolerates} <b>{verdictWords.voters(verdict.tolerance)}</b>
+      </span>{/if}
   </p>
-  <Connection />
+  {#if !isSimulated}<Connection />{/if}
   <div class="tools">
+    <TokenMenu />
+    {#if !isSimulated && !cluster.runsElsewhere}
+      <a class="button lessons" href={lessonsUrl} aria-label={words.lessons}>
+        <Icon name="lessons" size={15} /><span>{words.lessons}</span>
+      </a>
+    {/if}
     <button
       type="button"
       class="button search"
@@ -86,7 +97,7 @@
     align-items: center;
     gap: var(--space-2) var(--space-4);
     height: var(--header);
-    padding: 0 var(--space-4);
+    padding: 0 var(--space-5) var(--tabs);
     border-bottom: 1px solid var(--line);
     background: var(--surface);
     white-space: nowrap;
@@ -114,7 +125,7 @@
     color: var(--ink-soft);
   }
 
-  .elsewhere {
+  .hidden {
     display: none;
   }
 
@@ -126,21 +137,20 @@
   .tools {
     display: flex;
     gap: var(--space-1);
+    margin-left: auto;
   }
 
   @media (max-width: 80rem) {
     .cluster,
+    .tolerance,
     .search span:not(.hidden-text) {
       display: none;
     }
   }
 
   @media (max-width: 60rem) {
-    .facts {
-      display: none;
-    }
-
-    .search :global(kbd) {
+    .facts,
+    .lessons span {
       display: none;
     }
   }
@@ -148,7 +158,7 @@
   @media (max-width: 44rem) {
     header {
       gap: var(--space-2);
-      padding: 0 var(--space-3);
+      padding-inline: var(--space-3);
     }
 
     .brand span,

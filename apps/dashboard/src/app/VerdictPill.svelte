@@ -11,19 +11,19 @@
   const router = useRouter();
 
   const { health, headline } = $derived(cluster.view.verdict);
-  const said = $derived(say(i18n.t.verdict.headlines, headline).replace(/\.$/, ''));
+  const sentence = $derived(say(i18n.t.verdict.headlines, headline).replace(/\.$/, ''));
   const question = $derived(questionAbout(health));
 </script>
 
 {#if question}
   <a
     href={href(router.page, router.item, { ...router.params, why: questionText(question) })}
-    aria-label={i18n.t.shell.bar.why(said)}
+    aria-label={i18n.t.shell.bar.why(sentence)}
   >
-    <HealthMark {health} {said} />
+    <HealthMark {health} headline={sentence} />
   </a>
 {:else}
-  <p><HealthMark {health} {said} /></p>
+  <p><HealthMark {health} headline={sentence} /></p>
 {/if}
 
 <style>

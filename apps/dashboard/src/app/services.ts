@@ -67,7 +67,7 @@ export function createServices(
   });
   const membership = new Membership(cluster, (problem) => notices.add({ kind: 'failed', problem }));
   const services = {
-    access: new Access(),
+    access: new Access(cluster.retry),
     announcer,
     appearance: new Appearance(preferences),
     chaos: new Chaos(cluster, memory),

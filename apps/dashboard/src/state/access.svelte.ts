@@ -1,29 +1,48 @@
+import { AccessRole } from '@quorate/contract';
 import { nodeToken } from '../api/node-token.js';
 
-/** Each role may do everything that those before it may. */
-const roles = ['reader', 'writer', 'operator'] as const;
-export type AccessRole = (typeof roles)[number];
-
-/** Whether the nodes accept this page, or want another token from its user. */
+/** What the nodes allow this page to do, and the dialog for another token. */
 export class Access {
+  #role = $state<AccessRole | null>(null);
+  #neededRole = $state<AccessRole | null>(null);
+  #hasOwnToken = $state(nodeToken.value !== null);
   #isRefused = $state(false);
   #isAsking = $state(false);
-  /** null while it is unknown. */
-  role = $state<AccessRole | null>(null);
 
-  constructor() {
-    nodeToken.listen(() => {
-      // The user may have closed the dialog, so it opens only after the first refusal of a token.
-      if (!this.#isRefused) this.#isAsking = true;
-      this.#isRefused = true;
+  /** @param reconnect opens the sockets again: a node reads the token only when a socket connects */
+  constructor(private readonly reconnect: () => void) {
+    nodeToken.listen({
+      accepted: (role) => {
+        this.#role = role;
+      },
+      unknown: () => {
+        // The user may have closed the dialog, so it opens only after the first refusal of a token.
+        if (!this.#isRefused) this.ask();
+        this.#isRefused = true;
+      },
+      needs: (role) => {
+        this.#neededRole = role;
+        this.#isAsking = true;
+      },
     });
   }
 
-  /** True while the role is unknown: the node then decides. */
-  allows(needed: AccessRole): boolean {
-    return this.role === null || roles.indexOf(this.role) >= roles.indexOf(needed);
+  /** null if the nodes have no tokens, are too old to report the role, or have not answered yet. */
+  get role(): AccessRole | null {
+    return this.#role;
   }
 
+  /** The role that a refused request needed, if the dialog was opened for that reason. */
+  get neededRole(): AccessRole | null {
+    return this.#neededRole;
+  }
+
+  /** Whether the user has entered a token. Without one, the supervisor may add its own. */
+  get hasOwnToken(): boolean {
+    return this.#hasOwnToken;
+  }
+
+  /** Whether a node wants a token, or does not know this one. */
   get isRefused(): boolean {
     return this.#isRefused;
   }
@@ -33,7 +52,14 @@ export class Access {
     return this.#isAsking;
   }
 
+  /** True while the role is unknown: the node then decides. */
+  allows(needed: AccessRole): boolean {
+    const roles = AccessRole.options;
+    return this.#role === null || roles.indexOf(this.#role) >= roles.indexOf(needed);
+  }
+
   readonly ask = (): void => {
+    this.#neededRole = null;
     this.#isAsking = true;
   };
 
@@ -41,9 +67,14 @@ export class Access {
     this.#isAsking = false;
   };
 
+  readonly forget = (): void => this.use('');
+
   use(token: string): void {
     nodeToken.keep(token);
+    this.#hasOwnToken = token !== '';
+    this.#role = null;
     this.#isRefused = false;
     this.#isAsking = false;
+    this.reconnect();
   }
 }

@@ -9,7 +9,7 @@ afterEach(() => {
 });
 
 test('after a refusal, the page asks once for a token, and sends it from then on', async () => {
-  const access = new Access();
+  const access = new Access(vi.fn());
   const refusal = { code: 'unauthorized', message: '', outcome: 'not-applied', retryable: false };
   const tokens: unknown[] = [];
   vi.stubGlobal('fetch', (_url: string, { headers }: { headers: Record<string, string> }) => {
@@ -31,7 +31,7 @@ test('after a refusal, the page asks once for a token, and sends it from then on
   await expect(send()).rejects.toMatchObject({ status: 401 });
   expect(access.isAsking).toBe(true);
   access.use('right');
-  nodeToken.refused('wrong');
+  nodeToken.refused('wrong', 'unauthorized');
   await send();
   expect([access.isAsking, access.isRefused]).toEqual([false, false]);
   expect(tokens).toEqual([undefined, undefined, 'Bearer wrong', 'Bearer right']);

@@ -126,6 +126,7 @@ export class Cluster {
 
   /** Reconnects now instead of waiting for the next attempt. */
   readonly retry = (): void => {
+    if (this.#recording) return;
     this.#listener.stop();
     this.#listener.start();
   };

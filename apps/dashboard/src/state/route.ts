@@ -12,7 +12,13 @@ export interface Route {
 }
 
 /** The pages of earlier versions. Links to them keep working, with their parameters. */
-const formerPages = new Map<string, Page>([['overview','cluster'],['stage','cluster'],['chaos','cluster'],['members','nodes'],['membership','nodes']]);
+const formerPages = new Map<string, Page>([
+  ['overview', 'cluster'],
+  ['stage', 'cluster'],
+  ['chaos', 'cluster'],
+  ['members', 'nodes'],
+  ['membership', 'nodes'],
+]);
 
 /** For example `#/nodes/n1?t=5`. A fragment, so that the page works on any server and from a file. */
 export function href(page: Page, item: string | null = null, params: Route['params'] = {}): string {
@@ -40,3 +46,6 @@ function decoded(text: string): string {
     return text;
   }
 }
+
+/** The list of lessons in the playground, which the supervisor serves beside this page. */
+export const lessonsUrl = 'playground/?lesson';

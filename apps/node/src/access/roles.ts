@@ -1,8 +1,9 @@
 import { Reflector } from '@nestjs/core';
+import { AccessRole } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 
 /** What the owner of a token may do. Each role includes the ones before it. */
-export const roles = ['reader', 'writer', 'operator'] as const;
+export const roles = AccessRole.options;
 export type Role = (typeof roles)[number];
 
 /** The role that a route needs. */

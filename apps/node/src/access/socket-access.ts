@@ -1,9 +1,10 @@
+import type { SocketAccess } from '@quorate/contract';
 import { errorBody } from '@quorate/http';
 import type { Server, Socket } from 'socket.io';
 import type { Token } from './parse-tokens.js';
 import type { Tokens } from './tokens.js';
 
-/** Accepts only sockets with a token, and closes a socket when its token has been removed. */
+/** Accepts only sockets with a token, reports its role, and closes a socket when its token has been removed. */
 export function installSocketAccess(server: Server, tokens: Tokens): void {
   server.use((socket, next) => {
     if (tokenOf(socket, tokens) !== null) {
@@ -13,11 +14,16 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
     const message = 'This node needs a token. Send a valid one as `auth.token` of socket.io.';
     next(Object.assign(new Error(message), { data: errorBody('unauthorized', message) }));
   });
+  server.on('connection', (socket) => socket.on('resume', () => checkAgain(socket, tokens)));
   tokens.onChange(() => {
-    for (const socket of server.sockets.sockets.values()) {
-      if (tokenOf(socket, tokens) === null) socket.disconnect(true);
-    }
+    for (const socket of server.sockets.sockets.values()) checkAgain(socket, tokens);
   });
+}
+
+function checkAgain(socket: Socket, tokens: Tokens): void {
+  const token = tokenOf(socket, tokens);
+  if (token === null) socket.disconnect(true);
+  else socket.emit('access', { role: token.role } satisfies SocketAccess);
 }
 
 /** A proxy can only add a header, and browsers can only send `auth`. */

@@ -3,7 +3,7 @@ import { request as requestHttps } from 'node:https';
 import { connect as connectTcp, isIP } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
-import { pageTokenHeader } from '@quorate/contract';
+import { pageTokenHeader, probeHeader } from '@quorate/contract';
 import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import type { Nodes } from './nodes.js';
@@ -43,6 +43,10 @@ export async function proxyNodes(
     // The node reads the body.
     routes.removeAllContentTypeParsers();
     routes.addContentTypeParser('*', (_request, _body, parsed) => parsed(null));
+    routes.setErrorHandler((error, { method, headers }, reply) => {
+      if (method !== 'HEAD' || headers[probeHeader] === undefined) throw error;
+      return reply.code(204).header(probeHeader, 'unreachable').send();
+    });
     routes.all<{ Params: { id: string } }>('/nodes/:id/*', async ({ params, raw }, reply) => {
       const answer = await forward(raw, params.id, fleet.urlOf(params.id), token, reply.raw);
       const headers = Object.entries(answer.headers).filter(

@@ -1,0 +1,30 @@
+<script lang="ts">
+  import { useAccess, useI18n } from '../state/context.js';
+  import Menu from '../ui/Menu.svelte';
+
+  /** The role of the token in use. Not shown for a cluster without tokens. */
+  const access = useAccess();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.shell.token);
+</script>
+
+{#if access.role !== null || access.hasOwnToken}
+  <Menu
+    label={access.role ?? words.field}
+    name={access.role ? words.role(access.role) : words.field}
+  >
+    {#if access.role}<p class="eyebrow">{words.allows[access.role]}</p>{/if}
+    <div class="menu-items">
+      <button type="button" class="button" onclick={access.ask}>{words.another}</button>
+      {#if access.hasOwnToken}
+        <button type="button" class="button" onclick={access.forget}>{words.forget}</button>
+      {/if}
+    </div>
+  </Menu>
+{/if}
+
+<style>
+  p {
+    padding: var(--space-1) 0.625rem;
+  }
+</style>

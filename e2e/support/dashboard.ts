@@ -83,12 +83,14 @@ export class Dashboard {
     await this.panel(id).waitFor();
   }
 
-  /** Opens the page of a node and clicks an action there. */
+  /** Opens the page of a node and clicks an action there, or in its menu. */
   async act(id: string, name: string): Promise<void> {
     await this.openNode(id);
-    await this.panel(id)
-      .getByRole('button', { name: `${name} ${id}`, exact: true })
-      .click();
+    const button = this.panel(id).locator(`button[aria-label="${name} ${id}"]`);
+    await button.waitFor({ state: 'attached' });
+    if (await button.isHidden())
+      await this.page.getByRole('button', { name: `More actions on ${id}` }).click();
+    await button.click();
   }
 
   /** The same for an action that must be confirmed, in place or in a dialog that may ask for the node's name. */

@@ -1,5 +1,8 @@
 // The messages between the page and the worker with the cluster.
 
+import type { LogEntry } from '@quorate/contract';
+import type { MessageInFlight } from '@quorate/dashboard/embedding';
+import type { MessageType, Role } from '@quorate/raft';
 import type { Job } from '@quorate/raft-sim/job';
 
 /** The wall clock at the start of every run, ms. A fixed time, so that a link to a moment works for everybody. */
@@ -23,27 +26,44 @@ export interface ClusterAnswer {
   readonly body: string | Uint8Array | null;
 }
 
-/** Something that the visitor did to the cluster. With the seed, these determine everything that happens. */
-export interface Act {
+/** The planted faults with which a visitor can start a cluster. */
+export const faultNames = [
+  'votes-for-any-log',
+  'takes-refusals-for-votes',
+  'forgets-its-vote',
+  'leads-on-in-a-later-term',
+  'spreads-its-whole-commit',
+  'counts-older-terms',
+] as const;
+export type FaultName = (typeof faultNames)[number];
+
+/** What a visitor can do only to a simulated cluster. */
+export type Intervention =
+  | { readonly type: 'drop-message'; readonly id: number }
+  | { readonly type: 'expire-timer'; readonly node: string };
+
+/** Something that the visitor does to the cluster. */
+export type Action = Intervention | { readonly type: 'request'; readonly request: ClusterRequest };
+
+/** `at` is in milliseconds since the start. */
+export type RecordedAction = Action & { readonly at: number };
+
+/** Everything that determines a run, and a time in it. */
+export interface Moment {
+  readonly seed: number;
+  /** Name of the fault that all nodes have; null for none. */
+  readonly fault: string | null;
+  /** The run of the simulator; null for a cluster of the visitor. */
+  readonly job: Job | null;
+  readonly actions: readonly RecordedAction[];
   /** Milliseconds since the start. */
-  readonly at: number;
-  readonly request: ClusterRequest;
+  readonly until: number;
 }
 
 export type ToWorker =
-  /** Starts a run from the beginning, does the acts again, and stops at `until`; null: as soon as there is a leader. */
-  | {
-      readonly type: 'open';
-      /** Returned in all reports of this run. */
-      readonly run: number;
-      readonly seed: number;
-      /** Name of the fault that all nodes have; null for none. */
-      readonly fault: string | null;
-      /** The run of the simulator to repeat; null for a cluster of the visitor. */
-      readonly job: Job | null;
-      readonly acts: readonly Act[];
-      readonly until: number | null;
-    }
+  /** Replays a run from its start, and pauses at the moment. All its reports have the number `run`. */
+  | { readonly type: 'open'; readonly run: number; readonly moment: Moment }
+  | { readonly type: 'intervene'; readonly action: Intervention }
   | { readonly type: 'request'; readonly id: number; readonly request: ClusterRequest }
   /** @param node null for the supervisor */
   | { readonly type: 'connect'; readonly socket: number; readonly node: string | null }
@@ -68,7 +88,7 @@ export type FromWorker =
       readonly name: string;
       readonly message: unknown;
     }
-  | { readonly type: 'acted'; readonly act: Act };
+  | { readonly type: 'recorded'; readonly action: RecordedAction };
 
 /** A safety property of the paper's figure 3 that does not hold. */
 export interface SafetyViolation {
@@ -78,16 +98,35 @@ export interface SafetyViolation {
   readonly at: number;
 }
 
+/** Something that a node has done in a step. */
+export type Change = { readonly node: string } & (
+  | { readonly type: 'started' | 'stopped' }
+  | { readonly type: 'received' | 'sent'; readonly peer: string; readonly message: MessageType }
+  | { readonly type: 'role'; readonly role: Role; readonly term: number }
+  | { readonly type: 'appended'; readonly index: number; readonly term: number }
+  | { readonly type: 'stored' | 'committed'; readonly index: number }
+);
+
+/** What no real node could report. Times are those of the wall clock. */
+export interface Details {
+  readonly messages: readonly MessageInFlight[];
+  readonly electionAt: ReadonlyMap<string, number | null>;
+  /** The latest entries of the logs that have changed since the last report. */
+  readonly entries: readonly LogEntry[];
+}
+
 /** Everything that the worker reports of one moment. */
 export interface Report {
   readonly run: number;
-  /** Wall clock of the cluster. */
-  readonly now: number;
   /** Milliseconds since the start. */
   readonly elapsedMs: number;
   readonly speed: number;
-  /** Whether the worker still repeats the past of this run. */
-  readonly repeating: boolean;
+  /** Whether the worker still replays the past of this run. */
+  readonly replaying: boolean;
+  /** What the latest step has done; null once something else has happened. */
+  readonly lastStep: readonly Change[] | null;
+  /** null in a run of the simulator. */
+  readonly details: Details | null;
   readonly violations: readonly SafetyViolation[];
   readonly messages: readonly FromWorker[];
 }

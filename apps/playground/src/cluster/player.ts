@@ -1,14 +1,9 @@
-import type { Job } from '@quorate/raft-sim/job';
-import {
-  type Act,
-  type ClusterRequest,
-  type FromWorker,
-  type Report,
-  startTime,
-  type ToWorker,
-} from '../protocol.js';
+import type { Action, Change, ClusterRequest, FromWorker, Report, ToWorker } from '../protocol.js';
+import { step } from './changes.js';
+import { onlyObserves } from './node-requests.js';
 import { nextTask, realNow, sleep } from './real-time.js';
-import { activityOf, type Run } from './run.js';
+import { createRun, replay } from './replay.js';
+import type { Run } from './run.js';
 import { Server } from './server.js';
 import { simulateGlobals } from './simulated-globals.js';
 import { Simulation } from './simulation.js';
@@ -17,15 +12,12 @@ import { Simulation } from './simulation.js';
 const frameMs = 16;
 /** Time between two updates of the page's sockets. */
 const updateMs = 50;
-/** The most that a slow browser runs at once, ms of the cluster's time at normal speed. */
-const mostMs = 4 * frameMs;
-/** The most events in one step. */
-const mostEvents = 1_000;
-/** How long a run waits for the page to connect to its nodes, ms. */
+/** The most real time that a slow browser makes up for at once. */
+const maxCatchUpMs = 4 * frameMs;
+/** How long a run waits for the page to connect to its nodes. */
 const watchedWithinMs = 2_000;
-
-/** Before the moment at which a repeated run pauses, the page misses nothing for so long, although nodes restart, ms. */
-const wellKnownMs = 3_000;
+/** In this last part of a replay the page misses nothing, even if nodes restart. */
+const fullyWatchedMs = 3_000;
 
 /** Runs one simulation after another, and lets the page control their time. */
 export class Player {
@@ -35,8 +27,8 @@ export class Player {
   private server = new Server(this.current, (message) => this.outbox.push(message));
   private number = 0;
   private speed = 0;
-  private repeating = false;
-  private reportedAt = -1;
+  private replaying = false;
+  private lastStep: readonly Change[] | null = null;
   private wake: () => void = () => undefined;
 
   constructor(private readonly report: (report: Report) => void) {}
@@ -55,7 +47,7 @@ export class Player {
         await this.handle(next);
       }
       const now = realNow();
-      const elapsed = Math.min(now - before, mostMs) * this.speed;
+      const elapsed = Math.min(now - before, maxCatchUpMs) * this.speed;
       before = now;
       if (elapsed > 0) await this.runFor(elapsed);
       if (this.speed === 0 || now - updatedAt >= updateMs) {
@@ -63,12 +55,16 @@ export class Player {
         updatedAt = now;
       }
       this.post();
-      await Promise.race([
-        this.speed === 0 ? new Promise(() => undefined) : sleep(frameMs - (realNow() - now)),
-        new Promise<void>((resolve) => (this.wake = resolve)),
-      ]);
+      await this.rest(frameMs - (realNow() - now));
       if (this.speed === 0) before = realNow();
     }
+  }
+
+  /** Resolves at the next message, or after this time if the cluster runs. */
+  private async rest(ms: number): Promise<void> {
+    if (this.inbox.length > 0) return;
+    const woken = new Promise<void>((resolve) => (this.wake = resolve));
+    await (this.speed === 0 ? woken : Promise.race([woken, sleep(ms)]));
   }
 
   private async handle(message: ToWorker): Promise<void> {
@@ -77,6 +73,8 @@ export class Player {
         return this.open(message);
       case 'request':
         return this.answer(message.id, message.request);
+      case 'intervene':
+        return this.perform(message.action, () => this.current.intervene(message.action));
       case 'connect':
         this.server.connect(message.socket, message.node);
         return;
@@ -90,94 +88,75 @@ export class Player {
         this.setSpeed(message.speed);
         return;
       case 'step':
-        return this.step();
+        this.setSpeed(0);
+        this.lastStep = await step(this.current);
+        this.server.updateAll();
+        return;
     }
   }
 
   private async answer(id: number, request: ClusterRequest): Promise<void> {
-    if (changesTheRun(request)) {
-      const act = { at: this.current.timeline.now, request };
-      this.outbox.push({ type: 'acted', act });
-    }
-    const answering = this.act(request);
-    void answering.answer.then((answer) => this.outbox.push({ type: 'answer', id, answer }));
-    await answering.begun;
+    const { server, outbox } = this;
+    const ask = () => {
+      void server.answer(request).then((answer) => outbox.push({ type: 'answer', id, answer }));
+    };
+    if (!onlyObserves(request)) return this.perform({ type: 'request', request }, ask);
+    ask();
+    await nextTask();
   }
 
-  /** Runs the immediate results too, so that a repeated run has the same order of events. */
-  private act(request: ClusterRequest) {
-    const answer = this.server.answer(request);
-    return { answer, begun: this.current.runUntil(this.current.timeline.now) };
+  /** Records an action. Runs its immediate results too, so that a replay has the same order of events. */
+  private async perform(action: Action, begin: () => void): Promise<void> {
+    const { now } = this.current.timeline;
+    // A node that is paused now could not report its latest state any more.
+    this.server.update();
+    this.outbox.push({ type: 'recorded', action: { ...action, at: now } });
+    this.lastStep = null;
+    begin();
+    await this.current.runUntil(now);
   }
 
-  /** Many events only set or cancel a timer, and nothing would seem to happen. */
-  private async step(): Promise<void> {
-    const { current } = this;
-    const before = activityOf(current);
-    for (let events = 0; events < mostEvents && activityOf(current) === before; events++) {
-      await current.runUntil(current.timeline.nextAt ?? 0);
-    }
-    this.server.updateAll();
-  }
-
+  /** Stops time where a safety rule breaks. */
   private async runFor(ms: number): Promise<void> {
-    await this.current.runUntil(this.current.timeline.now + ms);
-    if (this.current.isOver) this.setSpeed(0);
-  }
-
-  // --- repeating a run -----------------------------------------------------------------------------
-
-  private async open({
-    run,
-    seed,
-    fault,
-    job,
-    acts,
-    until,
-  }: Extract<ToWorker, { type: 'open' }>): Promise<void> {
-    this.outbox = [];
-    this.number = run;
-    this.current =
-      job === null ? new Simulation({ seed, fault }, nextTask) : await simulatorRun(job);
-    simulateGlobals(this.current);
-    const { current, outbox } = this;
-    this.server = new Server(current, (message) => outbox.push(message));
-    this.repeating = true;
-    await current.begin();
-    await this.untilWatched();
-    await this.repeat(acts, until);
-    this.repeating = false;
-    this.setSpeed(until === null ? 1 : 0);
+    const { current } = this;
+    const known = current.violations.length;
+    const hasBroken = () => current.violations.length > known;
+    await current.runUntil(current.timeline.now + ms, hasBroken);
+    if (current.isOver || hasBroken()) this.setSpeed(0);
   }
 
   private setSpeed(speed: number): void {
     this.speed = speed;
-    this.reportedAt = -1;
+    this.lastStep = null;
     this.server.updateAll();
   }
 
-  /** Otherwise the page would miss the beginning. */
+  private async open({ run, moment }: Extract<ToWorker, { type: 'open' }>): Promise<void> {
+    this.outbox = [];
+    this.number = run;
+    this.current = await createRun(moment, nextTask);
+    simulateGlobals(this.current);
+    const { current, outbox } = this;
+    this.server = new Server(current, (message) => outbox.push(message));
+    this.setSpeed(0);
+    this.replaying = true;
+    await current.begin();
+    await this.untilWatched();
+    for await (const _ of replay(current, moment, updateMs)) {
+      if (this.isReplaced) break;
+      await this.serveObservers();
+      if (moment.until - current.timeline.now < fullyWatchedMs) await this.untilWatched();
+    }
+    this.replaying = false;
+    this.server.updateAll();
+  }
+
+  /** Otherwise the page would miss the first messages of a node. */
   private async untilWatched(): Promise<void> {
     const deadline = realNow() + watchedWithinMs;
     while (!this.server.isWatched && !this.isReplaced && realNow() < deadline) {
-      await this.connectSockets();
-      await sleep(1);
-    }
-  }
-
-  private async repeat(acts: readonly Act[], until: number | null): Promise<void> {
-    const { timeline } = this.current;
-    const left = [...acts];
-    const isDone = () => (until === null ? this.hasLeader : timeline.now >= until);
-    while (!isDone() && !this.current.isOver && !this.isReplaced) {
-      const to = Math.min(timeline.now + updateMs, left[0]?.at ?? Infinity, until ?? Infinity);
-      await this.current.runUntil(to);
-      for (let next = left[0]; next && next.at <= timeline.now; next = left[0]) {
-        await this.act(next.request).begun;
-        left.shift();
-      }
-      await this.connectSockets();
-      if (until !== null && until - timeline.now < wellKnownMs) await this.untilWatched();
+      await this.serveObservers();
+      await sleep(frameMs);
     }
   }
 
@@ -186,13 +165,13 @@ export class Player {
     return this.inbox.some(({ type }) => type === 'open');
   }
 
-  /** While a run is repeated, the page can only watch. */
-  private async connectSockets(): Promise<void> {
+  /** During a replay the page can only watch. Its other messages wait. */
+  private async serveObservers(): Promise<void> {
     const others: ToWorker[] = [];
     for (const message of this.inbox.splice(0)) {
       // What follows an `open` is for the next run.
       const isForNext = others.some(({ type }) => type === 'open');
-      if (isWatching(message) && !isForNext) await this.handle(message);
+      if (isObserving(message) && !isForNext) await this.handle(message);
       else others.push(message);
     }
     this.inbox.unshift(...others);
@@ -200,44 +179,22 @@ export class Player {
     this.post();
   }
 
-  private get hasLeader(): boolean {
-    return this.current.machines.some(({ node }) => {
-      const status = node?.status;
-      return status?.role === 'leader' && status.commitIndex === status.lastIndex;
-    });
-  }
-
   private post(): void {
-    const { number: run, speed, repeating } = this;
-    const { timeline, violations } = this.current;
-    const elapsedMs = timeline.now;
-    if (this.outbox.length === 0 && elapsedMs === this.reportedAt) return;
-    this.reportedAt = elapsedMs;
-    const now = startTime + elapsedMs;
+    const { number: run, speed, replaying, lastStep, current } = this;
     this.report({
       run,
-      now,
-      violations,
-      elapsedMs,
+      elapsedMs: current.timeline.now,
       speed,
-      repeating,
+      replaying,
+      lastStep,
+      violations: current.violations,
+      details: current.takeDetails(),
       messages: this.outbox.splice(0),
     });
   }
 }
 
-/** Loads the simulator, which most visitors never need. */
-async function simulatorRun(job: Job): Promise<Run> {
-  const { SimulatorRun } = await import('./simulator/simulator-run.js');
-  return new SimulatorRun(job, nextTask);
-}
-
-/** Reading a status, a log or a list of processes has no effect on the cluster. */
-function changesTheRun({ method, path }: ClusterRequest): boolean {
-  return method !== 'HEAD' && !/^GET \/(api|log)\b/.test(`${method} ${path}`);
-}
-
-function isWatching(message: ToWorker): boolean {
-  if (message.type === 'request') return message.request.method === 'HEAD';
+function isObserving(message: ToWorker): boolean {
+  if (message.type === 'request') return onlyObserves(message.request);
   return message.type === 'connect' || message.type === 'emit' || message.type === 'close';
 }

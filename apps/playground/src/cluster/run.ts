@@ -3,7 +3,13 @@ import type { KvStateMachine, WatchHub } from '@quorate/kv';
 import type { TraceService } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
 import type { Timeline } from '@quorate/raft-sim/parts';
-import type { ClusterAnswer, ClusterRequest, SafetyViolation } from '../protocol.js';
+import type {
+  ClusterAnswer,
+  ClusterRequest,
+  Details,
+  Intervention,
+  SafetyViolation,
+} from '../protocol.js';
 
 /** What a page watches of a running node. */
 export interface WatchedNode {
@@ -37,26 +43,13 @@ export interface Run {
   readonly isOver: boolean;
   /** Starts the nodes. Resolves when the page can connect to them. */
   begin(): Promise<void>;
-  /** Runs all events up to a time. */
-  runUntil(time: number): Promise<void>;
+  /** Runs all events up to a time, or until `isOver` holds. */
+  runUntil(time: number, isOver?: () => boolean): Promise<void>;
+  intervene(action: Intervention): void;
+  takeDetails(): Details | null;
   /**
    * @returns null if nothing answers there
    * @throws the errors of the library, and HttpError
    */
   answer(request: ClusterRequest): Promise<ClusterAnswer | null>;
-}
-
-/** Changes with every message, every event of a node and every change of a log. */
-export function activityOf({ machines }: Run): string {
-  return machines.map(({ node }) => nodeActivity(node)).join();
-}
-
-function nodeActivity(node: WatchedNode | null): string {
-  if (node === null) return '';
-  const { marks, lastEventSeq, traffic } = node.raft;
-  const messages = [...traffic.values()].flatMap(({ sent, received }) => [
-    ...Object.values(sent),
-    ...Object.values(received),
-  ]);
-  return JSON.stringify([marks, lastEventSeq, messages]);
 }

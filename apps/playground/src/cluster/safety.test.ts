@@ -1,6 +1,6 @@
 import { type SafetyRule, safetyRules } from '@quorate/raft-sim/parts';
 import { expect, test } from 'vitest';
-import type { FaultName } from '../page/safety-rules.js';
+import type { FaultName } from '../protocol.js';
 import { Server } from './server.js';
 import { Simulation } from './simulation.js';
 
@@ -38,7 +38,7 @@ async function visited(fault: FaultName | null, seed: number) {
 type Visited = Awaited<ReturnType<typeof visited>>;
 
 /** The steps that the page names for each fault, and the rule that they break. */
-const lessons: Record<FaultName, readonly [SafetyRule, (cluster: Visited) => Promise<void>]> = {
+const lessons: Record<string, readonly [SafetyRule, (cluster: Visited) => Promise<void>]> = {
   'takes-refusals-for-votes': [
     'Leader Completeness',
     async ({ leader, followers: [follower = ''], cut, write, wait }) => {

@@ -10,8 +10,15 @@ import {
   SafetyWatch,
   Timeline,
 } from '@quorate/raft-sim/parts';
-import type { ClusterAnswer, ClusterRequest, SafetyViolation } from '../protocol.js';
+import type {
+  ClusterAnswer,
+  ClusterRequest,
+  Details,
+  Intervention,
+  SafetyViolation,
+} from '../protocol.js';
 import { ClusterRequests } from './cluster-requests.js';
+import { DetailCollector } from './details.js';
 import { Links, type MessageFilter } from './links.js';
 import { type Address, Machine } from './machine.js';
 import type { Run } from './run.js';
@@ -42,6 +49,7 @@ export class Simulation implements Run {
   loses: MessageFilter | null = null;
   private readonly requests = new ClusterRequests(this);
   private readonly lastEventSeq = new WeakMap<RunningNode, number>();
+  private readonly details = new DetailCollector();
   private all: readonly Machine[] = [];
   private groups: readonly (readonly string[])[] = [];
   private lastNumber = 0;
@@ -136,7 +144,7 @@ export class Simulation implements Run {
     const { timeline } = this;
     timeline.expectPromises();
     await timeline.runUntil(time, () => {
-      for (const machine of this.all) this.collectEvents(machine);
+      for (const machine of this.all) this.observe(machine);
       return timeline.nextAt !== timeline.now && isOver();
     });
   }
@@ -147,8 +155,18 @@ export class Simulation implements Run {
     return this.requests.answer(request);
   }
 
-  private collectEvents({ id, node }: Machine): void {
+  intervene(action: Intervention): void {
+    if (action.type === 'drop-message') this.links.drop(action.id);
+    else this.machine(action.node)?.setElectionTimer(0);
+  }
+
+  takeDetails(): Details {
+    return this.details.take(this);
+  }
+
+  private observe({ id, node }: Machine): void {
     if (node === null) return;
+    this.details.readLog(node);
     const seq = this.lastEventSeq.get(node) ?? 0;
     if (seq === node.raft.lastEventSeq) return;
     this.lastEventSeq.set(node, node.raft.lastEventSeq);

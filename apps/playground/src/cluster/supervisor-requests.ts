@@ -1,11 +1,10 @@
-import { type ProcessAction, type ProcessList, type SupervisorInfo } from '@quorate/contract';
-import type { MachineAct } from '@quorate/dashboard/backend';
+import { ProcessAction, type ProcessList, type SupervisorInfo } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { version } from '../../package.json';
 import { type ClusterAnswer, type ClusterRequest, startTime } from '../protocol.js';
 import type { Machine } from './machine.js';
 import { isMachineAct, machineActs } from './machine-acts.js';
-import { json } from './messages.js';
+import { checked, json } from './messages.js';
 import type { Simulation } from './simulation.js';
 
 const maxMachines = 9;
@@ -25,7 +24,7 @@ export async function answerSupervisor(
 ): Promise<ClusterAnswer> {
   if (method === 'HEAD') return json(null);
   const [pathname = ''] = path.split('?');
-  const [, , , id, action] = pathname.split('/');
+  const [, , , id, action = ''] = pathname.split('/');
   if (id === undefined) {
     if (simulation.machines.length >= maxMachines) {
       const message = `There are ${maxMachines} nodes, which is the limit.`;
@@ -41,8 +40,8 @@ export async function answerSupervisor(
     return json(processList(simulation));
   }
   if (action === 'log') return json({ lines: [], earlier: 0 });
-  const act = action as ProcessAction | MachineAct;
-  await (isMachineAct(act) ? machineActs[act](machine) : machine[act]());
+  if (isMachineAct(action)) await machineActs[action](machine);
+  else await machine[checked(action, ProcessAction)]();
   return json(machine.describe());
 }
 

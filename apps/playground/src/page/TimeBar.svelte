@@ -1,170 +1,156 @@
 <script lang="ts">
-  import Safety from './Safety.svelte';
-  import type { Playground } from './playground.svelte.js';
-  import { OtherVersionError } from './run-link.js';
-  import type { Wording } from './wording.svelte.js';
+  import {
+    Menu,
+    RangeChoice,
+    TermTape,
+    useAppearance,
+    usePlayhead,
+    useRouter,
+    useTimeRange,
+  } from '@quorate/dashboard/parts';
+  import { startTime } from '../protocol.js';
+  import { usePlayground } from './context.js';
+  import ProblemLine from './ProblemLine.svelte';
+  import { stepSentence } from './step-sentence.js';
+  import TimeControl from './TimeControl.svelte';
 
-  interface Props {
-    playground: Playground;
-    wording: Wording;
-    /** Why the link in the address could not be opened; null if it could. */
-    linkError: unknown;
-  }
-  const { playground, wording, linkError }: Props = $props();
+  /** The playground's only bar. */
+  const playground = usePlayground();
+  const appearance = useAppearance();
+  const playhead = usePlayhead();
+  const range = useTimeRange();
+  const router = useRouter();
+  /** Many web servers refuse longer addresses. */
+  const longestLink = 8_000;
 
-  const speeds = [1 / 1000, 1 / 100, 1 / 10, 1, 10, 100];
-  /** The speed when the cluster runs. */
-  let chosen = $state(1);
-  let copied = $state(false);
-  let problem = $derived(linkError);
-  const words = $derived(wording.words);
-  const isPaused = $derived(playground.speed === 0);
+  let copied = $state<'copied' | 'inAddress' | null>(null);
+  const words = $derived(playground.words);
+  const hasRange = $derived(router.page === 'timeline' || router.page === 'metrics');
+  const shownMs = $derived(
+    playhead.isLive ? playground.elapsedMs : Math.max(0, playhead.time - startTime),
+  );
+  const sentence = $derived(
+    playground.lastStep && stepSentence(playground.lastStep, words.changes),
+  );
 
-  const nameOf = (speed: number) => (speed < 1 ? `1/${Math.round(1 / speed)}×` : `${speed}×`);
-
-  async function copy(): Promise<void> {
+  async function copy({ currentTarget }: { currentTarget: Element }): Promise<void> {
+    currentTarget.closest<HTMLElement>('[popover]')?.hidePopover();
     const link = await playground.link();
+    if (link.length > longestLink) playground.problem = { type: 'long-link' };
     try {
       await navigator.clipboard.writeText(link);
-      copied = true;
-      setTimeout(() => (copied = false), 2_000);
+      copied = 'copied';
     } catch {
-      // Without HTTPS, a browser does not allow this. The address bar then has the link.
-      location.replace(link);
+      // Without HTTPS, a browser has no clipboard.
+      history.replaceState(null, '', link);
+      copied = 'inAddress';
     }
+    setTimeout(() => (copied = null), 4_000);
+  }
+
+  function showPresent(): void {
+    range.follow();
+    playhead.live();
+  }
+
+  function startAgain(): void {
+    playground.lesson = null;
+    playground.start();
   }
 </script>
 
 <section aria-label={words.bar}>
-  <span class="what">{words.where}</span>
-  <button
-    type="button"
-    class="button main"
-    disabled={playground.repeating}
-    onclick={() => playground.setSpeed(isPaused ? chosen : 0)}
-  >
-    {isPaused ? words.run : words.pause}
-  </button>
-  <button
-    type="button"
-    class="button"
-    disabled={!isPaused || playground.repeating}
-    title={words.stepHint}
-    onclick={() => playground.step()}
-  >
-    {words.step}
-  </button>
-  <label>
-    <span class="what">{words.speed}</span>
-    <select
-      aria-label={words.speed}
-      bind:value={chosen}
-      onchange={() => {
-        if (!isPaused) playground.setSpeed(chosen);
-      }}
-    >
-      {#each speeds as speed (speed)}
-        <option value={speed}>{nameOf(speed)}</option>
-      {/each}
-    </select>
-  </label>
-  <output class="mono" aria-label={words.elapsed}>
-    {words.seconds(playground.elapsedMs)}
-  </output>
-  {#if playground.shownMs !== null}
-    <button type="button" class="button primary" onclick={() => playground.continueFromShown()}>
-      {words.continueFrom(playground.shownMs)}
-    </button>
+  {#if playground.problem}<ProblemLine problem={playground.problem} />{/if}
+  <div role="status">
+    {#if copied ?? sentence}<p>{copied ? words[copied] : sentence}</p>{/if}
+  </div>
+  {#if !playhead.isLive}
+    <p class="row">
+      <button type="button" class="button primary" onclick={() => playground.continueFrom(shownMs)}>
+        {words.continueFrom(shownMs)}
+      </button>
+      <button type="button" class="button" onclick={showPresent}>{words.present}</button>
+    </p>
   {/if}
-  <span class="space"></span>
-  <a class="button lessons" href="#/overview?lessons=open">{words.lessons}</a>
-  <Safety {playground} {words} />
-  <button type="button" class="button" disabled={playground.repeating} onclick={copy}>
-    {copied ? words.copied : words.copy}
-  </button>
-  <button type="button" class="button" onclick={() => playground.start(playground.fault)}>
-    {words.newCluster}
-  </button>
+  <div class="row">
+    <TimeControl />
+    <div class={['time', { needed: hasRange || !playhead.isLive }]}>
+      <span class="mono" role="timer" aria-label={words.elapsed}>{words.seconds(shownMs)}</span>
+      <!-- A canvas does not follow the theme by itself. -->
+      <div class="tape">
+        {#key appearance.colours}<TermTape />{/key}
+      </div>
+      {#if hasRange}<RangeChoice />{/if}
+    </div>
+    <button type="button" class="button lessons" onclick={() => (playground.lesson = '')}>
+      {words.lessons}
+    </button>
+    <button type="button" class="button" onclick={() => (playground.lesson = 'break-raft')}>
+      {words.breakRaft}
+    </button>
+    <Menu name={words.more}>
+      <div class="menu-items">
+        <button type="button" class="button" disabled={playground.replaying} onclick={copy}>
+          {words.copy}
+        </button>
+        <button type="button" class="button" onclick={startAgain}>{words.newCluster}</button>
+      </div>
+    </Menu>
+  </div>
 </section>
-{#if problem}
-  <p role="alert">
-    {problem instanceof OtherVersionError
-      ? words.otherVersion(problem.made, problem.present)
-      : words.incompleteLink}
-    <button type="button" class="button" onclick={() => (problem = null)}>{words.close}</button>
-  </p>
-{/if}
 
 <style>
   section {
-    position: sticky;
-    top: 0;
-    z-index: 3;
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    height: var(--above);
-    padding: 0 var(--space-4);
-    overflow-x: auto;
-    border-bottom: 1px solid var(--line);
-    background: var(--raised);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-    white-space: nowrap;
-  }
-
-  .main {
-    min-width: 7rem;
-  }
-
-  output {
-    min-width: 5.5rem;
-    color: var(--ink);
-  }
-
-  .space {
-    flex: 1;
-  }
-
-  label {
-    display: inline-flex;
-    align-items: center;
-    gap: var(--space-1);
-  }
-
-  select {
-    min-height: var(--control);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-s);
-    background: var(--inset);
-  }
-
-  .button {
-    flex: none;
+    padding: var(--space-2) var(--space-4);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
   }
 
   p {
-    position: fixed;
-    right: var(--space-4);
-    bottom: 5rem;
-    z-index: 4;
-    max-width: 30rem;
-    padding: var(--space-3) var(--space-4);
-    border: 1px solid var(--warn);
-    border-radius: var(--radius);
-    background: var(--warn-wash);
+    margin-bottom: var(--space-2);
   }
 
-  @media (max-width: 60rem) {
-    .what {
-      display: none;
+  .row,
+  .time {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    white-space: nowrap;
+  }
+
+  .time,
+  .tape {
+    flex: 1;
+    min-width: 6rem;
+  }
+
+  [role='timer'] {
+    min-width: 4.5rem;
+    font-size: var(--text-s);
+    text-align: right;
+  }
+
+  .lessons {
+    margin-left: auto;
+  }
+
+  @media (width <= 44rem) {
+    section {
+      padding-inline: var(--space-2);
     }
-  }
 
-  /* A phone shows only the first part of the bar, and a newcomer needs the lessons most. */
-  @media (max-width: 40rem) {
-    .lessons {
+    .row {
+      gap: var(--space-1);
+    }
+
+    .time {
+      flex-basis: 100%;
       order: -1;
+    }
+
+    .time:not(.needed) {
+      display: none;
     }
   }
 </style>

@@ -1,85 +1,133 @@
+import type { Embedding, Pointer } from '@quorate/dashboard/embedding';
 import { openPage } from '@quorate/dashboard/page';
 import type { Job } from '@quorate/raft-sim/job';
-import type { Act, Report, SafetyViolation } from '../protocol.js';
+import type { Component } from 'svelte';
+import type { LinkProblem } from '../links/link.js';
+import type { Change, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
 import { tellWorker, worker } from './cluster-worker.js';
-import { keepRun } from './lesson-run.js';
-import { lessonStart } from './lesson-start.js';
-import { linkQuery, type Moment } from './run-link.js';
+import SidePanel from './SidePanel.svelte';
+import { SimulationView } from './simulation-view.svelte.js';
+import TimeBar from './TimeBar.svelte';
+import { Wording } from './wording.svelte.js';
+import type { Words } from './words.js';
 import { WorkerBackend } from './worker-backend.js';
 
-/** How often the address is read, ms: the dashboard writes the moment that it shows into it. */
-const addressMs = 250;
+/** Slow enough to see a message travel, and fast enough to wait for an election. */
+const initialSpeed = 1 / 5;
+/** By this time a new cluster has its first leader, ms. */
+const foundedAt = 1_000;
+
+export type Problem =
+  | LinkProblem
+  | { readonly type: 'long-link' }
+  | { readonly type: 'failed'; readonly reason: string };
 
 /** The cluster in this tab, its time, and the dashboard on it. */
-export class Playground {
+export class Playground implements Embedding {
+  readonly timeBar = TimeBar;
+  /** Missing in a run of the simulator. */
+  simulation = $state.raw<SimulationView>();
+  pointers = $state.raw<readonly Pointer[]>([]);
+  guided = $state(false);
   /** Milliseconds since the start of the run. */
   elapsedMs = $state(0);
-  /** 1 is real time, 0 means paused. */
-  speed = $state(1);
-  /** Whether the past of a run is repeated. The visitor can only watch then. */
-  repeating = $state(true);
-  /** The moment in the past that the dashboard shows, ms since the start; null while it shows the present. */
-  shownMs = $state<number | null>(null);
-  /** The fault that all nodes have; null for none. */
-  fault = $state<string | null>(null);
-  /** The run of the simulator that the page shows; null for a cluster of the visitor. */
-  job = $state.raw<Job | null>(null);
+  isPaused = $state(true);
+  /** The speed while time runs; 1 is real time. */
+  speed = $state(initialSpeed);
+  /** Whether the past of a run is being replayed. The visitor can only watch then. */
+  replaying = $state(true);
+  /** See `Report`. */
+  lastStep = $state.raw<readonly Change[] | null>(null);
   violations = $state.raw<readonly SafetyViolation[]>([]);
-  private seed = 0;
-  private acts: Act[] = [];
-  private run = 0;
-  private startedAt = 0;
-  private isLesson = false;
-  private closePage: () => Promise<void> = () => Promise.resolve();
+  problem = $state.raw<Problem | null>(null);
+  offersLesson = $state(true);
+  #lesson = $state<string | null>(null);
+  #opened = $state.raw(newCluster(null));
+  #actions: RecordedAction[] = [];
+  #run = 0;
+  #closePage: (() => Promise<void>) | null = null;
+  readonly #wording = new Wording(document.documentElement);
 
   constructor(private readonly target: Element) {
-    setInterval(() => this.readAddress(), addressMs);
-    // The last event that a page surely receives before it is closed or reloaded.
-    document.addEventListener('visibilitychange', () => {
-      if (document.hidden) keepRun(this.isLesson ? this.present : null);
-    });
+    worker.onerror = ({ message }) => (this.problem = { type: 'failed', reason: message });
+  }
+
+  get words(): Words {
+    return this.#wording.words;
+  }
+
+  /** The fault that all nodes have; null for none. */
+  get fault(): string | null {
+    return this.#opened.fault;
+  }
+
+  /** The run of the simulator that the page shows; null for a cluster of the visitor. */
+  get job(): Job | null {
+    return this.#opened.job;
+  }
+
+  get panel(): Component | null {
+    const isShown = (this.lesson ?? this.fault ?? this.job ?? this.alarm) !== null;
+    return isShown || this.offersLesson ? SidePanel : null;
+  }
+
+  get alarm(): string | null {
+    const [first] = this.violations;
+    return first ? this.words.alarm(first.rule) : null;
+  }
+
+  /** The id of the open lesson, which is also in the address; '' for the list, null for none. */
+  get lesson(): string | null {
+    return this.#lesson;
+  }
+
+  set lesson(id: string | null) {
+    this.#lesson = id;
+    this.offersLesson = false;
+    const query = id === null ? '' : `?lesson=${encodeURIComponent(id)}`;
+    history.replaceState(null, '', location.pathname + query + location.hash);
+    if (id !== null && location.hash !== '') location.hash = '#/cluster';
+  }
+
+  /** Opens what the address names: a run, a lesson, or else a new cluster. */
+  async openAddress(): Promise<void> {
+    const query = new URLSearchParams(location.search);
+    const isOldLessonLink = /[?&]lessons=/.test(location.hash);
+    if (query.has('lesson') || isOldLessonLink) this.lesson = query.get('lesson') ?? '';
+    if (['replay', 'run', 'seed'].some((name) => query.has(name))) await this.#openLink(query);
+    else this.start();
   }
 
   /** Starts a new cluster, whose nodes may all have a fault. */
-  start(fault: string | null): Promise<void> {
-    this.fault = fault;
-    return this.open(null);
+  start(fault: string | null = null): void {
+    this.open(newCluster(fault));
+    this.setSpeed(initialSpeed);
   }
 
-  /** Continues the run of a lesson, or begins it. */
-  async openLesson(moment: Moment): Promise<void> {
-    await this.open(moment);
-    this.isLesson = true;
-    this.setSpeed(1);
-  }
-
-  /** Starts a new cluster, or repeats a run up to a moment and pauses there. */
-  async open(moment: Moment | null): Promise<void> {
-    const run = ++this.run;
-    this.isLesson = false;
-    const { fault } = moment ?? this;
-    const start = { seed: newSeed(), job: null, acts: [], until: null };
-    const { seed, job, acts, until } = moment ?? start;
-    this.job = job;
-    this.fault = fault;
-    this.seed = seed;
-    this.acts = [...acts];
-    this.repeating = true;
-    const backend = new WorkerBackend(
-      tellWorker,
-      (act) => this.acts.push(act),
-      (start) => void this.openLesson(lessonStart(start)),
-    );
+  /** Replays a run up to a moment, and pauses there. */
+  open(moment: Moment): void {
+    const run = ++this.#run;
+    // The old page closes its sockets at once, before the worker begins the next run.
+    void this.#closePage?.();
+    this.#opened = moment;
+    this.#actions = [...moment.actions];
+    this.replaying = true;
+    this.violations = [];
+    this.problem = null;
+    const view = new SimulationView((action) => tellWorker({ type: 'intervene', action }));
+    this.simulation = moment.job === null ? view : undefined;
+    const backend = new WorkerBackend(tellWorker, (action) => this.#actions.push(action));
     worker.onmessage = ({ data }: MessageEvent<Report>) => {
       if (data.run !== run) return;
-      this.heard(data);
+      this.#receive(data);
+      view.receive(data);
       backend.receive(data);
     };
-    await this.closePage();
-    tellWorker({ type: 'open', run, seed, fault, job, acts, until });
-    this.closePage = openPage(this.target, backend);
+    tellWorker({ type: 'open', run, moment });
+    this.#closePage = openPage(this.target, backend, this);
   }
 
+  /** 0 pauses. */
   setSpeed(speed: number): void {
     tellWorker({ type: 'speed', speed });
   }
@@ -88,42 +136,43 @@ export class Playground {
     tellWorker({ type: 'step' });
   }
 
-  /** Goes back to the moment that the dashboard shows. What follows it now may be different. */
-  async continueFromShown(): Promise<void> {
-    const until = this.shownMs;
-    if (until === null) return;
-    const { seed, fault, job } = this;
-    const acts = this.acts.filter(({ at }) => at < until);
-    this.shownMs = null;
+  /** Goes back to an earlier time. What follows it now may be different. */
+  continueFrom(until: number): void {
     history.replaceState(null, '', location.hash.replace(/\?.*/, ''));
-    await this.open({ seed, fault, job, acts, until });
+    this.open({ ...this.#opened, actions: this.#actions.filter(({ at }) => at < until), until });
   }
 
-  /** An address that repeats this run up to the present. */
+  /** An address that replays this run up to the present. */
   async link(): Promise<string> {
-    const address = new URL(location.href);
-    address.search = await linkQuery(this.present);
-    return address.href;
+    const { linkQuery } = await import('../links/link.js');
+    const query = await linkQuery({
+      ...this.#opened,
+      actions: this.#actions,
+      until: this.elapsedMs,
+    });
+    return `${location.origin}${location.pathname}?${query}${location.hash}`;
   }
 
-  private get present(): Moment {
-    const { seed, fault, job, acts, elapsedMs: until } = this;
-    return { seed, fault, job, acts, until };
+  async #openLink(query: URLSearchParams): Promise<void> {
+    this.offersLesson = false;
+    const { readLink } = await import('../links/link.js');
+    const link = await readLink(query);
+    if (link.type === 'exact') this.open(link.moment);
+    else {
+      this.start();
+      this.problem = link;
+    }
   }
 
-  private heard({ now, elapsedMs, speed, repeating, violations }: Report): void {
-    this.startedAt = now - elapsedMs;
-    Object.assign(this, { elapsedMs, speed, repeating });
+  #receive({ elapsedMs, speed, replaying, lastStep, violations }: Report): void {
+    Object.assign(this, { elapsedMs, replaying, lastStep, isPaused: speed === 0 });
+    if (speed > 0) this.speed = speed;
     if (violations.length !== this.violations.length) this.violations = violations;
-  }
-
-  private readAddress(): void {
-    const t = new URLSearchParams(location.hash.split('?')[1]).get('t');
-    this.shownMs = t === null ? null : Math.max(0, Number(t) - this.startedAt);
   }
 }
 
-/** Small, so that a link is short. */
-function newSeed(): number {
-  return Math.floor(Math.random() * 1_000_000);
+function newCluster(fault: string | null): Moment {
+  // Small, so that a link is short.
+  const seed = Math.floor(Math.random() * 1_000_000);
+  return { seed, fault, job: null, actions: [], until: foundedAt };
 }

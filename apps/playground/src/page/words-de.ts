@@ -4,29 +4,80 @@ import type { Words } from './words.js';
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(3).replace('.', ',')} s`;
 
 /**
- * The German texts of the bar above the dashboard. Change only what is between '…' or between `…`. The names of the safety
+ * The German texts of the playground. Change only what is between '…' or between `…`. The names of the safety
  * rules stay in English, as in the Raft paper.
  */
 export const german: Words = {
-  bar: 'Zeit des Clusters',
-  where: 'Der Cluster läuft in diesem Tab',
-  run: 'Cluster fortsetzen',
-  pause: 'Cluster anhalten',
+  bar: 'Playground',
+  run: 'Weiter',
+  pause: 'Zeit stoppen',
   step: 'Schritt',
-  stepHint:
-    'Lässt den angehaltenen Cluster bis zur nächsten Nachricht, zum nächsten Ereignis oder zum nächsten Zugriff auf eine Platte laufen',
-  speed: 'Tempo des Clusters',
+  stepHint: 'Läuft bis zur nächsten Nachricht oder Änderung einer Rolle oder eines Logs',
+  speed: 'Tempo',
   elapsed: 'Zeit seit dem Start',
   seconds,
-  continueFrom: (ms) => `Ab ${seconds(ms)} weiterlaufen lassen`,
+  continueFrom: (ms) => `Ab ${seconds(ms)} fortsetzen`,
+  present: 'Zurück zur Gegenwart',
   lessons: 'Lektionen',
+  more: 'Link und neuer Cluster',
   copy: 'Link kopieren',
-  copied: 'Kopiert',
+  copied: 'Der Link ist kopiert. Er wiederholt diesen Ablauf bis zu diesem Moment.',
+  inAddress: 'Der Link steht in der Adresszeile. Kopieren Sie ihn dort.',
   newCluster: 'Neuer Cluster',
   close: 'Schließen',
-  incompleteLink: 'Dieser Link ist unvollständig. Stattdessen wurde ein neuer Cluster gestartet.',
-  otherVersion: (made, present) =>
-    `Dieser Link wurde mit Version ${made} erstellt. Dies ist Version ${present}, in der derselbe Ablauf anders sein könnte. Stattdessen wurde ein neuer Cluster gestartet.`,
+  repeat: 'Aktionen wiederholen',
+  welcome: {
+    title: 'Sehen, wie Raft entscheidet',
+    text: 'In diesem Tab laufen drei echte Knoten in Zeitlupe. Stoppen Sie die Zeit: Ein Klick verwirft eine Nachricht oder lässt einen Timer ablaufen.',
+    start: 'Lektion 1 beginnen',
+    skip: 'Jetzt nicht',
+  },
+  problems: {
+    damaged:
+      'Dieser Link ist unvollständig oder beschädigt. Stattdessen wurde ein neuer Cluster gestartet.',
+    'other-version':
+      'Dieser Link stammt aus einer anderen Version. Seine Aktionen lassen sich wiederholen, aber der Ablauf kann abweichen.',
+    'long-link': 'Dieser Ablauf hat so viele Daten, dass ein Webserver seinen Link ablehnen kann.',
+    unknownFault: (name) =>
+      `Dieser Link nennt den Fehler „${name}“, den diese Version nicht kennt. Stattdessen wurde ein neuer Cluster gestartet.`,
+    failed: (reason = 'Ihr Code ließ sich nicht laden') =>
+      `Die Simulation wurde beendet: ${reason}. Öffnen Sie den Playground erneut.`,
+  },
+  changes: {
+    nothing: 'Es geschieht nichts.',
+    list: (parts) => new Intl.ListFormat('de').format(parts),
+    started: 'startet',
+    stopped: 'wird beendet',
+    received: (message, peers) => `empfängt ${message} von ${peers}`,
+    sent: (message, peers) => `sendet ${message} an ${peers}`,
+    role: (role, term) => `wird ${role} in Term ${term}`,
+    appended: (index) => `ergänzt sein Log bis Eintrag ${index}`,
+    stored: (index) => `hat sein Log bis Eintrag ${index} auf der Platte`,
+    committed: (index) => `committet bis Eintrag ${index}`,
+    roles: {
+      follower: 'Follower',
+      'pre-candidate': 'Vorkandidat',
+      candidate: 'Kandidat',
+      leader: 'Leader',
+    },
+    messages: {
+      'vote-request': 'eine Wahlanfrage',
+      'vote-response': 'eine Wahlantwort',
+      'append-request': 'eine Append-Anfrage',
+      'append-response': 'eine Append-Antwort',
+      heartbeat: 'einen Heartbeat',
+      'heartbeat-response': 'eine Heartbeat-Antwort',
+      'snapshot-request': 'einen Teil eines Snapshots',
+      'snapshot-response': 'eine Snapshot-Antwort',
+      'timeout-now': 'eine Bitte um Übernahme',
+      'propose-request': 'eine Schreibanfrage',
+      'propose-response': 'eine Schreibantwort',
+      'read-request': 'eine Leseanfrage',
+      'read-response': 'eine Leseantwort',
+      'membership-request': 'eine Änderung der Mitglieder',
+      'membership-response': 'die Antwort auf eine Änderung der Mitglieder',
+    },
+  },
   safety: 'Sicherheitsregeln von Raft',
   rules: {
     'Election Safety': 'In einem Term wird höchstens ein Leader gewählt.',
@@ -39,37 +90,25 @@ export const german: Words = {
   },
   holds: 'Eingehalten.',
   broken: (ms, detail) => `Verletzt bei ${seconds(ms)}: ${detail}.`,
-  breakRaft: 'Raft kaputt machen',
-  breakHint: 'Startet einen neuen Cluster, dessen Knoten alle einen Fehler haben können',
-  correct: 'Raft ohne Fehler',
-  faulty: (fault) => `Fehler: ${fault}`,
+  alarm: (rule) => `${rule} ist verletzt`,
+  breakRaft: 'Raft brechen',
+  breakHint: 'Jeder Knopf nimmt den Knoten eine Regel und spielt einen Ablauf, der sie braucht.',
+  tryAlone: 'Oder richten Sie den Schaden selbst an',
+  chooseFault: 'Fehler wählen…',
+  faulty: (fault) =>
+    `Alle Knoten haben den Fehler „${fault}“. Die Zeit stoppt, sobald eine Regel verletzt ist.`,
   faults: {
-    'takes-refusals-for-votes': {
-      title: 'Verweigerte Stimmen zählen',
-      steps:
-        'Trennen Sie die Verbindung zwischen dem Leader und einem Follower, und schreiben Sie dann einen Schlüssel. Der Follower wird Leader, ohne den Schlüssel zu haben.',
-    },
-    'votes-for-any-log': {
-      title: 'Für jedes Log stimmen',
-      steps:
-        'Trennen Sie die Verbindung zwischen dem Leader und einem Follower, schreiben Sie einen Schlüssel, und beenden Sie dann den Leader hart. Vielleicht gewinnt der Follower, der den Schlüssel nicht hat.',
-    },
-    'leads-on-in-a-later-term': {
-      title: 'In einem späteren Term Leader bleiben',
-      steps:
-        'Halten Sie den Leader an, warten Sie auf einen anderen, und setzen Sie den ersten fort. Ein Term hat zwei Leader.',
-    },
-    'spreads-its-whole-commit': {
-      title: 'Committen, was verschieden sein kann',
-      steps:
-        'Isolieren Sie den Leader, und schreiben Sie bei ihm drei Schlüssel. Schreiben Sie einen Schlüssel beim neuen Leader, und beheben Sie dann die Störungen. Die Knoten wenden verschiedene Einträge an.',
-    },
+    'votes-for-any-log': 'Für jedes Log stimmen',
+    'takes-refusals-for-votes': 'Verweigerte Stimmen zählen',
+    'forgets-its-vote': 'Die Stimme beim Neustart vergessen',
+    'leads-on-in-a-later-term': 'In einem späteren Term Leader bleiben',
+    'spreads-its-whole-commit': 'Committen, ohne die Logs zu vergleichen',
+    'counts-older-terms': 'Den Eintrag eines alten Terms committen',
   },
   simulator: (job) =>
     job.type === 'seed'
       ? `Simulator: Seed ${job.run.seed}`
       : `Simulator: Seed ${job.seed}, eingebauter Fehler ${job.name}`,
   watchOnly:
-    'Das ist ein Lauf des Simulators. Sie können ihn beobachten, aber nicht ändern. Weiter geht es mit „Cluster fortsetzen“ oder „Schritt“.',
-  effect: 'So sehen Sie die Wirkung:',
+    'Das ist ein Lauf des Simulators. Sie können ihn beobachten, aber nicht ändern. Wählen Sie „Weiter“ oder „Schritt“.',
 };

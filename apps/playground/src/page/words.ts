@@ -1,46 +1,111 @@
 import type { Job } from '@quorate/raft-sim/job';
-import { faults, safetyRules } from './safety-rules.js';
 
 /** `3.142 s` */
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`;
 
-/** The texts of the bar above the dashboard. */
+/** The texts that the playground adds to the dashboard. */
 export const english = {
-  bar: 'Time of the cluster',
-  where: 'The cluster runs in this tab',
-  run: 'Run cluster',
-  pause: 'Pause cluster',
+  bar: 'Playground',
+  run: 'Run',
+  pause: 'Stop time',
   step: 'Step',
-  stepHint: 'Runs the paused cluster until the next message, event or disk operation',
-  speed: 'Cluster speed',
+  stepHint: 'Runs until the next message, change of role or change of a log',
+  speed: 'Speed',
   elapsed: 'Time since the start',
   seconds,
   continueFrom: (ms: number) => `Continue from ${seconds(ms)}`,
+  present: 'Back to the present',
   lessons: 'Lessons',
+  more: 'Link and new cluster',
   copy: 'Copy link',
-  copied: 'Copied',
+  copied: 'The link is copied. It replays this run up to this moment.',
+  inAddress: 'The link is in the address bar. Copy it from there.',
   newCluster: 'New cluster',
   close: 'Close',
-  incompleteLink: 'This link is incomplete. A new cluster was started instead.',
-  otherVersion: (made: string, present: string) =>
-    `This link was made with version ${made} of the playground. This is version ${present}, where the same run could go differently. A new cluster was started instead.`,
+  repeat: 'Repeat its actions',
+  welcome: {
+    title: 'See Raft decide',
+    text: 'Three real nodes run in this tab, in slow motion. Stop time, then click a message to drop it, or a timer to let it run out.',
+    start: 'Start lesson 1',
+    skip: 'Not now',
+  },
+  problems: {
+    damaged: 'This link is incomplete or damaged. A new cluster was started instead.',
+    'other-version':
+      'This link is from another version of the playground. Its actions can be repeated, but the run may differ.',
+    'long-link': 'This run has so much data that a web server may refuse its link.',
+    unknownFault: (name: string) =>
+      `This link names the fault “${name}”, which this version does not know. A new cluster was started instead.`,
+    failed: (reason = 'its code could not be loaded') =>
+      `The simulation has stopped: ${reason}. Open the playground again.`,
+  },
+  changes: {
+    nothing: 'Nothing happens.',
+    list: (parts: Iterable<string>) => new Intl.ListFormat('en-GB').format(parts),
+    started: 'starts',
+    stopped: 'stops',
+    received: (message: string, peers: string) => `receives ${message} from ${peers}`,
+    sent: (message: string, peers: string) => `sends ${message} to ${peers}`,
+    role: (role: string, term: number) => `becomes ${role} in term ${term}`,
+    appended: (index: number) => `appends up to entry ${index}`,
+    stored: (index: number) => `has its log on disk up to entry ${index}`,
+    committed: (index: number) => `commits up to entry ${index}`,
+    roles: {
+      follower: 'a follower',
+      'pre-candidate': 'a pre-candidate',
+      candidate: 'a candidate',
+      leader: 'the leader',
+    },
+    messages: {
+      'vote-request': 'a vote request',
+      'vote-response': 'a vote response',
+      'append-request': 'an append request',
+      'append-response': 'an append response',
+      heartbeat: 'a heartbeat',
+      'heartbeat-response': 'a heartbeat response',
+      'snapshot-request': 'a part of a snapshot',
+      'snapshot-response': 'a snapshot response',
+      'timeout-now': 'a handover request',
+      'propose-request': 'a forwarded write',
+      'propose-response': 'a write response',
+      'read-request': 'a read request',
+      'read-response': 'a read response',
+      'membership-request': 'a change of members',
+      'membership-response': 'a membership response',
+    },
+  },
   safety: 'Safety rules of Raft',
-  rules: safetyRules,
+  /** Figure 3 of the paper. */
+  rules: {
+    'Election Safety': 'At most one leader is elected in a term.',
+    'Leader Append-Only': 'A leader only appends to its log. It never changes or deletes entries.',
+    'Log Matching': 'Logs with an entry of the same index and term are equal up to that entry.',
+    'Leader Completeness': 'A committed entry is in the log of every later leader.',
+    'State Machine Safety': 'No two nodes apply different entries at the same index.',
+  },
   holds: 'Holds.',
   /** @param detail what the simulator reports, in English */
   broken: (ms: number, detail: string) => `Broken at ${seconds(ms)}: ${detail}.`,
+  alarm: (rule: string) => `${rule} is violated`,
   breakRaft: 'Break Raft',
-  breakHint: 'Starts a new cluster, whose nodes may all have a fault',
-  correct: 'Correct Raft',
-  faulty: (fault: string) => `Broken: ${fault}`,
-  faults,
+  breakHint: 'Each button takes one rule out of the nodes, and plays a run that needs it.',
+  tryAlone: 'Or cause the damage yourself',
+  chooseFault: 'Choose a fault…',
+  faulty: (fault: string) => `All nodes have the fault “${fault}”. Time stops when a rule breaks.`,
+  faults: {
+    'votes-for-any-log': 'Vote for any log',
+    'takes-refusals-for-votes': 'Count refused votes',
+    'forgets-its-vote': 'Forget the vote at a restart',
+    'leads-on-in-a-later-term': 'Stay leader in a later term',
+    'spreads-its-whole-commit': 'Commit without comparing logs',
+    'counts-older-terms': 'Commit an old term’s entry',
+  },
   simulator: (job: Job) =>
     job.type === 'seed'
       ? `Simulator: seed ${job.run.seed}`
       : `Simulator: seed ${job.seed}, planted bug ${job.name}`,
   watchOnly:
-    'This is a run of the simulator. You can watch it, but not change it. To continue, choose Run cluster or Step.',
-  effect: 'To see the effect:',
+    'This is a run of the simulator. You can watch it, but not change it. To continue, choose Run or Step.',
 };
 
 /** Another language is another value of this type. */

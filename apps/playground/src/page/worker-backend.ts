@@ -1,8 +1,8 @@
-import type { Backend, BackendSocket, LessonStart } from '@quorate/dashboard/backend';
+import type { Backend, BackendSocket } from '@quorate/dashboard/backend';
 import {
-  type Act,
   type ClusterAnswer,
   type FromWorker,
+  type RecordedAction,
   type Report,
   startTime,
   type ToWorker,
@@ -11,12 +11,10 @@ import { watchResponse } from './watch-response.js';
 
 type Hear = (message: never) => void;
 
-/** How far behind the present the Stage is at normal speed. Longer than the time between two reports, ms. */
-const lagMs = 100;
-
 /** Connects a page to the cluster in a worker. */
 export class WorkerBackend implements Backend {
   readonly isSimulated = true;
+  readonly lagMs = 0;
   private time = startTime;
   private rate = 1;
   private lastId = 0;
@@ -25,18 +23,16 @@ export class WorkerBackend implements Backend {
 
   /**
    * @param send sends a message to the worker
-   * @param acted called with everything that this page does to the cluster
-   * @param beginLesson see `Backend`
+   * @param record called with everything that this page does to the cluster
    */
   constructor(
     private readonly send: (message: ToWorker) => void,
-    private readonly acted: (act: Act) => void,
-    readonly beginLesson: (start: LessonStart) => void,
+    private readonly record: (action: RecordedAction) => void,
   ) {}
 
   /** Handles a report of the worker. */
-  receive({ now, speed, messages }: Report): void {
-    this.time = Math.max(this.time, now);
+  receive({ elapsedMs, speed, messages }: Report): void {
+    this.time = startTime + elapsedMs;
     this.rate = speed;
     for (const message of messages) this.hear(message);
   }
@@ -47,10 +43,6 @@ export class WorkerBackend implements Backend {
 
   get speed(): number {
     return this.rate;
-  }
-
-  get lagMs(): number {
-    return lagMs * this.rate;
   }
 
   async fetch(url: string, { method = 'GET', headers, body }: RequestInit): Promise<Response> {
@@ -89,8 +81,8 @@ export class WorkerBackend implements Backend {
         return;
       case 'heard':
         return this.sockets.get(message.socket)?.hear(message.name, message.message);
-      case 'acted':
-        return this.acted(message.act);
+      case 'recorded':
+        return this.record(message.action);
     }
   }
 }

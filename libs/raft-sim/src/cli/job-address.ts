@@ -15,7 +15,7 @@ export interface PausedJob {
 /** The address at which the playground repeats a run, and pauses shortly before a violation. */
 export function addressOfViolation(job: Job, violatedAt: number, version: string): string {
   const until = Math.max(0, Math.floor(violatedAt - beforeMs));
-  return `${playground}?${queryOf({ job, until }, version)}#/stage`;
+  return `${playground}?${queryOf({ job, until }, version)}#/cluster`;
 }
 
 export function queryOf({ job, until }: PausedJob, version: string): string {

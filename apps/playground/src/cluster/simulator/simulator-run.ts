@@ -42,14 +42,22 @@ export class SimulatorRun implements Run, Spectator {
   }
 
   async begin(): Promise<void> {
-    void runJob(this.job, this).then(() => this.timeline.stop());
+    const ended = runJob(this.job, this).then(() => this.timeline.stop());
     while (!this.isOver && this.machines.every(({ node }) => node === null)) {
-      await this.runUntil(this.timeline.now + 1);
+      await Promise.race([ended, this.runUntil(this.timeline.now + 1)]);
     }
   }
 
   runUntil(time: number): Promise<void> {
     return this.timeline.paceTo(time);
+  }
+
+  intervene(): void {
+    // The page offers no interventions without details.
+  }
+
+  takeDetails(): null {
+    return null;
   }
 
   answer(request: ClusterRequest): Promise<ClusterAnswer | null> {

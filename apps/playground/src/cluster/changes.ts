@@ -1,0 +1,52 @@
+import type { MessageType } from '@quorate/raft';
+import type { Change } from '../protocol.js';
+import type { Run, WatchedMachine } from './run.js';
+
+/** The longest time that a step waits for a change, ms. */
+const longestStepMs = 10_000;
+
+/**
+ * Runs until something happens that a visitor can see. Most events only set or cancel a timer.
+ * @returns what has happened, causes first
+ */
+export async function step(run: Run): Promise<Change[]> {
+  const { timeline } = run;
+  const changes = watchChanges(run);
+  const end = timeline.now + longestStepMs;
+  while (changes().length === 0 && timeline.nextAt !== null && timeline.now < end && !run.isOver) {
+    await run.runUntil(Math.min(timeline.nextAt, end));
+  }
+  return changes();
+}
+
+/** @returns a function that lists what has changed since this call */
+function watchChanges(run: Run): () => Change[] {
+  const before = new Set(run.machines.flatMap(factsOf).map((fact) => JSON.stringify(fact)));
+  return () =>
+    run.machines.flatMap((machine) => {
+      const changes = factsOf(machine).filter((fact) => !before.has(JSON.stringify(fact)));
+      // After a start everything is new.
+      return changes[0]?.type === 'started' ? changes.slice(0, 1) : changes;
+    });
+}
+
+/** For each part of a node's state, the change that has led to its present value. */
+function factsOf({ id: node, node: running }: WatchedMachine): Change[] {
+  if (running === null) return [{ type: 'stopped', node }];
+  const { marks, traffic, status } = running.raft;
+  const messages = (type: 'sent' | 'received') =>
+    [...traffic].flatMap(([peer, counts]) =>
+      (Object.entries(counts[type]) as [MessageType, number][])
+        .filter(([, count]) => count > 0)
+        .map(([message, count]) => ({ type, node, peer, message, count })),
+    );
+  return [
+    { type: 'started', node },
+    ...messages('received'),
+    { type: 'role', node, role: status.role, term: status.term },
+    { type: 'appended', node, index: marks.last, term: marks.lastTerm },
+    { type: 'stored', node, index: marks.durable },
+    { type: 'committed', node, index: marks.commit },
+    ...messages('sent'),
+  ];
+}

@@ -1,0 +1,43 @@
+import type { LogEntry } from '@quorate/contract';
+import { logPage, tracedMessage } from '@quorate/observe';
+import { type Details, startTime } from '../protocol.js';
+import type { RunningNode } from './running-node.js';
+import type { Simulation } from './simulation.js';
+
+/** More than a page shows of a log with its values. */
+const latestEntries = 30;
+
+/** Collects what only a simulation can show to a page. */
+export class DetailCollector {
+  private readonly logEnds = new WeakMap<RunningNode, string>();
+  private readonly entries = new Map<string, LogEntry>();
+
+  /** Call this after each event: the only node with an entry may crash at the next one. */
+  readLog(node: RunningNode): void {
+    const { last, lastTerm } = node.raft.marks;
+    const end = `${last}@${lastTerm}`;
+    if (this.logEnds.get(node) === end) return;
+    this.logEnds.set(node, end);
+    for (const entry of logPage(node.raft, { limit: latestEntries }).entries) {
+      this.entries.set(`${entry.index}@${entry.term}`, entry);
+    }
+  }
+
+  take({ links, machines }: Simulation): Details {
+    const entries = [...this.entries.values()];
+    this.entries.clear();
+    return {
+      entries,
+      electionAt: new Map(machines.map(({ id, electionAt }) => [id, wallTime(electionAt)])),
+      messages: links.messages.map((flight) => ({
+        ...flight,
+        message: tracedMessage(flight.message),
+        sentAt: startTime + flight.sentAt,
+        arrivesAt: startTime + flight.arrivesAt,
+        lostAt: wallTime(flight.lostAt),
+      })),
+    };
+  }
+}
+
+const wallTime = (ms: number | null) => (ms === null ? null : startTime + ms);

@@ -1,0 +1,72 @@
+import { jobIn, queryOf } from '@quorate/raft-sim/job-address';
+import recordedSeeds from '@quorate/raft-sim/recorded-seeds.json' with { type: 'json' };
+import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
+import * as z from 'zod/mini';
+import { faultNames, type Moment } from '../protocol.js';
+import { pack, unpack } from './packing.js';
+
+/** Why a link is not opened at once. */
+export type LinkProblem =
+  | { readonly type: 'damaged' }
+  | { readonly type: 'unknown-fault'; readonly name: string }
+  /** The same actions may lead to another run. */
+  | { readonly type: 'other-version'; readonly moment: Moment };
+
+export type ReadLink = { readonly type: 'exact'; readonly moment: Moment } | LinkProblem;
+
+const Time = z.number().check(z.nonnegative());
+const Bytes = z.pipe(
+  z.object({ bytes: z.array(z.int()) }),
+  z.transform(({ bytes }) => Uint8Array.from(bytes)),
+);
+const Request = z.object({
+  node: z.nullable(z.string()),
+  method: z.string(),
+  path: z.string(),
+  headers: z.record(z.string(), z.string()),
+  body: z.union([z.null(), z.string(), Bytes]),
+});
+const Action = z.union([
+  z.object({ at: Time, type: z.literal('request'), request: Request }),
+  z.object({ at: Time, type: z.literal('drop-message'), id: z.int() }),
+  z.object({ at: Time, type: z.literal('expire-timer'), node: z.string() }),
+]);
+const common = { version: z.string(), seed: z.int(), fault: z.nullable(z.string()), until: Time };
+const Link = z.object({ ...common, actions: z.array(Action) });
+/** Version 0.1.0 recorded only requests, and had no checksum. */
+const FirstLink = z.object({ ...common, acts: z.array(z.object({ at: Time, request: Request })) });
+
+/** The query of an address that replays a run. */
+export async function linkQuery(
+  { job, ...moment }: Moment,
+  version = replays.version,
+): Promise<string> {
+  if (job !== null) return queryOf({ job, until: moment.until }, version);
+  return `replay=${await pack({ ...moment, version })}`;
+}
+
+/** Never rejects. */
+export async function readLink(query: URLSearchParams): Promise<ReadLink> {
+  const parsed = await parse(query).catch(() => null);
+  if (parsed === null) return { type: 'damaged' };
+  const { version, ...moment } = parsed;
+  const name = unknownFault(moment);
+  if (name !== null) return { type: 'unknown-fault', name };
+  return { type: version === replays.version ? 'exact' : 'other-version', moment };
+}
+
+async function parse(query: URLSearchParams): Promise<(Moment & { version: string }) | null> {
+  const [packed, first] = [query.get('replay'), query.get('run')];
+  if (packed !== null) return { ...Link.parse(await unpack(packed, 'gzip')), job: null };
+  if (first !== null) {
+    const { acts, ...rest } = FirstLink.parse(await unpack(first, 'deflate-raw'));
+    return { ...rest, job: null, actions: acts.map((act) => ({ ...act, type: 'request' })) };
+  }
+  const paused = jobIn(query);
+  return paused && { ...paused, seed: 0, fault: null, actions: [] };
+}
+
+function unknownFault({ fault, job }: Moment): string | null {
+  if (job?.type === 'planted') return Object.hasOwn(recordedSeeds, job.name) ? null : job.name;
+  return faultNames.some((name) => name === fault) ? null : fault;
+}

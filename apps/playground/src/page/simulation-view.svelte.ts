@@ -1,0 +1,48 @@
+import type { LogEntry } from '@quorate/contract';
+import type { MessageInFlight, Simulation } from '@quorate/dashboard/embedding';
+import type { Details, Intervention, Report } from '../protocol.js';
+
+const maxEntries = 10_000;
+
+/** The messages, timers and entries of one run, as the dashboard draws them. */
+export class SimulationView implements Simulation {
+  isStopped = $state(true);
+  #details = $state.raw<Details | null>(null);
+  /** The wrapper is replaced when entries arrive, so that readers are updated. */
+  #known = $state.raw({ entries: new Map<string, LogEntry>() });
+
+  constructor(private readonly intervene: (action: Intervention) => void) {}
+
+  receive({ details, speed }: Report): void {
+    this.isStopped = speed === 0;
+    this.#details = details;
+    if (!details?.entries.length) return;
+    const { entries } = this.#known;
+    for (const entry of details.entries) entries.set(`${entry.index}@${entry.term}`, entry);
+    for (const oldest of entries.keys()) {
+      if (entries.size <= maxEntries) break;
+      entries.delete(oldest);
+    }
+    this.#known = { entries };
+  }
+
+  get messages(): readonly MessageInFlight[] {
+    return this.#details?.messages ?? [];
+  }
+
+  electionAt(node: string): number | null {
+    return this.#details?.electionAt.get(node) ?? null;
+  }
+
+  entry(index: number, term: number): LogEntry | null {
+    return this.#known.entries.get(`${index}@${term}`) ?? null;
+  }
+
+  dropMessage(id: number): void {
+    this.intervene({ type: 'drop-message', id });
+  }
+
+  expireTimer(node: string): void {
+    this.intervene({ type: 'expire-timer', node });
+  }
+}

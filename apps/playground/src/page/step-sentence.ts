@@ -1,0 +1,35 @@
+import type { Change } from '../protocol.js';
+import type { Words } from './words.js';
+
+/** What a step has done, in one sentence for each node. */
+export function stepSentence(changes: readonly Change[], words: Words['changes']): string {
+  if (changes.length === 0) return words.nothing;
+  const nodes = new Set(changes.map(({ node }) => node));
+  return Array.from(nodes, (node) => {
+    const own = changes.filter((change) => change.node === node);
+    const phrases = new Set(own.map((change) => phrase(change, own, words)));
+    return `${node} ${words.list(phrases)}.`;
+  }).join(' ');
+}
+
+function phrase(change: Change, all: readonly Change[], words: Words['changes']): string {
+  switch (change.type) {
+    case 'started':
+    case 'stopped':
+      return words[change.type];
+    case 'role':
+      return words.role(words.roles[change.role], change.term);
+    case 'appended':
+    case 'stored':
+    case 'committed':
+      return words[change.type](change.index);
+    case 'received':
+    case 'sent': {
+      const { type, message } = change;
+      const peers = all.flatMap((one) =>
+        one.type === type && one.message === message ? [one.peer] : [],
+      );
+      return words[type](words.messages[message], words.list(peers));
+    }
+  }
+}

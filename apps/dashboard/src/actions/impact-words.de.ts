@@ -1,5 +1,5 @@
 import type { Impact } from './what-if/impact.js';
-import type { Standing } from './what-if/what-if.js';
+import type { Availability } from '../history/cluster/availability.js';
 import type { Catalogue } from '../i18n/catalogue.js';
 import { shareOfVoters, needed } from '../i18n/de/phrases.js';
 
@@ -44,9 +44,8 @@ function newLeaderNeeded(leader: string): string {
   return `${leader} ist der Leader; ein anderer muss gewählt werden.`;
 }
 
-function remaining({ voters, working, quorum, tolerance }: Standing): string {
-  const some = { some: working.length, voters: voters.length, quorum };
-  const start = `Danach ${some.some === 1 ? 'läuft' : 'laufen'} ${shareOfVoters(some)}, ${needed(quorum)}.`;
+function remaining({ voters, working, quorum, tolerance }: Availability): string {
+  const start = `Danach ${working.length === 1 ? 'läuft' : 'laufen'} ${shareOfVoters({ voters, working, quorum })}, ${needed(quorum)}.`;
   if (tolerance < 0) return `${start} Das Quorum ist verloren, und Schreiben ist nicht möglich.`;
   if (tolerance === 0) {
     return `${start} Schreiben bleibt möglich; jeder weitere Ausfall verhindert es.`;

@@ -1,5 +1,5 @@
 import type { Impact } from './what-if/impact.js';
-import type { Standing } from './what-if/what-if.js';
+import type { Availability } from '../history/cluster/availability.js';
 import { count } from '../i18n/phrases.js';
 
 /** What an act would leave of the cluster. */
@@ -40,7 +40,7 @@ export const impact = {
   },
 };
 
-function remaining({ voters, working, quorum, tolerance }: Standing): string {
+function remaining({ voters, working, quorum, tolerance }: Availability): string {
   const start = `${working.length} of ${count(voters.length, 'voter')} would be up, ${quorum} needed:`;
   if (tolerance < 0) return `${start} the quorum is lost, and nothing can be written.`;
   if (tolerance === 0) return `${start} writes continue; one more failure stops them.`;

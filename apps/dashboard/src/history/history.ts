@@ -9,6 +9,7 @@ import { NodeHistory } from './node-history.js';
 import type { Change, HistoryRecord } from './record.js';
 import { Series } from './series.js';
 import { statusAt } from './status-at.js';
+import { timelineOf } from './timeline/timeline.js';
 import { withSharedParts } from './with-shared-parts.js';
 
 /** A node that the page can connect to. */
@@ -123,7 +124,11 @@ export class History {
 
   /** The state of the cluster at a time. */
   viewAt(t: number): ClusterView {
-    const observations = this.#observationsAt(t);
+    const observations = this.#observationsAt(t).map((observation) => ({
+      ...observation,
+      status: statusAt(this, observation.id, t),
+      isReconnecting: this.#isReconnecting(observation.id, t),
+    }));
     return viewOf({
       at: t,
       supervisor: this.supervisor.at(t)?.link ?? 'connecting',
@@ -139,23 +144,21 @@ export class History {
   }
 
   /** The nodes of the supervisor, and the members that they report. */
-  #observationsAt(t: number): Observation[] {
+  #observationsAt(t: number): Omit<Observation, 'status' | 'isReconnecting'>[] {
     const { processes: running = [], elsewhere = [] } = this.processes.at(t)?.list ?? {};
     const processes = new Map(running.map((process) => [process.id, process]));
-    const statuses = new Map<string, NodeStatus>();
     const urls = new Map(elsewhere.map(({ id, url }) => [id, url]));
     // A reported member may report further members.
     const known = new Set([...processes.keys(), ...urls.keys()]);
     for (const id of known) {
-      const status = statusAt(this, id, t);
+      const status = this.#nodes.get(id)?.frames.at(t)?.frame.status;
       if (!status) continue;
-      statuses.set(id, status);
-      for (const member of status.members) {
+      for (const member of [...(status.outgoing ?? []), ...status.members]) {
         known.add(member.id);
         if (member.url !== null) urls.set(member.id, member.url);
       }
     }
-    return [...known].map((id): Observation => {
+    return [...known].map((id) => {
       const node = this.#nodes.get(id);
       const process = processes.get(id) ?? null;
       const link = node?.links.at(t);
@@ -164,13 +167,17 @@ export class History {
         id,
         url: process?.url ?? urls.get(id) ?? null,
         process,
-        status: statuses.get(id) ?? null,
         heardAt: heard?.t ?? null,
         lastHeardAt: heard ? Math.max(heard.t, Math.min(heard.until ?? 0, t)) : null,
         link: link?.link ?? 'connecting',
         problem: link?.problem ?? null,
       };
     });
+  }
+
+  #isReconnecting(id: string, t: number): boolean {
+    const last = timelineOf(this).processEvents.findLast((one) => one.node === id && one.t <= t);
+    return last !== undefined && t - last.t < reconnectsWithinMs;
   }
 
   #takeMetrics({ t, node, sample }: Extract<HistoryRecord, { kind: 'metrics' }>): void {
@@ -193,6 +200,9 @@ export class History {
 
 /** A node lags if it has not reached the leader's commit index of this long ago, ms. */
 const laggingAfterMs = 1_000;
+
+/** Peers connect to a node within this time after its start, ms. */
+const reconnectsWithinMs = 3_000;
 
 function differ(before: NodeStatus | undefined, after: NodeStatus): boolean {
   return (

@@ -3,6 +3,9 @@ export interface Timed {
   readonly t: number;
 }
 
+/** Subtract this from a time to get one just before it, ms. */
+export const instantMs = 0.001;
+
 /** Merges `item` into `kept`, the item before it; null if `item` must be kept. */
 export type Thin<T> = (kept: T, item: T, newest: T) => T | null;
 

@@ -1,30 +1,79 @@
-import { type EventHead, isEvent, type NodeStatus } from '@quorate/contract';
+import type { NodeStatus } from '@quorate/contract';
 import type { History } from './history.js';
+import { instantMs } from './series.js';
+import { eventsOfType } from './timeline/reported-event.js';
+import { timelineOf } from './timeline/timeline.js';
 
 /**
- * A node's last status up to a time, with the role, term and leader that its events have reported since.
- * A status arrives some milliseconds after the change that it reports, which is long in slow motion;
- * events carry the time at which they happened.
+ * A node's status at a time. Nodes report at different moments, so a follower's report can show entries that the last
+ * report of its leader lacks. A follower gets entries and commit index only from the leader, so the leader has them too.
  */
 export function statusAt(history: History, id: string, t: number): NodeStatus | null {
-  const frame = history.nodes.get(id)?.frames.at(t)?.frame;
-  if (!frame) return null;
-  const reportedAt = history.clocks.timeOf(frame.run, frame.at);
-  return history.events
-    .of(id)
-    .entries.between(reportedAt, t)
-    .reduce((status, entry) => {
-      const isNewer = entry.kind === 'event' && entry.run === frame.run;
-      return isNewer ? after(status, entry.event) : status;
-    }, frame.status);
+  const own = reportedStatus(history, id, t);
+  const framed = history.nodes.get(id)?.frames.at(t)?.frame.status;
+  const leading = [own, framed].find((status) => status?.role === 'leader');
+  if (!own || !leading) return own;
+  let { commitIndex, lastIndex, lastTerm } = own;
+  for (const follower of history.nodes.keys()) {
+    const [first, last] = follower === id ? [] : whileFollowing(history, follower, leading, t);
+    if (last?.clusterId !== own.clusterId) continue;
+    // An unchanged commit index is from an earlier leader, and can really be higher than that of a new one.
+    if (last.commitIndex !== first?.commitIndex)
+      commitIndex = Math.max(commitIndex, last.commitIndex);
+    if (last.lastTerm === own.term && last.lastIndex > lastIndex) ({ lastIndex, lastTerm } = last);
+  }
+  return { ...own, commitIndex, lastIndex: Math.max(lastIndex, commitIndex), lastTerm };
 }
 
-function after(status: NodeStatus, event: EventHead): NodeStatus {
-  if (!isEvent(event, ['role-changed', 'leader-changed']) || event.term < status.term) {
-    return status;
+/** The first and the last status of a node under a leader, up to a time. */
+function whileFollowing(
+  history: History,
+  id: string,
+  leader: NodeStatus,
+  t: number,
+): (NodeStatus | null)[] {
+  const { knownLeaders } = timelineOf(history);
+  const changes = knownLeaders.filter((change) => change.node === id && change.t <= t);
+  const from = changes.find(({ term }) => term === leader.term)?.t ?? -Infinity;
+  const next = changes.find((change) => change.t > from && change.term > leader.term);
+  const last = reportedStatus(history, id, next ? next.t - instantMs : t);
+  // The event with which it began to follow may no longer be kept.
+  if (from === -Infinity)
+    return last?.term === leader.term && last.leader?.id === leader.id ? [null, last] : [];
+  return [reportedStatus(history, id, from - instantMs), last];
+}
+
+/**
+ * A node's last status up to a time, with what its events and its trace have reported since. A status arrives some
+ * milliseconds after the change that it reports, which is long in slow motion; the others carry their exact times.
+ */
+function reportedStatus(history: History, id: string, t: number): NodeStatus | null {
+  const node = history.nodes.get(id);
+  const frame = node?.frames.at(t)?.frame;
+  if (!node || !frame) return null;
+  const reportedAt = history.clocks.timeOf(frame.run, frame.at);
+  let { status } = frame;
+  const entries = history.events.of(id).entries.between(reportedAt, t);
+  for (const { run, event } of eventsOfType(entries, ['role-changed', 'leader-changed'])) {
+    const { term } = event;
+    if (run !== frame.run || term < status.term) continue;
+    if (event.type === 'role-changed') status = { ...status, term, role: event.role };
+    else if (event.leader === null) status = { ...status, term, leader: null };
+    else status = { ...status, term, leader: { id: event.leader, address: '', url: null } };
   }
-  const { term } = event;
-  if (event.type === 'role-changed') return { ...status, role: event.role, term };
-  const leader = event.leader === null ? null : { id: event.leader, address: '', url: null };
-  return { ...status, leader, term };
+  const records = node.trace
+    .between(reportedAt, t)
+    .filter(({ run }) => run === frame.run)
+    .map(({ record }) => record);
+  const mark = records.findLast((record) => record.kind === 'mark');
+  if (!mark) return status;
+  return {
+    ...status,
+    lastIndex: mark.last,
+    lastTerm:
+      records.findLast((record) => record.kind === 'log')?.runs.at(-1)?.[2] ?? status.lastTerm,
+    durableIndex: mark.durable,
+    commitIndex: mark.commit,
+    appliedIndex: mark.applied,
+  };
 }

@@ -6,6 +6,16 @@ export function list(words: readonly string[], and = 'and'): string {
   return `${words.slice(0, -1).join(', ')} ${and} ${words.at(-1) ?? ''}`;
 }
 
+/** `n3 and n1, n2`. Smaller groups come first, because `n1, n2 and n3` reads as three groups. */
+export function groupList(groups: readonly (readonly string[])[], and = 'and'): string {
+  const sorted = groups.toSorted((one, other) => one.length - other.length);
+  return sorted.map((group) => group.join(', ')).join(` ${and} `);
+}
+
+/** The form of a verb that fits these subjects. */
+export const verb = (subjects: readonly string[], one: string, many: string): string =>
+  subjects.length === 1 ? one : many;
+
 /** `1 voter`, `2 voters` */
 export function count(number: number, one: string, many = `${one}s`): string {
   return `${integer(number)} ${number === 1 ? one : many}`;

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { Standing, WhatIf } from '../actions/what-if/what-if.js';
+  import type { Availability } from '../history/cluster/availability.js';
+  import type { WhatIf } from '../actions/what-if/what-if.js';
   import { useI18n } from '../state/context.js';
 
   /** Voters, quorum, tolerance and leader before and after an action. */
@@ -8,14 +9,14 @@
   const i18n = useI18n();
   const words = $derived(i18n.t.impact.table);
   const rows = $derived([
-    { name: words.voters, of: ({ voters }: Standing) => String(voters.length) },
-    { name: words.working, of: ({ working }: Standing) => String(working.length) },
-    { name: words.quorum, of: ({ quorum }: Standing) => String(quorum) },
-    { name: words.tolerance, of: ({ tolerance }: Standing) => spare(tolerance) },
+    { name: words.voters, of: ({ voters }: Availability) => String(voters.length) },
+    { name: words.working, of: ({ working }: Availability) => String(working.length) },
+    { name: words.quorum, of: ({ quorum }: Availability) => String(quorum) },
+    { name: words.tolerance, of: ({ tolerance }: Availability) => spare(tolerance) },
     { name: words.leader, of: leaderOf },
   ]);
 
-  function leaderOf({ leader, tolerance }: Standing): string {
+  function leaderOf({ leader, tolerance }: Availability): string {
     return leader ?? (tolerance < 0 ? words.noLeader : words.elected);
   }
 

@@ -4,7 +4,7 @@ import { test as prop } from '../../../../../vitest.properties.js';
 import { killed, leading, member, process, three } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
 import { gradeOf } from './grade.js';
-import { type Electorate, toleranceOf } from '../../history/cluster/quorum.js';
+import { type Electorate, spareVoters } from '../../history/cluster/quorum.js';
 import { ifDown, ifMembers } from './what-if.js';
 
 const ids = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
@@ -34,7 +34,7 @@ prop.prop([fc.array(voters, { minLength: 1, maxLength: 2 }), some])(
             working.filter((id) => !gone.includes(id)),
           ),
         );
-    const tolerance = toleranceOf(electorate, working);
+    const tolerance = spareVoters(electorate, working);
     expect(tolerance >= 0).toBe(decides(electorate, working));
     if (tolerance < 0) return;
     expect(survives(tolerance)).toBe(true);
@@ -61,8 +61,9 @@ test("without a quorum there is no leader, even if the leader's process is up", 
 
 test('in a joint configuration, both sets of voters need a majority', () => {
   const outgoing = ['n1', 'n4', 'n5'].map((id) => member(id));
-  const view = observed({ n1: { words: leading('n1', { outgoing }) }, n4: { words: null } });
-  expect(ifDown(view, ['n2']).after.tolerance).toBeLessThan(0);
+  const view = observed({ n1: { words: leading('n1', { outgoing }) }, n4: {} });
+  expect(view.availability).toMatchObject({ tolerance: 0, critical: ['n1', 'n4'] });
+  expect(ifDown(view, ['n4']).after.tolerance).toBeLessThan(0);
 });
 
 test('removing a voter that is down lets the others lose one again', () => {

@@ -4,7 +4,7 @@ import { presets, rulesOf } from './logic/presets.js';
 import type { LinkRule } from '../../history/faults/ways.js';
 import { endsOf } from '../../history/faults/reachability.js';
 import { type StandingFault, standingFaults } from '../../history/faults/standing-faults.js';
-import { ifLinks } from '../../actions/what-if/if-links.js';
+import { ifLinks } from '../../actions/what-if/what-if.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Chaos } from './state/chaos.svelte.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
@@ -147,7 +147,7 @@ export function draftName(draft: Draft, t: Catalogue): string {
 function confirmation(name: string, rules: readonly LinkRule[], deps: Dependencies): Confirm {
   const words = deps.t.chaos.plan;
   const links = ifLinks(rules, deps.cluster.present);
-  const lost = links.ableToLead.length === 0;
+  const lost = links.after.electable.length === 0;
   return {
     grade: lost ? 'dialog' : 'click',
     name,
@@ -160,7 +160,7 @@ function confirmation(name: string, rules: readonly LinkRule[], deps: Dependenci
 }
 
 const losesQuorum = (rules: readonly LinkRule[], { cluster }: Dependencies): boolean =>
-  ifLinks(rules, cluster.present).ableToLead.length === 0;
+  ifLinks(rules, cluster.present).after.electable.length === 0;
 
 /** Why no node can apply these rules; null if at least one rule can be applied. */
 function hindrance(rules: readonly LinkRule[], { cluster, t }: Dependencies): string | null {

@@ -2,7 +2,7 @@ import type { FaultEffect } from '@quorate/contract';
 import type { Unplaceable } from './logic/plan.js';
 import type { Preset } from './logic/presets.js';
 import type { Way } from '../../history/faults/ways.js';
-import type { LinksIf } from '../../actions/what-if/if-links.js';
+import type { WhatIf } from '../../actions/what-if/what-if.js';
 import { count, list } from '../../i18n/phrases.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
 
@@ -31,19 +31,19 @@ export const faults = {
   plan: {
     title: 'Preview',
     none: 'Draw a line, click nodes, or choose a preset or a cell. The effect is shown here before you apply it.',
-    sides: ({ sides }: LinksIf) =>
+    sides: ({ after: { groups: sides } }: WhatIf) =>
       sides.length < 2
         ? 'All nodes that are up stay connected, directly or through others.'
         : `${sides.map((side) => list(side)).join(' | ')}: no link between these works both ways.`,
-    able({ ableToLead, after: { quorum } }: LinksIf): string {
+    able({ after: { electable: ableToLead, quorum } }: WhatIf): string {
       if (ableToLead.length === 0) {
         return `No node reaches a quorum of ${quorum}: nothing can be written.`;
       }
       return `${list(ableToLead)} ${ableToLead.length === 1 ? 'reaches' : 'reach'} a quorum of ${quorum}: one of them will lead, and writes continue.`;
     },
-    leader({ before: { leader }, strands }: LinksIf): string {
+    leader({ before: { leader }, after }: WhatIf): string {
       if (leader === null) return 'There is no leader now.';
-      return strands
+      return after.leader === null
         ? `${leader} leads now and will be cut off: it can no longer commit, and steps down.`
         : `${leader} leads now and keeps its quorum.`;
     },

@@ -1,4 +1,4 @@
-import type { LinksIf } from '../../actions/what-if/if-links.js';
+import type { WhatIf } from '../../actions/what-if/what-if.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { list, effectInWords, waysInWords, faultCount } from '../../i18n/de/phrases.js';
 
@@ -79,19 +79,19 @@ export const chaos: Catalogue['chaos'] = {
   plan: {
     title: 'Vorschau',
     none: 'Ziehen Sie eine Linie, klicken Sie auf Knoten, oder wählen Sie eine Vorlage oder eine Zelle. Die Wirkung steht hier, bevor Sie sie anwenden.',
-    sides: ({ sides }: LinksIf) =>
+    sides: ({ after: { groups: sides } }: WhatIf) =>
       sides.length < 2
         ? 'Alle laufenden Knoten bleiben verbunden, direkt oder über andere.'
         : `${sides.map((side) => list(side)).join(' | ')}: Keine Verbindung dazwischen funktioniert in beide Richtungen.`,
-    able({ ableToLead, after: { quorum } }: LinksIf): string {
+    able({ after: { electable: ableToLead, quorum } }: WhatIf): string {
       if (ableToLead.length === 0) {
         return `Kein Knoten erreicht ein Quorum von ${quorum}: Schreiben ist nicht möglich.`;
       }
       return `${list(ableToLead)} ${ableToLead.length === 1 ? 'erreicht' : 'erreichen'} ein Quorum von ${quorum}: Einer davon wird Leader, und Schreiben bleibt möglich.`;
     },
-    leader({ before: { leader }, strands }: LinksIf): string {
+    leader({ before: { leader }, after }: WhatIf): string {
       if (leader === null) return 'Es gibt jetzt keinen Leader.';
-      return strands
+      return after.leader === null
         ? `${leader} ist jetzt der Leader und wird getrennt: Er kann nichts mehr committen und tritt zurück.`
         : `${leader} ist jetzt der Leader und behält sein Quorum.`;
     },

@@ -36,7 +36,7 @@ export const time: Catalogue['time'] = {
   marks: {
     won: (node, term) => `${node} gewählt, Term ${term}`,
     election: (node, term) => `${node} nicht gewählt, Term ${term}`,
-    ...timeline.happenings.turns,
+    ...timeline.happenings.processEvents,
     membership: () => 'Mitglieder geändert',
     gap: (node) => `Ereignisse von ${node} fehlen`,
   },

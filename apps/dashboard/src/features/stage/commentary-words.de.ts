@@ -1,5 +1,5 @@
 import { timeline } from '../timeline/words.de.js';
-import type { Turn } from '../../history/timeline/lives.js';
+import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { effectInWords, list } from '../../i18n/de/phrases.js';
 import { integer } from '../../i18n/notation.js';
@@ -7,7 +7,7 @@ import { integer } from '../../i18n/notation.js';
 const tenths = (ms: number): string =>
   `${(ms / 1_000).toLocaleString('de', { minimumFractionDigits: 1, maximumFractionDigits: 1 })} s`;
 
-const processEvents: Record<Turn['what'], string> = {
+const processEvents: Record<ProcessEvent['what'], string> = {
   started: 'ist gestartet',
   stopped: 'wurde beendet',
   killed: 'wurde hart beendet',

@@ -12,9 +12,9 @@ let killed: string;
 
 beforeEach(async () => {
   services = await servicesWithRecording();
-  const { elections, turns } = timelineOf(services.cluster.history);
+  const { elections, processEvents } = timelineOf(services.cluster.history);
   leader = elections.findLast(({ outcome }) => outcome === 'won')?.candidate ?? '';
-  killed = turns.findLast(({ what }) => what === 'killed')?.node ?? '';
+  killed = processEvents.findLast(({ what }) => what === 'killed')?.node ?? '';
   renderWith(services, Timeline, {});
 });
 
@@ -35,9 +35,9 @@ test('an election shows candidate, trigger and result; opened, it shows every vo
   expect(table.getAllByText(/granted/).length).toBeGreaterThanOrEqual(4);
 });
 
-test('each event links to the Stage at its time', () => {
+test('each event links to the Cluster page at its time', () => {
   const link = within(screen.getByRole('table')).getAllByRole('link')[0]!;
-  expect(link.getAttribute('href')).toMatch(/^#\/stage\?t=\d+/);
+  expect(link.getAttribute('href')).toMatch(/^#\/cluster\?t=\d+/);
 });
 
 test('the selected kind of events is stored in the address', async () => {

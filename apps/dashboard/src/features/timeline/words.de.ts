@@ -93,7 +93,7 @@ export const timeline: Catalogue['timeline'] = {
       stopped: 'er wurde beendet',
       crashed: 'er ist abgestürzt',
     },
-    turns: {
+    processEvents: {
       started: (node) => `${node} gestartet`,
       stopped: (node) => `${node} beendet`,
       killed: (node) => `${node} hart beendet`,

@@ -1,7 +1,7 @@
 import type { FaultEffect } from '@quorate/contract';
 import type { Kind } from '../../history/timeline/happenings.js';
 import type { Outcome } from '../../history/timeline/elections.js';
-import type { Turn } from '../../history/timeline/lives.js';
+import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import { duration, integer } from '../../i18n/notation.js';
 import { list } from '../../i18n/phrases.js';
 import { effectInWords } from '../../i18n/en/faults-in-words.js';
@@ -23,7 +23,7 @@ const outcomes: Record<Outcome, string> = {
   open: 'in progress',
 };
 
-const turns: Record<Turn['what'], (node: string) => string> = {
+const processEvents: Record<ProcessEvent['what'], (node: string) => string> = {
   started: (node) => `${node} started`,
   stopped: (node) => `${node} stopped`,
   killed: (node) => `${node} killed`,
@@ -115,7 +115,7 @@ export const timeline = {
       stopped: 'it was stopped',
       crashed: 'it crashed',
     } as Readonly<Record<string, string>>,
-    turns,
+    processEvents,
     how: (how: string) => `(${how})`,
     added: (ids: readonly string[]) => `${list(ids)} joined`,
     removed: (ids: readonly string[]) => `${list(ids)} removed`,

@@ -20,7 +20,7 @@
 {#if question}
   <h3>{say(i18n.t.why.questions, question)}</h3>
   <ol data-testid="answers">
-    {#each answers as answer, at (answer.cause.kind)}
+    {#each answers as answer, at (at)}
       <WhyAnswer {answer} main={at === 0} {subject} />
     {:else}
       <li>{words.unknown}</li>

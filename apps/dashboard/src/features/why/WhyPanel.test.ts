@@ -33,8 +33,7 @@ test('the main cause comes first', () => {
     .process(900, process('n2', killed))
     .process(900, process('n3', killed));
   show('no-leader', story);
-  const causes = answers().map((one) => one.dataset.cause);
-  expect(causes.slice(0, 2)).toEqual(['quorum-lost', 'voters-down']);
+  expect(answers()[0]?.textContent).toContain('Quorum lost: 1 of 3 voters available, 2 needed.');
 });
 
 test('an answer can link to a further question', () => {

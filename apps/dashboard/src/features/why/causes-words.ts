@@ -1,21 +1,12 @@
 import type { Cause } from './logic/answer.js';
 import type { Missing } from './logic/pending.js';
 import type { Refusal } from './logic/refused.js';
-import type { Absent } from './logic/voters.js';
 import type { FaultSpan } from '../../history/timeline/faults.js';
-import type { Turn } from '../../history/timeline/lives.js';
+import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import { duration, integer } from '../../i18n/notation.js';
 import { count, list, say, type Sentences } from '../../i18n/phrases.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
 import { verdict } from '../../i18n/en/verdict.js';
-
-const absent = ({ id: node, liveness, how }: Absent): string => {
-  const reason =
-    liveness === 'unknown'
-      ? ({ kind: 'unheard', node } as const)
-      : ({ kind: 'away', node, liveness, how } as const);
-  return say(verdict.reasons, reason).replace(/\.$/, '');
-};
 
 const disks = {
   full: 'is full',
@@ -30,7 +21,7 @@ const stepDowns: Record<string, string> = {
   transferred: 'it handed leadership over',
 };
 
-const became: Record<Turn['what'], string> = {
+const became: Record<ProcessEvent['what'], string> = {
   killed: 'was killed',
   crashed: 'ended by a failure',
   stopped: 'was stopped',
@@ -79,26 +70,14 @@ const old = (it: { before: string | null }): string => it.before ?? 'the leader'
 
 /** What explains what was asked, each in a sentence. */
 export const causes: Sentences<Cause> = {
-  // No leader
-  unheard: () => 'Neither the supervisor nor any node answers this page, so it knows no leader.',
-  'no-cluster': () => 'No node belongs to a cluster yet: make one the first member.',
-  led: ({ leader, term }) =>
-    `There is a leader: ${leader} leads term ${term}, and a quorum agrees.`,
-  'quorum-lost': ({ up, voters, quorum }) =>
-    `Only ${up} of ${count(voters, 'voter')} are up; an election needs ${quorum}.`,
-  stalled: ({ nodes, ms }) =>
-    `The process of ${list(nodes)} was blocked for ${duration(ms)}, longer than an election timeout.`,
-  'voters-down': ({ absent: voters }) => `${list(voters.map(absent))}.`,
-  emptied: ({ voters }) =>
-    `${list(voters)} came back with an empty volume: its vote does not count until it joins again.`,
-  disk: ({ voters, fault }) =>
-    `The disk of ${list(voters)} ${disks[fault]}: it can store neither votes nor entries.`,
-  'no-quorum-connected': ({ sides, quorum }) =>
-    `No node can exchange messages with ${quorum} voters: ${sides.map((side) => list(side)).join(' | ')}.`,
-  'leader-alone': ({ leader, term, agreeing, quorum }) =>
-    `${leader} says that it leads term ${term}, but only ${count(agreeing.length, 'voter')} of the ${quorum} needed ${agreeing.length === 1 ? 'agrees' : 'agree'}. It steps down when no quorum answers it.`,
-  flapping: ({ faults }) =>
-    `The link ${list(faults.map(({ ways }) => waysInWords(ways)))} is cut and restored again and again, so an election may not finish.`,
+  // The verdict
+  headline: ({ headline }) => say(verdict.headlines, headline),
+  reason: ({ reason }) => say(verdict.reasons, reason),
+  tolerates: ({ failures }) => `The cluster tolerates ${verdict.voters(failures)}.`,
+  'other-faults': ({ faults }) =>
+    `${count(faults, 'injected fault is', 'injected faults are')} in force.`,
+  stalled: ({ node, ms }) =>
+    `The process of ${node} was blocked for ${duration(ms)}, longer than an election timeout.`,
   'log-behind': ({ candidate, refusers, term }) =>
     `${list(refusers)} refused ${candidate} in term ${term}: the log of ${candidate} lacks entries that may be committed. A node with a newer log has to win.`,
   'split-vote': ({ candidates, term }) =>
@@ -107,30 +86,6 @@ export const causes: Sentences<Cause> = {
     `Terms ${from} to ${to} began within ${duration(ms)}, and no candidate won.`,
   'leader-alive': ({ candidate, refusers }) =>
     `${list(refusers)} refused ${candidate}: they had a leader.`,
-  'under-way': ({ candidates, term, pre }) => {
-    const ask = candidates.length === 1 ? 'asks' : 'ask';
-    return pre
-      ? `${list(candidates)} ${ask} whether it could win an election.`
-      : `An election is in progress: ${list(candidates)} ${ask} for votes in term ${term}.`;
-  },
-  'election-due': ({ last, electionMs }) =>
-    `${last === null ? 'There was no leader yet' : `The last leader was ${last}`}. A follower starts an election after ${electionMs[0]} to ${electionMs[1]} ms without a heartbeat.`,
-
-  // At risk
-  healthy: ({ tolerance }) =>
-    `Every voter is up and follows the leader. The cluster tolerates ${count(tolerance, 'failure')}.`,
-  'does-not-work': () => 'There is no leader with a quorum, so nothing can be written.',
-  'not-following': ({ voters, leader }) =>
-    `${list(voters)} ${voters.length === 1 ? 'is' : 'are'} up, and ${voters.length === 1 ? 'does' : 'do'} not follow ${leader}.`,
-  'faults-in-force': ({ faults }) =>
-    `${count(faults.length, 'injected fault')} ${faults.length === 1 ? 'is' : 'are'} in force.`,
-  lagging: ({ voters }) => `${list(voters)} cannot keep up with the leader.`,
-  'joint-configuration': () =>
-    'Two configurations are active: each decision needs a majority of the old and of the new voters.',
-  'too-few-voters': ({ voters, learners }) =>
-    voters === 1
-      ? `There is only one voter. Two more are needed to tolerate one failure.${promotable(learners)}`
-      : `Two voters tolerate no failure. A third is needed.${promotable(learners)}`,
 
   // Change
   'no-change': () => 'This page has seen no election.',
@@ -154,7 +109,6 @@ export const causes: Sentences<Cause> = {
   // Behind
   'unknown-node': ({ node }) => `There is no node ${node}.`,
   'not-behind': ({ node }) => `${node} is not behind: it has applied every committed entry.`,
-  'not-running': ({ node, liveness, how }) => `${absent({ id: node, liveness, how })}.`,
   'not-a-member': ({ node }) =>
     `${node} is not a member of this cluster, so it receives no entries.`,
   'nobody-leads': ({ node }) => `There is no leader to send entries to ${node}.`,
@@ -216,9 +170,6 @@ function by(faults: readonly FaultSpan[]): string {
   const owners = new Set(faults.flatMap(({ owner }) => owner ?? []));
   return owners.size === 0 ? '' : ` (by ${list([...owners])})`;
 }
-
-const promotable = (learners: readonly string[]): string =>
-  learners.length === 0 ? '' : ` ${list(learners)} could be promoted.`;
 
 const percent = (part: number, whole: number): string =>
   whole === 0 ? '0 %' : `${Math.floor((part / whole) * 100)} %`;

@@ -1,21 +1,12 @@
 import type { Missing } from './logic/pending.js';
 import type { Refusal } from './logic/refused.js';
-import type { Absent } from './logic/voters.js';
 import type { FaultSpan } from '../../history/timeline/faults.js';
-import type { Turn } from '../../history/timeline/lives.js';
+import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
-import { list, runningVoters, needed, waysInWords, effectInWords } from '../../i18n/de/phrases.js';
+import { list, waysInWords, effectInWords } from '../../i18n/de/phrases.js';
 import { verdict } from '../../i18n/de/verdict.js';
 import { integer, duration } from '../../i18n/notation.js';
 import { say, count } from '../../i18n/phrases.js';
-
-const absentNode = ({ id: node, liveness, how }: Absent): string => {
-  const reason =
-    liveness === 'unknown'
-      ? ({ kind: 'unheard', node } as const)
-      : ({ kind: 'away', node, liveness, how } as const);
-  return say(verdict.reasons, reason).replace(/\.$/, '');
-};
 
 const diskFaults = {
   full: 'ist voll',
@@ -31,7 +22,7 @@ const stepDownReasons: Record<string, string> = {
 };
 
 /** The end of „… weil der Prozess von n1 …“ */
-const processEnds: Record<Turn['what'], string> = {
+const processEnds: Record<ProcessEvent['what'], string> = {
   killed: 'hart beendet wurde',
   crashed: 'abgestürzt ist',
   stopped: 'beendet wurde',
@@ -93,27 +84,13 @@ function byOwners(faults: readonly FaultSpan[]): string {
 }
 
 const causes: Catalogue['explanations']['causes'] = {
-  unheard: () =>
-    'Weder der Supervisor noch ein Knoten antwortet dieser Seite. Deshalb kennt sie keinen Leader.',
-  'no-cluster': () =>
-    'Noch gehört kein Knoten zu einem Cluster: Machen Sie einen zum ersten Mitglied.',
-  led: ({ leader, term }) =>
-    `Es gibt einen Leader: ${leader} in Term ${term}, und ein Quorum bestätigt das.`,
-  'quorum-lost': ({ up, voters: all, quorum }) =>
-    `Nur ${runningVoters({ some: up, voters: all, quorum })}; ${needed(quorum)} für eine Wahl.`,
-  stalled: ({ nodes, ms }) =>
-    `Der Prozess von ${list(nodes)} war ${duration(ms)} blockiert, länger als ein Election-Timeout.`,
-  'voters-down': ({ absent: those }) => `${list(those.map(absentNode))}.`,
-  emptied: ({ voters: those }) =>
-    `${list(those)} kam mit leerem Datenverzeichnis zurück: Seine Stimme zählt erst, wenn er wieder aufgenommen ist.`,
-  disk: ({ voters: those, fault }) =>
-    `Der Datenträger von ${list(those)} ${diskFaults[fault]}: Er kann weder Stimmen noch Einträge speichern.`,
-  'no-quorum-connected': ({ sides, quorum }) =>
-    `Kein Knoten kann mit ${quorum} Votern Nachrichten austauschen: ${sides.map((side) => list(side)).join(' | ')}.`,
-  'leader-alone': ({ leader, term, agreeing, quorum }) =>
-    `${leader} meldet sich als Leader in Term ${term}, aber nur ${agreeing.length} von ${quorum} nötigen Votern ${agreeing.length === 1 ? 'bestätigt' : 'bestätigen'} das. Er tritt zurück, wenn ihm kein Quorum antwortet.`,
-  flapping: ({ faults: those }) =>
-    `Die Verbindung ${list(those.map(({ ways }) => waysInWords(ways)))} wird immer wieder getrennt und hergestellt. Eine Wahl wird dadurch vielleicht nicht fertig.`,
+  headline: ({ headline }) => say(verdict.headlines, headline),
+  reason: ({ reason }) => say(verdict.reasons, reason),
+  tolerates: ({ failures }) => `Der Cluster toleriert ${verdict.voters(failures)}.`,
+  'other-faults': ({ faults }) =>
+    `${count(faults, 'erzeugte Störung ist', 'erzeugte Störungen sind')} aktiv.`,
+  stalled: ({ node, ms }) =>
+    `Der Prozess von ${node} war ${duration(ms)} blockiert, länger als ein Election-Timeout.`,
   'log-behind': ({ candidate, refusers, term }) =>
     `${list(refusers)} ${refusers.length === 1 ? 'hat' : 'haben'} ${candidate} in Term ${term} abgelehnt: Dem Log von ${candidate} fehlen Einträge, die vielleicht committet sind. Ein Knoten mit neuerem Log muss gewinnen.`,
   'split-vote': ({ candidates, term }) =>
@@ -122,31 +99,6 @@ const causes: Catalogue['explanations']['causes'] = {
     `Die Terme ${from} bis ${to} begannen innerhalb von ${duration(ms)}, und kein Kandidat hat gewonnen.`,
   'leader-alive': ({ candidate, refusers }) =>
     `${list(refusers)} ${refusers.length === 1 ? 'hat' : 'haben'} ${candidate} abgelehnt, weil es einen Leader gab.`,
-  'under-way': ({ candidates, term, pre }) => {
-    const one = candidates.length === 1;
-    return pre
-      ? `${list(candidates)} ${one ? 'fragt' : 'fragen'}, ob eine Wahl zu gewinnen wäre.`
-      : `Eine Wahl läuft: ${list(candidates)} ${one ? 'bittet' : 'bitten'} in Term ${term} um Stimmen.`;
-  },
-  'election-due': ({ last, electionMs }) =>
-    `${last === null ? 'Es gab noch keinen Leader' : `Der letzte Leader war ${last}`}. Ein Follower startet eine Wahl nach ${electionMs[0]} bis ${electionMs[1]} ms ohne Heartbeat.`,
-
-  healthy: ({ tolerance }) =>
-    `Alle Voter laufen und folgen dem Leader. Der Cluster toleriert ${count(tolerance, 'Ausfall', 'Ausfälle')}.`,
-  'does-not-work': () =>
-    'Es gibt keinen Leader mit einem Quorum. Deshalb ist Schreiben nicht möglich.',
-  'not-following': ({ voters: those, leader }) =>
-    `${list(those)} ${those.length === 1 ? 'läuft, folgt' : 'laufen, folgen'} aber ${leader} nicht.`,
-  'faults-in-force': ({ faults: those }) =>
-    `${count(those.length, 'erzeugte Störung ist', 'erzeugte Störungen sind')} aktiv.`,
-  lagging: ({ voters: those }) =>
-    `${list(those)} ${those.length === 1 ? 'kann' : 'können'} mit dem Leader nicht mithalten.`,
-  'joint-configuration': () =>
-    'Zwei Konfigurationen sind aktiv: Jede Entscheidung braucht eine Mehrheit der bisherigen und der neuen Voter.',
-  'too-few-voters': ({ voters: number, learners }) =>
-    number === 1
-      ? `Es gibt nur einen Voter. Damit einer ausfallen darf, sind zwei weitere nötig.${promotable(learners)}`
-      : `Von zwei Votern darf keiner ausfallen. Ein dritter ist nötig.${promotable(learners)}`,
 
   'no-change': () => 'Im Verlauf dieser Seite gibt es keine Wahl.',
   first: (it) => `${wonBy(it)}: die erste Wahl im Verlauf dieser Seite.`,
@@ -170,7 +122,6 @@ const causes: Catalogue['explanations']['causes'] = {
   'unknown-node': ({ node }) => `Es gibt keinen Knoten ${node}.`,
   'not-behind': ({ node }) =>
     `${node} liegt nicht zurück: Er hat jeden committeten Eintrag angewendet.`,
-  'not-running': ({ node, liveness, how }) => `${absentNode({ id: node, liveness, how })}.`,
   'not-a-member': ({ node }) =>
     `${node} ist kein Mitglied dieses Clusters und erhält deshalb keine Einträge.`,
   'nobody-leads': ({ node }) => `Es gibt keinen Leader, der ${node} Einträge senden könnte.`,
@@ -225,15 +176,10 @@ const causes: Catalogue['explanations']['causes'] = {
       : ` ${list(behind)} ${behind.length === 1 ? 'hat' : 'haben'} sie noch nicht bestätigt.`),
 };
 
-const promotable = (learners: readonly string[]): string =>
-  learners.length === 0
-    ? ''
-    : ` ${list(learners)} ${learners.length === 1 ? 'kann' : 'können'} zum Voter gemacht werden.`;
-
 const percent = (part: number, whole: number): string =>
   whole === 0 ? '0 %' : `${Math.floor((part / whole) * 100)} %`;
 
-const processTurns: Record<Turn['what'], string> = {
+const processTurns: Record<ProcessEvent['what'], string> = {
   killed: 'hart beendet',
   crashed: 'abgestürzt',
   stopped: 'beendet',

@@ -1,11 +1,11 @@
-import type { Turn } from '../../history/timeline/lives.js';
+import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import type { Proof } from './logic/answer.js';
 import { duration, integer } from '../../i18n/notation.js';
 import type { Sentences } from '../../i18n/phrases.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
 import { causes } from './causes-words.js';
 
-const turns: Record<Turn['what'], string> = {
+const processEvents: Record<ProcessEvent['what'], string> = {
   killed: 'killed',
   crashed: 'ended by a failure',
   stopped: 'stopped',
@@ -16,7 +16,7 @@ const turns: Record<Turn['what'], string> = {
 
 const proofs: Sentences<Proof> = {
   event: ({ text }) => text,
-  process: ({ what, how }) => `process ${turns[what]}${how === null ? '' : ` (${how})`}`,
+  process: ({ what, how }) => `process ${processEvents[what]}${how === null ? '' : ` (${how})`}`,
   link: ({ link, problem }) => `no connection to this page (${problem ?? link})`,
   fault: ({ fault: { effect, owner, ways } }) =>
     `injected fault${owner === null ? '' : ` by ${owner}`}: ${waysInWords(ways)} ${effectInWords(effect)}`,

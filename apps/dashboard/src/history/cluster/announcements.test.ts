@@ -34,6 +34,6 @@ test('a new leader is announced when a quorum agrees, not earlier', () => {
 
 test('the begin and the end of faults are announced', () => {
   const cut = observed({ n1: { words: leading('n1', { faults: [fault()] }) } });
-  expect(said(observed(), cut)).toEqual(['1 fault in force.']);
-  expect(said(cut, observed())).toEqual(['All faults are healed.']);
+  expect(said(observed(), cut)).toContain('1 fault in force.');
+  expect(said(cut, observed())).toContain('All faults are healed.');
 });

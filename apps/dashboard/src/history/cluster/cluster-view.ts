@@ -1,11 +1,15 @@
 import type { NodeStatus } from '@quorate/contract';
+import { type Availability, availabilityOf } from './availability.js';
+import { type Configuration, configurationOf, withNewestConfiguration } from './configuration.js';
+import { contactMs, leaderReport, type Leadership, leadershipOf } from './leadership.js';
 import {
-  configurationInForce,
-  leadershipOf,
-  type Configuration,
-  type Leadership,
-} from './leadership.js';
-import { livenessOf, type Link, type Observation, type Liveness } from './observation.js';
+  type Link,
+  type Liveness,
+  livenessOf,
+  mayBeRunning,
+  type Observation,
+} from './observation.js';
+import { type Topology, topologyOf } from './topology.js';
 import { verdictOf, type Verdict } from './verdict.js';
 
 /**
@@ -31,7 +35,11 @@ export interface NodeView extends Observation {
   readonly membership: Membership;
   /** Age of its latest status, ms; null without one. */
   readonly ageMs: number | null;
-  /** Whether it is the confirmed leader. */
+  /** Time since this page or another node last heard from it, ms; null if none has. */
+  readonly lastContactMs: number | null;
+  /** Whether it works as other nodes report, although it does not report to this page. */
+  readonly isHeardByPeers: boolean;
+  /** Whether it leads the highest term. */
   readonly leads: boolean;
   readonly differs: Differences;
 }
@@ -45,6 +53,8 @@ export interface ClusterView {
   readonly nodes: readonly NodeView[];
   readonly configuration: Configuration;
   readonly leadership: Leadership;
+  readonly topology: Topology;
+  readonly availability: Availability;
   readonly verdict: Verdict;
   /** The highest index in any live node's log. */
   readonly lastIndex: number;
@@ -68,15 +78,17 @@ export function viewOf(observed: Observed): ClusterView {
     liveness: livenessOf(observation, supervisor, at),
   }));
   const live = seen.filter((node) => node.liveness === 'live');
-  const testimonies = statuses(live.map((node) => node.observation));
-  const configuration = configurationInForce(testimonies, statuses(observed.observations));
-  const silent = seen.filter(({ liveness }) => liveness === 'silent' || liveness === 'unreachable');
-  const leadership = leadershipOf(
-    testimonies,
-    configuration,
-    silent.map(({ observation }) => observation.id),
+  const recent = statuses(live.map((node) => node.observation));
+  const silent = seen
+    .filter(({ liveness }) => mayBeRunning(liveness))
+    .map(({ observation }) => observation.id);
+  const configuration = configurationOf(
+    leaderReport(recent, silent) ??
+      withNewestConfiguration(recent) ??
+      withNewestConfiguration(statuses(observed.observations)),
   );
-  const leader = testimonies.find((status) => status.id === leadership.leader) ?? null;
+  const leadership = leadershipOf(recent, configuration, silent);
+  const leader = recent.find((status) => status.id === leadership.leader) ?? null;
 
   const nodes = seen
     .map(({ observation, liveness }): NodeView => {
@@ -87,22 +99,27 @@ export function viewOf(observed: Observed): ClusterView {
         liveness,
         membership: membershipOf(id, status, configuration),
         ageMs: heardAt === null ? null : at - heardAt,
+        lastContactMs: lastContactMs(observation, observed),
+        isHeardByPeers: leadership.unheard.includes(id),
         leads: id === leadership.leader,
         differs: { ...differs, lagging: lags(status, differs.behind, observed, leadership.leader) },
       };
     })
     .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
 
-  return {
+  const topology = topologyOf({ nodes, configuration, leadership });
+  const situation = {
     at,
     supervisor,
     nodes,
     configuration,
     leadership,
-    verdict: verdictOf({ supervisor, nodes, configuration, leadership }),
-    lastIndex: Math.max(0, ...testimonies.map((status) => status.lastIndex)),
+    topology,
+    availability: availabilityOf(topology),
+    lastIndex: Math.max(0, ...recent.map((status) => status.lastIndex)),
     commitRates: observed.commitRates,
   };
+  return { ...situation, verdict: verdictOf(situation) };
 }
 
 export const emptyView = viewOf({
@@ -129,6 +146,18 @@ function membershipOf(
     return member.role;
   }
   return status === null ? 'unknown' : 'outsider';
+}
+
+function lastContactMs(
+  { id, lastHeardAt }: Observation,
+  { observations, at }: Observed,
+): number | null {
+  const times = observations.flatMap(({ status, heardAt }) => {
+    const ms = status && contactMs(status, id);
+    return ms === null || heardAt === null ? [] : [heardAt - ms];
+  });
+  if (lastHeardAt !== null) times.push(lastHeardAt);
+  return times.length === 0 ? null : at - Math.max(...times);
 }
 
 function differences(

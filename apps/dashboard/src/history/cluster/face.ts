@@ -21,6 +21,10 @@ export interface Face {
 }
 
 export function faceOf(node: NodeView): Face {
+  if (node.isHeardByPeers) {
+    const role = node.membership === 'learner' ? 'learner' : 'follower';
+    return node.leads ? { shape: 'leader', word: 'leader' } : { shape: role, word: role };
+  }
   if (node.liveness === 'stopping') return { shape: 'dead', word: 'stopping' };
   if (node.liveness === 'unreachable') return { shape: 'silent', word: 'unreachable' };
   const shape = shapeOf(node);

@@ -1,118 +1,77 @@
-import type { Member, NodeStatus } from '@quorate/contract';
+import type { NodeStatus } from '@quorate/contract';
+import { allVoters, type Configuration } from './configuration.js';
 import { staleAfterMs } from './observation.js';
-import { type Electorate, majorityOf, toleranceOf } from './quorum.js';
+import { isQuorum } from './quorum.js';
 
-/** The configuration in force, and its voters. */
-export interface Configuration {
-  readonly members: readonly Member[];
-  /** In a joint configuration: members only of the old one. */
-  readonly leaving: readonly Member[];
-  readonly voters: readonly string[];
-  /** These voters, and while two configurations are in force those of the old one. */
-  readonly electorate: Electorate;
-  readonly quorum: number;
-  readonly clusterId: string | null;
-}
-
+/** Who leads, as the nodes report it. */
 export interface Leadership {
   /** The leader's term; without a leader, the highest reported one; null without data. */
   readonly term: number | null;
-  /** The node that reports to lead the highest term; null if none does. */
+  /** The node that leads the highest term; null if none does. */
   readonly leader: string | null;
-  /** Voters that report this leader in this term, the leader and `unheard` among them. */
+  /** Voters that follow this leader in this term, the leader among them. */
   readonly agreeing: readonly string[];
-  /** Voters that do not report to this page, and whose answers the leader has just received. */
+  /** Members that do not report to this page, but work, as other nodes report. */
   readonly unheard: readonly string[];
-  /** Whether these voters are a quorum. */
+  /** Whether the agreeing voters are a quorum. */
   readonly confirmed: boolean;
 }
 
-/** The node that reports to lead the highest term. `testimonies` are recent statuses. */
-function claimant(testimonies: readonly NodeStatus[]): NodeStatus | null {
-  const claims = testimonies.filter((node) => node.role === 'leader');
-  return claims.reduce<NodeStatus | null>(
-    (best, node) => (best && best.term >= node.term ? best : node),
-    null,
-  );
-}
-
 /**
- * The leader's configuration; without one, that of the node whose log has the newest. A node uses
- * the newest configuration in its log, committed or not (thesis 4.1), so the newest is what counts.
- *
- * @param lastWords the last statuses of silent nodes, used if there are no recent ones
+ * The status that proves who leads the highest term: that of the leader, or of a follower if the leader does not report.
+ * @param silent nodes that may be running, but do not report to this page
  */
-export function configurationInForce(
-  testimonies: readonly NodeStatus[],
-  lastWords: readonly NodeStatus[],
-): Configuration {
-  const source =
-    claimant(testimonies) ?? newestConfiguration(testimonies) ?? newestConfiguration(lastWords);
-  const members = source?.members ?? [];
-  const voters = votersOf(members);
-  const outgoing = source?.outgoing ?? null;
-  return {
-    members,
-    leaving: (outgoing ?? []).filter(({ id }) => !members.some((member) => member.id === id)),
-    voters,
-    electorate: outgoing ? [voters, votersOf(outgoing)] : [voters],
-    quorum: majorityOf(voters.length),
-    clusterId: source?.clusterId ?? null,
-  };
+export function leaderReport(
+  statuses: readonly NodeStatus[],
+  silent: readonly string[],
+): NodeStatus | undefined {
+  const hearsSilentLeader = (status: NodeStatus) =>
+    silent.some((id) => id === status.leader?.id && hears(status, id));
+  return statuses
+    .filter((status) => status.role === 'leader' || hearsSilentLeader(status))
+    .sort((one, other) => other.term - one.term)[0];
 }
 
-const votersOf = (members: readonly Member[]) =>
-  members.filter((member) => member.role === 'voter').map((member) => member.id);
-
-function newestConfiguration(words: readonly NodeStatus[]): NodeStatus | null {
-  return words
-    .filter((node) => node.members.length > 0)
-    .reduce<NodeStatus | null>((best, node) => (best && !isNewer(node, best) ? best : node), null);
-}
-
-function isNewer(a: NodeStatus, b: NodeStatus): boolean {
-  return a.lastTerm === b.lastTerm
-    ? a.configurationIndex > b.configurationIndex
-    : a.lastTerm > b.lastTerm;
-}
-
-/** All voters of the new and the old configuration. */
-export const electors = ({ electorate }: Configuration): string[] => [
-  ...new Set(electorate.flat()),
-];
-
-/**
- * A node is the leader only if a quorum of the configured voters reports it. The leader's
- * own report counts for a voter that this page cannot reach, because followers answer only their leader.
- *
- * @param silent nodes that do not report to this page, without any that the supervisor knows to be down
- */
 export function leadershipOf(
-  testimonies: readonly NodeStatus[],
+  statuses: readonly NodeStatus[],
   configuration: Configuration,
-  silent: readonly string[] = [],
+  silent: readonly string[],
 ): Leadership {
-  const claim = claimant(testimonies);
-  if (!claim) {
-    const terms = testimonies.map((node) => node.term);
-    const term = terms.length === 0 ? null : Math.max(...terms);
+  const report = leaderReport(statuses, silent);
+  const leader = report?.role === 'leader' ? report.id : report?.leader?.id;
+  if (!report || leader === undefined) {
+    const term = statuses.length === 0 ? null : Math.max(...statuses.map((status) => status.term));
     return { term, leader: null, agreeing: [], unheard: [], confirmed: false };
   }
-  const reporting = testimonies
-    .filter((node) => electors(configuration).includes(node.id))
-    .filter((node) => node.term === claim.term && node.leader?.id === claim.id)
-    .map((node) => node.id);
-  const unheard = claim.peers
-    .filter(({ id }) => silent.includes(id) && electors(configuration).includes(id))
-    .filter(({ lastContactMs }) => lastContactMs !== null && lastContactMs <= staleAfterMs)
-    .filter(({ id }) => claim.connections.some((peer) => peer.id === id && peer.connected))
-    .map(({ id }) => id);
-  const agreeing = [...reporting, ...unheard];
+  const { term } = report;
+  const following = statuses.filter(
+    (status) => status.term === term && status.leader?.id === leader,
+  );
+  // Followers exchange no messages, so one of them knows only whether another is connected.
+  const unheard = silent.filter((id) =>
+    report.id === leader ? hears(report, id) : isConnected(report, id),
+  );
+  const voters = allVoters(configuration);
+  const agreeing = [...following.map(({ id }) => id), ...unheard].filter((id) =>
+    voters.includes(id),
+  );
   return {
-    term: claim.term,
-    leader: claim.id,
+    term,
+    leader,
     agreeing,
     unheard,
-    confirmed: toleranceOf(configuration.electorate, agreeing) >= 0,
+    confirmed: isQuorum(configuration.electorate, agreeing),
   };
 }
+
+export const isConnected = ({ connections }: NodeStatus, peer: string): boolean =>
+  connections.some(({ id, connected }) => id === peer && connected);
+
+/** How long ago a leader heard from this follower, or a follower from this leader, ms; null if unknown. */
+export function contactMs(status: NodeStatus, peer: string): number | null {
+  if (status.leader?.id === peer) return status.leaderContactMs;
+  return status.peers.find(({ id }) => id === peer)?.lastContactMs ?? null;
+}
+
+const hears = (status: NodeStatus, peer: string): boolean =>
+  isConnected(status, peer) && (contactMs(status, peer) ?? Infinity) <= staleAfterMs;

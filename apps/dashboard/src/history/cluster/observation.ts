@@ -16,6 +16,8 @@ export interface Observation {
   readonly heardAt: number | null;
   /** Last contact, page time. Later than the status if newer frames were removed. */
   readonly lastHeardAt: number | null;
+  /** Whether it has just started or resumed, so that its peers may not have connected yet. */
+  readonly isReconnecting: boolean;
   readonly link: Link;
   /** Why the socket is not open, or why its messages cannot be read. */
   readonly problem: string | null;
@@ -51,6 +53,10 @@ export function livenessOf(seen: Observation, supervisor: Link, now: number): Li
   if (state === 'starting') return 'starting';
   return seen.link === 'closed' ? 'unreachable' : 'starting';
 }
+
+/** Whether a node does not report to this page, but is not known to be down. */
+export const mayBeRunning = (liveness: Liveness): boolean =>
+  liveness === 'silent' || liveness === 'unreachable' || liveness === 'starting';
 
 /** How a process ended, for example `SIGKILL` or `exit 1`; null if it runs, or if unknown. */
 export function exitInWords(process: NodeProcess): string | null {

@@ -4,15 +4,24 @@
  */
 export type Electorate = readonly (readonly string[])[];
 
-export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
-
-/**
- * How many more working voters may fail, in the worst case, before the quorum is lost;
- * negative if it is lost.
- */
-export function toleranceOf(electorate: Electorate, working: readonly string[]): number {
-  const spare = electorate.map(
-    (voters) => voters.filter((id) => working.includes(id)).length - majorityOf(voters.length),
-  );
-  return Math.min(...spare);
+/** One set of voters, and those of them that count. */
+export interface Majority {
+  readonly voters: readonly string[];
+  /** Voters needed for a decision. */
+  readonly quorum: number;
+  readonly working: readonly string[];
 }
+
+export function majorityOf(voters: readonly string[], nodes: readonly string[]): Majority {
+  const working = voters.filter((id) => nodes.includes(id));
+  return { voters, quorum: Math.floor(voters.length / 2) + 1, working };
+}
+
+/** By how many voters these nodes exceed a quorum; negative if they are too few. */
+export function spareVoters(electorate: Electorate, nodes: readonly string[]): number {
+  const majorities = electorate.map((voters) => majorityOf(voters, nodes));
+  return Math.min(...majorities.map(({ working, quorum }) => working.length - quorum));
+}
+
+export const isQuorum = (electorate: Electorate, nodes: readonly string[]): boolean =>
+  spareVoters(electorate, nodes) >= 0;

@@ -1,10 +1,14 @@
-import type { NodeView } from './cluster-view.js';
-import { electors } from './leadership.js';
+import type { Way } from '../faults/ways.js';
+import type { ClusterView, NodeView } from './cluster-view.js';
+import { allVoters } from './configuration.js';
 import { exitInWords, type Liveness } from './observation.js';
-import type { Situation } from './verdict.js';
+import type { Majority } from './quorum.js';
 
-/** Why a configured voter does not work. */
-export type Trouble =
+/** The part of a view from which its verdict follows. */
+export type Situation = Omit<ClusterView, 'verdict'>;
+
+/** What makes a cluster less safe than it could be. */
+export type Risk =
   | {
       readonly kind: 'away';
       readonly node: string;
@@ -14,87 +18,102 @@ export type Trouble =
     }
   | { readonly kind: 'unheard'; readonly node: string }
   | { readonly kind: 'emptied'; readonly node: string }
+  | { readonly kind: 'rolled-back'; readonly node: string }
   | { readonly kind: 'disk'; readonly node: string }
-  | { readonly kind: 'not-following'; readonly node: string; readonly leader: string };
-
-/** A number of voters, compared with the quorum. */
-export interface Share {
-  readonly some: number;
-  readonly voters: number;
-  readonly quorum: number;
-}
+  | {
+      readonly kind: 'cut-off';
+      readonly nodes: readonly string[];
+      readonly from: readonly string[];
+    }
+  | { readonly kind: 'not-following'; readonly node: string; readonly leader: string }
+  | { readonly kind: 'broken-links'; readonly links: readonly Way[] }
+  | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
+  | { readonly kind: 'few-voters'; readonly voters: number };
 
 /** A reason for a verdict, or an advice. */
 export type Reason =
-  | Trouble
-  | { readonly kind: 'waiting-for-list' }
+  | Risk
+  | { readonly kind: 'waiting-for-list' | 'old' | 'start-cluster' | 'add-node' | 'bootstrap' }
+  | { readonly kind: 'start-node' | 'add-voters' | 'joint' }
   | { readonly kind: 'waiting-for'; readonly nodes: readonly string[] }
-  | { readonly kind: 'old' }
-  | { readonly kind: 'start-cluster' }
-  | { readonly kind: 'add-node' }
-  | { readonly kind: 'bootstrap' }
-  | { readonly kind: 'start-node' }
   | { readonly kind: 'voters-needed'; readonly missing: number }
-  | ({ readonly kind: 'agreement'; readonly leader: string; readonly term: number } & Share)
-  | ({ readonly kind: 'enough-to-elect' } & Share)
+  | { readonly kind: 'links-needed'; readonly quorum: number }
+  | ({ readonly kind: 'agreement'; readonly leader: string; readonly term: number } & Majority)
+  | ({ readonly kind: 'enough-to-elect' } & Majority)
   | {
       readonly kind: 'campaign';
       readonly node: string;
       readonly term: number;
-      /** Whether it is only a pre-vote (thesis §9.6). */
-      readonly pre: boolean;
+      readonly preVote: boolean;
     }
-  | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
   | { readonly kind: 'learner'; readonly node: string }
   | { readonly kind: 'newcomer'; readonly node: string }
-  /** The leader is connected to it, but this page is not. */
-  | { readonly kind: 'works-unheard'; readonly node: string; readonly connected: boolean }
-  | { readonly kind: 'too-few-voters'; readonly voters: number };
+  /** Other nodes hear it, but this page does not. */
+  | { readonly kind: 'works-unheard'; readonly node: string; readonly connected: boolean };
 
-export function troubles({ nodes, configuration, leadership }: Situation): Trouble[] {
-  return electors(configuration).flatMap((id): Trouble[] => {
-    if (leadership.unheard.includes(id)) return [];
-    const node = find(nodes, id);
-    if (node?.liveness !== 'live') return [away(id, node)];
-    if (node.membership === 'blank') return [{ kind: 'emptied', node: id }];
-    if (node.status?.storageFault) return [{ kind: 'disk', node: id }];
-    const { leader, confirmed, agreeing } = leadership;
-    if (!confirmed || leader === null || agreeing.includes(id)) return [];
-    return [{ kind: 'not-following', node: id, leader }];
-  });
+/** The voters that cannot vote or store entries, each with its reason. */
+export function failedVoters({ nodes, configuration, topology }: Situation): Risk[] {
+  return allVoters(configuration)
+    .filter((id) => !topology.servers.some((server) => server.id === id))
+    .map((id): Risk => {
+      const node = nodes.find((one) => one.id === id);
+      if (!node) return { kind: 'unheard', node: id };
+      if (node.liveness !== 'live') return away(node);
+      if (node.status?.storageFault) return { kind: 'disk', node: id };
+      return { kind: node.status?.rolledBack.includes(id) ? 'rolled-back' : 'emptied', node: id };
+    });
 }
 
-export function away(id: string, node: NodeView | undefined): Trouble {
-  if (!node) return { kind: 'unheard', node: id };
-  const { liveness, process } = node;
+export function away({ id, liveness, process }: NodeView): Extract<Risk, { kind: 'away' }> {
   const how = liveness === 'dead' && process ? exitInWords(process) : null;
   return { kind: 'away', node: id, liveness, how };
 }
 
-export function campaigns(nodes: readonly NodeView[]): Reason[] {
+/** Voters outside of the group that can commit, and what does not work within that group. */
+export function networkRisks(situation: Situation): Risk[] {
+  const { configuration, topology, availability, leadership } = situation;
+  const { groups, electable, leader } = availability;
+  const main =
+    groups.find((group) => electable.some((id) => group.includes(id))) ?? groups[0] ?? [];
+  const voters = topology.servers.filter(({ id }) => allVoters(configuration).includes(id));
+  const outside = voters.map(({ id }) => id).filter((id) => !main.includes(id));
+  const risks: Risk[] = outside.length > 0 ? [{ kind: 'cut-off', nodes: outside, from: main }] : [];
+  const links: Way[] = [];
+  const inside = voters.filter(({ id }) => main.includes(id));
+  for (const { id: from, reaches } of inside) {
+    for (const peer of inside.filter(({ id }) => !reaches.includes(id))) {
+      const ignoresLeader = from === leader && !leadership.agreeing.includes(peer.id);
+      if (ignoresLeader && peer.reaches.includes(from))
+        risks.push({ kind: 'not-following', node: peer.id, leader });
+      else links.push({ from, to: peer.id });
+    }
+  }
+  return links.length > 0 ? [...risks, { kind: 'broken-links', links }] : risks;
+}
+
+export function laggingVoters({ nodes, availability }: Situation): Risk[] {
+  return nodes
+    .filter(({ id, differs }) => differs.lagging && availability.working.includes(id))
+    .map(({ id, differs }) => ({ kind: 'behind', node: id, entries: differs.behind }));
+}
+
+export function campaigns({ nodes }: Situation): Reason[] {
   return nodes.flatMap(({ id, liveness, status }): Reason[] => {
-    if (liveness !== 'live' || !status) return [];
-    if (status.role !== 'candidate' && status.role !== 'pre-candidate') return [];
-    const pre = status.role === 'pre-candidate';
-    return [{ kind: 'campaign', node: id, term: status.term, pre }];
+    if (liveness !== 'live' || !status?.role.endsWith('candidate')) return [];
+    return [
+      { kind: 'campaign', node: id, term: status.term, preVote: status.role !== 'candidate' },
+    ];
   });
 }
 
-export function laggards(nodes: readonly NodeView[]): Extract<Reason, { kind: 'behind' }>[] {
-  return nodes
-    .filter((node) => node.liveness === 'live' && node.membership === 'voter')
-    .filter((node) => node.differs.lagging)
-    .map((node) => ({ kind: 'behind', node: node.id, entries: node.differs.behind }));
-}
-
-export function newcomers(nodes: readonly NodeView[]): Reason[] {
+/** What is worth knowing about single nodes, although it is no risk. */
+export function notes({ nodes, leadership }: Situation): Reason[] {
   return nodes.flatMap(({ id, liveness, membership }): Reason[] => {
+    if (leadership.unheard.includes(id)) {
+      return [{ kind: 'works-unheard', node: id, connected: liveness !== 'unreachable' }];
+    }
     if (liveness !== 'live') return [];
     if (membership === 'learner') return [{ kind: 'learner', node: id }];
-    if (membership === 'blank') return [{ kind: 'newcomer', node: id }];
-    return [];
+    return membership === 'blank' ? [{ kind: 'newcomer', node: id }] : [];
   });
 }
-
-export const find = (nodes: readonly NodeView[], id: string): NodeView | undefined =>
-  nodes.find((node) => node.id === id);

@@ -33,7 +33,6 @@ test('a dead follower puts the cluster at risk, and the reason names it and its 
     health: 'at-risk',
     headline: 'At risk: n3 is down (SIGKILL).',
     tolerance: 0,
-    working: ['n1', 'n2'],
   });
 });
 
@@ -67,7 +66,7 @@ test('with too few voters, the quorum is lost, even if a node reports that it le
   );
   expect(verdict).toMatchObject({
     health: 'quorum-lost',
-    headline: 'Quorum lost: 1 of 3 voters up, 2 needed.',
+    headline: 'Quorum lost: 1 of 3 voters available, 2 needed.',
     tolerance: -1,
   });
   expect(verdict.reasons).toEqual([
@@ -127,16 +126,15 @@ test('a voter that only the leader hears counts as working, with a hint how to l
   expect(view.leadership.agreeing).toContain('n3');
 });
 
-test('a broken disk and an emptied volume are told', () => {
-  const verdict = verdictSaid(
-    observed({
-      n2: { words: status('n2', { storageFault: 'full' }) },
-      n3: { words: blank('n3') },
-    }),
-  );
-  expect(verdict.health).toBe('at-risk');
-  expect(verdict.headline).toBe('At risk: n2 cannot write to its disk.');
-  expect(verdict.reasons).toContain('n3 has an empty volume: join it again.');
+test('voters with a broken disk or an emptied volume do not count for the quorum', () => {
+  const n2 = { words: status('n2', { storageFault: 'full' }) };
+  expect(verdictSaid(observed({ n2 }))).toMatchObject({
+    headline: 'At risk: n2 cannot write to its disk.',
+    tolerance: 0,
+  });
+  const verdict = verdictSaid(observed({ n2, n3: { words: blank('n3') } }));
+  expect(verdict.health).toBe('quorum-lost');
+  expect(verdict.reasons).toContain('n3 has an empty volume and must join again.');
 });
 
 test('five voters with one down are at risk, and tolerate one more failure', () => {
@@ -164,7 +162,7 @@ test('one or two voters tolerate no failure', () => {
     n2: { words: blank('n2') },
     n3: { words: blank('n3') },
   });
-  expect(verdictSaid(alone).reasons[0]).toMatch(/^There is only one voter/);
+  expect(verdictSaid(alone).reasons[0]).toMatch(/^It takes three voters/);
   expect(verdictSaid(alone).reasons).toContain('n2 is not a member yet.');
 
   const two = { members: three.slice(0, 2) };
@@ -183,9 +181,9 @@ test('a learner is no voter', () => {
     n2: { words: status('n2', { members }) },
     n3: { words: status('n3', { members }) },
   });
-  const { configuration } = view;
+  const { availability } = view;
   const verdict = verdictSaid(view);
-  expect(configuration).toMatchObject({ voters: ['n1', 'n2'], quorum: 2 });
+  expect(availability).toMatchObject({ voters: ['n1', 'n2'], quorum: 2 });
   expect(verdict.reasons).toContain('n3 is a learner: it becomes a voter once caught up.');
 });
 

@@ -1,26 +1,24 @@
-import { toleranceOf } from './quorum.js';
-import type { NodeView } from './cluster-view.js';
-import { electors, type Configuration, type Leadership } from './leadership.js';
-import type { Link } from './observation.js';
+import type { Outage } from './availability.js';
+import { mayBeRunning } from './observation.js';
+import { isQuorum, majorityOf } from './quorum.js';
 import {
-  away,
   campaigns,
-  find,
-  laggards,
-  newcomers,
+  failedVoters,
+  laggingVoters,
+  networkRisks,
+  notes,
   type Reason,
-  type Share,
-  type Trouble,
-  troubles,
+  type Risk,
+  type Situation,
 } from './reasons.js';
 
 /**
- * - `connecting`: no data yet
+ * - `connecting`: no recent data
  * - `disconnected`: neither the supervisor nor any node answers
  * - `empty`: nodes, but none belongs to a cluster; or no nodes
- * - `quorum-lost`: too few voters are up to decide anything
- * - `no-leader`: enough voters are up, and none leads
- * - `at-risk`: works, but tolerates fewer failures than its configuration allows, or none
+ * - `quorum-lost`: no node can lead until nodes or links are back
+ * - `no-leader`: a leader can be elected, and there is none yet
+ * - `at-risk`: works, but a voter or a link does not, or no failure is tolerated
  * - `healthy`: every voter is up and follows, and at least one may fail
  */
 export type Health =
@@ -32,171 +30,135 @@ export type Health =
   | 'at-risk'
   | 'healthy';
 
-/** Why a cluster that works is at risk: the most important reason. */
-export type Risk =
-  | Trouble
-  | { readonly kind: 'lagging'; readonly node: string }
-  | { readonly kind: 'few-voters'; readonly voters: number };
+/** Headlines of a cluster whose quorum is unknown. */
+type Unknown = 'connecting' | 'starting' | 'late' | 'disconnected' | 'no-nodes' | 'no-cluster';
 
-/** The headline of a verdict. */
 export type Headline =
-  | { readonly kind: 'connecting' | 'starting' | 'disconnected' | 'no-nodes' | 'no-cluster' }
-  | ({ readonly kind: 'quorum-lost' } & Share)
+  | { readonly kind: Unknown | 'healthy' }
+  | { readonly kind: 'quorum-lost'; readonly because: Outage }
   | { readonly kind: 'contested'; readonly claimant: string }
+  | { readonly kind: 'leader-cut-off'; readonly leader: string }
   | {
       readonly kind: 'no-leader';
-      readonly because: Trouble | null;
+      readonly because: Risk | null;
       /** Whether a node is a candidate already. */
       readonly electing: boolean;
     }
-  | { readonly kind: 'healthy' }
   | { readonly kind: 'at-risk'; readonly because: Risk };
 
 export interface Verdict {
   readonly health: Health;
   readonly headline: Headline;
-  /** Why, and what to do. */
+  /** Further reasons, and what to do. */
   readonly reasons: readonly Reason[];
-  /** Further voters that may fail before writes stop; negative if the quorum is lost. */
+  /** The tolerance of the view's availability; null while too little is known. */
   readonly tolerance: number | null;
-  /** Voters that are up and, while there is a leader, follow it. */
-  readonly working: readonly string[];
 }
 
-export interface Situation {
-  readonly supervisor: Link;
-  readonly nodes: readonly NodeView[];
-  readonly configuration: Configuration;
-  readonly leadership: Leadership;
-}
-
-/** The state of the cluster, with reasons. */
+/** Chooses what to say about the availability of a cluster. */
 export function verdictOf(situation: Situation): Verdict {
-  return (
-    unseen(situation) ??
-    empty(situation) ??
-    quorumLost(situation) ??
-    noLeader(situation) ??
-    working(situation)
-  );
+  const unknown = disconnected(situation) ?? empty(situation) ?? late(situation);
+  if (unknown) return unknown;
+  const { outage, leader, tolerance } = situation.availability;
+  if (outage) return { ...quorumLost(situation, outage), tolerance };
+  const hasLeader = leader !== null && situation.leadership.confirmed;
+  return { ...(hasLeader ? working(situation) : noLeader(situation)), tolerance };
 }
 
-const nothing = { tolerance: null, working: [] };
+function withoutQuorumData(health: Health, kind: Unknown, ...reasons: Reason[]): Verdict {
+  return { health, headline: { kind }, reasons, tolerance: null };
+}
 
-function unseen({ supervisor, nodes }: Situation): Verdict | null {
-  if (nodes.some((node) => node.liveness === 'live')) return null;
-  if (supervisor === 'open') return null;
-  if (supervisor === 'connecting' && nodes.length === 0) {
-    const reasons = [{ kind: 'waiting-for-list' } as const];
-    return { health: 'connecting', headline: { kind: 'connecting' }, reasons, ...nothing };
-  }
-  const reasons = [{ kind: 'old' }, { kind: 'start-cluster' }] as const;
-  return { health: 'disconnected', headline: { kind: 'disconnected' }, reasons, ...nothing };
+function disconnected({ supervisor, nodes }: Situation): Verdict | null {
+  if (supervisor === 'open' || nodes.some(({ liveness }) => liveness === 'live')) return null;
+  return supervisor === 'connecting' && nodes.length === 0
+    ? withoutQuorumData('connecting', 'connecting', { kind: 'waiting-for-list' })
+    : withoutQuorumData('disconnected', 'disconnected', { kind: 'old' }, { kind: 'start-cluster' });
 }
 
 function empty({ nodes, configuration }: Situation): Verdict | null {
   if (configuration.members.length > 0) return null;
-  if (nodes.length === 0) {
-    const reasons = [{ kind: 'add-node' } as const];
-    return { health: 'empty', headline: { kind: 'no-nodes' }, reasons, ...nothing };
-  }
-  const live = nodes.filter((node) => node.liveness === 'live');
-  if (live.length === 0 && nodes.some((node) => node.liveness === 'starting')) {
-    const reasons = [{ kind: 'waiting-for', nodes: nodes.map((node) => node.id) } as const];
-    return { health: 'connecting', headline: { kind: 'starting' }, reasons, ...nothing };
-  }
-  const reasons: Reason[] = [{ kind: live.length > 0 ? 'bootstrap' : 'start-node' }];
-  return { health: 'empty', headline: { kind: 'no-cluster' }, reasons, ...nothing };
+  if (nodes.length === 0) return withoutQuorumData('empty', 'no-nodes', { kind: 'add-node' });
+  const states = nodes.map(({ liveness }) => liveness);
+  if (states.includes('live'))
+    return withoutQuorumData('empty', 'no-cluster', { kind: 'bootstrap' });
+  return states.includes('starting')
+    ? withoutQuorumData('connecting', 'starting', {
+        kind: 'waiting-for',
+        nodes: nodes.map(({ id }) => id),
+      })
+    : withoutQuorumData('empty', 'no-cluster', { kind: 'start-node' });
 }
 
-function quorumLost(situation: Situation): Verdict | null {
-  const { nodes, configuration } = situation;
-  const up = upOf(situation);
-  const tolerance = toleranceOf(configuration.electorate, up);
-  if (tolerance >= 0) return null;
-  const down = electors(configuration).filter((id) => !up.includes(id));
+/** A busy machine or browser delays all reports at once. That says nothing about the quorum. */
+function late({ nodes, configuration, topology }: Situation): Verdict | null {
+  const awaited = nodes
+    .filter(
+      ({ liveness, link, process }) =>
+        mayBeRunning(liveness) && (link !== 'closed' || process?.state === 'running'),
+    )
+    .map(({ id }) => id);
+  if (topology.servers.length > 0 || !isQuorum(configuration.electorate, awaited)) return null;
+  return withoutQuorumData('connecting', 'late', { kind: 'waiting-for', nodes: awaited });
+}
+
+function quorumLost(situation: Situation, because: Outage): Omit<Verdict, 'tolerance'> {
+  const reasons: Reason[] = [
+    ...failedVoters(situation),
+    ...(because.kind === 'split' ? [] : networkRisks(situation)),
+    ...joint(situation),
+    because.kind === 'voters-down'
+      ? { kind: 'voters-needed', missing: because.quorum - because.working.length }
+      : { kind: 'links-needed', quorum: situation.availability.quorum },
+  ];
+  return { health: 'quorum-lost', headline: { kind: 'quorum-lost', because }, reasons };
+}
+
+function noLeader(situation: Situation): Omit<Verdict, 'tolerance'> {
+  const { availability, leadership, topology } = situation;
+  const health = 'no-leader';
+  const risks = [...failedVoters(situation), ...networkRisks(situation)];
+  if (availability.leader !== null) {
+    const headline = { kind: 'contested', claimant: availability.leader } as const;
+    return { health, headline, reasons: [...agreement(situation), ...risks] };
+  }
+  const cutOff = topology.servers.find(({ id }) => id === leadership.leader);
+  if (cutOff)
+    return { health, headline: { kind: 'leader-cut-off', leader: cutOff.id }, reasons: risks };
+  const candidates = campaigns(situation);
+  const [because = null, ...others] = risks;
+  const { voters, quorum, working } = availability;
   return {
-    health: 'quorum-lost',
-    headline: { kind: 'quorum-lost', ...shareOf(up, configuration) },
-    reasons: [
-      ...down.map((id) => away(id, find(nodes, id))),
-      { kind: 'voters-needed', missing: -tolerance },
-    ],
-    tolerance,
-    working: up,
+    health,
+    headline: { kind: 'no-leader', because, electing: candidates.length > 0 },
+    reasons: [...others, ...candidates, { kind: 'enough-to-elect', voters, quorum, working }],
   };
 }
 
-function noLeader(situation: Situation): Verdict | null {
-  const { nodes, configuration, leadership } = situation;
-  if (leadership.confirmed) return null;
-  const up = upOf(situation);
-  const tolerance = toleranceOf(configuration.electorate, up);
-  const base = { health: 'no-leader', tolerance, working: up } as const;
-  if (leadership.leader !== null) {
-    return {
-      ...base,
-      headline: { kind: 'contested', claimant: leadership.leader },
-      reasons: [...agreement(situation), ...troubles(situation)],
-    };
-  }
-  const standing = campaigns(nodes);
-  const [first = null, ...others] = troubles(situation);
-  return {
-    ...base,
-    headline: { kind: 'no-leader', because: first, electing: standing.length > 0 },
-    reasons: [...others, ...standing, { kind: 'enough-to-elect', ...shareOf(up, configuration) }],
-  };
-}
-
-function working(situation: Situation): Verdict {
-  const { nodes, configuration, leadership } = situation;
-  const tolerance = toleranceOf(configuration.electorate, leadership.agreeing);
-  const [trouble, ...others] = troubles(situation);
-  const behind = laggards(nodes);
-  const base = { tolerance, working: leadership.agreeing };
-  const known = [...agreement(situation), ...unheard(situation), ...newcomers(nodes)];
-  const risk = trouble ?? riskOf(situation, tolerance);
-  if (risk === null) {
-    return { health: 'healthy', headline: { kind: 'healthy' }, reasons: known, ...base };
-  }
-  const { length } = configuration.voters;
-  const tooFew: Reason[] =
-    risk.kind === 'few-voters' ? [{ kind: 'too-few-voters', voters: length }] : [];
+function working(situation: Situation): Omit<Verdict, 'tolerance'> {
+  const [risk, ...others] = [
+    ...failedVoters(situation),
+    ...networkRisks(situation),
+    ...laggingVoters(situation),
+  ];
+  const reasons = [...others, ...agreement(situation), ...joint(situation), ...notes(situation)];
+  if (risk) return { health: 'at-risk', headline: { kind: 'at-risk', because: risk }, reasons };
+  const { tolerance, majorities } = situation.availability;
+  if (tolerance > 0) return { health: 'healthy', headline: { kind: 'healthy' }, reasons };
+  const voters = Math.min(...majorities.map((majority) => majority.voters.length));
   return {
     health: 'at-risk',
-    headline: { kind: 'at-risk', because: risk },
-    reasons: [...others, ...behind, ...tooFew, ...known],
-    ...base,
+    headline: { kind: 'at-risk', because: { kind: 'few-voters', voters } },
+    reasons: [{ kind: 'add-voters' }, ...reasons],
   };
 }
 
-/** The verdict for a cluster whose voters all follow the leader. */
-function riskOf({ nodes, configuration }: Situation, tolerance: number): Risk | null {
-  const [slow] = laggards(nodes);
-  if (slow) return { kind: 'lagging', node: slow.node };
-  return tolerance > 0 ? null : { kind: 'few-voters', voters: configuration.voters.length };
-}
-
-const unheard = ({ nodes, leadership }: Situation): Reason[] =>
-  leadership.unheard.map((node) => {
-    const connected = find(nodes, node)?.liveness === 'silent';
-    return { kind: 'works-unheard', node, connected };
-  });
-
-function agreement({ configuration, leadership }: Situation): Reason[] {
+function agreement({ availability, leadership }: Situation): Reason[] {
   const { leader, term, agreeing } = leadership;
   if (leader === null || term === null) return [];
-  return [{ kind: 'agreement', leader, term, ...shareOf(agreeing, configuration) }];
+  const reached = availability.working.filter((id) => agreeing.includes(id));
+  return [{ kind: 'agreement', leader, term, ...majorityOf(availability.voters, reached) }];
 }
 
-const shareOf = (some: readonly string[], { voters, quorum }: Configuration): Share => ({
-  some: some.filter((id) => voters.includes(id)).length,
-  voters: voters.length,
-  quorum,
-});
-
-const upOf = ({ nodes, configuration, leadership }: Situation) =>
-  electors(configuration).filter(
-    (id) => find(nodes, id)?.liveness === 'live' || leadership.unheard.includes(id),
-  );
+const joint = ({ configuration }: Situation): Reason[] =>
+  configuration.electorate.length > 1 ? [{ kind: 'joint' }] : [];

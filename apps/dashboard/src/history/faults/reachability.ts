@@ -19,7 +19,7 @@ export interface LinkView extends Way {
 }
 
 /** All links between two members, and other links with faults. */
-export function reachability(view: ClusterView): LinkView[] {
+export function reachability(view: Pick<ClusterView, 'nodes'>): LinkView[] {
   const faults = standingFaults(view);
   const ids = endsOf(view, faults);
   const nodes = new Map(view.nodes.map((node) => [node.id, node]));
@@ -31,7 +31,7 @@ export function reachability(view: ClusterView): LinkView[] {
 }
 
 /** The nodes that have links, in the order of the view. */
-export function endsOf(view: ClusterView, faults = standingFaults(view)): string[] {
+export function endsOf(view: Pick<ClusterView, 'nodes'>, faults = standingFaults(view)): string[] {
   const named = new Set(faults.flatMap(({ at, peer }) => [at, peer]));
   return view.nodes
     .filter(({ id, membership }) => {

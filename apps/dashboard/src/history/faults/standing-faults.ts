@@ -15,7 +15,7 @@ export interface StandingFault extends Omit<Fault, 'owner'> {
 }
 
 /** All reported faults that have not expired. The faults of a node end with its process. */
-export function standingFaults(view: ClusterView): StandingFault[] {
+export function standingFaults(view: Pick<ClusterView, 'nodes'>): StandingFault[] {
   return view.nodes.flatMap(({ id: at, liveness, status, ageMs }) => {
     if (liveness === 'dead') return [];
     return (status?.faults ?? []).flatMap((fault) => {

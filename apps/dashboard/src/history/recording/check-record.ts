@@ -16,8 +16,7 @@ const checks: Readonly<Record<KeptRecord['kind'], (record: Fields) => boolean>> 
   supervisor: ({ link }) => isLink(link),
   processes: ({ list }) => fits(ProcessList, list),
   link: ({ node, link, problem }) => isText(node) && isLink(link) && isProblem(problem),
-  frame: ({ node, frame, until }) =>
-    isText(node) && fits(StatusFrame, frame) && (until === undefined || isNumber(until)),
+  frame: ({ node, until }) => isText(node) && (until === undefined || isNumber(until)),
   event: ({ node, run, event }) => isText(node) && isText(run) && fits(NodeEvent, event),
   'event-gap': ({ node, missing }) => isText(node) && isCount(missing),
   trace: ({ node, run, record }) => isText(node) && isText(run) && fits(TraceRecord, record),
@@ -30,5 +29,9 @@ export function checkedRecord(line: unknown): KeptRecord | 'unknown' | null {
   if (!isObject(line) || !isText(line.kind) || !isNumber(line.t)) return null;
   if (!Object.hasOwn(checks, line.kind)) return 'unknown';
   const record = line as unknown as KeptRecord;
-  return checks[record.kind](line) ? record : null;
+  if (!checks[record.kind](line)) return null;
+  if (record.kind !== 'frame') return record;
+  // Parsing adds the defaults of fields that older recordings lack.
+  const { data: frame } = StatusFrame.safeParse(record.frame);
+  return frame ? { ...record, frame } : null;
 }

@@ -1,8 +1,10 @@
-import type { Told } from './told.js';
+import type { ReportedEvent } from './reported-event.js';
 
 /** An answer to a candidate. */
 export interface Vote {
   readonly voter: string;
+  readonly castAt: number;
+  /** When the candidate counted it; else when it was cast. */
   readonly t: number;
   /** Why not; null when it was granted. */
   readonly refusal: string | null;
@@ -51,17 +53,20 @@ type RoundDraft = Mutable<Omit<Round, 'votes'>> & { votes: Vote[] };
 type Draft = Mutable<Omit<Election, 'rounds'>> & { rounds: RoundDraft[] };
 
 /** All reported elections, oldest first. @param events in the order of their times */
-export function electionsOf(events: readonly Told[]): Election[] {
+export function electionsOf(events: readonly ReportedEvent[]): Election[] {
   const all: Draft[] = [];
-  const standing = new Map<string, Draft>();
+  const latest = new Map<string, Draft>();
 
   function close(node: string, until: number, outcome: Outcome): void {
-    const election = standing.get(node);
-    if (!election) return;
-    Object.assign(election, { until, outcome });
-    standing.delete(node);
+    const election = latest.get(node);
+    if (election?.outcome === 'open') Object.assign(election, { until, outcome });
   }
-  function stand({ key, node, t, event }: Told<'election-timeout' | 'election-started'>): Draft {
+  function begin({
+    key,
+    node,
+    t,
+    event,
+  }: ReportedEvent<'election-timeout' | 'election-started'>): Draft {
     const isTimeout = event.type === 'election-timeout';
     const election: Draft = {
       key,
@@ -75,7 +80,7 @@ export function electionsOf(events: readonly Told[]): Election[] {
       outcome: 'open',
     };
     all.push(election);
-    standing.set(node, election);
+    latest.set(node, election);
     return election;
   }
 
@@ -87,17 +92,21 @@ export function electionsOf(events: readonly Told[]): Election[] {
         break;
       case 'election-timeout':
         close(node, t, 'undecided');
-        stand({ ...one, event });
+        begin({ ...one, event });
         break;
       case 'election-started': {
         // The events before it may no longer be kept.
-        const election = standing.get(node) ?? stand({ ...one, event });
+        const known = latest.get(node);
+        const election = known?.outcome === 'open' ? known : begin({ ...one, event });
         election.rounds.push(roundOf({ ...one, event }));
         election.term = Math.max(election.term, event.term);
         break;
       }
       case 'vote-received':
-        noteReceived(standing.get(node), { ...one, event });
+        noteReceived(latest.get(node), { ...one, event });
+        break;
+      case 'vote-cast':
+        noteCast(latest.get(event.candidate), { ...one, event });
         break;
       case 'election-won':
         close(node, t, 'won');
@@ -108,13 +117,10 @@ export function electionsOf(events: readonly Told[]): Election[] {
       default:
     }
   }
-  for (const { event, ...one } of events) {
-    if (event.type === 'vote-cast') noteCast(all, { ...one, event });
-  }
   return all;
 }
 
-function roundOf({ t, event }: Told<'election-started'>): RoundDraft {
+function roundOf({ t, event }: ReportedEvent<'election-started'>): RoundDraft {
   return {
     preVote: event.preVote,
     term: event.term,
@@ -124,22 +130,29 @@ function roundOf({ t, event }: Told<'election-started'>): RoundDraft {
   };
 }
 
-function noteReceived(election: Draft | undefined, { t, event }: Told<'vote-received'>): void {
-  const { preVote, from: voter } = event;
-  const round = election?.rounds.findLast((one) => one.preVote === preVote);
+function noteReceived(
+  election: Draft | undefined,
+  { t, event }: ReportedEvent<'vote-received'>,
+): void {
+  const { from: voter, refusal } = event;
+  const round = roundFor(election, event);
   if (!round) return;
+  const cast = round.votes.find((vote) => vote.voter === voter && vote.refusal === refusal);
   // A late refusal from an earlier election can precede the voter's answer.
   round.votes = round.votes.filter((vote) => vote.voter !== voter);
-  round.votes.push({ voter, t, refusal: event.refusal, counted: true });
+  round.votes.push({ voter, castAt: cast?.castAt ?? t, t, refusal, counted: true });
 }
 
-/** Adds votes that only the voter reported, to the latest round that they can belong to. */
-function noteCast(elections: readonly Draft[], { node, t, event }: Told<'vote-cast'>): void {
-  const { candidate, preVote, term } = event;
-  const round = elections
-    .filter((election) => election.candidate === candidate && election.t <= t)
-    .flatMap(({ rounds }) => rounds)
-    .findLast((one) => one.preVote === preVote && one.term === term);
+function noteCast(
+  election: Draft | undefined,
+  { node, t, event }: ReportedEvent<'vote-cast'>,
+): void {
+  const round = roundFor(election, event);
   if (!round || round.votes.some(({ voter }) => voter === node)) return;
-  round.votes.push({ voter: node, t, refusal: event.refusal, counted: false });
+  round.votes.push({ voter: node, castAt: t, t, refusal: event.refusal, counted: false });
 }
+
+const roundFor = (
+  election: Draft | undefined,
+  { term, preVote }: Pick<Round, 'term' | 'preVote'>,
+) => election?.rounds.findLast((round) => round.term === term && round.preVote === preVote);

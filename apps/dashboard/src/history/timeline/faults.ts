@@ -1,8 +1,8 @@
 import type { FaultEffect, FaultRequest } from '@quorate/contract';
 import { ownerName } from '../faults/owner.js';
 import type { History } from '../history.js';
-import type { Turn } from './lives.js';
-import type { Told } from './told.js';
+import type { ProcessEvent } from './process-events.js';
+import type { ReportedEvent } from './reported-event.js';
 
 /** A fault between a node and a peer, for as long as it was in force. */
 export interface FaultSpan {
@@ -24,20 +24,22 @@ export const faultTypes = ['fault-injected', 'fault-healed'] as const;
 /** All reported faults, oldest first. A restart of the node ends its faults. */
 export function faultsOf(
   history: History,
-  events: readonly Told[],
-  turns: readonly Turn[],
+  events: readonly ReportedEvent[],
+  processEvents: readonly ProcessEvent[],
 ): FaultSpan[] {
   const ends = [
     ...events.flatMap(({ node, t, event }) => {
       return event.type === 'fault-healed' ? [{ node, t, id: event.id }] : [];
     }),
-    ...turns.flatMap(({ node, t, what }) => (what === 'started' ? [{ node, t, id: null }] : [])),
+    ...processEvents.flatMap(({ node, t, what }) =>
+      what === 'started' ? [{ node, t, id: null }] : [],
+    ),
   ].sort((one, other) => one.t - other.t);
   const injected = events.flatMap(({ event, ...one }) =>
     event.type === 'fault-injected' ? [spanOf({ ...one, event })] : [],
   );
   const known = new Set(injected.map(({ node, id }) => `${node}/${id}`));
-  return [...injected, ...inForceUntold(history, known)]
+  return [...injected, ...activeWithoutEvent(history, known)]
     .map(({ id, ...span }): FaultSpan => {
       const end = ends.find(
         (one) => one.node === span.node && one.t > span.from && (one.id === id || one.id === null),
@@ -49,7 +51,7 @@ export function faultsOf(
 
 type Beginning = Omit<FaultSpan, 'to'> & { readonly id: string };
 
-function spanOf({ key, node, t, event }: Told<'fault-injected'>): Beginning {
+function spanOf({ key, node, t, event }: ReportedEvent<'fault-injected'>): Beginning {
   return {
     key,
     id: event.id,
@@ -63,7 +65,7 @@ function spanOf({ key, node, t, event }: Told<'fault-injected'>): Beginning {
 }
 
 /** Faults that the nodes report as active, but whose events are no longer kept. */
-function inForceUntold(history: History, known: ReadonlySet<string>): Beginning[] {
+function activeWithoutEvent(history: History, known: ReadonlySet<string>): Beginning[] {
   return [...history.nodes.values()].flatMap(({ id: node, frames }) => {
     const last = frames.last;
     return (last?.frame.status.faults ?? [])

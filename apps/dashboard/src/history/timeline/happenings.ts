@@ -1,11 +1,11 @@
 import type { Span } from '../recording/kept-record.js';
 import type { Election } from './elections.js';
 import type { FaultSpan } from './faults.js';
-import type { Turn } from './lives.js';
+import type { ProcessEvent } from './process-events.js';
 import type { MembershipChange } from './memberships.js';
 import type { Tenure } from './tenures.js';
 import type { Timeline } from './timeline.js';
-import type { Told } from './told.js';
+import type { ReportedEvent } from './reported-event.js';
 
 export const kinds = [
   'election',
@@ -28,9 +28,9 @@ export type Happening = { readonly key: string; readonly t: number; readonly nod
       /** The previous configuration; null for the first known one. */
       readonly before: MembershipChange | null;
     }
-  | { readonly kind: 'process'; readonly turn: Turn }
+  | { readonly kind: 'process'; readonly turn: ProcessEvent }
   | { readonly kind: 'fault'; readonly fault: FaultSpan }
-  | { readonly kind: 'snapshot' | 'storage'; readonly told: Told }
+  | { readonly kind: 'snapshot' | 'storage'; readonly told: ReportedEvent }
 );
 
 export interface Choice {
@@ -64,7 +64,7 @@ function all(timeline: Timeline): Happening[] {
       const before = timeline.memberships[at - 1] ?? null;
       return { key: `membership/${key}`, t, node, kind: 'membership', change, before };
     }),
-    ...timeline.turns.map((turn): Happening => {
+    ...timeline.processEvents.map((turn): Happening => {
       return { key: `process/${turn.key}`, t: turn.t, node: turn.node, kind: 'process', turn };
     }),
     ...timeline.faults.map((fault): Happening => {

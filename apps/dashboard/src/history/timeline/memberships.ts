@@ -1,4 +1,4 @@
-import type { Told } from './told.js';
+import type { ReportedEvent } from './reported-event.js';
 
 export interface MemberOf {
   readonly id: string;
@@ -22,7 +22,7 @@ export interface MembershipChange {
 export const membershipTypes = ['configuration-changed'] as const;
 
 /** Each configuration once, oldest first. @param events in the order of their times */
-export function membershipsOf(events: readonly Told[]): MembershipChange[] {
+export function membershipsOf(events: readonly ReportedEvent[]): MembershipChange[] {
   const all = new Map<string, MembershipChange>();
   for (const { key, t, node, event } of events) {
     if (event.type !== 'configuration-changed') continue;

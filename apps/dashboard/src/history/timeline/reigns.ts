@@ -1,5 +1,5 @@
 import type { Span } from '../recording/kept-record.js';
-import type { Following } from './followings.js';
+import type { KnownLeader } from './known-leaders.js';
 import type { Timeline } from './timeline.js';
 
 /** A period with one leader, or with none. */
@@ -10,11 +10,11 @@ export interface Reign extends Span {
 }
 
 /** The leaders over time without overlaps: if two nodes report that they lead, the higher term counts. */
-export function reignsOf({ tenures, elections, followings }: Timeline, span: Span): Reign[] {
+export function reignsOf({ tenures, elections, knownLeaders }: Timeline, span: Span): Reign[] {
   const reigns: Reign[] = [];
   const leaderless = (from: number, to: number, known: number): void => {
     if (from >= to) return;
-    const followed = followedIn(followings, { from, to }, known);
+    const followed = followedIn(knownLeaders, { from, to }, known);
     const until = followed[0]?.from ?? to;
     const stood = elections.filter(({ t }) => t < until).map(({ term }) => term);
     reigns.push({ from, to: until, leader: null, term: Math.max(known, ...stood) }, ...followed);
@@ -42,8 +42,8 @@ export function reignsOf({ tenures, elections, followings }: Timeline, span: Spa
  * Leaders of a later term than `known` that only their followers reported: the events of a leader are gone when its
  * process has restarted before this page was opened.
  */
-function followedIn(all: readonly Following[], { from, to }: Span, known: number): Reign[] {
-  const first = new Map<number, Following>();
+function followedIn(all: readonly KnownLeader[], { from, to }: Span, known: number): Reign[] {
+  const first = new Map<number, KnownLeader>();
   for (const one of all) {
     if (one.t < from || one.t >= to || one.term <= known || first.has(one.term)) continue;
     first.set(one.term, one);

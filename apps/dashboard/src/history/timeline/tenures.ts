@@ -1,6 +1,6 @@
 import type { History } from '../history.js';
-import type { Turn } from './lives.js';
-import type { Told } from './told.js';
+import type { ProcessEvent } from './process-events.js';
+import type { ReportedEvent } from './reported-event.js';
 
 /** One node's time as leader of one term, as it reported. */
 export interface Tenure {
@@ -25,15 +25,18 @@ interface End {
 /** All leaders, oldest first. */
 export function tenuresOf(
   history: History,
-  events: readonly Told[],
-  turns: readonly Turn[],
+  events: readonly ReportedEvent[],
+  processEvents: readonly ProcessEvent[],
 ): Tenure[] {
-  const ends = [...endsTold(events), ...endsOfProcesses(history, turns)].sort(
+  const ends = [...reportedEnds(events), ...endsOfProcesses(history, processEvents)].sort(
     (one, other) => one.t - other.t,
   );
-  return [...beginningsTold(events), ...leadingAtFirst(history, events)]
+  return [...reportedBeginnings(events), ...leadingAtFirst(history, events)]
     .map((beginning): Tenure => {
-      const end = ends.find(({ node, t }) => node === beginning.node && t > beginning.from);
+      const end = ends.find(
+        ({ node, t, why }) =>
+          node === beginning.node && (why === null ? t > beginning.from : t >= beginning.from),
+      );
       return { ...beginning, to: end?.t ?? null, end: end?.why ?? null };
     })
     .sort((one, other) => one.from - other.from);
@@ -41,7 +44,7 @@ export function tenuresOf(
 
 type Beginning = Omit<Tenure, 'to' | 'end'>;
 
-function beginningsTold(events: readonly Told[]): Beginning[] {
+function reportedBeginnings(events: readonly ReportedEvent[]): Beginning[] {
   return events.flatMap(({ key, node, t, event }) =>
     event.type === 'role-changed' && event.role === 'leader'
       ? [{ key, node, term: event.term, from: t }]
@@ -50,20 +53,20 @@ function beginningsTold(events: readonly Told[]): Beginning[] {
 }
 
 /** Leaders that were elected before the first record. */
-function leadingAtFirst(history: History, events: readonly Told[]): Beginning[] {
+function leadingAtFirst(history: History, events: readonly ReportedEvent[]): Beginning[] {
   return [...history.nodes.values()].flatMap(({ id, frames }): Beginning[] => {
     const first = frames.first;
     if (first?.frame.status.role !== 'leader') return [];
     const { term } = first.frame.status;
-    const told = events.some(
+    const hasEvent = events.some(
       ({ node, t, event }) =>
         node === id && event.type === 'role-changed' && t <= first.t && event.term === term,
     );
-    return told ? [] : [{ key: `${id}/first`, node: id, term, from: first.t }];
+    return hasEvent ? [] : [{ key: `${id}/first`, node: id, term, from: first.t }];
   });
 }
 
-function endsTold(events: readonly Told[]): End[] {
+function reportedEnds(events: readonly ReportedEvent[]): End[] {
   return events.flatMap(({ node, t, event }): End[] => {
     switch (event.type) {
       case 'stepped-down':
@@ -80,13 +83,14 @@ function endsTold(events: readonly Told[]): End[] {
   });
 }
 
-function endsOfProcesses(history: History, turns: readonly Turn[]): End[] {
-  return turns.flatMap(({ node, t, what }): End[] => {
+function endsOfProcesses(history: History, processEvents: readonly ProcessEvent[]): End[] {
+  return processEvents.flatMap(({ node, t, what }, at): End[] => {
     if (what === 'killed' || what === 'crashed' || what === 'stopped') {
       return [{ node, t, why: what }];
     }
-    // Its exit was not reported: its last record before the restart counts.
+    // If its exit was not reported, its last record before the restart counts.
     const last = what === 'started' ? history.of(node).frames.at(t)?.t : undefined;
-    return last === undefined ? [] : [{ node, t: last, why: null }];
+    const exit = processEvents.slice(0, at).findLast((one) => one.node === node)?.how ?? null;
+    return last === undefined || exit !== null ? [] : [{ node, t: last, why: null }];
   });
 }

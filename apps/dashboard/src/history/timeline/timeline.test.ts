@@ -4,7 +4,7 @@ import { recordedElection } from '../../../test/recorded-election.js';
 import type { History } from '../history.js';
 import { failoversOf } from '../../features/timeline/logic/failovers.js';
 import { happeningsOf } from './happenings.js';
-import { downSpans, type Turn } from './lives.js';
+import { downSpans, type ProcessEvent } from './process-events.js';
 import { reignsOf } from './reigns.js';
 import { tapeOf } from '../../features/playback/logic/tape.js';
 import { timelineOf } from './timeline.js';
@@ -61,11 +61,11 @@ test('a real failover is measured: detection, election and first commit follow e
 });
 
 test('a node that was killed is down until it starts', () => {
-  const { turns } = timelineOf(history);
-  const down = downSpans(turns, first).at(-1);
+  const { processEvents } = timelineOf(history);
+  const down = downSpans(processEvents, first).at(-1);
   expect(down?.to).toBeGreaterThan(down?.from ?? NaN);
   expect(
-    turns
+    processEvents
       .filter(({ node }) => node === first)
       .map(({ what }) => what)
       .slice(-2),
@@ -73,10 +73,24 @@ test('a node that was killed is down until it starts', () => {
 });
 
 test('a node whose end is reported twice is down once', () => {
-  const turn = (t: number, what: Turn['what']) => ({ key: `${t}`, node: 'n1', t, what, how: null });
-  const turns = [turn(1, 'started'), turn(5, 'crashed'), turn(5, 'crashed'), turn(9, 'started')];
-  expect(downSpans(turns, 'n1')).toEqual([{ from: 5, to: 9 }]);
-  expect(downSpans([...turns, turn(12, 'killed')], 'n1').at(-1)).toEqual({ from: 12, to: null });
+  const turn = (t: number, what: ProcessEvent['what']) => ({
+    key: `${t}`,
+    node: 'n1',
+    t,
+    what,
+    how: null,
+  });
+  const processEvents = [
+    turn(1, 'started'),
+    turn(5, 'crashed'),
+    turn(5, 'crashed'),
+    turn(9, 'started'),
+  ];
+  expect(downSpans(processEvents, 'n1')).toEqual([{ from: 5, to: 9 }]);
+  expect(downSpans([...processEvents, turn(12, 'killed')], 'n1').at(-1)).toEqual({
+    from: 12,
+    to: null,
+  });
 });
 
 test('the time bar shows one leader at a time, and terms never decrease', () => {

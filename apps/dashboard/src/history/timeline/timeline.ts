@@ -1,23 +1,23 @@
 import type { EventType } from '@quorate/contract';
 import type { History } from '../history.js';
 import { type Election, electionsOf, electionTypes } from './elections.js';
-import { type Following, followingsOf, followingTypes } from './followings.js';
+import { type KnownLeader, knownLeadersOf, knownLeaderTypes } from './known-leaders.js';
 import { type FaultSpan, faultsOf, faultTypes } from './faults.js';
-import { lifeTypes, type Turn, turnsOf } from './lives.js';
+import { processTypes, type ProcessEvent, processEventsOf } from './process-events.js';
 import { type MembershipChange, membershipsOf, membershipTypes } from './memberships.js';
 import { type Tenure, tenuresOf, tenureTypes } from './tenures.js';
-import { type Told, told } from './told.js';
+import { type ReportedEvent, eventsOfType } from './reported-event.js';
 
 /** Everything that happened, derived from the history. Each list is sorted, oldest first. */
 export interface Timeline {
   readonly elections: readonly Election[];
   readonly tenures: readonly Tenure[];
-  readonly followings: readonly Following[];
+  readonly knownLeaders: readonly KnownLeader[];
   readonly memberships: readonly MembershipChange[];
   readonly faults: readonly FaultSpan[];
-  readonly turns: readonly Turn[];
-  readonly snapshots: readonly Told[];
-  readonly storage: readonly Told[];
+  readonly processEvents: readonly ProcessEvent[];
+  readonly snapshots: readonly ReportedEvent[];
+  readonly storage: readonly ReportedEvent[];
 }
 
 const snapshotTypes = new Set<EventType>([
@@ -37,10 +37,10 @@ const storageTypes = new Set<EventType>([
 const allTypes = [
   ...electionTypes,
   ...tenureTypes,
-  ...followingTypes,
+  ...knownLeaderTypes,
   ...membershipTypes,
   ...faultTypes,
-  ...lifeTypes,
+  ...processTypes,
   ...snapshotTypes,
   ...storageTypes,
 ];
@@ -53,15 +53,15 @@ export function timelineOf(history: History): Timeline {
   const last = made.get(history);
   if (last?.stamp === stamp) return last.timeline;
   const entries = history.events.nodes.flatMap((node) => history.events.of(node).entries.all());
-  const events = told(entries, allTypes);
-  const turns = turnsOf(history, events);
+  const events = eventsOfType(entries, allTypes);
+  const processEvents = processEventsOf(history, events);
   const timeline = {
     elections: electionsOf(events),
-    tenures: tenuresOf(history, events, turns),
-    followings: followingsOf(events),
+    tenures: tenuresOf(history, events, processEvents),
+    knownLeaders: knownLeadersOf(events),
     memberships: membershipsOf(events),
-    faults: faultsOf(history, events, turns),
-    turns,
+    faults: faultsOf(history, events, processEvents),
+    processEvents,
     snapshots: events.filter(({ event }) => snapshotTypes.has(event.type)),
     storage: events.filter(({ event }) => storageTypes.has(event.type)),
   };

@@ -1,5 +1,5 @@
 import type { FaultEffect } from '@quorate/contract';
-import type { Share } from '../../history/cluster/reasons.js';
+import type { Majority } from '../../history/cluster/quorum.js';
 import { type Way, paired } from '../../history/faults/ways.js';
 import { list as listWith, count } from '../phrases.js';
 
@@ -30,12 +30,8 @@ const seconds = (ms: number): string => `${String(ms / 1_000).replace('.', ',')}
 export const faultCount = (number: number): string => count(number, 'Störung', 'Störungen');
 
 /** `2 von 3 Votern` */
-export const shareOfVoters = (share: Share) =>
-  `${share.some} von ${count(share.voters, 'Voter', 'Votern')}`;
-
-/** `2 von 3 Votern laufen` */
-export const runningVoters = (share: Share) =>
-  `${shareOfVoters(share)} ${share.some === 1 ? 'läuft' : 'laufen'}`;
+export const shareOfVoters = ({ working, voters }: Majority, adjective = ''): string =>
+  `${working.length} von ${count(voters.length, `${adjective}Voter`, `${adjective}Votern`)}`;
 
 /** `2 sind nötig` */
 export const needed = (quorum: number) => `${quorum} ${quorum === 1 ? 'ist' : 'sind'} nötig`;

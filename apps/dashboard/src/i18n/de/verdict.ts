@@ -1,8 +1,8 @@
 import type { Liveness } from '../../history/cluster/observation.js';
-import type { Risk } from '../../history/cluster/verdict.js';
+import type { Outage } from '../../history/cluster/availability.js';
 import type { Catalogue } from '../catalogue.js';
-import { list, shareOfVoters, needed, runningVoters } from './phrases.js';
-import { count, type Sentences, say } from '../phrases.js';
+import { list, needed, shareOfVoters, waysInWords } from './phrases.js';
+import { count, groupList, type Sentences, say, verb } from '../phrases.js';
 
 const nodeStates: Record<Liveness, string> = {
   live: 'läuft',
@@ -22,6 +22,16 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
     `${node} hat ein leeres Datenverzeichnis: Nehmen Sie den Knoten erneut auf.`,
   disk: ({ node }) => `${node} kann nicht auf seinen Datenträger schreiben.`,
   'not-following': ({ node, leader }) => `${node} folgt ${leader} nicht.`,
+  'rolled-back': ({ node }) =>
+    `${node} hat Einträge verloren und stimmt erst wieder ab, wenn er aufgeholt hat.`,
+  'cut-off': ({ nodes, from }) =>
+    `${list(nodes)} ${verb(nodes, 'ist', 'sind')} von ${list(from)} getrennt.`,
+  'broken-links': ({ links }) => `${waysInWords(links)} können keine Nachrichten austauschen.`,
+  'few-voters': ({ voters }) => `nur ${voters} Voter.`,
+  joint: () =>
+    'Zwei Konfigurationen sind aktiv: Jede Entscheidung braucht eine Mehrheit der bisherigen und der neuen Voter.',
+  'links-needed': ({ quorum }) =>
+    `Schreiben ist erst wieder möglich, wenn ${quorum} Voter einander erreichen.`,
   'waiting-for-list': () => 'Der Supervisor hat die Liste der Knoten noch nicht gesendet.',
   'waiting-for': ({ nodes }) => `Noch keine Antwort von ${list(nodes)}.`,
   old: () =>
@@ -34,10 +44,11 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
   'voters-needed': ({ missing }) =>
     `Schreiben ist erst wieder möglich, wenn ${missing === 1 ? 'ein weiterer Voter läuft' : `${missing} weitere Voter laufen`}.`,
   agreement: ({ leader, term, ...share }) =>
-    `${leader} ist Leader in Term ${term}; ${shareOfVoters(share)} ${share.some === 1 ? 'bestätigt' : 'bestätigen'} das, ${needed(share.quorum)}.`,
-  'enough-to-elect': (share) => `${runningVoters(share)}, ${needed(share.quorum)} für eine Wahl.`,
-  campaign: ({ node, term, pre }) =>
-    pre
+    `${leader} ist Leader in Term ${term}; ${shareOfVoters(share)} ${verb(share.working, 'bestätigt', 'bestätigen')} das, ${needed(share.quorum)}.`,
+  'enough-to-elect': (share) =>
+    `${shareOfVoters(share)} verfügbar, ${needed(share.quorum)} für eine Wahl.`,
+  campaign: ({ node, term, preVote }) =>
+    preVote
       ? `${node} fragt, ob er eine Wahl gewinnen könnte.`
       : `${node} bittet in Term ${term} um Stimmen.`,
   behind: ({ node, entries }) => `${node} liegt ${count(entries, 'Eintrag', 'Einträge')} zurück.`,
@@ -47,20 +58,16 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
       ? `${node} arbeitet, aber seine Meldungen an diese Seite verspäten sich.`
       : `${node} arbeitet, nimmt aber keine Verbindung von dieser Seite an. Starten Sie ihn mit QUORATE_ALLOWED_ORIGINS und der Adresse dieser Seite.`,
   newcomer: ({ node }) => `${node} ist noch kein Mitglied.`,
-  'too-few-voters': ({ voters }) =>
-    voters === 1
-      ? 'Es gibt nur einen Voter. Mit zwei weiteren darf einer ausfallen.'
-      : 'Bei zwei Votern verhindert jeder Ausfall das Schreiben. Fügen Sie einen dritten hinzu.',
+  'add-voters': () => 'Erst bei drei Votern darf einer ausfallen.',
 };
 
-const risks: Sentences<Risk> = {
-  away: verdictReasons.away,
-  unheard: verdictReasons.unheard,
-  emptied: ({ node }) => `${node} hat ein leeres Datenverzeichnis`,
-  disk: verdictReasons.disk,
-  'not-following': verdictReasons['not-following'],
-  lagging: ({ node }) => `${node} liegt hinter dem Leader zurück`,
-  'few-voters': ({ voters }) => `nur ${voters} Voter`,
+const outages: Sentences<Outage> = {
+  'voters-down': ({ set, ...share }) =>
+    `${shareOfVoters(share, set === null ? '' : { new: 'neuen ', old: 'bisherigen ' }[set])} verfügbar, ${needed(share.quorum)}`,
+  split: ({ groups }) => `Das Netz ist geteilt in ${groupList(groups, 'und')}`,
+  'no-direct-links': () => 'Kein Voter hat funktionierende Verbindungen zu einer Mehrheit',
+  'logs-behind': ({ nodes }) =>
+    `Nur ${list(nodes)} ${verb(nodes, 'erreicht eine Mehrheit, aber sein Log ist', 'erreichen eine Mehrheit, aber ihre Logs sind')} zu alt, um eine Wahl zu gewinnen`,
 };
 
 const headlines: Catalogue['verdict']['headlines'] = {
@@ -69,7 +76,9 @@ const headlines: Catalogue['verdict']['headlines'] = {
   disconnected: () => 'Nicht verbunden: Weder der Supervisor noch ein Knoten antwortet.',
   'no-nodes': () => 'Keine Knoten.',
   'no-cluster': () => 'Noch kein Cluster.',
-  'quorum-lost': (share) => `Quorum verloren: ${runningVoters(share)}, ${needed(share.quorum)}.`,
+  late: () => 'Keine aktuellen Meldungen der Knoten.',
+  'quorum-lost': ({ because }) => `Quorum verloren: ${say(outages, because)}.`,
+  'leader-cut-off': ({ leader }) => `Kein arbeitsfähiger Leader: ${leader} erreicht kein Quorum.`,
   contested: ({ claimant }) =>
     `Kein bestätigter Leader: ${claimant} meldet sich als Leader, aber noch kein Quorum bestätigt das.`,
   'no-leader': ({ because, electing }) => {
@@ -77,7 +86,7 @@ const headlines: Catalogue['verdict']['headlines'] = {
     return `Kein Leader${why}. ${electing ? 'Eine Wahl läuft' : 'Eine Wahl steht bevor'}.`;
   },
   healthy: () => 'In Ordnung.',
-  'at-risk': ({ because }) => `Gefährdet: ${say(risks, because).replace(/\.$/, '')}.`,
+  'at-risk': ({ because }) => `Gefährdet: ${say(verdictReasons, because)}`,
 };
 
 export const verdict: Catalogue['verdict'] = {

@@ -1,7 +1,10 @@
-import type { Reason, Share } from '../../history/cluster/reasons.js';
-import type { Headline, Health, Risk } from '../../history/cluster/verdict.js';
+import type { Outage } from '../../history/cluster/availability.js';
+import type { Majority } from '../../history/cluster/quorum.js';
+import type { Reason } from '../../history/cluster/reasons.js';
+import type { Headline, Health } from '../../history/cluster/verdict.js';
 import type { Liveness } from '../../history/cluster/observation.js';
-import { count, list, say, type Sentences } from '../phrases.js';
+import { waysInWords } from './faults-in-words.js';
+import { count, groupList, list, say, type Sentences, verb } from '../phrases.js';
 
 const liveness: Record<Liveness, string> = {
   live: 'is up',
@@ -27,9 +30,18 @@ const reasons: Sentences<Reason> = {
   away: ({ node, liveness: how, how: why }) =>
     `${node} ${liveness[how]}${why === null ? '' : ` (${why})`}.`,
   unheard: ({ node }) => `${node} has never reported to this page.`,
-  emptied: ({ node }) => `${node} has an empty volume: join it again.`,
+  emptied: ({ node }) => `${node} has an empty volume and must join again.`,
   disk: ({ node }) => `${node} cannot write to its disk.`,
   'not-following': ({ node, leader }) => `${node} does not follow ${leader}.`,
+  'rolled-back': ({ node }) =>
+    `${node} has lost entries, and does not vote until it has caught up.`,
+  'cut-off': ({ nodes, from }) =>
+    `${list(nodes)} ${verb(nodes, 'is', 'are')} cut off from ${list(from)}.`,
+  'broken-links': ({ links }) => `${waysInWords(links)} cannot exchange messages.`,
+  'few-voters': ({ voters }) => `only ${count(voters, 'voter')}.`,
+  joint: () =>
+    'The configuration is joint: each decision needs a majority of the old and of the new voters.',
+  'links-needed': ({ quorum }) => `Nothing can be written until ${quorum} voters reach each other.`,
   'waiting-for-list': () => 'Waiting for the supervisor to list the nodes.',
   'waiting-for': ({ nodes }) => `Waiting for ${list(nodes)} to answer.`,
   old: () => 'The page shows the last known state and reconnects automatically.',
@@ -41,10 +53,10 @@ const reasons: Sentences<Reason> = {
   'voters-needed': ({ missing }) =>
     `Nothing can be written until ${missing === 1 ? 'one more voter is' : `${missing} more voters are`} back.`,
   agreement: ({ leader, term, ...share }) =>
-    `${leader} leads term ${term}; ${some(share)} ${share.some === 1 ? 'agrees' : 'agree'}, ${share.quorum} needed.`,
-  'enough-to-elect': (share) => `${some(share)} up, ${share.quorum} needed to elect.`,
-  campaign: ({ node, term, pre }) =>
-    pre
+    `${leader} leads term ${term}; ${some(share)} ${verb(share.working, 'agrees', 'agree')}, ${share.quorum} needed.`,
+  'enough-to-elect': (share) => `${some(share)} available, ${share.quorum} needed to elect.`,
+  campaign: ({ node, term, preVote }) =>
+    preVote
       ? `${node} asks whether it could win an election.`
       : `${node} asks for votes in term ${term}.`,
   behind: ({ node, entries }) => `${node} is ${count(entries, 'entry', 'entries')} behind.`,
@@ -54,20 +66,16 @@ const reasons: Sentences<Reason> = {
       ? `${node} works, but its reports to this page are late.`
       : `${node} works, but does not accept connections from this page. Start it with QUORATE_ALLOWED_ORIGINS set to the address of this page.`,
   newcomer: ({ node }) => `${node} is not a member yet.`,
-  'too-few-voters': ({ voters }) =>
-    voters === 1
-      ? 'There is only one voter. Add two nodes to tolerate the failure of one.'
-      : 'With two voters, the failure of either stops all writes. Add a third.',
+  'add-voters': () => 'It takes three voters to tolerate the failure of one.',
 };
 
-const risks: Sentences<Risk> = {
-  away: reasons.away,
-  unheard: reasons.unheard,
-  emptied: ({ node }) => `${node} has an empty volume`,
-  disk: reasons.disk,
-  'not-following': reasons['not-following'],
-  lagging: ({ node }) => `${node} is behind the leader`,
-  'few-voters': ({ voters }) => `only ${count(voters, 'voter')}`,
+const outages: Sentences<Outage> = {
+  'voters-down': ({ set, ...share }) =>
+    `${some(share, set === null ? 'voter' : `${set} voter`)} available, ${share.quorum} needed`,
+  split: ({ groups }) => `the network is split into ${groupList(groups)}`,
+  'no-direct-links': () => 'no voter has working links to a majority',
+  'logs-behind': ({ nodes }) =>
+    `only ${list(nodes)} ${verb(nodes, 'reaches a majority, but its log is', 'reach a majority, but their logs are')} too old to win an election`,
 };
 
 const headlines: Sentences<Headline> = {
@@ -76,7 +84,9 @@ const headlines: Sentences<Headline> = {
   disconnected: () => 'Disconnected: neither the supervisor nor any node answers.',
   'no-nodes': () => 'No nodes.',
   'no-cluster': () => 'No cluster yet.',
-  'quorum-lost': (share) => `Quorum lost: ${some(share)} up, ${share.quorum} needed.`,
+  late: () => 'No recent reports from the nodes.',
+  'quorum-lost': ({ because }) => `Quorum lost: ${say(outages, because)}.`,
+  'leader-cut-off': ({ leader }) => `No working leader: ${leader} cannot reach a quorum.`,
   contested: ({ claimant }) =>
     `No leader confirmed: ${claimant} claims to lead, but no quorum has reported it yet.`,
   'no-leader': ({ because, electing }) => {
@@ -84,10 +94,11 @@ const headlines: Sentences<Headline> = {
     return `No leader${why}: ${electing ? 'an election is in progress' : 'an election is due'}.`;
   },
   healthy: () => 'Healthy.',
-  'at-risk': ({ because }) => `At risk: ${say(risks, because).replace(/\.$/, '')}.`,
+  'at-risk': ({ because }) => `At risk: ${say(reasons, because)}`,
 };
 
-const some = (share: Share) => `${share.some} of ${count(share.voters, 'voter')}`;
+const some = ({ working, voters }: Majority, noun = 'voter') =>
+  `${working.length} of ${count(voters.length, noun)}`;
 
 /** What the cluster can do, and why. */
 export const verdict = {

@@ -2,7 +2,7 @@
   import { applyId, draftName } from '../chaos-actions.js';
   import { draftOf, noDraft } from '../logic/draft.js';
   import { place, type Unplaceable } from '../logic/plan.js';
-  import { ifLinks } from '../../../actions/what-if/if-links.js';
+  import { ifLinks } from '../../../actions/what-if/what-if.js';
   import { useChaos } from '../state/chaos.svelte.js';
   import { useActions, useCluster, useI18n, useRouter } from '../../../state/context.js';
   import ActionList from '../../../ui/ActionList.svelte';
@@ -34,7 +34,7 @@
     <p class="what">{draftName(draft, i18n.t)}</p>
     <ul data-field="consequence">
       <li>{words.sides(links)}</li>
-      <li class={{ lost: links.ableToLead.length === 0 }}>{words.able(links)}</li>
+      <li class={{ lost: links.after.electable.length === 0 }}>{words.able(links)}</li>
       <li>{words.leader(links)}</li>
     </ul>
     <WhatIfTable whatIf={links} />

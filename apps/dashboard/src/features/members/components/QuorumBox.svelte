@@ -19,7 +19,9 @@
   const seats = $derived(
     voters.map((id) => {
       const node = cluster.view.nodes.find((one) => one.id === id);
-      const works = cluster.view.verdict.working.includes(id);
+      const works = cluster.view.availability.majorities.some(({ working }) =>
+        working.includes(id),
+      );
       return { id, works, shape: node ? faceOf(node).shape : ('silent' as const) };
     }),
   );

@@ -1,6 +1,4 @@
 <script lang="ts">
-  import { majorityOf } from '../../../history/cluster/quorum.js';
-  import { standingOf } from '../../../actions/what-if/what-if.js';
   import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
   import QuorumBox from './QuorumBox.svelte';
 
@@ -12,7 +10,7 @@
   const view = $derived(cluster.view);
   const electorate = $derived(view.configuration.electorate);
   const joint = $derived(electorate.length > 1);
-  const standing = $derived(standingOf(view));
+  const standing = $derived(view.availability);
   const leader = $derived(view.nodes.find((node) => node.leads)?.status);
   const titles = $derived(joint ? [t.next, t.old] : [t.now]);
 </script>
@@ -31,7 +29,11 @@
     <div class="boxes">
       {#each electorate as voters, at (at)}
         {#if at > 0}<p class="both">{t.both}</p>{/if}
-        <QuorumBox title={titles[at] ?? ''} {voters} needed={majorityOf(voters.length)} />
+        <QuorumBox
+          title={titles[at] ?? ''}
+          {voters}
+          needed={standing.majorities[at]?.quorum ?? 0}
+        />
       {/each}
     </div>
     {#if leader}

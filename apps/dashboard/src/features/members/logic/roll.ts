@@ -1,6 +1,5 @@
 import type { Member } from '@quorate/contract';
 import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
-import { toleranceOf } from '../../../history/cluster/quorum.js';
 import { type CatchUp, catchUpOf } from '../../../history/cluster/catch-up.js';
 
 /** One member, with its importance for the quorum. */
@@ -19,19 +18,17 @@ export interface RollEntry {
 
 /** All members, those that are leaving at the end. */
 export function rollOf(view: ClusterView): RollEntry[] {
-  const { configuration, nodes, verdict } = view;
+  const { configuration, nodes, availability } = view;
   const leader = nodes.find((node) => node.leads)?.status ?? null;
-  const decides = toleranceOf(configuration.electorate, verdict.working) >= 0;
   const entry = (member: Member, part: RollEntry['part']): RollEntry => {
     const progress = leader?.peers.find(({ id }) => id === member.id);
-    const others = verdict.working.filter((id) => id !== member.id);
     return {
       member,
       part,
       node: nodes.find(({ id }) => id === member.id) ?? null,
       catchUp: leader && progress ? catchUpOf(progress, leader.commitIndex) : null,
-      works: verdict.working.includes(member.id),
-      needed: decides && toleranceOf(configuration.electorate, others) < 0,
+      works: availability.majorities.some(({ working }) => working.includes(member.id)),
+      needed: availability.critical.includes(member.id),
     };
   };
   return [

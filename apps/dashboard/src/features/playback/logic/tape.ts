@@ -3,14 +3,14 @@ import type { History } from '../../../history/history.js';
 import type { NodeHistory } from '../../../history/node-history.js';
 import type { Span } from '../../../history/recording/kept-record.js';
 import type { FaultSpan } from '../../../history/timeline/faults.js';
-import type { Turn } from '../../../history/timeline/lives.js';
+import type { ProcessEvent } from '../../../history/timeline/process-events.js';
 import { type Reign, reignsOf } from '../../../history/timeline/reigns.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 
 /** An event, drawn as a symbol on the time bar. */
 export interface Mark {
   readonly t: number;
-  readonly kind: 'won' | 'election' | 'membership' | 'gap' | Turn['what'];
+  readonly kind: 'won' | 'election' | 'membership' | 'gap' | ProcessEvent['what'];
   readonly node: string;
   /** Of an election. */
   readonly term: number | null;
@@ -57,7 +57,7 @@ export function tapeOf(history: History, span: Span, parts: number): Tape {
 }
 
 function marksOf(history: History): Mark[] {
-  const { elections, memberships, turns } = timelineOf(history);
+  const { elections, memberships, processEvents } = timelineOf(history);
   return [
     ...elections.map(({ t, until, outcome, candidate, term }): Mark => {
       return outcome === 'won'
@@ -65,7 +65,7 @@ function marksOf(history: History): Mark[] {
         : { t, kind: 'election', node: candidate, term };
     }),
     ...memberships.map(({ t, node }): Mark => ({ t, kind: 'membership', node, term: null })),
-    ...turns.map(({ t, node, what }): Mark => ({ t, kind: what, node, term: null })),
+    ...processEvents.map(({ t, node, what }): Mark => ({ t, kind: what, node, term: null })),
     ...history.events.nodes.flatMap((node) =>
       history.events
         .of(node)

@@ -2,7 +2,7 @@
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { faceOf } from '../../../history/cluster/face.js';
   import type { NodeLog } from '../../../history/logs/node-log.js';
-  import type { Ballot } from '../logic/ballot.js';
+  import type { Ballot } from '../../../history/timeline/ballot.js';
   import type { RingPlace, Side } from '../logic/ring-places.js';
   import { integer } from '../../../i18n/notation.js';
   import { useI18n } from '../../../state/context.js';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Ballot, VoteState } from '../logic/ballot.js';
+  import type { Ballot, VoteState } from '../../../history/timeline/ballot.js';
   import type { Side } from '../logic/ring-places.js';
   import { useI18n } from '../../../state/context.js';
 

@@ -18,8 +18,8 @@ export function remarksOnEvents(history: History, timeline: Timeline): Remark[] 
 
 const remark = (key: string, t: number, content: RemarkContent): Remark => ({ key, t, content });
 
-function onProcesses({ turns }: Timeline): Remark[] {
-  return turns.map(({ key, t, node, what }) =>
+function onProcesses({ processEvents }: Timeline): Remark[] {
+  return processEvents.map(({ key, t, node, what }) =>
     remark(`process/${key}`, t, { kind: 'process', node, what }),
   );
 }
@@ -53,7 +53,7 @@ function onRound(key: string, node: string, { t, term, preVote, votes }: Round):
 }
 
 function onLeaders(history: History, timeline: Timeline): Remark[] {
-  const { tenures, elections, followings } = timeline;
+  const { tenures, elections, knownLeaders } = timeline;
   const starts = tenures.flatMap(({ key, node, term, from }) => {
     const election = elections.find((one) => {
       return one.candidate === node && one.term === term && one.outcome === 'won';
@@ -74,9 +74,11 @@ function onLeaders(history: History, timeline: Timeline): Remark[] {
     const isTold = to === null || reason === null || processEnds.has(reason);
     return isTold ? [] : [remark(`${key}/end`, to, { kind: 'stepped-down', node, term, reason })];
   });
-  const follows = followings.map(({ key, t, node, leader, term }) =>
-    remark(`${key}/follows`, t, { kind: 'follows', node, leader, term }),
-  );
+  const follows = knownLeaders
+    .filter(({ node, leader }) => node !== leader)
+    .map(({ key, t, node, leader, term }) =>
+      remark(`${key}/follows`, t, { kind: 'follows', node, leader, term }),
+    );
   return [...starts, ...ends, ...follows];
 }
 

@@ -1,10 +1,10 @@
 import type { FaultEffect, FaultRequest } from '@quorate/contract';
-import type { Turn } from '../../../history/timeline/lives.js';
+import type { ProcessEvent } from '../../../history/timeline/process-events.js';
 
 /** What a remark is about. `i18n` has a sentence for each kind. */
 export type RemarkContent =
   /** A process was started, killed, paused, … */
-  | { readonly kind: 'process'; readonly node: string; readonly what: Turn['what'] }
+  | { readonly kind: 'process'; readonly node: string; readonly what: ProcessEvent['what'] }
   /** An election timeout ran out, and the node asks for pre-votes. */
   | {
       readonly kind: 'asks';

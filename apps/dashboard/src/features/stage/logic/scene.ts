@@ -2,7 +2,7 @@ import type { Progress } from '@quorate/contract';
 import { type ClusterView, emptyView } from '../../../history/cluster/cluster-view.js';
 import type { History } from '../../../history/history.js';
 import { type NodeLog, nodeLogAt } from '../../../history/logs/node-log.js';
-import { type Ballot, ballotAt } from './ballot.js';
+import { type Ballot, ballotAt } from '../../../history/timeline/ballot.js';
 import { shownMs } from './choreography.js';
 import { progressAt } from './progress-at.js';
 import { type Traffic, trafficAt } from './traffic.js';

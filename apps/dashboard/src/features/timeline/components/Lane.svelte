@@ -1,6 +1,6 @@
 <script lang="ts">
   import { termStyle } from '../../../ui/palette.js';
-  import { downSpans } from '../../../history/timeline/lives.js';
+  import { downSpans } from '../../../history/timeline/process-events.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
   import { useI18n } from '../../../state/context.js';
   import type { Scale } from './scale.js';
@@ -32,7 +32,7 @@
       {term}
     </span>
   {/each}
-  {#each downSpans(timeline.turns, node).filter((one) => scale.shows(one)) as down (down.from)}
+  {#each downSpans(timeline.processEvents, node).filter( (one) => scale.shows(one) ) as down (down.from)}
     <span
       class="down"
       style={scale.bar(down)}

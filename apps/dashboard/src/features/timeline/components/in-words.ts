@@ -23,7 +23,7 @@ export function inWords(
       return membershipInWords(happening, words);
     case 'process': {
       const { node, what, how } = happening.turn;
-      return { what: words.turns[what](node), more: how === null ? '' : words.how(how) };
+      return { what: words.processEvents[what](node), more: how === null ? '' : words.how(how) };
     }
     case 'fault': {
       const { node, peer, direction, effect, owner, from, to } = happening.fault;

@@ -59,8 +59,8 @@ export function failoversOf(history: History, timeline: Timeline): Failover[] {
 }
 
 /** When the old leader was paused, if it still was when the next one was elected: it steps down only when it resumes. */
-function pausedAt({ turns }: Timeline, last: Tenure, next: Tenure): number | null {
-  const turn = turns.findLast(
+function pausedAt({ processEvents }: Timeline, last: Tenure, next: Tenure): number | null {
+  const turn = processEvents.findLast(
     ({ node, t }) => node === last.node && t > last.from && t < next.from,
   );
   return turn?.what === 'paused' ? turn.t : null;

@@ -1,11 +1,10 @@
 import type { Progress } from '@quorate/contract';
 import type { Link } from '../../../history/cluster/observation.js';
 import type { StandingFault } from '../../../history/faults/standing-faults.js';
-import type { Turn } from '../../../history/timeline/lives.js';
-import type { AtRiskCause } from './at-risk.js';
+import type { ProcessEvent } from '../../../history/timeline/process-events.js';
 import type { BehindCause } from './behind.js';
 import type { ChangeCause } from './change.js';
-import type { NoLeaderCause } from './no-leader.js';
+import type { VerdictCause } from './verdict.js';
 import type { PendingCause } from './pending.js';
 import type { Question } from '../question.js';
 import type { RefusedCause } from './refused.js';
@@ -14,7 +13,7 @@ import type { RefusedCause } from './refused.js';
 export type Proof = { readonly node: string; readonly t: number } & (
   | { readonly kind: 'event'; readonly text: string }
   /** A process event. */
-  | { readonly kind: 'process'; readonly what: Turn['what']; readonly how: string | null }
+  | { readonly kind: 'process'; readonly what: ProcessEvent['what']; readonly how: string | null }
   | { readonly kind: 'link'; readonly link: Link; readonly problem: string | null }
   | {
       readonly kind: 'fault';
@@ -25,13 +24,7 @@ export type Proof = { readonly node: string; readonly t: number } & (
 );
 
 /** One cause, with evidence and remedies. */
-export type Cause =
-  | NoLeaderCause
-  | AtRiskCause
-  | ChangeCause
-  | BehindCause
-  | PendingCause
-  | RefusedCause;
+export type Cause = VerdictCause | ChangeCause | BehindCause | PendingCause | RefusedCause;
 
 export interface Answer<C = Cause> {
   readonly cause: C;
@@ -47,7 +40,7 @@ export type Rule<C> = () => Answer<C> | null;
 
 export function answer<C>(
   cause: C,
-  { proofs = [], remedies = [], next = null }: Partial<Omit<Answer<C>, 'cause'>> = {},
+  { proofs = [], remedies = [], next = null }: Partial<Omit<Answer, 'cause'>> = {},
 ): Answer<C> {
   return { cause, proofs, remedies, next };
 }

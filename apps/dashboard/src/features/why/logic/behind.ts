@@ -1,20 +1,14 @@
 import type { SnapshotTransfer } from '@quorate/contract';
-import type { NodeView } from '../../../history/cluster/cluster-view.js';
-import { exitInWords, type Liveness } from '../../../history/cluster/observation.js';
+import { away } from '../../../history/cluster/reasons.js';
 import type { StandingFault } from '../../../history/faults/standing-faults.js';
 import { answer, type Answer } from './answer.js';
 import type { Evidence } from './evidence.js';
 import { Lag } from './lag.js';
-import { reviving } from './voters.js';
+import { explainReason } from './verdict.js';
 
 export type BehindCause = { readonly node: string } & (
   | { readonly kind: 'unknown-node' }
   | { readonly kind: 'not-behind' }
-  | {
-      readonly kind: 'not-running';
-      readonly liveness: Exclude<Liveness, 'live'>;
-      readonly how: string | null;
-    }
   | { readonly kind: 'not-a-member' }
   | { readonly kind: 'nobody-leads' }
   | {
@@ -42,27 +36,15 @@ export type BehindCause = { readonly node: string } & (
     }
 );
 
-/** Why a node lacks entries that are committed, or has not applied what it has: the most telling first. */
-export function whyBehind(evidence: Evidence, id: string): Answer<BehindCause>[] {
+/** Why a node lacks entries that are committed, or has not applied what it has: the main cause first. */
+export function whyBehind(evidence: Evidence, id: string): Answer[] {
   const node = evidence.node(id);
   if (!node) return [answer({ kind: 'unknown-node', node: id })];
-  const outside = apart(evidence, node);
-  if (outside) return [outside];
+  if (node.liveness !== 'live' && !node.isHeardByPeers)
+    return [explainReason(evidence, away(node))];
+  if (node.membership === 'blank' || node.membership === 'outsider') {
+    return [answer({ kind: 'not-a-member', node: id }, { remedies: [`join:${id}`] })];
+  }
   const found = new Lag(evidence, node).causes();
   return found.length > 0 ? found : [answer({ kind: 'not-behind', node: id })];
-}
-
-/** The node is down or not a member, so it receives no entries. */
-function apart(evidence: Evidence, { id, liveness, process, membership }: NodeView) {
-  if (liveness !== 'live') {
-    const how = liveness === 'dead' && process ? exitInWords(process) : null;
-    return answer<BehindCause>(
-      { kind: 'not-running', node: id, liveness, how },
-      { proofs: evidence.absenceProof(id), remedies: [reviving(liveness, id)] },
-    );
-  }
-  if (membership === 'blank' || membership === 'outsider') {
-    return answer<BehindCause>({ kind: 'not-a-member', node: id }, { remedies: [`join:${id}`] });
-  }
-  return null;
 }

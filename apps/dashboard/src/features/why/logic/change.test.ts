@@ -48,7 +48,7 @@ test('the first election has no previous leader', () => {
 });
 
 test('a killed leader is the cause, with time and signal', () => {
-  const story = succession((told) => told.process(3_200, process('n1', killed)));
+  const story = succession((one) => one.process(3_200, process('n1', killed)));
   const answer = ask(story);
   expect(answer?.cause).toEqual({ kind: 'process', ...change, what: 'killed', how: 'SIGKILL' });
   expect(answer?.proofs.map(({ kind, node }) => `${kind} ${node}`)).toEqual([
@@ -61,7 +61,7 @@ test('a killed leader is the cause, with time and signal', () => {
 });
 
 test('a process exit is the cause even if the supervisor reports it after the election has begun', () => {
-  const story = succession((told) => told.says(3_150, status('n1')));
+  const story = succession((one) => one.happens(3_150, 'n2', 'peer-lost', { peer: 'n1' }));
   expect(ask(story.process(2_900, process('n1', killed)))?.cause.kind).toBe('process');
 });
 
@@ -71,7 +71,7 @@ test('a process that ended after the election is not the cause', () => {
 });
 
 test('a requested leadership transfer is the cause', () => {
-  const story = succession((told) => told.happens(3_200, 'n1', 'transfer-started', { to: 'n2' }), {
+  const story = succession((one) => one.happens(3_200, 'n1', 'transfer-started', { to: 'n2' }), {
     cause: 'transfer',
   });
   expect(ask(story)?.cause).toEqual({ kind: 'transfer', ...change });
@@ -82,25 +82,25 @@ test('a requested election is the cause', () => {
 });
 
 test('faults between the old leader and the others are the cause, with their events as evidence', () => {
-  const answer = ask(succession((told) => told.happens(6_000, 'n1', 'fault-injected', injected)));
+  const answer = ask(succession((one) => one.happens(6_000, 'n1', 'fault-injected', injected)));
   expect(answer?.cause).toMatchObject({ kind: 'cut-off', ...change, faults: [{ owner: 'ann' }] });
   expect(answer?.proofs[0]).toMatchObject({ kind: 'fault', node: 'n1' });
 });
 
 test.each([
-  ['healed', (told: Story) => told.happens(5_000, 'n1', 'fault-healed', { id: 'f1' })],
-  ['gone with its process', (told: Story) => told.happens(5_000, 'n1', 'started', {})],
+  ['healed', (one: Story) => one.happens(5_000, 'n1', 'fault-healed', { id: 'f1' })],
+  ['gone with its process', (one: Story) => one.happens(5_000, 'n1', 'started', {})],
 ])('a fault that was %s before is no reason', (_, ended) => {
-  const story = succession((told) => {
-    told.happens(6_000, 'n1', 'fault-injected', injected);
-    ended(told);
+  const story = succession((one) => {
+    one.happens(6_000, 'n1', 'fault-injected', injected);
+    ended(one);
   });
   expect(ask(story)?.cause.kind).toBe('silence');
 });
 
 test('the reason why a leader stepped down is the cause, unless it only saw a higher term', () => {
-  const stepping = (reason: string) => (told: Story) =>
-    told.happens(3_300, 'n1', 'stepped-down', { term: 3, reason });
+  const stepping = (reason: string) => (one: Story) =>
+    one.happens(3_300, 'n1', 'stepped-down', { term: 3, reason });
   expect(ask(succession(stepping('lost-quorum')))?.cause).toMatchObject({
     kind: 'stepped-down',
     reason: 'lost-quorum',
@@ -111,8 +111,8 @@ test('the reason why a leader stepped down is the cause, unless it only saw a hi
 test('a leader that stalled for longer than an election timeout is the cause', () => {
   const still = sample();
   const loop = { p50: 1, p99: 900 };
-  const story = succession((told) =>
-    told.measures(3_500, 'n1', { ...still, process: { ...still.process, loop } }),
+  const story = succession((one) =>
+    one.measures(3_500, 'n1', { ...still, process: { ...still.process, loop } }),
   );
   expect(ask(story)?.cause).toEqual({ kind: 'loop-stall', ...change, ms: 900 });
 });

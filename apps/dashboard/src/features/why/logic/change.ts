@@ -2,7 +2,7 @@ import type { EventType } from '@quorate/contract';
 import { waysOf } from '../../../history/faults/standing-faults.js';
 import type { Election } from '../../../history/timeline/elections.js';
 import type { FaultSpan } from '../../../history/timeline/faults.js';
-import type { Turn } from '../../../history/timeline/lives.js';
+import type { ProcessEvent } from '../../../history/timeline/process-events.js';
 import { type Timeline, timelineOf } from '../../../history/timeline/timeline.js';
 import { answer, type Answer, type Proof, type Rule } from './answer.js';
 import { type Evidence, proofOf } from './evidence.js';
@@ -22,7 +22,11 @@ export type ChangeCause =
         | { readonly kind: 'first' }
         | { readonly kind: 'transfer' }
         | { readonly kind: 'asked' }
-        | { readonly kind: 'process'; readonly what: Turn['what']; readonly how: string | null }
+        | {
+            readonly kind: 'process';
+            readonly what: ProcessEvent['what'];
+            readonly how: string | null;
+          }
         | { readonly kind: 'stepped-down'; readonly reason: string }
         | { readonly kind: 'cut-off'; readonly faults: readonly FaultSpan[] }
         | { readonly kind: 'loop-stall'; readonly ms: number }
@@ -105,7 +109,7 @@ class Succession {
   /** The old leader's process ended or was paused before the election. */
   #processWent(): Answer<ChangeCause> | null {
     const { before } = this.#change;
-    const last = this.timeline.turns
+    const last = this.timeline.processEvents
       .filter(({ node, t }) => node === before && t <= this.election.t)
       .at(-1);
     if (!last || last.what === 'started' || last.what === 'resumed') return null;

@@ -1,10 +1,11 @@
 import type { EventType } from '@quorate/contract';
 import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
+import { reachability } from '../../../history/faults/reachability.js';
 import type { StandingFault } from '../../../history/faults/standing-faults.js';
 import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
-import { type Told, told } from '../../../history/timeline/told.js';
-import type { Proof } from './answer.js';
+import { type ReportedEvent, eventsOfType } from '../../../history/timeline/reported-event.js';
+import type { Answer, Proof } from './answer.js';
 
 /** The state at one time, and the events before it. */
 export class Evidence {
@@ -25,22 +26,17 @@ export class Evidence {
     return this.view.nodes.find(({ leads }) => leads);
   }
 
-  /** Whether a configured voter answers this page. */
-  isUp(id: string): boolean {
-    return this.node(id)?.liveness === 'live';
-  }
-
   /** Events of these types of the last `withinMs`, oldest first; of one node, or of all. */
   events<Type extends EventType>(
     types: readonly Type[],
     withinMs: number,
     node: string | null = null,
-  ): Told<Type>[] {
+  ): ReportedEvent<Type>[] {
     return this.between(types, this.t - withinMs, this.t, node);
   }
 
   /** The latest event of these types from a node, if there is one. */
-  lastly(types: readonly EventType[], node: string): Proof[] {
+  latest(types: readonly EventType[], node: string): Proof[] {
     const last = this.between(types, -Infinity, this.t, node).at(-1);
     return last ? [proofOf(last)] : [];
   }
@@ -50,17 +46,17 @@ export class Evidence {
     after: number,
     until: number,
     node: string | null,
-  ): Told<Type>[] {
+  ): ReportedEvent<Type>[] {
     const nodes = node === null ? this.view.nodes.map(({ id }) => id) : [node];
     const entries = nodes.flatMap((id) => this.history.events.of(id).entries.between(after, until));
-    return told(entries, types);
+    return eventsOfType(entries, types);
   }
 
   /** Evidence that a node does not answer: its process event, else its connection. */
-  absenceProof(id: string): Proof[] {
+  ofAbsence(id: string): Proof[] {
     const node = this.node(id);
     const turn = timelineOf(this.history)
-      .turns.filter((one) => one.node === id && one.t <= this.t)
+      .processEvents.filter((one) => one.node === id && one.t <= this.t)
       .at(-1);
     if (node?.process && node.process.state !== 'running' && turn && turn.what !== 'started') {
       return [{ kind: 'process', node: id, t: turn.t, what: turn.what, how: turn.how }];
@@ -70,15 +66,39 @@ export class Evidence {
     return [];
   }
 
-  /** When a fault began; the present if that is unknown. */
-  faultProof(fault: StandingFault): Proof {
-    const began = this.between(['fault-injected'], -Infinity, this.t, fault.at)
-      .filter(({ event }) => event.id === fault.id)
-      .at(-1);
-    return { kind: 'fault', node: fault.at, t: began?.t ?? this.t, fault };
+  /** The injected faults between two groups of nodes; without any, the errors of their connections. */
+  ofLinks(one: readonly string[], other: readonly string[]): Pick<Answer, 'proofs' | 'remedies'> {
+    const joins = (from: string, to: string) => one.includes(from) && other.includes(to);
+    const links = reachability(this.view).filter(
+      ({ from, to }) => joins(from, to) || joins(to, from),
+    );
+    const faults = [...new Set(links.flatMap((link) => link.faults))];
+    if (faults.length > 0) return this.ofFaults(faults);
+    const proofs = links
+      .filter(({ error }) => error !== null)
+      .flatMap(
+        ({ from, to }) =>
+          this.events(['peer-disconnected'], Infinity, from).findLast(
+            ({ event }) => event.peer === to,
+          ) ?? [],
+      )
+      .map(proofOf);
+    return { proofs, remedies: [] };
   }
 
-  /** The longest delay of a node's event loop that it told of in a time, ms; null when it told none. */
+  ofFaults(faults: readonly StandingFault[]): Pick<Answer, 'proofs' | 'remedies'> {
+    return {
+      proofs: faults.map((fault) => {
+        const began = this.events(['fault-injected'], Infinity, fault.at).findLast(
+          ({ event }) => event.id === fault.id,
+        );
+        return { kind: 'fault', node: fault.at, t: began?.t ?? this.t, fault };
+      }),
+      remedies: faults.length > 3 ? ['heal-all'] : faults.map(({ key }) => `heal:${key}`),
+    };
+  }
+
+  /** The longest delay of a node's event loop within a time, ms; null if it has reported none. */
   loopDelayMs(id: string, withinMs: number, until = this.t): number | null {
     const samples = this.history.nodes.get(id)?.metrics.between(until - withinMs, until) ?? [];
     const delays = samples.flatMap(({ sample }) => sample.process.loop.p99 ?? []);
@@ -86,7 +106,7 @@ export class Evidence {
   }
 }
 
-export const proofOf = ({ node, t, event }: Told): Proof => ({
+export const proofOf = ({ node, t, event }: ReportedEvent): Proof => ({
   kind: 'event',
   node,
   t,

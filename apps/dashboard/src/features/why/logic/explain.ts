@@ -1,11 +1,10 @@
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import type { History } from '../../../history/history.js';
 import type { Answer } from './answer.js';
-import { whyAtRisk } from './at-risk.js';
 import { whyBehind } from './behind.js';
 import { whyChanged } from './change.js';
 import { Evidence } from './evidence.js';
-import { whyNoLeader } from './no-leader.js';
+import { explainVerdict } from './verdict.js';
 import { whyPending } from './pending.js';
 import type { Question } from '../question.js';
 import { whyRefused } from './refused.js';
@@ -19,9 +18,8 @@ export function explainWhy(
   const evidence = new Evidence(history, view);
   switch (question.kind) {
     case 'no-leader':
-      return whyNoLeader(evidence);
     case 'at-risk':
-      return whyAtRisk(evidence);
+      return explainVerdict(evidence);
     case 'change':
       return whyChanged(evidence);
     case 'behind':

@@ -1,9 +1,8 @@
 import type { NodeView } from '../../../history/cluster/cluster-view.js';
-import { reachability } from '../../../history/faults/reachability.js';
+import { standingFaults } from '../../../history/faults/standing-faults.js';
 import { answer, type Answer, type Rule } from './answer.js';
 import type { BehindCause } from './behind.js';
 import { type Evidence, proofOf } from './evidence.js';
-import { byFaults } from './network.js';
 
 /** A process younger than this may still be catching up, ms. */
 const youngMs = 15_000;
@@ -46,15 +45,14 @@ export class Lag {
   }
 
   #linkFaults(leader: NodeView): Answer<BehindCause> | null {
-    const faults = reachability(this.evidence.view)
-      .filter(({ from, to }) => {
-        return [from, to].includes(leader.id) && [from, to].includes(this.#id);
-      })
-      .flatMap((link) => link.faults);
+    const ends = [leader.id, this.#id];
+    const faults = standingFaults(this.evidence.view).filter(
+      ({ at, peer }) => ends.includes(at) && ends.includes(peer),
+    );
     if (faults.length === 0) return null;
     return answer(
       { kind: 'link-faults', node: this.#id, leader: leader.id, faults },
-      byFaults(this.evidence, faults),
+      this.evidence.ofFaults(faults),
     );
   }
 
@@ -64,14 +62,14 @@ export class Lag {
     const error = connection.error ?? '';
     return answer(
       { kind: 'not-connected', node: this.#id, leader: leader.id, error },
-      { proofs: this.evidence.lastly(['peer-disconnected'], leader.id) },
+      { proofs: this.evidence.latest(['peer-disconnected'], leader.id) },
     );
   }
 
   #diskRefuses(): Answer<BehindCause> | null {
     const fault = this.node.status?.storageFault;
     if (!fault) return null;
-    const proofs = this.evidence.lastly(['storage-fault', 'disk-stalled'], this.#id);
+    const proofs = this.evidence.latest(['storage-fault', 'disk-stalled'], this.#id);
     return answer({ kind: 'disk-refuses', node: this.#id, fault }, { proofs });
   }
 
@@ -121,7 +119,7 @@ export class Lag {
     const startedAt = this.node.process?.startedAt ?? null;
     const ms = startedAt === null ? Infinity : this.evidence.t - startedAt;
     if (ms > youngMs || this.#missing === 0) return null;
-    const proofs = this.evidence.lastly(['started'], this.#id);
+    const proofs = this.evidence.latest(['started'], this.#id);
     return answer({ kind: 'just-started', node: this.#id, ms, missing: this.#missing }, { proofs });
   }
 

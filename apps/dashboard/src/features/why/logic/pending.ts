@@ -1,6 +1,6 @@
 import type { Progress } from '@quorate/contract';
 import type { NodeView } from '../../../history/cluster/cluster-view.js';
-import { type Electorate, toleranceOf } from '../../../history/cluster/quorum.js';
+import { isQuorum } from '../../../history/cluster/quorum.js';
 import { answer, type Answer, type Rule } from './answer.js';
 import type { Evidence } from './evidence.js';
 
@@ -107,13 +107,13 @@ class Pending {
     if (status.durableIndex >= index) return null;
     return answer(
       { kind: 'leader-disk', index, leader: leader.id, durable: status.durableIndex },
-      { proofs: evidence.lastly(['storage-fault', 'disk-stalled'], leader.id) },
+      { proofs: evidence.latest(['storage-fault', 'disk-stalled'], leader.id) },
     );
   }
 
   #acknowledgements(): Answer<PendingCause> | null {
     const { index, leader, evidence } = this;
-    const { quorum } = evidence.view.configuration;
+    const { quorum } = evidence.view.availability;
     const have = this.#voters().filter((id) => this.#have().includes(id)).length;
     if (have >= quorum) return null;
     const behind = this.status.peers.filter(({ id, match }) => {
@@ -144,17 +144,18 @@ class Pending {
   #joint(): Answer<PendingCause> | null {
     const { index, leader } = this;
     const [current = [], outgoing] = this.evidence.view.configuration.electorate;
-    if (!outgoing || !this.#decides([current]) || this.#decides([outgoing])) return null;
+    if (!outgoing || !isQuorum([current], this.#have()) || isQuorum([outgoing], this.#have()))
+      return null;
     return answer({ kind: 'joint', index, leader: leader.id });
   }
 
   /** A leader counts replicas only for entries of its own term (paper, section 5.4.2). */
   #olderTerm(): Answer<PendingCause> | null {
     const { index, leader, status, evidence } = this;
-    if (!this.#decides(evidence.view.configuration.electorate)) return null;
+    if (!isQuorum(evidence.view.configuration.electorate, this.#have())) return null;
     return answer(
       { kind: 'older-term', index, leader: leader.id, term: status.term },
-      { proofs: evidence.lastly(['election-won'], leader.id) },
+      { proofs: evidence.latest(['election-won'], leader.id) },
     );
   }
 
@@ -170,10 +171,6 @@ class Pending {
       .filter(({ status }) => (status?.appliedIndex ?? 0) >= this.index)
       .map(({ id }) => id);
     return answer({ kind: 'done', index: this.index, applied, heard: heard.length });
-  }
-
-  #decides(electorate: Electorate): boolean {
-    return toleranceOf(electorate, this.#have()) >= 0;
   }
 
   /** Voters that have stored the entry, including the leader. */

@@ -50,12 +50,12 @@ export function whyRefused(
       { kind: 'refused', code: known, node },
       {
         proofs: evidence
-          .events(tellingEvents, 60_000)
+          .events(refusalEvents, 60_000)
           .filter(
-            (told) =>
+            (one) =>
               node === null ||
-              told.node === node ||
-              ('peer' in told.event && told.event.peer === node),
+              one.node === node ||
+              ('peer' in one.event && one.event.peer === node),
           )
           .slice(-3)
           .map(proofOf),
@@ -66,7 +66,7 @@ export function whyRefused(
   ];
 }
 
-const tellingEvents = [
+const refusalEvents = [
   'connection-refused',
   'refused-as-copy',
   'identity-mismatch',
@@ -84,7 +84,7 @@ function waitsForChange(evidence: Evidence, node: string | null): Answer<Refused
   return answer(
     { kind: 'waits-for-change', node, index, missing },
     {
-      proofs: evidence.lastly(['configuration-changed'], status.id),
+      proofs: evidence.latest(['configuration-changed'], status.id),
       next: { kind: 'pending', index },
     },
   );

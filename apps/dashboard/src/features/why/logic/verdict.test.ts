@@ -19,78 +19,40 @@ const one = (answers: readonly Answer[], kind: string) =>
 /** Nobody leads, and all three are up. */
 const headless = () => new Story(without('n1'), without('n2'), without('n3'));
 
-test('if there is a leader, the answer names it', () => {
-  expect(ask(new Story())[0]?.cause).toEqual({ kind: 'led', leader: 'n1', term: 3 });
+test('the first answer is the headline of the verdict', () => {
+  const story = new Story();
+  expect(ask(story)[0]?.cause).toEqual({ kind: 'headline', headline: story.view.verdict.headline });
+  expect(one(ask(story), 'tolerates')?.cause).toMatchObject({ failures: 1 });
 });
 
-test('a lost quorum is the first cause, with the missing voters and actions that start them', () => {
+test('each missing voter has its process event as evidence, and an action that brings it back', () => {
   const story = headless()
     .process(3_000, process('n2', killed))
     .process(2_000, process('n3', { state: 'paused' }));
-  const answers = ask(story);
-  expect(kinds(answers)).toEqual(['quorum-lost', 'voters-down']);
-  expect(answers[0]?.cause).toMatchObject({ up: 1, voters: 3, quorum: 2 });
-  expect(answers[1]).toMatchObject({
-    cause: {
-      absent: [
-        { id: 'n2', liveness: 'dead', how: 'SIGKILL' },
-        { id: 'n3', liveness: 'paused', how: null },
-      ],
-    },
-    proofs: [
-      { kind: 'process', node: 'n2', what: 'killed' },
-      { kind: 'process', node: 'n3', what: 'paused' },
-    ],
-    remedies: ['start:n2', 'resume:n3'],
-  });
+  expect(ask(story).slice(1, 3)).toMatchObject([
+    { proofs: [{ node: 'n2', what: 'killed' }], remedies: ['start:n2'] },
+    { proofs: [{ node: 'n3', what: 'paused' }], remedies: ['resume:n3'] },
+  ]);
 });
 
-test('if injected faults split a live quorum, they are the cause, and healing them is suggested', () => {
-  const cuts = [
-    fault({ id: 'f1', peer: 'n2', direction: 'both' }),
-    fault({ id: 'f2', peer: 'n3', direction: 'both' }),
-  ];
+test('the injected faults of a partition are its evidence, and healing them is suggested', () => {
   const story = new Story(
-    without('n1', { faults: cuts }),
+    without('n1', { faults: [fault(), fault({ id: 'f2', peer: 'n3', direction: 'both' })] }),
     without('n2', { faults: [fault({ id: 'f9', peer: 'n3' })] }),
-    without('n3', { faults: [] }),
+    without('n3'),
   ).happens(4_000, 'n1', 'fault-injected', { id: 'f1' });
   const [answer] = ask(story);
-  expect(answer?.cause).toMatchObject({
-    kind: 'no-quorum-connected',
-    sides: [['n1'], ['n2'], ['n3']],
-    quorum: 2,
-  });
   expect(answer?.remedies).toEqual(['heal:n1/f1', 'heal:n1/f2', 'heal:n2/f9']);
   expect(answer?.proofs[0]).toMatchObject({ kind: 'fault', node: 'n1', t: story.view.at - 4_000 });
 });
 
-test('an unconfirmed leader is named, with the number of voters that agree', () => {
-  const story = new Story(
-    status('n1', { role: 'leader', faults: [fault({ direction: 'both' })] }),
-    without('n2', { term: 2 }),
-    without('n3', { term: 2 }),
-  );
-  const alone = one(ask(story), 'leader-alone');
-  expect(alone?.cause).toMatchObject({ leader: 'n1', term: 3, agreeing: ['n1'], quorum: 2 });
-  expect(alone?.remedies).toEqual(['heal:n1/f1']);
-});
-
-test('a voter that returned without its data does not count until it has joined again', () => {
-  const story = new Story(without('n1'), without('n2'), blank('n3'));
-  expect(one(ask(story), 'emptied')).toMatchObject({
-    cause: { voters: ['n3'] },
-    remedies: ['join:n3'],
-  });
-});
-
-test('a disk that refuses writes is a cause, with its event as evidence', () => {
-  const story = new Story(without('n1'), without('n2', { storageFault: 'full' }), without('n3'));
+test('an emptied voter can be joined again, and a full disk has its event as evidence', () => {
+  const story = new Story(without('n1'), without('n2', { storageFault: 'full' }), blank('n3'));
   story.happens(900, 'n2', 'storage-fault', { fault: 'full' });
-  expect(one(ask(story), 'disk')).toMatchObject({
-    cause: { voters: ['n2'], fault: 'full' },
-    proofs: [{ kind: 'event', node: 'n2' }],
-  });
+  expect(ask(story).slice(1, 3)).toMatchObject([
+    { proofs: [{ node: 'n2' }] },
+    { remedies: ['join:n3'] },
+  ]);
 });
 
 test('two candidates in one term are a split vote until one wins', () => {
@@ -98,7 +60,7 @@ test('two candidates in one term are a split vote until one wins', () => {
     .happens(1_500, 'n1', 'election-started', { term: 4, preVote: false })
     .happens(1_490, 'n2', 'election-started', { term: 4, preVote: false });
   expect(one(ask(story), 'split-vote')?.cause).toMatchObject({ candidates: ['n1', 'n2'], term: 4 });
-  story.happens(1_400, 'n2', 'election-won', { term: 4 });
+  story.happens(1_400, 'n2', 'role-changed', { role: 'leader', term: 4 });
   expect(kinds(ask(story))).not.toContain('split-vote');
 });
 
@@ -123,8 +85,10 @@ test('several terms without a winner are a cause, with their number', () => {
 test('refused votes explain whose log was behind, and which voters still had a leader', () => {
   const refused = (refusal: string) => ({ candidate: 'n1', term: 4, preVote: true, refusal });
   const story = headless()
+    .happens(810, 'n1', 'election-started', { term: 4, preVote: true })
     .happens(800, 'n2', 'vote-cast', refused('log-behind'))
     .happens(790, 'n3', 'vote-cast', refused('log-behind'))
+    .happens(710, 'n1', 'election-started', { term: 4, preVote: true })
     .happens(700, 'n3', 'vote-cast', refused('leader-alive'));
   const answers = ask(story);
   expect(one(answers, 'log-behind')).toMatchObject({
@@ -138,20 +102,11 @@ test('a process that stalled for longer than an election timeout is a cause', ()
   const still = sample();
   const loop = { p50: 1, p99: 800 };
   const story = headless().measures(500, 'n2', { ...still, process: { ...still.process, loop } });
-  expect(one(ask(story), 'stalled')?.cause).toMatchObject({ nodes: ['n2'], ms: 800 });
+  expect(one(ask(story), 'stalled')?.cause).toMatchObject({ node: 'n2', ms: 800 });
 });
 
-test('a flapping link is listed beside its effects', () => {
-  const flap = fault({ effect: { type: 'flap', cutMs: 500, wholeMs: 500 } });
-  const story = new Story(without('n1', { faults: [flap] }), without('n2'), without('n3'));
-  expect(one(ask(story), 'flapping')?.remedies).toEqual(['heal:n1/f1']);
-});
-
-test('the answer says whether an election is in progress or due', () => {
-  const standing = new Story(without('n1'), without('n2', { role: 'candidate', term: 4 }));
-  expect(one(ask(standing), 'under-way')?.cause).toMatchObject({ candidates: ['n2'], term: 4 });
-  const waiting = headless().happens(5_000, 'n3', 'election-won', { term: 3 });
-  expect(ask(waiting).map(({ cause }) => cause)).toEqual([
-    { kind: 'election-due', last: 'n3', electionMs: [500, 1000] },
-  ]);
+test('a fault that breaks no link is listed too', () => {
+  const delay = fault({ effect: { type: 'delay', ms: 50 } });
+  const story = new Story(without('n1', { faults: [delay] }), without('n2'), without('n3'));
+  expect(one(ask(story), 'other-faults')?.remedies).toEqual(['heal:n1/f1']);
 });

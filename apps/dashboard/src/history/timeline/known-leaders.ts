@@ -1,7 +1,7 @@
-import type { Told } from './told.js';
+import type { ReportedEvent } from './reported-event.js';
 
-/** A node that began to follow a leader. */
-export interface Following {
+/** A node has learned who leads a term, which may be the node itself. */
+export interface KnownLeader {
   readonly key: string;
   readonly t: number;
   readonly node: string;
@@ -9,14 +9,14 @@ export interface Following {
   readonly term: number;
 }
 
-export const followingTypes = ['leader-changed'] as const;
+export const knownLeaderTypes = ['leader-changed'] as const;
 
 /** @param events in the order of their times */
-export function followingsOf(events: readonly Told[]): Following[] {
+export function knownLeadersOf(events: readonly ReportedEvent[]): KnownLeader[] {
   return events.flatMap(({ key, t, node, event }) => {
     if (event.type !== 'leader-changed') return [];
     const { leader, term } = event;
-    if (leader === null || leader === node) return [];
+    if (leader === null) return [];
     return [{ key, t, node, leader, term }];
   });
 }

@@ -9,12 +9,12 @@ import { membersChanged } from './happenings.js';
 import { momentNear, nextMoment, previousMoment } from '../../features/playback/logic/moments.js';
 import { quantile } from '../metrics/quantile.js';
 import { timelineOf } from './timeline.js';
-import type { Told } from './told.js';
+import type { ReportedEvent } from './reported-event.js';
 
 type Fields = Readonly<Record<string, unknown>> & { readonly type: string };
 
-/** Events as a node tells them, by time. */
-function told(...events: [t: number, node: string, fields: Fields][]): Told[] {
+/** Events as nodes report them, by time. */
+function reported(...events: [t: number, node: string, fields: Fields][]): ReportedEvent[] {
   return events.map(([t, node, fields], at) => ({
     key: String(at),
     t,
@@ -26,7 +26,7 @@ function told(...events: [t: number, node: string, fields: Fields][]): Told[] {
 
 function happened(...events: [t: number, node: string, fields: Fields][]): History {
   const history = new History();
-  for (const { t, node, event } of told(...events)) {
+  for (const { t, node, event } of reported(...events)) {
     history.take({ t, kind: 'events', node, batch: { run: 'a', dropped: 0, events: [event] } });
   }
   return history;
@@ -43,7 +43,7 @@ const role = (name: string, term = 4) => ({ type: 'role-changed', role: name, te
 
 test('a refused vote has its reason, and a lost vote is known from its voter', () => {
   const [election] = electionsOf(
-    told(
+    reported(
       [1, 'n2', timeout],
       [2, 'n2', asking(4)],
       [3, 'n2', { type: 'vote-received', from: 'n2', term: 4, preVote: false, refusal: null }],
@@ -62,15 +62,15 @@ test('a refused vote has its reason, and a lost vote is known from its voter', (
   );
   expect(election?.outcome).toBe('open');
   expect(election?.rounds[0]?.votes).toEqual([
-    { voter: 'n2', t: 3, refusal: null, counted: true },
-    { voter: 'n1', t: 5, refusal: 'log-behind', counted: true },
-    { voter: 'n3', t: 6, refusal: null, counted: false },
+    { voter: 'n2', castAt: 3, t: 3, refusal: null, counted: true },
+    { voter: 'n1', castAt: 4, t: 5, refusal: 'log-behind', counted: true },
+    { voter: 'n3', castAt: 6, t: 6, refusal: null, counted: false },
   ]);
 });
 
 test('elections with a split vote are undecided until one is won', () => {
   const elections = electionsOf(
-    told(
+    reported(
       [1, 'n2', timeout],
       [2, 'n2', asking(4)],
       [3, 'n3', timeout],
@@ -98,12 +98,15 @@ test('a leader that was elected before the first record is known from its first 
   ]);
 });
 
-test('a killed leader led until its last record', () => {
-  const history = happened([1_000, 'n1', role('leader')]);
+test('a killed leader led until a peer lost its connection, which is before the supervisor reports it', () => {
+  const history = happened(
+    [1_000, 'n1', role('leader')],
+    [1_950, 'n2', { type: 'peer-lost', peer: 'n1' }],
+  );
   history.take({ t: 500, kind: 'processes', list: { processes: [process('n1')] } });
   history.take({ t: 1_900, kind: 'frame', node: 'n1', frame: frame(leading()) });
   history.take({ t: 2_000, kind: 'processes', list: { processes: [process('n1', killed)] } });
-  expect(timelineOf(history).tenures[0]).toMatchObject({ to: 1_900, end: 'killed' });
+  expect(timelineOf(history).tenures[0]).toMatchObject({ to: 1_949.999, end: 'killed' });
 });
 
 test('a configuration that several nodes report is one change, committed when the first reports it', () => {

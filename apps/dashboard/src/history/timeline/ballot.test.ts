@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Recorded } from '../../../../test/recorded.js';
+import { Recorded } from '../../../test/recorded.js';
 import { ballotAt } from './ballot.js';
 
 const voters = ['n1', 'n2', 'n3'];

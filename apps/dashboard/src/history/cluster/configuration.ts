@@ -1,0 +1,40 @@
+import type { Member, NodeStatus } from '@quorate/contract';
+import type { Electorate } from './quorum.js';
+
+/** The members of the cluster. */
+export interface Configuration {
+  readonly members: readonly Member[];
+  /** In a joint configuration: members only of the old one. */
+  readonly leaving: readonly Member[];
+  readonly voters: readonly string[];
+  /** These voters, and in a joint configuration those of the old one. */
+  readonly electorate: Electorate;
+  readonly clusterId: string | null;
+}
+
+/** The configuration in a node's log; an empty one without a status. */
+export function configurationOf(status: NodeStatus | undefined): Configuration {
+  const { members = [], outgoing = null, clusterId = null } = status ?? {};
+  return {
+    members,
+    leaving: (outgoing ?? []).filter(({ id }) => !members.some((member) => member.id === id)),
+    voters: votersOf(members),
+    electorate: outgoing ? [votersOf(members), votersOf(outgoing)] : [votersOf(members)],
+    clusterId,
+  };
+}
+
+/** A node uses the newest configuration in its log, committed or not (thesis §4.1). */
+export function withNewestConfiguration(statuses: readonly NodeStatus[]): NodeStatus | undefined {
+  return statuses
+    .filter(({ members }) => members.length > 0)
+    .sort((a, b) => b.lastTerm - a.lastTerm || b.configurationIndex - a.configurationIndex)[0];
+}
+
+/** All voters of the new and the old configuration. */
+export const allVoters = ({ electorate }: Configuration): string[] => [
+  ...new Set(electorate.flat()),
+];
+
+const votersOf = (members: readonly Member[]): string[] =>
+  members.filter(({ role }) => role === 'voter').map(({ id }) => id);

@@ -1,0 +1,48 @@
+import type { History } from '../history.js';
+import { timelineOf } from './timeline.js';
+
+/** `coming`: the voter has sent its vote, and the candidate has not received it yet. */
+export type VoteState = 'granted' | 'refused' | 'coming' | 'open';
+
+export interface Vote {
+  readonly voter: string;
+  readonly state: VoteState;
+  /** Why it was refused, in the words of the contract; null when it was not. */
+  readonly refusal: string | null;
+}
+
+/** An election as its candidate sees it. */
+export interface Ballot {
+  readonly candidate: string;
+  readonly preVote: boolean;
+  readonly term: number;
+  readonly needed: number;
+  readonly votes: readonly Vote[];
+  readonly startedAt: number;
+}
+
+/** Votes after this time belong to another election, ms. */
+const longestMs = 10_000;
+
+/** The last ballot of a node that began within `sinceMs`; null for none. */
+export function ballotAt(
+  history: History,
+  candidate: string,
+  voters: readonly string[],
+  t: number,
+  sinceMs = longestMs,
+): Ballot | null {
+  const round = timelineOf(history)
+    .elections.findLast((election) => election.candidate === candidate && election.t <= t)
+    ?.rounds.findLast((one) => one.t <= t);
+  if (!round || round.t <= t - sinceMs) return null;
+  const votes = voters.map((voter): Vote => {
+    if (voter === candidate) return { voter, state: 'granted', refusal: null };
+    const vote = round.votes.find((one) => one.voter === voter && one.castAt <= t);
+    if (!vote?.counted || vote.t > t)
+      return { voter, state: vote ? 'coming' : 'open', refusal: null };
+    return { voter, state: vote.refusal === null ? 'granted' : 'refused', refusal: vote.refusal };
+  });
+  const { term, preVote, votesNeeded: needed, t: startedAt } = round;
+  return { candidate, term, preVote, needed, startedAt, votes };
+}

@@ -1,0 +1,118 @@
+import type { NodeProcess } from '@quorate/contract';
+import type { History } from '../history.js';
+import { instantMs } from '../series.js';
+import type { ReportedEvent } from './reported-event.js';
+
+/** A process event. Nodes report starts, the supervisor reports the others. */
+export interface ProcessEvent {
+  readonly key: string;
+  readonly node: string;
+  readonly t: number;
+  readonly what: 'started' | 'stopped' | 'killed' | 'crashed' | 'paused' | 'resumed';
+  /** The signal, the exit code, or the reported error. */
+  readonly how: string | null;
+}
+
+export const processTypes = ['started', 'failed', 'peer-lost', 'peer-disconnected'] as const;
+
+/** Starts, exits and pauses, oldest first. */
+export function processEventsOf(
+  history: History,
+  events: readonly ReportedEvent[],
+): ProcessEvent[] {
+  const own = events.flatMap(({ key, node, t, event }): ProcessEvent[] => {
+    if (event.type === 'started') return [{ key, node, t, what: 'started', how: null }];
+    if (event.type !== 'failed') return [];
+    return [{ key, node, t, what: 'crashed', how: event.error }];
+  });
+  return [...own, ...seenBySupervisor(history, events)].sort((one, other) => one.t - other.t);
+}
+
+/** The supervisor's report can arrive after the first effects, so these give the time. */
+function seenBySupervisor(history: History, events: readonly ReportedEvent[]): ProcessEvent[] {
+  const processEvents: ProcessEvent[] = [];
+  const changedAt = new Map<string, number>();
+  const before = new Map<string, NodeProcess>();
+  for (const { t, list } of history.processes.all()) {
+    for (const process of list.processes) {
+      const earlier = before.get(process.id);
+      before.set(process.id, process);
+      const what = earlier && changeBetween(earlier, process);
+      if (!what) continue;
+      const how = process.exitSignal ?? process.exitCode?.toString() ?? null;
+      const { id: node } = process;
+      const died = process.state === 'exited';
+      const since = Math.max(changedAt.get(node) ?? -Infinity, t - learnsWithinMs);
+      const effect = died
+        ? firstMissed(
+            events,
+            node,
+            Math.max(since, history.events.of(node).entries.at(t)?.t ?? since),
+          )
+        : what === 'resumed'
+          ? firstReport(history, node, since)
+          : undefined;
+      changedAt.set(node, t);
+      processEvents.push({
+        key: `${node}/${what}/${t}`,
+        node,
+        t: Math.min(t, (effect ?? Infinity) - instantMs),
+        what,
+        how: died ? how : null,
+      });
+    }
+  }
+  return processEvents;
+}
+
+/** The supervisor reports a change up to this much later, ms. */
+const learnsWithinMs = 2_000;
+
+/** When a peer first lost its connection to a node after a time. */
+function firstMissed(
+  events: readonly ReportedEvent[],
+  node: string,
+  since: number,
+): number | undefined {
+  return events.find(
+    ({ t, event }) =>
+      t > since &&
+      (event.type === 'peer-lost' || event.type === 'peer-disconnected') &&
+      event.peer === node,
+  )?.t;
+}
+
+function firstReport(history: History, node: string, since: number): number {
+  const series = [history.of(node).trace, history.events.of(node).entries];
+  return Math.min(...series.map((one) => one.all()[one.countUntil(since)]?.t ?? Infinity));
+}
+
+function changeBetween(before: NodeProcess, after: NodeProcess): ProcessEvent['what'] | null {
+  if (before.state === after.state) return null;
+  if (after.state === 'paused') return 'paused';
+  if (before.state === 'paused' && after.state === 'running') return 'resumed';
+  if (after.state !== 'exited') return null;
+  if (after.exitSignal === 'SIGKILL') return 'killed';
+  return after.exitCode === 0 || after.exitSignal === 'SIGTERM' ? 'stopped' : 'crashed';
+}
+
+export interface DownSpan {
+  readonly from: number;
+  readonly to: number | null;
+}
+
+const ends: ReadonlySet<ProcessEvent['what']> = new Set(['killed', 'stopped', 'crashed']);
+
+/** The periods in which a node was down; `to` is null while it is. */
+export function downSpans(processEvents: readonly ProcessEvent[], node: string): DownSpan[] {
+  const spans: DownSpan[] = [];
+  let downSince: number | null = null;
+  for (const { what, t } of processEvents.filter((one) => one.node === node)) {
+    // Both the node and the supervisor can report the same end.
+    if (ends.has(what)) downSince ??= t;
+    if (what !== 'started' || downSince === null) continue;
+    spans.push({ from: downSince, to: t });
+    downSince = null;
+  }
+  return downSince === null ? spans : [...spans, { from: downSince, to: null }];
+}

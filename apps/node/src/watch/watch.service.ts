@@ -47,7 +47,7 @@ export class WatchService implements OnApplicationBootstrap, OnModuleDestroy {
 
   onModuleDestroy(): void {
     clearInterval(this.#ticks);
-    this.hub.endAll('stopped');
+    this.hub.stop();
   }
 
   /** Answers with a stream. If this rejects, nothing was sent. */

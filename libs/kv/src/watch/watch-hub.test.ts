@@ -178,3 +178,11 @@ it('refuses a stream beyond the limit, until another is closed', () => {
   store.send();
   expect([first.summary.length, second.summary.length]).toEqual([1, 2]);
 });
+
+it('ends its streams when it stops, and opens no more', () => {
+  const store = new WatchedStore();
+  store.open(all);
+  store.hub.stop();
+  expect(() => store.open(all)).toThrow('is stopping');
+  expect(store.hub.metrics).toMatchObject({ streams: 0, endings: { stopped: 1 } });
+});

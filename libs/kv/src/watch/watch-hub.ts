@@ -72,6 +72,7 @@ export class WatchHub {
   readonly #ready = new Set<Stream>();
   #unread = 0;
   #isScheduled = false;
+  #isStopped = false;
   readonly #starts = { resumed: 0, start: 0, 'history-missing': 0, 'other-cluster': 0 };
   readonly #endings = {
     'too-slow': 0,
@@ -103,9 +104,10 @@ export class WatchHub {
 
   /**
    * Call this during or after a linearizable read. Then this node is not behind any cursor of its cluster.
-   * @throws HttpError 429
+   * @throws HttpError 429, 503
    */
   open(request: WatchRequest, sink: WatchSink): Watch {
+    if (this.#isStopped) throw new HttpError(503, endingError('stopped'));
     if (this.#streams.size >= this.#limits.streams) throw tooMany(this.#limits.streams);
     const reader = this.#readerFor(request);
     const watcher = {
@@ -143,6 +145,12 @@ export class WatchHub {
 
   endAll(ending: Ending): void {
     for (const stream of this.#streams) this.#end(stream, ending);
+  }
+
+  /** Ends all streams and refuses new ones, whose reads may still be under way. */
+  stop(): void {
+    this.#isStopped = true;
+    this.endAll('stopped');
   }
 
   get #isHeldUp(): boolean {

@@ -47,3 +47,30 @@ test('forRootAsync creates the options from other providers', async () => {
   expect(app.get(RaftService).node.status.id).toBe('n7');
   await app.close();
 });
+
+class NodeConfig {
+  readonly #options = adder('n7');
+  readonly id = 'n7';
+  get stateMachine() {
+    return this.#options.stateMachine;
+  }
+  get log() {
+    return this.#options.log;
+  }
+  get transport() {
+    return this.#options.transport;
+  }
+}
+
+test.each([
+  ['forRoot', RaftModule.forRoot(new NodeConfig())],
+  ['forRootAsync', RaftModule.forRootAsync({ useFactory: () => new NodeConfig() })],
+])('%s takes options from the getters of a class', async (_, module) => {
+  @Module({ imports: [module] })
+  class App {}
+  const app = await NestFactory.createApplicationContext(App, { logger: false });
+  const raft = app.get(RaftService);
+  await raft.bootstrapIfBlank();
+  expect(await raft.node.propose(Uint8Array.of(3))).toMatchObject({ result: 3 });
+  await app.close();
+});

@@ -1,5 +1,6 @@
 import { type DynamicModule, type FactoryProvider, Module } from '@nestjs/common';
 import { inMemory } from '@quorate/raft';
+import { plainOptions } from '@quorate/raft/internals';
 import { ClusterJobs } from './jobs/cluster-jobs.js';
 import { lifecycleParts } from './lifecycle/lifecycle.js';
 import { NodeHost } from './lifecycle/node-host.js';
@@ -32,8 +33,8 @@ type HostFactory = (
 /** Runs one Raft node inside a Nest application, and provides its state and `RaftService` to all modules. */
 @Module({})
 export class RaftModule {
-  static forRoot<Result>({ state, ...options }: Options<Result> & WithState = {}): DynamicModule {
-    return RaftModule.forRootAsync({ state, useFactory: () => options });
+  static forRoot<Result>(options: Options<Result> & WithState = {}): DynamicModule {
+    return RaftModule.forRootAsync({ state: options.state, useFactory: () => options });
   }
 
   static forRootAsync<Result>(options: RaftModuleOptions<Result>): DynamicModule {
@@ -41,12 +42,9 @@ export class RaftModule {
   }
 
   /** A single node in memory. It leads when the module is compiled, also without `init`. Close the module afterwards. */
-  static forTest({
-    state,
-    ...options
-  }: StateOptions & ApplicationOptions & WithState = {}): DynamicModule {
-    const useFactory = () => ({ ...inMemory(), logEvents: false, ...options });
-    return moduleOf({ state, useFactory }, async (...args) => {
+  static forTest(options: StateOptions & ApplicationOptions & WithState = {}): DynamicModule {
+    const useFactory = () => ({ ...inMemory(), logEvents: false, ...plainOptions(options) });
+    return moduleOf({ state: options.state, useFactory }, async (...args) => {
       const host = new NodeHost(...args);
       await host.open();
       await host.node.barrier();

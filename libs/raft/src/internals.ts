@@ -103,3 +103,4 @@ export { agreedProtocol, PROTOCOLS } from './transport/protocol.js';
 export { callsCommand, encodeCall } from './typed/commands.js';
 export { machineOf } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';
+export { plainOptions } from './node/mistakes.js';

@@ -31,6 +31,9 @@ const LATER_MODULE = Symbol('AfterDependenciesModule');
  * Nest orders hooks by the distance of their module from the root, not by dependencies, and version 10 does not reverse
  * that order at shutdown. So two modules call these hooks: `RaftModule` is placed before all others, and
  * `AfterDependenciesModule` directly after the dependencies. In both directions, one of them precedes the dependencies.
+ *
+ * Nest documents only an order by imports, which cannot express this. So `distance` and the metadata in `Dependencies` are
+ * used, and `test:long` runs the tests of this folder with each supported major version.
  */
 @Injectable()
 class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutdown {

@@ -6,6 +6,7 @@ import {
   Replicated,
   type ReplicateOptions,
 } from '@quorate/raft';
+import { plainOptions } from '@quorate/raft/internals';
 import { logEvents } from '../event-log.js';
 import type { Options, StateClass, StateOptions } from '../options.js';
 
@@ -19,13 +20,15 @@ export class NodeHost {
   #node: RaftNode<unknown> | null = null;
 
   constructor(
-    { drainMs = 10_000, logEvents = true, ...options }: Options,
+    options: Options,
     private readonly state?: InstanceType<StateClass>,
   ) {
+    const { drainMs = 10_000, logEvents = true } = options;
+    const namesState = 'state' in options && options.state !== undefined;
     if (!(drainMs >= 0 && drainMs < 2 ** 31)) {
       throw new RangeError('drainMs must be from 0 to 2,147,483,647.');
     }
-    if ('stateMachine' in options ? state !== undefined : 'state' in options) {
+    if ('stateMachine' in options ? state !== undefined : namesState && state === undefined) {
       throw new TypeError(
         'Pass state to RaftModule without a stateMachine, and beside useFactory, not in its result.',
       );
@@ -45,7 +48,9 @@ export class NodeHost {
   /** Does nothing if the node was opened before. */
   async open(): Promise<void> {
     if (this.#node !== null) return;
-    const options = this.#options;
+    // Only now, because getters may use providers that had to start first.
+    const options = plainOptions(this.#options);
+    for (const name of ['state', 'drainMs', 'logEvents']) Reflect.deleteProperty(options, name);
     this.#node = await ('stateMachine' in options
       ? RaftNode.open(options)
       : replicate(this.state ?? new (Replicated({}, {}))(), completed(options)));

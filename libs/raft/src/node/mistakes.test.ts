@@ -2,6 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { RefusedCommandError } from '../errors.js';
 import { inMemory } from '../placement/in-memory.js';
 import { RaftNode } from './raft-node.js';
+import { Deadlines } from './time/deadlines.js';
 
 const command = Uint8Array.of(1);
 
@@ -28,6 +29,37 @@ test('an async apply and misspelt options each get one warning, and the node con
     'propose has no option idempotencyKey, and ignores it. Did you mean key?',
     expect.stringContaining('apply is async'),
   ]);
+});
+
+test('deadlines outside of raftExtensions get a warning, and a mere method `expired` does not', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const openWith = (members: object) =>
+    open(vi.fn(), { snapshots: undefined, stateMachine: { apply: vi.fn(), ...members } });
+  const timed = { deadlines: new Deadlines(), expired: vi.fn() };
+  await openWith({ expired: vi.fn() });
+  await openWith({ ...timed, raftExtensions: timed });
+  expect(warn).not.toHaveBeenCalled();
+  await openWith(timed);
+  expect(warn.mock.lastCall?.[0]).toContain('has deadlines and expired, but its raftExtensions');
+});
+
+test('a kept result that JSON cannot hold fails the snapshot with the remedy', async () => {
+  const node = await open(() => 1n);
+  await node.propose(command, { key: 'k' });
+  await expect(node.snapshot()).rejects.toThrow('option results');
+});
+
+test('a snapshot and a bootstrap that end before their disk write have an unknown outcome', async () => {
+  const options = { signal: AbortSignal.abort() };
+  const node = await open(vi.fn(), { initialMembers: [] });
+  await node.bootstrap();
+  await expect(node.snapshot(options)).rejects.toMatchObject({ outcome: 'unknown' });
+
+  const { log } = inMemory();
+  vi.spyOn(log, 'adopt').mockReturnValue(new Promise(vi.fn()));
+  const blank = await open(vi.fn(), { initialMembers: [], log });
+  await expect(blank.bootstrap({ timeoutMs: 1 })).rejects.toMatchObject({ outcome: 'unknown' });
 });
 
 class Item {

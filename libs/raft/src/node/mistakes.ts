@@ -1,5 +1,7 @@
 import { warn } from '../platform.js';
 import type { CallOptions, ProposeOptions, ReadOptions, SimulatedNodeOptions } from './options.js';
+import type { StateMachine } from './state-machine.js';
+import { Deadlines } from './time/deadlines.js';
 
 const maxWarnings = 100;
 const warned = new Set<string>();
@@ -42,6 +44,14 @@ export const nodeOptions: Names<SimulatedNodeOptions<unknown>> = {
   createCore: true,
 };
 
+/** A copy of a node's options that can be spread. Spreading an instance of a class would lose its getters and methods. */
+export function plainOptions<Options extends object>(options: Options): Options {
+  const inherited = [...Object.keys(nodeOptions), 'timeoutMs']
+    .filter((name) => name in options && !Object.hasOwn(options, name))
+    .map((name): [string, unknown] => [name, Reflect.get(options, name)]);
+  return { ...options, ...Object.fromEntries(inherited) };
+}
+
 /** Names a likely mistake, once in a process. The program continues. */
 export function warnOnce(message: string): void {
   if (warned.has(message) || warned.size >= maxWarnings) return;
@@ -58,6 +68,26 @@ export function warnOfUnknown(owner: string, given: object | undefined, known: o
       similar === undefined ? `It has ${names.join(', ')}.` : `Did you mean ${similar}?`;
     warnOnce(`${owner} has no option ${name}, and ignores it. ${advice}`);
   }
+}
+
+/** Only an instance of `Deadlines`, or a name that applications hardly use, shows that an extension was meant. */
+export function warnOfUnusedExtensions(machine: StateMachine<unknown>): void {
+  const { raftExtensions: extensions = {} } = machine;
+  const hasDeadlines = Object.values(machine).some((value) => value instanceof Deadlines);
+  const has = {
+    deadlines: hasDeadlines,
+    expired:
+      'expired' in machine && (hasDeadlines || 'deadlines' in machine || 'deadlines' in extensions),
+    sessionEnded: 'sessionEnded' in machine,
+    clusterReplaced: 'clusterReplaced' in machine,
+  };
+  const unused = Object.entries(has).flatMap(([name, is]) =>
+    is && !(name in extensions) ? name : [],
+  );
+  if (unused.length === 0) return;
+  warnOnce(
+    `The state machine has ${unused.join(' and ')}, but its raftExtensions does not, and the node looks only there. In a class, add: raftExtensions = this;`,
+  );
 }
 
 function contains(text: string, part: string): boolean {

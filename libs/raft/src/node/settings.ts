@@ -17,7 +17,7 @@ import {
   defaultAutopilot,
 } from './autopilot/options.js';
 import { quietMs } from './founding/rule.js';
-import { nodeOptions, warnOfUnknown } from './mistakes.js';
+import { nodeOptions, warnOfUnknown, warnOfUnusedExtensions } from './mistakes.js';
 import type { ReadNeeds } from './calls/call.js';
 import type { Consistency, FailureOptions, RaftNodeOptions, ReadOptions } from './options.js';
 import { isKey } from './sessions/session-entry.js';
@@ -61,6 +61,7 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   warnOfUnknown('elections', options.elections, defaultElections);
   warnOfUnknown('limits', options.limits, defaultLimits);
   checkId('id', options.id);
+  warnOfUnusedExtensions(options.stateMachine);
   const timing = timingOf(options.timing);
   const elections = { ...defaultElections, ...options.elections };
   const limits = limitsOf(options.limits);

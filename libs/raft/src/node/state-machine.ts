@@ -65,6 +65,9 @@ export interface RaftExtensions<Result = unknown> {
    */
   readonly features?: readonly string[];
 
+  /** Called at the node that proposes a command. If it throws, the call rejects with that error, and nothing is sent. */
+  checkProposal?(command: Uint8Array): void;
+
   /** Deadlines that commands set. It must stay the same object, also in `restore`. */
   readonly deadlines?: Deadlines;
 

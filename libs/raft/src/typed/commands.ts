@@ -16,6 +16,7 @@ export type Answer = number | string;
 /** One for each call of a command. */
 export type Answers = readonly Answer[];
 
+const ownCommands = new WeakSet<Uint8Array>();
 const noResult = JSON.stringify(encode(undefined, 'result'));
 
 export function featureOf(action: string): string {
@@ -37,12 +38,28 @@ export function argumentsOf([, ...args]: Call): unknown[] {
 }
 
 export function callsCommand(calls: readonly string[]): Uint8Array {
-  return Buffer.from(`{"calls":[${calls.join(',')}]}`);
+  return commandOf(`{"calls":[${calls.join(',')}]}`);
 }
 
 /** @throws RaftError `invalid-argument` */
 export function initialCommand(state: object): Uint8Array {
-  return Buffer.from(checked('the initial state', () => ({ initial: encode(state, 'state') })));
+  return commandOf(checked('the initial state', () => ({ initial: encode(state, 'state') })));
+}
+
+function commandOf(json: string): Uint8Array {
+  const command = Buffer.from(json);
+  ownCommands.add(command);
+  return command;
+}
+
+/**
+ * Other bytes must not reach the log. There they look like the commands of another program, and stop every replica.
+ * @throws RaftError `command-failed`
+ */
+export function mustBeOwn(command: Uint8Array): void {
+  if (ownCommands.has(command)) return;
+  const message = 'typed state takes no bytes. Nothing was changed. Call one of its actions.';
+  throw new RaftError('command-failed', message, final);
 }
 
 /** null if the bytes are something else. */

@@ -137,7 +137,18 @@ test('mistakes in the definition and its use are named', async () => {
   expect(() => Replicated({}, { read: () => 1 })).toThrow('reserved');
   expect(() => Replicated({ rule: /a/ }, {})).toThrow('state.rule is an instance of RegExp');
   await expect(new List().push(1)).rejects.toThrow('Pass it to replicate()');
-  const { list, node } = await open(new List());
-  await list.push(1);
-  await expect(node.propose(Uint8Array.of(1))).rejects.toThrow('takes no bytes');
 });
+
+test.each(['x', '{"calls":[', '{"calls":[["unknown"]]}', '{"initial":[1]}'])(
+  'the bytes %s are refused before and after the first action, and the node continues',
+  async (text) => {
+    const { list, node } = await open(new List());
+    const [bytes, session] = [Buffer.from(text), await node.openSession()];
+    for (const length of [1, 2]) {
+      await expect(node.propose(bytes)).rejects.toThrow('takes no bytes');
+      await expect(node.propose(bytes, { key: 'k' })).rejects.toThrow('takes no bytes');
+      await expect(session.propose(bytes)).rejects.toMatchObject({ outcome: 'not-applied' });
+      expect(await list.push(0)).toBe(length);
+    }
+  },
+);

@@ -2,6 +2,7 @@ import type { LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
 import { defaultTimeoutMs } from '../node/calls/caller.js';
 import { schedulerOf, systemClock } from '../node/clock.js';
+import { plainOptions } from '../node/mistakes.js';
 import type { RaftNodeOptions, ReadOptions } from '../node/options.js';
 import { RaftNode } from '../node/raft-node.js';
 import { checkTimeout, must } from '../node/settings.js';
@@ -123,8 +124,9 @@ export function Replicated<State extends object, A extends Actions<State>>(
  */
 export async function replicate(
   state: Pick<ReplicatedState, 'read'>,
-  { timeoutMs = defaultTimeoutMs, ...options }: ReplicateOptions,
+  given: ReplicateOptions,
 ): Promise<RaftNode<unknown>> {
+  const { timeoutMs = defaultTimeoutMs, ...options } = plainOptions(given);
   const stateMachine = machineOf(state);
   checkTimeout(timeoutMs);
   must(!senders.has(state), 'state', 'a new instance for each call of replicate');

@@ -14,6 +14,7 @@ import {
   decodeCommand,
   errorAnswer,
   featureOf,
+  mustBeOwn,
   resultAnswer,
 } from './commands.js';
 import { Transaction } from './drafts/transaction.js';
@@ -37,6 +38,7 @@ export interface Definition {
 export class TypedMachine implements StateMachine<Answers> {
   readonly raftExtensions = this;
   readonly features: readonly string[];
+  readonly checkProposal = mustBeOwn;
   readonly listeners = new Listeners();
   private state: object;
   /** The names of the fields of all initial states in the log. null before the first one. */

@@ -13,12 +13,14 @@ import {
   Single,
 } from './call.js';
 import type { NewCommand } from '../../core/entry.js';
+import type { RaftError } from '../../errors.js';
 import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
 import { proposeOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock, ProposeOptions } from '../options.js';
 import { encodeSessionEntry, type SessionEntry } from '../sessions/session-entry.js';
 import { checkCommand, checkCounter, checkKey, checkTimeout, must } from '../settings.js';
+import type { RaftExtensions } from '../state-machine.js';
 
 export const defaultTimeoutMs = 5000;
 
@@ -29,6 +31,7 @@ export class Caller<Result> {
   constructor(
     private readonly driver: Pick<Driver<Result>, 'calls' | 'failures'>,
     private readonly clock: Clock,
+    private readonly extensions?: Pick<RaftExtensions, 'checkProposal'>,
   ) {}
 
   get failures(): Failures {
@@ -48,10 +51,17 @@ export class Caller<Result> {
     return { timeoutMs, deadline: this.clock.now() + timeoutMs, forward, signal };
   }
 
+  /** @throws if this command must not be proposed */
+  check(command: Uint8Array): void {
+    checkCommand(command);
+    this.extensions?.checkProposal?.(command);
+  }
+
   /** Not `async`, because that creates two more promises for each of the many proposals. */
   propose(command: Uint8Array, options: ProposeOptions): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
       warnOfUnknown('propose', options, proposeOptions);
+      this.check(command);
       const entry = entryOf(command, options);
       const proposal = { repeatable: entry.type === 'session', placed: options.placed };
       this.append(entry, this.begin(options), proposal, { resolve, reject });
@@ -79,10 +89,14 @@ export class Caller<Result> {
     });
   }
 
-  /** Waits for work that has to be done before the core gets the request. Its errors have the outcome `not-applied`. */
-  prepare<T>(work: Promise<T>, terms: CallTerms): Promise<T> {
+  /** Waits for work outside of the core. @param outcome of the call if it ends first, while the work continues */
+  prepare<T>(
+    work: Promise<T>,
+    terms: CallTerms,
+    outcome: RaftError['outcome'] = 'not-applied',
+  ): Promise<T> {
     const { failures } = this.driver;
-    const ending = { timeoutMs: terms.timeoutMs, outcome: 'not-applied' } as const;
+    const ending = { timeoutMs: terms.timeoutMs, outcome };
     return bounded(work, {
       clock: this.clock,
       timeoutMs: terms.deadline - this.clock.now(),
@@ -133,7 +147,6 @@ export class Caller<Result> {
 
 /** @throws RaftError `invalid-argument` */
 function entryOf(data: Uint8Array, { key, session }: ProposeOptions): NewCommand {
-  checkCommand(data);
   if (key !== undefined) {
     checkKey(key);
     must(session === undefined, 'key', 'left out for a command of a session');

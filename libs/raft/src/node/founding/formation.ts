@@ -144,7 +144,7 @@ export class Formation {
         throw refusal('already-bootstrapped', knownElsewhere(id, otherCluster));
       }
     }
-    await caller.prepare(identity.found(), terms);
+    await caller.prepare(identity.found(), terms, 'unknown');
     const { incarnation, address, attributes } = identity;
     const member = { id, address, incarnation, attributes, role: 'voter', promote: false } as const;
     await caller.order({ type: 'bootstrap', member, features: identity.features }, terms);

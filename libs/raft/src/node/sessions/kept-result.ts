@@ -1,3 +1,4 @@
+import { messageOf } from '../../any-error.js';
 import { sha256 } from '../../platform.js';
 import type { Proposed } from '../calls/call.js';
 
@@ -31,7 +32,14 @@ export interface ResultCodec<Result> {
 /** A codec for results that survive a round trip through JSON, and for `undefined`, which takes no bytes. */
 export function jsonResults<Result>(): ResultCodec<Result> {
   return {
-    encode: (result) => Buffer.from((JSON.stringify(result) as string | undefined) ?? ''),
+    encode: (result) => {
+      try {
+        return Buffer.from((JSON.stringify(result) as string | undefined) ?? '');
+      } catch (cause) {
+        const message = `a result that a session or a key keeps cannot be stored as JSON (${messageOf(cause)}). Open the node with a codec in the option results`;
+        throw new TypeError(message, { cause });
+      }
+    },
     decode: (bytes) => {
       const text = new TextDecoder().decode(bytes);
       return (text === '' ? undefined : JSON.parse(text)) as Result;

@@ -3,6 +3,7 @@ import { noConfiguration } from '../../core/configuration.js';
 import { RaftError } from '../../errors.js';
 import type { Proposed } from '../calls/call.js';
 import { systemClock } from '../clock.js';
+import { checkCommand } from '../settings.js';
 import { Failures } from '../calls/failures.js';
 import type { CallOptions } from '../options.js';
 import { Session } from './session.js';
@@ -38,7 +39,12 @@ function setup(place = {}) {
   };
   const ended = vi.fn();
   const options = { id: 7, nextSequence: 1, ttlMs: 3000, ...place };
-  const session = new Session<string>({ begin, appendOnce, failures }, systemClock, options, ended);
+  const session = new Session<string>(
+    { check: checkCommand, begin, appendOnce, failures },
+    systemClock,
+    options,
+    ended,
+  );
   const stop = () => {
     stopped = true;
   };

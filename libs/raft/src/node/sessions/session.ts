@@ -3,7 +3,6 @@ import type { Proposed } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
 import { callOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock } from '../options.js';
-import { checkCommand } from '../settings.js';
 import { defaultTtlMs, sessionRules } from './session-rules.js';
 
 /** Options of a new session. */
@@ -28,7 +27,10 @@ export interface SessionPlace {
 }
 
 /** The parts of `Caller` that a session uses. */
-export type SessionPorts<Result> = Pick<Caller<Result>, 'begin' | 'appendOnce' | 'failures'>;
+export type SessionPorts<Result> = Pick<
+  Caller<Result>,
+  'check' | 'begin' | 'appendOnce' | 'failures'
+>;
 
 /**
  * A session whose commands are applied exactly once each (thesis §6.3). Commands are numbered in the order of
@@ -71,7 +73,7 @@ export class Session<Result> implements AsyncDisposable {
    * client has used this number, `overloaded` when this call is 128 ahead of the oldest unanswered one
    */
   async propose(command: Uint8Array, options: CallOptions = {}): Promise<Proposed<Result>> {
-    checkCommand(command);
+    this.caller.check(command);
     warnOfUnknown('session.propose', options, callOptions);
     const terms = this.caller.begin(options);
     const acknowledgedBelow = this.oldestUnanswered();

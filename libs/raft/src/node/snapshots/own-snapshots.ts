@@ -33,7 +33,7 @@ export class OwnSnapshots {
     const taken = new Promise<SnapshotInfo>((resolve, reject) => {
       snapshots.ask({ done: resolve, failed: reject });
     });
-    return caller.prepare(taken, terms);
+    return caller.prepare(taken, terms, 'unknown');
   }
 
   async *export({ chosen, ...options }: ExportOptions): AsyncGenerator<Uint8Array> {

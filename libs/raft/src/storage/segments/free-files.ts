@@ -45,8 +45,9 @@ export class FreeFiles {
   async limit(maxFiles: number): Promise<void> {
     const surplus = this.paths.slice(maxFiles);
     this.paths = this.paths.slice(0, maxFiles);
-    for (const path of surplus)
+    for (const path of surplus) {
       await attempt(`cannot remove ${path}`, removeIfThere(this.files, path));
+    }
   }
 
   /** Renames a free file to `path` and opens it. null if there is no free file of this size. */

@@ -1,0 +1,391 @@
+import { findMember } from '../core/configuration.js';
+import type { CoreEvent } from '../core/event.js';
+import type { CoreOptions, Tuning } from '../core/options.js';
+import { RaftCore } from '../core/raft-core.js';
+import type { RaftError } from '../errors.js';
+import type { LocalIdentity } from '../transport/transport.js';
+import { Autopilot } from './autopilot/autopilot.js';
+import { Caller } from './calls/caller.js';
+import { finishCalls } from './calls/finish-calls.js';
+import { schedulerOf, systemClock } from './clock.js';
+import { AddressBook } from './cluster/address-book.js';
+import { AddressRecorder } from './cluster/address-recorder.js';
+import { Admission } from './cluster/admission.js';
+import { ClusterIdentity } from './cluster/cluster-identity.js';
+import { Handover } from './cluster/handover.js';
+import { Membership } from './cluster/membership.js';
+import { Notes } from './cluster/notes.js';
+import { PeerAddresses } from './cluster/peer-addresses.js';
+import { Peers } from './cluster/peers.js';
+import { RollbackWatch } from './cluster/rollback-watch.js';
+import { Driver } from './driver.js';
+import { LogIo } from './effects/log-io.js';
+import type { RunnerEvent } from './event.js';
+import { FeatureSwitch } from './features/features.js';
+import { mustSupport, whyTooOld } from './features/support.js';
+import { Formation } from './founding/formation.js';
+import { messageOf } from '../any-error.js';
+import type { Clock, RaftNodeOptions, SimulatedNodeOptions } from './options.js';
+import { unreadinessOf } from './readiness.js';
+import { release } from './release.js';
+import { Replica } from './sessions/replica.js';
+import { Sessions } from './sessions/sessions.js';
+import {
+  checkedSettings,
+  differences,
+  type Reconfiguration,
+  reconfigured,
+  type Settings,
+} from './settings.js';
+import { openVolume, type OpenedVolume } from './snapshots/open-volume.js';
+import { OwnSnapshots } from './snapshots/own-snapshots.js';
+import { skipIndexes } from './snapshots/skip-indexes.js';
+import { SnapshotIo } from './snapshots/snapshot-io.js';
+import type { PeerConnection, RaftStatus } from './status.js';
+import { EventRing } from './watching/event-ring.js';
+import { LatestWatch } from './watching/latest-watch.js';
+import { RepeatFilter } from './watching/repeat-filter.js';
+import { Tapping } from './watching/tap.js';
+
+const standardCore = (options: CoreOptions) => new RaftCore(options);
+
+/** Creates the parts of a node, connects them, and starts and stops them in order. `RaftNode` documents the calls. */
+export class NodeParts<Result> {
+  readonly membership: Membership;
+  readonly autopilot: Autopilot | null;
+  readonly closed: Promise<void>;
+  private readonly clock: Clock;
+  private readonly identity: ClusterIdentity;
+  readonly core: RaftCore;
+  private readonly replica: Replica<Result>;
+  private readonly logIo: LogIo;
+  /** null on a node that keeps its whole log. */
+  private readonly snapshotIo: SnapshotIo | null;
+  readonly driver: Driver<Result>;
+  readonly caller: Caller<Result>;
+  readonly sessions: Sessions<Result>;
+  readonly snapshots: OwnSnapshots;
+  private readonly admission: Admission;
+  readonly formation: Formation;
+  private readonly notes: Notes;
+  private readonly rollbacks: RollbackWatch;
+  private readonly peers: Peers;
+  private readonly addresses: PeerAddresses;
+  private readonly recorder: AddressRecorder;
+  readonly featureSwitch: FeatureSwitch;
+  private readonly handover: Handover;
+  readonly ring: EventRing;
+  readonly tapping: Tapping;
+  readonly statuses: LatestWatch<RaftStatus>;
+  readonly closing = new AbortController();
+  private failure: RaftError | null = null;
+  private shuttingDown: Promise<void> | null = null;
+  private settleClosed!: () => void;
+
+  static async open<Result>(options: RaftNodeOptions<Result>): Promise<NodeParts<Result>> {
+    const { id, log, snapshots, transport } = options;
+    const settings = checkedSettings(options);
+    let volume = await openVolume(id, log, snapshots);
+    try {
+      if (snapshots !== undefined && settings.machine !== null) {
+        volume = await skipIndexes(volume, options, snapshots, settings.machine);
+      }
+      const node = new NodeParts(options, settings, volume);
+      await node.start(volume);
+      return node;
+    } catch (error) {
+      await Promise.allSettled([transport.close(), snapshots?.close(), log.close()]);
+      throw error;
+    }
+  }
+
+  private constructor(
+    public options: RaftNodeOptions<Result>,
+    private settings: Settings,
+    { stored, snapshot }: OpenedVolume,
+  ) {
+    const { id, log, snapshots, transport } = options;
+    const { clock = systemClock, random = Math.random, leaseReads = false } = options;
+    const { timing, elections, limits, attributes, machine, initialMembers } = settings;
+    const { incarnation } = stored.identity;
+    this.clock = clock;
+    const now = () => clock.now();
+    this.ring = new EventRing(now);
+    const event = (told: CoreEvent | RunnerEvent) => this.ring.push(told);
+    this.tapping = new Tapping(now, (error) =>
+      event({ type: 'tap-failed', error: messageOf(error) }),
+    );
+    this.statuses = new LatestWatch(
+      () => this.status,
+      (delayMs, fire) => clock.setTimer(delayMs, fire),
+    );
+
+    const identity = new ClusterIdentity(stored.identity, attributes, log);
+    identity.features = settings.features;
+    const notes = new Notes(log, clock, event, stored.notes);
+    const tuning = { timing, elections, limits, leaseReads };
+    const { createCore = standardCore }: SimulatedNodeOptions<Result> = options;
+    const core = createCore({
+      ...stored,
+      snapshot,
+      rollback: notes.current.rollback,
+      ...tuning,
+      id,
+      incarnation,
+      random,
+      now: now(),
+    });
+    mustSupport(id, settings, core.configuration);
+    this.identity = identity;
+    this.notes = notes;
+    this.core = core;
+    this.replica = new Replica({ ...options, tell: event });
+    this.logIo = new LogIo(log);
+    this.snapshotIo =
+      machine === null || snapshots === undefined
+        ? null
+        : new SnapshotIo(this.replica.snapshots(machine), snapshots, log);
+
+    const book = new AddressBook(id, initialMembers);
+    const peers = new Peers(id, transport, book, this.tapping);
+    this.peers = peers;
+    const driver = new Driver<Result>({
+      id,
+      core,
+      tuning: settings,
+      clock: schedulerOf(clock),
+      random,
+      log: this.logIo,
+      snapshots: this.snapshotIo,
+      replica: this.replica,
+      peers,
+      events: this.ring,
+      node: {
+        awaited: () => this.formation.awaited,
+        conflict: () => this.formation.claims.conflict,
+        configured: (members) => {
+          peers.configure(members, core.configuration);
+          this.formation.claims.configured();
+          this.recorder.look();
+        },
+        changed: () => {
+          this.rollbacks.stepped();
+          this.featureSwitch.look();
+          this.tapping.changed();
+          this.statuses.changed();
+        },
+        failed: (error) => this.fail(error),
+      },
+    });
+    const caller = new Caller(driver, clock, options.stateMachine.raftExtensions);
+    this.driver = driver;
+    this.caller = caller;
+    this.admission = new Admission(identity, driver, this.ring);
+    this.rollbacks = new RollbackWatch(identity, core, driver, notes);
+    this.sessions = new Sessions(caller, clock);
+    this.snapshots = new OwnSnapshots(snapshots, core, driver, caller);
+    this.handover = new Handover(core, peers, caller);
+    this.featureSwitch = new FeatureSwitch({ id, program: settings, core, peers, caller, clock });
+    const judgeProgram = (peer: LocalIdentity) =>
+      whyTooOld(peer.nodeId, peer, core.committedConfiguration);
+
+    this.recorder = new AddressRecorder({
+      caller,
+      clock,
+      book,
+      configuration: () => core.configuration,
+      identity: () => identity.local(),
+      event,
+    });
+    this.addresses = new PeerAddresses(book, {
+      now,
+      identity: () => identity.local(),
+      probe: (address) => transport.probe(address),
+      answered: (member) => {
+        peers.answered(member);
+        this.rollbacks.answered(member);
+      },
+      whyTooOld: judgeProgram,
+      moved: () => peers.dial(),
+      learned: () => this.recorder.look(),
+      event,
+    });
+    this.membership = new Membership(caller, identity, {
+      probe: (address) => transport.probe(address),
+      refusalOf: (server) => this.addresses.copyRefusalOf(server),
+      whyTooOld: judgeProgram,
+    });
+    this.formation = new Formation({
+      id,
+      initialMembers,
+      clock,
+      core,
+      identity,
+      transport,
+      peers,
+      caller,
+      membership: this.membership,
+      driver,
+      notes,
+      waitMs: settings.foundingWaitMs,
+      event,
+    });
+    const { membership, ring: events } = this;
+    this.autopilot =
+      settings.autopilot &&
+      new Autopilot(settings.autopilot, { core, driver, membership, events, clock });
+    this.closed = new Promise((resolve, reject) => {
+      this.settleClosed = () => (this.failure === null ? resolve() : reject(this.failure));
+    });
+  }
+
+  get status(): RaftStatus {
+    const { incarnation, clusterId, address } = this.identity;
+    return {
+      ...this.core.status(this.clock.now()),
+      incarnation,
+      clusterId,
+      address,
+      leader: this.driver.failures.leaderHint(),
+      appliedIndex: this.driver.appliedIndex,
+      sessions: this.replica.sessions.status,
+      connections: this.peers.list(),
+      copies: this.addresses.copies,
+      awaited: this.formation.awaited,
+    };
+  }
+
+  get unreadiness(): string | null {
+    const { core, driver, status } = this;
+    if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
+    const facts = { committed: core.committedConfiguration, stalenessMs: driver.staleness() };
+    return this.formation.claims.conflict ?? unreadinessOf(status, facts);
+  }
+
+  reconfigure(changes: Reconfiguration): Tuning {
+    if (this.shuttingDown !== null) throw this.driver.failures.stopped({ outcome: 'not-applied' });
+    const options = reconfigured(this.options, changes);
+    const { settings: before } = this;
+    this.settings = checkedSettings(options);
+    this.options = options;
+    const timing = differences(before.timing, this.settings.timing);
+    const limits = differences(before.limits, this.settings.limits);
+    if (Object.keys({ ...timing, ...limits }).length > 0) {
+      this.driver.reconfigure(this.settings);
+      this.ring.push({ type: 'reconfigured', timing, limits });
+    }
+    return { timing: this.settings.timing, limits: this.settings.limits };
+  }
+
+  close(): Promise<void> {
+    this.shuttingDown ??= this.shutDown();
+    return this.shuttingDown;
+  }
+
+  private async start({ stored, snapshot, olderTerm }: OpenedVolume): Promise<void> {
+    const { hardState, base, entries, cut } = stored;
+    if (cut !== undefined) this.ring.push({ type: 'torn-write-cut', ...cut });
+    if (snapshot !== null && olderTerm !== undefined) {
+      const { index, term } = snapshot;
+      this.ring.push({ type: 'log-older-than-snapshot', logTerm: olderTerm, index, term });
+    }
+    if (snapshot !== null) await this.snapshotIo?.restore(snapshot);
+    this.identity.address = await this.listen();
+    const lastIndex = base.index + entries.length;
+    this.ring.push({ type: 'started', lastIndex, term: hardState.term });
+    this.compareAddress();
+    this.driver.start(snapshot);
+    this.formation.start();
+    this.autopilot?.start();
+  }
+
+  /** Returns the address at which peers can reach this node. */
+  private listen(): Promise<string> {
+    const refusals = new RepeatFilter(() => this.clock.now());
+    const slowHosts = new RepeatFilter(() => this.clock.now());
+    return this.options.transport.listen({
+      identity: () => ({ ...this.formation.identity, ...this.rollbacks.report }),
+      greeted: (from, to) => {
+        this.rollbacks.greeted(from);
+        this.addresses.greeted(from, to);
+        this.formation.greeted(from, to);
+      },
+      directory: this.addresses,
+      received: (received) => {
+        this.tapping.received(received);
+        this.admission.received(received);
+      },
+      disconnected: (peer, reason) => {
+        this.ring.push({ type: 'peer-lost', peer, reason });
+        this.driver.peerDisconnected(peer);
+      },
+      refused: (remote, reason) => {
+        this.statuses.changed();
+        if (!refusals.isNew(reason)) return;
+        this.ring.push({ type: 'connection-refused', remote, reason });
+      },
+      peerState: (id, state) => this.connectionChanged({ id, ...state }),
+      slowLookup: (host) => {
+        if (slowHosts.isNew(host)) this.ring.push({ type: 'slow-lookup', host });
+      },
+      lost: (lost) => this.tapping.lost(lost),
+      fault: (event) => this.ring.push(event),
+    });
+  }
+
+  /** Reports an event if the configuration has another address for this node than its transport. */
+  private compareAddress(): void {
+    const { id, incarnation, address: own } = this.identity;
+    const member = findMember(this.core.configuration, id);
+    if (member?.incarnation !== incarnation || member.address === own) return;
+    this.ring.push({ type: 'address-differs', recorded: member.address, own });
+  }
+
+  private connectionChanged(connection: PeerConnection): void {
+    const { id, connected, error } = connection;
+    const before = this.peers.update(connection);
+    this.statuses.changed();
+    if (before === undefined || before.connected === connected) return;
+    if (connected) this.ring.push({ type: 'peer-connected', peer: id });
+    else this.ring.push({ type: 'peer-disconnected', peer: id, error });
+    this.driver.connectionChanged(id, connected);
+    if (this.shuttingDown !== null) this.handover.look();
+  }
+
+  private fail(error: RaftError): void {
+    this.failure = error;
+    this.ring.push({ type: 'failed', error: error.message });
+    void this.close();
+  }
+
+  private async shutDown(): Promise<void> {
+    const { core, driver, clock, settings } = this;
+    this.ring.push({ type: 'stopping' });
+    this.closing.abort();
+    this.autopilot?.stop();
+    this.formation.stop();
+    this.recorder.stop();
+    this.featureSwitch.stop();
+    const handedOver =
+      this.failure === null ? this.handover.run(settings.timing.electionMs[1]) : null;
+    this.caller.close();
+    this.sessions.close();
+    await handedOver;
+    if (this.failure === null) await finishCalls(driver.calls, core, clock);
+    driver.stop();
+    this.notes.stop();
+    try {
+      await release({ ...this.options, idle: () => this.idle() }, clock);
+    } finally {
+      this.ring.close();
+      this.statuses.close();
+      this.settleClosed();
+    }
+  }
+
+  /** Resolves when the stores have no operation in progress. */
+  private async idle(): Promise<void> {
+    await this.logIo.idle();
+    await this.snapshotIo?.idle();
+  }
+}

@@ -4,6 +4,7 @@ import type { LogEntry } from '@quorate/contract';
 import type { MessageInFlight } from '@quorate/dashboard/embedding';
 import type { MessageType, Role } from '@quorate/raft';
 import type { Job } from '@quorate/raft-sim/job';
+import type { ScriptProgress } from './scripts/script.js';
 
 /** The wall clock at the start of every run, ms. A fixed time, so that a link to a moment works for everybody. */
 export const startTime = Date.UTC(2026, 0, 1, 12);
@@ -55,6 +56,10 @@ export interface Moment {
   readonly fault: string | null;
   /** The run of the simulator; null for a cluster of the visitor. */
   readonly job: Job | null;
+  /** The id of the lesson that the run follows. Its setup replaces `seed` and `fault`. */
+  readonly script?: string;
+  /** The run continues after `until`, up to the stop of this step of its script. */
+  readonly step?: number;
   readonly actions: readonly RecordedAction[];
   /** Milliseconds since the start. */
   readonly until: number;
@@ -76,6 +81,8 @@ export type ToWorker =
   | { readonly type: 'close'; readonly socket: number }
   /** 1 is real time, 0 pauses the cluster. */
   | { readonly type: 'speed'; readonly speed: number }
+  /** Runs a script to its next stop at once. */
+  | { readonly type: 'skip' }
   /** Runs a paused cluster until something visible happens. */
   | { readonly type: 'step' };
 
@@ -123,6 +130,8 @@ export interface Report {
   readonly speed: number;
   /** Whether the worker still replays the past of this run. */
   readonly replaying: boolean;
+  /** null without a script. */
+  readonly progress: ScriptProgress | null;
   /** What the latest step has done; null once something else has happened. */
   readonly lastStep: readonly Change[] | null;
   /** null in a run of the simulator. */

@@ -87,6 +87,8 @@ export class Player {
       case 'speed':
         this.setSpeed(message.speed);
         return;
+      case 'skip':
+        return this.replayTo({ actions: [], until: 0, step: this.current.progress?.step });
       case 'step':
         this.setSpeed(0);
         this.lastStep = await step(this.current);
@@ -116,13 +118,16 @@ export class Player {
     await this.current.runUntil(now);
   }
 
-  /** Stops time where a safety rule breaks. */
+  /** Stops time where a safety rule breaks, unless a script sets the speed. */
   private async runFor(ms: number): Promise<void> {
     const { current } = this;
+    const { speed } = current;
     const known = current.violations.length;
     const hasBroken = () => current.violations.length > known;
     await current.runUntil(current.timeline.now + ms, hasBroken);
-    if (current.isOver || hasBroken()) this.setSpeed(0);
+    if (current.speed === undefined) {
+      if (current.isOver || hasBroken()) this.setSpeed(0);
+    } else if (current.speed !== speed || current.speed === 0) this.setSpeed(current.speed);
   }
 
   private setSpeed(speed: number): void {
@@ -142,13 +147,18 @@ export class Player {
     this.replaying = true;
     await current.begin();
     await this.untilWatched();
+    await this.replayTo(moment);
+  }
+
+  private async replayTo(moment: Parameters<typeof replay>[1]): Promise<void> {
+    const { current } = this;
     for await (const _ of replay(current, moment, updateMs)) {
       if (this.isReplaced) break;
       await this.serveObservers();
       if (moment.until - current.timeline.now < fullyWatchedMs) await this.untilWatched();
     }
     this.replaying = false;
-    this.server.updateAll();
+    this.setSpeed(0);
   }
 
   /** Otherwise the page would miss the first messages of a node. */
@@ -187,6 +197,7 @@ export class Player {
       speed,
       replaying,
       lastStep,
+      progress: current.progress ?? null,
       violations: current.violations,
       details: current.takeDetails(),
       messages: this.outbox.splice(0),

@@ -1,12 +1,18 @@
 import type { Moment } from '../protocol.js';
+import { ScriptedSimulation } from '../scripts/scripted-simulation.js';
 import type { Run } from './run.js';
 import { Simulation } from './simulation.js';
 
 /** @param settled see `Timeline` */
 export async function createRun(
-  { seed, fault, job }: Moment,
+  { seed, fault, job, script }: Moment,
   settled?: () => Promise<void>,
 ): Promise<Run> {
+  if (script !== undefined) {
+    const { findLesson } = await import('../lessons/catalogue.js');
+    const lesson = findLesson(script);
+    if (lesson !== undefined) return new ScriptedSimulation(lesson, settled);
+  }
   if (job === null) return new Simulation({ seed, fault }, settled);
   // Most visitors never need the simulator.
   const { SimulatorRun } = await import('./simulator/simulator-run.js');
@@ -16,7 +22,7 @@ export async function createRun(
 /** Brings a run that has begun to a moment. Yields before each action, and at least every `sliceMs`. */
 export async function* replay(
   run: Run,
-  { actions, until }: Moment,
+  { actions, until, step }: Pick<Moment, 'actions' | 'until' | 'step'>,
   sliceMs: number,
 ): AsyncGenerator<void> {
   const { timeline } = run;
@@ -34,4 +40,13 @@ export async function* replay(
     await run.runUntil(timeline.now);
   }
   yield* runTo(until);
+  while (step !== undefined && isBeforeStop(run, step)) {
+    await run.runUntil(timeline.now + sliceMs);
+    yield;
+  }
+}
+
+function isBeforeStop({ progress }: Run, step: number): boolean {
+  if (progress === undefined || progress.state === 'left') return false;
+  return progress.step < step || progress.state === 'playing';
 }

@@ -10,6 +10,7 @@ import type {
   Intervention,
   SafetyViolation,
 } from '../protocol.js';
+import type { ScriptProgress } from '../scripts/script.js';
 
 /** What a page watches of a running node. */
 export interface WatchedNode {
@@ -41,6 +42,10 @@ export interface Run {
   readonly violations: readonly SafetyViolation[];
   /** Whether its time has ended. */
   readonly isOver: boolean;
+  /** Missing without a script. */
+  readonly progress?: ScriptProgress;
+  /** The speed at which its script wants to be watched now. Missing unless it follows one. */
+  readonly speed?: number;
   /** Starts the nodes. Resolves when the page can connect to them. */
   begin(): Promise<void>;
   /** Runs all events up to a time, or until `isOver` holds. */

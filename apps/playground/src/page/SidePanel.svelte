@@ -8,7 +8,11 @@
   const { words, job, fault, alarm } = $derived(playground);
 </script>
 
-{#if job ?? fault ?? alarm}
+{#if playground.lesson !== null}
+  {#await import('../lessons/LessonPanel.svelte') then { default: LessonPanel }}
+    <LessonPanel />
+  {/await}
+{:else if job ?? fault ?? alarm}
   <section>
     <h2>{job ? words.simulator(job) : words.safety}</h2>
     {#if job}<p>{words.watchOnly}</p>{/if}

@@ -4,6 +4,7 @@ import type { Job } from '@quorate/raft-sim/job';
 import type { Component } from 'svelte';
 import type { LinkProblem } from '../links/link.js';
 import type { Change, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
+import type { ScriptProgress } from '../scripts/script.js';
 import { tellWorker, worker } from './cluster-worker.js';
 import SidePanel from './SidePanel.svelte';
 import { SimulationView } from './simulation-view.svelte.js';
@@ -28,7 +29,8 @@ export class Playground implements Embedding {
   /** Missing in a run of the simulator. */
   simulation = $state.raw<SimulationView>();
   pointers = $state.raw<readonly Pointer[]>([]);
-  guided = $state(false);
+  /** null without a script. */
+  progress = $state.raw<ScriptProgress | null>(null);
   /** Milliseconds since the start of the run. */
   elapsedMs = $state(0);
   isPaused = $state(true);
@@ -66,6 +68,15 @@ export class Playground implements Embedding {
     return this.#opened.job;
   }
 
+  /** The id of the lesson that the run follows, or has followed. */
+  get script(): string | undefined {
+    return this.#opened.script;
+  }
+
+  get guided(): boolean {
+    return this.lesson !== null && this.progress?.state !== 'left';
+  }
+
   get panel(): Component | null {
     const isShown = (this.lesson ?? this.fault ?? this.job ?? this.alarm) !== null;
     return isShown || this.offersLesson ? SidePanel : null;
@@ -82,20 +93,31 @@ export class Playground implements Embedding {
   }
 
   set lesson(id: string | null) {
+    void this.openLesson(id);
+  }
+
+  /** Opens a lesson at the stop of a step. With any other id, the run of a lesson gives way to a new cluster. */
+  async openLesson(id: string | null, step = 0): Promise<void> {
     this.#lesson = id;
     this.offersLesson = false;
-    const query = id === null ? '' : `?lesson=${encodeURIComponent(id)}`;
-    history.replaceState(null, '', location.pathname + query + location.hash);
+    this.#writeAddress(0);
     if (id !== null && location.hash !== '') location.hash = '#/cluster';
+    const lesson = id ? (await import('../lessons/catalogue.js')).findLesson(id) : undefined;
+    if (this.#lesson !== id) return;
+    if (lesson !== undefined) {
+      const last = lesson.steps.length - 1;
+      this.open({ ...newCluster(null), script: lesson.id, step: Math.min(step, last), until: 0 });
+    } else if (this.script !== undefined || this.#run === 0) this.start();
   }
 
   /** Opens what the address names: a run, a lesson, or else a new cluster. */
   async openAddress(): Promise<void> {
     const query = new URLSearchParams(location.search);
     const isOldLessonLink = /[?&]lessons=/.test(location.hash);
-    if (query.has('lesson') || isOldLessonLink) this.lesson = query.get('lesson') ?? '';
     if (['replay', 'run', 'seed'].some((name) => query.has(name))) await this.#openLink(query);
-    else this.start();
+    else if (query.has('lesson') || isOldLessonLink) {
+      await this.openLesson(query.get('lesson') ?? '', Number(query.get('step')) - 1);
+    } else this.start();
   }
 
   /** Starts a new cluster, whose nodes may all have a fault. */
@@ -109,7 +131,9 @@ export class Playground implements Embedding {
     const run = ++this.#run;
     // The old page closes its sockets at once, before the worker begins the next run.
     void this.#closePage?.();
-    this.#opened = moment;
+    this.#opened = { ...moment, step: undefined };
+    this.#lesson = moment.script ?? this.#lesson;
+    this.progress = null;
     this.#actions = [...moment.actions];
     this.replaying = true;
     this.violations = [];
@@ -136,6 +160,11 @@ export class Playground implements Embedding {
     tellWorker({ type: 'step' });
   }
 
+  /** Runs the script to its next stop at once. */
+  skip(): void {
+    tellWorker({ type: 'skip' });
+  }
+
   /** Goes back to an earlier time. What follows it now may be different. */
   continueFrom(until: number): void {
     history.replaceState(null, '', location.hash.replace(/\?.*/, ''));
@@ -153,6 +182,15 @@ export class Playground implements Embedding {
     return `${location.origin}${location.pathname}?${query}${location.hash}`;
   }
 
+  #writeAddress(step: number): void {
+    const query = new URLSearchParams();
+    if (this.lesson !== null) query.set('lesson', this.lesson);
+    if (step > 0) query.set('step', String(step + 1));
+    const address = new URL(location.href);
+    address.search = query.toString();
+    history.replaceState(null, '', address);
+  }
+
   async #openLink(query: URLSearchParams): Promise<void> {
     this.offersLesson = false;
     const { readLink } = await import('../links/link.js');
@@ -164,8 +202,13 @@ export class Playground implements Embedding {
     }
   }
 
-  #receive({ elapsedMs, speed, replaying, lastStep, violations }: Report): void {
+  #receive({ elapsedMs, speed, replaying, lastStep, progress, violations }: Report): void {
     Object.assign(this, { elapsedMs, replaying, lastStep, isPaused: speed === 0 });
+    if (!replaying && JSON.stringify(progress) !== JSON.stringify(this.progress)) {
+      this.progress = progress;
+      if (progress?.state === 'stopped' && this.script === this.lesson)
+        this.#writeAddress(progress.step);
+    }
     if (speed > 0) this.speed = speed;
     if (violations.length !== this.violations.length) this.violations = violations;
   }

@@ -1,0 +1,63 @@
+<script lang="ts">
+  import { usePlayground } from '../page/context.js';
+  import { course, partsOf } from './catalogue.js';
+  import { isFinished } from './finished.js';
+  import type { Language } from './lesson.js';
+  import { panelWords } from './words.js';
+
+  const { language }: { language: Language } = $props();
+  const playground = usePlayground();
+  const words = $derived(panelWords[language]);
+
+  /** With a modifier key, the browser opens the address elsewhere. */
+  function open(event: MouseEvent, id: string): void {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    playground.lesson = id;
+  }
+</script>
+
+{#if playground.lesson}<p role="alert">{words.unknown(playground.lesson)}</p>{/if}
+<p class="intro">{words.intro}</p>
+<ol>
+  {#each course as lesson, position (lesson.id)}
+    <li>
+      <a href="?lesson={lesson.id}" onclick={(event) => open(event, lesson.id)}>
+        <span class="number">{position + 1}</span>
+        {lesson.title[language]}
+        {#if partsOf(lesson).every(({ id }) => isFinished(id))}
+          <span class="finished" role="img" aria-label={words.finished}>✓</span>
+        {/if}
+      </a>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  p {
+    overflow-wrap: anywhere;
+  }
+
+  .intro,
+  .number {
+    color: var(--ink-soft);
+  }
+
+  a {
+    display: grid;
+    grid-template-columns: 1.5rem 1fr auto;
+    padding: 0.3125rem var(--space-1);
+    border-radius: var(--radius-s);
+    color: inherit;
+    text-decoration: none;
+  }
+
+  a:hover {
+    background: var(--inset);
+  }
+
+  .finished {
+    color: var(--ok);
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,60 @@
+import { anEntryIsRemoved } from './course/an-entry-is-removed.js';
+import { commitAWrite } from './course/commit-a-write.js';
+import { cutOff } from './course/cut-off.js';
+import { electALeader } from './course/elect-a-leader.js';
+import { fencingToken } from './course/fencing-token.js';
+import { figure8 } from './course/figure-8.js';
+import { preVote } from './course/pre-vote.js';
+import { repeatedWrite } from './course/repeated-write.js';
+import { replaceTwoNodes } from './course/replace-two-nodes.js';
+import { snapshot } from './course/snapshot.js';
+import { splitVote } from './course/split-vote.js';
+import { staleRead } from './course/stale-read.js';
+import { theLeaderFails } from './course/the-leader-fails.js';
+import { twoOfFour } from './course/two-of-four.js';
+import { whyNothingIsLost } from './course/why-nothing-is-lost.js';
+import { withoutAMajority } from './course/without-a-majority.js';
+import type { Lesson } from './lesson.js';
+
+/** The numbered lessons, in the order in which a visitor should follow them. */
+export const course: readonly Lesson[] = [
+  electALeader,
+  commitAWrite,
+  withoutAMajority,
+  theLeaderFails,
+  whyNothingIsLost,
+  cutOff,
+  anEntryIsRemoved,
+  figure8,
+  twoOfFour,
+  replaceTwoNodes,
+  splitVote,
+  preVote,
+  snapshot,
+  staleRead,
+  repeatedWrite,
+  fencingToken,
+];
+
+/** Everything that has an address. */
+export const catalogue: readonly Lesson[] = course.flatMap(partsOf);
+
+export function findLesson(id: string | null): Lesson | undefined {
+  return catalogue.find((lesson) => lesson.id === id);
+}
+
+/** A lesson and its sequels. */
+export function partsOf(lesson: Lesson): Lesson[] {
+  return lesson.sequel === undefined ? [lesson] : [lesson, ...partsOf(lesson.sequel)];
+}
+
+/** The position in the course, from 1, which a sequel shares with its lesson; null outside of the course. */
+export function numberOf(lesson: Lesson): number | null {
+  const position = course.findIndex((first) => partsOf(first).includes(lesson));
+  return position === -1 ? null : position + 1;
+}
+
+export function lessonAfter(lesson: Lesson): Lesson | undefined {
+  const number = numberOf(lesson);
+  return lesson.sequel ?? (number === null ? undefined : course[number]);
+}

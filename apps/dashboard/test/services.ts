@@ -2,6 +2,7 @@ import { render } from '@testing-library/svelte';
 import type { Component } from 'svelte';
 import type { ClusterView } from '../src/history/cluster/cluster-view.js';
 import { EventLog } from '../src/history/event-log.js';
+import { type Embedding, embeddingKey } from '../src/embedding.js';
 import type { History } from '../src/history/history.js';
 import { createServices, provideServices, type Services } from '../src/app/services.js';
 
@@ -19,12 +20,13 @@ export function renderWith<Props extends object>(
   services: Services,
   component: Component<Props>,
   props: NoInfer<Props>,
+ embedding: Embedding = {},
 ) {
   const withContext: Component = (internals) => {
     provideServices(services);
     return component(internals, props);
   };
-  return render(withContext);
+  return render(withContext, { context: new Map([[embeddingKey, embedding]]) });
 }
 
 /** The state of a page that shows one time of a history. */

@@ -21,6 +21,6 @@ export const realBackend: Backend = {
   },
   now: () => performance.timeOrigin + performance.now(),
   speed: 1,
-  lagMs: 1_500,
+  lagMs: 250,
   isSimulated: false,
 };

@@ -3,7 +3,7 @@
   import { backend } from '../api/backend.js';
   import { invoke } from '../actions/perform.js';
   import { Keyboard, nodeOf, opensPalette } from './shortcuts.js';
-  import FaultStrip from '../features/chaos/FaultStrip.svelte';
+  import FaultStrip from '../features/faults/FaultStrip.svelte';
   import RecordingBanner from '../features/playback/RecordingBanner.svelte';
   import Banner from './Banner.svelte';
   import Inspector from './Inspector.svelte';

@@ -11,10 +11,10 @@ export type Inspection = Component<{ subject: string }>;
  */
 const loaders = {
   why: () => import('../features/why/WhyPanel.svelte'),
-  message: () => import('../features/stage/MessageInspection.svelte'),
-  entry: () => import('../features/stage/EntryInspection.svelte'),
-  between: () => import('../features/stage/LinkInspection.svelte'),
-  who: () => import('../features/stage/NodeInspection.svelte'),
+  message: () => import('../features/cluster/inspections/MessageInspection.svelte'),
+  entry: () => import('../features/cluster/inspections/EntryInspection.svelte'),
+  between: () => import('../features/cluster/inspections/LinkInspection.svelte'),
+  messages: () => import('../features/cluster/inspections/MessageList.svelte'),
 } as const satisfies Readonly<Record<string, () => Promise<{ readonly default: Inspection }>>>;
 
 export type InspectionKind = keyof typeof loaders;

@@ -2,10 +2,8 @@ import type { Component } from 'svelte';
 import type { Page } from '../state/route.js';
 import type { I18n } from '../state/i18n.svelte.js';
 
-const loaders: Readonly<
-  Record<Page, () => Promise<{ readonly default: Component }>>
-> = {
-  cluster: () => import('../features/stage/Stage.svelte'),
+const loaders: Readonly<Record<Page, () => Promise<{ readonly default: Component }>>> = {
+  cluster: () => import('../features/cluster/Cluster.svelte'),
   nodes: () => import('../features/nodes/Nodes.svelte'),
   data: () => import('../features/data/Data.svelte'),
   timeline: () => import('../features/timeline/Timeline.svelte'),

@@ -1,10 +1,10 @@
-import { Chaos, provideChaos } from '../features/chaos/state/chaos.svelte.js';
+import { FaultInjector, provideFaultInjector } from '../features/faults/state/injector.svelte.js';
 import { Recordings, provideRecordings } from '../features/playback/recordings.svelte.js';
 import { Keys, provideKeys } from '../features/data/state/keys.svelte.js';
 import { Drafts, provideDrafts } from '../features/data/state/drafts.js';
 import { Membership, provideMembership } from '../features/members/membership.svelte.js';
 import { JoinWizard, provideJoinWizard } from '../features/members/state/join-wizard.svelte.js';
-import { chaosActions } from '../features/chaos/chaos-actions.js';
+import { faultActions } from '../features/faults/fault-actions.js';
 import { machineActions } from '../features/machines/machine-actions.js';
 import { memberActions } from '../features/members/member-actions.js';
 import { nodeActions } from '../features/nodes/node-actions.js';
@@ -37,7 +37,7 @@ const actionProviders = [
   nodeActions,
   machineActions,
   memberActions,
-  chaosActions,
+  faultActions,
 ];
 
 /**
@@ -70,7 +70,7 @@ export function createServices(
     access: new Access(cluster.retry),
     announcer,
     appearance: new Appearance(preferences),
-    chaos: new Chaos(cluster, memory),
+    injector: new FaultInjector(cluster, memory),
     cluster,
     confirmation: new Confirmation(),
     drafts: new Drafts(),
@@ -111,7 +111,7 @@ export function provideServices(services: Services): void {
   context.providePreferences(services.preferences);
   context.provideTimeRange(services.range);
   context.provideRouter(services.router);
-  provideChaos(services.chaos);
+  provideFaultInjector(services.injector);
   provideRecordings(services.recordings);
   provideKeys(services.keys);
   provideDrafts(services.drafts);

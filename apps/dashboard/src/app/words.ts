@@ -11,7 +11,6 @@ const choices: ChoiceWords = {
   theme: { system: 'As the system', light: 'Light', dark: 'Dark', contrast: 'High contrast' },
   motion: { system: 'As the system', reduced: 'Reduced' },
   density: { comfortable: 'Comfortable', compact: 'Compact' },
-  stage: { suited: 'Automatic', ring: 'Ring', table: 'Tables' },
   language: { system: 'As the browser', en: 'English', de: 'Deutsch' },
   shortcuts: { on: 'On', off: 'Off' },
 };
@@ -20,7 +19,6 @@ const choiceTitles: Record<keyof Choices, string> = {
   theme: 'Colours',
   motion: 'Motion',
   density: 'Density',
-  stage: 'Cluster page',
   language: 'Language',
   shortcuts: 'Single-key shortcuts',
 };
@@ -62,7 +60,13 @@ export const shell = {
   close: 'Close',
   copy: { copy: 'Copy', copied: 'Copied', forbidden: 'Not allowed' },
   inspector: {
-    titles: { why: 'Why', message: 'Message', entry: 'Entry', between: 'Link', who: 'Node' },
+    titles: {
+      why: 'Why',
+      message: 'Message',
+      entry: 'Entry',
+      between: 'Link',
+      messages: 'Messages',
+    },
     width: 'Width of this column',
   },
   bar: {

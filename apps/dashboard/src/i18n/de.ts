@@ -1,7 +1,7 @@
 import { impact } from '../actions/impact-words.de.js';
 import { actions } from '../actions/words.de.js';
 import { shell } from '../app/words.de.js';
-import { chaos } from '../features/chaos/words.de.js';
+import { faults } from '../features/faults/words.de.js';
 import { keys } from '../features/data/keys-words.de.js';
 import { data } from '../features/data/words.de.js';
 import { write } from '../features/data/write-words.de.js';
@@ -10,10 +10,9 @@ import { machines } from '../features/machines/words.de.js';
 import { members } from '../features/members/words.de.js';
 import { metrics } from '../features/metrics/words.de.js';
 import { nodes } from '../features/nodes/words.de.js';
-import { overview } from '../features/overview/words.de.js';
 import { time } from '../features/playback/words.de.js';
 import { commentary } from '../features/stage/commentary-words.de.js';
-import { stage } from '../features/stage/words.de.js';
+import { clusterPage } from '../features/cluster/words.de.js';
 import { timeline } from '../features/timeline/words.de.js';
 import { explanations } from '../features/why/explanation-words.de.js';
 import { why } from '../features/why/words.de.js';
@@ -31,7 +30,7 @@ import { verdict } from './de/verdict.js';
  */
 export const de: Catalogue = {
   actions,
-  chaos,
+  faults,
   cluster,
   commentary,
   data,
@@ -44,9 +43,8 @@ export const de: Catalogue = {
   members,
   metrics,
   nodes,
-  overview,
   shell,
-  stage,
+  clusterPage,
   time,
   timeline,
   verdict,

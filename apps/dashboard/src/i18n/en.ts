@@ -1,30 +1,27 @@
 import { actions } from '../actions/words.js';
-import { faults } from '../features/chaos/fault-words.js';
+import { faults } from '../features/faults/words.js';
 import { cluster } from './en/cluster.js';
 import { events } from '../features/events/words.js';
 import { failure } from './en/failure.js';
 import { impact } from '../actions/impact-words.js';
 import { keys } from '../features/data/keys-words.js';
 import { machines } from '../features/machines/words.js';
-import { overview } from '../features/overview/words.js';
 import { shell } from '../app/words.js';
 import { time } from '../features/playback/words.js';
 import { verdict } from './en/verdict.js';
 import { why } from '../features/why/words.js';
 import { write } from '../features/data/write-words.js';
 
-/** English words of the frame, the actions and the Overview. */
+/** English words of the frame and the actions. */
 export const en = {
   actions,
-  /** Without those of the Chaos page. */
-  chaos: faults,
+  faults,
   cluster,
   events,
   failure,
   impact,
   keys,
   machines,
-  overview,
   shell,
   time,
   verdict,

@@ -16,8 +16,6 @@ export class Playhead {
   #t = $state.raw<number | null>(null);
   #playing = $state(false);
   #speed = $state(1);
-  /** Delay of a live page that shows older data, ms. Pausing keeps the time that was visible. */
-  behindMs = 0;
 
   constructor(readonly bounds: () => Bounds = () => ({ from: 0, to: pageTime(), live: true })) {}
 
@@ -58,7 +56,7 @@ export class Playhead {
   }
 
   pause(): void {
-    this.#t ??= this.time - this.behindMs;
+    this.#t ??= this.time;
     this.#playing = false;
   }
 

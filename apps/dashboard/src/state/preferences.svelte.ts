@@ -2,7 +2,6 @@ import { languages, type Language } from '../i18n/catalogue.js';
 
 export const themes = ['system', 'light', 'dark', 'contrast'] as const;
 export const motions = ['system', 'reduced'] as const;
-export const stages = ['suited', 'ring', 'table'] as const;
 export const densities = ['comfortable', 'compact'] as const;
 export const languageChoices = ['system', ...(Object.keys(languages) as Language[])] as const;
 
@@ -13,8 +12,6 @@ export interface Choices {
   readonly density: (typeof densities)[number];
   /** `system` uses the first supported language of the browser. */
   readonly language: (typeof languageChoices)[number];
-  /** How the Stage shows the cluster. `suited` depends on the device. */
-  readonly stage: (typeof stages)[number];
   /** Single-key shortcuts can be turned off (WCAG 2.1.4). */
   readonly shortcuts: 'on' | 'off';
 }
@@ -25,7 +22,6 @@ export const choices: { readonly [Name in keyof Choices]: readonly Choices[Name]
   motion: motions,
   density: densities,
   language: languageChoices,
-  stage: stages,
   shortcuts: ['on', 'off'],
 };
 
@@ -42,7 +38,6 @@ export class Preferences {
     motion: 'system',
     density: 'comfortable',
     language: 'system',
-    stage: 'suited',
     shortcuts: 'on',
   });
   #inspectorWidth = $state<number>(inspectorWidths.usual);

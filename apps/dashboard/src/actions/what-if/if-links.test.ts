@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { leading, member, status } from '../../../test/fixtures.js';
 import { observed, type Seen } from '../../../test/observed.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
-import { presets, rulesOf, type Preset } from '../../features/chaos/logic/presets.js';
+import { presets, rulesOf, type Preset } from '../../features/faults/logic/presets.js';
 import { ifLinks } from './what-if.js';
 
 function five(seen: Record<string, Seen> = {}): ClusterView {

@@ -11,6 +11,7 @@
     useRouter,
     useTimeRange,
   } from '../../state/context.js';
+  import { useEmbedding } from '../../embedding.js';
   import { speeds } from '../../state/playhead.svelte.js';
   import Icon from '../../ui/Icon.svelte';
   import RangeChoice from './components/RangeChoice.svelte';
@@ -22,6 +23,7 @@
   const appearance = useAppearance();
   const cluster = useCluster();
   const confirmation = useConfirmation();
+  const embedding = useEmbedding();
   const i18n = useI18n();
   const playhead = usePlayhead();
   const range = useTimeRange();
@@ -49,8 +51,13 @@
   {/if}
 {/snippet}
 
-{#if shown}
-  <section aria-label={words.bar}>
+{#if embedding.timeBar && playhead.isLive}
+  <embedding.timeBar />
+{:else if shown}
+  <section
+    class={{ present: playhead.isLive, ring: router.page === 'cluster' }}
+    aria-label={words.bar}
+  >
     <div class="controls">
       {@render control('back')}
       {@render control(playhead.playing ? 'pause' : 'play')}
@@ -63,7 +70,7 @@
           {/each}
         </select>
       </label>
-      <TimeField />
+      <div class="time"><TimeField /></div>
       <button
         type="button"
         class={['button', 'live', { on: playhead.isLive }]}
@@ -80,7 +87,7 @@
       <!-- A canvas does not follow the theme by itself. -->
       {#key appearance.colours}<TermTape />{/key}
     </div>
-    <RangeChoice />
+    <div class="range"><RangeChoice /></div>
   </section>
 {/if}
 
@@ -141,7 +148,7 @@
     background: var(--ok);
   }
 
-  @media (max-width: 75rem) {
+  @media (max-width: 56rem) {
     section {
       grid-template-columns: minmax(0, 1fr) max-content;
     }
@@ -167,6 +174,18 @@
     .tape {
       order: -1;
       width: 100%;
+    }
+
+    /* One row until the user goes to the past. */
+    .present :is(label, .time),
+    .present.ring .range {
+      display: none;
+    }
+
+    .present.ring .tape {
+      flex: 1;
+      order: 1;
+      min-width: 0;
     }
   }
 </style>

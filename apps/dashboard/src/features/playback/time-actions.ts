@@ -1,4 +1,5 @@
-import { hiddenKinds } from '../stage/hidden-kinds.js';
+import { backend } from '../../api/backend.js';
+import { hiddenKinds } from '../cluster/hidden-kinds.js';
 import { nextMoment, previousMoment } from './logic/moments.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
@@ -21,11 +22,15 @@ interface Dependencies {
 
 /** Actions that move the playhead. None of them changes the cluster. */
 export function timeActions(deps: Dependencies): Action[] {
-  const { cluster, playhead, range } = deps;
-  const { recordings } = deps;
+  const { cluster, playhead, range, recordings } = deps;
   const words = deps.t.time.actions;
   const time = (id: string, key: string | null, name: string, run: () => void) =>
     action({ id: `time:${id}`, group: 'time', key, name, run });
+  const open = time('open', 'o', words.open, () =>
+    document.getElementById(elementIds.recording)?.click(),
+  );
+  // A simulation has its own controls for the present.
+  if (backend().isSimulated && playhead.isLive) return [open];
   return [
     playhead.playing
       ? time('pause', 'Space', words.pause, () => playhead.pause())
@@ -40,11 +45,11 @@ export function timeActions(deps: Dependencies): Action[] {
           range.follow();
           playhead.live();
         }),
-    time('open', 'o', words.open, () => document.getElementById(elementIds.recording)?.click()),
+    open,
   ];
 }
 
-/** On the Stage, a step also stops at each visible message. */
+/** On the Cluster page, a step also stops at each visible message. */
 function step(find: typeof nextMoment, { cluster, playhead, router }: Dependencies): void {
   playhead.pause();
   const hidden = router.page === 'cluster' ? hiddenKinds(router.params) : null;

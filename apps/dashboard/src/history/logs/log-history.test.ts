@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { test as prop, runs } from '../../../../../vitest.properties.js';
 import { Recorded } from '../../../test/recorded.js';
 import { status } from '../../../test/fixtures.js';
-import { beginsTerm, nodeLogAt, termAt } from './node-log.js';
+import { beginsTerm, logsOf, termAt } from './node-log.js';
 import { type Run, runAt } from './runs.js';
 
 /** A write: so many entries in this term, behind what is kept of the log when `cut` are taken off. */
@@ -45,7 +45,7 @@ prop.prop([writes], { numRuns: runs(20) })(
 );
 
 const logOf = (recorded: Recorded, ms: number) =>
-  nodeLogAt(recorded.history.nodes.get('n2')!, recorded.t(ms))!;
+  logsOf(recorded.history, recorded.history.viewAt(recorded.t(ms)))[1]!;
 
 test('entries that are missing in the trace have the term of those around them', () => {
   const recorded = new Recorded();
@@ -72,14 +72,6 @@ test('without a trace, last index and last term come from the status', () => {
   expect([9, 10, 11].map((index) => termAt(log, index))).toEqual([null, 3, null]);
 });
 
-test('commit and applied index from the trace count if they are newer than the status', () => {
-  const recorded = new Recorded();
-  recorded.trace('n2', 0, { kind: 'log', whole: false, runs: [[11, 12, 3]] });
-  recorded.trace('n2', 0, { kind: 'mark', last: 12, durable: 11, commit: 10, applied: 9 });
-  expect(logOf(recorded, 0)).toMatchObject({ last: 12, durable: 11, commit: 10, applied: 9 });
-  recorded.frame('n2', 5, status('n2', { lastIndex: 12, commitIndex: 12 }));
-  expect(logOf(recorded, 5).commit).toBe(12);
-});
 
 test('entries in a snapshot have no known term', () => {
   const recorded = new Recorded();
@@ -97,4 +89,15 @@ test("the first entry of a term is the leader's no-op", () => {
   recorded.trace('n2', 0, { kind: 'log', whole: true, runs });
   const log = logOf(recorded, 0);
   expect([1, 6, 7, 8].map((index) => beginsTerm(log, index))).toEqual([false, false, true, false]);
+});
+
+test('every configuration entry is known until it is removed from the log', () => {
+  const recorded = new Recorded();
+  for (const [index, outgoing] of [[8, []], [9, null]] as const) {
+    recorded.event('n2', index, 'configuration-changed', { configuration: { index, members: [], outgoing }, committed: false });
+  }
+  recorded.event('n2', 20, 'log-truncated', { from: 9, to: 10, term: 3 });
+  const kindsAt = (ms: number) => [8, 9].map((index) => logOf(recorded, ms).configurations.get(index));
+  expect(kindsAt(10)).toEqual(['joint', 'configuration']);
+  expect(kindsAt(20)).toEqual(['joint', undefined]);
 });

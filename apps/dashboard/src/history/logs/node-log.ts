@@ -1,44 +1,65 @@
-import type { TraceRecord } from '@quorate/contract';
-import type { NodeHistory } from '../node-history.js';
-import { cutBehind, type Run, runAt } from './runs.js';
+import { isEvent, type NodeStatus } from '@quorate/contract';
+import type { ClusterView } from '../cluster/cluster-view.js';
+import type { History } from '../history.js';
+import { afterWrite, cutBehind, type Run, runAt } from './runs.js';
 
-export type Mark = Extract<TraceRecord, { kind: 'mark' }>;
+export type ConfigurationKind = 'configuration' | 'joint';
 
 /** The known part of a node's log, and its commit and applied index. */
 export interface NodeLog {
   readonly id: string;
-  /** Entries up to this index are in the snapshot. */
+  /** Earlier entries are only in the snapshot. */
   readonly first: number;
   readonly last: number;
-  readonly durable: number;
+  /** The last index that the snapshot covers. */
+  readonly snapshot: number;
   readonly commit: number;
   readonly applied: number;
-  /** Index of the configuration that the node uses. */
-  readonly configuration: number;
+  /** The entries that are known to be configurations, by index. */
+  readonly configurations: ReadonlyMap<number, ConfigurationKind>;
   /** Runs of equal terms. Entries with unknown terms are missing. */
   readonly runs: readonly Run[];
 }
 
-/** null for a node without data. */
-export function nodeLogAt(node: NodeHistory, t: number): NodeLog | null {
-  const timed = node.frames.at(t);
-  if (!timed) return null;
-  const { status } = timed.frame;
-  const mark = lastMark(node, t);
-  const newer = mark && mark.t > timed.t ? mark.record : null;
-  const last = newer?.last ?? status.lastIndex;
-  const told = cutBehind(node.log.at(t) ?? [], last);
-  return {
-    id: node.id,
-    first: status.firstIndex,
-    last,
-    durable: newer?.durable ?? status.durableIndex,
-    commit: newer?.commit ?? status.commitIndex,
-    applied: newer?.applied ?? status.appliedIndex,
-    configuration: status.configurationIndex,
-    runs: told.length > 0 || last === 0 ? told : [[last, last, status.lastTerm]],
-  };
+/** The logs of the nodes that have reported one, at the time of the view and in its order. */
+export function logsOf(history: History, { nodes, at }: ClusterView): NodeLog[] {
+  return nodes.flatMap(({ id, status }): NodeLog | [] => {
+    if (!status) return [];
+    const last = status.lastIndex;
+    const traced = cutBehind(history.of(id).log.at(at) ?? [], last);
+    const isTraced = last === 0 || runAt(traced, last) !== null;
+    return {
+      id,
+      first: status.firstIndex,
+      last,
+      snapshot: status.snapshotIndex,
+      commit: status.commitIndex,
+      applied: status.appliedIndex,
+      configurations: configurationsOf(history, status, at),
+      runs: isTraced ? traced : afterWrite(traced, [[last, last, status.lastTerm]]),
+    };
+  });
 }
+
+function configurationsOf(
+  history: History,
+  status: NodeStatus,
+  t: number,
+): NodeLog['configurations'] {
+  let found: [number, ConfigurationKind][] = [];
+  for (const entry of history.events.of(status.id).entries.between(-Infinity, t)) {
+    if (entry.kind !== 'event') continue;
+    const { event } = entry;
+    if (isEvent(event, ['configuration-changed']))
+      found.push([event.configuration.index, kindOf(event.configuration)]);
+    else if (isEvent(event, ['log-truncated']))
+      found = found.filter(([index]) => index < event.from);
+  }
+  return new Map(found).set(status.configurationIndex, kindOf(status));
+}
+
+const kindOf = ({ outgoing }: { readonly outgoing: unknown }): ConfigurationKind =>
+  outgoing ? 'joint' : 'configuration';
 
 /** null if there is no entry, or its term is unknown. */
 export function termAt(log: NodeLog, index: number): number | null {
@@ -48,19 +69,6 @@ export function termAt(log: NodeLog, index: number): number | null {
 /** Whether it is the no-op with which a leader begins its term (thesis §6.4). */
 export function beginsTerm(log: NodeLog, index: number): boolean {
   const run = runAt(log.runs, index);
-  // Earlier entries of the first known run may be missing.
-  return run?.[0] === index && index > 1 && run !== log.runs[0] && index !== log.configuration;
-}
-
-/** Records searched for the last known indexes. Every message contains them. */
-const lookBack = 2_000;
-
-function lastMark({ trace }: NodeHistory, t: number): { t: number; record: Mark } | null {
-  const records = trace.all();
-  const count = trace.countUntil(t);
-  for (let at = count - 1; at >= 0 && at > count - lookBack; at--) {
-    const timed = records[at];
-    if (timed?.record.kind === 'mark') return { t: timed.t, record: timed.record };
-  }
-  return null;
+  // Only a known entry before it shows that the term changes here.
+  return run?.[0] === index && runAt(log.runs, index - 1) !== null;
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import FaultLine from '../../chaos/FaultLine.svelte';
+  import FaultLine from '../../faults/FaultLine.svelte';
   import { standingFaults } from '../../../history/faults/standing-faults.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { useCluster, useI18n } from '../../../state/context.js';

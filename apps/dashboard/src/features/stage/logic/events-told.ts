@@ -1,4 +1,4 @@
-import { leaderHeardAt } from './election-timer.js';
+import { leaderHeardAt } from '../../cluster/ring/election-timer.js';
 import type { History } from '../../../history/history.js';
 import type { Election, Round } from '../../../history/timeline/elections.js';
 import { membersChanged } from '../../../history/timeline/happenings.js';

@@ -1,0 +1,153 @@
+<script lang="ts">
+  import { useEmbedding } from '../../embedding.js';
+  import { logsOf } from '../../history/logs/node-log.js';
+  import { useCluster, useI18n, useRouter } from '../../state/context.js';
+  import EventFeed from '../events/EventFeed.svelte';
+  import { draftOf } from '../faults/draft.js';
+  import FaultPlan from '../faults/FaultPlan.svelte';
+  import Controls from './components/Controls.svelte';
+  import Verdict from './components/Verdict.svelte';
+  import Logs from './logs/Logs.svelte';
+  import Majorities from './ring/Majorities.svelte';
+  import MessageMenu from './ring/MessageMenu.svelte';
+  import Ring from './ring/Ring.svelte';
+
+  const cluster = useCluster();
+  const router = useRouter();
+  const embedding = useEmbedding();
+  const i18n = useI18n();
+
+  const { panel: Panel, guided = false, simulation } = $derived(embedding);
+  const { nodes } = $derived(cluster.view);
+  const logs = $derived(logsOf(cluster.history, cluster.view));
+  const hasControls = $derived(!guided && !cluster.recording);
+  const draft = $derived(hasControls ? draftOf(router.params, cluster.present) : null);
+  const selected = $derived(
+    hasControls
+      ? (nodes.find(({ id }) => id === router.params.who) ??
+          nodes.find(({ leads }) => leads) ??
+          nodes[0])
+      : undefined,
+  );
+</script>
+
+<div class={['cluster', { guided }]}>
+  <div class={['verdict', { 'hidden-text': guided }]}><Verdict /></div>
+  <div class="column">
+    <div class="card ring" style:--nodes={nodes.length}>
+      <Ring selected={selected?.id ?? null} {draft} />
+      <Majorities {logs} />
+      <div class="menu"><MessageMenu /></div>
+      {#if hasControls}<p class="eyebrow">
+          {simulation ? i18n.t.clusterPage.simulationHint : i18n.t.clusterPage.hint}
+        </p>{/if}
+    </div>
+    <div class="logs"><Logs {logs} /></div>
+  </div>
+  <div class="column side">
+    {#if Panel && !draft}<div class="card panel"><Panel /></div>{/if}
+    {#if draft}
+      <FaultPlan {draft} />
+    {:else if hasControls}
+      <Controls node={selected} />
+    {/if}
+    <div class="events"><EventFeed /></div>
+  </div>
+</div>
+
+<style>
+  .cluster {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+
+  .column {
+    display: contents;
+  }
+
+  .ring {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-height: calc(12rem + var(--nodes) * 1.125rem);
+  }
+
+  .guided .ring {
+    min-height: 15rem;
+  }
+
+  .menu {
+    position: absolute;
+    top: var(--space-1);
+    right: var(--space-3);
+  }
+
+  p {
+    display: none;
+    padding: 0 var(--space-3) var(--space-2);
+  }
+
+  .panel {
+    padding: var(--space-3);
+  }
+
+  /* In one column, the controls stay next to the ring. */
+  .cluster:not(.guided) .logs,
+  .events {
+    order: 1;
+  }
+
+  .events {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: 22rem;
+  }
+
+  @container page (min-width: 44rem) {
+    .cluster {
+      flex: 1;
+      grid-template: auto 1fr / minmax(0, 1fr) clamp(19.5rem, 29cqi, 26rem);
+      gap: var(--space-3);
+    }
+
+    .guided {
+      grid-template-rows: 1fr;
+    }
+
+    .verdict {
+      grid-column: 1 / -1;
+    }
+
+    .column {
+      display: flex;
+      flex-direction: column;
+      gap: var(--space-3);
+    }
+
+    /* Ring and logs decide the height of the page. */
+    .side {
+      contain: size;
+      min-height: 28rem;
+      overflow-y: auto;
+    }
+
+    .ring {
+      flex: 1;
+      min-height: 16rem;
+    }
+
+    p {
+      display: block;
+    }
+
+    .guided .panel {
+      padding: var(--space-4);
+    }
+
+    .events {
+      flex: 1 0 9rem;
+      min-height: 0;
+    }
+  }
+</style>

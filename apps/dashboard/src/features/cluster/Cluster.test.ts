@@ -1,0 +1,111 @@
+import { fireEvent, screen, within } from '@testing-library/svelte';
+import { afterEach, expect, test, vi } from 'vitest';
+import { renderWith, servicesAt } from '../../../test/services.js';
+import { leading, status } from '../../../test/fixtures.js';
+import { append, heartbeat, Recorded, voteAnswer, voteRequest } from '../../../test/recorded.js';
+import type { Embedding } from '../../embedding.js';
+import Cluster from './Cluster.svelte';
+import MessageList from './inspections/MessageList.svelte';
+
+afterEach(() => window.history.replaceState(null, '', '#/'));
+
+/** n2 campaigns while n1 still sends; n3 refuses it. n1 has an entry that the others lack. */
+function recorded(): Recorded {
+  const record = new Recorded();
+  record.trace('n1', -900, { kind: 'log', whole: true, runs: [[1, 10, 3]] });
+  record.trace('n2', -900, { kind: 'log', whole: true, runs: [[1, 10, 3]] });
+  record.message({ from: 'n1', to: 'n2', sent: -400, received: -399, message: heartbeat() });
+  record.trace('n1', -300, { kind: 'log', whole: false, runs: [[11, 11, 3]] });
+  record.frame('n1', -300, leading('n1', { lastIndex: 11 }));
+  const lost = { at: -299, side: 'out', reason: 'cut by ann' } as const;
+  record.message({ from: 'n1', to: 'n2', sent: -299, received: null, lost, message: append(11, 11) });
+  record.frame('n2', -200, status('n2', { role: 'candidate', term: 4, electionInMs: null }));
+  record.event('n2', -200, 'election-started', { term: 4, preVote: false, votesNeeded: 2 });
+  record.message({ from: 'n2', to: 'n3', sent: -199, received: -198, message: voteRequest(4) });
+  const answer = voteAnswer(4, 'log-behind');
+  record.message({ from: 'n3', to: 'n2', sent: -197, received: -196, message: answer });
+  return record;
+}
+
+function show(embedding: Embedding = {}) {
+  const record = recorded();
+  const services = servicesAt(record.history, record.t(0));
+  services.playhead.live();
+  renderWith(services, Cluster, {}, embedding);
+  return services;
+}
+
+const button = (name: string) => screen.getByRole('button', { name });
+const selected = () => within(screen.getByRole('group', { name: 'Selected node' }));
+
+test('the ring shows role, term and votes of the nodes', () => {
+  show();
+  const ring = within(screen.getByTestId('ring'));
+  expect(ring.getAllByRole('button').map((node) => node.getAttribute('aria-label'))).toEqual([
+    'n1, Leader, term 3', 'n2, Candidate, term 4', 'n3, Follower, term 3',
+  ]);
+  expect(ring.getByRole('img', { name: 'Votes: 1 of 2 needed' })).toBeTruthy();
+});
+
+test('the actions are those of the leader until another node is clicked', async () => {
+  show();
+  expect(selected().getByRole('button', { name: 'Kill n1' })).toBeTruthy();
+  await fireEvent.click(button('n3, Follower, term 3'));
+  expect(selected().getByRole('button', { name: 'Kill n3' })).toBeTruthy();
+});
+
+test('the list of messages has the result of each, without the kinds that are hidden', async () => {
+  const services = show();
+  const { container } = renderWith(services, MessageList, { subject: 'all' });
+  await fireEvent.click(screen.getByRole('checkbox', { name: 'Heartbeat' }));
+  expect(services.router.params).toEqual({ without: 'heartbeat' });
+  const lines = within(container).getAllByRole('listitem');
+  expect(lines.map((line) => line.textContent.split(/\s+/).slice(1).join(' '))).toEqual([
+    'n3 → n2 Vote refused arrived', 'n2 → n3 Vote arrived', 'n1 → n2 Append lost on the sender’s side: cut by ann',
+  ]);
+});
+
+test('the arrow keys move through the logs, and Enter opens an entry', async () => {
+  const { router } = show();
+  const press = (key: string) => fireEvent.keyDown(screen.getByRole('application'), { key });
+  await press('End');
+  expect(screen.getByText('n1, entry 11, term 3: not committed')).toBeTruthy();
+  await press('ArrowDown');
+  expect(screen.getByText('n2, entry 11: missing')).toBeTruthy();
+  await press('ArrowLeft');
+  await press('Enter');
+  expect(router.params).toEqual({ entry: 'n2:10' });
+});
+
+test('a guided page has the labels of its pointers, and no controls', () => {
+  show({
+    guided: true,
+    pointers: [
+      { kind: 'node', node: 'n3', label: 'refuses' },
+      { kind: 'message', from: 'n3', to: 'n2', label: 'the answer' },
+      { kind: 'entry', node: 'n1', index: 11, label: 'only here' },
+    ],
+  });
+  expect(screen.getAllByTestId('pointer').map((label) => label.textContent)).toEqual(['refuses', 'the answer', 'only here']);
+  expect(screen.queryByRole('button', { name: 'Kill n1' })).toBeNull();
+});
+
+test('a stopped simulation shows values and exact timers, and its messages and timers can be ended', async () => {
+  const now = recorded().t(0);
+  const [dropMessage, expireTimer] = [vi.fn(), vi.fn()];
+  const command = { operation: 'set', key: 'colour', preview: 'red' } as const;
+  show({
+    simulation: {
+      isStopped: true,
+      messages: [{ id: 7, from: 'n2', to: 'n1', message: voteRequest(4), sentAt: now, arrivesAt: now + 9, lostAt: null }],
+      electionAt: (node) => (node === 'n3' ? now + 412 : null),
+      entry: (index, term) => ({ index, term, type: 'command', bytes: 9, command, text: null }),
+      dropMessage, expireTimer,
+    },
+  });
+  expect(screen.getByTitle(/^n1, entry 11,/).textContent).toContain('red');
+  expect(screen.getByText('412 ms left')).toBeTruthy();
+  await fireEvent.click(button('Drop: Vote n2 → n1'));
+  await fireEvent.click(button('Let the timer of n3 run out'));
+  expect([dropMessage.mock.calls, expireTimer.mock.calls]).toEqual([[[7]], [['n3']]]);
+});

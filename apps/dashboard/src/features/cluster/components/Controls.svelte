@@ -1,0 +1,88 @@
+<script lang="ts">
+  import type { NodeView } from '../../../history/cluster/cluster-view.js';
+  import { faceOf } from '../../../history/cluster/face.js';
+  import { integer } from '../../../i18n/notation.js';
+  import { useActions, useI18n, useRouter } from '../../../state/context.js';
+  import { href } from '../../../state/route.js';
+  import ActionButton from '../../../ui/ActionButton.svelte';
+  import Glyph from '../../../ui/Glyph.svelte';
+  import NodeActions from '../../../ui/NodeActions.svelte';
+  import QuickWrite from '../../data/QuickWrite.svelte';
+  import FaultButtons from '../../faults/FaultButtons.svelte';
+
+  /** Everything that changes the cluster. `node` is selected on the ring. */
+  const { node }: { node: NodeView | undefined } = $props();
+
+  const actions = useActions();
+  const router = useRouter();
+  const i18n = useI18n();
+
+  const words = $derived(i18n.t.clusterPage);
+  const addNode = $derived(actions.find('add-node'));
+
+  /** The selection follows the leader until it is used: after Kill, the same node must offer Start. */
+  const keepSelection = () => router.set({ who: node?.id ?? null });
+</script>
+
+<section class="card" aria-label={words.controls}>
+  {#if node}
+    {@const face = faceOf(node)}
+    <div
+      role="group"
+      aria-label={words.selected}
+      data-node={node.id}
+      tabindex="-1"
+      onfocusin={keepSelection}
+      onpointerdown={keepSelection}
+    >
+      <header>
+        <Glyph shape={face.shape} />
+        <h2><a href={href('nodes', node.id)} title={words.details}>{node.id}</a></h2>
+        {i18n.t.cluster.faces[face.word]}
+        {#if node.status}<span class="eyebrow">
+            {words.commit(integer(node.status.commitIndex))}
+          </span>{/if}
+      </header>
+      <NodeActions node={node.id} />
+    </div>
+  {/if}
+  <div class="buttons">
+    {#if addNode}<ActionButton action={addNode} />{/if}
+    <FaultButtons />
+  </div>
+  <div><QuickWrite /></div>
+</section>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+    padding: var(--space-3);
+    outline: none;
+  }
+
+  div + div {
+    border-top: 1px solid var(--line);
+  }
+
+  header,
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+  }
+
+  .buttons:not(:has(:global(*))) {
+    display: none;
+  }
+
+  a {
+    color: inherit;
+  }
+
+  span {
+    margin-left: auto;
+  }
+</style>

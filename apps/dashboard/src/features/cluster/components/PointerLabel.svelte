@@ -1,0 +1,41 @@
+<script lang="ts">
+  import type { Pointer } from '../../../embedding.js';
+  import { toneStyle } from './tone.js';
+
+  interface Props {
+    pointer: Pointer;
+    /** Where on the upper edge a tip points up, 0 to 1. */
+    caret?: number;
+  }
+
+  const { pointer, caret }: Props = $props();
+</script>
+
+{#if pointer.label}
+  <mark data-testid="pointer" style:background={toneStyle(pointer)}>
+    {#if caret !== undefined}<i style:left="{caret * 100}%"></i>{/if}{pointer.label}
+  </mark>
+{/if}
+
+<style>
+  mark {
+    position: relative;
+    padding: 0.1875rem 0.4375rem;
+    border-radius: var(--radius-s);
+    color: var(--surface);
+    font-size: var(--text-s);
+    font-weight: 600;
+    line-height: 1.2;
+    text-align: center;
+  }
+
+  i {
+    position: absolute;
+    top: -5px;
+    width: 10px;
+    height: 6px;
+    background: inherit;
+    clip-path: polygon(50% 0, 100% 100%, 0 100%);
+    translate: -50%;
+  }
+</style>

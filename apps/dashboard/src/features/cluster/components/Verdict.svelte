@@ -1,0 +1,51 @@
+<script lang="ts">
+  import { say } from '../../../i18n/phrases.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
+  import { questionAbout } from '../../why/question.js';
+  import WhyLink from '../../why/WhyLink.svelte';
+
+  const cluster = useCluster();
+  const i18n = useI18n();
+
+  const { health, headline, reasons } = $derived(cluster.view.verdict);
+  const question = $derived(
+    health === 'healthy' ? ({ kind: 'change' } as const) : questionAbout(health),
+  );
+  const sentences = $derived(
+    reasons.map((reason) => say(i18n.t.verdict.reasons, reason)).join(' '),
+  );
+</script>
+
+<section aria-labelledby="verdict" data-testid="verdict" data-health={health}>
+  <div>
+    <h1 id="verdict" data-field="headline">{say(i18n.t.verdict.headlines, headline)}</h1>
+    {#if question}<WhyLink {question} />{/if}
+  </div>
+  <p data-field="reasons">{sentences}</p>
+</section>
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-3);
+  }
+
+  h1 {
+    font-size: clamp(1.0625rem, 2cqi, 1.5rem);
+  }
+
+  [data-health='at-risk'] h1 {
+    color: var(--warn);
+  }
+
+  :is([data-health='quorum-lost'], [data-health='no-leader'], [data-health='disconnected']) h1 {
+    color: var(--crit);
+  }
+
+  p {
+    min-height: 1lh;
+    color: var(--ink-soft);
+  }
+</style>

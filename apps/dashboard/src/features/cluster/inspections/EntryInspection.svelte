@@ -1,0 +1,52 @@
+<script lang="ts">
+  import { logsOf, termAt } from '../../../history/logs/node-log.js';
+  import { cellOf, markOf } from '../logs/log-cells.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
+  import EntryContent from './EntryContent.svelte';
+  import EntryTimes from './EntryTimes.svelte';
+  import Facts from './Facts.svelte';
+
+  /** One entry of one node's log. `subject` is the node and the index, as `n1:42`. */
+  const { subject }: { subject: string } = $props();
+
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.clusterPage.entry);
+  const node = $derived(subject.slice(0, subject.lastIndexOf(':')));
+  const index = $derived(Number(subject.slice(subject.lastIndexOf(':') + 1)));
+  const view = $derived(cluster.view);
+  const logs = $derived(logsOf(cluster.history, view));
+  const log = $derived(logs.find(({ id }) => id === node));
+  const leader = $derived(logs.find(({ id }) => id === view.leadership.leader) ?? null);
+  const term = $derived(log ? termAt(log, index) : null);
+  const mark = $derived(log ? markOf(log, index) : null);
+</script>
+
+{#if log && index >= 1 && index <= log.last}
+  <p class="title">{t.title(node, index)}</p>
+  <Facts>
+    <dt>{t.term}</dt>
+    <dd class="mono">{term ?? '?'}</dd>
+    <dt>{t.state}</dt>
+    <dd>
+      {i18n.t.clusterPage.log.cells[cellOf(log, leader, log.last, index)]}{mark
+        ? `; ${i18n.t.clusterPage.log.marks[mark]}`
+        : ''}
+    </dd>
+  </Facts>
+  {#if index >= log.first}
+    <EntryContent {node} {index} />
+  {/if}
+  {#if term !== null}
+    <EntryTimes {index} {term} />
+  {/if}
+{:else}
+  <p>{t.gone(node, index)}</p>
+{/if}
+
+<style>
+  .title {
+    margin-bottom: var(--space-2);
+    font-weight: 600;
+  }
+</style>

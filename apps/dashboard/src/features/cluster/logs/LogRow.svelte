@@ -1,0 +1,127 @@
+<script lang="ts">
+  import type { LogEntry, Progress } from '@quorate/contract';
+  import { useEmbedding } from '../../../embedding.js';
+  import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
+  import { useI18n } from '../../../state/context.js';
+  import { termStyle } from '../../../ui/palette.js';
+  import PointerLabel from '../components/PointerLabel.svelte';
+  import { toneStyle } from '../components/tone.js';
+  import { cellOf, markOf, markSigns, summaryOf } from './log-cells.js';
+  import Square from './Square.svelte';
+
+  interface Props {
+    log: NodeLog;
+    leader: NodeLog | null;
+    /** What the leader knows about this log. */
+    progress: Progress | undefined;
+    indexes: readonly number[];
+    /** The last index of any log. */
+    end: number;
+    /** The index that the keyboard is at. */
+    cursor: number | null;
+    showsValues: boolean;
+    contentOf: (index: number, term: number) => LogEntry | null;
+    open: (index: number) => void;
+  }
+
+  /** The squares of one log, as items of the parent's grid. */
+  const { log, leader, progress, indexes, end, cursor, showsValues, contentOf, open }: Props =
+    $props();
+
+  const embedding = useEmbedding();
+  const i18n = useI18n();
+
+  const words = $derived(i18n.t.clusterPage.log);
+  const compacted = $derived(indexes.filter((index) => index < log.first).length);
+  const pointers = $derived(
+    (embedding.pointers ?? [])
+      .filter((one) => one.kind === 'entry')
+      .filter(({ node, index }) => node === log.id && indexes.includes(index)),
+  );
+  const snapshotPointer = $derived(pointers.find(({ index }) => index < log.first));
+</script>
+
+{#if compacted > 0}
+  <div style:grid-column="span {compacted}">
+    <Square
+      state="compacted"
+      value={words.snapshot(log.first - 1)}
+      outline={snapshotPointer && toneStyle(snapshotPointer)}
+    />
+  </div>
+{/if}
+<!-- Keyed by column: under load, all indexes change with each update. -->
+{#each indexes.slice(compacted) as index, column (column)}
+  {@const state = cellOf(log, leader, end, index)}
+  {@const term = termAt(log, index)}
+  {@const content = term === null ? null : contentOf(index, term)}
+  {@const mark = markOf(log, index, content)}
+  {@const pointer = pointers.find((one) => one.index === index)}
+  <div
+    role="presentation"
+    class={{
+      match: progress?.match === index,
+      next: progress?.next === index && progress.match !== index - 1,
+      saved: index <= log.snapshot,
+    }}
+    title={words.cell(log.id, index, term, state)}
+    data-entry="{log.id}:{index}"
+    onclick={() => open(index)}
+  >
+    <Square
+      {state}
+      {term}
+      colour={term === null ? undefined : termStyle(term)}
+      value={mark ? markSigns[mark] : showsValues && content ? summaryOf(content) : ''}
+      outline={cursor === index ? 'var(--ink)' : pointer && toneStyle(pointer)}
+    />
+  </div>
+{/each}
+{#each pointers.filter(({ label }) => label) as pointer, at (at)}
+  {@const column = indexes.indexOf(pointer.index)}
+  {@const caret = (column + 1) / (indexes.length + 1)}
+  <p style:grid-column="2 / -1">
+    <span style:left="{((column + 0.5) / indexes.length) * 100}%" style:translate="{-caret * 100}%">
+      <PointerLabel {pointer} {caret} />
+    </span>
+  </p>
+{/each}
+
+<style>
+  div {
+    position: relative;
+    display: grid;
+    height: var(--square);
+  }
+
+  .match::after,
+  .next::after {
+    content: '';
+    position: absolute;
+    right: -2px;
+    bottom: -2px;
+    width: 7px;
+    height: 7px;
+    border: 1.5px solid var(--leader);
+    border-radius: 50%;
+    background: var(--surface);
+  }
+
+  .match::after {
+    background: var(--leader);
+  }
+
+  .saved::before {
+    content: '';
+    position: absolute;
+    inset: auto -2px -2px;
+    border-top: 2px solid var(--ink-soft);
+  }
+
+  span {
+    position: relative;
+    display: flex;
+    width: fit-content;
+    margin-top: 4px;
+  }
+</style>

@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { LogCell } from './log-cells.js';
+
+  interface Props {
+    state: LogCell;
+    term?: number | null;
+    value?: string;
+    colour?: string | undefined;
+    outline?: string | undefined;
+  }
+
+  /** A log entry: filled once it is committed. */
+  const { state, term = null, value = '', colour = 'var(--gone)', outline }: Props = $props();
+</script>
+
+<span class={state} style:--colour={colour} style:outline={outline && `2.5px solid ${outline}`}>
+  <small>{term}</small><b>{value}</b>
+</span>
+
+<style>
+  span {
+    display: flex;
+    flex-direction: var(--flow, row);
+    align-items: center;
+    justify-content: center;
+    gap: 0 3px;
+    min-width: 1rem;
+    min-height: 0.75rem;
+    overflow: hidden;
+    border: 1.5px dashed var(--colour);
+    border-radius: 4px;
+    line-height: 1.05;
+    cursor: pointer;
+  }
+
+  .committed,
+  .applied {
+    border: 1px solid var(--colour);
+    background: color-mix(in oklab, var(--colour) 24%, var(--surface));
+  }
+
+  .conflicting {
+    border-color: var(--crit);
+    color: var(--crit);
+    text-decoration: line-through;
+  }
+
+  .missing,
+  .unwritten {
+    border: 0;
+    cursor: default;
+  }
+
+  .missing {
+    background: var(--inset);
+  }
+
+  .compacted {
+    border: 0;
+    background: var(--ink-soft);
+    color: var(--surface);
+  }
+
+  small {
+    font-size: 0.625rem;
+  }
+
+  b {
+    max-width: 100%;
+    overflow: hidden;
+    font-size: clamp(0.6875rem, var(--square, 0px) * 0.34, 0.875rem);
+    font-weight: 600;
+    line-height: 1.2;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  :empty {
+    display: none;
+  }
+</style>

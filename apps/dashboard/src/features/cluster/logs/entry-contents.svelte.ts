@@ -1,0 +1,23 @@
+import { type LogEntry, LogPage } from '@quorate/contract';
+import type { Address } from '../../../api/node-streams.js';
+import { requestJson } from '../../../api/request.js';
+
+const capacity = 1_000;
+
+/** The contents of the entries that the page has shown. Index and term identify an entry on all nodes (paper §5.3). */
+export class EntryContents {
+  #entries = $state.raw<readonly LogEntry[]>([]);
+
+  entry(index: number, term: number): LogEntry | null {
+    return this.#entries.findLast((entry) => entry.index === index && entry.term === term) ?? null;
+  }
+
+  /** Never rejects: without its content, an entry is drawn with its term alone. */
+  async read(node: Address, from: number, limit: number): Promise<void> {
+    const url = `${node.url}/log?from=${from}&limit=${limit}`;
+    const page = await requestJson({ whom: node.id, method: 'GET', url }, LogPage).catch(
+      () => null,
+    );
+    if (page) this.#entries = [...this.#entries, ...page.entries].slice(-capacity);
+  }
+}

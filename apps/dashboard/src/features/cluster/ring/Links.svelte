@@ -1,0 +1,100 @@
+<script lang="ts">
+  import type { LinkView } from '../../../history/faults/reachability.js';
+  import { paired, type Way } from '../../../history/faults/ways.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
+  import { href } from '../../../state/route.js';
+  import type { Layout } from './layout.js';
+
+  interface Props {
+    layout: Layout;
+    links: readonly LinkView[];
+    /** The links of a fault that is not applied yet. */
+    planned: readonly Way[];
+  }
+
+  /** One line for each pair of members. The divider of a partition replaces the lines that would cross it. */
+  const { layout, links, planned }: Props = $props();
+
+  const router = useRouter();
+  const i18n = useI18n();
+
+  const { divider, nodes, height } = $derived(layout);
+  const pairs = $derived(
+    paired(links).flatMap(({ from, to }) => {
+      const [a, b] = [nodes.get(from), nodes.get(to)];
+      if (!a || !b || (divider !== null && (a.x - divider) * (b.x - divider) < 0)) return [];
+      const joins = (way: Way) => [way.from, way.to].every((id) => id === from || id === to);
+      const state = links.find((link) => joins(link) && link.passage !== 'up')?.passage ?? 'up';
+      return {
+        key: `${from}~${to}`,
+        from,
+        to,
+        state,
+        isPlanned: planned.some(joins),
+        path: `M${a.x} ${a.y} ${b.x} ${b.y}`,
+      };
+    }),
+  );
+</script>
+
+{#each pairs as { key, from, to, state, isPlanned, path } (key)}
+  <!-- Not in the Tab order, because seven nodes have 21 links. The list of messages leads to them too. -->
+  <a href={href('cluster', null, { ...router.params, between: key })} tabindex="-1">
+    <title>{i18n.t.clusterPage.link(from, to)}: {i18n.t.faults.passages[state]}</title>
+    <path class="target" d={path} />
+    <path class={['line', state, { planned: isPlanned }]} d={path} />
+  </a>
+{/each}
+{#if divider !== null}
+  <path
+    class={['divider', { planned: planned.length > 0 }]}
+    data-testid="divider"
+    d="M{divider} 12V{height - 12}"
+  />
+{/if}
+
+<style>
+  .target {
+    stroke: transparent;
+    stroke-width: 10;
+  }
+
+  .line {
+    stroke: var(--line);
+  }
+
+  .down {
+    stroke-dasharray: 2 5;
+  }
+
+  .delayed,
+  .lossy,
+  .flapping,
+  .cut {
+    stroke: var(--warn);
+    stroke-width: 1.5;
+    stroke-dasharray: 5 5;
+  }
+
+  .disconnected {
+    stroke: var(--control-line);
+    stroke-dasharray: 2 5;
+  }
+
+  .cut,
+  .divider {
+    stroke: var(--crit);
+    stroke-width: 2;
+    stroke-linecap: round;
+  }
+
+  .planned {
+    stroke: var(--ink);
+    stroke-width: 2;
+    stroke-dasharray: 6 7;
+  }
+
+  a:hover .line {
+    stroke: var(--ink);
+  }
+</style>

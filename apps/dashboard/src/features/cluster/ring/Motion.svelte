@@ -1,0 +1,164 @@
+<script lang="ts">
+  import { backend } from '../../../api/backend.js';
+  import { useEmbedding } from '../../../embedding.js';
+  import { isPositive, kindOf } from '../../../history/flights/message-kind.js';
+  import type { LinkView } from '../../../history/faults/reachability.js';
+  import {
+    useAppearance,
+    useCluster,
+    useI18n,
+    usePlayhead,
+    useRouter,
+  } from '../../../state/context.js';
+  import Canvas from '../../../ui/Canvas.svelte';
+  import type { Pen } from '../../../ui/pen.js';
+  import PointerLabel from '../components/PointerLabel.svelte';
+  import { hiddenKinds } from '../hidden-kinds.js';
+  import { tracedElectionAt } from './election-timer.js';
+  import { along, clamp, distance, laneOf, type Layout, type Point } from './layout.js';
+  import { paintMessage, paintStream, paintTimer } from './painter.js';
+  import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
+  import { linkOf, trafficAt } from './traffic.js';
+
+  /** What moves on the ring: messages and election timers. */
+  const { layout, links }: { layout: Layout; links: readonly LinkView[] } = $props();
+
+  const appearance = useAppearance();
+  const cluster = useCluster();
+  const embedding = useEmbedding();
+  const playhead = usePlayhead();
+  const router = useRouter();
+  const i18n = useI18n();
+
+  /** Messages per second on the screen above which a link is drawn as a stream. */
+  const streamRate = 60;
+  /** Messages of other kinds are rare, so they are drawn on a stream too. */
+  const frequentKinds = new Set(['append', 'heartbeat', 'propose', 'read']);
+  const maxSprites = 600;
+  /** How far from a message or timer a click still hits it, px. */
+  const reach = 16;
+
+  const words = $derived(i18n.t.clusterPage);
+  const simulation = $derived(playhead.isLive ? embedding.simulation : undefined);
+  const isStopped = $derived(simulation?.isStopped ?? !playhead.playing);
+  const moving = $derived(!isStopped && !appearance.reducedMotion);
+  const hidden = $derived(hiddenKinds(router.params));
+  const traffic = $derived(trafficAt(cluster.history, cluster.view.at));
+  const cut = $derived(
+    new Set(
+      links.filter(({ passage }) => passage === 'cut').map(({ from, to }) => linkOf(from, to)),
+    ),
+  );
+  const pointers = $derived(
+    (embedding.pointers ?? []).flatMap((pointer) => {
+      if (pointer.kind !== 'message') return [];
+      const lane = laneOf(layout, pointer.from, pointer.to);
+      const sprite = sprites().findLast(
+        ({ from, to, message: { type } }) =>
+          from === pointer.from && to === pointer.to && type === (pointer.type ?? type),
+      );
+      return lane ? { pointer, at: sprite ?? along(...lane, 0.5) } : [];
+    }),
+  );
+
+  const speed = () => (playhead.isLive ? backend().speed : playhead.speed);
+  /** Traces arrive in batches, so live messages are drawn a moment late. */
+  const time = () => playhead.time - (playhead.isLive && !simulation ? backend().lagMs : 0);
+  const loadOf = (from: string, to: string) =>
+    simulation ? 0 : ((traffic.get(linkOf(from, to))?.rate ?? 0) * speed()) / streamRate;
+
+  function sprites(): (Sprite & Point)[] {
+    if (!moving && !isStopped) return [];
+    const all = simulation
+      ? simulatedSprites(simulation.messages, time())
+      : tracedSprites(cluster.history.flights, time(), speed());
+    return all.flatMap((sprite) => {
+      const { from, to, message } = sprite;
+      const kind = kindOf(message);
+      if (kind && (hidden.has(kind) || (frequentKinds.has(kind) && loadOf(from, to) > 1)))
+        return [];
+      const at = positionOf(sprite, layout, cut.has(linkOf(from, to)));
+      return at ? { ...sprite, ...at } : [];
+    });
+  }
+
+  function timers(): (Point & { id: string; share: number })[] {
+    const now = time();
+    return cluster.view.nodes.flatMap(({ id, liveness, status }) => {
+      const at = layout.nodes.get(id);
+      if (!at || !status || liveness !== 'live' || status.role === 'leader') return [];
+      const end = simulation
+        ? simulation.electionAt(id)
+        : tracedElectionAt(cluster.history.of(id), now);
+      return end === null
+        ? []
+        : { ...at, id, share: clamp((end - now) / status.timing.electionMs[1], 0, 1) };
+    });
+  }
+
+  function labelOf({ message }: Sprite): string | null {
+    const { labels } = words;
+    if (isPositive(message) === false) return labels.no;
+    if (message.type === 'vote-response') return labels.yes;
+    if (message.type === 'vote-request')
+      return message.preVote === true ? labels.preVote : labels.vote;
+    if (message.type === 'snapshot-request') return words.kinds.snapshot;
+    if (!message.entries) return null;
+    const { from, to } = message.entries;
+    return from === to ? `#${from}` : `#${from}–${to}`;
+  }
+
+  function draw(pen: Pen): void {
+    for (const timer of timers()) paintTimer(pen, timer, layout.radius + 4, timer.share);
+    const offset = moving ? performance.now() / 25 : 0;
+    for (const { from, to } of traffic.values()) {
+      const load = loadOf(from, to);
+      const lane = load > 1 && laneOf(layout, from, to);
+      if (lane) paintStream(pen, lane, Math.min(6, 1 + Math.log2(load)), offset);
+    }
+    const isReadable = speed() < 0.5 || simulation?.isStopped;
+    for (const sprite of sprites().slice(-maxSprites)) {
+      paintMessage(pen, sprite, isReadable ? labelOf(sprite) : null);
+    }
+  }
+
+  /** What a click at this point does; null if it hits no message or timer. */
+  export function clickAt(point: Point): (() => void) | null {
+    const away = (other: Point) => distance(point, other);
+    if ([...layout.nodes.values()].some((node) => away(node) <= layout.radius)) return null;
+    const id = sprites()
+      .filter((sprite) => away(sprite) < reach)
+      .sort((a, b) => away(a) - away(b))[0]?.id;
+    if (typeof id === 'string') return () => router.set({ message: id });
+    if (!simulation) return null;
+    if (id !== undefined) return () => simulation.dropMessage(id);
+    const timer = timers().find((one) => away(one) < layout.radius + reach);
+    return timer ? () => simulation.expireTimer(timer.id) : null;
+  }
+</script>
+
+<div class="canvas"><Canvas {draw} {moving} /></div>
+{#each pointers as { pointer, at }, index (index)}
+  <div class="pointer" style:left="{at.x}px" style:top="{at.y}px">
+    <PointerLabel {pointer} caret={0.5} />
+  </div>
+{/each}
+
+<style>
+  div {
+    position: absolute;
+    pointer-events: none;
+  }
+
+  .canvas {
+    inset: 0;
+  }
+
+  .pointer {
+    z-index: 1;
+    display: flex;
+    width: max-content;
+    max-width: 9rem;
+    translate: -50% 1rem;
+  }
+</style>

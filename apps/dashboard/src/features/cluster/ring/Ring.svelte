@@ -1,0 +1,123 @@
+<script lang="ts">
+  import { cubicInOut } from 'svelte/easing';
+  import { Tween } from 'svelte/motion';
+  import { partitionOf } from '../../../history/faults/partition.js';
+  import { reachability } from '../../../history/faults/reachability.js';
+  import { useAppearance, useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { type Draft, withNodeMoved } from '../../faults/draft.js';
+  import { layoutBetween, type Point, ringLayout } from './layout.js';
+  import Links from './Links.svelte';
+  import Motion from './Motion.svelte';
+  import RingNode from './RingNode.svelte';
+
+  /** A click on a node selects it, or moves it to the other side of a planned partition. */
+  const { selected, draft }: { selected: string | null; draft: Draft | null } = $props();
+
+  const appearance = useAppearance();
+  const cluster = useCluster();
+  const router = useRouter();
+  const i18n = useI18n();
+
+  let width = $state(0);
+  let height = $state(0);
+  let isOverTarget = $state(false);
+  let element: HTMLElement;
+  let motion: { clickAt(point: Point): (() => void) | null };
+
+  const { nodes, configuration } = $derived(cluster.view);
+  const links = $derived(reachability(cluster.view));
+  const split = $derived(draft?.kind === 'partition' ? draft : null);
+  // Strings, so that the nodes move only when these lists change, and not with each status.
+  const ids = $derived(nodes.map(({ id }) => id).join(' '));
+  const separated = $derived((split?.one ?? partitionOf(cluster.view)?.[1] ?? []).join(' '));
+  const tween = Tween.of(
+    () => ringLayout(ids.split(' '), separated.split(' '), { width, height }),
+    {
+      duration: (from, to) => (appearance.reducedMotion || from.width !== to.width ? 0 : 350),
+      easing: cubicInOut,
+      interpolate: (from, to) => (share) => layoutBetween(from, to, share),
+    },
+  );
+  const layout = $derived(tween.current);
+
+  const outlineOf = (voters: readonly string[]) =>
+    [...layout.nodes].flatMap(([id, { x, y }]) => (voters.includes(id) ? [x, y] : [])).join(' ');
+
+  function clickAt({ clientX, clientY }: MouseEvent): (() => void) | null {
+    const { left, top } = element.getBoundingClientRect();
+    return motion.clickAt({ x: clientX - left, y: clientY - top });
+  }
+
+  /** Messages and timers are drawn above the links, so they get a click first. */
+  function onclickcapture(event: MouseEvent): void {
+    const click = clickAt(event);
+    if (!click) return;
+    event.preventDefault();
+    click();
+  }
+</script>
+
+<div
+  role="group"
+  aria-label={i18n.t.clusterPage.ring}
+  data-testid="ring"
+  style:cursor={isOverTarget ? 'pointer' : null}
+  bind:this={element}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+  {onclickcapture}
+  onpointermove={(event) => (isOverTarget = clickAt(event) !== null)}
+>
+  <svg>
+    {#if configuration.electorate.length > 1}
+      {#each configuration.electorate as voters, at (at)}
+        <polygon
+          class={{ old: at > 0 }}
+          points={outlineOf(voters)}
+          stroke-width={2 * layout.radius + 22}
+        />
+      {/each}
+    {/if}
+    <Links {layout} {links} planned={draft?.rules ?? []} />
+  </svg>
+  {#each nodes as node (node.id)}
+    {@const at = layout.nodes.get(node.id)}
+    {#if at}
+      <RingNode
+        {node}
+        {at}
+        {layout}
+        selected={split ? split.one.includes(node.id) : node.id === selected}
+        onclick={() => router.set(split ? withNodeMoved(split, node.id) : { who: node.id })}
+      />
+    {/if}
+  {/each}
+  <Motion bind:this={motion} {layout} {links} />
+</div>
+
+<style>
+  div {
+    position: relative;
+    flex: 1;
+    min-height: 12.5rem;
+    overflow-x: clip;
+  }
+
+  svg {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+  }
+
+  polygon {
+    color: var(--follower);
+    fill: currentColor;
+    stroke: currentColor;
+    stroke-linejoin: round;
+    opacity: 0.16;
+  }
+
+  .old {
+    color: var(--warn);
+  }
+</style>

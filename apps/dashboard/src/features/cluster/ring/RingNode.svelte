@@ -1,0 +1,226 @@
+<script lang="ts">
+  import { useEmbedding } from '../../../embedding.js';
+  import type { NodeView } from '../../../history/cluster/cluster-view.js';
+  import { faceOf } from '../../../history/cluster/face.js';
+  import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
+  import Glyph from '../../../ui/Glyph.svelte';
+  import { termStyle } from '../../../ui/palette.js';
+  import PointerLabel from '../components/PointerLabel.svelte';
+  import { toneStyle } from '../components/tone.js';
+  import type { Layout, NodePosition } from './layout.js';
+  import Votes from './Votes.svelte';
+
+  interface Props {
+    node: NodeView;
+    at: NodePosition;
+    layout: Layout;
+    selected: boolean;
+    onclick: () => void;
+  }
+
+  const { node, at, layout, selected, onclick }: Props = $props();
+
+  const cluster = useCluster();
+  const embedding = useEmbedding();
+  const playhead = usePlayhead();
+  const i18n = useI18n();
+
+  const words = $derived(i18n.t.clusterPage);
+  const { id, status, liveness } = $derived(node);
+  const face = $derived(faceOf(node));
+  const role = $derived(i18n.t.cluster.faces[face.word]);
+  const pointers = $derived(
+    (embedding.pointers ?? []).filter(
+      (one) => (one.kind === 'node' || one.kind === 'timer') && one.node === id,
+    ),
+  );
+  const votedFor = $derived(
+    liveness === 'live' && status?.role === 'follower' && !status.leader ? status.votedFor : null,
+  );
+  const electionAt = $derived(
+    playhead.isLive && liveness === 'live' && embedding.simulation?.isStopped
+      ? embedding.simulation.electionAt(id)
+      : null,
+  );
+  const toEdge = $derived(
+    at.caption === 'left'
+      ? at.x
+      : at.caption === 'right'
+        ? layout.width - at.x
+        : Math.min(at.x, layout.width - at.x),
+  );
+</script>
+
+<div
+  class="node"
+  data-node={id}
+  style:left="{at.x}px"
+  style:top="{at.y}px"
+  style:--size="{layout.radius}px"
+  style:--to-edge="{toEdge}px"
+>
+  <button
+    type="button"
+    class={['disc', face.shape]}
+    style:--halo={pointers[0] && toneStyle(pointers[0])}
+    aria-label={words.node(id, role, status?.term ?? null)}
+    aria-pressed={selected}
+    title={id}
+    {onclick}
+  >
+    {#if face.shape !== 'follower'}<Glyph shape={face.shape} size={layout.radius * 0.56} />{/if}
+    <span>{id}</span>
+  </button>
+  <div class={['caption', at.caption]}>
+    <div>
+      <b>{role}</b>
+      {#if status}<span>
+          <i style:background={termStyle(status.term)}></i>{words.term(status.term)}
+        </span>{/if}
+    </div>
+    <div>
+      {#if liveness === 'live'}<Votes {node} />{/if}
+      {#if votedFor !== null && votedFor !== id}<span>{words.votedFor(votedFor)}</span>{/if}
+      {#if electionAt !== null}
+        <span data-field="timer">
+          {words.timeLeft(Math.max(0, Math.round(electionAt - cluster.view.at)))}
+        </span>
+      {/if}
+    </div>
+    {#each pointers as pointer, index (index)}<PointerLabel {pointer} />{/each}
+  </div>
+</div>
+
+<style>
+  .node,
+  .disc,
+  .caption {
+    position: absolute;
+  }
+
+  .disc {
+    --halo: transparent;
+
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    width: calc(2 * var(--size));
+    height: calc(2 * var(--size));
+    padding: 0;
+    border: 1.5px dashed var(--gone);
+    border-radius: 50%;
+    background: var(--surface);
+    box-shadow: 0 0 0 11px color-mix(in oklab, var(--halo) 28%, transparent);
+    font: 600 max(12px, var(--size) * 0.5) / 1.1 var(--mono);
+    cursor: pointer;
+    translate: -50% -50%;
+    outline-offset: 8px;
+  }
+
+  .disc span {
+    max-width: calc(1.8 * var(--size));
+    overflow: hidden;
+    direction: rtl;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  .disc:is(:hover, [aria-pressed='true']):not(:focus-visible) {
+    outline: 1px solid var(--control-line);
+  }
+
+  .follower {
+    border: 1px solid var(--line);
+    background: color-mix(in oklab, var(--follower) 9%, var(--surface));
+  }
+
+  .leader {
+    border: 3px solid var(--leader);
+    background: color-mix(in oklab, var(--leader) 16%, var(--surface));
+  }
+
+  .candidate {
+    border: 2.5px solid var(--candidate);
+  }
+
+  .pre-candidate {
+    border-color: var(--candidate);
+  }
+
+  .learner {
+    border-color: var(--learner);
+  }
+
+  .dead {
+    background: var(--inset);
+    color: var(--ink-faint);
+  }
+
+  .caption {
+    --gap: calc(var(--size) + 13px);
+
+    display: flex;
+    gap: 2px var(--space-2);
+    width: max-content;
+    color: var(--ink-soft);
+    font-size: clamp(11px, var(--size) * 0.45, 13px);
+    line-height: 1.25;
+    pointer-events: none;
+  }
+
+  .caption div {
+    display: grid;
+    flex: none;
+  }
+
+  .caption div:not(:has(:global(*))) {
+    display: none;
+  }
+
+  .left,
+  .right {
+    flex-direction: column;
+    max-width: calc(var(--to-edge) - var(--gap) - 2px);
+    translate: 0 -50%;
+  }
+
+  .left {
+    right: var(--gap);
+    align-items: end;
+    text-align: right;
+  }
+
+  .right {
+    left: var(--gap);
+    align-items: start;
+  }
+
+  .above,
+  .below {
+    align-items: center;
+    max-width: calc(2 * var(--to-edge) - 8px);
+    text-align: center;
+    translate: -50%;
+  }
+
+  .above {
+    bottom: calc(var(--gap) - 2px);
+  }
+
+  .below {
+    top: calc(var(--gap) - 2px);
+  }
+
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+
+  i {
+    display: inline-block;
+    width: 7px;
+    height: 7px;
+    margin-right: 4px;
+    border-radius: 2px;
+  }
+</style>

@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { NodeView } from '../../../history/cluster/cluster-view.js';
+  import { ballotAt } from '../../../history/timeline/ballot.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
+
+  /** The votes for a node, during its election and shortly afterwards. */
+  const { node }: { node: NodeView } = $props();
+
+  const cluster = useCluster();
+  const i18n = useI18n();
+
+  /** An election is too short to see, so its result stays this long, ms. */
+  const resultMs = 1_500;
+  const signs = {
+    granted: 'M3 6.2 5.2 8.4 9 3.8',
+    refused: 'M3.8 3.8 8.2 8.2M8.2 3.8 3.8 8.2',
+    coming: '',
+    open: '',
+  };
+
+  const ballot = $derived.by(() => {
+    const { id, status } = node;
+    if (!status || (status.role === 'follower' && status.leader)) return null;
+    const { at, configuration } = cluster.view;
+    const voters = [...new Set(configuration.electorate.flat())];
+    const isOver = status.role === 'leader' || status.role === 'follower';
+    return ballotAt(cluster.history, id, voters, at, isOver ? resultMs : undefined);
+  });
+</script>
+
+{#if ballot}
+  {@const granted = ballot.votes.filter(({ state }) => state === 'granted').length}
+  <span role="img" aria-label={i18n.t.clusterPage.ballot(ballot.preVote, granted, ballot.needed)}>
+    {#each ballot.votes as { voter, state } (voter)}
+      <svg
+        class={state}
+        viewBox="-0.5 -0.5 13 13"
+        width={ballot.votes.length > 5 ? '0.95em' : '1.3em'}
+      >
+        <title>{voter}: {i18n.t.clusterPage.votes[state]}</title>
+        <circle cx="6" cy="6" r="5.4" />
+        <path d={signs[state]} />
+      </svg>
+    {/each}
+  </span>
+{/if}
+
+<style>
+  span {
+    line-height: 1;
+    white-space: nowrap;
+    pointer-events: auto;
+  }
+
+  svg {
+    fill: none;
+    stroke: var(--control-line);
+    stroke-linecap: round;
+  }
+
+  path {
+    stroke-width: 1.6;
+  }
+
+  .granted {
+    stroke: var(--surface);
+  }
+
+  .granted circle {
+    fill: var(--ok);
+    stroke: var(--ok);
+  }
+
+  .refused {
+    stroke: var(--crit);
+  }
+
+  .coming {
+    fill: var(--line);
+  }
+</style>

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { beatAnswer, heartbeat, Recorded } from '../../../../test/recorded.js';
+import { ringLayout } from './layout.js';
+import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
+
+const beat = { from: 'n1', to: 'n2', message: heartbeat() };
+const described = (sprites: Sprite[]) => sprites.map(({ from, share, isLost }) => `${from} ${share}${isLost ? ' lost' : ''}`).join();
+const tracedAt = (recorded: Recorded, times: number[]) =>
+  times.map((ms) => described(tracedSprites(recorded.history.flights, recorded.t(ms), 1)));
+
+test('a slow message is drawn from its departure to its arrival', () => {
+  const recorded = new Recorded();
+  recorded.message({ ...beat, sent: 0, received: 400 });
+  expect(tracedAt(recorded, [-1, 100, 400, 401])).toEqual(['', 'n1 0.25', 'n1 1', '']);
+});
+
+test('a fast message is slowed down, and its answer leaves after it has arrived', () => {
+  const recorded = new Recorded();
+  recorded.message({ ...beat, sent: 0, received: 1 });
+  recorded.message({ from: 'n2', to: 'n1', sent: 1, received: 2, message: beatAnswer() });
+  expect(tracedAt(recorded, [175, 525])).toEqual(['n1 0.5', 'n2 0.5']);
+});
+
+test('a message looks lost only if its loss was reported', () => {
+  const recorded = new Recorded();
+  recorded.message({ ...beat, sent: 0, received: null });
+  recorded.message({ ...beat, sent: 0, received: null, lost: { at: 1, side: 'out', reason: 'cut' } });
+  expect(tracedAt(recorded, [280])).toEqual(['n1 0.8,n1 0.5 lost']);
+});
+
+test('a simulated message is exactly where it is, and stays where it was lost', () => {
+  const messages = [{ ...beat, id: 1, sentAt: 0, arrivesAt: 10, lostAt: 6 }];
+  expect([2, 9].map((t) => described(simulatedSprites(messages, t)))).toEqual(['n1 0.2', 'n1 0.6 lost']);
+});
+
+test('a message crosses the line of a partition only if its own direction is not cut', () => {
+  const layout = ringLayout(['n1', 'n2', 'n3'], ['n2'], { width: 800, height: 400 });
+  const sprite = { ...beat, id: 1, share: 0.9, isLost: false };
+  expect(positionOf(sprite, layout, true)?.x).toBeCloseTo(layout.divider!);
+  expect(positionOf(sprite, layout, false)?.x).toBeGreaterThan(layout.divider!);
+});

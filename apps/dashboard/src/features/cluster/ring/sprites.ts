@@ -1,0 +1,62 @@
+import type { TracedMessage } from '@quorate/contract';
+import type { MessageInFlight } from '../../../embedding.js';
+import type { FlightLog } from '../../../history/flights/flight-log.js';
+import type { Flight } from '../../../history/flights/flight.js';
+import { along, clamp, laneOf, type Layout, type Point } from './layout.js';
+
+/** A message as it is drawn at one moment. */
+export interface Sprite {
+  /** The key of a traced flight, or the id of a simulated message. */
+  readonly id: string | number;
+  readonly from: string;
+  readonly to: string;
+  readonly message: TracedMessage;
+  /** How far it has travelled, 0 to 1. */
+  readonly share: number;
+  readonly isLost: boolean;
+}
+
+/** A traced message is visible for at least this long on the screen, ms: a real one takes less than 1 ms. */
+const minVisibleMs = 350;
+
+/** The traced messages at a time, oldest first. A lost one travels half the way, and stays there for a moment. */
+export function tracedSprites(flights: FlightLog, t: number, speed: number): Sprite[] {
+  const minMs = minVisibleMs * speed;
+  return flights.all.between(t - flights.longestMs - 2 * minMs, t + minMs).flatMap((flight) => {
+    const start = departure(flight, minMs);
+    const share = (t - start) / (arrival(flight, minMs) - start);
+    if (share < 0 || share > 1) return [];
+    const { key: id, from, to, message, loss } = flight;
+    const isLost = loss !== null && share >= 0.5;
+    return { id, from, to, message, share: isLost ? 0.5 : share, isLost };
+  });
+}
+
+/** An answer waits until its request has arrived on the screen. */
+function departure({ t, sentAt, answers }: Flight, minMs: number): number {
+  if (sentAt === null) return t - minMs;
+  return answers ? Math.max(t, arrival(answers, minMs)) : t;
+}
+
+function arrival(flight: Flight, minMs: number): number {
+  return Math.max(flight.receivedAt ?? flight.t, departure(flight, minMs) + minMs);
+}
+
+/** The messages of a simulation, exactly where they are. */
+export function simulatedSprites(messages: readonly MessageInFlight[], t: number): Sprite[] {
+  return messages.map(({ sentAt, arrivesAt, lostAt, ...sprite }) => ({
+    ...sprite,
+    share: clamp((Math.min(t, lostAt ?? t) - sentAt) / (arrivesAt - sentAt || 1), 0, 1),
+    isLost: lostAt !== null && lostAt <= t,
+  }));
+}
+
+/** Where a message is; null if one of its nodes is not drawn. On a cut link, it does not cross the divider. */
+export function positionOf(sprite: Sprite, layout: Layout, isCut: boolean): Point | null {
+  const lane = laneOf(layout, sprite.from, sprite.to);
+  if (!lane) return null;
+  const [from, to] = lane;
+  const crossing = layout.divider === null ? 1 : (layout.divider - from.x) / (to.x - from.x);
+  if (!isCut || !(crossing > 0 && crossing < 1)) return along(from, to, sprite.share);
+  return along(from, to, sprite.isLost ? crossing : Math.min(sprite.share, crossing));
+}

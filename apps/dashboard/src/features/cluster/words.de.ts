@@ -1,0 +1,154 @@
+import type { Catalogue } from '../../i18n/catalogue.js';
+import { integer } from '../../i18n/notation.js';
+import { count } from '../../i18n/phrases.js';
+
+/** The names of the messages are those of the protocol. */
+const messageKinds: Catalogue['clusterPage']['kinds'] = {
+  'pre-vote': 'Pre-Vote',
+  vote: 'Vote',
+  append: 'Append',
+  heartbeat: 'Heartbeat',
+  snapshot: 'Snapshot',
+  'timeout-now': 'Timeout now',
+  propose: 'Propose',
+  read: 'Read',
+  membership: 'Membership',
+};
+
+const entryStates: Catalogue['clusterPage']['log']['cells'] = {
+  applied: 'committet und angewendet',
+  committed: 'committet, noch nicht angewendet',
+  uncommitted: 'nicht committet',
+  conflicting: 'widerspricht dem Log des Leaders, wird entfernt',
+  missing: 'fehlt',
+  compacted: 'im Snapshot',
+  unwritten: 'noch nicht geschrieben',
+};
+
+export const clusterPage: Catalogue['clusterPage'] = {
+  controls: 'Den Cluster ändern',
+  selected: 'Gewählter Knoten',
+  details: 'Alle Details anzeigen',
+  hint: 'Ein Klick wählt einen Knoten oder öffnet eine Nachricht oder einen Eintrag.',
+  simulationHint:
+    'Ein Klick verwirft eine Nachricht oder lässt den Timer um einen Knoten ablaufen.',
+  node: (id, role, term) => `${id}, ${role}${term === null ? '' : `, Term ${term}`}`,
+  term: (term) => `Term ${term}`,
+  commit: (index) => `Commit-Index ${index}`,
+  votedFor: (node) => `wählte ${node}`,
+  timeLeft: (ms) => `noch ${integer(ms)} ms`,
+  messages: 'Nachrichten',
+  drop: (message) => `Verwerfen: ${message}`,
+  expire: (node) => `Timer von ${node} ablaufen lassen`,
+  labels: { vote: 'Stimme?', preVote: 'Pre-Vote?', yes: '✓ ja', no: 'nein' },
+  joint: {
+    title: 'Gemeinsame Konfiguration: Beide Mehrheiten sind nötig',
+    old: 'Alt',
+    new: 'Neu',
+    stored: (index, stored, voters, isMajority) =>
+      `#${index} auf ${stored} von ${voters}: ${isMajority ? '' : 'keine '}Mehrheit`,
+  },
+  ring: 'Die Knoten und die Nachrichten zwischen ihnen',
+  link: (from, to) => `Verbindung zwischen ${from} und ${to}`,
+  ballot: (preVote, granted, needed) =>
+    `${preVote ? 'Pre-Votes' : 'Stimmen'}: ${granted} von ${needed} nötigen`,
+  votes: {
+    granted: 'erteilt',
+    refused: 'verweigert',
+    coming: 'abgegeben, noch unterwegs',
+    open: 'noch nicht abgegeben',
+  },
+  kinds: messageKinds,
+  messageName(kind, type, positive) {
+    const name = kind === null ? `Andere (${type})` : messageKinds[kind];
+    if (positive === null) return name;
+    const isVote = kind === 'vote' || kind === 'pre-vote';
+    if (positive) return `${name} ${isVote ? 'erteilt' : 'angenommen'}`;
+    return `${name} ${isVote ? 'verweigert' : 'abgelehnt'}`;
+  },
+  fates: {
+    flying: 'unterwegs',
+    arrived: 'angekommen',
+    lost: 'verloren',
+    unheard: 'Ankunft nicht gemeldet',
+  },
+  log: {
+    title: 'Logs',
+    follow: 'Neueste anzeigen',
+    more: 'Zeichen und frühere Einträge',
+    scroll: 'Erster angezeigter Index',
+    snapshot: (index) => `Snapshot 1–${integer(index)}`,
+    legend: {
+      committed: 'committet',
+      term: 'Zahl und Farbe: der Term des Eintrags',
+      match: 'der Leader weiß, dass das Log bis hier übereinstimmt',
+      next: 'diesen Eintrag sendet der Leader als Nächstes',
+    },
+    jump: 'Gehe zu Index',
+    region:
+      'Die Logs aller Knoten. Die Pfeiltasten wählen einen Eintrag, die Eingabetaste öffnet ihn.',
+    cells: entryStates,
+    marks: {
+      configuration: 'eine Konfiguration der Mitglieder',
+      joint: 'eine gemeinsame Konfiguration aus alten und neuen Mitgliedern',
+      'no-op': 'der leere Eintrag, mit dem der Term eines Leaders beginnt',
+    },
+    cell: (node, index, term, state) =>
+      `${node}, Eintrag ${integer(index)}${term === null ? '' : `, Term ${term}`}: ${entryStates[state]}`,
+  },
+  message: {
+    gone: 'Diese Nachricht ist nicht mehr im Verlauf dieser Seite.',
+    sent: 'Gesendet',
+    received: 'Empfangen',
+    took: 'Latenz',
+    fate: 'Ergebnis',
+    lost: (side, reason) =>
+      `verloren auf der Seite des ${side === 'out' ? 'Senders' : 'Empfängers'}: ${reason}`,
+    unwatched: 'nicht aufgezeichnet',
+    answers: 'Antwort auf',
+    answer: 'Antwort',
+    entries: (from, to, bytes) => `${integer(from)}…${integer(to)}, ${integer(bytes)} Bytes`,
+    fields: 'Felder',
+    show: 'Zu diesem Zeitpunkt gehen',
+  },
+  entry: {
+    gone: (node, index) => `${node} hat keinen Eintrag ${integer(index)} in seinem Log.`,
+    title: (node, index) => `Eintrag ${integer(index)} von ${node}`,
+    term: 'Term',
+    state: 'Zustand',
+    type: 'Typ',
+    types: {
+      command: 'Befehl',
+      'no-op': 'leer',
+      configuration: 'Konfiguration',
+      session: 'Sitzung',
+    },
+    operation: 'Operation',
+    operations: { set: 'setzen', remove: 'löschen', 'remove-prefix': 'Präfix löschen' },
+    key: 'Schlüssel',
+    value: 'Wert',
+    bytes: 'Bytes',
+    binary: 'kein Text',
+    reading: 'Der Eintrag wird gelesen …',
+    past: 'Der Inhalt lässt sich nur lesen, wenn die Seite live ist.',
+    times: 'Wann jeder Knoten ihn gespeichert hat',
+    columns: {
+      node: 'Knoten',
+      appended: 'Angehängt',
+      durable: 'Auf Datenträger',
+      committed: 'Committet',
+      applied: 'Angewendet',
+    },
+    before:
+      'Keine Zeiten bekannt: Die Knoten hatten den Eintrag schon, bevor diese Seite geöffnet wurde.',
+    after: (ms) => `+${ms} ms`,
+    timesFrom: 'Die Zeiten zählen ab dem ersten Anhängen.',
+  },
+  inspect: {
+    faults: 'Störung erzeugen …',
+    quiet: 'Keine Nachrichten.',
+    way: (from, to, rate) =>
+      `${from} → ${to}: ${count(rate, 'Nachricht', 'Nachrichten')} pro Sekunde`,
+    latest: 'Letzte Nachrichten',
+  },
+};

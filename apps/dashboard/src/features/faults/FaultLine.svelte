@@ -1,0 +1,61 @@
+<script lang="ts">
+  import type { StandingFault } from '../../history/faults/standing-faults.js';
+  import { useActions, useI18n } from '../../state/context.js';
+  import ActionButton from '../../ui/ActionButton.svelte';
+
+  /** One fault in force: effect, owner, remaining time, and a button that heals it. */
+  const { fault }: { fault: StandingFault } = $props();
+
+  const actions = useActions();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.faults);
+  const heal = $derived(actions.find(`heal:${fault.key}`));
+</script>
+
+<div data-fault={fault.key}>
+  <span class="mono">{t.ways(fault.ways)}</span>
+  <span>{t.effect(fault.effect)}</span>
+  <span class="soft">{t.list.by(fault.owner, fault.at)}</span>
+  <span class="left">{t.list.left(Math.ceil(fault.leftMs / 1_000))}</span>
+  {#if heal}
+    <ActionButton action={heal} />
+  {/if}
+  <span class="rest" aria-hidden="true" style:scale="{fault.leftMs / fault.ttlMs} 1"></span>
+</div>
+
+<style>
+  div {
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    min-height: 2.25rem;
+    padding: 0.125rem 0;
+  }
+
+  .mono {
+    font-weight: 600;
+  }
+
+  .soft {
+    color: var(--ink-soft);
+  }
+
+  .left {
+    margin-left: auto;
+    font-variant-numeric: tabular-nums;
+  }
+
+  /* What is left of its time. */
+  .rest {
+    position: absolute;
+    bottom: 0;
+    left: 0;
+    width: 100%;
+    height: 2px;
+    background: var(--warn);
+    transform-origin: left;
+    transition: scale var(--tick) linear;
+  }
+</style>

@@ -1,0 +1,88 @@
+<script lang="ts">
+  import { ifLinks } from '../../actions/what-if/what-if.js';
+  import { backend } from '../../api/backend.js';
+  import { useActions, useCluster, useI18n, useRouter } from '../../state/context.js';
+  import ActionButton from '../../ui/ActionButton.svelte';
+  import FaultSettings from './components/FaultSettings.svelte';
+  import LinkEditor from './components/LinkEditor.svelte';
+  import { type Draft, noDraft } from './draft.js';
+  import { applyId, draftName } from './fault-actions.js';
+  import { place } from './logic/plan.js';
+
+  /** A fault before it is applied, and what it would do to the cluster. */
+  const { draft }: { draft: Draft } = $props();
+
+  const actions = useActions();
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+
+  const words = $derived(i18n.t.faults);
+  const effect = $derived(ifLinks(draft.rules, cluster.present));
+  const { unplaced } = $derived(place(draft.rules, cluster.present));
+  const apply = $derived(actions.find(applyId));
+</script>
+
+<!-- It takes the focus, because it replaces the button that opened it. -->
+<section
+  class="card"
+  aria-labelledby="plan-title"
+  data-testid="plan"
+  tabindex="-1"
+  {@attach (section) => section.focus()}
+>
+  <h2 id="plan-title">{draftName(draft, i18n.t)}</h2>
+  {#if draft.kind === 'link'}
+    <LinkEditor way={draft.way} effect={draft.effect} both={draft.both} />
+  {:else}
+    <p class="eyebrow">
+      {draft.kind === 'preset' ? words.presetEffects[draft.preset] : words.plan.how}
+    </p>
+  {/if}
+  <p data-field="consequence" aria-live="polite" class={{ problem: effect.after.tolerance < 0 }}>
+    {words.plan.leader(effect)}
+    {words.plan.able(effect)}
+  </p>
+  {#if apply}
+    {#each new Set(unplaced.map(({ why }) => why)) as reason (reason)}
+      <p class="problem">
+        {words.plan.unplaced[reason](
+          unplaced.filter(({ why }) => why === reason).map(({ rule }) => rule),
+        )}
+      </p>
+    {/each}
+    {#if !backend().isSimulated}<FaultSettings />{/if}
+  {:else}
+    <p class="problem">{words.off}</p>
+  {/if}
+  <div>
+    {#if apply}<ActionButton action={apply} />{/if}
+    <button type="button" class="button" onclick={() => router.set(noDraft)}>
+      {i18n.t.actions.confirm.cancel}
+    </button>
+  </div>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+    padding: var(--space-3);
+    border-color: var(--control-line);
+    outline: none;
+  }
+
+  div {
+    display: flex;
+    gap: var(--space-2);
+  }
+
+  div > :global(:first-child:enabled) {
+    background: var(--ink);
+    color: var(--surface);
+  }
+
+  .problem {
+    color: var(--crit);
+  }
+</style>

@@ -1,0 +1,98 @@
+<script lang="ts">
+  import { backend } from '../../api/backend.js';
+  import { useEmbedding } from '../../embedding.js';
+  import { partitionOf } from '../../history/faults/partition.js';
+  import { standingFaults } from '../../history/faults/standing-faults.js';
+  import { useActions, useCluster, useI18n, usePlayhead } from '../../state/context.js';
+  import ActionButton from '../../ui/ActionButton.svelte';
+  import Menu from '../../ui/Menu.svelte';
+  import { healAllId } from './fault-actions.js';
+  import FaultLine from './FaultLine.svelte';
+  import { useFaultInjector } from './state/injector.svelte.js';
+
+  /** Above every page while an injected fault is in force, so that its effects are not mistaken for a bug. */
+  const actions = useActions();
+  const cluster = useCluster();
+  const embedding = useEmbedding();
+  const i18n = useI18n();
+  const injector = useFaultInjector();
+  const playhead = usePlayhead();
+
+  const words = $derived(i18n.t.faults);
+  const faults = $derived(standingFaults(cluster.present));
+  const secondsLeft = $derived(faults.map(({ leftMs }) => Math.ceil(leftMs / 1_000)));
+  const soonest = $derived(Math.min(...secondsLeft));
+  const owners = $derived([...new Set(faults.flatMap(({ owner }) => owner ?? []))]);
+  const healAll = $derived(actions.find(healAllId));
+
+  /** One sentence for all cuts of a partition, and one for each other effect. */
+  const sentences = $derived.by(() => {
+    const [one, other] = partitionOf(cluster.present) ?? [[], []];
+    const rest = faults.filter(
+      ({ at, peer, effect }) =>
+        effect.type !== 'cut' || other.includes(at) === other.includes(peer),
+    );
+    const effects = [...new Set(rest.map(({ effect }) => words.effect(effect)))].map((effect) => {
+      const alike = rest.filter((fault) => words.effect(fault.effect) === effect);
+      return `${words.ways(alike.flatMap(({ ways }) => ways))} ${effect}.`;
+    });
+    return rest.length < faults.length ? [words.strip.split(one, other), ...effects] : effects;
+  });
+</script>
+
+{#if faults.length > 0 && !embedding.guided}
+  <section aria-label={words.strip.label} data-testid="fault-strip">
+    <p>
+      <strong>{sentences.join(' ')}</strong>
+      {#if !playhead.isLive}{words.strip.now}{/if}
+      {#if !backend().isSimulated}
+        <span>
+          {#if owners.length > 0}{words.strip.by(owners)} ·{/if}
+          {words.strip.next(
+            words.list.left(soonest),
+            secondsLeft.some((left) => left > soonest + 2),
+          )}
+        </span>
+      {/if}
+    </p>
+    {#if healAll}<ActionButton action={healAll} />{/if}
+    <Menu name={words.strip.show}>
+      {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
+    </Menu>
+  </section>
+{/if}
+{#if injector.problem}
+  <section role="alert">
+    <p>{i18n.t.failure.explain(injector.problem)}</p>
+    <button type="button" class="button" onclick={() => (injector.problem = null)}>
+      {i18n.t.shell.close}
+    </button>
+  </section>
+{/if}
+
+<style>
+  section {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    padding: var(--space-1) clamp(var(--space-3), 3vw, var(--space-5));
+    background: var(--warn-wash);
+  }
+
+  [role='alert'] {
+    background: var(--crit-wash);
+  }
+
+  p {
+    flex: 1;
+  }
+
+  strong {
+    margin-right: var(--space-2);
+    font-weight: 600;
+  }
+
+  span {
+    color: var(--ink-soft);
+  }
+</style>

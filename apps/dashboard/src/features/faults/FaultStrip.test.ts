@@ -1,0 +1,36 @@
+import { screen } from '@testing-library/svelte';
+import { flushSync } from 'svelte';
+import { expect, test } from 'vitest';
+import { renderWith, servicesSeeing } from '../../../test/services.js';
+import { fault, leading } from '../../../test/fixtures.js';
+import { now, observed } from '../../../test/observed.js';
+import FaultStrip from './FaultStrip.svelte';
+
+test('the strip shows the faults, their owners, and when the first one heals', () => {
+  const faults = [fault({ leftMs: 30_100 }), fault({ id: 'f2', peer: 'n3', leftMs: 12_000 })];
+  const view = observed({ n1: { words: leading('n1', { faults }) } });
+  renderWith(servicesSeeing(view), FaultStrip, {});
+  const strip = screen.getByTestId('fault-strip');
+  expect(strip.textContent).toContain('The network is cut between n2, n3 and n1.');
+  expect(strip.textContent).toContain('by ann');
+  expect(strip.textContent).toContain('the first heals in 12 s');
+});
+
+test('while the page shows the past, the strip shows the present faults and can heal them', () => {
+  const words = leading('n1', { faults: [fault()] });
+  const services = servicesSeeing(observed({ n1: { words } }));
+  renderWith(services, FaultStrip, {});
+  const strip = screen.getByTestId('fault-strip');
+  expect(strip.textContent).not.toContain('active now');
+  services.playhead.seek(now - 5_000);
+  flushSync();
+  expect(strip.textContent).toContain(
+    'These faults are active now; the page below shows the past.',
+  );
+  expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Heal all' }).disabled).toBe(false);
+});
+
+test('without faults, there is no strip', () => {
+  renderWith(servicesSeeing(observed()), FaultStrip, {});
+  expect(screen.queryByTestId('fault-strip')).toBeNull();
+});

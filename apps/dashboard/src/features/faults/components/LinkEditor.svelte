@@ -1,0 +1,59 @@
+<script lang="ts">
+  import type { FaultEffect } from '@quorate/contract';
+  import { endsOf } from '../../../history/faults/reachability.js';
+  import type { Way } from '../../../history/faults/ways.js';
+  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { effectText, usual } from '../logic/effect-text.js';
+  import Amounts from './Amounts.svelte';
+
+  /** Edits the planned fault of one link, which the address contains. */
+  const { way, effect, both }: { way: Way; effect: FaultEffect; both: boolean } = $props();
+
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const router = useRouter();
+
+  const words = $derived(i18n.t.faults.link);
+  const change = (changed: FaultEffect) => router.set({ effect: effectText(changed) });
+
+  /** Choosing the node at the other end reverses the link. */
+  function choose(end: keyof Way, id: string): void {
+    const { from, to } = { ...way, [end]: id };
+    router.set({ link: from === to ? `${way.to}>${way.from}` : `${from}>${to}` });
+  }
+</script>
+
+<div>
+  {#each ['from', 'to'] as const as end (end)}
+    <label class="field">
+      {words[end]}
+      <select value={way[end]} onchange={(event) => choose(end, event.currentTarget.value)}>
+        {#each endsOf(cluster.present) as id (id)}<option value={id}>{id}</option>{/each}
+      </select>
+    </label>
+  {/each}
+  <label class="field">
+    {words.kind}
+    <select
+      value={effect.type}
+      onchange={(event) => change(usual[event.currentTarget.value as FaultEffect['type']])}
+    >
+      {#each Object.entries(words.kinds) as [type, name] (type)}<option value={type}>
+          {name}
+        </option>{/each}
+    </select>
+  </label>
+</div>
+<Amounts {effect} {change} />
+<label>
+  <input type="checkbox" checked={both} onchange={() => router.set({ both: both ? null : '1' })} />
+  {words.bothWays}
+</label>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    gap: var(--space-2);
+  }
+</style>

@@ -1,0 +1,177 @@
+import { type Draft, type DraftParams, draftOf, noDraft } from './draft.js';
+import { between, cut, place, takesFaults } from './logic/plan.js';
+import { minorityOf, presets } from './logic/presets.js';
+import type { LinkRule } from '../../history/faults/ways.js';
+import { endsOf } from '../../history/faults/reachability.js';
+import { type StandingFault, standingFaults } from '../../history/faults/standing-faults.js';
+import { ifLinks } from '../../actions/what-if/what-if.js';
+import type { Catalogue } from '../../i18n/catalogue.js';
+import type { FaultInjector } from './state/injector.svelte.js';
+import type { Cluster } from '../../state/cluster.svelte.js';
+import type { Router } from '../../state/router.svelte.js';
+import { action, type Action, type Confirm } from '../../actions/action.js';
+
+interface Dependencies {
+  readonly injector: FaultInjector;
+  readonly cluster: Cluster;
+  readonly router: Router;
+  readonly t: Catalogue;
+}
+
+export const healAllId = 'heal-all';
+export const splitId = 'split';
+export const applyId = 'apply-plan';
+
+/** Actions that heal and inject faults between nodes. */
+export function faultActions(deps: Dependencies): Action[] {
+  const faults = standingFaults(deps.cluster.present);
+  if (faults.length === 0 && !deps.cluster.present.nodes.some(takesFaults)) return [];
+  const draft = draftOf(deps.router.params, deps.cluster.present);
+  return [
+    healAll(faults, deps),
+    ...previews(deps),
+    ...isolations(deps),
+    ...faults.map((fault) => heal(fault, deps)),
+    ...(deps.router.page === 'cluster' && draft ? [apply(draft, deps)] : []),
+  ];
+}
+
+/** Never asks for confirmation, and also works while the page shows the past, so healing is always one click away. */
+function healAll(faults: readonly StandingFault[], deps: Dependencies): Action {
+  const { injector } = deps;
+  const words = deps.t.faults.heal;
+  return action({
+    id: healAllId,
+    group: 'fault',
+    name: words.all,
+    key: 'h',
+    busy: injector.isPending(healAllId) ? words.allBusy : null,
+    unavailable: faults.length === 0 ? words.allNone : null,
+    inPast: true,
+    run: () => void injector.healAll(healAllId),
+  });
+}
+
+function heal(fault: StandingFault, deps: Dependencies): Action {
+  const { injector } = deps;
+  const words = deps.t.faults.heal;
+  const id = `heal:${fault.key}`;
+  return action({
+    id,
+    group: 'fault',
+    label: words.label,
+    name: words.name(fault.ways, fault.effect),
+    busy: injector.isPending(id) ? words.busy : null,
+    inPast: true,
+    run: () => void injector.heal(id, [fault]),
+  });
+}
+
+/** These open the preview of a fault. They do not apply it. */
+function previews({ cluster: { present }, router, t }: Dependencies): Action[] {
+  const ends = endsOf(present);
+  if (ends.length < 2) return [];
+  const preview = (id: string, name: string, params: DraftParams) =>
+    action({
+      id,
+      group: 'fault',
+      name,
+      unavailable: draftOf(params, present) ? null : t.faults.noPreset,
+      run: () => router.go('cluster', null, params),
+    });
+  return [
+    preview(splitId, t.faults.split, {
+      side: minorityOf(ends, present.leadership.leader).join(','),
+    }),
+    ...presets.map((preset) => preview(`preview:${preset}`, t.faults.presets[preset], { preset })),
+    preview('preview:link', t.faults.oneLink, { link: ends.slice(0, 2).join('>'), effect: 'cut' }),
+  ];
+}
+
+/** Only nodes that are up can be isolated. */
+function isolations(deps: Dependencies): Action[] {
+  const { cluster, injector, t } = deps;
+  const ends = endsOf(cluster.present);
+  const words = t.faults.isolate;
+  const up = cluster.present.nodes.filter(({ id, liveness }) => {
+    return liveness === 'live' && ends.includes(id);
+  });
+  return up.map(({ id: node }) => {
+    const id = `isolate:${node}`;
+    const others = ends.filter((other) => other !== node);
+    const rules = between([node], others, cut);
+    return action({
+      id,
+      group: 'fault',
+      node,
+      key: 'i',
+      label: words.label,
+      name: words.name(node),
+      confirm: confirmation(words.confirm(node), rules, deps),
+      busy: injector.isPending(id) ? words.busy(node) : null,
+      unavailable: hindrance(rules, deps),
+      run: () => void injector.inject(id, rules),
+    });
+  });
+}
+
+function apply(draft: Draft, deps: Dependencies): Action {
+  const { router, injector, t } = deps;
+  const words = t.faults.plan;
+  const what = draftName(draft, t);
+  return action({
+    id: applyId,
+    group: 'fault',
+    label: words.apply,
+    name: words.applyName(what),
+    // The preview is enough as a confirmation, unless the quorum would be lost.
+    confirm: losesQuorum(draft.rules, deps)
+      ? confirmation(words.confirm(what), draft.rules, deps)
+      : null,
+    busy: injector.isPending(applyId) ? words.busy : null,
+    unavailable: hindrance(draft.rules, deps),
+    run: () => {
+      void injector.inject(applyId, draft.rules).then(() => {
+        if (!injector.problem) router.set(noDraft);
+      });
+    },
+  });
+}
+
+export function draftName(draft: Draft, t: Catalogue): string {
+  const words = t.faults;
+  switch (draft.kind) {
+    case 'preset':
+      return words.presets[draft.preset];
+    case 'partition':
+      return words.plan.asPartition(draft.one, draft.other);
+    case 'link':
+      return words.plan.asLink(draft.way, draft.effect, draft.both);
+  }
+}
+
+function confirmation(name: string, rules: readonly LinkRule[], deps: Dependencies): Confirm {
+  const words = deps.t.faults.plan;
+  const links = ifLinks(rules, deps.cluster.present);
+  const lost = links.after.electable.length === 0;
+  return {
+    grade: lost ? 'dialog' : 'click',
+    name,
+    impact: [words.able(links), words.leader(links)].join(' '),
+    whatIf: links,
+    word: '',
+  };
+}
+
+const losesQuorum = (rules: readonly LinkRule[], { cluster }: Dependencies): boolean =>
+  ifLinks(rules, cluster.present).after.electable.length === 0;
+
+/** Why no node can apply these rules; null if at least one rule can be applied. */
+function hindrance(rules: readonly LinkRule[], { cluster, t }: Dependencies): string | null {
+  const { placements, unplaced } = place(rules, cluster.present);
+  if (placements.length > 0) return null;
+  const [first] = unplaced;
+  return first
+    ? t.faults.plan.unplaced[first.why](unplaced.map(({ rule }) => rule))
+    : t.faults.plan.how;
+}

@@ -1,0 +1,117 @@
+import { createContext } from 'svelte';
+import { healAllFaults, healFault, injectFault } from './fault-api.js';
+import { backend } from '../../../api/backend.js';
+import type { Address } from '../../../api/node-streams.js';
+import { place, takesFaults } from '../logic/plan.js';
+import { anonymous } from '../../../history/faults/owner.js';
+import { type StandingFault, standingFaults } from '../../../history/faults/standing-faults.js';
+import { isSameWay, type LinkRule } from '../../../history/faults/ways.js';
+import type { ClusterView } from '../../../history/cluster/cluster-view.js';
+import { noAddress, type Problem, problemOf } from '../../../api/failure.js';
+import type { Memory } from '../../../state/preferences.svelte.js';
+
+/** Selectable times after which a fault heals automatically, seconds. */
+export const ttls = [10, 30, 60, 300, 900] as const;
+const usualTtl = 60;
+const longestTtlMs = 3_600_000;
+const maxOwner = 64;
+
+interface ClusterAccess {
+  readonly present: ClusterView;
+  readonly addressOf: (id: string) => Address | null;
+}
+
+/**
+ * Injects and heals faults from this page. Only the nodes report which faults are in force; this
+ * class does not assume it.
+ */
+export class FaultInjector {
+  #pending = $state.raw<readonly string[]>([]);
+  /** Why the last action failed; null if it did not. */
+  problem = $state.raw<Problem | null>(null);
+  #owner = $state('');
+  #ttl = $state<number>(usualTtl);
+
+  constructor(
+    readonly cluster: ClusterAccess,
+    readonly memory: Memory | null,
+  ) {
+    this.#owner = memory?.getItem('quorate.owner') ?? '';
+    const ttl = Number(memory?.getItem('quorate.fault-ttl'));
+    this.#ttl = ttls.find((one) => one === ttl) ?? usualTtl;
+  }
+
+  /** Whether the action with this id is running. */
+  isPending(id: string): boolean {
+    return this.#pending.includes(id);
+  }
+
+  /** The user's name, shown to others beside the faults of this page. */
+  get owner(): string {
+    return this.#owner;
+  }
+
+  set owner(name: string) {
+    this.#owner = name.slice(0, maxOwner);
+    this.memory?.setItem('quorate.owner', this.#owner);
+  }
+
+  /** Seconds until faults of this page heal automatically. */
+  get ttl(): number {
+    return this.#ttl;
+  }
+
+  set ttl(seconds: number) {
+    this.#ttl = seconds;
+    this.memory?.setItem('quorate.fault-ttl', String(seconds));
+  }
+
+  /** Injects faults. A new fault replaces the earlier one of the same link. */
+  async inject(id: string, rules: readonly LinkRule[]): Promise<void> {
+    const view = this.cluster.present;
+    const owner = this.#owner.trim() || anonymous;
+    const ttlMs = backend().isSimulated ? longestTtlMs : this.#ttl * 1_000;
+    const replaced = standingFaults(view).filter(({ ways }) =>
+      ways.every((way) => rules.some((rule) => isSameWay(rule, way))),
+    );
+    const injections = place(rules, view).placements.map(({ node, request }) =>
+      this.#at(node, (address) => injectFault(address, { ...request, owner, ttlMs })),
+    );
+    await this.#track(id, injections);
+    // Heal the replaced faults only after all new ones are in force.
+    if (!this.problem) await this.heal(id, replaced);
+  }
+
+  async heal(id: string, faults: readonly StandingFault[]): Promise<void> {
+    await this.#track(
+      id,
+      faults.map((fault) => this.#at(fault.at, (address) => healFault(address, fault.id))),
+    );
+  }
+
+  /** Heals all faults on every node, also those that this page does not know. */
+  async healAll(id: string): Promise<void> {
+    const nodes = this.cluster.present.nodes.filter(takesFaults);
+    await this.#track(
+      id,
+      nodes.map((node) => this.#at(node.id, healAllFaults)),
+    );
+  }
+
+  async #at(node: string, ask: (address: Address) => Promise<unknown>): Promise<unknown> {
+    const address = this.cluster.addressOf(node);
+    if (!address) throw noAddress(node);
+    return ask(address);
+  }
+
+  async #track(id: string, asked: readonly Promise<unknown>[]): Promise<void> {
+    this.#pending = [...this.#pending, id];
+    this.problem = null;
+    const settled = await Promise.allSettled(asked);
+    const failed = settled.find((one) => one.status === 'rejected');
+    if (failed) this.problem = problemOf(failed.reason, 'change');
+    this.#pending = this.#pending.filter((one) => one !== id);
+  }
+}
+
+export const [useFaultInjector, provideFaultInjector] = createContext<FaultInjector>();

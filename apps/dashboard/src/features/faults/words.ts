@@ -1,0 +1,128 @@
+import type { FaultEffect } from '@quorate/contract';
+import type { Unplaceable } from './logic/plan.js';
+import type { Preset } from './logic/presets.js';
+import type { Way } from '../../history/faults/ways.js';
+import type { WhatIf } from '../../actions/what-if/what-if.js';
+import { list } from '../../i18n/phrases.js';
+import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
+
+const presets: Record<Preset, string> = {
+  'isolate-leader': 'Isolate the leader',
+  split: 'Split majority and minority',
+  bridge: 'Bridge',
+  'deaf-ear': 'One-way link',
+  'flapping-link': 'Flapping link',
+  'slow-leader': 'Slow leader',
+};
+
+const unplaced: Record<Unplaceable, (ways: readonly Way[]) => string> = {
+  'chaos-off': (ways) =>
+    `${waysInWords(ways)}: neither node takes faults. Start them with QUORATE_CHAOS=on.`,
+  unreachable: (ways) => `${waysInWords(ways)}: neither node answers this page.`,
+};
+
+/** Actions with faults, and the strip above every page. */
+export const faults = {
+  off: 'Faults are switched off: start the nodes with QUORATE_CHAOS=on.',
+  effect: effectInWords,
+  ways: waysInWords,
+  presets,
+  passages: {
+    up: 'up',
+    delayed: 'delayed',
+    lossy: 'lossy',
+    flapping: 'flapping',
+    cut: 'cut',
+    disconnected: 'not connected',
+    down: 'down',
+  },
+  presetEffects: {
+    'isolate-leader':
+      'The others elect a new leader. The old one steps down when no quorum answers it.',
+    split: 'The leader is on the smaller side: what is written there is never committed.',
+    bridge: 'Two halves that cannot reach each other, and one node that reaches both.',
+    'deaf-ear':
+      'One follower receives nothing, but the others receive its messages. Pre-votes keep it from disturbing the leader.',
+    'flapping-link':
+      'The link between the leader and one follower is cut and restored again and again.',
+    'slow-leader':
+      'Each message of the leader arrives 300 ms late: writes take longer, and none is lost.',
+  },
+  link: {
+    from: 'From',
+    to: 'To',
+    connection: (error: string) => `No connection${error === '' ? '' : `: ${error}`}.`,
+    kind: 'Effect',
+    kinds: { cut: 'Cut', delay: 'Delay', loss: 'Loss', flap: 'Flap' },
+    delayMs: 'Delay, ms',
+    lossPercent: 'Loss, %',
+    cutMs: 'Cut for, ms',
+    wholeMs: 'Restored for, ms',
+    bothWays: 'both ways',
+  },
+  settings: {
+    owner: 'Your name',
+    ownerExample: 'Name or initials',
+    ownerHint: 'Shown to others beside your faults. Stored in this browser.',
+    ttl: 'Heals automatically after',
+    ttls: (seconds: number) => (seconds < 60 ? `${seconds} s` : `${seconds / 60} min`),
+  },
+  noPreset: 'Needs a leader and enough followers.',
+  split: 'Split the network',
+  others: 'Other faults',
+  oneLink: 'Cut, delay or disturb one link',
+  plan: {
+    how: 'Click a node to move it to the other side.',
+    able({ after: { electable, quorum } }: WhatIf): string {
+      if (electable.length === 0) {
+        return `No node reaches a quorum of ${quorum}: nothing can be written.`;
+      }
+      return `${list(electable)} ${electable.length === 1 ? 'reaches' : 'reach'} a quorum of ${quorum}: one of them will lead, and writes continue.`;
+    },
+    leader({ before: { leader }, after }: WhatIf): string {
+      if (leader === null) return 'There is no leader now.';
+      return after.leader === null
+        ? `${leader} leads now and will be cut off: it can no longer commit, and steps down.`
+        : `${leader} leads now and keeps its quorum.`;
+    },
+    unplaced,
+    apply: 'Apply',
+    applyName: (what: string) => `Apply: ${what}`,
+    confirm: (what: string) => `Confirm: ${what}`,
+    busy: 'Applying…',
+    asPartition: (one: readonly string[], other: readonly string[]) =>
+      `Separate ${list(one)} from ${list(other)}`,
+    asLink: (way: Way, it: FaultEffect, both: boolean) =>
+      `${way.from} ${both ? '↔' : '→'} ${way.to} ${effectInWords(it)}`,
+  },
+  list: {
+    by: (owner: string | null, node: string) =>
+      owner === null ? `at ${node}` : `by ${owner}, at ${node}`,
+    left: (seconds: number) => (seconds < 60 ? `${seconds} s` : `${Math.ceil(seconds / 60)} min`),
+  },
+  heal: {
+    label: 'Heal',
+    name: (ways: readonly Way[], it: FaultEffect) =>
+      `Heal ${waysInWords(ways)} (${effectInWords(it)})`,
+    busy: 'Healing…',
+    all: 'Heal all',
+    allBusy: 'Healing all…',
+    allNone: 'No fault is in force now.',
+  },
+  isolate: {
+    label: 'Isolate',
+    name: (node: string) => `Isolate ${node}`,
+    confirm: (node: string) => `Confirm isolate ${node}`,
+    busy: (node: string) => `Isolating ${node}…`,
+  },
+  strip: {
+    split: (one: readonly string[], other: readonly string[]) =>
+      `The network is cut between ${one.join(', ')} and ${other.join(', ')}.`,
+    show: 'Show each fault',
+    label: 'Faults in force',
+    now: 'These faults are active now; the page below shows the past.',
+    by: (owners: readonly string[]) => `by ${list(owners)}`,
+    /** @param several whether faults heal at different times */
+    next: (left: string, several: boolean) => `${several ? 'the first ' : ''}heals in ${left}`,
+  },
+};

@@ -27,7 +27,7 @@ test('the dashboard loads at most 200 kB of compressed files at first', async ({
   const dashboard = new Dashboard(page, cluster.url);
   await dashboard.open();
   // On a busy machine, the network may be idle before the page has requested all files.
-  await dashboard.goTo('overview');
+  await dashboard.goTo('cluster');
   await page.waitForLoadState('networkidle');
   await page.unrouteAll({ behavior: 'wait' });
   measured(`${bytes} bytes`);
@@ -83,7 +83,7 @@ test('the dashboard reconnects within a second after a network failure, and miss
     for (const id of ids) await cluster.events(id);
     const openMs = Date.now() - openStart;
     await dashboard.expectHealthy(after);
-    await dashboard.goTo('overview');
+    await dashboard.goTo('cluster');
     const events = page.getByRole('list', { name: 'Events' });
     await expect(events.locator('[data-type="election-won"]').first()).toContainText(after);
     await expect(page.locator('[data-type="gap"]')).toHaveCount(0);
@@ -93,14 +93,14 @@ test('the dashboard reconnects within a second after a network failure, and miss
   expect(reconnectMs).toBeLessThanOrEqual(1_000);
 });
 
-test('while the cluster is under load, the Stage has no long task and is idle half of the time', async ({
+test('while the cluster is under load, the Cluster page has no long task and is idle half of the time', async ({
   cluster,
   dashboard,
 }) => {
   const { page } = dashboard;
   await dashboard.expectHealthy();
   const slowness = await slownessOf(page);
-  await dashboard.goTo('stage');
+  await dashboard.goTo('cluster');
   const writer = new Writer(cluster, ids, { concurrency: 64 });
   await expect.poll(() => writer.acknowledged.size).toBeGreaterThan(200);
   const usedShare = await lowest(1, async () => {

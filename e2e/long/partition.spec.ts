@@ -1,74 +1,58 @@
-import { ChaosPage } from '../support/pages/chaos.js';
+import { accessibilityViolations } from '../support/accessibility.js';
+import { ClusterPage, screens } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 
-test('a partition drawn on the Chaos page isolates a follower, and another page can heal it', async ({
-  cluster,
-  dashboard,
-}) => {
-  const { page } = dashboard;
-  const chaos = new ChaosPage(page);
+test('clicks on the ring choose the sides of a partition, and another page can heal it', async ({ cluster, dashboard }) => {
+  const first = new ClusterPage(dashboard.page);
   await dashboard.expectHealthy();
-  const leader = await dashboard.leader();
-  const isolated = await dashboard.follower();
-  await dashboard.goTo('chaos');
-  await chaos.isolate(isolated);
-  await expect(chaos.plan).toContainText(/Separate n\d.* from/);
-  await expect(chaos.plan).toContainText(`${leader} leads now and keeps its quorum.`);
-  await chaos.apply();
+  const [leader, follower] = [await dashboard.leader(), await dashboard.follower()];
+  await first.button('Split the network').click();
+  await first.node(follower).click();
+  await first.node(leader).click();
+  await expect(first.plan).toContainText(`Separate ${follower} from`);
+  await expect(first.plan).toContainText(`${leader} leads now and keeps its quorum.`);
+  await first.button(/^Apply: /).click();
 
-  await expect(chaos.cutLinks).toHaveCount(4);
+  await expect(first.faults).toContainText(new RegExp(`cut between n\\d, n\\d and ${follower}\\.`));
   await dashboard.expectHealth('at-risk');
-  expect((await cluster.status(isolated))?.faults).toHaveLength(2);
+  await expect.poll(async () => (await cluster.status(follower))?.faults).toHaveLength(2);
 
   await dashboard.goTo('data');
-  await chaos.healAllFromOtherPage();
-  expect((await cluster.status(isolated))?.faults).toEqual([]);
+  await first.healAll();
+  expect((await cluster.status(follower))?.faults).toEqual([]);
   await dashboard.expectHealthy();
 });
 
-test('a leader can be isolated and reconnected with the keyboard only', async ({
-  cluster,
-  dashboard,
-}) => {
-  const { page } = dashboard;
-  const chaos = new ChaosPage(page);
+test('a leader can be isolated and reconnected with the keyboard only', async ({ cluster, dashboard }) => {
+  const first = new ClusterPage(dashboard.page);
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
-  await dashboard.goTo('chaos');
-  await page.getByTestId('partition-ring').getByRole('button', { name: leader }).focus();
-  await page.keyboard.press('Enter');
-  await expect(chaos.plan).toContainText(`${leader} leads now and will be cut off`);
-  await chaos.plan.getByRole('button', { name: /^Apply: Separate/ }).focus();
-  await page.keyboard.press('Enter');
+  await first.button('Split the network').press('Enter');
+  await expect(first.plan).toBeFocused();
+  await expect(first.plan).toContainText(`${leader} leads now and will be cut off`);
+  await first.button(/^Apply: /).press('Enter');
 
   const next = await dashboard.leaderAfter(leader);
-  await expect(chaos.cutLinks).toHaveCount(4);
-  await dashboard.main.focus();
-  await page.keyboard.press('h');
-  await expect(chaos.cutLinks).toHaveCount(0);
+  await expect(first.divider).toHaveCount(1);
+  await dashboard.main.press('h');
+  await expect(first.divider).toHaveCount(0);
   await dashboard.expectHealthy(next);
   await expect.poll(async () => (await cluster.status(leader))?.leader?.id).toBe(next);
 });
 
-test('a partition drawn on the Chaos page isolates the leader, and another page can heal it', async ({
-  cluster,
-  dashboard,
-}) => {
+test('seven split nodes, their logs and the preview of a fault fit a laptop and are accessible', async ({ dashboard }) => {
   const { page } = dashboard;
-  const chaos = new ChaosPage(page);
+  const first = new ClusterPage(page);
+  await page.setViewportSize(screens.laptop);
   await dashboard.expectHealthy();
+  for (const id of ['n4', 'n5', 'n6', 'n7']) await first.addNode(id);
   const leader = await dashboard.leader();
-  await dashboard.goTo('chaos');
-  await chaos.isolate(leader);
-  await expect(chaos.plan).toContainText(`${leader} leads now and will be cut off`);
-  await chaos.apply();
-
-  const next = await dashboard.leaderAfter(leader);
-  await expect(chaos.cutLinks).toHaveCount(4);
-  expect((await cluster.status(leader))?.faults).toHaveLength(2);
-
-  await dashboard.goTo('data');
-  await chaos.healAllFromOtherPage();
-  await dashboard.expectHealthy(next);
-  await expect.poll(async () => (await cluster.status(leader))?.leader?.id).toBe(next);
+  await first.split();
+  await dashboard.leaderAfter(leader);
+  const preview = 'cluster?link=n1>n2&effect=flap:500:500';
+  await dashboard.goTo(preview);
+  for (const part of [first.ring, first.logs, first.button(/^Apply: /)]) await expect(part).toBeInViewport({ ratio: 1 });
+  expect(await accessibilityViolations(dashboard, [preview, 'cluster'])).toEqual([]);
+  await page.setViewportSize(screens.phone);
+  await expect.poll(() => dashboard.overflow()).toBe(0);
 });

@@ -7,7 +7,7 @@ test('a link with a time and a node opens the dashboard at that time with that n
 }) => {
   const { page } = dashboard;
   await dashboard.expectHealthy();
-  await dashboard.goTo('stage?who=n1');
+  await dashboard.goTo('cluster?who=n1');
   const scrubber = page.getByRole('slider', { name: 'Time shown' });
   await scrubber.focus();
   await page.keyboard.press('Shift+ArrowLeft');

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { accessibilityViolations, pages } from '../support/accessibility.js';
+import { ClusterPage } from '../support/pages/cluster.js';
 import { electionStory, test } from '../support/recorded.js';
 
 const { first, second } = electionStory();
@@ -7,37 +8,25 @@ const third = ['n1', 'n2', 'n3'].find((id) => id !== first.leader && id !== seco
 /** Address of a page at a time of the recording. */
 const at = (place: string, { t }: { readonly t: number }) => `${place}?t=${t}`;
 
-test('Overview of a recording: leader and health before and after a failover', async ({
+test('Cluster page of a recording: health, roles and messages before and after a failover', async ({
   dashboard,
 }) => {
   const { main } = dashboard;
-  await dashboard.goTo(at('overview', first));
+  await dashboard.goTo(at('cluster', first));
   await dashboard.expectHealthy(first.leader);
   await expect(main.getByRole('heading', { level: 1 })).toHaveText('Healthy.');
-  await expect(main.locator('[data-field="cluster-term"]')).toHaveText(String(first.term));
+const ring = new ClusterPage(dashboard.page);
+await expect(ring.node(first.leader)).toHaveAccessibleName(`${first.leader}, Leader, term ${first.term}`);
 
-  await dashboard.goTo(at('overview', second));
+  await dashboard.goTo(at('cluster', second));
   await dashboard.expectHealth('at-risk');
   await dashboard.expectLeader(second.leader);
   await expect(main.getByRole('heading', { level: 1 })).toContainText(
     `At risk: ${first.leader} is down`,
   );
-  await expect(main.getByRole('row', { name: new RegExp(`^${first.leader} Down`) })).toBeVisible();
-});
-
-test('Stage of a recording: the tables show nodes with their roles, and messages', async ({
-  dashboard,
-}) => {
-  const { main } = dashboard;
-  await dashboard.goTo(at('stage', second));
-  await main.getByRole('checkbox', { name: 'View as table' }).check();
-  const nodes = main.getByRole('table', { name: 'Nodes' });
-  const row = (id: string) =>
-    nodes.getByRole('row').filter({ has: dashboard.page.getByRole('rowheader', { name: id }) });
-  await expect(row(second.leader)).toContainText('Leader');
-  await expect(row(third)).toContainText('Follower');
-  await expect(row(first.leader)).toContainText('Down');
-  await expect(main.getByRole('table', { name: 'Messages' }).getByRole('row')).toHaveCount(51);
+await expect(ring.node(first.leader)).toHaveAccessibleName(/Down/);
+await expect(ring.node(second.leader)).toHaveAccessibleName(/Leader/);
+await expect((await ring.messages()).getByRole('listitem')).toHaveCount(50);
 });
 
 test('Nodes page of a recording: comparison of the nodes, and the leader that each node knew', async ({
@@ -84,14 +73,6 @@ test('Timeline of a recording: the election with its votes, and the leaders over
     main.getByRole('img', { name: `${first.leader} leads term ${first.term}` }),
   ).toBeVisible();
   await expect(main.getByRole('img', { name: `${first.leader} is down` })).toBeVisible();
-});
-
-test('Chaos page of a recording: the state of each connection', async ({ dashboard }) => {
-  const { main } = dashboard;
-  await dashboard.goTo(at('chaos', second));
-  const link = (from: string, to: string) => main.locator(`[data-link="${from}>${to}"]`);
-  await expect(link(second.leader, third)).toHaveAttribute('data-passage', 'up');
-  await expect(link(second.leader, first.leader)).toHaveAttribute('data-passage', 'down');
 });
 
 test('Membership page of a recording: three voters, one of them down', async ({ dashboard }) => {

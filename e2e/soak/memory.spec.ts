@@ -11,7 +11,7 @@ test('the memory of the dashboard does not grow while it shows a busy cluster', 
   test.setTimeout((minutes + 2) * 60_000);
   const { page } = dashboard;
   await dashboard.expectHealthy();
-  await dashboard.goTo('stage');
+  await dashboard.goTo('cluster');
   const session = await page.context().newCDPSession(page);
   const heapMiB = async () => {
     await session.send('HeapProfiler.collectGarbage');

@@ -19,7 +19,7 @@ import { freePorts } from '../../tools/lib/free-ports.mjs';
 const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
 
 /** The three founders and the nodes that a test may add. */
-const maxNodes = 6;
+const maxNodes = 7;
 
 /**
  * Longer than the default. On a busy machine, a node may get no processor time for a whole default timeout; then the

@@ -1,20 +1,15 @@
+import { ClusterPage } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 
-test('the Stage can be viewed as tables, from which a message opens with all its fields', async ({
+test('a message opens from the list of messages with all its fields', async ({
   dashboard,
 }) => {
-  const { page, main } = dashboard;
+  const { page } = dashboard;
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
-  await dashboard.goTo('stage');
-  await main.getByRole('checkbox', { name: 'View as table' }).check();
-  const nodes = main.getByRole('table', { name: 'Nodes' });
-  await expect(nodes.getByRole('row')).toHaveCount(4);
-  await expect(nodes.locator(`[data-node="${leader}"]`)).toContainText('Leader');
-
-  const heartbeat = main
-    .getByRole('table', { name: 'Messages' })
-    .getByRole('link', { name: 'Heartbeat', exact: true });
+const messages = await new ClusterPage(page).messages();
+const heartbeat = messages.getByRole('link', { name: 'Heartbeat', exact: true });
+await heartbeat.first().waitFor();
   await page
     .getByRole('region', { name: 'Time' })
     .getByRole('button', { name: 'Pause playback' })
@@ -31,13 +26,12 @@ test('the Stage can be viewed as tables, from which a message opens with all its
   await expect(inspector).toHaveCount(0);
 });
 
-test('the Stage can be paused, stepped back and played slowly', async ({ dashboard }) => {
+test('the ring can be paused, stepped back and played slowly', async ({ dashboard }) => {
   const { page } = dashboard;
   await dashboard.expectHealthy();
-  await dashboard.goTo('stage');
   const ring = dashboard.main.getByRole('group', { name: 'Nodes and the messages between' });
-  await expect(ring.getByRole('link', { name: /^n\d, Leader, term \d+$/ })).toHaveCount(1);
-  await expect(ring.getByRole('link', { name: /^n\d, Follower, term \d+$/ })).toHaveCount(2);
+  await expect(ring.getByRole('button', { name: /^n\d, Leader, term \d+$/ })).toHaveCount(1);
+  await expect(ring.getByRole('button', { name: /^n\d, Follower, term \d+$/ })).toHaveCount(2);
 
   const time = page.getByRole('region', { name: 'Time' });
   const now = () => Number(new URLSearchParams(page.url().split('?')[1]).get('t'));

@@ -1,0 +1,61 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+
+/** The screens that the Cluster page is made for. */
+export const screens = {
+  desktop: { width: 1440, height: 900 },
+  laptop: { width: 1024, height: 768 },
+  phone: { width: 390, height: 844 },
+};
+
+/** Operates the Cluster page. */
+export class ClusterPage {
+  readonly ring: Locator;
+  readonly logs: Locator;
+  /** The line of a partition. */
+  readonly divider: Locator;
+  /** The preview of a fault that is not applied yet. */
+  readonly plan: Locator;
+  /** The faults in force, above every page. */
+  readonly faults: Locator;
+
+  constructor(private readonly page: Page) {
+    this.ring = page.getByTestId('ring');
+    this.logs = page.getByTestId('logs');
+    this.divider = page.getByTestId('divider');
+    this.plan = page.getByTestId('plan');
+    this.faults = page.getByTestId('fault-strip');
+  }
+
+  /** A node in the ring. */
+  node(id: string): Locator {
+    return this.ring.getByRole('button', { name: new RegExp(`^${id}, `) });
+  }
+
+  button(name: string | RegExp): Locator {
+    return this.page.getByRole('button', { name, exact: true });
+  }
+
+  /** Opens the list of the latest messages. */
+  async messages(): Promise<Locator> {
+    await this.button('Messages').click();
+    await this.button('Latest messages').click();
+    return this.page.getByRole('list', { name: 'Latest messages' });
+  }
+
+  async addNode(id: string): Promise<void> {
+    await this.button('Add a node').click();
+    await expect(this.node(id)).toHaveAccessibleName(/Follower/);
+  }
+
+  /** Separates the leader with the largest minority. */
+  async split(): Promise<void> {
+    await this.button('Split the network').click();
+    await this.button(/^Apply: /).click();
+    await expect(this.faults).toContainText('The network is cut between');
+  }
+
+  async healAll(): Promise<void> {
+    await this.button('Heal all').click();
+    await expect(this.faults).toHaveCount(0);
+  }
+}

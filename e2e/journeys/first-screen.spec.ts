@@ -2,14 +2,18 @@ import type { Locator } from '@playwright/test';
 import { ClusterPage, screens } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 
-test('a visitor adds a node, writes a key, kills the leader and starts it again without scrolling', async ({ cluster, dashboard }) => {
+test('a visitor adds a node, writes a key, kills the leader and starts it again without scrolling', async ({
+  cluster,
+  dashboard,
+}) => {
   const { page } = dashboard;
   const first = new ClusterPage(page);
 
   async function clickInSight(control: Locator): Promise<void> {
     for (const screen of [screens.desktop, screens.laptop]) {
       await page.setViewportSize(screen);
-      for (const part of [control, first.ring, first.logs]) await expect(part).toBeInViewport({ ratio: 1 });
+      for (const part of [control, first.ring, first.logs])
+        await expect(part).toBeInViewport({ ratio: 1 });
     }
     await control.click();
   }

@@ -2,7 +2,10 @@ import { accessibilityViolations } from '../support/accessibility.js';
 import { ClusterPage, screens } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 
-test('clicks on the ring choose the sides of a partition, and another page can heal it', async ({ cluster, dashboard }) => {
+test('clicks on the ring choose the sides of a partition, and another page can heal it', async ({
+  cluster,
+  dashboard,
+}) => {
   const first = new ClusterPage(dashboard.page);
   await dashboard.expectHealthy();
   const [leader, follower] = [await dashboard.leader(), await dashboard.follower()];
@@ -23,7 +26,10 @@ test('clicks on the ring choose the sides of a partition, and another page can h
   await dashboard.expectHealthy();
 });
 
-test('a leader can be isolated and reconnected with the keyboard only', async ({ cluster, dashboard }) => {
+test('a leader can be isolated and reconnected with the keyboard only', async ({
+  cluster,
+  dashboard,
+}) => {
   const first = new ClusterPage(dashboard.page);
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
@@ -40,7 +46,9 @@ test('a leader can be isolated and reconnected with the keyboard only', async ({
   await expect.poll(async () => (await cluster.status(leader))?.leader?.id).toBe(next);
 });
 
-test('seven split nodes, their logs and the preview of a fault fit a laptop and are accessible', async ({ dashboard }) => {
+test('seven split nodes, their logs and the preview of a fault fit a laptop and are accessible', async ({
+  dashboard,
+}) => {
   const { page } = dashboard;
   const first = new ClusterPage(page);
   await page.setViewportSize(screens.laptop);
@@ -51,7 +59,8 @@ test('seven split nodes, their logs and the preview of a fault fit a laptop and 
   await dashboard.leaderAfter(leader);
   const preview = 'cluster?link=n1>n2&effect=flap:500:500';
   await dashboard.goTo(preview);
-  for (const part of [first.ring, first.logs, first.button(/^Apply: /)]) await expect(part).toBeInViewport({ ratio: 1 });
+  for (const part of [first.ring, first.logs, first.button(/^Apply: /)])
+    await expect(part).toBeInViewport({ ratio: 1 });
   expect(await accessibilityViolations(dashboard, [preview, 'cluster'])).toEqual([]);
   await page.setViewportSize(screens.phone);
   await expect.poll(() => dashboard.overflow()).toBe(0);

@@ -1,15 +1,13 @@
 import { ClusterPage } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 
-test('a message opens from the list of messages with all its fields', async ({
-  dashboard,
-}) => {
+test('a message opens from the list of messages with all its fields', async ({ dashboard }) => {
   const { page } = dashboard;
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
-const messages = await new ClusterPage(page).messages();
-const heartbeat = messages.getByRole('link', { name: 'Heartbeat', exact: true });
-await heartbeat.first().waitFor();
+  const messages = await new ClusterPage(page).messages();
+  const heartbeat = messages.getByRole('link', { name: 'Heartbeat', exact: true });
+  await heartbeat.first().waitFor();
   await page
     .getByRole('region', { name: 'Time' })
     .getByRole('button', { name: 'Pause playback' })

@@ -15,8 +15,10 @@ test('Cluster page of a recording: health, roles and messages before and after a
   await dashboard.goTo(at('cluster', first));
   await dashboard.expectHealthy(first.leader);
   await expect(main.getByRole('heading', { level: 1 })).toHaveText('Healthy.');
-const ring = new ClusterPage(dashboard.page);
-await expect(ring.node(first.leader)).toHaveAccessibleName(`${first.leader}, Leader, term ${first.term}`);
+  const ring = new ClusterPage(dashboard.page);
+  await expect(ring.node(first.leader)).toHaveAccessibleName(
+    `${first.leader}, Leader, term ${first.term}`,
+  );
 
   await dashboard.goTo(at('cluster', second));
   await dashboard.expectHealth('at-risk');
@@ -24,9 +26,9 @@ await expect(ring.node(first.leader)).toHaveAccessibleName(`${first.leader}, Lea
   await expect(main.getByRole('heading', { level: 1 })).toContainText(
     `At risk: ${first.leader} is down`,
   );
-await expect(ring.node(first.leader)).toHaveAccessibleName(/Down/);
-await expect(ring.node(second.leader)).toHaveAccessibleName(/Leader/);
-await expect((await ring.messages()).getByRole('listitem')).toHaveCount(50);
+  await expect(ring.node(first.leader)).toHaveAccessibleName(/Down/);
+  await expect(ring.node(second.leader)).toHaveAccessibleName(/Leader/);
+  await expect((await ring.messages()).getByRole('listitem')).toHaveCount(50);
 });
 
 test('Nodes page of a recording: comparison of the nodes, and the leader that each node knew', async ({

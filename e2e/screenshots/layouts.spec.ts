@@ -1,7 +1,10 @@
 import { ClusterPage, screens } from '../support/pages/cluster.js';
 import { ownClusterTest as test } from '../support/test.js';
 
-test('saves the Cluster page in each size and theme to test-results, for a review of its layout', async ({ cluster, dashboard }) => {
+test('saves the Cluster page in each size and theme to test-results, for a review of its layout', async ({
+  cluster,
+  dashboard,
+}) => {
   const { page } = dashboard;
   const first = new ClusterPage(page);
 
@@ -12,7 +15,9 @@ test('saves the Cluster page in each size and theme to test-results, for a revie
         await page.emulateMedia({ colorScheme });
         // Waits until the nodes have stopped moving.
         await first.node('n2').hover({ trial: true });
-        await page.screenshot({ path: test.info().outputPath(`${name}-${screen}-${colorScheme}.png`) });
+        await page.screenshot({
+          path: test.info().outputPath(`${name}-${screen}-${colorScheme}.png`),
+        });
       }
     }
     await page.setViewportSize(screens.laptop);

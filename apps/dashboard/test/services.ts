@@ -20,7 +20,7 @@ export function renderWith<Props extends object>(
   services: Services,
   component: Component<Props>,
   props: NoInfer<Props>,
- embedding: Embedding = {},
+  embedding: Embedding = {},
 ) {
   const withContext: Component = (internals) => {
     provideServices(services);

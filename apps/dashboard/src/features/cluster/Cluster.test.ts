@@ -18,7 +18,14 @@ function recorded(): Recorded {
   record.trace('n1', -300, { kind: 'log', whole: false, runs: [[11, 11, 3]] });
   record.frame('n1', -300, leading('n1', { lastIndex: 11 }));
   const lost = { at: -299, side: 'out', reason: 'cut by ann' } as const;
-  record.message({ from: 'n1', to: 'n2', sent: -299, received: null, lost, message: append(11, 11) });
+  record.message({
+    from: 'n1',
+    to: 'n2',
+    sent: -299,
+    received: null,
+    lost,
+    message: append(11, 11),
+  });
   record.frame('n2', -200, status('n2', { role: 'candidate', term: 4, electionInMs: null }));
   record.event('n2', -200, 'election-started', { term: 4, preVote: false, votesNeeded: 2 });
   record.message({ from: 'n2', to: 'n3', sent: -199, received: -198, message: voteRequest(4) });
@@ -42,7 +49,9 @@ test('the ring shows role, term and votes of the nodes', () => {
   show();
   const ring = within(screen.getByTestId('ring'));
   expect(ring.getAllByRole('button').map((node) => node.getAttribute('aria-label'))).toEqual([
-    'n1, Leader, term 3', 'n2, Candidate, term 4', 'n3, Follower, term 3',
+    'n1, Leader, term 3',
+    'n2, Candidate, term 4',
+    'n3, Follower, term 3',
   ]);
   expect(ring.getByRole('img', { name: 'Votes: 1 of 2 needed' })).toBeTruthy();
 });
@@ -61,7 +70,9 @@ test('the list of messages has the result of each, without the kinds that are hi
   expect(services.router.params).toEqual({ without: 'heartbeat' });
   const lines = within(container).getAllByRole('listitem');
   expect(lines.map((line) => line.textContent.split(/\s+/).slice(1).join(' '))).toEqual([
-    'n3 → n2 Vote refused arrived', 'n2 → n3 Vote arrived', 'n1 → n2 Append lost on the sender’s side: cut by ann',
+    'n3 → n2 Vote refused arrived',
+    'n2 → n3 Vote arrived',
+    'n1 → n2 Append lost on the sender’s side: cut by ann',
   ]);
 });
 
@@ -86,7 +97,11 @@ test('a guided page has the labels of its pointers, and no controls', () => {
       { kind: 'entry', node: 'n1', index: 11, label: 'only here' },
     ],
   });
-  expect(screen.getAllByTestId('pointer').map((label) => label.textContent)).toEqual(['refuses', 'the answer', 'only here']);
+  expect(screen.getAllByTestId('pointer').map((label) => label.textContent)).toEqual([
+    'refuses',
+    'the answer',
+    'only here',
+  ]);
   expect(screen.queryByRole('button', { name: 'Kill n1' })).toBeNull();
 });
 
@@ -97,10 +112,21 @@ test('a stopped simulation shows values and exact timers, and its messages and t
   show({
     simulation: {
       isStopped: true,
-      messages: [{ id: 7, from: 'n2', to: 'n1', message: voteRequest(4), sentAt: now, arrivesAt: now + 9, lostAt: null }],
+      messages: [
+        {
+          id: 7,
+          from: 'n2',
+          to: 'n1',
+          message: voteRequest(4),
+          sentAt: now,
+          arrivesAt: now + 9,
+          lostAt: null,
+        },
+      ],
       electionAt: (node) => (node === 'n3' ? now + 412 : null),
       entry: (index, term) => ({ index, term, type: 'command', bytes: 9, command, text: null }),
-      dropMessage, expireTimer,
+      dropMessage,
+      expireTimer,
     },
   });
   expect(screen.getByTitle(/^n1, entry 11,/).textContent).toContain('red');

@@ -8,14 +8,14 @@ import type { Services } from '../../app/services.js';
 import Cluster from '../cluster/Cluster.svelte';
 import FaultStrip from './FaultStrip.svelte';
 
-/** What was asked of nodes. */
+/** The requests that change something. */
 let asked: { method: string; url: string; body: unknown }[] = [];
 
 beforeEach(() => {
   asked = [];
   vi.stubGlobal('fetch', (url: string, { method, body }: RequestInit) => {
     const sent: unknown = typeof body === 'string' ? JSON.parse(body) : null;
-    asked.push({ method: method ?? 'GET', url, body: sent });
+    if (method !== 'GET') asked.push({ method: method ?? 'GET', url, body: sent });
     const answer = method === 'POST' ? { ...fault(), ...(sent as object) } : { faults: [] };
     return Promise.resolve(Response.json(answer));
   });
@@ -36,7 +36,7 @@ function show(query: string, seen: Record<string, Seen> = {}): Services {
   });
   const services = servicesSeeing(view);
   renderWith(services, Cluster, {});
-renderWith(services, FaultStrip, {});
+  renderWith(services, FaultStrip, {});
   return services;
 }
 
@@ -46,8 +46,8 @@ const settled = () => eventually(() => expect(screen.queryByText('Applying…'))
 
 test('selected nodes are separated from the others after a preview', async () => {
   const services = show('side=n2');
-await fireEvent.click(button(/^n1, /));
-await fireEvent.click(button(/^n2, /));
+  await fireEvent.click(button(/^n1, /));
+  await fireEvent.click(button(/^n2, /));
   expect(plan().getByText('Separate n1 from n2 and n3')).toBeTruthy();
   expect(plan().getByText(/n1 leads now and will be cut off/)).toBeTruthy();
   expect(asked).toEqual([]);
@@ -70,7 +70,6 @@ await fireEvent.click(button(/^n2, /));
   expect(screen.queryByTestId('fault-strip')).toBeNull();
 });
 
-
 test('a fault that loses the quorum needs a confirmation in the dialog before it is sent', async () => {
   const services = show('side=n2', { n3: { process: process('n3', killed) } });
   expect(plan().getByText(/No node reaches a quorum/)).toBeTruthy();
@@ -78,7 +77,6 @@ test('a fault that loses the quorum needs a confirmation in the dialog before it
   expect(services.confirmation.asked?.confirm?.grade).toBe('dialog');
   expect(asked).toEqual([]);
 });
-
 
 test('the editor of a link plans effect, amount and direction', async () => {
   const services = show('link=n1>n2&effect=cut');
@@ -93,7 +91,9 @@ test('the editor of a link plans effect, amount and direction', async () => {
 });
 
 test('a new fault replaces the earlier one of its link after it is in force', async () => {
-  show('link=n1>n2&effect=delay:200', { n1: { words: leading('n1', { faults: [fault(), fault({ id: 'f2', peer: 'n3' })] }) } });
+  show('link=n1>n2&effect=delay:200', {
+    n1: { words: leading('n1', { faults: [fault(), fault({ id: 'f2', peer: 'n3' })] }) },
+  });
   await fireEvent.click(button(/^Apply/));
   await eventually(() => expect(asked).toHaveLength(2));
   expect(asked.map(({ method, url }) => `${method} ${url}`)).toEqual([
@@ -117,7 +117,6 @@ test('healing one fault or all faults needs no confirmation', async () => {
   ]);
 });
 
-
 test('if a node refuses a fault, the error is shown and the preview stays', async () => {
   const services = show('side=n1');
   vi.stubGlobal('fetch', () => {
@@ -132,7 +131,11 @@ test('if a node refuses a fault, the error is shown and the preview stays', asyn
 
 test('while faults are off, none is offered, and a link to one says why', async () => {
   const off = { faults: null };
-  const { actions } = show('side=n1', { n1: { words: leading('n1', off) }, n2: { words: status('n2', off) }, n3: { words: status('n3', off) } });
+  const { actions } = show('side=n1', {
+    n1: { words: leading('n1', off) },
+    n2: { words: status('n2', off) },
+    n3: { words: status('n3', off) },
+  });
   expect(plan().getByText(/Faults are switched off/)).toBeTruthy();
   await fireEvent.click(button('Cancel'));
   expect(screen.queryByText('Split the network')).toBeNull();
@@ -141,7 +144,11 @@ test('while faults are off, none is offered, and a link to one says why', async 
 
 test('a partition is one line, also after the separated node has gone down', () => {
   const cut = { faults: [fault({ peer: 'n3' })] };
-  show('', { n1: { words: leading('n1', cut) }, n2: { words: status('n2', cut) }, n3: { process: process('n3', killed) } });
+  show('', {
+    n1: { words: leading('n1', cut) },
+    n2: { words: status('n2', cut) },
+    n3: { process: process('n3', killed) },
+  });
   expect(screen.getAllByTestId('divider')).toHaveLength(1);
   expect(screen.getByText('The network is cut between n1, n2 and n3.')).toBeTruthy();
 });

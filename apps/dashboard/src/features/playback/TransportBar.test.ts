@@ -28,6 +28,7 @@ const scrubber = () => screen.getByRole('slider', { name: 'Time shown' });
 const press = (key: string, shiftKey = false) => fireEvent.keyDown(scrubber(), { key, shiftKey });
 
 test('the time bar is shown on pages with a time range, and while a page shows the past', () => {
+  window.location.hash = '#/nodes';
   const story = told();
   const services = servicesAt(story.history, now);
   services.playhead.live();

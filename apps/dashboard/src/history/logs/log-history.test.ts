@@ -72,7 +72,6 @@ test('without a trace, last index and last term come from the status', () => {
   expect([9, 10, 11].map((index) => termAt(log, index))).toEqual([null, 3, null]);
 });
 
-
 test('entries in a snapshot have no known term', () => {
   const recorded = new Recorded();
   recorded.trace('n2', 0, { kind: 'log', whole: true, runs: [[1, 10, 3]] });
@@ -93,11 +92,18 @@ test("the first entry of a term is the leader's no-op", () => {
 
 test('every configuration entry is known until it is removed from the log', () => {
   const recorded = new Recorded();
-  for (const [index, outgoing] of [[8, []], [9, null]] as const) {
-    recorded.event('n2', index, 'configuration-changed', { configuration: { index, members: [], outgoing }, committed: false });
+  for (const [index, outgoing] of [
+    [8, []],
+    [9, null],
+  ] as const) {
+    recorded.event('n2', index, 'configuration-changed', {
+      configuration: { index, members: [], outgoing },
+      committed: false,
+    });
   }
   recorded.event('n2', 20, 'log-truncated', { from: 9, to: 10, term: 3 });
-  const kindsAt = (ms: number) => [8, 9].map((index) => logOf(recorded, ms).configurations.get(index));
+  const kindsAt = (ms: number) =>
+    [8, 9].map((index) => logOf(recorded, ms).configurations.get(index));
   expect(kindsAt(10)).toEqual(['joint', 'configuration']);
   expect(kindsAt(20)).toEqual(['joint', undefined]);
 });

@@ -101,4 +101,3 @@ test('a link shows its rates and its latest messages', () => {
   expect(shown()).toContain('n1 → n2: 1 message per second');
   expect(shown()).toContain('n2 → n1 Append accepted');
 });
-

@@ -2,29 +2,43 @@ import { expect, test } from 'vitest';
 import { distance, ringLayout } from './layout.js';
 
 /** What the ring gets of a large screen, a small laptop and a phone. */
-const sizes = [{ width: 970, height: 460 }, { width: 650, height: 280 }, { width: 364, height: 316 }];
+const sizes = [
+  { width: 970, height: 460 },
+  { width: 650, height: 280 },
+  { width: 364, height: 316 },
+];
 
 /** Each way to split one to seven nodes, and not to split them. */
 const clusters = [1, 2, 3, 4, 5, 6, 7].flatMap((count) => {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
-  return Array.from({ length: 2 ** count - 1 }, (_, bits) => ({ ids, separated: ids.filter((_, at) => bits & (1 << at)) }));
+  return Array.from({ length: 2 ** count - 1 }, (_, bits) => ({
+    ids,
+    separated: ids.filter((_, at) => bits & (1 << at)),
+  }));
 });
 
 test.each(sizes)('in $width × $height, nodes touch neither each other nor the edge', (size) => {
   for (const { ids, separated } of clusters) {
     const { nodes, radius } = ringLayout(ids, separated, size);
     const points = [...nodes.values()];
-    const gaps = points.flatMap((one, at) => points.slice(at + 1).map((other) => distance(one, other)));
+    const gaps = points.flatMap((one, at) =>
+      points.slice(at + 1).map((other) => distance(one, other)),
+    );
     const margins = points.flatMap(({ x, y }) => [x, y, size.width - x, size.height - y]);
     expect(Math.min(...gaps)).toBeGreaterThan(2 * radius + 12);
     expect(Math.min(...margins)).toBeGreaterThan(radius);
   }
 });
 
-test.each(sizes)('in $width × $height, one line separates any two groups and touches no node', (size) => {
-  for (const { ids, separated } of clusters.filter((cluster) => cluster.separated.length > 0)) {
-    const { nodes, radius, divider } = ringLayout(ids, separated, size);
-    const gaps = [...nodes].map(([id, { x }]) => (separated.includes(id) ? x - divider! : divider! - x));
-    expect(Math.min(...gaps)).toBeGreaterThan(radius);
-  }
-});
+test.each(sizes)(
+  'in $width × $height, one line separates any two groups and touches no node',
+  (size) => {
+    for (const { ids, separated } of clusters.filter((cluster) => cluster.separated.length > 0)) {
+      const { nodes, radius, divider } = ringLayout(ids, separated, size);
+      const gaps = [...nodes].map(([id, { x }]) =>
+        separated.includes(id) ? x - divider! : divider! - x,
+      );
+      expect(Math.min(...gaps)).toBeGreaterThan(radius);
+    }
+  },
+);

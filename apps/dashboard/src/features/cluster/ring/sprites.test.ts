@@ -4,7 +4,8 @@ import { ringLayout } from './layout.js';
 import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
 
 const beat = { from: 'n1', to: 'n2', message: heartbeat() };
-const described = (sprites: Sprite[]) => sprites.map(({ from, share, isLost }) => `${from} ${share}${isLost ? ' lost' : ''}`).join();
+const described = (sprites: Sprite[]) =>
+  sprites.map(({ from, share, isLost }) => `${from} ${share}${isLost ? ' lost' : ''}`).join();
 const tracedAt = (recorded: Recorded, times: number[]) =>
   times.map((ms) => described(tracedSprites(recorded.history.flights, recorded.t(ms), 1)));
 
@@ -24,13 +25,21 @@ test('a fast message is slowed down, and its answer leaves after it has arrived'
 test('a message looks lost only if its loss was reported', () => {
   const recorded = new Recorded();
   recorded.message({ ...beat, sent: 0, received: null });
-  recorded.message({ ...beat, sent: 0, received: null, lost: { at: 1, side: 'out', reason: 'cut' } });
+  recorded.message({
+    ...beat,
+    sent: 0,
+    received: null,
+    lost: { at: 1, side: 'out', reason: 'cut' },
+  });
   expect(tracedAt(recorded, [280])).toEqual(['n1 0.8,n1 0.5 lost']);
 });
 
 test('a simulated message is exactly where it is, and stays where it was lost', () => {
   const messages = [{ ...beat, id: 1, sentAt: 0, arrivesAt: 10, lostAt: 6 }];
-  expect([2, 9].map((t) => described(simulatedSprites(messages, t)))).toEqual(['n1 0.2', 'n1 0.6 lost']);
+  expect([2, 9].map((t) => described(simulatedSprites(messages, t)))).toEqual([
+    'n1 0.2',
+    'n1 0.6 lost',
+  ]);
 });
 
 test('a message crosses the line of a partition only if its own direction is not cut', () => {

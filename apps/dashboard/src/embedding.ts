@@ -16,8 +16,8 @@ export type Target =
 /** Highlights a part of the ring or the logs. */
 export type Pointer = Target & {
   /** At most about 35 characters. Without one, the target is only highlighted. */
-  readonly label?: string;
-  readonly tone?: 'good' | 'bad';
+  readonly label?: string | undefined;
+  readonly tone?: 'good' | 'bad' | undefined;
 };
 
 /** A message in a simulated network. Times are those of `Backend.now`. */

@@ -59,7 +59,7 @@ export interface Moment {
   /** The id of the lesson that the run follows. Its setup replaces `seed` and `fault`. */
   readonly script?: string;
   /** The run continues after `until`, up to the stop of this step of its script. */
-  readonly step?: number;
+  readonly step?: number | undefined;
   readonly actions: readonly RecordedAction[];
   /** Milliseconds since the start. */
   readonly until: number;

@@ -45,7 +45,7 @@ export interface Run {
   /** Missing without a script. */
   readonly progress?: ScriptProgress;
   /** The speed at which its script wants to be watched now. Missing unless it follows one. */
-  readonly speed?: number;
+  readonly speed?: number | undefined;
   /** Starts the nodes. Resolves when the page can connect to them. */
   begin(): Promise<void>;
   /** Runs all events up to a time, or until `isOver` holds. */

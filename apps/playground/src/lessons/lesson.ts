@@ -43,7 +43,7 @@ export type Answer = Text & { readonly isRight?: true };
 
 type Tone = Pointer['tone'];
 
-export type LessonPointer = Target & { readonly label?: Text; readonly tone?: Tone };
+export type LessonPointer = Target & { readonly label?: Text | undefined; readonly tone?: Tone };
 
 export interface Client {
   /** Tells several clients apart. */

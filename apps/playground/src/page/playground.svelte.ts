@@ -206,8 +206,9 @@ export class Playground implements Embedding {
     Object.assign(this, { elapsedMs, replaying, lastStep, isPaused: speed === 0 });
     if (!replaying && JSON.stringify(progress) !== JSON.stringify(this.progress)) {
       this.progress = progress;
-      if (progress?.state === 'stopped' && this.script === this.lesson)
+      if (progress?.state === 'stopped' && this.script === this.lesson) {
         this.#writeAddress(progress.step);
+      }
     }
     if (speed > 0) this.speed = speed;
     if (violations.length !== this.violations.length) this.violations = violations;

@@ -95,8 +95,10 @@ export class ScriptedSimulation extends Simulation {
       else {
         const { until } = move;
         await super.runUntil(Math.min(time, this.deadline), () => until(this) || isOver());
-        if (this.timeline.now >= this.deadline) return this.leave();
-        if (!until(this)) return;
+        if (!until(this)) {
+          if (this.timeline.now >= this.deadline) this.leave();
+          return;
+        }
       }
       this.moves.shift();
     }
@@ -114,7 +116,10 @@ export class ScriptedSimulation extends Simulation {
 
   private beginStep(step: number): void {
     const next = this.script.steps[step];
-    if (next === undefined) return this.leave();
+    if (next === undefined) {
+      this.leave();
+      return;
+    }
     this.progress = { step, state: 'playing' };
     this.moves = [...next.moves.flat(), { until: next.goal, speed: scriptSpeeds.slow }];
     this.eventsBeforeStep = this.events.length;

@@ -1,28 +1,22 @@
-import {
-  all,
-  committedOn,
-  failed,
-  is,
-  logsAgree,
-  refused,
-  succeeded,
-} from '../../scripts/conditions.js';
+import { all, committedOn, failed, is, logsAgree, succeeded } from '../../scripts/conditions.js';
 import { call, fastUntil, founded, paperCluster, until } from '../../scripts/moves.js';
 import type { Move } from '../../scripts/script.js';
 import { atEntry, type Client, type Lesson, no, right, t, yes } from '../lesson.js';
 
 // The id of a lease and the token of a lock are the indexes of the entries that grant them.
-const a = { lease: 3, token: 4 };
-const b = { lease: 8, token: 9 };
+const a = { lease: 3, token: 5 };
+const b = { lease: 8, token: 10 };
 
-function takeLock({ lease, token }: typeof a, ttlMs: number): Move[] {
+function takeLock(lease: number, ttlMs: number): Move[] {
   return [
     call('lease', 'n1', `POST /leases?ttlMs=${ttlMs}`),
-    fastUntil(succeeded('lease')),
+    // The leader notes its time in the entry after a new lease.
+    fastUntil(is('n1', { commitIndex: lease + 1 })),
     call('lock', 'n1', `POST /locks/colour?lease=${lease}`),
-    until(succeeded('lock', `"token":${token},`)),
   ];
 }
+
+const granted = (token: number) => all(succeeded('lock', `"token":${token},`), logsAgree);
 
 const writeWith = (token: number, value: string) =>
   call(value, 'n1', `PUT /kv/colour?lock=colour&token=${token}`, { body: value });
@@ -47,8 +41,8 @@ export const fencingToken: Lesson = {
   setup: paperCluster(3),
   steps: [
     {
-      moves: [founded, takeLock(a, 1000)],
-      goal: logsAgree,
+      moves: [founded, takeLock(a.lease, 1000)],
+      goal: granted(a.token),
       seen: t(
         'Client A has taken a lock. It has a *lease* on it, which it must renew every second. The number of the entry that granted the lock is its *fencing token*.',
         'Client A hat eine Sperre genommen. Er hat dafür eine *Lease*, die er jede Sekunde erneuern muss. Die Nummer des Eintrags, der die Sperre vergab, ist sein *Fencing-Token*.',
@@ -62,11 +56,11 @@ export const fencingToken: Lesson = {
         'A steht länger als das still. Kann B die Sperre nehmen?',
       ),
       answers: [right(yes), no],
-      moves: [fastUntil(is('n1', { commitIndex: b.lease - 1 })), takeLock(b, 60_000)],
-      goal: logsAgree,
+      moves: [fastUntil(is('n1', { commitIndex: b.lease - 1 })), takeLock(b.lease, 60_000)],
+      goal: granted(b.token),
       seen: t(
-        'The cluster cannot tell a pause from a crash. The lease has expired, and B gets the lock with a higher token. A knows nothing of this.',
-        'Der Cluster kann Stillstand und Absturz nicht unterscheiden. Die Lease ist abgelaufen, und B bekommt die Sperre mit einem höheren Token. A weiß davon nichts.',
+        'The leader notes its clock in the log, so all nodes see the lease expire. B gets the lock with a higher token. A knows nothing of this.',
+        'Der Leader notiert seine Uhr im Log, so sehen alle Knoten die Lease ablaufen. B bekommt die Sperre mit einem höheren Token. A weiß davon nichts.',
       ),
       pointers: atEntry(['n1'], b.token, t(`B: token ${b.token}`, `B: Token ${b.token}`), 'good'),
       clients: [paused, { name: 'B', state: holds(b.token), tone: 'good' }],
@@ -98,7 +92,11 @@ export const fencingToken: Lesson = {
         until(failed('red', 'lock-lost')),
         call('read', 'n1', 'GET /kv/colour'),
       ],
-      goal: all(succeeded('read', 'blue'), committedOn('red', 'n1', 'n2', 'n3')),
+      goal: all(
+        failed('red', 'lock-lost'),
+        succeeded('read', 'blue'),
+        committedOn('red', 'n1', 'n2', 'n3'),
+      ),
       seen: t(
         'The entry is committed, but changes nothing: each node sees that its token no longer holds the lock.',
         'Der Eintrag wird committet, ändert aber nichts: Jeder Knoten sieht, dass sein Token die Sperre nicht mehr hält.',

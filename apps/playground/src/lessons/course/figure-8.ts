@@ -105,6 +105,8 @@ const c: Step = {
   ),
 };
 
+const refusals = all(refused('n2', 'n5', 'log-behind'), refused('n3', 'n5', 'log-behind'));
+
 const otherEnding: Lesson = {
   id: 'figure-8-other-ending',
   title: t('Figure 8: the other ending', 'Abbildung 8: das andere Ende'),
@@ -139,13 +141,8 @@ const otherEnding: Lesson = {
         'Wieder stürzt n1 ab, und n5 kehrt zurück. Kann n5 gewinnen?',
       ),
       answers: [yes, right(no)],
-      moves: [
-        crash('n1'),
-        returnAsCandidate('n5', 5),
-        until(refused('n2', 'n5', 'log-behind'), refused('n3', 'n5', 'log-behind')),
-        halfway,
-      ],
-      goal: all(noLeader, storedOn('red', 'n2', 'n3')),
+      moves: [crash('n1'), returnAsCandidate('n5', 5), until(refusals), halfway],
+      goal: all(refusals, noLeader, storedOn('red', 'n2', 'n3')),
       seen: t(
         'n2 and n3 refuse: their logs end in term 4, that of n5 in term 3. Only a node with “red” can win now.',
         'n2 und n3 lehnen ab: Ihre Logs enden in Term 4, das von n5 in Term 3. Jetzt kann nur ein Knoten mit „red“ gewinnen.',

@@ -50,7 +50,7 @@ export const snapshot: Lesson = {
     {
       button: t('Take a snapshot on n1', 'Snapshot auf n1 anlegen'),
       moves: [call('snapshot', 'n1', 'POST /snapshot'), halfway],
-      goal: is('n1', { firstIndex: 6 }),
+      goal: happened({ type: 'log-compacted', node: 'n1', upTo: 5 }),
       seen: t(
         'n1 has saved its present data as a *snapshot*, and has discarded entries 1 to 5. Each node does this by itself from time to time.',
         'n1 hat seine jetzigen Daten als *Snapshot* gespeichert und die Einträge 1 bis 5 verworfen. Das tut jeder Knoten von Zeit zu Zeit selbst.',

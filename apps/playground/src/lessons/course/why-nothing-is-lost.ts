@@ -21,6 +21,8 @@ import {
 } from '../../scripts/moves.js';
 import { atEntry, atMessage, atNode, type Lesson, no, right, t, yes } from '../lesson.js';
 
+const refusal = refused('n2', 'n3', 'log-behind');
+
 export const whyNothingIsLost: Lesson = {
   id: 'why-nothing-is-lost',
   title: t('Why a committed entry cannot be lost', 'Warum Committetes nicht verloren geht'),
@@ -70,8 +72,8 @@ export const whyNothingIsLost: Lesson = {
         'n2 hat in diesem Term noch nicht gestimmt. Stimmt er für n3?',
       ),
       answers: [yes, right(no)],
-      moves: [until(refused('n2', 'n3', 'log-behind')), halfway],
-      goal: all(noLeader, storedOn('red', 'n2')),
+      moves: [until(refusal), halfway],
+      goal: all(refusal, noLeader, storedOn('red', 'n2')),
       seen: t(
         'n2 refuses, because its own log is *newer*. Of two logs, the one whose last entry has the higher term is newer. With equal terms, as here, the longer one is.',
         'n2 lehnt ab, denn sein Log ist *neuer*. Von zwei Logs ist das neuer, dessen letzter Eintrag den höheren Term hat. Bei gleichem Term, wie hier, ist es das längere.',

@@ -1,0 +1,237 @@
+import { assert, describe, expect, test } from 'vitest';
+import type { NodeEvent } from '../cluster/simulation.js';
+import { campaigns, leads, logsAgree } from '../scripts/conditions.js';
+import {
+  call,
+  commit,
+  crash,
+  heal,
+  loseEntriesTo,
+  restart,
+  timers,
+  until,
+  wait,
+  write,
+} from '../scripts/moves.js';
+import type { Script, ScriptStep } from '../scripts/script.js';
+import { ScriptedSimulation } from '../scripts/scripted-simulation.js';
+import { catalogue, course, partsOf } from './catalogue.js';
+
+/** More than any step after the first one needs. */
+const stepMs = 2_500;
+
+interface Case {
+  /** The step that the lesson is about. */
+  readonly step: number;
+  readonly check: (cluster: ScriptedSimulation) => void;
+  /** Moves that come too early if they are done before the step `before`, which by default is the decisive one. */
+  readonly tooEarly: ScriptStep['moves'];
+  readonly before?: number;
+}
+
+const sees =
+  (...events: Partial<NodeEvent>[]) =>
+  (cluster: ScriptedSimulation) => {
+    for (const event of events) {
+      expect(cluster.eventsOfStep).toContainEqual(expect.objectContaining(event));
+    }
+  };
+
+/** The terms in each log; empty for a node that is down. */
+const terms = (cluster: ScriptedSimulation) =>
+  cluster.machines.map(({ id }) =>
+    cluster
+      .log(id)
+      .map(({ term }) => term)
+      .join(''),
+  );
+
+const cases: Record<string, Case> = {
+  'elect-a-leader': {
+    step: 4,
+    check: sees({ type: 'election-won', node: 'n4', term: 3, tally: 3 }),
+    tooEarly: [timers({ n4: 900 }), until(campaigns('n5', 3))],
+    before: 3,
+  },
+  'commit-a-write': {
+    step: 2,
+    check: (cluster) => {
+      expect(terms(cluster)).toEqual(['122', '122', '12']);
+      expect(cluster.replies.get('red')?.ok).toBe(true);
+    },
+    tooEarly: [until(logsAgree)],
+  },
+  'without-a-majority': {
+    step: 1,
+    check: sees({ type: 'stepped-down', node: 'n1', reason: 'lost-quorum' }),
+    tooEarly: [restart('n2')],
+  },
+  'the-leader-fails': {
+    step: 2,
+    check: (cluster) =>
+      expect(cluster.status('n2')).toMatchObject({ role: 'leader', commitIndex: 4 }),
+    tooEarly: [until(logsAgree)],
+    before: 1,
+  },
+  'why-nothing-is-lost': {
+    step: 3,
+    check: sees({ type: 'vote-cast', node: 'n2', candidate: 'n3', refusal: 'log-behind' }),
+    tooEarly: [restart('n3'), commit('n1', 'red'), until(logsAgree), crash('n3')],
+    before: 1,
+  },
+  'cut-off': {
+    step: 2,
+    check: sees({ type: 'stepped-down', node: 'n1', reason: 'higher-term' }),
+    tooEarly: [wait(1_000)],
+  },
+  'an-entry-is-removed': {
+    step: 3,
+    check: sees({ type: 'log-truncated', node: 'n1', from: 3 }),
+    tooEarly: [heal],
+    before: 2,
+  },
+  'an-entry-of-an-old-term': {
+    step: 3,
+    check: (cluster) => expect(terms(cluster)).toEqual(Array(5).fill('1235')),
+    tooEarly: [loseEntriesTo('n4'), wait(300)],
+  },
+  'figure-8-other-ending': {
+    step: 2,
+    check: sees(
+      { type: 'vote-cast', node: 'n2', term: 5, refusal: 'log-behind' },
+      { type: 'vote-cast', node: 'n3', term: 5, refusal: 'log-behind' },
+    ),
+    tooEarly: [crash('n1')],
+    before: 1,
+  },
+  'two-of-four': {
+    step: 1,
+    check: sees(
+      { type: 'vote-received', node: 'n2', tally: 2, votesNeeded: 3 },
+      { type: 'vote-received', node: 'n3', tally: 2, votesNeeded: 3 },
+    ),
+    tooEarly: [heal],
+  },
+  'replace-two-nodes': {
+    step: 2,
+    check: (cluster) => {
+      expect(terms(cluster)).toEqual(['1222', '122', '122', '1222', '1222']);
+      expect(cluster.status('n1')?.configurationCommitted).toBe(false);
+    },
+    tooEarly: [wait(30)],
+  },
+  'split-vote': {
+    step: 1,
+    check: sees(
+      { type: 'vote-cast', node: 'n2', refusal: 'already-voted' },
+      { type: 'vote-cast', node: 'n3', refusal: 'already-voted' },
+    ),
+    tooEarly: [timers({ n3: 900 }), until(leads('n2', 3))],
+  },
+  'pre-vote': {
+    step: 1,
+    check: sees({ type: 'election-started', node: 'n3', preVote: true }),
+    tooEarly: [heal],
+  },
+  snapshot: {
+    step: 3,
+    check: sees({ type: 'snapshot-installed', node: 'n3', index: 5 }),
+    tooEarly: [restart('n3'), until(logsAgree)],
+    before: 1,
+  },
+  'stale-read': {
+    step: 2,
+    check: ({ replies }) => {
+      const texts = ['local', 'at n1', 'at n2'].map((name) => replies.get(name)?.text);
+      expect(texts).toEqual(['red', undefined, 'blue']);
+    },
+    tooEarly: [heal, until(logsAgree)],
+    before: 1,
+  },
+  'repeated-write': {
+    step: 2,
+    check: (cluster) => {
+      expect(cluster.log('n2').filter(({ text }) => text?.includes('increment'))).toHaveLength(2);
+      expect(cluster.replies.get('read')?.text).toBe('1');
+    },
+    tooEarly: [until(logsAgree)],
+    before: 1,
+  },
+  'fencing-token': {
+    step: 3,
+    check: ({ replies }) => expect(replies.get('red')).toEqual({ ok: false, text: 'lock-lost' }),
+    tooEarly: [call('B', 'n1', 'POST /leases?ttlMs=60000'), write('n1', 'red')],
+    before: 1,
+  },
+};
+
+/** Yields at each stop that the script reaches. */
+async function* stopsOf(script: Script): AsyncGenerator<ScriptedSimulation> {
+  const cluster = new ScriptedSimulation(script);
+  await cluster.begin();
+  for (const step of script.steps.keys()) {
+    await cluster.runUntil(step === 0 ? Infinity : cluster.timeline.now + stepMs);
+    if (cluster.progress.state !== 'stopped') return;
+    yield cluster;
+  }
+}
+
+describe.each(course.flatMap(partsOf))('the lesson $id', (lesson) => {
+  const found = cases[lesson.id];
+  assert(found, 'add a case for this lesson');
+  const { step, check, tooEarly, before = step } = found;
+
+  test('reaches each stop safely, shows its decisive event, and points at what is there', async () => {
+    let reached = 0;
+    for await (const cluster of stopsOf(lesson)) {
+      if (reached === step) check(cluster);
+      expect(cluster.violations).toEqual([]);
+      for (const at of lesson.steps[reached]?.pointers ?? []) {
+        if (at.kind === 'message') {
+          expect(cluster.links.messages).toContainEqual(
+            expect.objectContaining({ from: at.from, to: at.to }),
+          );
+        } else if (at.kind === 'entry') {
+          expect(cluster.status(at.node)?.lastIndex ?? Infinity).toBeGreaterThanOrEqual(at.index);
+        }
+      }
+      reached++;
+    }
+    expect(reached).toBe(lesson.steps.length);
+  });
+
+  test('does not reach its decisive stop if things happen in another order', async () => {
+    let isReordered = false;
+    const note = { act: () => void (isReordered = true) };
+    const steps = lesson.steps.map((each, position) =>
+      position === before ? { ...each, moves: [...tooEarly, note, ...each.moves] } : each,
+    );
+    for await (const { progress } of stopsOf({ ...lesson, steps })) {
+      expect(progress.step).toBeLessThan(step);
+    }
+    expect(isReordered).toBe(true);
+  });
+});
+
+test('figure 8 has the logs of the paper in (a), (b) and (c), after one more first entry', async () => {
+  const lesson = course.find(({ id }) => id === 'an-entry-of-an-old-term');
+  assert(lesson);
+  const logs = [];
+  for await (const cluster of stopsOf(lesson)) logs.push(terms(cluster));
+  expect(logs.slice(0, 3)).toEqual([
+    ['122', '122', '12', '12', '12'],
+    ['', '122', '12', '12', '123'],
+    ['1224', '122', '122', '12', ''],
+  ]);
+});
+
+test('each lesson has an address of its own, and each question one right answer', () => {
+  expect(new Set(catalogue.map(({ id }) => id)).size).toBe(catalogue.length);
+  for (const {
+    steps: [, ...steps],
+  } of catalogue) {
+    for (const { answers } of steps.filter((step) => 'answers' in step)) {
+      expect(answers.filter(({ isRight }) => isRight)).toHaveLength(1);
+    }
+  }
+});

@@ -1,15 +1,15 @@
 import { freePorts } from '../../tools/lib/free-ports.mjs';
 import { expect, test } from '../support/test.js';
 
-test('the Membership page explains why no node answers at an address', async ({
+test('the Nodes page explains why no node answers at an address', async ({
   cluster,
   dashboard,
 }) => {
   const { main } = dashboard;
   await dashboard.expectHealthy();
-  await dashboard.goTo('members');
+  await dashboard.goTo('nodes?add=node');
   const look = async (address: string) => {
-    await main.getByRole('textbox', { name: 'Address of its peer port' }).fill(address);
+    await main.getByRole('textbox', { name: 'Peer address' }).fill(address);
     await main.getByRole('button', { name: 'Check', exact: true }).click();
   };
   await look('somewhere');
@@ -17,7 +17,6 @@ test('the Membership page explains why no node answers at an address', async ({
 
   await look(`127.0.0.1:${await freePorts(1)}`);
   await expect(main.getByText('Is the node started?')).toBeVisible();
-  await main.getByRole('button', { name: 'Back', exact: true }).click();
 
   await look(`127.0.0.1:${(await cluster.node('n1')).httpPort}`);
   await expect(main.getByText('Did you enter its HTTP port')).toBeVisible();
@@ -30,8 +29,7 @@ test('the dialog for a leadership transfer shows its effect, and then transfers 
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
   const next = await dashboard.follower();
-  await dashboard.goTo('members');
-  await main.getByRole('button', { name: `Hand leadership over to ${next}` }).click();
+  await dashboard.act(next, 'Hand leadership over to');
   const dialog = page.getByRole('dialog', { name: `Hand leadership over to ${next}` });
   await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(leader);
   await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(next);

@@ -2,8 +2,8 @@ import { expect, test } from '../support/test.js';
 
 test('the command palette can open a page and take a snapshot', async ({ cluster, dashboard }) => {
   await dashboard.expectHealthy();
-  await dashboard.choose('go to chaos');
-  await expect(dashboard.main).toHaveAttribute('data-page', 'chaos');
+  await dashboard.choose('go to metrics');
+  await expect(dashboard.main).toHaveAttribute('data-page', 'metrics');
 
   await cluster.set('n1', 'to be kept', 'in a snapshot');
   const before = (await cluster.status('n1'))?.snapshotIndex ?? 0;
@@ -17,14 +17,33 @@ test('the language can be changed to German and back to English', async ({ dashb
   const { page } = dashboard;
   await dashboard.choose('language deutsch');
   const link = (name: string) => page.getByRole('navigation').getByRole('link', { name });
-  await expect(link('Übersicht')).toBeVisible();
+  await expect(link('Knoten')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   await page.reload();
-  await expect(link('Übersicht')).toBeVisible();
+  await expect(link('Knoten')).toBeVisible();
 
   await page.getByRole('button', { name: 'Einstellungen' }).click();
   await page.getByRole('radio', { name: 'English' }).check();
   await page.keyboard.press('Escape');
-  await expect(link('Overview')).toBeVisible();
+  await expect(link('Nodes')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+});
+
+test('the first Esc closes the palette, also when it contains text', async ({ dashboard }) => {
+  const { page } = dashboard;
+  await page.getByRole('button', { name: 'Search all actions' }).click();
+  await page.getByRole('combobox', { name: 'Search all actions' }).fill('kill');
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+test('the Lessons button and the former address of the lessons open the playground', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { banner, page } = dashboard;
+  await banner.getByRole('link', { name: 'Lessons' }).click();
+  await expect(page).toHaveURL(/\/playground\/\?lesson/);
+  await page.goto(`${cluster.url}/#/overview?lessons=open`, { waitUntil: 'commit' });
+  await expect(page).toHaveURL(/\/playground\/\?lesson/);
 });

@@ -75,7 +75,7 @@ export class Dashboard {
 
   /** One value on the page of a node. */
   fact(id: string, name: string): Locator {
-    return this.panel(id).locator(`[data-fact="${name}"]`);
+    return this.panel(id).locator(`[data-fact="${name}"]`).first();
   }
 
   async openNode(id: string): Promise<void> {

@@ -9,10 +9,7 @@
 </script>
 
 {#if access.role !== null || access.hasOwnToken}
-  <Menu
-    label={access.role ?? words.field}
-    name={access.role ? words.role(access.role) : words.field}
-  >
+  <Menu label={access.role ?? words.field} name={access.role ? words.role(access.role) : words.own}>
     {#if access.role}<p class="eyebrow">{words.allows[access.role]}</p>{/if}
     <div class="menu-items">
       <button type="button" class="button" onclick={access.ask}>{words.another}</button>

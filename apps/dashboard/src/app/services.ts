@@ -65,7 +65,10 @@ export function createServices(
     },
     notice: notices.add,
   });
-  const membership = new Membership(cluster, (problem) => notices.add({ kind: 'failed', problem }));
+  const membership = new Membership(cluster, (problem) => {
+    // The Nodes page lists its changes with their errors.
+    if (router.page !== 'nodes') notices.add({ kind: 'failed', problem });
+  });
   const services = {
     access: new Access(cluster.retry),
     announcer,

@@ -105,6 +105,7 @@ export const shell: Catalogue['shell'] = {
       writer: 'Dieses Token darf Schlüssel lesen und schreiben, aber den Cluster nicht ändern.',
       operator: 'Dieses Token darf Schlüssel und den Cluster ändern.',
     },
+    own: 'Ihr Token',
     another: 'Anderes Token verwenden',
     forget: 'Token vergessen',
     use: 'Dieses Token verwenden',

@@ -126,6 +126,7 @@ export const shell = {
       writer: 'This token can read and write keys, but not change the cluster.',
       operator: 'This token can change keys and the cluster.',
     },
+    own: 'Your token',
     another: 'Use another token',
     forget: 'Forget token',
     use: 'Use this token',

@@ -9,7 +9,7 @@
   const i18n = useI18n();
   const words = $derived(i18n.t.impact.table);
   const rows = $derived([
-    { name: words.voters, of: ({ voters }: Availability) => String(voters.length) },
+    { name: words.voters, of: ({ voters }: Availability) => voters.join(', ') },
     { name: words.working, of: ({ working }: Availability) => String(working.length) },
     { name: words.quorum, of: ({ quorum }: Availability) => String(quorum) },
     { name: words.tolerance, of: ({ tolerance }: Availability) => spare(tolerance) },

@@ -5,6 +5,7 @@ import { ifLed, ifMembers, type WhatIf } from '../../actions/what-if/what-if.js'
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
+import type { Notices } from '../../state/notices.svelte.js';
 import type { Membership } from './membership.svelte.js';
 import type { JoinWizard } from './state/join-wizard.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
@@ -13,6 +14,7 @@ interface Dependencies {
   readonly cluster: Cluster;
   readonly joinWizard: JoinWizard;
   readonly membership: Membership;
+  readonly notices: Notices;
   readonly t: Catalogue;
 }
 
@@ -32,15 +34,15 @@ export function memberActions(deps: Dependencies): Action[] {
   ];
 }
 
-function addNode({ cluster, joinWizard, t }: Dependencies): Action {
+function addNode({ cluster, joinWizard, notices, t }: Dependencies): Action {
   const { present } = cluster;
   return action({
     id: 'add-node',
     group: 'member',
     name: t.actions.add,
     busy: joinWizard.isAdding ? t.actions.adding : null,
-    unavailable: present.supervisor === 'open' ? hindrance(present, t) : t.actions.noSupervisor,
-    run: () => void joinWizard.startAndJoin(),
+    unavailable: present.supervisor === 'open' ? whyNoChange(present, t) : t.actions.noSupervisor,
+    run: () => void joinWizard.startAndJoin((problem) => notices.add({ kind: 'failed', problem })),
   });
 }
 
@@ -74,7 +76,7 @@ function joining(id: string, address: string, deps: Dependencies): Action {
     label: words.label,
     name: words.name(id),
     busy: deps.membership.isPending('add', id) ? words.busy(id) : null,
-    unavailable: hindrance(deps.cluster.present, deps.t),
+    unavailable: whyNoChange(deps.cluster.present, deps.t),
     run: () => void deps.membership.change([{ type: 'add', id, address }]),
   });
 }
@@ -92,7 +94,7 @@ function changing(type: 'promote' | 'demote' | 'remove', id: string, deps: Depen
     loses: type === 'remove',
     confirm: memberConfirm(ifMembers(present, changes), words.confirm(id), id, deps.t),
     busy: deps.membership.isPending(type, id) ? words.busy(id) : null,
-    unavailable: hindrance(deps.cluster.present, deps.t),
+    unavailable: whyNoChange(deps.cluster.present, deps.t),
     run: () => void deps.membership.change(changes, configurationIndex(present)),
   });
 }
@@ -115,7 +117,7 @@ function handover(id: string, deps: Dependencies): Action[] {
       confirm: memberConfirm(ifLed(present, id), words.confirm(id), id, deps.t),
       busy: deps.membership.isPending('transfer', id) ? words.busy(id) : null,
       unavailable: live
-        ? hindrance(deps.cluster.present, deps.t)
+        ? whyNoChange(deps.cluster.present, deps.t)
         : deps.t.actions.members.notUp(id),
       run: () => void deps.membership.transfer(id),
     }),
@@ -134,7 +136,7 @@ export function memberConfirm(whatIf: WhatIf, name: string, word: string, t: Cat
 }
 
 /** Why the membership cannot change now; null when it can. */
-export function hindrance(present: ClusterView, t: Catalogue): string | null {
+export function whyNoChange(present: ClusterView, t: Catalogue): string | null {
   const words = t.actions.members;
   if (memberToAsk(present) === null) return words.nobody;
   const leader = present.nodes.find((node) => node.leads)?.status;

@@ -5,12 +5,17 @@ import type { Address } from '../../api/node-streams.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import { nobodyToAsk, type Problem, problemOf } from '../../api/failure.js';
 import { configurationIndex, memberToAsk } from './logic/candidates.js';
-import { type GivenOrder, type Order, type OrderPart, partsFor } from './order.js';
+import {
+  type SentRequest,
+  type MembershipRequest,
+  type Operation,
+  operationsOn,
+} from './logic/request.js';
 
 /** Changes shown at most. */
-const keptOrders = 6;
+const maxRequests = 6;
 
-interface Surroundings {
+interface ClusterAccess {
   /** The cluster now. */
   readonly present: ClusterView;
   readonly addressOf: (id: string) => Address | null;
@@ -18,34 +23,29 @@ interface Surroundings {
 
 /** Membership changes and leadership transfers requested from this page. */
 export class Membership {
-  #orders = $state.raw<readonly GivenOrder[]>([]);
+  #requests = $state.raw<readonly SentRequest[]>([]);
   #keys = 0;
 
   constructor(
-    readonly around: Surroundings,
+    readonly cluster: ClusterAccess,
     readonly onFailure: (problem: Problem) => void = () => undefined,
   ) {}
 
   /** The newest first. */
-  get orders(): readonly GivenOrder[] {
-    return this.#orders;
-  }
-
-  /** The latest change that affects a node; null if there is none. */
-  about(id: string): GivenOrder | null {
-    return this.#orders.find(({ order }) => partsFor(id, order).length > 0) ?? null;
+  get requests(): readonly SentRequest[] {
+    return this.#requests;
   }
 
   /** Whether such a change of this node is waiting for its answer. */
-  isPending(part: OrderPart, id: string): boolean {
-    return this.#orders.some(
-      ({ order, answered }) => !answered && partsFor(id, order).includes(part),
+  isPending(part: Operation, id: string): boolean {
+    return this.#requests.some(
+      ({ request, answered }) => !answered && operationsOn(id, request).includes(part),
     );
   }
 
   /** @param expectedIndex of the configuration that the user saw */
   change(changes: readonly MemberChange[], expectedIndex?: number): Promise<void> {
-    return this.#give({ kind: 'change', changes }, (member) =>
+    return this.#send({ kind: 'change', changes }, (member) =>
       changeMembers(member, {
         changes: [...changes],
         ...(expectedIndex === undefined ? {} : { expectedIndex }),
@@ -54,32 +54,32 @@ export class Membership {
   }
 
   transfer(to: string): Promise<void> {
-    return this.#give({ kind: 'transfer', to }, (member) =>
+    return this.#send({ kind: 'transfer', to }, (member) =>
       transferLeadership(member, to).then(() => null),
     );
   }
 
   /** Makes a blank node the first member of a new cluster. */
   bootstrap(id: string): Promise<void> {
-    return this.#give({ kind: 'bootstrap', id }, (node) => bootstrap(node).then(() => null), id);
+    return this.#send({ kind: 'bootstrap', id }, (node) => bootstrap(node).then(() => null), id);
   }
 
   /** Removes an answered change from the list. */
   dismiss(key: number): void {
-    this.#orders = this.#orders.filter((order) => order.key !== key || !order.answered);
+    this.#requests = this.#requests.filter((request) => request.key !== key || !request.answered);
   }
 
-  async #give(
-    order: Order,
+  async #send(
+    request: MembershipRequest,
     ask: (member: Address) => Promise<Written | null>,
-    whom = memberToAsk(this.around.present),
+    receiver = memberToAsk(this.cluster.present),
   ): Promise<void> {
     const key = ++this.#keys;
-    const since = configurationIndex(this.around.present) ?? 0;
-    const open = { key, order, via: whom, since, answered: false, written: null, problem: null };
-    this.#orders = [open, ...this.#orders].slice(0, keptOrders);
+    const since = configurationIndex(this.cluster.present) ?? 0;
+    const open = { key, request, since, answered: false, written: null, problem: null };
+    this.#requests = [open, ...this.#requests].slice(0, maxRequests);
     try {
-      const member = whom === null ? null : this.around.addressOf(whom);
+      const member = receiver === null ? null : this.cluster.addressOf(receiver);
       if (!member) throw nobodyToAsk();
       this.#answer(key, { written: await ask(member) });
     } catch (error) {
@@ -89,9 +89,9 @@ export class Membership {
     }
   }
 
-  #answer(key: number, answer: Partial<GivenOrder>): void {
-    this.#orders = this.#orders.map((order) =>
-      order.key === key ? { ...order, ...answer, answered: true } : order,
+  #answer(key: number, answer: Partial<SentRequest>): void {
+    this.#requests = this.#requests.map((request) =>
+      request.key === key ? { ...request, ...answer, answered: true } : request,
     );
   }
 }

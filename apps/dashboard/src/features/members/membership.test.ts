@@ -23,7 +23,7 @@ test('the leader is asked, and what it answered is kept with what was asked', as
   const membership = answering(() => Response.json({ index: 12, term: 3 }));
   const asking = membership.change([{ type: 'remove', id: 'n3' }], 5);
   expect(membership.isPending('remove', 'n3')).toBe(true);
-  expect(membership.orders[0]).toMatchObject({ via: 'n1', answered: false, written: null });
+  expect(membership.requests[0]).toMatchObject({ via: 'n1', answered: false, written: null });
   await asking;
   expect(asked).toEqual([
     'http://n1/members/changes {"changes":[{"type":"remove","id":"n3"}],"expectedIndex":5}',
@@ -57,7 +57,7 @@ test('while nobody is up nobody is asked, and that is said', async () => {
 test('what was answered can be taken off the list, and the list is short', async () => {
   const membership = answering(() => Response.json({ index: 12, term: 3 }));
   for (let at = 0; at < 9; at += 1) await membership.change([{ type: 'promote', id: `n${at}` }]);
-  expect(membership.orders).toHaveLength(6);
-  membership.dismiss(membership.orders[0]!.key);
-  expect(membership.orders).toHaveLength(5);
+  expect(membership.requests).toHaveLength(6);
+  membership.dismiss(membership.requests[0]!.key);
+  expect(membership.requests).toHaveLength(5);
 });

@@ -22,91 +22,58 @@ const memberChanges = (all: readonly MemberChange[]) => list(all.map(memberChang
 
 export const members: Catalogue['members'] = {
   quorum: {
-    title: 'Quorum',
     none: 'Noch kein Cluster. Machen Sie einen Knoten zum ersten Mitglied; die anderen können dann hinzukommen.',
-    rule: (voters, quorum) => `${voters} Voter: Jede Entscheidung braucht ${quorum} davon.`,
-    joint: 'Zwei Konfigurationen sind aktiv: Jede Entscheidung braucht eine Mehrheit in beiden.',
-    both: 'und',
-    now: 'Voter',
-    next: 'Neue Voter',
-    old: 'Bisherige Voter',
-    needs: (working, voters, quorum) => `${working} von ${voters} einsatzbereit, ${needed(quorum)}`,
-    spare: (tolerance) =>
+    next: 'Neue Konfiguration',
+    old: 'Bisherige Konfiguration',
+    working: (working, voters, quorum) =>
+      `${working} von ${count(voters, 'Voter', 'Votern')} einsatzbereit, ${needed(quorum)}.`,
+    tolerance: (tolerance) =>
       tolerance < 0
         ? 'Kein Quorum: Entscheidungen sind nicht möglich.'
         : tolerance === 0
           ? 'Toleriert keinen Ausfall.'
           : `Toleriert ${count(tolerance, 'Ausfall', 'Ausfälle')}.`,
-    works: 'einsatzbereit',
-    missing: 'nicht einsatzbereit',
-    committed: (index) => `Committet bei Index ${integer(index)}.`,
-    uncommitted: (index) => `Bei Index ${integer(index)}, noch nicht committet.`,
-    past: 'Stand zum angezeigten Zeitpunkt.',
   },
-  roll: {
-    title: 'Mitglieder',
-    member: 'Mitglied',
-    part: 'Rolle',
-    state: 'Zustand',
-    address: 'Peer-Adresse',
-    way: 'Repliziert',
-    actions: 'Aktionen',
-    parts: { voter: 'Voter', learner: 'Learner', leaving: 'scheidet aus' },
-    needed: 'nötig für das Quorum',
-    leads: 'Leader',
-    outsiders: 'Keine Mitglieder',
-  },
-  orders: {
+  requests: {
     title: 'Ihre Änderungen',
-    stages: { requested: 'angefordert', accepted: 'angenommen', committed: 'committet' },
-    of: (order) => {
-      switch (order.kind) {
+    of: (request) => {
+      switch (request.kind) {
         case 'change':
-          return memberChanges(order.changes);
+          return memberChanges(request.changes);
         case 'transfer':
-          return `Führung an ${order.to} übergeben`;
+          return `Führung an ${request.to} übergeben`;
         case 'bootstrap':
-          return `${order.id} zum ersten Mitglied machen`;
+          return `${request.id} zum ersten Mitglied machen`;
       }
     },
-    stage: (stage) => {
-      switch (stage.at) {
+    progress: (progress) => {
+      switch (progress.at) {
         case 'requested':
           return 'noch nicht im Log des Leaders';
         case 'accepted':
-          return `bei Index ${integer(stage.index)}, noch nicht committet`;
+          return `bei Index ${integer(progress.index)}, noch nicht committet`;
         case 'committed':
-          return `bei Index ${integer(stage.index)}, ${stage.known} von ${stage.of} Knoten bekannt`;
+          return `committet bei Index ${integer(progress.index)}, ${progress.known} von ${progress.of} Knoten bekannt`;
         case 'handed-over':
           return 'erledigt';
         case 'failed':
-          return failure.explain(stage.problem);
+          return failure.explain(progress.problem);
       }
     },
-    asked: (via) => `an ${via} gesendet`,
     dismiss: 'Aus der Liste entfernen',
   },
   wizard: {
+    open: 'Knoten hinzufügen …',
     title: 'Knoten hinzufügen',
-    steps: {
-      choose: 'Auswählen',
-      look: 'Prüfen',
-      learner: 'Learner',
-      voter: 'Voter',
-    },
     startNew: 'Neuen Knoten starten',
     startNewHint: 'Ein weiterer Prozess auf diesem Rechner.',
-    or: 'oder',
-    address: 'Adresse seines Peer-Ports',
+    address: 'Peer-Adresse eines Knotens, der anderswo läuft',
     addressHint:
       'host:port, mit dem RAFT_SERVER_PORT dieses Knotens. Starten Sie den Knoten zuerst.',
     badAddress: 'Geben Sie host:port ein, zum Beispiel 10.0.0.4:9000.',
-    look: 'Prüfen',
+    check: 'Prüfen',
     starting: 'Ein Knoten wird gestartet …',
-    looking: (via, address) => `${via} verbindet sich mit ${address} …`,
-    seen: (via) => `Aus Sicht von ${via}`,
-    identity: { id: 'ID', cluster: 'Cluster', incarnation: 'Inkarnation', url: 'HTTP' },
-    noCluster: 'keiner',
+    checking: (via, address) => `${via} verbindet sich mit ${address} …`,
     findings: {
       blank: (id) => `${id} antwortet. Er gehört zu keinem Cluster und kann hinzukommen.`,
       emptied: (id) =>
@@ -116,33 +83,21 @@ export const members: Catalogue['members'] = {
       moved: (id) =>
         `${id} antwortet. Er ist Mitglied mit einer anderen Adresse: Die Aufnahme aktualisiert sie.`,
       member: (id) => `${id} antwortet. Er ist schon Mitglied.`,
-      namesake: (id) =>
+      'duplicate-id': (id) =>
         `Dieser neue Knoten hat die ID ${id}, die ein anderes Mitglied verwendet. Starten Sie ihn mit einer freien ID (RAFT_NODE_ID).`,
       foreign: (id) =>
         `${id} gehört zu einem anderen Cluster. Leeren Sie sein Datenverzeichnis, bevor er zu diesem hinzukommt.`,
     },
-    advice: {
-      'peer-unreachable':
-        'Läuft der Knoten? Haben Sie seinen HTTP-Port statt des Peer-Ports eingegeben? Blockiert eine Firewall den Port? Jedes Mitglied muss ihn erreichen.',
-    },
+    unreachable:
+      'Läuft der Knoten? Haben Sie seinen HTTP-Port statt des Peer-Ports eingegeben? Blockiert eine Firewall den Port? Jedes Mitglied muss ihn erreichen.',
     stay: 'Learner bleiben',
     stayHint:
       'Er erhält jeden Eintrag, hat aber keine Stimme. Sie können ihn jederzeit zum Voter machen.',
-    join: (id) => `${id} aufnehmen`,
-    joining: (id) => `${id} wird als Learner aufgenommen.`,
-    catchingUp: (id) => `${id} ist Learner und holt auf; danach wird er Voter.`,
-    stays: (id) => `${id} ist Learner.`,
-    done: (id) => `${id} ist Voter.`,
-    again: 'Weiteren hinzufügen',
-    back: 'Zurück',
-    retry: 'Erneut prüfen',
   },
   draft: {
+    open: 'Mitglieder ändern …',
     title: 'Mehrere Änderungen auf einmal',
     hint: 'Entweder werden alle Änderungen wirksam oder keine.',
-    node: 'Knoten',
-    now: 'Jetzt',
-    after: 'Danach',
     targets: {
       voter: 'Voter',
       'voter-now': 'sofort Voter',
@@ -157,8 +112,6 @@ export const members: Catalogue['members'] = {
     apply: 'Mitglieder ändern',
     confirm: 'Ändern',
     word: 'Mitglieder',
-    applying: 'Die Mitglieder werden geändert …',
-    reset: 'Zurücksetzen',
     summary: memberChanges,
   },
 };

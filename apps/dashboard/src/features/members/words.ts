@@ -1,7 +1,6 @@
 import type { MemberChange } from '@quorate/contract';
 import type { Finding } from './logic/finding.js';
-import type { Order, Stage } from './order.js';
-import type { RollEntry } from './logic/roll.js';
+import type { MembershipRequest, Progress } from './logic/request.js';
 import type { Target } from './logic/draft.js';
 import { integer } from '../../i18n/notation.js';
 import { count, list } from '../../i18n/phrases.js';
@@ -15,15 +14,9 @@ const findings: Record<Finding, (id: string) => string> = {
   moved: (id) =>
     `${id} answers. It is a member under another address: joining updates the address.`,
   member: (id) => `${id} answers. It is already a member.`,
-  namesake: (id) =>
+  'duplicate-id': (id) =>
     `This new node has the id ${id}, which another member uses. Start it with an unused id (RAFT_NODE_ID).`,
   foreign: (id) => `${id} belongs to another cluster. Empty its volume before it joins this one.`,
-};
-
-const parts: Record<RollEntry['part'], string> = {
-  voter: 'voter',
-  learner: 'learner',
-  leaving: 'leaving',
 };
 
 const targets: Record<Target, string> = {
@@ -49,114 +42,67 @@ function change({ type, id }: MemberChange): string {
 /** Who is in the cluster, and how that changes. */
 export const members = {
   quorum: {
-    title: 'Quorum',
     none: 'No cluster yet. Make one node the first member; the others can join it.',
-    rule: (voters: number, quorum: number) =>
-      `${count(voters, 'voter')}: each decision needs ${quorum} of them.`,
-    joint: 'Two configurations are active: each decision needs a majority of both.',
-    both: 'and',
-    now: 'Voters',
-    next: 'New voters',
-    old: 'Old voters',
-    needs: (working: number, voters: number, quorum: number) =>
-      `${working} of ${voters} working, ${quorum} needed`,
-    spare: (tolerance: number) =>
+    next: 'New configuration',
+    old: 'Old configuration',
+    working: (working: number, voters: number, quorum: number) =>
+      `${working} of ${count(voters, 'voter')} working, ${quorum} needed.`,
+    tolerance: (tolerance: number) =>
       tolerance < 0
         ? 'No quorum: nothing can be decided.'
         : tolerance === 0
           ? 'No failures tolerated.'
           : `Tolerates ${count(tolerance, 'failure')}.`,
-    works: 'works',
-    missing: 'does not work',
-    committed: (index: number) => `Committed at index ${integer(index)}.`,
-    uncommitted: (index: number) => `At index ${integer(index)}, not committed yet.`,
-    past: 'As it was at the time shown.',
   },
-  roll: {
-    title: 'Members',
-    member: 'Member',
-    part: 'Role',
-    state: 'State',
-    address: 'Peer address',
-    way: 'Replicated',
-    actions: 'Actions',
-    parts,
-    needed: 'needed for the quorum',
-    leads: 'leads',
-    outsiders: 'Not members',
-  },
-  orders: {
+  requests: {
     title: 'Your changes',
-    stages: { requested: 'requested', accepted: 'accepted', committed: 'committed' },
-    of: (order: Order) => {
-      switch (order.kind) {
+    of: (request: MembershipRequest) => {
+      switch (request.kind) {
         case 'change':
-          return sentence(list(order.changes.map(change)));
+          return sentence(list(request.changes.map(change)));
         case 'transfer':
-          return `Hand leadership over to ${order.to}`;
+          return `Hand leadership over to ${request.to}`;
         case 'bootstrap':
-          return `Make ${order.id} the first member`;
+          return `Make ${request.id} the first member`;
       }
     },
-    stage: (stage: Stage) => {
-      switch (stage.at) {
+    progress: (progress: Progress) => {
+      switch (progress.at) {
         case 'requested':
           return 'not in the leader’s log yet';
         case 'accepted':
-          return `at index ${integer(stage.index)}, not committed yet`;
+          return `at index ${integer(progress.index)}, not committed yet`;
         case 'committed':
-          return `at index ${integer(stage.index)}, known to ${stage.known} of ${count(stage.of, 'node')}`;
+          return `committed at index ${integer(progress.index)}, known to ${progress.known} of ${count(progress.of, 'node')}`;
         case 'handed-over':
           return 'done';
         case 'failed':
-          return failure.explain(stage.problem);
+          return failure.explain(progress.problem);
       }
     },
-    asked: (via: string) => `sent to ${via}`,
     dismiss: 'Remove from the list',
   },
   wizard: {
+    open: 'Add a node…',
     title: 'Add a node',
-    steps: {
-      choose: 'Choose',
-      look: 'Check',
-      learner: 'Learner',
-      voter: 'Voter',
-    },
     startNew: 'Start a new node',
     startNewHint: 'One more process on this machine.',
-    or: 'or',
-    address: 'Address of its peer port',
+    address: 'Peer address of a node that runs elsewhere',
     addressHint: 'host:port, with the RAFT_SERVER_PORT of that node. Start the node first.',
     badAddress: 'Enter host:port, for example 10.0.0.4:9000.',
-    look: 'Check',
+    check: 'Check',
     starting: 'Starting a node…',
-    looking: (via: string, address: string) => `${via} is connecting to ${address}…`,
-    seen: (via: string) => `Seen from ${via}`,
-    identity: { id: 'Id', cluster: 'Cluster', incarnation: 'Incarnation', url: 'HTTP' },
-    noCluster: 'none',
+    checking: (via: string, address: string) => `${via} is connecting to ${address}…`,
     findings,
-    advice: {
-      'peer-unreachable':
-        'Is the node started? Did you enter its HTTP port instead of its peer port? Does a firewall block the port? Every member has to reach it.',
-    } as Readonly<Record<string, string>>,
+    unreachable:
+      'Is the node started? Did you enter its HTTP port instead of its peer port? Does a firewall block the port? Every member has to reach it.',
     stay: 'Keep as learner',
     stayHint: 'It receives every entry but has no vote. You can promote it at any time.',
-    join: (id: string) => `Join ${id}`,
-    joining: (id: string) => `${id} is joining as a learner.`,
-    catchingUp: (id: string) => `${id} is a learner and is catching up; then it becomes a voter.`,
-    stays: (id: string) => `${id} is a learner.`,
-    done: (id: string) => `${id} is a voter.`,
-    again: 'Add another',
-    back: 'Back',
-    retry: 'Check again',
   },
   draft: {
+    open: 'Change members…',
     title: 'Several changes at once',
     hint: 'Either all changes take effect, or none.',
-    node: 'Node',
-    now: 'Now',
-    after: 'Afterwards',
     targets,
     targetOf: (id: string) => `New role of ${id}`,
     joint:
@@ -166,8 +112,6 @@ export const members = {
     apply: 'Change the membership',
     confirm: 'Change it',
     word: 'membership',
-    applying: 'Changing the membership…',
-    reset: 'Start over',
     summary: (changes: readonly MemberChange[]) => sentence(list(changes.map(change))),
   },
 };

@@ -1,22 +1,86 @@
 <script lang="ts">
-  import { useI18n, useRouter } from '../../state/context.js';
+  import { useActions, useCluster, useI18n, useRouter } from '../../state/context.js';
+  import AddNodeDialog from '../members/AddNodeDialog.svelte';
+  import ChangeMembers from '../members/ChangeMembers.svelte';
+  import QuorumSummary from '../members/QuorumSummary.svelte';
+  import RequestList from '../members/RequestList.svelte';
   import Comparison from './components/Comparison.svelte';
   import NodePage from './components/NodePage.svelte';
+  import NodeTable from './components/NodeTable.svelte';
 
-  /** All nodes side by side, or the page of one. */
+  /** All nodes and the changes of members, or the page of one node. */
+  const actions = useActions();
+  const cluster = useCluster();
   const i18n = useI18n();
   const router = useRouter();
+  const t = $derived(i18n.t.members);
+  const { nodes, configuration } = $derived(cluster.view);
+  const whyNot = $derived(actions.whyNot('operator'));
+  let isChanging = $state(false);
 </script>
 
-{#if router.item === null}
-  <h1>{i18n.t.shell.pages.nodes}</h1>
-  <Comparison />
-{:else}
+{#if router.item !== null}
   <NodePage id={router.item} />
+{:else}
+  <div class="page">
+    <header>
+      <div>
+        <h1>{i18n.t.shell.pages.nodes}</h1>
+        <QuorumSummary />
+      </div>
+      {#if configuration.members.length > 0}
+        <button
+          type="button"
+          class="button"
+          aria-expanded={isChanging}
+          disabled={whyNot !== null}
+          title={whyNot}
+          onclick={() => (isChanging = !isChanging)}
+        >
+          {t.draft.open}
+        </button>
+        <button
+          type="button"
+          class="button primary"
+          disabled={whyNot !== null}
+          title={whyNot}
+          onclick={() => router.set({ add: 'node' })}
+        >
+          {t.wizard.open}
+        </button>
+      {/if}
+    </header>
+    {#if isChanging}<ChangeMembers onclose={() => (isChanging = false)} />{/if}
+    {#if nodes.length === 0}
+      <p>{i18n.t.nodes.noNodes}</p>
+    {:else}
+      <NodeTable {nodes} />
+      <RequestList />
+      <Comparison {nodes} />
+    {/if}
+  </div>
+  {#if router.params.add !== undefined}
+    <AddNodeDialog onclose={() => router.set({ add: null })} />
+  {/if}
 {/if}
 
 <style>
-  h1 {
-    margin-bottom: var(--space-3);
+  .page {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-4);
+  }
+
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: end;
+    gap: var(--space-2);
+  }
+
+  header div {
+    display: grid;
+    flex: 1 1 20rem;
+    gap: var(--space-1);
   }
 </style>

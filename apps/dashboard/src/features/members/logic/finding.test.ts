@@ -30,7 +30,7 @@ test('a member is told as one, and one at another address as moved', () => {
 });
 
 test('a member that came back blank comes in again, unless the member itself lives', () => {
-  expect(found('n2', null)).toBe('namesake');
+  expect(found('n2', null)).toBe('duplicate-id');
   const down = { n2: { process: process('n2', killed) } };
   expect(found('n2', null, { seen: down })).toBe('emptied');
   expect(found('n2', null, { seen: { n2: { words: blank('n2') } } })).toBe('emptied');

@@ -8,7 +8,7 @@ import type { ClusterView } from '../../../history/cluster/cluster-view.js';
  * - `returning`: of this cluster, and no member now: it can come in again
  * - `moved`: a member that answers elsewhere than its address says: joining changes the address
  * - `member`: a member already, at this address
- * - `namesake`: blank, under the id of a member that lives elsewhere
+ * - `duplicate-id`: blank, under the id of a member that lives elsewhere
  * - `foreign`: of another cluster
  */
 export type Finding =
@@ -17,11 +17,11 @@ export type Finding =
   | 'returning'
   | 'moved'
   | 'member'
-  | 'namesake'
+  | 'duplicate-id'
   | 'foreign';
 
 /** Findings that allow a node to join. */
-export const welcome: readonly Finding[] = ['blank', 'emptied', 'returning', 'moved'];
+export const joinable: readonly Finding[] = ['blank', 'emptied', 'returning', 'moved'];
 
 /** @param address where it was found */
 export function findingOf(probed: Probed, address: string, view: ClusterView): Finding {
@@ -34,7 +34,7 @@ export function findingOf(probed: Probed, address: string, view: ClusterView): F
       ({ id, liveness, membership }) =>
         id === probed.id && liveness === 'live' && membership !== 'blank',
     );
-    return lives ? 'namesake' : 'emptied';
+    return lives ? 'duplicate-id' : 'emptied';
   }
   return member.address === address ? 'member' : 'moved';
 }

@@ -14,7 +14,7 @@ const reachableWithinMs = 20_000;
 const pollMs = 100;
 
 /** The node that is being added. */
-export interface Applicant {
+export interface NewNode {
   /** Where its peers reach it, `host:port`; null while its process is being started. */
   readonly address: string | null;
   /** The member that checks whether the node can be reached. */
@@ -22,11 +22,9 @@ export interface Applicant {
   /** The node that answers there; null until one does. */
   readonly probed: Probed | null;
   readonly problem: Problem | null;
-  /** Whether the request to join was sent. */
-  readonly joined: boolean;
 }
 
-interface Surroundings {
+interface ClusterAccess {
   /** The cluster now. */
   readonly present: ClusterView;
   /** Whether a node answers this page. */
@@ -34,20 +32,20 @@ interface Surroundings {
   readonly addressOf: (id: string) => Address | null;
 }
 
-/** Adds one node at a time: check the address, join as a learner, become a voter. */
+/** Adds one node at a time: checks which node answers at the address, then joins it. */
 export class JoinWizard {
-  #applicant = $state.raw<Applicant | null>(null);
+  #newNode = $state.raw<NewNode | null>(null);
   /** Increases with each start, so that results of earlier attempts are ignored. */
   #attempt = 0;
   #isAdding = $state(false);
 
   constructor(
-    readonly around: Surroundings,
+    readonly cluster: ClusterAccess,
     readonly membership: Membership,
   ) {}
 
-  get applicant(): Applicant | null {
-    return this.#applicant;
+  get newNode(): NewNode | null {
+    return this.#newNode;
   }
 
   /** Whether `startAndJoin` is running. */
@@ -56,11 +54,11 @@ export class JoinWizard {
   }
 
   /** All steps at once: starts a new node, and adds it as a future voter. */
-  async startAndJoin(): Promise<void> {
+  async startAndJoin(onFailure: (problem: Problem) => void): Promise<void> {
     this.#isAdding = true;
     await this.startNew();
-    const problem = this.#applicant?.problem;
-    if (problem) this.membership.onFailure(problem);
+    const problem = this.#newNode?.problem;
+    if (problem) onFailure(problem);
     else await this.join(false);
     this.reset();
     this.#isAdding = false;
@@ -68,7 +66,7 @@ export class JoinWizard {
 
   reset(): void {
     this.#attempt += 1;
-    this.#applicant = null;
+    this.#newNode = null;
   }
 
   /** Starts a new node process and checks whether the members can reach it. */
@@ -77,49 +75,48 @@ export class JoinWizard {
     try {
       const { id, raftPort } = await addNode();
       await this.#untilLive(id);
-      if (attempt === this.#attempt) await this.check(peerAddress(raftPort, this.around.present));
+      if (attempt === this.#attempt) await this.check(peerAddress(raftPort, this.cluster.present));
     } catch (error) {
-      this.#note(attempt, { problem: problemOf(error, 'change') });
+      this.#update(attempt, { problem: problemOf(error, 'change') });
     }
   }
 
   /** Asks a member which node answers at an address. */
   async check(address: string): Promise<void> {
     const attempt = this.#begin(address);
-    const via = memberToAsk(this.around.present);
-    this.#note(attempt, { via });
+    const via = memberToAsk(this.cluster.present);
+    this.#update(attempt, { via });
     try {
-      const member = via === null ? null : this.around.addressOf(via);
+      const member = via === null ? null : this.cluster.addressOf(via);
       if (!member) throw nobodyToAsk();
-      this.#note(attempt, { probed: await probe(member, address) });
+      this.#update(attempt, { probed: await probe(member, address) });
     } catch (error) {
-      this.#note(attempt, { problem: problemOf(error, 'read') });
+      this.#update(attempt, { problem: problemOf(error, 'read') });
     }
   }
 
   /** Asks the cluster to add the node that answers there. */
   async join(learner: boolean): Promise<void> {
-    const { address, probed } = this.#applicant ?? {};
+    const { address, probed } = this.#newNode ?? {};
     if (!address || !probed) return;
-    this.#note(this.#attempt, { joined: true });
     const change = { type: 'add', id: probed.id, address } as const;
     await this.membership.change([learner ? { ...change, learner } : change]);
   }
 
   #begin(address: string | null): number {
     this.reset();
-    this.#applicant = { address, via: null, probed: null, problem: null, joined: false };
+    this.#newNode = { address, via: null, probed: null, problem: null };
     return this.#attempt;
   }
 
-  #note(attempt: number, news: Partial<Applicant>): void {
-    if (attempt !== this.#attempt || !this.#applicant) return;
-    this.#applicant = { ...this.#applicant, ...news };
+  #update(attempt: number, changes: Partial<NewNode>): void {
+    if (attempt !== this.#attempt || !this.#newNode) return;
+    this.#newNode = { ...this.#newNode, ...changes };
   }
 
   async #untilLive(id: string): Promise<void> {
     const deadline = pageTime() + reachableWithinMs;
-    while (!this.around.isLive(id)) {
+    while (!this.cluster.isLive(id)) {
       if (pageTime() > deadline) {
         throw new Error(`${id} was started but does not answer. Its page shows its last lines.`);
       }

@@ -19,12 +19,12 @@ afterEach(() => {
 });
 
 function wizard(): JoinWizard {
-  const around = {
+  const cluster = {
     present: observed(),
     isLive: (id: string) => live.includes(id),
     addressOf: (id: string) => ({ id, url: `http://${id}` }),
   };
-  return new JoinWizard(around, new Membership(around));
+  return new JoinWizard(cluster, new Membership(cluster));
 }
 
 const blank = { id: 'n4', clusterId: null, incarnation: 'i', url: null };
@@ -36,7 +36,7 @@ function answerWith(answer: (url: string) => Response): void {
   });
 }
 
-test('a new node is looked for by the leader once it answers, not before', async () => {
+test('the leader checks a new node only after it has started', async () => {
   answerWith((url) =>
     Response.json(url === `${location.origin}/api/nodes` ? process('n4') : blank),
   );
@@ -48,19 +48,19 @@ test('a new node is looked for by the leader once it answers, not before', async
   await vi.advanceTimersByTimeAsync(200);
   await starting;
   expect(asked[1]).toBe('http://n1/probe {"address":"127.0.0.1:9003"}');
-  expect(all.applicant).toMatchObject({ via: 'n1', probed: blank, joined: false });
+  expect(all.newNode).toMatchObject({ via: 'n1', probed: blank });
 });
 
-test('a new node that never answers is given up, and that is said', async () => {
+test('a new node that never answers ends in an error', async () => {
   answerWith(() => Response.json(process('n4')));
   const all = wizard();
   const starting = all.startNew();
   await vi.advanceTimersByTimeAsync(25_000);
   await starting;
-  expect(all.applicant?.problem?.message).toContain('n4 was started but does not answer');
+  expect(all.newNode?.problem?.message).toContain('n4 was started but does not answer');
 });
 
-test('who answered is added at the address where it was found', async () => {
+test('a node joins with the address at which it answered', async () => {
   answerWith((url) => Response.json(url.endsWith('/probe') ? blank : { index: 9, term: 3 }));
   const all = wizard();
   await all.check('10.0.0.4:9000');
@@ -70,7 +70,7 @@ test('who answered is added at the address where it was found', async () => {
   );
 });
 
-test('an address where nobody answers is told, with why', async () => {
+test('an address at which no node answers gives the reason, and cannot join', async () => {
   const refusal = {
     code: 'peer-unreachable',
     message: 'no node can be reached at 10.0.0.4:9000: refused',
@@ -81,16 +81,25 @@ test('an address where nobody answers is told, with why', async () => {
   answerWith(() => Response.json(refusal, { status: 422 }));
   const all = wizard();
   await all.check('10.0.0.4:9000');
-  expect(all.applicant?.problem).toMatchObject({ code: 'peer-unreachable', asked: 'read' });
+  expect(all.newNode?.problem).toMatchObject({ code: 'peer-unreachable', asked: 'read' });
   await all.join(false);
   expect(asked).toHaveLength(1);
 });
 
-test('what an earlier look brings comes too late', async () => {
+test('the result of a cancelled check is ignored', async () => {
   answerWith(() => Response.json(blank));
   const all = wizard();
   const looking = all.check('10.0.0.4:9000');
   all.reset();
   await looking;
-  expect(all.applicant).toBeNull();
+  expect(all.newNode).toBeNull();
+});
+
+test('adding a node in one step reports a failed start, and joins nothing', async () => {
+  answerWith(() => new Response(null, { status: 500 }));
+  const all = wizard();
+  const onFailure = vi.fn();
+  await all.startAndJoin(onFailure);
+  expect(onFailure).toHaveBeenCalledOnce();
+  expect([asked.length, all.isAdding]).toEqual([1, false]);
 });

@@ -1,214 +1,172 @@
 <script lang="ts">
-  import CopyButton from '../../../ui/CopyButton.svelte';
-  import { compare, onlyVaried } from '../logic/compare.js';
-  import { subjectsOf } from '../logic/subject.js';
+  import { backend } from '../../../api/backend.js';
+  import type { NodeView } from '../../../history/cluster/cluster-view.js';
+  import { integer } from '../../../i18n/notation.js';
   import { useCluster, useI18n, useRouter } from '../../../state/context.js';
-  import ComparedCell from './ComparedCell.svelte';
-  import NodeHeading from './NodeHeading.svelte';
+  import CopyButton from '../../../ui/CopyButton.svelte';
+  import Glyph from '../../../ui/Glyph.svelte';
+  import ScrollArea from '../../../ui/ScrollArea.svelte';
+  import { type Cell, compare, onlyVaried } from '../logic/compare.js';
+  import { factsOf } from '../logic/node-facts.js';
+  import { figureInWords } from './figure-words.js';
 
-  /** Compares the nodes: a row for each variable, a column for each node. Differences from the leader are marked. */
+  /** All values of these nodes, side by side. Differences from the leader are marked. */
+  const { nodes }: { nodes: readonly NodeView[] } = $props();
+
   const cluster = useCluster();
   const i18n = useI18n();
   const router = useRouter();
   const t = $derived(i18n.t.nodes);
-  const subjects = $derived(
-    subjectsOf(cluster.view, (id) => cluster.history.metricsAt(id, cluster.view.at)),
+  const hiddenSections = backend().isSimulated ? ['process', 'resources'] : [];
+  const { view } = $derived(cluster);
+  const facts = $derived(
+    factsOf({ ...view, nodes }, (id) => cluster.history.metricsAt(id, view.at)),
   );
-  const all = $derived(compare(subjects));
-  const varied = $derived(onlyVaried(all));
-  const variedOnly = $derived(router.params.only === 'varied');
-  const sections = $derived(variedOnly ? varied : all);
-  const nodes = $derived(new Map(cluster.view.nodes.map((node) => [node.id, node])));
+  const all = $derived(compare(facts).filter(({ id }) => !hiddenSections.includes(id)));
+  const isFiltered = $derived(router.params.only === 'varied');
 </script>
 
-{#if subjects.length === 0}
-  <p class="card none">{t.noNodes}</p>
-{:else}
-  <div class="tools">
+{#snippet difference({ by }: Cell)}
+  {@const distance = integer(Math.abs(by))}
+  <small aria-hidden="true">{by === 0 ? '≠' : `${by < 0 ? '−' : '+'}${distance}`}</small>
+  <span class="hidden-text">
+    ({by === 0 ? t.differs : by < 0 ? t.behind(distance) : t.ahead(distance)})
+  </span>
+{/snippet}
+
+<section aria-labelledby="details-title" style:--nodes={nodes.length}>
+  <header>
+    <h2 id="details-title">{t.details}</h2>
     <label>
       <input
         type="checkbox"
-        checked={variedOnly}
-        onchange={() => router.set({ only: variedOnly ? null : 'varied' })}
+        checked={isFiltered}
+        onchange={() => router.set({ only: isFiltered ? null : 'varied' })}
       />
       {t.onlyVaried}
     </label>
-    <ul class="legend">
-      <li><b class="odd" aria-hidden="true">≠</b> {t.legend.odd}</li>
-      <li><b aria-hidden="true">≠</b> {t.legend.varied}</li>
-      <li><b class="old" aria-hidden="true">12</b> {t.legend.old}</li>
-    </ul>
     <CopyButton
-      text={JSON.stringify({ at: cluster.view.at, nodes: subjects }, null, 2)}
+      text={JSON.stringify({ at: view.at, nodes: facts }, null, 2)}
       name={t.copy}
+      label={t.copy}
     />
-  </div>
-  <!-- Only an element that takes the focus can be scrolled by keyboard. -->
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="scroller card" role="region" aria-label={t.comparison} tabindex="0">
-    <table style:--nodes={subjects.length}>
-      <caption class="hidden-text">{t.comparison}</caption>
-      <thead>
-        <tr>
-          <th scope="col" class="corner">{t.variable}</th>
-          {#each subjects as { node } (node.id)}
-            <th scope="col" class={{ leads: node.leads }}><NodeHeading {node} /></th>
-          {/each}
-        </tr>
-      </thead>
-      {#each sections as section (section.id)}
-        <tbody>
-          <tr class="section">
-            <th scope="rowgroup" colspan={subjects.length + 1}>
-              <span>{t.sections[section.id]}</span>
-            </th>
-          </tr>
-          {#each section.rows as row (row.id)}
-            <tr data-row={row.id}>
-              <th scope="row">
-                {t.rows[row.id]}
-                {#if row.varied}
-                  <span class="flag" aria-hidden="true">≠</span>
-                  <span class="hidden-text">({t.varied})</span>
-                {/if}
-              </th>
-              {#each row.cells as cell (cell.node)}
-                <ComparedCell {cell} live={nodes.get(cell.node)?.liveness === 'live'} />
+  </header>
+  <div class="sections">
+    {#each isFiltered ? onlyVaried(all) : all as section (section.id)}
+      <div class="card">
+        <ScrollArea name={t.sections[section.id]}>
+          <table>
+            <thead>
+              <tr>
+                <th scope="col">{t.sections[section.id]}</th>
+                {#each nodes as { id, leads } (id)}
+                  <th scope="col" class="mono">
+                    <span class="node">
+                      {#if leads}<Glyph shape="leader" size={12} />{/if}{id}
+                    </span>
+                  </th>
+                {/each}
+              </tr>
+            </thead>
+            <tbody>
+              {#each section.rows as row (row.id)}
+                <tr>
+                  <th scope="row">{t.rows[row.id]}</th>
+                  {#each row.cells as cell, at (cell.node)}
+                    <td
+                      class={{ problem: cell.isProblem, outdated: nodes[at]?.liveness !== 'live' }}
+                      data-fact={row.id}
+                      data-value={cell.figure?.value}
+                      title={cell.figure?.kind === 'digest' ? cell.figure.value : null}
+                    >
+                      {figureInWords(cell.figure, t)}
+                      {#if cell.differs}{@render difference(cell)}{/if}
+                    </td>
+                  {/each}
+                </tr>
               {/each}
-            </tr>
-          {/each}
-        </tbody>
-      {/each}
-    </table>
-    {#if sections.length === 0}
-      <p class="none">{t.nothingVaries}</p>
-    {/if}
+            </tbody>
+          </table>
+        </ScrollArea>
+      </div>
+    {:else}
+      <p>{t.nothingVaries}</p>
+    {/each}
   </div>
-{/if}
+</section>
 
 <style>
-  .tools {
+  header {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: var(--space-2) var(--space-5);
-    margin-bottom: var(--space-3);
+    gap: var(--space-4);
+    margin-block: var(--space-2) var(--space-3);
   }
 
-  label {
+  h2 {
+    flex: 1;
+  }
+
+  label,
+  .node {
     display: flex;
     align-items: center;
-    gap: var(--space-2);
-    min-height: 1.5rem;
-    cursor: pointer;
+    gap: var(--space-1);
   }
 
-  .legend {
-    display: flex;
-    flex: 1 1 16rem;
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
-    color: var(--ink-faint);
-    font-size: var(--text-s);
+  .sections {
+    columns: calc(11rem + var(--nodes) * 9rem);
+    column-gap: var(--space-4);
   }
 
-  .legend b {
-    font-weight: 600;
+  .card {
+    margin-bottom: var(--space-4);
+    break-inside: avoid;
   }
 
-  .legend .odd {
-    color: var(--warn);
-  }
-
-  .legend .old {
-    font-style: italic;
-    font-weight: 400;
-  }
-
-  .scroller {
-    max-height: calc(100dvh - 11.75rem);
-    overflow: auto;
-    overscroll-behavior: contain;
-  }
-
+  /* Fixed, so that the columns do not move when a number changes. */
   table {
-    min-width: 100%;
-    border-collapse: separate;
-    border-spacing: 0;
+    min-width: calc(8rem + var(--nodes) * 6.5rem);
+    table-layout: fixed;
   }
 
-  th {
-    padding: 0.1875rem var(--space-3);
-    background: var(--surface);
-    color: var(--ink-soft);
-    font-weight: 400;
+  th,
+  td {
+    padding: var(--space-1) var(--space-2);
     text-align: left;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
+  }
+
+  th:first-child {
+    position: sticky;
+    left: 0;
+    width: clamp(8rem, 20cqw, 13rem);
+    padding-left: var(--space-4);
+    background: var(--surface) padding-box;
   }
 
   thead th {
-    position: sticky;
-    top: 0;
-    z-index: 1;
     padding-block: var(--space-2);
-    border-bottom: 1px solid var(--line);
-    vertical-align: top;
-  }
-
-  thead .leads {
-    box-shadow: inset 0 2px 0 var(--leader);
-  }
-
-  .corner,
-  tbody th {
-    position: sticky;
-    left: 0;
-    z-index: 1;
-    border-right: 1px solid var(--line);
-  }
-
-  .corner {
-    z-index: 2;
-  }
-
-  .section th {
-    padding-top: var(--space-3);
-    border-right: 0;
-    color: var(--ink);
-    font-size: var(--text-s);
     font-weight: 600;
   }
 
-  .section span {
-    position: sticky;
-    left: var(--space-3);
+  tbody tr {
+    border-top: 1px solid var(--line);
   }
 
-  tr:hover > th[scope='row'] {
-    background: var(--inset);
-  }
-
-  .flag {
-    float: right;
-    margin-left: var(--space-2);
-    color: var(--ink);
-    font-weight: 600;
-  }
-
-  .none {
-    padding: var(--space-5);
+  tbody th,
+  small {
     color: var(--ink-soft);
+    font-weight: 400;
   }
 
-  @media (max-width: 44rem) {
-    th {
-      padding-inline: var(--space-2);
-    }
+  .problem {
+    background: var(--warn-wash);
+  }
 
-    tbody th[scope='row'],
-    .corner {
-      max-width: 9rem;
-      white-space: normal;
-    }
+  .outdated {
+    color: var(--ink-faint);
+    font-style: italic;
   }
 </style>

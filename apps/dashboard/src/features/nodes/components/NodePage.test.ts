@@ -46,38 +46,34 @@ const field = (page: HTMLElement, name: string) =>
   words(page.querySelector(`[data-field="${name}"]`));
 const fact = (page: HTMLElement, name: string) =>
   words(page.querySelector(`[data-fact="${name}"]`));
-/** What the node says, and what the cluster says. */
-const belief = (page: HTMLElement, about: string) =>
-  [...page.querySelectorAll(`[data-belief="${about}"] td`)].map(words);
+const besideLeader = (page: HTMLElement, about: string) =>
+  [...page.querySelectorAll(`[data-fact="${about}"]`)].map(words);
 const button = (name: string) => screen.getByRole('button', { name });
 const buttons = () => screen.getAllByRole('button').map((one) => one.textContent.trim());
 
-test('a leader shows its role in a word, its log, and how far its followers are', () => {
+test('a leader shows its role and its log', () => {
   const page = show('n1');
   expect(field(page, 'role')).toBe('Leader');
   expect(fact(page, 'term')).toBe('3');
   expect(fact(page, 'lastIndex')).toBe('10');
-  const row = within(page).getByRole('row', { name: /^n2 replicating/ });
-  const cells = within(row).getAllByRole('cell').map(words);
-  expect(cells).toEqual(['replicating complete', '10', '11', '0', '20 ms']);
 });
 
-test('a follower says whom it believes in, and when it would stand for election', () => {
+test('a follower shows its leader and its election timer', () => {
   const page = show('n2');
   expect(field(page, 'role')).toBe('Follower');
-  expect(belief(page, 'leader')).toEqual(['n1', 'n1']);
+  expect(besideLeader(page, 'leader')).toEqual(['n1', 'n1']);
   expect(fact(page, 'electionIn')).toBe('600 ms');
 });
 
-test('a belief that the cluster does not share is marked, in words too', () => {
+test('a value that differs from that of the leader is marked, in words too', () => {
   const page = show('n2', observed({ n2: { words: status('n2', { term: 2 }) } }));
-  expect(belief(page, 'term')).toEqual(['2 ≠ (differs from the cluster)', '3']);
+  expect(besideLeader(page, 'term')).toEqual(['2 ≠ (differs from the leader)', '3']);
 });
 
-test('a killed node is down, with the age of its last words, and can be started or wiped', () => {
+test('a killed node is down, with its last contact, and can be started or wiped', () => {
   const page = show('n2', observed({ n2: { process: process('n2', killed), ageMs: 12_000 } }));
   expect(field(page, 'role')).toBe('Down');
-  expect(field(page, 'age')).toBe('last contact 12 s ago');
+  expect(field(page, 'age')).toBe('12 s ago');
   expect(fact(page, 'exit')).toBe('SIGKILL');
   expect(buttons()[0]).toBe('Start');
   expect(buttons()).toContain('Wipe');
@@ -91,27 +87,10 @@ test('a follower that is behind says by how much', () => {
 test('a connection that is broken says why', () => {
   const connections = [{ id: 'n1', connected: false, error: 'ECONNREFUSED', protocol: null }];
   show('n2', observed({ n2: { words: status('n2', { connections }) } }));
-  const row = within(screen.getByRole('region', { name: 'Connections' })).getByRole('listitem');
-  expect(words(row)).toBe('n1 ✕ not connected ECONNREFUSED');
+  expect(screen.getByText('No connection to n1: ECONNREFUSED')).toBeTruthy();
 });
 
-test('faults are told with their owner and the time that is left', () => {
-  const fault = {
-    id: 'f1',
-    peer: 'n1',
-    direction: 'in',
-    effect: { type: 'loss', chance: 0.25 },
-    owner: 'ann',
-    ttlMs: 30_000,
-    leftMs: 12_000,
-  } as const;
-  show('n2', observed({ n2: { words: status('n2', { faults: [fault] }) } }));
-  const faults = within(screen.getByRole('region', { name: 'Injected faults' }));
-  expect(faults.getByText('by ann, at n2')).toBeTruthy();
-  expect(faults.getByText('12 s')).toBeTruthy();
-});
-
-test('a node that nobody knows is said to be unknown, with the way to the others', () => {
+test('the page of an unknown node links to all nodes', () => {
   renderWith(servicesSeeing(observed()), NodePage, { id: 'n9' });
   expect(screen.getByText(/There is no node n9/)).toBeTruthy();
   expect(screen.getByRole('link', { name: 'All nodes' }).getAttribute('href')).toBe('#/nodes');
@@ -184,5 +163,6 @@ test('while the page shows the past, no action on the node is available', () => 
   services.playhead.seek(now - 5_000);
   show('n2', observed(), services);
   const actions = within(screen.getByRole('group', { name: 'Actions on n2' }));
-  for (const one of actions.getAllByRole('button')) expect(one).toHaveProperty('disabled', true);
+  for (const one of actions.getAllByRole('button', { name: /^(?!More)/ }))
+    expect(one).toHaveProperty('disabled', true);
 });

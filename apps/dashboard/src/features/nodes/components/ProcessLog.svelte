@@ -75,7 +75,6 @@
 
   h2 {
     flex: 1;
-    font-size: var(--text-m);
   }
 
   pre {

@@ -11,7 +11,7 @@ export function figureInWords(figure: Figure | null, t: Catalogue['nodes']): str
       return figure.value;
     case 'digest':
       return `${figure.value.slice(0, 8)}…`;
-    case 'mark':
+    case 'identifier':
       return String(figure.value);
     case 'number':
       return integer(figure.value);

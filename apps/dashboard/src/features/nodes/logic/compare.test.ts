@@ -3,10 +3,10 @@ import { blank, frame, killed, leading, process, status } from '../../../../test
 import { now, observed, observedHistory, type Seen } from '../../../../test/observed.js';
 import { compare, onlyVaried, type ComparedRow } from './compare.js';
 import type { RowId } from './sections.js';
-import { subjectsOf } from './subject.js';
+import { factsOf } from './node-facts.js';
 
 function compared(seen: Record<string, Seen> = {}) {
-  return compare(subjectsOf(observed(seen), () => null));
+  return compare(factsOf(observed(seen), () => null));
 }
 
 function row(id: RowId, seen: Record<string, Seen> = {}): ComparedRow {
@@ -16,7 +16,8 @@ function row(id: RowId, seen: Record<string, Seen> = {}): ComparedRow {
 }
 
 const values = ({ cells }: ComparedRow) => cells.map(({ figure }) => figure?.value ?? null);
-const odd = ({ cells }: ComparedRow) => cells.filter((cell) => cell.odd).map(({ node }) => node);
+const marked = ({ cells }: ComparedRow) =>
+  cells.filter((cell) => cell.isProblem).map(({ node }) => node);
 
 test('in a healthy cluster, no values are marked as different', () => {
   expect(onlyVaried(compared())).toEqual([]);
@@ -28,21 +29,21 @@ test('in a healthy cluster, no values are marked as different', () => {
 test("highlights values that differ from the leader's, and their row", () => {
   const term = row('term', { n2: { words: status('n2', { term: 4 }) } });
   expect(term.varied).toBe(true);
-  expect(odd(term)).toEqual(['n2']);
+  expect(marked(term)).toEqual(['n2']);
 });
 
 test('a number that differs by entries in flight is a problem only if the node lags', () => {
   const behind = { words: status('n2', { commitIndex: 7 }) };
   const lagging = row('commitIndex', { n1: { words: leading(), ageMs: 1_500 }, n2: behind });
-  expect(lagging.cells[1]).toMatchObject({ by: -3, odd: true });
+  expect(lagging.cells[1]).toMatchObject({ by: -3, isProblem: true });
 
   // The leader got there a moment ago: n2 has not had the time.
   const before = { words: leading('n1', { commitIndex: 7 }), ageMs: 1_500 };
   const history = observedHistory({ n1: before, n2: behind });
   history.take({ t: now - 50, kind: 'frame', node: 'n1', frame: frame(leading()) });
-  const rows = compare(subjectsOf(history.viewAt(now), () => null)).flatMap((one) => one.rows);
+  const rows = compare(factsOf(history.viewAt(now), () => null)).flatMap((one) => one.rows);
   const onTheWay = rows.find(({ id }) => id === 'commitIndex')!;
-  expect(onTheWay.cells[1]).toMatchObject({ by: -3, differs: true, odd: false });
+  expect(onTheWay.cells[1]).toMatchObject({ by: -3, differs: true, isProblem: false });
 });
 
 test('the last values of a silent node are shown, but not compared', () => {
@@ -59,7 +60,7 @@ test('a blank node has nothing to compare', () => {
 test('without a leader, a row shows that nodes differ, but marks no single value', () => {
   const term = row('term', { n1: { words: status('n1', { term: 5 }) } });
   expect(term.varied).toBe(true);
-  expect(odd(term)).toEqual([]);
+  expect(marked(term)).toEqual([]);
 });
 
 test("the leader's replication data is shown in the columns of the followers", () => {

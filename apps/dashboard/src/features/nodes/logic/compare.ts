@@ -1,6 +1,6 @@
 import type { Figure, Kind } from './figure.js';
-import { type Nature, type Row, type RowId, type SectionId, sections } from './sections.js';
-import type { Subject } from './subject.js';
+import { type Expectation, type Row, type RowId, type SectionId, sections } from './sections.js';
+import type { NodeFacts } from './node-facts.js';
 
 /** One value of one node, compared with the leader's. */
 export interface Cell {
@@ -12,12 +12,11 @@ export interface Cell {
   /** Difference to the leader's number; 0 if it is equal or not comparable. */
   readonly by: number;
   /** Whether the difference is a problem, and not only replication delay. */
-  readonly odd: boolean;
+  readonly isProblem: boolean;
 }
 
 export interface ComparedRow {
   readonly id: RowId;
-  readonly nature: Nature;
   readonly cells: readonly Cell[];
   /** Whether the nodes differ, in a row where this matters. */
   readonly varied: boolean;
@@ -29,44 +28,45 @@ export interface ComparedSection {
 }
 
 /** Compares the nodes. Without a leader, rows can differ, but no single value is marked. */
-export function compare(subjects: readonly Subject[]): ComparedSection[] {
-  const leader = subjects.find(({ node }) => node.leads) ?? null;
-  return sections.map(({ id, rows }) => ({
+export function compare(nodes: readonly NodeFacts[]): ComparedSection[] {
+  const leader = nodes.find(({ node }) => node.leads) ?? null;
+  const compared = sections.map(({ id, rows }) => ({
     id,
-    rows: rows.map((row: Row<RowId>) => comparedRow(row, subjects, leader)),
+    rows: rows.map((row: Row<RowId>) => comparedRow(row, nodes, leader)),
   }));
+  return withRows(compared, ({ cells }) => cells.some(({ figure }) => figure !== null));
 }
 
 function comparedRow(
   row: Row<RowId>,
-  subjects: readonly Subject[],
-  leader: Subject | null,
+  nodes: readonly NodeFacts[],
+  leader: NodeFacts | null,
 ): ComparedRow {
-  const { id, kind, nature, read } = row;
+  const { id, kind, expectation, read } = row;
   const reference = leader && figureOf(kind, read(leader));
-  const compared = nature === 'own' ? [] : subjects.filter(isComparable);
-  const cells = subjects.map((subject): Cell => {
-    const figure = figureOf(kind, read(subject));
+  const compared = expectation === 'own' ? [] : nodes.filter(isComparable);
+  const cells = nodes.map((facts): Cell => {
+    const figure = figureOf(kind, read(facts));
     const differs =
-      compared.includes(subject) &&
+      compared.includes(facts) &&
       figure !== null &&
       reference !== null &&
       figure.value !== reference.value;
     return {
-      node: subject.node.id,
+      node: facts.node.id,
       figure,
       differs,
-      by: nature === 'follow' && differs ? distance(figure, reference) : 0,
+      by: expectation === 'follow' && differs ? distance(figure, reference) : 0,
       // Numbers always differ by entries in flight, so mark only a node that lags.
-      odd: differs && (nature === 'agree' || subject.node.differs.lagging),
+      isProblem: differs && (expectation === 'agree' || facts.node.differs.lagging),
     };
   });
-  const values = new Set(compared.flatMap((subject) => read(subject) ?? []));
-  return { id, nature, cells, varied: values.size > 1 };
+  const values = new Set(compared.flatMap((facts) => read(facts) ?? []));
+  return { id, cells, varied: values.size > 1 };
 }
 
 /** Values of a silent node are outdated, and a blank node has none. */
-function isComparable({ node }: Subject): boolean {
+function isComparable({ node }: NodeFacts): boolean {
   return node.liveness === 'live' && node.membership !== 'blank';
 }
 
@@ -82,7 +82,14 @@ function distance(figure: Figure, reference: Figure): number {
 
 /** The rows in which nodes differ, without sections that have none. */
 export function onlyVaried(compared: readonly ComparedSection[]): ComparedSection[] {
+  return withRows(compared, ({ varied }) => varied);
+}
+
+function withRows(
+  compared: readonly ComparedSection[],
+  isKept: (row: ComparedRow) => boolean,
+): ComparedSection[] {
   return compared
-    .map(({ id, rows }) => ({ id, rows: rows.filter((row) => row.varied) }))
+    .map(({ id, rows }) => ({ id, rows: rows.filter(isKept) }))
     .filter(({ rows }) => rows.length > 0);
 }

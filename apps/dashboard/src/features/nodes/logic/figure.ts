@@ -2,7 +2,7 @@ import type { NodeStatus, ProcessState, Progress, Role } from '@quorate/contract
 import type { Membership } from '../../../history/cluster/cluster-view.js';
 import type { Liveness } from '../../../history/cluster/observation.js';
 
-/** A state that has a name: the words for it stand in the catalogue. */
+/** A state that has a name: its text is in the catalogue. */
 export type StateName =
   | Role
   | Liveness
@@ -22,7 +22,7 @@ interface Values {
   /** A quantity, with digits in groups of three. */
   number: number;
   /** A port or a process id, without groups of digits. */
-  mark: number;
+  identifier: number;
   /** A long duration, ms. */
   duration: number;
   /** A short duration, ms. */
@@ -35,5 +35,5 @@ interface Values {
 export type Kind = keyof Values;
 export type ValueOf<K extends Kind> = Values[K];
 
-/** A value with its kind, so that whoever shows it knows how it is said. */
+/** A value with its kind, which decides how it is formatted. */
 export type Figure = { [K in Kind]: { readonly kind: K; readonly value: Values[K] } }[Kind];

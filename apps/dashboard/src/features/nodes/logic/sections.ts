@@ -1,7 +1,7 @@
 import type { Member } from '@quorate/contract';
 import { exitInWords } from '../../../history/cluster/observation.js';
 import type { Kind, ValueOf } from './figure.js';
-import type { Subject } from './subject.js';
+import type { NodeFacts } from './node-facts.js';
 
 /**
  * What a row means when values differ:
@@ -9,29 +9,29 @@ import type { Subject } from './subject.js';
  * - `agree`: equal on all nodes of a healthy cluster
  * - `follow`: numbers that follow the leader's
  */
-export type Nature = 'own' | 'agree' | 'follow';
+export type Expectation = 'own' | 'agree' | 'follow';
 
 export interface Row<Id extends string = string, K extends Kind = Kind> {
   readonly id: Id;
   readonly kind: K;
-  readonly nature: Nature;
+  readonly expectation: Expectation;
   /** Nothing where it is not known, or not there. */
-  readonly read: (subject: Subject) => ValueOf<K> | null | undefined;
+  readonly read: (facts: NodeFacts) => ValueOf<K> | null | undefined;
 }
 
 function row<const Id extends string, K extends Kind>(
   id: Id,
   kind: K,
-  nature: Nature,
+  expectation: Expectation,
   read: Row<Id, K>['read'],
 ): Row<Id, K> {
-  return { id, kind, nature, read };
+  return { id, kind, expectation, read };
 }
 
 /** Every variable of a node, in the order of the page. */
 export const sections = [
   {
-    id: 'office',
+    id: 'role',
     rows: [
       row('liveness', 'state', 'own', ({ node }) => node.liveness),
       row('role', 'state', 'own', ({ status }) => status?.role),
@@ -69,6 +69,7 @@ export const sections = [
   {
     id: 'peers',
     rows: [
+      row('address', 'name', 'own', ({ address }) => address),
       row('connected', 'name', 'own', ({ status }) => connected(status?.connections)),
       row('protocol', 'name', 'agree', ({ status }) => protocols(status?.connections)),
       row('faults', 'number', 'own', ({ status }) => status?.faults?.length),
@@ -100,7 +101,12 @@ export const sections = [
     id: 'process',
     rows: [
       row('process', 'state', 'own', ({ node }) => node.process?.state),
-      row('pid', 'mark', 'own', ({ node, metrics }) => node.process?.pid ?? metrics?.process.pid),
+      row(
+        'pid',
+        'identifier',
+        'own',
+        ({ node, metrics }) => node.process?.pid ?? metrics?.process.pid,
+      ),
       row(
         'uptime',
         'duration',
@@ -110,7 +116,7 @@ export const sections = [
       row('restarts', 'number', 'own', ({ node }) => node.process?.restarts),
       row('exit', 'name', 'own', ({ node }) => node.process && exitInWords(node.process)),
       row('url', 'name', 'own', ({ node }) => node.url),
-      row('raftPort', 'mark', 'own', ({ node }) => node.process?.raftPort),
+      row('raftPort', 'identifier', 'own', ({ node }) => node.process?.raftPort),
       row('version', 'name', 'agree', ({ metrics }) => metrics?.process.version),
     ],
   },
@@ -137,7 +143,7 @@ function ids(members: readonly Member[] | null | undefined, role: Member['role']
   return found && found.length > 0 ? found.join(', ') : null;
 }
 
-type Connections = NonNullable<Subject['status']>['connections'] | undefined;
+type Connections = NonNullable<NodeFacts['status']>['connections'] | undefined;
 
 function connected(connections: Connections): string | null {
   if (!connections || connections.length === 0) return null;

@@ -1,19 +1,17 @@
 import type { Member, MemberChange, Written } from '@quorate/contract';
-import type { ClusterView } from '../../history/cluster/cluster-view.js';
-import type { Problem } from '../../api/failure.js';
+import type { ClusterView } from '../../../history/cluster/cluster-view.js';
+import type { Problem } from '../../../api/failure.js';
 
 /** A change of the membership or the leader. */
-export type Order =
+export type MembershipRequest =
   | { readonly kind: 'change'; readonly changes: readonly MemberChange[] }
   | { readonly kind: 'transfer'; readonly to: string }
   | { readonly kind: 'bootstrap'; readonly id: string };
 
 /** A change and its answer. */
-export interface GivenOrder {
+export interface SentRequest {
   readonly key: number;
-  readonly order: Order;
-  /** The node that received the request; null if none could be reached. */
-  readonly via: string | null;
+  readonly request: MembershipRequest;
   /** Index of the configuration that was in force when it was requested. */
   readonly since: number;
   readonly answered: boolean;
@@ -23,7 +21,7 @@ export interface GivenOrder {
 }
 
 /** The progress of a change, as reported by the nodes. */
-export type Stage =
+export type Progress =
   | { readonly at: 'requested' }
   /** In the leader's log at this index, and in force there: not committed yet. */
   | { readonly at: 'accepted'; readonly index: number }
@@ -39,24 +37,24 @@ export type Stage =
   | { readonly at: 'failed'; readonly problem: Problem };
 
 /** The nodes' reports count more than the answer: a request that timed out may have taken effect. */
-export function stageOf(given: GivenOrder, view: ClusterView): Stage {
-  const { order, problem } = given;
+export function progressOf(sent: SentRequest, view: ClusterView): Progress {
+  const { request, problem } = sent;
   const seen =
-    order.kind === 'change'
-      ? changeSeen(order.changes, given, view)
-      : order.kind === 'transfer'
-        ? transferSeen(order.to, view)
-        : foundingSeen(order.id, view);
-  const promised = problem?.outcome === 'not-applied' || problem?.outcome === null;
-  if (problem && (promised || seen === null)) return { at: 'failed', problem };
+    request.kind === 'change'
+      ? changeSeen(request.changes, sent, view)
+      : request.kind === 'transfer'
+        ? transferSeen(request.to, view)
+        : bootstrapSeen(request.id, view);
+  const isCertain = problem?.outcome === 'not-applied' || problem?.outcome === null;
+  if (problem && (isCertain || seen === null)) return { at: 'failed', problem };
   return seen ?? { at: 'requested' };
 }
 
 function changeSeen(
   changes: readonly MemberChange[],
-  { written, since }: GivenOrder,
+  { written, since }: SentRequest,
   view: ClusterView,
-): Stage | null {
+): Progress | null {
   if (written) return committed(written.index, view);
   const leader = view.nodes.find((node) => node.leads)?.status;
   if (!leader || leader.configurationIndex <= since) return null;
@@ -66,16 +64,16 @@ function changeSeen(
     : { at: 'accepted', index: leader.configurationIndex };
 }
 
-function transferSeen(to: string, { leadership }: ClusterView): Stage | null {
+function transferSeen(to: string, { leadership }: ClusterView): Progress | null {
   return leadership.leader === to && leadership.confirmed ? { at: 'handed-over' } : null;
 }
 
-function foundingSeen(id: string, view: ClusterView): Stage | null {
+function bootstrapSeen(id: string, view: ClusterView): Progress | null {
   const leader = view.nodes.find((node) => node.leads)?.status;
   return leader?.id === id ? committed(leader.configurationIndex, view) : null;
 }
 
-function committed(index: number, { nodes }: ClusterView): Stage {
+function committed(index: number, { nodes }: ClusterView): Progress {
   const up = nodes.filter(
     ({ liveness, membership }) =>
       liveness === 'live' && (membership === 'voter' || membership === 'learner'),
@@ -103,16 +101,16 @@ function holds({ type, id }: MemberChange, members: readonly Member[]): boolean 
   }
 }
 
-export type OrderPart = MemberChange['type'] | 'transfer' | 'bootstrap';
+export type Operation = MemberChange['type'] | 'transfer' | 'bootstrap';
 
 /** What a change means for one node. */
-export function partsFor(id: string, order: Order): OrderPart[] {
-  switch (order.kind) {
+export function operationsOn(id: string, request: MembershipRequest): Operation[] {
+  switch (request.kind) {
     case 'change':
-      return order.changes.filter((change) => change.id === id).map(({ type }) => type);
+      return request.changes.filter((change) => change.id === id).map(({ type }) => type);
     case 'transfer':
-      return order.to === id ? ['transfer'] : [];
+      return request.to === id ? ['transfer'] : [];
     case 'bootstrap':
-      return order.id === id ? ['bootstrap'] : [];
+      return request.id === id ? ['bootstrap'] : [];
   }
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { CatchUp } from '../history/cluster/catch-up.js';
-  import { bytes } from '../i18n/notation.js';
-  import { useI18n } from '../state/context.js';
+  import type { CatchUp } from '../../../history/cluster/catch-up.js';
+  import { bytes } from '../../../i18n/notation.js';
+  import { useI18n } from '../../../state/context.js';
 
   /** A follower's replication progress as a bar and in words. */
   const { catchUp, name }: { catchUp: CatchUp; name: string } = $props();
@@ -19,7 +19,7 @@
 </script>
 
 <div class="catch-up">
-  <progress max="100" value={percent} aria-label={t.name(name)} class={catchUp.by}></progress>
+  <progress max="100" value={percent} aria-label={t.name(name)}></progress>
   <span>{words}</span>
 </div>
 
@@ -28,6 +28,7 @@
     display: grid;
     gap: 2px;
     min-width: 6rem;
+    max-width: 12rem;
   }
 
   progress {
@@ -50,14 +51,6 @@
 
   progress::-moz-progress-bar {
     background: var(--follower);
-  }
-
-  .snapshot::-webkit-progress-value {
-    background: var(--learner);
-  }
-
-  .snapshot::-moz-progress-bar {
-    background: var(--learner);
   }
 
   span {

@@ -4,7 +4,8 @@ import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { blank, killed, leading, member, process, status, three } from '../../../test/fixtures.js';
 import { now, observed, type Seen } from '../../../test/observed.js';
 import type { Services } from '../../app/services.js';
-import Members from './Members.svelte';
+import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+import Nodes from './Nodes.svelte';
 
 const asked: string[] = [];
 /** Answers by the end of the address. */
@@ -13,6 +14,7 @@ let answers: Record<string, () => Response> = {};
 beforeEach(() => {
   asked.length = 0;
   answers = {};
+  location.hash = '#/nodes';
   vi.stubGlobal('fetch', (url: string, { body }: RequestInit) => {
     asked.push(`${url} ${typeof body === 'string' ? body : ''}`.trim());
     const name = Object.keys(answers).find((end) => url.endsWith(end));
@@ -24,14 +26,14 @@ afterEach(() => vi.unstubAllGlobals());
 
 function show(seen: Record<string, Seen> = {}): Services {
   const services = servicesSeeing(observed(seen));
-  renderWith(services, Members, {});
+  renderWith(services, Nodes, {});
   return services;
 }
 
 const words = (element: Element | null) => element?.textContent.trim().replaceAll(/\s+/g, ' ');
 const region = (name: string) => within(screen.getByRole('region', { name }));
-const row = (id: string) =>
-  region('Members').getByRole('row', { name: new RegExp(`^${id} (voter|le)`) });
+const row = (id: string) => document.querySelector(`tr[data-node="${id}"]`);
+const quorum = () => words(document.querySelector('[data-field="quorum"]'));
 const button = (name: string) => screen.getByRole('button', { name });
 const down = (id: string) => ({ process: process(id, killed) });
 
@@ -56,28 +58,22 @@ const learner = {
   n4: {},
 };
 
-test('it is said how many decide, and how many of them may be lost', () => {
+test('the page shows the quorum and how many failures are tolerated', () => {
   show();
-  expect(words(document.querySelector('[data-field="rule"]'))).toBe(
-    '3 voters: each decision needs 2 of them. Tolerates 1 failure.',
-  );
-  expect(screen.getByText('3 of 3 working, 2 needed')).toBeTruthy();
+  expect(quorum()).toBe('3 of 3 voters working, 2 needed. Tolerates 1 failure.');
 });
 
 test('two configurations in force are two quorums, and both must agree', () => {
   const members = [member('n1'), member('n4')];
   const joint = { members, outgoing: three, configurationIndex: 11, configurationCommitted: false };
   show({ n1: { words: leading('n1', joint) }, n2: down('n2'), n4: {} });
-  const boxes = screen.getAllByRole('figure').map(words);
-  expect(boxes).toEqual([
-    'New voters n1 works n4 works 2 of 2 working, 2 needed',
-    'Old voters n1 works n2 does not work n3 works 2 of 3 working, 2 needed',
-  ]);
+  expect(quorum()).toBe(
+    'New configuration (n1, n4): 2 of 2 voters working, 2 needed. Old configuration (n1, n2, n3): 2 of 3 voters working, 2 needed. No failures tolerated.',
+  );
   expect(words(row('n3'))).toContain('leaving');
-  expect(screen.getByText('At index 11, not committed yet.', { exact: false })).toBeTruthy();
 });
 
-test('who is needed for the quorum is marked, in words', () => {
+test('a voter that the quorum needs is marked in words', () => {
   show({ n3: down('n3') });
   expect(words(row('n2'))).toContain('needed for the quorum');
   expect(words(row('n3'))).not.toContain('needed');
@@ -104,7 +100,7 @@ test('removing a voter shows what would be left before it is asked for', async (
   });
 });
 
-test('while an earlier change is not committed there is no other, and that is said', () => {
+test('changes are disabled, with the reason, until the last one is committed', () => {
   show({ n1: { words: leading('n1', { configurationCommitted: false }) } });
   expect(button('Demote n2')).toHaveProperty('disabled', true);
   expect(button('Demote n2').title).toBe(
@@ -122,18 +118,18 @@ test('without a leader the membership cannot change', () => {
   expect(button('Remove n2').title).toMatch(/^There is no leader/);
 });
 
-test('what was asked for is followed by what nodes say', async () => {
+test('a change shows the progress that the nodes report', async () => {
   const members = [...three, member('n4')];
   const services = show({
     n1: { words: leading('n1', { members, configurationIndex: 11 }) },
     n4: {},
   });
   await services.membership.change([{ type: 'promote', id: 'n4' }]);
-  const order = await region('Your changes').findByText('Promote n4');
-  expect(words(order.closest('li'))).toContain('at index 11, known to 1 of 4 nodes');
+  const request = await region('Your changes').findByText(/^Promote n4/);
+  expect(words(request.closest('li'))).toContain('at index 11, known to 1 of 4 nodes');
 });
 
-test('a refusal is said in words', async () => {
+test('a refused change shows the reason', async () => {
   answers['/changes'] = () =>
     Response.json(
       {
@@ -151,18 +147,19 @@ test('a refusal is said in words', async () => {
   expect(words(refusal)).toBe('the cluster would be left without a voter. Nothing was changed.');
 });
 
-async function look(address: string): Promise<void> {
-  await fireEvent.input(screen.getByLabelText('Address of its peer port'), {
+async function check(address: string): Promise<void> {
+  await fireEvent.click(button('Add a node…'));
+  await fireEvent.input(screen.getByLabelText('Peer address of a node that runs elsewhere'), {
     target: { value: address },
   });
   await fireEvent.click(button('Check'));
 }
 
-test('the wizard looks who answers before it asks for the membership', async () => {
+test('the dialog shows which node answers at an address before it joins', async () => {
   answers['/probe'] = () =>
     Response.json({ id: 'n7', clusterId: null, incarnation: 'i7', url: null });
   show();
-  await look('10.0.0.7:9000');
+  await check('10.0.0.7:9000');
   expect(await screen.findByText(/^n7 answers\. It belongs to no cluster/)).toBeTruthy();
   await fireEvent.click(screen.getByLabelText(/^Keep as learner/));
   await fireEvent.click(button('Join n7'));
@@ -170,33 +167,38 @@ test('the wizard looks who answers before it asks for the membership', async () 
   expect(asked[1]).toContain('"learner":true');
 });
 
-test('a node of another cluster is not taken in, and what to do is said', async () => {
+test('a node of another cluster cannot join, and the dialog says what to do', async () => {
   answers['/probe'] = () =>
     Response.json({ id: 'n7', clusterId: 'another', incarnation: 'i7', url: null });
   show();
-  await look('10.0.0.7:9000');
+  await check('10.0.0.7:9000');
   expect(await screen.findByText(/Empty its volume/)).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Join n7' })).toBeNull();
 });
 
-test('what is no address is not asked about', async () => {
+test('an invalid address is not sent', async () => {
   show();
-  await look('somewhere');
+  await check('somewhere');
   expect(screen.getByText('Enter host:port, for example 10.0.0.4:9000.')).toBeTruthy();
   expect(asked).toEqual([]);
 });
 
-test('several changes are one, and it is said when two configurations will be in force', async () => {
+test('several changes are sent as one, after a dialog that names who joins and who leaves', async () => {
   const services = show({ n4: { words: blank('n4') } });
   const choose = (id: string, value: string) =>
     fireEvent.change(screen.getByLabelText(`New role of ${id}`), { target: { value } });
+  await fireEvent.click(button('Change members…'));
   await choose('n2', 'out');
   await choose('n4', 'voter-now');
   expect(words(document.querySelector('[data-field="draft"]'))).toBe(
     'Add n4, promote n4 and remove n2. More than one voter changes: until the change is committed, each decision needs a majority of the old and of the new voters.',
   );
   await fireEvent.click(button('Change the membership'));
-  services.confirmation.asked?.run();
+  renderWith(services, ConfirmDialog, { asked: services.confirmation.asked! });
+  const dialog = within(screen.getByRole('dialog'));
+  expect(dialog.getByText(/^Add n4, promote n4 and remove n2/)).toBeTruthy();
+  expect(dialog.getByRole('row', { name: 'Voters n1, n2, n3 n1, n3, n4' })).toBeTruthy();
+  await fireEvent.click(button('Change it'));
   expect(asked).toEqual([
     'http://localhost:8000/members/changes {"changes":[{"type":"add","id":"n4","address":"127.0.0.1:9003"},{"type":"promote","id":"n4"},{"type":"remove","id":"n2"}],"expectedIndex":5}',
   ]);
@@ -215,7 +217,7 @@ test('without a cluster one node can be made the first member', () => {
 test('while the page shows the past nothing can be changed', () => {
   const services = servicesSeeing(observed());
   services.playhead.seek(now - 5_000);
-  renderWith(services, Members, {});
+  renderWith(services, Nodes, {});
   expect(button('Remove n2')).toHaveProperty('disabled', true);
-  expect(button('Start a new node')).toHaveProperty('disabled', true);
+  expect(button('Add a node…')).toHaveProperty('disabled', true);
 });

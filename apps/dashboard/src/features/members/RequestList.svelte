@@ -1,0 +1,64 @@
+<script lang="ts">
+  import { useCluster, useI18n } from '../../state/context.js';
+  import Icon from '../../ui/Icon.svelte';
+  import WhyLink from '../why/WhyLink.svelte';
+  import { progressOf } from './logic/request.js';
+  import { useMembership } from './membership.svelte.js';
+
+  /** The changes from this page, with their present progress, also while the page shows the past. */
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const membership = useMembership();
+  const t = $derived(i18n.t.members.requests);
+</script>
+
+{#if membership.requests.length > 0}
+  <section class="card" aria-labelledby="requests-title">
+    <h2 id="requests-title">{t.title}</h2>
+    <ul>
+      {#each membership.requests as sent (sent.key)}
+        {@const progress = progressOf(sent, cluster.present)}
+        <li>
+          <p>
+            {t.of(sent.request)}:
+            <span class={progress.at} role="status">{t.progress(progress)}</span>
+            {#if progress.at === 'failed'}
+              <WhyLink question={{ kind: 'refused', code: progress.problem.code, node: null }} />
+            {/if}
+          </p>
+          {#if sent.answered}
+            <button
+              type="button"
+              class="button icon"
+              aria-label="{t.dismiss}: {t.of(sent.request)}"
+              onclick={() => membership.dismiss(sent.key)}
+            >
+              <Icon name="close" size={14} />
+            </button>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+  </section>
+{/if}
+
+<style>
+  section {
+    padding: var(--space-3) var(--space-4);
+  }
+
+  li {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    min-height: var(--control);
+  }
+
+  span {
+    color: var(--ink-soft);
+  }
+
+  .failed {
+    color: var(--crit);
+  }
+</style>

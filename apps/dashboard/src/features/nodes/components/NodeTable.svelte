@@ -1,0 +1,165 @@
+<script lang="ts">
+  import { catchUpOf } from '../../../history/cluster/catch-up.js';
+  import type { NodeView } from '../../../history/cluster/cluster-view.js';
+  import { faceOf } from '../../../history/cluster/face.js';
+  import { integer } from '../../../i18n/notation.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
+  import { href } from '../../../state/route.js';
+  import Glyph from '../../../ui/Glyph.svelte';
+  import NodeActions from '../../../ui/NodeActions.svelte';
+  import ScrollArea from '../../../ui/ScrollArea.svelte';
+  import WhyLink from '../../why/WhyLink.svelte';
+  import CatchUpBar from './CatchUpBar.svelte';
+
+  /** A row for each node, with its actions. */
+  const { nodes }: { nodes: readonly NodeView[] } = $props();
+
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.nodes);
+  const { availability, configuration } = $derived(cluster.view);
+  const leader = $derived(cluster.view.nodes.find(({ leads }) => leads)?.status);
+</script>
+
+{#snippet row(node: NodeView)}
+  {@const { id, liveness, membership, differs, lastContactMs } = node}
+  {@const face = faceOf(node)}
+  {@const status = membership === 'blank' ? null : node.status}
+  {@const progress = leader?.peers.find((peer) => peer.id === id)}
+  {@const isLeaving = configuration.leaving.some((member) => member.id === id)}
+  <tr
+    class={{ outdated: liveness !== 'live' }}
+    data-node={id}
+    data-membership={membership}
+    tabindex="-1"
+  >
+    <th scope="row">
+      <a class="mono" href={href('nodes', id)}><Glyph shape={face.shape} size={16} />{id}</a>
+    </th>
+    <td data-field="role">{i18n.t.cluster.faces[face.word]}</td>
+    <td>
+      {isLeaving ? t.table.leaving : t.states[membership]}
+      {#if availability.critical.includes(id)}<small class="warn">{t.table.critical}</small>{/if}
+    </td>
+    <td class={['number detail', { warn: differs.term }]}>
+      {differs.term ? '≠ ' : ''}{status?.term ?? t.none}
+    </td>
+    <td class="number detail">{status ? integer(status.commitIndex) : t.none}</td>
+    <td>
+      {#if leader && progress}
+        <CatchUpBar catchUp={catchUpOf(progress, leader.commitIndex)} name={id} />
+      {/if}
+      {#if differs.lagging}<WhyLink question={{ kind: 'behind', node: id }} short />{/if}
+    </td>
+    <td class={{ detail: liveness === 'live' }} data-field="age">
+      {lastContactMs === null ? t.table.never : i18n.t.cluster.ago(lastContactMs)}
+    </td>
+    <td class="actions"><NodeActions node={id} /></td>
+  </tr>
+{/snippet}
+
+<div class="card">
+  <ScrollArea name={t.table.name}>
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">{t.table.node}</th>
+          <th scope="col">{t.rows.role}</th>
+          <th scope="col">{t.rows.membership}</th>
+          <th scope="col" class="number">{t.rows.term}</th>
+          <th scope="col" class="number">{t.rows.commitIndex}</th>
+          <th scope="col">{t.table.replicated}</th>
+          <th scope="col">{t.table.contact}</th>
+          <th scope="col">{t.table.actions}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each nodes as node (node.id)}{@render row(node)}{/each}
+      </tbody>
+    </table>
+  </ScrollArea>
+</div>
+
+<style>
+  th,
+  td {
+    padding: var(--space-2) var(--space-4);
+    text-align: left;
+    white-space: nowrap;
+  }
+
+  thead th {
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+    font-weight: 400;
+  }
+
+  tbody tr {
+    border-top: 1px solid var(--line);
+    outline-offset: -2px;
+  }
+
+  a {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: var(--control);
+    color: inherit;
+  }
+
+  small {
+    display: block;
+    font-size: var(--text-s);
+  }
+
+  .number {
+    text-align: right;
+  }
+
+  .warn {
+    color: var(--warn);
+  }
+
+  .outdated .number {
+    color: var(--ink-faint);
+    font-style: italic;
+  }
+
+  .actions {
+    width: 28%;
+  }
+
+  /* Each row takes two lines, so that its actions stay in sight. The details below the table have the numbers. */
+  @container page (max-width: 52rem) {
+    thead,
+    .detail {
+      display: none;
+    }
+
+    tbody tr {
+      display: flex;
+      flex-wrap: wrap;
+      align-items: center;
+      gap: var(--space-1) var(--space-3);
+      padding: var(--space-2) var(--space-3);
+    }
+
+    tbody tr:first-child {
+      border-top: 0;
+    }
+
+    th,
+    td {
+      padding: 0;
+    }
+
+    td:nth-child(3) {
+      flex: 1;
+      color: var(--ink-soft);
+    }
+
+    .actions {
+      width: 100%;
+    }
+  }
+</style>

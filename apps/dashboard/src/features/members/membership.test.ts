@@ -19,20 +19,20 @@ function answering(response: () => Response, present: ClusterView = observed()):
   return new Membership({ present, addressOf: (id) => ({ id, url: `http://${id}` }) });
 }
 
-test('the leader is asked, and what it answered is kept with what was asked', async () => {
+test('a change goes to the leader, and is kept with its answer', async () => {
   const membership = answering(() => Response.json({ index: 12, term: 3 }));
   const asking = membership.change([{ type: 'remove', id: 'n3' }], 5);
   expect(membership.isPending('remove', 'n3')).toBe(true);
-  expect(membership.requests[0]).toMatchObject({ via: 'n1', answered: false, written: null });
+  expect(membership.requests[0]).toMatchObject({ answered: false, written: null });
   await asking;
   expect(asked).toEqual([
     'http://n1/members/changes {"changes":[{"type":"remove","id":"n3"}],"expectedIndex":5}',
   ]);
   expect(membership.isPending('remove', 'n3')).toBe(false);
-  expect(membership.about('n3')).toMatchObject({ answered: true, written: { index: 12, term: 3 } });
+  expect(membership.requests[0]).toMatchObject({ answered: true, written: { index: 12, term: 3 } });
 });
 
-test('a refusal is kept at the node that it was about', async () => {
+test('a refusal is kept with its change', async () => {
   const refusal = {
     code: 'change-in-progress',
     message: 'an earlier change is not committed yet.',
@@ -42,19 +42,19 @@ test('a refusal is kept at the node that it was about', async () => {
   };
   const membership = answering(() => Response.json(refusal, { status: 409 }));
   await membership.change([{ type: 'promote', id: 'n4' }]);
-  expect(membership.about('n4')?.problem).toMatchObject({ code: 'change-in-progress' });
+  expect(membership.requests[0]?.problem).toMatchObject({ code: 'change-in-progress' });
 });
 
-test('while nobody is up nobody is asked, and that is said', async () => {
+test('a change fails without a request while no member is up', async () => {
   const down = (id: string) => ({ process: process(id, killed) });
   const dead = observed({ n1: down('n1'), n2: down('n2'), n3: down('n3') });
   const membership = answering(() => Response.json({}), dead);
   await membership.transfer('n2');
   expect(asked).toEqual([]);
-  expect(membership.about('n2')?.problem?.code).toBe('nobody-to-ask');
+  expect(membership.requests[0]?.problem?.code).toBe('nobody-to-ask');
 });
 
-test('what was answered can be taken off the list, and the list is short', async () => {
+test('the list keeps only the latest changes, and answered ones can be dismissed', async () => {
   const membership = answering(() => Response.json({ index: 12, term: 3 }));
   for (let at = 0; at < 9; at += 1) await membership.change([{ type: 'promote', id: `n${at}` }]);
   expect(membership.requests).toHaveLength(6);

@@ -11,7 +11,7 @@ test('the leader is asked, without one any member that is up, and nobody while n
   expect(memberToAsk(observed({ ...blanks, n3: { words: blank('n3') } }))).toBeNull();
 });
 
-test('blank, removed and emptied nodes that are up can come in', () => {
+test('blank, removed and emptied nodes that are up can join', () => {
   const view = observed({
     n3: { words: blank('n3') },
     n4: { words: blank('n4') },

@@ -11,7 +11,7 @@ export function memberToAsk(view: ClusterView): string | null {
 }
 
 /**
- * Nodes of this supervisor that are up and could come in, at the host where members reach each
+ * Nodes of this supervisor that are up and can join, at the host where members reach each
  * other. A member that lost its volume is one of them.
  */
 export function candidatesOf(view: ClusterView): Candidate[] {

@@ -10,7 +10,7 @@ test('a membership that is so already needs no change', () => {
   expect(changes({ n1: 'voter', n4: 'out' })).toEqual([]);
 });
 
-test('who comes in is added before anybody leaves', () => {
+test('new members are added before old ones are removed', () => {
   expect(changes({ n2: 'out', n3: 'learner', n4: 'voter' })).toEqual([
     { type: 'add', id: 'n4', address: 'h:9003' },
     { type: 'remove', id: 'n2' },
@@ -18,7 +18,7 @@ test('who comes in is added before anybody leaves', () => {
   ]);
 });
 
-test('who is to vote at once is promoted in the same change', () => {
+test('a node that should vote at once is promoted in the same change', () => {
   expect(changes({ n4: 'voter-now' })).toEqual([
     { type: 'add', id: 'n4', address: 'h:9003' },
     { type: 'promote', id: 'n4' },

@@ -1,7 +1,7 @@
 import type { Member, MemberChange } from '@quorate/contract';
 
 /**
- * What a node is to be: `voter` for one that comes in means as soon as it has caught up,
+ * What a node is to be: `voter` for one that joins means as soon as it has caught up,
  * `voter-now` at once.
  */
 export type Target = 'voter' | 'voter-now' | 'learner' | 'out';

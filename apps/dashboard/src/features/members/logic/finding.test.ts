@@ -12,24 +12,24 @@ function found(
   return findingOf(probed, address, observed(seen));
 }
 
-test('a node without a cluster can come in', () => {
+test('a node without a cluster can join', () => {
   expect(found('n4', null)).toBe('blank');
 });
 
-test('a node of another cluster cannot', () => {
+test('a node of another cluster cannot join', () => {
   expect(found('n4', 'another')).toBe('foreign');
 });
 
-test('a node that was removed can come in again', () => {
+test('a node that was removed can join again', () => {
   expect(found('n4', 'c1')).toBe('returning');
 });
 
-test('a member is told as one, and one at another address as moved', () => {
+test('a member is recognized, and one at another address as moved', () => {
   expect(found('n2', 'c1', { address: '127.0.0.1:9001' })).toBe('member');
   expect(found('n2', 'c1')).toBe('moved');
 });
 
-test('a member that came back blank comes in again, unless the member itself lives', () => {
+test('a member that came back blank joins again, unless the member itself lives', () => {
   expect(found('n2', null)).toBe('duplicate-id');
   const down = { n2: { process: process('n2', killed) } };
   expect(found('n2', null, { seen: down })).toBe('emptied');

@@ -3,9 +3,9 @@ import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 
 /**
  * What it means for the cluster that this node answers at an address:
- * - `blank`: it belongs to no cluster, and can come in
- * - `emptied`: a member that lost its volume: it comes in again as if new
- * - `returning`: of this cluster, and no member now: it can come in again
+ * - `blank`: it belongs to no cluster, and can join
+ * - `emptied`: a member that lost its volume: it joins again as if new
+ * - `returning`: of this cluster, and no member now: it can join again
  * - `moved`: a member that answers elsewhere than its address says: joining changes the address
  * - `member`: a member already, at this address
  * - `duplicate-id`: blank, under the id of a member that lives elsewhere

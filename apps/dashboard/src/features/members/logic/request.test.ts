@@ -12,7 +12,7 @@ const seeing = (changes: Parameters<typeof leading>[1]) =>
 /** Given when configuration 5 was in force. */
 function sent(request: MembershipRequest, answer: Partial<SentRequest> = {}): SentRequest {
   const open = { answered: false, written: null, problem: null };
-  return { key: 1, request, via: 'n1', since: 5, ...open, ...answer };
+  return { key: 1, request, since: 5, ...open, ...answer };
 }
 
 const problem = (outcome: Problem['outcome']): Problem => ({
@@ -54,7 +54,7 @@ test('a change of somebody else is not taken for this one, nor what was so befor
   expect(progressOf(sent(removal), before)).toEqual({ at: 'requested' });
 });
 
-test('once it is committed it is told how many members know', () => {
+test('a committed change counts the members that know it', () => {
   const told = { members: without, configurationIndex: 11 };
   const view = observed({
     n1: { words: leading('n1', told) },
@@ -65,7 +65,7 @@ test('once it is committed it is told how many members know', () => {
   expect(progressOf(sent(removal), view)).toEqual(committed);
 });
 
-test('a refusal is believed, and a request without an answer by what nodes say', () => {
+test('a refusal is final, but without an answer the nodes’ reports decide', () => {
   const view = seeing({ members: without, configurationIndex: 11 });
   const progress = (outcome: Problem['outcome'], seen = view) =>
     progressOf(sent(removal, { answered: true, problem: problem(outcome) }), seen).at;
@@ -84,4 +84,9 @@ test('leadership is handed over once a quorum follows the other', () => {
     n3: { words: status('n3', { term: 4, leader }) },
   });
   expect(progressOf(request, view)).toEqual({ at: 'handed-over' });
+});
+
+test('a finished transfer stays done when another node leads later', () => {
+  const finished = sent({ kind: 'transfer', to: 'n2' }, { answered: true });
+  expect(progressOf(finished, observed())).toEqual({ at: 'handed-over' });
 });

@@ -15,7 +15,7 @@ export interface SentRequest {
   /** Index of the configuration that was in force when it was requested. */
   readonly since: number;
   readonly answered: boolean;
-  /** Where a change stands in the log, once it is committed. */
+  /** Its position in the log, once it is committed. */
   readonly written: Written | null;
   readonly problem: Problem | null;
 }
@@ -39,6 +39,8 @@ export type Progress =
 /** The nodes' reports count more than the answer: a request that timed out may have taken effect. */
 export function progressOf(sent: SentRequest, view: ClusterView): Progress {
   const { request, problem } = sent;
+  // A transfer stays done when the leader changes again.
+  if (request.kind === 'transfer' && sent.answered && !problem) return { at: 'handed-over' };
   const seen =
     request.kind === 'change'
       ? changeSeen(request.changes, sent, view)

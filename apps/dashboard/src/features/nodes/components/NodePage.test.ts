@@ -71,7 +71,13 @@ test('a value that differs from that of the leader is marked, in words too', () 
 });
 
 test('a killed node is down, with its last contact, and can be started or wiped', () => {
-  const page = show('n2', observed({ n2: { process: process('n2', killed), ageMs: 12_000 } }));
+  const page = show(
+    'n2',
+    observed({
+      n1: { words: leading('n1', { peers: [] }) },
+      n2: { process: process('n2', killed), ageMs: 12_000 },
+    }),
+  );
   expect(field(page, 'role')).toBe('Down');
   expect(field(page, 'age')).toBe('12 s ago');
   expect(fact(page, 'exit')).toBe('SIGKILL');

@@ -22,7 +22,7 @@
 </script>
 
 <header>
-  <p class="brand">
+  <p class="brand" title={configuration.clusterId && words.cluster(configuration.clusterId)}>
     <svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true">
       <path d="M5.5 16 11 5.5" stroke="var(--leader)" stroke-width="2" />
       <circle cx="11" cy="5.5" r="3.5" fill="var(--leader)" />
@@ -31,11 +31,6 @@
     </svg>
     <span>Quorate</span>
   </p>
-  {#if configuration.clusterId && !isSimulated}
-    <p class="cluster mono" title={words.cluster(configuration.clusterId)}>
-      <span class="hidden-text">{words.cluster('')}</span>{configuration.clusterId.slice(0, 8)}
-    </p>
-  {/if}
   <Navigation />
   <VerdictPill />
   <!-- The Cluster page itself shows these values. Without a connection, they are unknown. -->
@@ -112,13 +107,6 @@
     letter-spacing: -0.015em;
   }
 
-  .cluster {
-    padding-left: var(--space-4);
-    border-left: 1px solid var(--line);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
-
   .facts {
     display: flex;
     gap: var(--space-4);
@@ -141,7 +129,6 @@
   }
 
   @media (max-width: 80rem) {
-    .cluster,
     .tolerance,
     .search span:not(.hidden-text) {
       display: none;

@@ -60,6 +60,7 @@ const rows: Record<RowId, string> = {
   address: 'Peer address',
   connected: 'Connections',
   protocol: 'Protocol',
+  faults: 'Injected faults',
   cluster: 'Cluster id',
   configurationIndex: 'As of index',
   committed: 'Committed',
@@ -130,11 +131,6 @@ export const nodes = {
     complete: 'complete',
     entries: (missing: number) => `${count(missing, 'entry', 'entries')} to go`,
     snapshot: (percent: number, missing: string) => `snapshot ${percent} %, ${missing} to go`,
-  },
-  faults: {
-    title: 'Injected faults',
-    none: 'None.',
-    impossible: 'None: this node was started without QUORATE_CHAOS=on.',
   },
   log: {
     title: 'Output of its process (times in UTC)',

@@ -1,19 +1,32 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../vitest.shared.js';
+import { workerEntry } from './worker-entry.config.js';
 
 export default defineConfig({
-  plugins: [svelte()],
+  plugins: [workerEntry(), svelte()],
   // The page works from any folder of any server.
   base: './',
   build: {
     target: 'es2023',
-    // All modules of the first page in one file, because many small ones are larger when compressed.
+    // Preloading needs a document, which the worker does not have.
+    modulePreload: false,
+    // The first load has three scripts (shared, page, worker), because many small ones are larger when compressed.
     rolldownOptions: {
-      output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
+      output: {
+        codeSplitting: {
+          groups: [
+            {
+              name: 'shared',
+              tags: ['$initial'],
+              test: /[\\/](zod|contract)[\\/]|playground.src.protocol|preload-helper|scripts.script\./,
+            },
+            { name: 'page', tags: ['$initial'], test: /apps.(dashboard|playground.src.page)/ },
+          ],
+        },
+      },
     },
   },
-  worker: { format: 'es' },
   test: {
     ...sharedTestOptions,
     isolate: false,

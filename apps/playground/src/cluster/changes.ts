@@ -15,6 +15,7 @@ export async function step(run: Run): Promise<Change[]> {
   const end = timeline.now + longestStepMs;
   while (changes().length === 0 && timeline.nextAt !== null && timeline.now < end && !run.isOver) {
     await run.runUntil(Math.min(timeline.nextAt, end));
+    if (run.progress?.state === 'stopped') break;
   }
   return changes();
 }

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { replayed } from '../../test/replayed.js';
+import { fault, request, visit } from '../../test/sample-runs.js';
 import type { Setup } from './setup.js';
 import { Simulation } from './simulation.js';
 
@@ -95,4 +97,18 @@ test('a partition outlasts a restart of all nodes, and ends when it is healed', 
   simulation.heal();
   await runFor(1_000);
   expect(status('n3').leader).not.toBeNull();
+});
+
+test('a fault of the longest duration does not expire, but a shorter one does', async () => {
+  const hourMs = 3_600_000;
+  // Without other nodes and while n1 is paused, an hour has few events.
+  const moment = visit(
+    fault('n1', 'n2', { type: 'cut' }, hourMs),
+    fault('n1', 'n3', { type: 'cut' }, 60_000),
+    ...['n2/kill', 'n3/kill', 'n1/pause'].map((action) =>
+      request(null, `POST /api/nodes/${action}`),
+    ),
+  );
+  const { machines } = await replayed({ ...moment, until: 1.1 * hourMs }, hourMs);
+  expect(machines[0]?.node?.status.faults).toMatchObject([{ peer: 'n2' }]);
 });

@@ -1,6 +1,6 @@
 import type { EventBatch } from '@quorate/contract';
 import type { MachineAct } from '@quorate/dashboard/backend';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { NodeSocket } from './node-socket.js';
 import { Server } from './server.js';
 import { Simulation } from './simulation.js';
@@ -80,7 +80,7 @@ test('a clock that jumps does not disturb the leader', async () => {
 
 test('a clock stays fast after a restart, and the page still gets the true times of events', async () => {
   const { simulation, follower, act, runFor } = await disturbed();
-  simulateGlobals(simulation);
+  onTestFinished(simulateGlobals(simulation));
   act('clock-fast');
   act('power-cut');
   act('start');

@@ -152,10 +152,10 @@ export class Player {
 
   private async replayTo(moment: Parameters<typeof replay>[1]): Promise<void> {
     const { current } = this;
-    for await (const _ of replay(current, moment, updateMs)) {
+    for await (const now of replay(current, moment, updateMs)) {
       if (this.isReplaced) break;
       await this.serveObservers();
-      if (moment.until - current.timeline.now < fullyWatchedMs) await this.untilWatched();
+      if (moment.until - now < fullyWatchedMs) await this.untilWatched();
     }
     this.replaying = false;
     this.setSpeed(0);

@@ -1,5 +1,4 @@
 import type { Moment } from '../protocol.js';
-import { ScriptedSimulation } from '../scripts/scripted-simulation.js';
 import type { Run } from './run.js';
 import { Simulation } from './simulation.js';
 
@@ -10,6 +9,7 @@ export async function createRun(
 ): Promise<Run> {
   if (script !== undefined) {
     const { findLesson } = await import('../lessons/catalogue.js');
+    const { ScriptedSimulation } = await import('../scripts/scripted-simulation.js');
     const lesson = findLesson(script);
     if (lesson !== undefined) return new ScriptedSimulation(lesson, settled);
   }
@@ -19,17 +19,17 @@ export async function createRun(
   return new SimulatorRun(job, settled);
 }
 
-/** Brings a run that has begun to a moment. Yields before each action, and at least every `sliceMs`. */
+/** Brings a run that has begun to a moment. Yields the time before each action, and at least every `sliceMs`. */
 export async function* replay(
   run: Run,
   { actions, until, step }: Pick<Moment, 'actions' | 'until' | 'step'>,
   sliceMs: number,
-): AsyncGenerator<void> {
+): AsyncGenerator<number> {
   const { timeline } = run;
   async function* runTo(time: number) {
     while (timeline.now < time && !run.isOver) {
       await run.runUntil(Math.min(timeline.now + sliceMs, time));
-      yield;
+      yield timeline.now;
     }
   }
   for (const action of actions) {
@@ -42,7 +42,7 @@ export async function* replay(
   yield* runTo(until);
   while (step !== undefined && isBeforeStop(run, step)) {
     await run.runUntil(timeline.now + sliceMs);
-    yield;
+    yield timeline.now;
   }
 }
 

@@ -76,7 +76,8 @@
     <p>{playhead.isLive ? words.left : words.past}</p>
     {@render primary(words.resume, () => playground.openLesson(lesson.id, progress.step))}
   {:else if !isAtStop}
-    {#if step}<p class="prompt">
+    {#if lesson.isBreakRaft}<p>{start.seen[language]}</p>
+    {:else if step}<p class="prompt">
         {('question' in step ? step.question : step.button)[language]}
       </p>{/if}
     {#if prediction}<p>{words.predicted(prediction[language])}</p>{/if}
@@ -103,9 +104,16 @@
             </a>{/if}
         </cite>
       </p>
-      {@render primary(following ? words.next(following.title[language]) : words.all, () =>
-        playground.openLesson(following?.id ?? ''),
-      )}
+      {#if lesson.isBreakRaft}
+        {@render primary(
+          following ? playground.words.replayRepaired : playground.words.breakAnother,
+          () => playground.openLesson(following?.id ?? 'break-raft'),
+        )}
+      {:else}
+        {@render primary(following ? words.next(following.title[language]) : words.all, () =>
+          playground.openLesson(following?.id ?? ''),
+        )}
+      {/if}
     {:else if 'question' in next}
       <p class="prompt" id="lesson-question">{next.question[language]}</p>
       <div class="answers" role="group" aria-labelledby="lesson-question">

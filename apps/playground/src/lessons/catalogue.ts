@@ -1,3 +1,5 @@
+import { lessonOf } from '../break-raft/broken-rule.js';
+import { brokenRules } from '../break-raft/broken-rules.js';
 import { anEntryIsRemoved } from './course/an-entry-is-removed.js';
 import { commitAWrite } from './course/commit-a-write.js';
 import { cutOff } from './course/cut-off.js';
@@ -37,7 +39,9 @@ export const course: readonly Lesson[] = [
 ];
 
 /** Everything that has an address. */
-export const catalogue: readonly Lesson[] = course.flatMap(partsOf);
+export const catalogue: readonly Lesson[] = [...course, ...brokenRules.map(lessonOf)].flatMap(
+  partsOf,
+);
 
 export function findLesson(id: string | null): Lesson | undefined {
   return catalogue.find((lesson) => lesson.id === id);

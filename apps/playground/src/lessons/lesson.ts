@@ -21,6 +21,8 @@ export interface Lesson extends Script {
   readonly source: { readonly paper?: string; readonly thesis?: string };
   /** Another run that completes this one. Its title is on the button at the last stop. */
   readonly sequel?: Lesson;
+  /** A run of Break Raft has one step, which plays as soon as its button is clicked. */
+  readonly isBreakRaft?: boolean;
 }
 
 export interface Stop extends ScriptStep {

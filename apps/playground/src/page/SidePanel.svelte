@@ -1,24 +1,23 @@
 <script lang="ts">
-  import type { FaultName } from '../protocol.js';
   import { usePlayground } from './context.js';
-  import Safety from './Safety.svelte';
 
   /** What the playground shows beside the ring and the logs. */
   const playground = usePlayground();
   const { words, job, fault, alarm } = $derived(playground);
 </script>
 
-{#if playground.lesson !== null}
+{#if playground.lesson === 'break-raft'}
+  {#await import('../break-raft/BreakRaft.svelte') then { default: BreakRaft }}
+    <BreakRaft />
+  {/await}
+{:else if playground.lesson !== null}
   {#await import('../lessons/LessonPanel.svelte') then { default: LessonPanel }}
     <LessonPanel />
   {/await}
 {:else if job ?? fault ?? alarm}
-  <section>
-    <h2>{job ? words.simulator(job) : words.safety}</h2>
-    {#if job}<p>{words.watchOnly}</p>{/if}
-    {#if fault}<p>{words.faulty(words.faults[fault as FaultName])}</p>{/if}
+  {#await import('../break-raft/Safety.svelte') then { default: Safety }}
     <Safety />
-  </section>
+  {/await}
 {:else}
   <section>
     <h2>{words.welcome.title}</h2>

@@ -4,7 +4,7 @@ import type { Job } from '@quorate/raft-sim/job';
 import type { Component } from 'svelte';
 import type { LinkProblem } from '../links/link.js';
 import type { Change, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
-import type { ScriptProgress } from '../scripts/script.js';
+import { type ScriptProgress, scriptSpeeds } from '../scripts/script.js';
 import { tellWorker, worker } from './cluster-worker.js';
 import SidePanel from './SidePanel.svelte';
 import { SimulationView } from './simulation-view.svelte.js';
@@ -25,7 +25,7 @@ export type Problem =
 
 /** The cluster in this tab, its time, and the dashboard on it. */
 export class Playground implements Embedding {
-  readonly timeBar = TimeBar;
+  readonly timeBar: Component = TimeBar;
   /** Missing in a run of the simulator. */
   simulation = $state.raw<SimulationView>();
   pointers = $state.raw<readonly Pointer[]>([]);
@@ -97,7 +97,7 @@ export class Playground implements Embedding {
   }
 
   /** Opens a lesson at the stop of a step. With any other id, the run of a lesson gives way to a new cluster. */
-  async openLesson(id: string | null, step = 0): Promise<void> {
+  async openLesson(id: string | null, step?: number): Promise<void> {
     this.#lesson = id;
     this.offersLesson = false;
     this.#writeAddress(0);
@@ -106,7 +106,13 @@ export class Playground implements Embedding {
     if (this.#lesson !== id) return;
     if (lesson !== undefined) {
       const last = lesson.steps.length - 1;
-      this.open({ ...newCluster(null), script: lesson.id, step: Math.min(step, last), until: 0 });
+      this.open({
+        ...newCluster(null),
+        script: lesson.id,
+        step: Math.min(step ?? 0, last),
+        until: 0,
+      });
+      if (lesson.isBreakRaft && step === undefined) this.setSpeed(scriptSpeeds.fast);
     } else if (this.script !== undefined || this.#run === 0) this.start();
   }
 

@@ -44,7 +44,7 @@ export const german: Words = {
       `Die Simulation wurde beendet: ${reason}. Öffnen Sie den Playground erneut.`,
   },
   changes: {
-    nothing: 'Es geschieht nichts.',
+    nothing: 'Es vergeht nur Zeit.',
     list: (parts) => new Intl.ListFormat('de').format(parts),
     started: 'startet',
     stopped: 'wird beendet',
@@ -94,17 +94,11 @@ export const german: Words = {
   breakRaft: 'Raft brechen',
   breakHint: 'Jeder Knopf nimmt den Knoten eine Regel und spielt einen Ablauf, der sie braucht.',
   tryAlone: 'Oder richten Sie den Schaden selbst an',
-  chooseFault: 'Fehler wählen…',
+  violates: (rule) => `Verletzt ${rule}`,
+  replayRepaired: 'Mit der Regel wiederholen',
+  breakAnother: 'Eine andere Regel brechen',
   faulty: (fault) =>
     `Alle Knoten haben den Fehler „${fault}“. Die Zeit stoppt, sobald eine Regel verletzt ist.`,
-  faults: {
-    'votes-for-any-log': 'Für jedes Log stimmen',
-    'takes-refusals-for-votes': 'Verweigerte Stimmen zählen',
-    'forgets-its-vote': 'Die Stimme beim Neustart vergessen',
-    'leads-on-in-a-later-term': 'In einem späteren Term Leader bleiben',
-    'spreads-its-whole-commit': 'Committen, ohne die Logs zu vergleichen',
-    'counts-older-terms': 'Den Eintrag eines alten Terms committen',
-  },
   simulator: (job) =>
     job.type === 'seed'
       ? `Simulator: Seed ${job.run.seed}`

@@ -40,7 +40,7 @@ export const english = {
       `The simulation has stopped: ${reason}. Open the playground again.`,
   },
   changes: {
-    nothing: 'Nothing happens.',
+    nothing: 'Only time passes.',
     list: (parts: Iterable<string>) => new Intl.ListFormat('en-GB').format(parts),
     started: 'starts',
     stopped: 'stops',
@@ -90,16 +90,10 @@ export const english = {
   breakRaft: 'Break Raft',
   breakHint: 'Each button takes one rule out of the nodes, and plays a run that needs it.',
   tryAlone: 'Or cause the damage yourself',
-  chooseFault: 'Choose a fault…',
+  violates: (rule: string) => `Violates ${rule}`,
+  replayRepaired: 'Replay with the rule in place',
+  breakAnother: 'Break another rule',
   faulty: (fault: string) => `All nodes have the fault “${fault}”. Time stops when a rule breaks.`,
-  faults: {
-    'votes-for-any-log': 'Vote for any log',
-    'takes-refusals-for-votes': 'Count refused votes',
-    'forgets-its-vote': 'Forget the vote at a restart',
-    'leads-on-in-a-later-term': 'Stay leader in a later term',
-    'spreads-its-whole-commit': 'Commit without comparing logs',
-    'counts-older-terms': 'Commit an old term’s entry',
-  },
   simulator: (job: Job) =>
     job.type === 'seed'
       ? `Simulator: seed ${job.run.seed}`

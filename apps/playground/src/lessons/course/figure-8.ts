@@ -47,7 +47,7 @@ import {
 const setup = paperCluster(5, { limits: { maxAppendEntries: 1 } });
 
 /** The candidate has missed a term while it was down. So its first election fails, and it starts one in `term`. */
-function returnAsCandidate(id: string, term: number): Move[] {
+export function returnAsCandidate(id: string, term: number): Move[] {
   return [
     timers({ n2: 990, n3: 960, n4: 930 }),
     ...restart(id),
@@ -90,6 +90,8 @@ const b: Step = {
   pointers: atEntry(['n5'], 3, t('another entry, of term 3', 'anderer Eintrag, aus Term 3')),
 };
 
+export const movesToPanelB = [...a.moves, until(a.goal), ...b.moves, until(b.goal)];
+
 const c: Step = {
   button: t('Crash n5, restart n1', 'n5 abstürzen lassen, n1 starten'),
   moves: [crash('n5'), loseEntriesTo('n2', 'n4'), returnAsCandidate('n1', 4)],
@@ -114,7 +116,7 @@ const otherEnding: Lesson = {
   steps: [
     {
       ...c,
-      moves: [...a.moves, until(a.goal), ...b.moves, until(b.goal), ...c.moves],
+      moves: [...movesToPanelB, ...c.moves],
       seen: t(
         'Back at (c): “red” is on a majority, but not committed. This time n1 runs a little longer.',
         'Zurück bei (c): „red“ liegt auf einer Mehrheit, ist aber nicht committet. Diesmal läuft n1 etwas länger.',

@@ -1,15 +1,22 @@
 <script lang="ts">
-  import { usePlayground } from './context.js';
+  import { useI18n } from '@quorate/dashboard/parts';
+  import { usePlayground } from '../page/context.js';
+  import { brokenRules } from './broken-rules.js';
 
   /** The safety properties of Raft, the broken ones first. */
   const playground = usePlayground();
-  const { words, violations } = $derived(playground);
+  const i18n = useI18n();
+  const { words, violations, job } = $derived(playground);
+  const broken = $derived(brokenRules.find(({ fault }) => fault === playground.fault));
   const meanings: Readonly<Record<string, string>> = $derived(words.rules);
   const kept = $derived(
     Object.keys(meanings).filter((name) => !violations.some(({ rule }) => rule === name)),
   );
 </script>
 
+<h2>{job ? words.simulator(job) : words.safety}</h2>
+{#if job}<p>{words.watchOnly}</p>{/if}
+{#if broken}<p>{words.faulty(broken.title[i18n.spoken])}</p>{/if}
 <ul aria-label={words.safety}>
   {#each violations as { rule, at, detail } (rule)}
     <li class="broken">
@@ -24,6 +31,11 @@
 </ul>
 
 <style>
+  h2,
+  p {
+    margin-bottom: var(--space-2);
+  }
+
   ul {
     position: relative;
     display: grid;

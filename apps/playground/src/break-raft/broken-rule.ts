@@ -1,0 +1,50 @@
+import type { SafetyRule } from '@quorate/raft-sim/parts';
+import type { Setup } from '../cluster/setup.js';
+import { type Lesson, type Stop, t, type Text } from '../lessons/lesson.js';
+import type { FaultName } from '../protocol.js';
+import { all } from '../scripts/conditions.js';
+import type { Condition } from '../scripts/script.js';
+
+type Ending = Omit<Stop, 'moves'>;
+
+/** One run that ends in damage with a planted fault, and without damage in correct Raft. */
+export interface BrokenRule {
+  readonly fault: FaultName;
+  readonly title: Text;
+  /** The rule that the fault takes out. */
+  readonly rule: Text;
+  /** Its section in the paper. */
+  readonly section: string;
+  readonly violates: SafetyRule;
+  readonly setup: Setup;
+  readonly start: Stop;
+  readonly moves: Stop['moves'];
+  readonly damage: Ending;
+  readonly noDamage: Ending;
+}
+
+/** The run with the fault. Its sequel has the same seed and the same moves, on correct nodes. */
+export function lessonOf(broken: BrokenRule): Lesson {
+  const { fault, title, setup, start, moves, violates } = broken;
+  const endingIn = (ending: Ending, check: Condition) => ({
+    isBreakRaft: true,
+    remember: broken.rule,
+    source: { paper: broken.section },
+    steps: [
+      start,
+      { ...ending, moves, goal: all(ending.goal, check), button: t('Play', 'Abspielen') },
+    ] as const,
+  });
+  return {
+    id: fault,
+    title,
+    setup: { ...setup, fault },
+    ...endingIn(broken.damage, ({ safety }) => safety.violationOf(violates) !== null),
+    sequel: {
+      id: `${fault}-repaired`,
+      title: t('The same run with the rule in place', 'Derselbe Ablauf mit der Regel'),
+      setup,
+      ...endingIn(broken.noDamage, ({ violations }) => violations.length === 0),
+    },
+  };
+}

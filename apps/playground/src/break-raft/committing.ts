@@ -1,0 +1,137 @@
+import { figure8, movesToPanelB, returnAsCandidate } from '../lessons/course/figure-8.js';
+import { atEntry, t } from '../lessons/lesson.js';
+import {
+  all,
+  committedOn,
+  failed,
+  follows,
+  isGone,
+  isWaiting,
+  leads,
+  logsAgree,
+  not,
+  storedOn,
+  succeeded,
+} from '../scripts/conditions.js';
+import {
+  call,
+  commit,
+  crash,
+  founded,
+  heal,
+  lose,
+  loseEntriesTo,
+  loseNothing,
+  paperCluster,
+  split,
+  timers,
+  until,
+  wait,
+  write,
+} from '../scripts/moves.js';
+import type { BrokenRule } from './broken-rule.js';
+
+export const commitsWithoutComparing: BrokenRule = {
+  fault: 'spreads-its-whole-commit',
+  title: t('Commit without comparing logs', 'Committen, ohne Logs zu vergleichen'),
+  rule: t(
+    'A follower commits only as far as its log is known to match the leader’s.',
+    'Ein Follower committet nur so weit, wie sein Log nachweislich dem des Leaders gleicht.',
+  ),
+  section: '§5.3',
+  violates: 'State Machine Safety',
+  setup: paperCluster(3),
+  start: {
+    moves: [
+      founded,
+      split('n1'),
+      write('n1', 'red'),
+      timers({ n2: 520, n3: 880 }),
+      until(leads('n2', 3)),
+      commit('n2', 'blue'),
+    ],
+    goal: all(storedOn('red', 'n1'), isWaiting('red'), succeeded('blue')),
+    seen: t(
+      '“red” is only on n1, which is cut off. The others have committed different entries. Now the network is repaired, and a heartbeat reaches n1.',
+      '„red“ liegt nur auf dem abgeschnittenen n1. Die anderen haben andere Einträge committet. Jetzt wird das Netz repariert, und ein Heartbeat erreicht n1.',
+    ),
+    pointers: atEntry(['n1'], 3, t('only on n1', 'nur auf n1')),
+  },
+  moves: [wait(60), loseEntriesTo('n1'), heal, until(follows('n1', 'n2')), loseNothing],
+  damage: {
+    goal: all(committedOn('red', 'n1'), succeeded('red'), committedOn('blue', 'n2', 'n3')),
+    seen: t(
+      'The nodes now have different data. n1 heard “committed up to 4”, and applied its own entry 3. It has confirmed “red”, which no other node will ever have.',
+      'Die Knoten haben jetzt verschiedene Daten. n1 hörte „committet bis 4“ und hat seinen eigenen Eintrag 3 angewendet. Er hat „red“ bestätigt, das kein anderer Knoten je haben wird.',
+    ),
+    pointers: atEntry(
+      ['n1', 'n2', 'n3'],
+      3,
+      t('committed, but different', 'committet, aber verschieden'),
+      'bad',
+    ),
+    clients: [
+      { state: t('was told: “red” is saved', 'hat gehört: „red“ ist gespeichert'), tone: 'bad' },
+    ],
+  },
+  noDamage: {
+    goal: all(isGone('red'), not(succeeded('red')), logsAgree),
+    seen: t(
+      'All nodes have the same data. n1 first replaced “red” by the leader’s entries, and committed only then. “red” was never confirmed.',
+      'Alle Knoten haben dieselben Daten. n1 hat „red“ erst durch die Einträge des Leaders ersetzt und dann committet. „red“ wurde nie bestätigt.',
+    ),
+    pointers: atEntry(['n1', 'n2', 'n3'], 3, t('the same everywhere', 'überall gleich'), 'good'),
+  },
+};
+
+export const commitsOldTerm: BrokenRule = {
+  fault: 'counts-older-terms',
+  title: t('Commit an old term’s entry', 'Einen Eintrag aus altem Term committen'),
+  rule: t(
+    'A leader counts copies only for entries of its own term.',
+    'Ein Leader zählt Kopien nur bei Einträgen seines eigenen Terms.',
+  ),
+  section: '§5.4.2',
+  violates: 'Leader Completeness',
+  setup: figure8.setup,
+  start: {
+    // Unlike in the figure, n2 gets the entry of term 4. Only its answer tells n1 that it has “red”.
+    moves: [...movesToPanelB, crash('n5'), loseEntriesTo('n4'), returnAsCandidate('n1', 4)],
+    goal: all(leads('n1', 4), storedOn('red', 'n1', 'n2', 'n3')),
+    seen: t(
+      'As in figure 8 of the paper, n1 leads term 4 and has copied “red”, of term 2, to a majority. Now a client reads, n1 crashes, and n5 returns.',
+      'Wie in Abbildung 8 des Papers führt n1 Term 4 und hat „red“ aus Term 2 zu einer Mehrheit kopiert. Jetzt liest ein Client, n1 stürzt ab, und n5 kehrt zurück.',
+    ),
+    pointers: atEntry(['n1', 'n2', 'n3'], 3, t('on 3 of 5', 'auf 3 von 5')),
+  },
+  moves: [
+    lose(({ from }) => from === 'n1'),
+    wait(190),
+    call('read', 'n1', 'GET /kv/colour?consistency=local'),
+    until(not(isWaiting('read'))),
+    crash('n1'),
+    returnAsCandidate('n5', 5),
+    until(leads('n5', 5), isGone('red')),
+  ],
+  damage: {
+    goal: succeeded('read', 'red'),
+    seen: t(
+      'The committed “red” is lost. n1 counted three copies and applied it. But the log of n5 ended in term 3, which is newer than “red”. So n5 won, and has overwritten it.',
+      'Das committete „red“ ist verloren. n1 hat drei Kopien gezählt und es angewendet. Aber das Log von n5 endete in Term 3, ist also neuer als „red“. So hat n5 gewonnen und es überschrieben.',
+    ),
+    pointers: [
+      ...atEntry(['n1'], 3, t('was committed', 'war committet'), 'bad'),
+      ...atEntry(['n3', 'n2'], 3, t('overwritten', 'überschrieben'), 'bad'),
+    ],
+    clients: [{ state: t('has read “red”', 'hat „red“ gelesen'), tone: 'bad' }],
+  },
+  noDamage: {
+    goal: failed('read', 'not-found'),
+    seen: t(
+      'Nothing committed is lost. n5 overwrites “red” here too, but n1 had not committed it, so no client has seen it.',
+      'Nichts Committetes ist verloren. n5 überschreibt „red“ auch hier, aber n1 hatte es nicht committet, also hat kein Client es gesehen.',
+    ),
+    pointers: atEntry(['n1'], 3, t('never committed', 'nie committet'), 'good'),
+    clients: [{ state: t('never saw “red”', 'hat „red“ nie gesehen'), tone: 'good' }],
+  },
+};

@@ -1,0 +1,81 @@
+import { createHash } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
+import { expect, test } from 'vitest';
+import { replayed } from '../../test/replayed.js';
+import { sampleRuns, visits } from '../../test/sample-runs.js';
+import type { Run } from '../cluster/run.js';
+import { linkQuery, readLink } from './link.js';
+import recorded from './recorded-links.json' with { type: 'json' };
+
+const advice =
+  'links replay differently now: `npm run links` raises their version and records them again';
+const isRecording = import.meta.env.MODE === 'record';
+
+/** Timers are exact, so this changes with the time of every message and with every random number. */
+function stateOf(run: Run): string {
+  const nodes = run.machines.map(({ node }) => {
+    if (node === null) return null;
+    const { role, term, votedFor, electionInMs } = node.raft.status;
+    return [role, term, votedFor, electionInMs, node.raft.marks, node.store.size];
+  });
+  const messages = run.takeDetails()?.messages.map(({ id, arrivesAt }) => [id, arrivesAt]);
+  return JSON.stringify([nodes, messages, run.violations.map(({ at }) => at)]);
+}
+
+async function fingerprintOf(query: string): Promise<string> {
+  const link = await readLink(new URLSearchParams(query));
+  if (!('moment' in link)) return link.type;
+  const hash = createHash('sha256');
+  await replayed(link.moment, 130, (run) => hash.update(stateOf(run)));
+  return hash.digest('hex').slice(0, 16);
+}
+
+async function changedRuns(): Promise<string[]> {
+  const changed = [];
+  for (const { name, query, fingerprint } of recorded) {
+    if ((await fingerprintOf(query)) !== fingerprint) changed.push(name);
+  }
+  return changed;
+}
+
+test.skipIf(isRecording)('each recorded link of this version replays as it did', async () => {
+  expect(await changedRuns(), advice).toEqual([]);
+  expect(
+    recorded.map(({ name }) => name),
+    advice,
+  ).toEqual(Object.keys(sampleRuns));
+  for (const { query } of recorded) {
+    expect((await readLink(new URLSearchParams(query))).type, advice).toBe('exact');
+  }
+});
+
+test.runIf(isRecording)(
+  'records the links, with a new version if any of them replays differently',
+  async () => {
+    const hasChanged = (await changedRuns()).length > 0;
+    const version = String(Number(replays.version) + (hasChanged ? 1 : 0));
+    const links = [];
+    for (const [name, moment] of Object.entries(sampleRuns)) {
+      const query = await linkQuery(moment, version);
+      links.push({ name, fingerprint: await fingerprintOf(query), query });
+    }
+    write('@quorate/raft-sim/replay-version.json', { version });
+    write('./recorded-links.json', links);
+  },
+);
+
+test.each(Object.entries(visits))(
+  'the speed of a replay does not change the run: %s',
+  async (_name, moment) => {
+    expect(stateOf(await replayed(moment, 0.7))).toBe(stateOf(await replayed(moment, 5_000)));
+  },
+);
+
+function write(module: string, value: unknown): void {
+  writeFileSync(
+    createRequire(import.meta.url).resolve(module),
+    `${JSON.stringify(value, null, 2)}\n`,
+  );
+}

@@ -1,0 +1,5 @@
+/** See worker-entry.config.ts. */
+declare module '*?entry-url' {
+  const url: string;
+  export default url;
+}

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { replayed } from '../../test/replayed.js';
+import { request, visit } from '../../test/sample-runs.js';
+import { step } from '../cluster/changes.js';
+import { stepSentence } from './step-sentence.js';
+import { english } from './words.js';
+
+test('each step of a write has a sentence, with the cause before its effects', async () => {
+  const run = await replayed({ ...visit(request('n1', 'PUT /kv/a', {})), until: 1_000 });
+  const sentences = [];
+  while (sentences.length < 20) sentences.push(stepSentence(await step(run), english.changes));
+  expect(sentences).not.toContain(english.changes.nothing);
+  expect(sentences).toEqual(
+    expect.arrayContaining([
+      'n2 receives an append request from n1 and appends up to entry 3.',
+      'n2 has its log on disk up to entry 3 and sends an append response to n1.',
+      'n1 sends a heartbeat to n2 and n3.',
+    ]),
+  );
+});
+
+test('a step ends although all nodes are down', async () => {
+  const kills = ['n1', 'n2', 'n3'].map((id) => request(null, `POST /api/nodes/${id}/kill`));
+  const run = await replayed(visit(...kills));
+  expect(stepSentence(await step(run), english.changes)).toBe('Only time passes.');
+});

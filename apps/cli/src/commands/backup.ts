@@ -1,13 +1,13 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '@quorate/client';
+import { type BackupDownload, downloadBackup } from '@quorate/client/transfer';
 import { meantPath } from '@quorate/http';
 import { checkBackup } from '../backup/check-backup.js';
 import { createFile } from '../backup/create-file.js';
-import { type BackupDownload, downloadBackup } from '../backup/download-backup.js';
 import { type Context, type Printer, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
-import { keyCount } from '../output/text.js';
+import { keyCount } from '../output/key-count.js';
 
 /** Saves a backup with every write that was acknowledged before, or with `stale` whatever a node has. */
 export async function snapshot(

@@ -1,8 +1,9 @@
 import type { FencedOptions, SetOptions } from '@quorate/client';
+import { jsonOf, printable } from '@quorate/client/transfer';
 import { type Consistency, type KeyValue, maxValueBytes } from '@quorate/contract';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
-import { jsonOf, keyCount, printable } from '../output/text.js';
+import { keyCount } from '../output/key-count.js';
 import { readAll } from '../read-all.js';
 
 /** Prints only the bytes of the value, without a newline, so that a stored file is returned unchanged. */

@@ -1,3 +1,4 @@
+import { printable } from '@quorate/client/transfer';
 import {
   LeaseDetails,
   LeaseGranted,
@@ -8,7 +9,6 @@ import {
 import { allPages } from '../all-pages.js';
 import { type Context, show, showChange } from '../context.js';
 import { table } from '../output/table.js';
-import { printable } from '../output/text.js';
 
 export async function listLeases(context: Context): Promise<void> {
   const leases = await allPages(context.client, { path: '/leases' }, LeaseList);

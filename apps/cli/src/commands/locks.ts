@@ -1,11 +1,11 @@
 import type { HeldLock } from '@quorate/client';
+import { printable } from '@quorate/client/transfer';
 import { LockList, Removed } from '@quorate/contract';
 import { allPages } from '../all-pages.js';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError } from '../errors.js';
 import { exitCodeOfSignal, ProcessGroup } from '../lock/process-group.js';
 import { table } from '../output/table.js';
-import { printable } from '../output/text.js';
 
 /** The client aborts when a tenth of the TTL is left. The command may use half of that to stop. */
 const graceShare = 0.05;

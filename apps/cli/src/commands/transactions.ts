@@ -1,10 +1,9 @@
 import { createReadStream } from 'node:fs';
 import type { IncrementOptions, OperationResult, Transaction } from '@quorate/client';
+import { decodeText, printable } from '@quorate/client/transfer';
 import { maxBatchBytes } from '@quorate/contract';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
-import { decodeText } from '../import/decode-text.js';
-import { printable } from '../output/text.js';
 import { readAll } from '../read-all.js';
 import { entryLine } from './keys.js';
 

@@ -1,7 +1,7 @@
 import type { Change, WatchEvent } from '@quorate/client';
+import { printable } from '@quorate/client/transfer';
 import { type Context, show } from '../context.js';
 import { messageOf } from '../errors.js';
-import { printable } from '../output/text.js';
 import { entryLine } from './keys.js';
 
 /** Prints the present state and then each change, until the process is interrupted. */

@@ -1,5 +1,5 @@
 import { type JSONPath, type JSONVisitor, visit } from 'jsonc-parser';
-import { printable } from '../output/text.js';
+import { printable } from './text.js';
 import { BadLine } from './bad-line.js';
 
 /** One JSON value of the input. */

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { jsonOf } from '../output/text.js';
+import { jsonOf } from './text.js';
 import { BadLine } from './bad-line.js';
 import { documentsIn, type JsonDocument } from './documents.js';
 import { ConsulRecord, EtcdRecord, OwnRecord } from './records.js';

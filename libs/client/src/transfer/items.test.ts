@@ -1,14 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect } from 'vitest';
 import { fc, runs, test } from '../../../../vitest.properties.js';
-import { jsonOf } from '../output/text.js';
+import { decodeValue } from '../keys/values.js';
+import { jsonOf } from './text.js';
 import { BadLine } from './bad-line.js';
 import { decodeText } from './decode-text.js';
 import { itemsIn } from './items.js';
 
 /** The output of etcdctl 3.4 and Consul 1.7. */
 const exported = (name: string) =>
-  readFileSync(new URL(`../../test/exports/${name}.txt`, import.meta.url), 'utf8');
+  readFileSync(new URL(`test/${name}.txt`, import.meta.url), 'utf8');
 const etcd = exported('etcdctl');
 const consul = exported('consul');
 const own = `{"key":"own/bytes","value":"AP8NCg==","encoding":"base64"}
@@ -39,9 +40,9 @@ describe.each([
     ['in big-endian UTF-16 without a mark', Buffer.from(text, 'utf16le').swap16()],
   ])('%s', (_how, input) => {
     expect(read(input)).toEqual([
-      { key: `${prefix}/bytes`, value: Buffer.of(0, 255, 13, 10) },
-      { key: `${prefix}/empty`, value: Buffer.of() },
-      { key: `${prefix}/grüße`, value: Buffer.from('héllo') },
+      { key: `${prefix}/bytes`, value: Uint8Array.of(0, 255, 13, 10) },
+      { key: `${prefix}/empty`, value: Uint8Array.of() },
+      { key: `${prefix}/grüße`, value: decodeValue('héllo') },
     ]);
   });
 });
@@ -88,7 +89,7 @@ test.each([
 test.prop([fc.string({ unit: 'binary', minLength: 1 }), fc.string({ unit: 'binary' })])(
   'reads any text as it was exported',
   (key, value) => {
-    expect(read(jsonOf({ key, value }))).toEqual([{ key, value: Buffer.from(value) }]);
+    expect(read(jsonOf({ key, value }))).toEqual([{ key, value: decodeValue(value) }]);
   },
 );
 

@@ -1,6 +1,6 @@
-import { randomUUID } from 'node:crypto';
-import { type Client, QuorateError } from '@quorate/client';
 import { SnapshotTaken, type Written } from '@quorate/contract';
+import type { Client } from '../client.js';
+import { hasCode } from '../error.js';
 
 export interface BackupDownload {
   readonly body: ReadableStream<Uint8Array>;
@@ -8,7 +8,8 @@ export interface BackupDownload {
   readonly bytes: number | null;
 }
 
-const noKey = `quorate-backup-${randomUUID()}`;
+/** A page without TLS has no `randomUUID`. */
+const noKey = `quorate-backup-${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
 
 /** Enough for a balancer that takes turns among this many nodes. */
 const maxAttempts = 7;
@@ -18,7 +19,7 @@ export async function downloadBackup(client: Client, stale: boolean): Promise<Ba
   try {
     return await client.backup({ consistency: stale ? 'local' : 'linearizable' });
   } catch (error) {
-    if (!(error instanceof QuorateError && error.code === 'not-found')) throw error;
+    if (!hasCode(error, 'not-found')) throw error;
     return downloadSnapshot(client, stale);
   }
 }

@@ -13,7 +13,3 @@ export function jsonOf(value: unknown): string {
 export function printable(text: string): string {
   return text.search(controls) === -1 ? text : jsonOf(text);
 }
-
-export function keyCount(count: number): string {
-  return count === 1 ? '1 key' : `${count} keys`;
-}

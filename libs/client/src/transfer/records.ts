@@ -1,6 +1,6 @@
-import { isUtf8 } from 'node:buffer';
 import { maxKeyBytes, maxTtlMs, maxValueBytes } from '@quorate/contract';
 import { z } from 'zod';
+import { decodeValue, encodeValue } from '../keys/values.js';
 
 // One key with its value, in each format that can be imported. A message continues the name of its field.
 
@@ -13,20 +13,21 @@ const Text = z
     (text) => !/\p{Surrogate}/u.test(text),
     'has half of a surrogate pair, which UTF-8 cannot store',
   );
-const Utf8 = Text.transform((text) => Buffer.from(text));
+const Utf8 = Text.transform((text) => decodeValue(text));
 const Base64 = Text.pipe(z.base64('is not base64')).transform((text) =>
-  Buffer.from(text, 'base64'),
+  decodeValue(text, 'base64'),
 );
 
-const keyIn = (bytes: z.ZodType<Buffer>) =>
+const keyIn = (bytes: z.ZodType<Uint8Array>) =>
   bytes
     .refine(
       ({ length }) => length > 0 && length <= maxKeyBytes,
       `must have 1 to ${maxKeyBytes} bytes`,
     )
-    .refine(isUtf8, 'is not text in UTF-8')
-    .transform(String);
-const valueIn = (bytes: z.ZodType<Buffer>) =>
+    .transform(encodeValue)
+    .refine(({ encoding }) => encoding === 'utf8', 'is not text in UTF-8')
+    .transform(({ value }) => value);
+const valueIn = (bytes: z.ZodType<Uint8Array>) =>
   bytes.refine(({ length }) => length <= maxValueBytes, `has more than ${maxValueBytes} bytes`);
 
 /** The time left can be 0 just before a key expires. */

@@ -1,0 +1,3 @@
+export function keyCount(count: number): string {
+  return count === 1 ? '1 key' : `${count} keys`;
+}

@@ -11,7 +11,7 @@ const stages = [
   [
     {
       name: 'Types, lint, format and build',
-      command: 'npx nx run-many -t typecheck lint format-check build-for-tests',
+      command: 'npx nx run-many -t typecheck lint format-check build',
       options: `--parallel=3 ${output}`,
     },
   ],

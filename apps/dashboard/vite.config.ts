@@ -1,6 +1,7 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import { defineConfig } from 'vitest/config';
+import { gzip } from '../../rolldown.gzip.js';
 import { sharedTestOptions } from '../../vitest.shared.js';
 
 const testOptions = { ...sharedTestOptions, isolate: false };
@@ -13,7 +14,7 @@ const plainTests = [
 ];
 
 export default defineConfig({
-  plugins: [svelte()],
+  plugins: [svelte(), gzip],
   // The page works from any folder of any server.
   base: './',
   build: {

@@ -1,14 +1,16 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { gzip } from '../../rolldown.gzip.js';
 import { sharedTestOptions } from '../../vitest.shared.js';
 import { workerEntry } from './worker-entry.config.js';
 
 export default defineConfig({
-  plugins: [workerEntry(), svelte()],
+  plugins: [workerEntry(), svelte(), gzip],
   // The page works from any folder of any server.
   base: './',
   build: {
     target: 'es2023',
+    license: { fileName: 'NOTICES.md' },
     // Preloading needs a document, which the worker does not have.
     modulePreload: false,
     // The first load has three scripts (shared, page, worker), because many small ones are larger when compressed.

@@ -57,6 +57,7 @@ it('the image has the licences of what each of its parts bundles', async () => {
     client: /## zod [^#]*Copyright/,
     'dashboard/dist': /## svelte [^#]*Copyright/,
     'node/dist': /## swagger-ui-dist [^#]*Apache License/,
+    'playground/dist': /## svelte [^#]*Copyright/,
     'supervisor/dist': /## @fastify\/error [^#]*Copyright/,
   })) {
     expect(readFileSync(host.path(`/quorate/built/${part}/NOTICES.md`), 'utf8')).toMatch(notice);

@@ -12,6 +12,7 @@ const parts = {
   'apps/cli/dist': 'cli/dist',
   'apps/dashboard/dist': 'dashboard/dist',
   'apps/node/dist': 'node/dist',
+  'apps/playground/dist': 'playground/dist',
   'apps/supervisor/dist': 'supervisor/dist',
   'apps/supervisor/help.txt': 'supervisor/help.txt',
   'libs/nest/dist': 'nest',

@@ -9,6 +9,7 @@ const rootFiles = [
   'package-lock.json',
   'tsconfig.base.json',
   'rolldown.base.js',
+  'rolldown.gzip.js',
   'rolldown.notices.js',
   'nx.json',
 ];
@@ -26,9 +27,7 @@ export async function build() {
   if (isBuilt()) return;
   say('Building the changed projects.');
   const env = { NX_TUI: 'false', NX_DAEMON: 'false' };
-  // `npm run playground` builds that one when it is needed.
-  const args = ['run', '--silent', 'build', '--', '--exclude', '@quorate/playground'];
-  if ((await run('npm', args, { env })) !== 0) {
+  if ((await run('npm', ['run', '--silent', 'build'], { env })) !== 0) {
     throw new ToolError('The build failed. The reason is in the output above.');
   }
   mkdirSync(join(root, '.nx'), { recursive: true });

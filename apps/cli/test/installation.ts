@@ -36,6 +36,16 @@ export function cloneInto(dir: string): string {
   return clone;
 }
 
+const textAt = async (url: string) => (await fetch(url)).text();
+
+/** The page has a compressed script, and the licences of what it bundles. */
+async function expectPage(url: string): Promise<void> {
+  const [, path = ''] = /<script [^>]*src="(.*?)"/.exec(await textAt(url)) ?? [];
+  const { headers } = await fetch(new URL(path, url), { method: 'HEAD' });
+  expect(headers.get('content-encoding')).toBe('gzip');
+  expect(await textAt(`${url}NOTICES.md`)).toContain('## svelte');
+}
+
 /**
  * Installs the package `quorate` in an empty folder outside the repository, and uses it there like a user.
  * @param sourceOf returns what `npm install` gets for a fresh clone: a file or an address
@@ -115,7 +125,7 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
     expect(node(script)).toBe('result 7\n');
   });
 
-  it('the installed command starts a cluster with its dashboard, which the installed client can use', async () => {
+  it('the installed command starts a cluster with dashboard and playground, which the installed client can use', async () => {
     const port = await freePorts(3);
     const ports = ['--port', `${port}`, '--http-port', `${port + 1}`, '--raft-port', `${port + 2}`];
     const command = join(dir, 'node_modules', '.bin', 'quorate');
@@ -129,7 +139,9 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
         if (output.includes(`http://localhost:${port}`)) break;
       }
       expect(output).toContain('Starting n1');
-      expect(await (await fetch(`http://localhost:${port}`)).text()).toContain('<title>');
+      await expectPage(`http://localhost:${port}/`);
+      await expectPage(`http://localhost:${port}/playground/`);
+      expect(await textAt(`http://localhost:${port}/playground/NOTICES.md`)).toContain('## buffer');
       const env = { ...process.env, QUORATE_URL: `localhost:${port + 1}` };
       const set = spawn(command, ['set', 'a', '1'], { env });
       expect(await once(set, 'exit')).toEqual([0, null]);

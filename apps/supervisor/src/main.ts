@@ -21,7 +21,7 @@ import { supervisorInfo } from './info.js';
 /** The built projects lie beside each other, in the repository and in the package `quorate`. */
 const built = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const nodeScript = built('node/dist/main.js');
-const dashboardDir = built('dashboard/dist');
+const pageDirs = { dashboard: built('dashboard/dist'), playground: built('playground/dist') };
 
 const output = outputTo(process.stdout);
 const errors = outputTo(process.stderr);
@@ -35,7 +35,7 @@ async function main(): Promise<void> {
   }
   if (options.connect !== null) {
     const { connect: node, host, port, token } = options;
-    await showElsewhere({ node, host, port, token, dashboardDir, say, failed });
+    await showElsewhere({ node, host, port, token, pageDirs, say, failed });
     return;
   }
   if (!existsSync(nodeScript)) {
@@ -79,7 +79,7 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
     for (const node of fleet.nodes) node.start().catch(startFailed);
     // Loading the HTTP server's libraries takes time, so start the nodes first.
     const { serve } = await import('./api/server.js');
-    api = await serve({ fleet, info, port: dashboardPort, token, dashboardDir, failed });
+    api = await serve({ fleet, info, port: dashboardPort, token, pageDirs, failed });
     await runUntilStopped(fleet, dashboardPort, stop);
   } finally {
     say('Stopping the nodes.');

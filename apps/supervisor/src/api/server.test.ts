@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { ErrorBody, NodeLog, NodeProcess, ProcessList, SupervisorInfo } from '@quorate/contract';
 import { io } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
@@ -14,16 +15,16 @@ import { serve } from './server.js';
 
 async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: string | null = null) {
   const { fleet, data } = await fakeFleet(nodes, atEnd);
-  const dashboardDir = temporaryDirectory(atEnd);
+  const pageDirs = { dashboard: temporaryDirectory(atEnd), playground: temporaryDirectory(atEnd) };
   const info = supervisorInfo('/data', 8080, token);
   const start = async () => {
     const failed = (error: unknown) => expect.unreachable(String(error));
-    const app = await serve({ fleet, info, port: 0, token, dashboardDir, failed });
+    const app = await serve({ fleet, info, port: 0, token, pageDirs, failed });
     atEnd(() => app.close());
     const { port } = app.server.address() as AddressInfo;
     return { url: `http://localhost:${port}`, port, close: () => app.close() };
   };
-  return { fleet, data, dashboardDir, ...(await start()), again: start };
+  return { fleet, data, pageDirs, ...(await start()), again: start };
 }
 
 /** Shared by all tests that only read. n1 runs, n2 does not. */
@@ -215,18 +216,44 @@ it('shows how to build the dashboard if it is not built', async () => {
   expect(await page.text()).toContain('npm run build');
 });
 
-it('serves the dashboard with headers for caching and against framing', async () => {
-  const { dashboardDir, again } = await supervisor();
-  mkdirSync(join(dashboardDir, 'assets'));
-  writeFileSync(join(dashboardDir, 'index.html'), '<title>Quorate</title>');
-  writeFileSync(join(dashboardDir, 'assets', 'page-1a2b.js'), '');
-  const { url } = await again();
-  const page = await fetch(url);
-  expect(await page.text()).toContain('<title>Quorate</title>');
-  expect(page.headers.get('cache-control')).toBe('no-cache');
-  expect(page.headers.get('content-security-policy')).toContain("frame-ancestors 'none'");
-  const script = await fetch(`${url}/assets/page-1a2b.js`);
-  expect(script.headers.get('cache-control')).toContain('immutable');
+it.each([
+  ['dashboard', '/'],
+  ['playground', '/playground/'],
+] as const)(
+  'serves the %s compressed, with headers for caching and against framing',
+  async (name, path) => {
+    const { pageDirs, again } = await supervisor();
+    for (const [title, dir] of Object.entries(pageDirs)) {
+      mkdirSync(join(dir, 'assets'));
+      writeFileSync(join(dir, 'index.html'), `<title>${title}</title>`);
+      writeFileSync(join(dir, 'assets', 'page-1a2b.js'), title);
+      writeFileSync(join(dir, 'assets', 'page-1a2b.js.gz'), gzipSync(title));
+    }
+    const url = (await again()).url + path;
+    const page = await fetch(url);
+    expect(await page.text()).toBe(`<title>${name}</title>`);
+    expect(page.headers.get('cache-control')).toBe('no-cache');
+    expect(page.headers.get('content-security-policy')).toContain("frame-ancestors 'none'");
+    for (const [accepted, encoding] of [
+      ['gzip, deflate, br, zstd', 'gzip'],
+      ['identity', null],
+    ] as const) {
+      const script = await fetch(`${url}assets/page-1a2b.js`, {
+        headers: { 'accept-encoding': accepted },
+      });
+      expect([script.headers.get('content-encoding'), await script.text()]).toEqual([
+        encoding,
+        name,
+      ]);
+      expect(script.headers.get('content-type')).toContain('javascript');
+      expect(script.headers.get('cache-control')).toContain('immutable');
+    }
+  },
+);
+
+it("adds the slash to the playground's address without leaving the folder of a proxy", async () => {
+  const { headers } = await fetch(`${shared.url}/playground?lesson`, { redirect: 'manual' });
+  expect(headers.get('location')).toBe('playground/?lesson');
 });
 
 it('passes requests on to a node, with method, query and body', async () => {

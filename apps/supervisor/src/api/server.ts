@@ -12,10 +12,10 @@ import Fastify, { type FastifyInstance } from 'fastify';
 import { Server } from 'socket.io';
 import { SupervisorError } from '../errors.js';
 import { loopback } from '../fleet/ports.js';
-import { dashboard } from './dashboard.js';
 import { asHttpError } from './failures.js';
 import { isForNode, proxyNodes } from './node-proxy.js';
 import type { Nodes } from './nodes.js';
+import { type PageDirs, servePages } from './pages.js';
 import { Publisher, type PublisherServer } from './publisher.js';
 import { routes } from './routes.js';
 
@@ -28,8 +28,7 @@ export interface ApiInit {
   port: number;
   /** Added to requests for nodes that have none; null if the nodes need no token. */
   token: string | null;
-  /** Directory of the built dashboard. */
-  dashboardDir: string;
+  pageDirs: PageDirs;
   /** Called for unexpected errors, which clients see only as status 500. */
   failed: (error: unknown) => void;
 }
@@ -41,7 +40,7 @@ const maxBodyBytes = 16 * 1024;
 /** Milliseconds for clients to read their answers when the supervisor stops. */
 const closeLimitMs = 1000;
 
-/** Serves REST, socket.io and the dashboard until it is closed. */
+/** Serves REST, socket.io and the pages until it is closed. */
 export async function serve(init: ApiInit): Promise<FastifyInstance> {
   const app = Fastify({
     http: { IncomingMessage: WebRequest },
@@ -60,7 +59,7 @@ export async function serve(init: ApiInit): Promise<FastifyInstance> {
   await proxyNodes(app, init, guard);
   publish(app, guard, init);
   routes(app, init.fleet, init.info);
-  await dashboard(app, init.dashboardDir);
+  await servePages(app, init.pageDirs);
 
   await app.listen({ port: init.port, host: init.host ?? loopback });
   return app;

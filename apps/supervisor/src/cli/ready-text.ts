@@ -7,6 +7,7 @@ export function readyText(fleet: Fleet, leader: NodeProcess, port: number): stri
   const at = (n: number) => urls[n % urls.length] ?? '';
   const rows = [
     ['Dashboard', `http://localhost:${port}`],
+    ['Playground', `http://localhost:${port}/playground/`],
     ...fleet.nodes.map(({ id, client }) => [`Node ${id}`, client.url]),
   ];
   return `

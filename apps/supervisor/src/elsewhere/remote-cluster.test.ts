@@ -82,7 +82,7 @@ it('keeps the path of its address, also for the requests of the page', async () 
   await fleet.start();
   const init = {
     info: supervisorInfo('', 0, null),
-    dashboardDir: temporaryDirectory(),
+    pageDirs: { dashboard: temporaryDirectory(), playground: temporaryDirectory() },
     failed: vi.fn(),
   };
   const app = await serve({ ...init, fleet, port: 0, token: null });

@@ -1,3 +1,4 @@
+import type { PageDirs } from '../api/pages.js';
 import { stopRequest } from '../cli/stop-request.js';
 import { checkPorts } from '../fleet/ports.js';
 import { supervisorInfo } from '../info.js';
@@ -12,14 +13,14 @@ export interface ShowInit {
   port: number;
   /** The token for the nodes; null if they need none. */
   token: string | null;
-  dashboardDir: string;
+  pageDirs: PageDirs;
   say: (text: string) => void;
   failed: (error: unknown) => void;
 }
 
 /** Serves a dashboard for a cluster that runs elsewhere, until a request to stop. */
 export async function showElsewhere(init: ShowInit): Promise<void> {
-  const { node, host, port, token, dashboardDir, say, failed } = init;
+  const { node, host, port, token, pageDirs, say, failed } = init;
   const stop = stopRequest(() => process.exit(1));
   await checkPorts([{ port, purpose: 'the dashboard' }]);
   const cluster = new RemoteCluster(node, token);
@@ -27,7 +28,7 @@ export async function showElsewhere(init: ShowInit): Promise<void> {
   const { serve } = await import('../api/server.js');
   // The nodes do not know this page, so it reaches all of them through this process.
   const info = { ...supervisorInfo('', port, token), origins: [] };
-  const api = await serve({ fleet: cluster, info, host, port, token, dashboardDir, failed });
+  const api = await serve({ fleet: cluster, info, host, port, token, pageDirs, failed });
   const ids = cluster.report().elsewhere?.map(({ id }) => id);
   say(`The dashboard of ${ids?.join(', ') ?? node.origin}: http://localhost:${port}`);
   if (host !== undefined) {

@@ -1,6 +1,6 @@
 import { expect, test } from '../support/test.js';
 
-test('on the Overview, Enter reads a key, and writes and removals can be undone', async ({
+test('on the Cluster page, Enter reads a key, and a write can be undone', async ({
   cluster,
   dashboard,
   page,
@@ -8,16 +8,12 @@ test('on the Overview, Enter reads a key, and writes and removals can be undone'
   await dashboard.expectHealthy();
   await dashboard.set('colour', 'blue');
   await page.getByRole('textbox', { name: 'Key', exact: true }).press('Enter');
-  await expect(dashboard.exchange.locator('[data-field="value"]')).toHaveText('blue');
+  await expect(dashboard.keyForm.locator('[data-field="value"]')).toHaveText('blue');
 
-  for (const change of [() => dashboard.set('colour', ''), () => dashboard.remove('colour')]) {
-    await change();
-    expect(await cluster.get('n1', 'colour')).not.toBe('blue');
-    await dashboard.exchange.getByRole('button', { name: 'Undo' }).click();
-    await expect.poll(() => cluster.get('n1', 'colour')).toBe('blue');
-  }
-  await dashboard.remove('missing');
-  await expect(dashboard.exchange).toContainText('There was no such key');
+  await dashboard.set('colour', '');
+  expect(await cluster.get('n1', 'colour')).toBe('');
+  await dashboard.keyForm.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => cluster.get('n1', 'colour')).toBe('blue');
 });
 
 test('the editor keeps line ends and drafts, and warns when JSON becomes invalid', async ({
@@ -35,7 +31,7 @@ test('the editor keeps line ends and drafts, and warns when JSON becomes invalid
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
   const editor = page.getByTestId('editor');
   await editor.getByRole('textbox').fill('[\n1,\n2');
-  await dashboard.goTo('overview');
+  await dashboard.goTo('cluster');
   await open();
   await expect(editor).toContainText('The value was JSON, and this text is not');
   await editor.getByRole('button', { name: 'Save anyway' }).click();

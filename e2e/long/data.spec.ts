@@ -1,3 +1,8 @@
+import { readFile } from 'node:fs/promises';
+import { AxeBuilder } from '@axe-core/playwright';
+import { LeaseGranted } from '@quorate/contract';
+import { Dashboard } from '../support/dashboard.js';
+import { ReverseProxy } from '../support/reverse-proxy.js';
 import { expect, test } from '../support/test.js';
 
 test('the Data page lists the keys of a prefix in order', async ({ cluster, dashboard }) => {
@@ -86,4 +91,78 @@ test('deleting many keys must be confirmed by typing their number', async ({
   await dialog.getByRole('button', { name: 'Close' }).click();
   await expect(main.locator('[data-field="count"]')).toHaveText('0 keys');
   expect(await cluster.get('n2', 'many')).toBe('not one of them');
+});
+
+test('an import is checked first, and export and backup return its keys', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  const lines =
+    '{"key":"a","value":"grüße","encoding":"utf8"}\n{"key":"b","value":"AP8=","encoding":"base64"}\n';
+  const dialog = page.getByRole('dialog');
+  const choose = (buffer: Buffer) =>
+    dialog.getByLabel('A file').setInputFiles({ name: 'keys.txt', mimeType: 'text/plain', buffer });
+  const download = async (name: string) => {
+    await dialog.getByRole('button', { name: 'OK' }).click();
+    await page.getByRole('button', { name }).click();
+    const saved = page.waitForEvent('download');
+    await dialog.getByRole('button', { name: 'Download' }).click();
+    return readFile(await (await saved).path());
+  };
+  await dashboard.goTo('data');
+  await page.getByRole('button', { name: 'Import…' }).click();
+  await choose(Buffer.from(`${lines}{"key":"c"}`));
+  await expect(dialog.getByRole('alert')).toHaveText('keys.txt, line 3: "value" is missing.');
+  await expect(dialog.getByRole('button', { name: 'Import' })).toBeDisabled();
+  await choose(Buffer.from(`\uFEFF${lines.replaceAll('\n', '\r\n')}`, 'utf16le'));
+  await dialog.getByRole('button', { name: 'Import 2 keys' }).click();
+  await expect(dialog).toContainText('Done. 2 of 2 keys imported.');
+
+  expect(String(await download('Export…'))).toBe(lines);
+  const backup = await download('Backup…');
+  const snapshot = await cluster.request((await cluster.leader())!, 'GET', '/snapshot');
+  expect(backup).toEqual(Buffer.from(await snapshot.arrayBuffer()));
+});
+
+test('keys, leases and locks are accessible, and fit a phone', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  const lease = await cluster.request('n1', 'POST', '/leases?ttlMs=600000');
+  const { id } = LeaseGranted.parse(await lease.json());
+  await cluster.request('n1', 'PUT', `/kv/workers/a?lease=${id}`, {});
+  await cluster.request('n1', 'POST', `/locks/jobs/nightly-report?lease=${id}`, {});
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const route of ['?prefix=workers/', '?key=workers/a', `/leases?lease=${id}`, '/locks']) {
+    await dashboard.goTo(`data${route}`);
+    await dashboard.main.getByText(`Lease ${id}`).last().waitFor();
+    expect(await dashboard.overflow()).toBe(0);
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      const axe = new AxeBuilder({ page }).setLegacyMode(true).include('main');
+      expect((await axe.analyze()).violations).toEqual([]);
+    }
+  }
+  await cluster.request('n1', 'DELETE', `/leases/${id}`);
+});
+
+test("the supervisor's playground works behind a proxy, and shows its keys while it is paused", async ({
+  cluster,
+  page,
+}) => {
+  const proxy = await ReverseProxy.start(cluster.port);
+  const playground = new Dashboard(page, `${proxy.url}playground`);
+  await playground.open();
+  await playground.expectHealthy();
+  await playground.set('simulated/colour', 'red');
+  await page.getByRole('button', { name: 'Stop time' }).click();
+  await playground.goTo('data?key=simulated/colour');
+  await expect(page.getByRole('tabpanel')).toHaveText('red');
+  await expect(page.getByRole('treeitem').first()).toContainText('1 key');
+  expect(page.url()).toContain('/quorate/playground/');
+  expect(await cluster.get('n1', 'simulated/colour')).toBeNull();
+  await page.close();
+  await proxy.stop();
 });

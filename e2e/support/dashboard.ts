@@ -125,41 +125,26 @@ export class Dashboard {
     await field.press('Enter');
   }
 
-  /** Chooses the node for the next requests on the Data page. */
-  async askAt(id: string): Promise<void> {
-    const keys = this.page.getByRole('region', { name: 'Keys', exact: true });
-    await keys.getByRole('combobox', { name: 'Read from' }).selectOption(id);
+  /** The form on the Cluster page, with its latest result. */
+  get keyForm(): Locator {
+    return this.page.getByRole('form', { name: 'Write a key' });
   }
 
-  /** The row of the latest request. */
-  get exchange(): Locator {
-    return this.page.getByTestId('exchange').first();
+  /** Chooses the node for `set` and `get`. */
+  async askAt(id: string): Promise<void> {
+    await this.keyForm.getByRole('combobox', { name: 'Send to' }).selectOption(id);
   }
 
   async set(key: string, value: string): Promise<void> {
-    await this.fillKey(key);
-    await this.page.getByRole('textbox', { name: 'Value' }).fill(value);
-    await this.page.getByRole('button', { name: 'Set', exact: true }).click();
-    await expect(this.exchange).toHaveAttribute('data-state', 'answered');
+    await this.keyForm.getByRole('textbox', { name: 'Key' }).fill(key);
+    await this.keyForm.getByRole('textbox', { name: 'Value' }).fill(value);
+    await this.keyForm.getByRole('button', { name: 'Write', exact: true }).click();
+    await expect(this.keyForm.getByTestId('write')).toHaveAttribute('data-state', 'done');
   }
 
   async get(key: string): Promise<Locator> {
-    await this.fillKey(key);
-    await this.page.getByRole('button', { name: 'Get', exact: true }).click();
-    await expect(this.exchange).toHaveAttribute('data-verb', 'get');
-    await expect(this.exchange).toHaveAttribute('data-state', 'answered');
-    return this.exchange.locator('[data-field="value"]');
-  }
-
-  async remove(key: string): Promise<void> {
-    await this.fillKey(key);
-    await this.page.getByRole('button', { name: 'Remove', exact: true }).click();
-    await this.page.getByRole('button', { name: `Confirm delete ${key}` }).click();
-    await expect(this.exchange).toHaveAttribute('data-verb', 'remove');
-    await expect(this.exchange).toHaveAttribute('data-state', 'answered');
-  }
-
-  private async fillKey(key: string): Promise<void> {
-    await this.page.getByRole('textbox', { name: 'Key', exact: true }).fill(key);
+    await this.keyForm.getByRole('textbox', { name: 'Key' }).fill(key);
+    await this.keyForm.getByRole('button', { name: 'Read', exact: true }).click();
+    return this.keyForm.locator('[data-field="value"]');
   }
 }

@@ -10,8 +10,6 @@ export class FakeNode {
   readonly #events: NodeEvent[] = [];
   /** The last known events that clients have sent, in order. */
   readonly resumes: Resume[] = [];
-  /** The prefixes that clients have requested, in order. */
-  readonly prefixes: (string | null)[] = [];
 
   private constructor(readonly run: string) {
     this.#io.on('connection', (socket) => {
@@ -22,7 +20,6 @@ export class FakeNode {
         socket.emit('events', { run: this.run, dropped: 0, events });
         void socket.join('readers');
       });
-      socket.on('keys', (prefix) => this.prefixes.push(prefix));
     });
   }
 

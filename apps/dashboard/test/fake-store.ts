@@ -1,10 +1,13 @@
 import { compareKeys, type KeyTree } from '@quorate/contract';
+import { status } from './fixtures.js';
 
 interface Stored {
   readonly value: string;
   readonly index: number;
   readonly createdIndex: number;
   readonly version: number;
+  /** Of the write, for example `?ttlMs=5`. */
+  readonly query: string;
 }
 
 /** Replaces `fetch` with an in-memory store that answers the requests of the Data page. */
@@ -18,16 +21,30 @@ export class FakeStore {
   /** If set, the answer to every request. */
   failure: { readonly status: number; readonly code: string } | null = null;
 
-  set(key: string, value: string): number {
+  /** Older nodes have none. */
+  hasWatches = true;
+  /** The open watches. */
+  readonly watches = new Set<ReadableStreamDefaultController<Uint8Array>>();
+
+  set(key: string, value: string, query = ''): number {
     const before = this.#keys.get(key);
     this.#index += 1;
     this.#keys.set(key, {
       value,
+      query,
       index: this.#index,
       createdIndex: before?.createdIndex ?? this.#index,
       version: (before?.version ?? 0) + 1,
     });
+    this.#send('change', {
+      changes: [{ type: 'set', key, encoding: 'utf8', ...this.#keys.get(key) }],
+    });
     return this.#index;
+  }
+
+  /** The TTL or lease of a key's last write. */
+  lifetimeOf(key: string): Record<string, string> {
+    return Object.fromEntries(new URLSearchParams(this.#keys.get(key)?.query));
   }
 
   get(key: string): string | null {
@@ -44,14 +61,36 @@ export class FakeStore {
     const method = init.method ?? 'GET';
     this.asked.push(`${method} ${key === '' ? url.search : key}`);
     if (this.failure) return Promise.resolve(refusal(this.failure.status, this.failure.code));
+    if (key === '/status')
+      return Promise.resolve(Response.json(status('n1', { appliedIndex: this.#index })));
+    if (key === '/watch') return Promise.resolve(this.#watch());
     return Promise.resolve(
       key === ''
         ? this.#many(method, Object.fromEntries(url.searchParams))
-        : this.#one(method, key, init),
+        : this.#one(method, key, init, url.search),
     );
   };
 
-  #one(method: string, key: string, init: RequestInit): Response {
+  #watch(): Response {
+    if (!this.hasWatches) return refusal(404, 'not-found');
+    let own: ReadableStreamDefaultController<Uint8Array>;
+    const body = new ReadableStream<Uint8Array>({
+      start: (stream) => void this.watches.add((own = stream)),
+      cancel: () => void this.watches.delete(own),
+    });
+    this.#send('progress');
+    return new Response(body, { headers: { 'content-type': 'text/event-stream' } });
+  }
+
+  #send(type: string, fields = {}): void {
+    const data = JSON.stringify({ type, index: this.#index, ...fields });
+    const event = new TextEncoder().encode(
+      `event: ${type}\ndata: ${data}\nid: c:${this.#index}\n\n`,
+    );
+    for (const stream of this.watches) stream.enqueue(event);
+  }
+
+  #one(method: string, key: string, init: RequestInit, query: string): Response {
     const stored = this.#keys.get(key);
     const headers = new Headers(init.headers);
     const match = headers.get('if-match');
@@ -62,15 +101,18 @@ export class FakeStore {
     if (method === 'PUT') {
       const { body } = init;
       const value = typeof body === 'string' ? body : new TextDecoder().decode(body as Uint8Array);
-      return Response.json({ index: this.set(key, value), term: 1 });
+      return Response.json({ index: this.set(key, value, query), term: 1 });
     }
     if (method === 'DELETE') {
       this.#index += 1;
       return Response.json({ index: this.#index, term: 1, existed: this.#keys.delete(key) });
     }
     if (!stored) return refusal(404, 'key-not-found');
+    const { ttlMs, lease } = this.lifetimeOf(key);
     return new Response(stored.value, {
       headers: {
+        ...(ttlMs && { 'quorate-ttl-ms': ttlMs }),
+        ...(lease && { 'quorate-lease': lease }),
         'quorate-index': String(stored.index),
         'quorate-created-index': String(stored.createdIndex),
         'quorate-version': String(stored.version),

@@ -64,6 +64,8 @@ export const KeyTree = z.object({
         key: z.string(),
         bytes: z.number().int(),
         index: z.number().int(),
+        ttlMs: KeyValue.shape.ttlMs,
+        lease: KeyValue.shape.lease,
       }),
     ]),
   ),

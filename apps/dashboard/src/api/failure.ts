@@ -1,3 +1,4 @@
+import { QuorateError } from '@quorate/client';
 import type { ErrorBody } from '@quorate/contract';
 
 /** A request to a node or the supervisor failed, or was not answered. */
@@ -49,9 +50,10 @@ export interface Problem {
 }
 
 export function problemOf(error: unknown, asked: Asked): Problem {
-  if (error instanceof RequestFailure) {
-    const { code, message, outcome, retryable, leader } = error.body;
-    const { unreached } = error;
+  if (error instanceof RequestFailure || error instanceof QuorateError) {
+    const { body, unreached } =
+      error instanceof RequestFailure ? error : { body: error, unreached: null };
+    const { code, message, outcome, retryable, leader } = body;
     return { asked, code, message, outcome, retryable, leader: leader?.id ?? null, unreached };
   }
   const message = error instanceof Error ? error.message : String(error);

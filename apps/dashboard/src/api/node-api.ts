@@ -3,6 +3,7 @@ import {
   LogPage,
   type MemberChanges,
   Probed,
+  Removed,
   SnapshotTaken,
   Written,
 } from '@quorate/contract';
@@ -75,4 +76,21 @@ export async function forceElection(node: Address): Promise<void> {
 export async function takeSnapshot(node: Address): Promise<SnapshotTaken> {
   const url = `${node.url}/snapshot`;
   return requestJson({ whom: node.id, method: 'POST', url, timeoutMs: patienceMs }, SnapshotTaken);
+}
+
+/**
+ * Ends a lease, with its keys and locks.
+ * @throws {RequestFailure}
+ */
+export async function revokeLease(node: Address, lease: number): Promise<void> {
+  await request({ whom: node.id, method: 'DELETE', url: `${node.url}/leases/${lease}` });
+}
+
+/**
+ * Takes a lock from the grant with this token, if that still holds it.
+ * @throws {RequestFailure}
+ */
+export function evictHolder(node: Address, lock: string, token: number): Promise<Removed> {
+  const url = `${node.url}/lock-holders/${encodeURIComponent(lock)}?token=${token}`;
+  return requestJson({ whom: node.id, method: 'DELETE', url }, Removed);
 }

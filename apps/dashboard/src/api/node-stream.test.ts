@@ -1,4 +1,4 @@
-import type { EventBatch, KeysChanged, StatusFrame } from '@quorate/contract';
+import type { EventBatch, StatusFrame } from '@quorate/contract';
 import { afterEach, expect, test } from 'vitest';
 import { eventually } from '../../test/eventually.js';
 import { FakeNode } from '../../test/fake-node.js';
@@ -20,13 +20,12 @@ async function fakeNode(run: string, port?: number): Promise<FakeNode> {
 }
 
 /** Listens, and keeps what came. */
-function listen(url: string, wanted: { prefix: string | null } = { prefix: null }) {
+function listen(url: string) {
   const log = new EventLog();
   const heard = {
     links: [] as Link[],
     frames: [] as StatusFrame[],
     garbage: [] as string[],
-    keys: [] as KeysChanged[],
   };
   const texts = () =>
     log
@@ -34,14 +33,12 @@ function listen(url: string, wanted: { prefix: string | null } = { prefix: null 
       .map((entry) => (entry.kind === 'event' ? entry.event.text : 'gap'))
       .reverse();
   const stream = listenToNode(url, {
-    keys: () => wanted.prefix,
     cursor: () => log.of('n1').cursor,
     onLink: (link) => heard.links.push(link),
     onFrame: (one) => heard.frames.push(one),
     onEvents: (batch: EventBatch) => log.of('n1').accept(batch),
     onMetrics: () => undefined,
     onTrace: () => undefined,
-    onKeys: (changed) => heard.keys.push(changed),
     onGarbage: (problem) => heard.garbage.push(problem),
   });
   cleanups.push(stream.close);
@@ -85,20 +82,4 @@ test('a message that does not match the contract is reported and ignored', async
   node.emit('status', { run: 'a' } as StatusFrame);
   await eventually(() => expect(heard.garbage).toHaveLength(1));
   expect(heard.frames).toEqual([]);
-});
-
-test('the wanted keys are sent at every connection, and when they change', async () => {
-  const node = await fakeNode('a');
-  const { port } = node;
-  const wanted = { prefix: 'a/' as string | null };
-  const { heard, stream } = listen(node.url, wanted);
-  await eventually(() => expect(node.prefixes).toEqual(['a/']));
-  node.emit('keys', { index: 7, changes: [] });
-  await eventually(() => expect(heard.keys).toEqual([{ index: 7, changes: [] }]));
-  wanted.prefix = 'b/';
-  stream.renewKeys();
-  await eventually(() => expect(node.prefixes).toEqual(['a/', 'b/']));
-  await node.stop();
-  const again = await fakeNode('b', port);
-  await eventually(() => expect(again.prefixes).toEqual(['b/']));
 });

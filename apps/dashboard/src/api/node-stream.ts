@@ -1,6 +1,5 @@
 import {
   EventBatch,
-  KeysChanged,
   MetricsSample,
   type NodeToClient,
   type Resume,
@@ -20,18 +19,13 @@ export interface NodeListener {
   onEvents: (batch: EventBatch) => void;
   onMetrics: (sample: MetricsSample) => void;
   onTrace: (batch: TraceBatch) => void;
-  onKeys: (changed: KeysChanged) => void;
   /** A message did not match the contract. */
   onGarbage: (problem: string) => void;
   /** The last known event, requested for every connection. */
   cursor: () => Resume;
-  /** The prefixes whose changes are wanted, requested for every connection; null for none. */
-  keys: () => string | null;
 }
 
 export interface NodeStream {
-  /** Call this when the listener wants other keys. */
-  readonly renewKeys: () => void;
   readonly close: () => void;
 }
 
@@ -42,7 +36,6 @@ export function listenToNode(url: string, listener: NodeListener): NodeStream {
     if (link === 'open') {
       socket.emit('resume', listener.cursor());
       socket.emit('trace', true);
-      if (listener.keys() !== null) socket.emit('keys', listener.keys());
     }
     listener.onLink(link, problem);
   });
@@ -57,11 +50,5 @@ export function listenToNode(url: string, listener: NodeListener): NodeStream {
   hear('events', EventBatch, listener.onEvents);
   hear('metrics', MetricsSample, listener.onMetrics);
   hear('trace', TraceBatch, listener.onTrace);
-  hear('keys', KeysChanged, listener.onKeys);
-  return {
-    renewKeys: () => {
-      if (socket.connected) socket.emit('keys', listener.keys());
-    },
-    close,
-  };
+  return { close };
 }

@@ -27,9 +27,4 @@ export class NodeStreams {
       this.#open.set(id, { url, stream: this.listen(url, this.listener(id)) });
     }
   }
-
-  /** Call this when a listener wants other keys. */
-  renewKeys(id: string): void {
-    this.#open.get(id)?.stream.renewKeys();
-  }
 }

@@ -55,6 +55,22 @@ export function requestJson<T>(ask: Ask, schema: Schema<T>): Promise<T> {
   return withClient(ask, (client, sent) => client.request(sent, schema));
 }
 
+/** The user's token and the page's backend, for a client of this address. */
+export function clientOptions(url: string) {
+  const token = nodeToken.value;
+  const toSupervisor = ['api/', 'nodes/'].some((folder) =>
+    url.startsWith(new URL(folder, location.href).href),
+  );
+  return {
+    token: toSupervisor ? null : token,
+    fetch(target: string, init: RequestInit): Promise<Response> {
+      const headers = Object.fromEntries(new Headers(init.headers));
+      if (toSupervisor && token !== null) headers[pageTokenHeader] = token;
+      return backend().fetch(target, { ...init, headers, cache: 'no-store' });
+    },
+  };
+}
+
 /** The page shows what one node does with one request, so its client neither retries nor moves to another node. */
 async function withClient<T>(
   ask: Ask,
@@ -63,20 +79,9 @@ async function withClient<T>(
   const { method, body = null, type, timeoutMs = defaultTimeoutMs } = ask;
   const { origin, pathname, search } = new URL(ask.url, location.href);
   const token = nodeToken.value;
-  const toSupervisor = ['api/', 'nodes/'].some((folder) =>
-    (origin + pathname).startsWith(new URL(folder, location.href).href),
-  );
-  const headers = {
-    ...ask.headers,
-    ...(type !== undefined && { 'content-type': type }),
-    ...(toSupervisor && token !== null && { [pageTokenHeader]: token }),
-  };
+  const headers = { ...ask.headers, ...(type !== undefined && { 'content-type': type }) };
   try {
-    const client = connectNode(origin, {
-      token: toSupervisor ? null : token,
-      timeoutMs,
-      fetch: (url, init) => backend().fetch(url, { ...init, cache: 'no-store' }),
-    });
+    const client = connectNode(origin, { ...clientOptions(origin + pathname), timeoutMs });
     return await send(client, { method, path: pathname + search, headers, body });
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;

@@ -1,6 +1,5 @@
 import { FaultInjector, provideFaultInjector } from '../features/faults/state/injector.svelte.js';
 import { Recordings, provideRecordings } from '../features/playback/recordings.svelte.js';
-import { Keys, provideKeys } from '../features/data/state/keys.svelte.js';
 import { Drafts, provideDrafts } from '../features/data/state/drafts.js';
 import { Membership, provideMembership } from '../features/members/membership.svelte.js';
 import { JoinWizard, provideJoinWizard } from '../features/members/state/join-wizard.svelte.js';
@@ -79,7 +78,6 @@ export function createServices(
     drafts: new Drafts(),
     i18n,
     joinWizard: new JoinWizard(cluster, membership),
-    keys: new Keys((id) => cluster.addressOf(id)),
     membership,
     nodeCommands,
     notices,
@@ -116,7 +114,6 @@ export function provideServices(services: Services): void {
   context.provideRouter(services.router);
   provideFaultInjector(services.injector);
   provideRecordings(services.recordings);
-  provideKeys(services.keys);
   provideDrafts(services.drafts);
   provideMembership(services.membership);
   provideJoinWizard(services.joinWizard);

@@ -2,7 +2,6 @@ import { impact } from '../actions/impact-words.de.js';
 import { actions } from '../actions/words.de.js';
 import { shell } from '../app/words.de.js';
 import { faults } from '../features/faults/words.de.js';
-import { keys } from '../features/data/keys-words.de.js';
 import { data } from '../features/data/words.de.js';
 import { write } from '../features/data/write-words.de.js';
 import { events } from '../features/events/words.de.js';
@@ -38,7 +37,6 @@ export const de: Catalogue = {
   explanations,
   failure,
   impact,
-  keys,
   machines,
   members,
   metrics,

@@ -4,7 +4,6 @@ import { cluster } from './en/cluster.js';
 import { events } from '../features/events/words.js';
 import { failure } from './en/failure.js';
 import { impact } from '../actions/impact-words.js';
-import { keys } from '../features/data/keys-words.js';
 import { machines } from '../features/machines/words.js';
 import { shell } from '../app/words.js';
 import { time } from '../features/playback/words.js';
@@ -20,7 +19,6 @@ export const en = {
   events,
   failure,
   impact,
-  keys,
   machines,
   shell,
   time,

@@ -1,4 +1,4 @@
-import type { KeysChanged, ProcessList } from '@quorate/contract';
+import type { ProcessList } from '@quorate/contract';
 import type { NodeListener } from '../api/node-stream.js';
 import { NodeStreams } from '../api/node-streams.js';
 import { listenToSupervisor, type SupervisorSkew } from '../api/supervisor-stream.js';
@@ -9,20 +9,12 @@ import { NodeRoutes, type PageAddress } from './node-routes.js';
 import type { Notice } from './notices.svelte.js';
 import { pageTime } from './page-clock.js';
 
-/** Receives changes of keys. */
-export interface KeyWatch {
-  readonly node: string;
-  readonly prefix: string;
-  readonly take: (changed: KeysChanged) => void;
-}
-
 /** The sockets of this page. They only write to the history. */
 export class ClusterListener {
   readonly history = new History();
   readonly routes: NodeRoutes;
   readonly #streams = new NodeStreams((id) => this.#listenerFor(id));
   readonly #lost = new LostLinks();
-  #keyWatch: KeyWatch | null = null;
   #stopSupervisor: (() => void) | null = null;
 
   /**
@@ -66,21 +58,6 @@ export class ClusterListener {
     this.#streams.follow([]);
   }
 
-  /** Reports changed keys until the returned function is called. Only the latest watcher is active. */
-  watchKeys(watch: KeyWatch): () => void {
-    this.#setKeyWatch(watch);
-    return () => {
-      if (this.#keyWatch === watch) this.#setKeyWatch(null);
-    };
-  }
-
-  #setKeyWatch(watch: KeyWatch | null): void {
-    const before = this.#keyWatch;
-    this.#keyWatch = watch;
-    if (before) this.#streams.renewKeys(before.node);
-    if (watch && watch.node !== before?.node) this.#streams.renewKeys(watch.node);
-  }
-
   #take(record: HistoryRecord): void {
     this.tell.heard(this.history.take(record));
   }
@@ -102,7 +79,6 @@ export class ClusterListener {
   #listenerFor(node: string): NodeListener {
     return {
       cursor: () => this.history.cursor(node),
-      keys: () => (this.#keyWatch?.node === node ? this.#keyWatch.prefix : null),
       onLink: (link, problem) => {
         if (link === 'closed') this.#lost.add(node, this.history.cursor(node));
         this.#take({ t: pageTime(), kind: 'link', node, link, problem });
@@ -119,9 +95,6 @@ export class ClusterListener {
         this.#take({ t: pageTime(), kind: 'events', node, batch });
       },
       onMetrics: (sample) => this.#take({ t: pageTime(), kind: 'metrics', node, sample }),
-      onKeys: (changed) => {
-        if (this.#keyWatch?.node === node) this.#keyWatch.take(changed);
-      },
       onTrace: (batch) => this.#take({ t: pageTime(), kind: 'trace', node, batch }),
     };
   }

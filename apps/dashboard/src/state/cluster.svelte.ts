@@ -8,7 +8,7 @@ import type { Change } from '../history/record.js';
 import type { RecordingHeader } from '../history/recording/header.js';
 import { firstView } from '../history/recording/opening.js';
 import type { Recording } from '../history/recording/read-recording.js';
-import { ClusterListener, type KeyWatch } from './cluster-listener.js';
+import { ClusterListener } from './cluster-listener.js';
 import type { PageAddress } from './node-routes.js';
 import type { Notice } from './notices.svelte.js';
 import { pageTime } from './page-clock.js';
@@ -130,11 +130,6 @@ export class Cluster {
     this.#listener.stop();
     this.#listener.start();
   };
-
-  /** Reports changed keys until the returned function is called. Only the latest watcher is active. */
-  watchKeys(watch: KeyWatch): () => void {
-    return this.#listener.watchKeys(watch);
-  }
 
   /** Opens a recording. The page is disconnected from the cluster while it is open. */
   open({ header, history }: Recording): void {

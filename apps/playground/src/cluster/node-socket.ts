@@ -1,12 +1,6 @@
 import { type EventBatch, type Resume, WatchQuery } from '@quorate/contract';
 import { type Watch, watchRequest } from '@quorate/kv';
-import {
-  eventBatch,
-  KeySubscription,
-  MetricsSampler,
-  StatusFrames,
-  Viewer,
-} from '@quorate/observe';
+import { eventBatch, MetricsSampler, StatusFrames, Viewer } from '@quorate/observe';
 import { version } from '../../package.json';
 import { queryIn } from './messages.js';
 import type { WatchedNode } from './run.js';
@@ -42,7 +36,7 @@ export class NodeSocket {
 
   heard(name: string, message: unknown): void {
     const { node, viewer, send } = this;
-    const { run, raft, store, trace } = node;
+    const { run, raft, trace } = node;
     if (name === 'resume') {
       const source = {
         run,
@@ -54,9 +48,6 @@ export class NodeSocket {
       this.viewer = new Viewer({ emit: send }, source, message as Resume);
     } else if (name === 'trace') viewer?.follow(message === true ? trace.open() : null);
     else if (name === 'watch') this.openWatch(message as string);
-    else if (name === 'keys') {
-      viewer?.subscribe(message === null ? null : new KeySubscription(store, message as string));
-    }
   }
 
   /** Sends what is new. */

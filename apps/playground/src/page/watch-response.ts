@@ -9,7 +9,7 @@ export function watchResponse(socket: BackendSocket, path: string): Response {
         stream.close();
       };
       socket.on('connect', () => socket.emit('watch', path));
-      socket.on('watch', (events: string) => stream.enqueue(events));
+      socket.on('watch', (events) => stream.enqueue(events as string));
       socket.on('connect_error', end);
       socket.on('disconnect', end);
       socket.connect();

@@ -188,7 +188,15 @@ export class KvService {
     const range = { prefix, after, limit };
     const list = () => {
       const { keys, store } = this.machine;
-      if (delimiter !== undefined) return listTree(keys, range, delimiter);
+      if (delimiter !== undefined) {
+        const { items, next } = listTree(keys, range, delimiter);
+        return {
+          items: items.map((item) =>
+            item.kind === 'key' ? store.withLifetime(item.key, item) : item,
+          ),
+          next,
+        };
+      }
       if (contains !== undefined) return searchKeys(keys, range, contains);
       const { items, more } = listKeys(keys, range);
       return { items: items.map((item) => store.withLifetime(item.key, item)), more };

@@ -29,7 +29,7 @@ export class Store {
     return stored && this.withLifetime(key, stored);
   }
 
-  withLifetime<Value extends StoredValue>(key: string, stored: Value): Value & TimedValue {
+  withLifetime<Value extends object>(key: string, stored: Value): Value & Lifetime {
     if (this.deadlines.size === 0) return stored;
     const lease = this.leases.leaseOf(key);
     if (lease !== undefined) return { ttlMs: this.leases.remainingMs(lease), lease, ...stored };

@@ -1,186 +1,177 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { Consistency } from '@quorate/contract';
-  import { onDestroy, untrack } from 'svelte';
-  import { groupId, keyId, type Row } from './logic/tree-rows.js';
-  import { DataDesk } from './state/data-desk.svelte.js';
-  import { useDrafts } from './state/drafts.js';
-  import type { Source } from './state/key-browser.svelte.js';
+  import { backend } from '../../api/backend.js';
   import { useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
-  import GroupPane from './components/GroupPane.svelte';
-  import KeyEditor from './components/KeyEditor.svelte';
-  import KeyPane from './components/KeyPane.svelte';
-  import KeysPanel from './components/KeysPanel.svelte';
-  import Toolbar from './components/Toolbar.svelte';
-  import WriteList from './components/WriteList.svelte';
+  import { href } from '../../state/route.js';
+  import { chooseNode } from './logic/choose-node.js';
+  import { LiveStore, provideLiveStore } from './state/live-store.svelte.js';
+  import KeysTab from './components/KeysTab.svelte';
+  import LeasesTab from './components/LeasesTab.svelte';
+  import LocksTab from './components/LocksTab.svelte';
+  import Quota from './components/Quota.svelte';
+  import SourceFields from './components/SourceFields.svelte';
+  import Transfers from './components/Transfers.svelte';
+
+  const tabs = ['keys', 'leases', 'locks'] as const;
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const playhead = usePlayhead();
   const router = useRouter();
-  const drafts = useDrafts();
+  const i18n = useI18n();
   const t = $derived(i18n.t.data);
-  const data = new DataDesk(drafts);
-  onDestroy(() => data.close());
+  const tab = $derived(tabs.find((one) => one === router.item) ?? 'keys');
 
-  // The address says what is looked at; each value stays the same while what it is made of does.
-  const params = $derived(router.params);
-  const key = $derived(params.key ?? null);
-  const prefix = $derived(params.prefix ?? '');
-  const text = $derived(params.q ?? '');
+  // Any other read sends messages: it would change a simulated run, and get no answer while that is paused.
+  const { isSimulated } = backend();
   const consistency = $derived(
-    Consistency.safeParse(params.level).data ?? ('linearizable' as const),
+    isSimulated ? 'local' : (Consistency.safeParse(router.params.level).data ?? 'linearizable'),
   );
-  /** The node to read from if the user has not selected one: the leader, else the previous node. */
-  let before: string | null = null;
-  const node = $derived.by(() => {
-    const nodes = cluster.present.nodes.filter(({ url }) => url !== null);
-    const chosen =
-      nodes.find(({ id }) => id === params.node) ??
-      nodes.find(({ leads }) => leads) ??
-      nodes.find(({ id }) => id === before) ??
-      nodes.find(({ liveness }) => liveness === 'live') ??
-      nodes[0];
-    before = chosen?.id ?? null;
-    return before;
-  });
-  const url = $derived(node === null ? null : (cluster.addressOf(node)?.url ?? null));
-  const source = $derived<Source | null>(
-    node === null || url === null ? null : { address: { id: node, url }, consistency },
+  const node = $derived(chooseNode(cluster.present, router.params.node ?? null));
+  // The source stays the same object while these strings stay the same.
+  const id = $derived(node?.id);
+  const url = $derived(id && cluster.addressOf(id)?.url);
+  const source = $derived(id && url ? { address: { id, url }, consistency } : null);
+  const appliedIndex = $derived(node?.status?.appliedIndex ?? 0);
+  // A watch takes one of the six connections to a server that all tabs of a browser share.
+  let visibilityState = $state<DocumentVisibilityState>();
+  const shouldWatch = $derived(visibilityState !== 'hidden' && node?.liveness === 'live');
+  const store = provideLiveStore(
+    new LiveStore({
+      source: () => source,
+      appliedIndex: () => appliedIndex,
+      shouldWatch: () => shouldWatch,
+    }),
   );
-  const selected = $derived(key === null ? groupId(prefix) : keyId(key));
 
-  $effect(() => {
-    const asked = source;
-    untrack(() => data.ask(asked, key ?? prefix));
-  });
-  $effect(() => {
-    const shown = key;
-    untrack(() => data.show(shown));
-  });
-  $effect(() => {
-    const asked = source;
-    const wanted = text;
-    untrack(() => {
-      if (asked === null || wanted === '') data.search.stop();
-      else data.search.find(asked, wanted);
-    });
-  });
-  // Retry failed reads when there is a leader again.
+  // With a new leader, failed reads can succeed, and the times to expiry may differ.
   const leader = $derived(cluster.present.leadership.leader);
-  $effect(() => {
-    if (leader !== null) untrack(() => data.retry());
+  $effect.pre(() => {
+    if (leader !== null) untrack(store.refresh);
   });
-  $effect(() => {
-    if (node === null) return;
-    const take = (changed: Parameters<typeof data.told>[0]) =>
-      data.told(changed, performance.now());
-    return cluster.watchKeys({ node, prefix: '', take });
-  });
-
-  /** Shows a key or a group beside the tree; without both, all keys. */
-  function go(place: { readonly key?: string; readonly prefix?: string }): void {
-    const others = Object.entries(params).filter(([name]) => name !== 'key' && name !== 'prefix');
-    router.go('data', null, { ...Object.fromEntries(others), ...place });
-  }
-
-  function choose(row: Row): void {
-    if (row.kind === 'key') go({ key: row.key });
-    if (row.kind !== 'group') return;
-    if (row.id === selected || !row.isOpen) data.browser.toggle(row.prefix);
-    if (row.id !== selected) go({ prefix: row.prefix });
-  }
 </script>
 
-<div class={['page', { detail: key !== null || data.edit !== null }]}>
-  <div class="top">
+<svelte:document bind:visibilityState />
+
+<div class="data">
+  <header>
     <h1>{i18n.t.shell.pages.data}</h1>
-    <Toolbar
-      {node}
-      {consistency}
-      {text}
-      set={router.set.bind(router)}
-      newKey={() => data.startNew(prefix)}
+    {#if node?.status?.quota}<Quota {...node.status.quota} />{/if}
+    <Transfers prefix={tab === 'keys' ? (router.params.prefix ?? '') : ''} />
+  </header>
+  <div class="bar">
+    <nav aria-label={i18n.t.shell.pages.data}>
+      {#each tabs as one (one)}
+        <a
+          href={href('data', one === 'keys' ? null : one, router.params)}
+          aria-current={one === tab ? 'page' : undefined}
+        >
+          {t.tabs[one]}
+        </a>
+      {/each}
+    </nav>
+    <SourceFields
+      label={t.node}
+      node={id}
+      consistency={isSimulated ? null : consistency}
+      onnode={(chosen: string) => router.set({ node: chosen })}
+      onconsistency={(level: Consistency) =>
+        router.set({ level: level === 'linearizable' ? null : level })}
     />
-    {#if !playhead.isLive}
-      <p class="note" role="note">{t.pastNote}</p>
-    {/if}
   </div>
-  <div class="keys card">
-    <KeysPanel {data} {node} {text} {selected} {choose} newKey={() => data.startNew('')} />
-  </div>
-  <div class="pane card">
-    {#if data.edit}
-      <KeyEditor
-        {data}
-        edit={data.edit}
-        written={(written: string) => {
-          data.endEdit();
-          if (written !== key) go({ key: written });
-        }}
-      />
-    {:else if data.open}
-      {#key data.open}
-        <KeyPane {data} open={data.open} {go} />
-      {/key}
-    {:else}
-      {#key prefix}
-        <GroupPane {data} {prefix} {go} />
-      {/key}
-    {/if}
-    <WriteList {data} />
-  </div>
+  {#if !playhead.isLive}<p class="warning" role="note">{t.pastNote}</p>{/if}
+  {#if source === null}
+    <p class="card pane note">{t.noNode}</p>
+  {:else if tab === 'keys'}
+    <KeysTab />
+  {:else if tab === 'leases'}
+    <LeasesTab />
+  {:else}
+    <LocksTab />
+  {/if}
 </div>
 
 <style>
-  .page {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(18rem, 2fr) minmax(0, 3fr);
+  .data {
+    display: flex;
+    flex-direction: column;
     gap: var(--space-3);
-    height: calc(100dvh - 6rem);
-    min-height: 30rem;
   }
 
-  .top {
-    grid-column: 1 / -1;
-  }
-
-  h1 {
-    margin-bottom: var(--space-2);
-  }
-
-  .note {
-    margin-top: var(--space-2);
-    color: var(--warn);
-  }
-
-  .keys {
+  header,
+  .bar {
     display: flex;
-    flex-direction: column;
-    min-height: 0;
-    overflow: hidden;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2) var(--space-4);
   }
 
-  .pane {
+  h1,
+  nav {
     display: flex;
-    flex-direction: column;
-    min-height: 0;
-    overflow: auto;
+    margin-right: auto;
   }
 
-  @media (max-width: 60rem) {
-    .page {
+  a {
+    padding: var(--space-1) var(--space-4);
+    border-bottom: 2px solid var(--line);
+    color: var(--ink-soft);
+    font-size: var(--text-l);
+    text-decoration: none;
+  }
+
+  a[aria-current] {
+    border-color: var(--ink);
+    color: var(--ink);
+  }
+
+  /* Shared by the components of this page. */
+  .data :global {
+    .pane {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      align-content: start;
+      gap: var(--space-3);
+      padding: var(--space-4);
+      overflow-wrap: anywhere;
+    }
+
+    .buttons {
       display: flex;
-      flex-direction: column;
-      height: auto;
+      flex-wrap: wrap;
+      align-items: end;
+      gap: var(--space-2);
     }
 
-    .keys {
-      height: 60dvh;
+    .note {
+      color: var(--ink-soft);
     }
 
-    /* On a narrow screen, show either the tree or the selected key. */
-    .detail .keys {
-      display: none;
+    .warning {
+      color: var(--warn);
+    }
+
+    .problem {
+      color: var(--crit);
+    }
+
+    .card a {
+      color: inherit;
+    }
+
+    .rows :is(th, td) {
+      height: var(--row);
+      padding: var(--space-1) var(--space-2);
+      border-top: 1px solid var(--line);
+      text-align: left;
+    }
+
+    .rows thead th {
+      border: 0;
+      color: var(--ink-faint);
+      font-size: var(--text-s);
+      font-weight: 400;
+      overflow-wrap: normal;
     }
   }
 </style>

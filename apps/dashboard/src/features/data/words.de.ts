@@ -6,19 +6,12 @@ const keyCount = (number: number) => count(number, 'Schlüssel', 'Schlüssel');
 
 export const data: Catalogue['data'] = {
   search: 'Schlüssel suchen',
-  searchHint: 'Text im Namen',
   node: 'Lesen von',
-  level: 'Konsistenz',
-  leads: (id) => `${id} (Leader)`,
   newKey: 'Neuer Schlüssel',
-  newKeyHere: 'Neuer Schlüssel hier',
-  refresh: 'Aktualisieren',
   pastNote: 'Die Seite zeigt die jetzigen Schlüssel: Der Verlauf enthält keine Werte.',
-  outdated: 'Viele Schlüssel wurden geändert. Aktualisieren Sie, um sie zu sehen.',
 
   tree: (node) => `Schlüssel auf ${node}`,
-  nobody: 'Kein Knoten läuft.',
-  more: 'Mehr …',
+  noNode: 'Kein Knoten läuft.',
   reading: 'Wird gelesen …',
   full: (held) =>
     `Die ersten ${integer(held)} Schlüssel werden angezeigt. Suchen Sie, um andere zu finden.`,
@@ -37,7 +30,6 @@ export const data: Catalogue['data'] = {
   index: (number) => `Index ${integer(number)}`,
 
   allKeys: 'Alle Schlüssel',
-  noSuchKey: 'Diesen Schlüssel gibt es nicht.',
   makeIt: 'Erstellen',
   facts: {
     written: 'Geschrieben von Eintrag',
@@ -60,16 +52,11 @@ export const data: Catalogue['data'] = {
   editUnavailable: 'Binäre Werte lassen sich hier nicht bearbeiten.',
   copyKey: 'Schlüssel kopieren',
   copyValue: 'Wert kopieren',
-  copyCurl: 'Als curl kopieren',
   remove: 'Löschen',
   removeName: (key) => `${key} löschen`,
-  noLeaderWrites: 'Es gibt keinen Leader: Schreiben ist nicht möglich.',
   changedMeanwhile: (index) => `Inzwischen geändert, von Eintrag ${integer(index)}.`,
-  removedMeanwhile: (index) => `Inzwischen gelöscht, von Eintrag ${integer(index)}.`,
 
   editing: (key) => `${key} bearbeiten`,
-  making: 'Neuer Schlüssel',
-  keyName: 'Schlüssel',
   guarded: 'Nur, wenn er inzwischen nicht geändert wurde',
   guardedNew: 'Nur, wenn es den Schlüssel noch nicht gibt',
   brokenJson: (problem) => `Der Wert war JSON, dieser Text ist es nicht: ${problem}`,
@@ -78,7 +65,6 @@ export const data: Catalogue['data'] = {
   save: 'Speichern',
   saving: 'Wird gespeichert …',
   cancel: 'Abbrechen',
-  conflict: 'Der Schlüssel wurde inzwischen geändert. Es wurde nichts geschrieben.',
   conflictTheirs: (index) => `Der jetzige Wert wurde von Eintrag ${integer(index)} geschrieben.`,
   conflictGone: 'Der Schlüssel wurde gelöscht.',
   diff: 'Jetziger Wert und Ihrer',
@@ -90,10 +76,7 @@ export const data: Catalogue['data'] = {
   takeTheirs: 'Meinen Wert verwerfen',
   editAgain: 'Weiter bearbeiten',
 
-  group: (prefix) => `Schlüssel, die mit ${prefix} beginnen`,
-  holds: (number) => keyCount(number),
-  counting: 'Wird gezählt …',
-  count: 'Neu zählen',
+  keyCount: (number) => keyCount(number),
   removeGroup: 'Alle Schlüssel löschen …',
   removeTitle: (prefix) =>
     prefix === '' ? 'Alle Schlüssel löschen' : `Alle Schlüssel in ${prefix} löschen`,
@@ -104,10 +87,7 @@ export const data: Catalogue['data'] = {
   andMore: (number) => `und ${integer(number)} weitere`,
   typeCount: (number) => `Geben Sie zur Bestätigung ${number} ein`,
   removeAll: (number) => `${keyCount(number)} löschen`,
-  removedSoFar: (removed, all) => `${integer(removed)} von ${keyCount(all)} gelöscht`,
-  removalDone: (removed) => `${keyCount(removed)} gelöscht.`,
-  removalStopped: (removed) => `Abgebrochen: ${keyCount(removed)} gelöscht, die übrigen bleiben.`,
-  close: 'Schließen',
+  removed: (removed) => `${keyCount(removed)} gelöscht.`,
 
   copies: 'Dieser Schlüssel auf jedem Knoten',
   copiesHint: 'Liest die lokale Kopie jedes Knotens. Sie kann veraltet sein.',
@@ -134,10 +114,73 @@ export const data: Catalogue['data'] = {
   someDiffer: (number) => `${count(number, 'Kopie weicht', 'Kopien weichen')} ab.`,
 
   writes: 'Ihre Schreibvorgänge',
-  wrote: (key) => `${key} gesetzt`,
-  deleted: (key) => `${key} gelöscht`,
-  undone: (what) => `Rückgängig: ${what}`,
-  writing: 'gesendet, noch keine Antwort …',
-  done: (index, term) => `committet und angewendet bei Index ${integer(index)}, Term ${term}`,
-  refused: 'abgelehnt: Der Schlüssel wurde inzwischen geändert, es wurde nichts geschrieben',
+  removeConfirm: (key) => `${key} wirklich löschen`,
+  removeImpact:
+    'Löscht den Schlüssel auf allen Knoten. Das lässt sich rückgängig machen, bis der Schlüssel neu geschrieben wird.',
+  removedMeanwhile: 'Inzwischen gelöscht oder abgelaufen.',
+  expires: 'Läuft ab',
+  expiry: { keep: 'wie bisher', never: 'nie', after: 'nach …' },
+  ttl: 'Lebensdauer',
+  unit: 'Einheit',
+  units: { seconds: 'Sekunden', minutes: 'Minuten', hours: 'Stunden', days: 'Tagen' },
+  within: (time) => `in ${time}`,
+  due: 'jetzt',
+
+  tabs: { keys: 'Schlüssel', leases: 'Leases', locks: 'Sperren' },
+  groupHint:
+    'Wählen Sie einen Schlüssel, um seinen Wert zu sehen. Änderungen erscheinen von selbst.',
+  stored: (used) => `${used} gespeichert`,
+  quota: (used, limit, percent) => `Kontingent: ${used} von ${limit} (${percent} %)`,
+  quotaHint: 'Ein voller Speicher nimmt keine weiteren Daten an.',
+
+  olderNode:
+    'Dieser Knoten kennt keine Leases und Sperren. Aktualisieren Sie ihn, oder wählen Sie einen anderen.',
+  previous: 'Zurück',
+  next: 'Weiter',
+  leaseColumn: 'Lease',
+  lease: (id) => `Lease ${id}`,
+  noLeases: 'Kein Client hat eine Lease.',
+  leasesHint:
+    'Ein Client erneuert seine Lease, solange er läuft. Mit ihr enden ihre Schlüssel und Sperren. Wählen Sie eine Lease, um diese zu sehen.',
+  leaseEnded: 'Diese Lease ist beendet, oder es gab sie nie.',
+  withoutRenewal: 'Ohne Erneuerung endet sie',
+  leaseLocks: 'Sperren, die sie hält oder auf die sie wartet',
+  revoke: 'Widerrufen',
+  revokeName: (id) => `Lease ${id} widerrufen`,
+  revokeImpact: (bound, locks) =>
+    `Löscht ${keyCount(bound)} und gibt ${count(locks, 'Sperre', 'Sperren')} auf. Das lässt sich nicht rückgängig machen.`,
+  lockPrefix: 'Name beginnt mit',
+  lockColumns: ['Sperre', 'Inhaber', 'Fencing-Token', 'Wartende', 'Aktion'],
+  noLocks: 'Keine Sperre wird gehalten. Eine Sperre erscheint hier, solange ein Client sie hält.',
+  noSuchLocks: 'Keine solche Sperre wird gehalten.',
+  release: 'Freigeben',
+  releaseName: (name) => `${name} freigeben`,
+  releaseImpact: (lease, token, waiters) =>
+    `Nimmt Lease ${lease} die Sperre${waiters > 0 ? ' und gibt sie dem ersten Wartenden' : ''}. Der Inhaber arbeitet vielleicht noch: Nur Schreibvorgänge mit seinem Token ${token} werden abgelehnt.`,
+  releasedAlready: (name) => `Dieser Inhaber hielt ${name} nicht mehr. Es wurde nichts geändert.`,
+
+  transfers: { import: 'Import …', export: 'Export …', backup: 'Backup …' },
+  job: { running: 'Läuft …', done: 'Fertig.', stopped: 'Abgebrochen.', failed: 'Gescheitert.' },
+  lastRequest: 'Die gescheiterte Anfrage:',
+  ok: 'OK',
+  importTitle: 'Schlüssel importieren',
+  importFile: 'Eine Datei von quorate export, etcdctl get -w json oder consul kv export',
+  importImpact:
+    'Gleichnamige Schlüssel werden überschrieben. Das lässt sich nicht rückgängig machen.',
+  importTooLarge: (limit) =>
+    `Die Datei hat mehr als ${limit}. Verwenden Sie den Befehl quorate import.`,
+  importCount: (number) => `${keyCount(number)} importieren`,
+  imported: (some, all) => `Importierte Schlüssel: ${integer(some)} von ${integer(all)}.`,
+  exportTitle: 'Schlüssel exportieren',
+  exportHint:
+    'Schlüssel, Werte und Restlaufzeiten als JSON Lines, für einen Import. Gleichzeitige Änderungen können teilweise enthalten sein.',
+  exportPrefix: 'Schlüssel, die so beginnen',
+  backupTitle: 'Backup herunterladen',
+  backupHint:
+    'Der ganze Speicher bei einem Log-Index. quorate verify prüft die Datei, quorate restore macht daraus einen Cluster.',
+  localCopy: (node) =>
+    `Das ist die lokale Kopie von ${node}. Die neuesten Änderungen können fehlen.`,
+  download: 'Herunterladen',
+  received: (amount) => `${amount} empfangen.`,
+  notSaved: 'Es wurde keine Datei gespeichert.',
 };

@@ -16,20 +16,13 @@ const comparisons: Readonly<Record<Comparison, string>> = {
 export const data = {
   /** Above the tree. */
   search: 'Search keys',
-  searchHint: 'text in the name',
   node: 'Read from',
-  level: 'Consistency',
-  leads: (id: string) => `${id} (leader)`,
   newKey: 'New key',
-  newKeyHere: 'New key here',
-  refresh: 'Refresh',
   pastNote: 'Keys are shown as they are now: the history holds no values.',
-  outdated: 'Many keys changed. Refresh to see them.',
 
   /** The tree. */
   tree: (node: string) => `Keys at ${node}`,
-  nobody: 'No node is up.',
-  more: 'More…',
+  noNode: 'No node is up.',
   reading: 'Reading…',
   full: (held: number) => `The first ${integer(held)} keys are shown. Search to find others.`,
   noKeys: 'No keys yet.',
@@ -49,7 +42,6 @@ export const data = {
 
   /** One key. */
   allKeys: 'All keys',
-  noSuchKey: 'There is no such key.',
   makeIt: 'Create it',
   facts: {
     written: 'Written by entry',
@@ -73,17 +65,12 @@ export const data = {
   editUnavailable: 'Binary values cannot be edited here.',
   copyKey: 'Copy the key',
   copyValue: 'Copy value',
-  copyCurl: 'Copy as curl',
   remove: 'Delete',
   removeName: (key: string) => `Delete ${key}`,
-  noLeaderWrites: 'There is no leader: nothing can be written.',
   changedMeanwhile: (index: number) => `Changed in the meantime, by entry ${integer(index)}.`,
-  removedMeanwhile: (index: number) => `Deleted in the meantime, by entry ${integer(index)}.`,
 
   /** Editing. */
   editing: (key: string) => `Edit ${key}`,
-  making: 'New key',
-  keyName: 'Key',
   guarded: 'Only if it has not changed in the meantime',
   guardedNew: 'Only if the key does not exist yet',
   unguarded: 'Without this, the last write wins.',
@@ -92,7 +79,6 @@ export const data = {
   brokenJson: (problem: string) => `The value was JSON, and this text is not: ${problem}`,
   saving: 'Saving…',
   cancel: 'Cancel',
-  conflict: 'The key changed in the meantime. Nothing was written.',
   conflictTheirs: (index: number) => `The current value was written by entry ${integer(index)}.`,
   conflictGone: 'The key was deleted.',
   diff: 'Current value and yours',
@@ -105,10 +91,7 @@ export const data = {
   editAgain: 'Edit again',
 
   /** A group, or all keys. */
-  group: (prefix: string) => `Keys that begin with ${prefix}`,
-  holds: (number: number) => keys(number),
-  counting: 'Counting…',
-  count: 'Count again',
+  keyCount: (number: number) => keys(number),
   removeGroup: 'Delete all keys…',
   removeTitle: (prefix: string) =>
     prefix === '' ? 'Delete all keys' : `Delete all keys in ${prefix}`,
@@ -119,10 +102,7 @@ export const data = {
   andMore: (number: number) => `and ${integer(number)} more`,
   typeCount: (number: number) => `Type ${number} to confirm`,
   removeAll: (number: number) => `Delete ${keys(number)}`,
-  removedSoFar: (removed: number, all: number) => `${integer(removed)} of ${keys(all)} deleted`,
-  removalDone: (removed: number) => `${keys(removed)} deleted.`,
-  removalStopped: (removed: number) => `Stopped: ${keys(removed)} deleted, the rest is kept.`,
-  close: 'Close',
+  removed: (removed: number) => `${keys(removed)} deleted.`,
 
   /** The same key at every node. */
   copies: 'This key on every node',
@@ -142,13 +122,74 @@ export const data = {
   notAsked: (number: number) => `${count(number, 'node does', 'nodes do')} not answer.`,
   someDiffer: (number: number) => `${count(number, 'copy differs', 'copies differ')}.`,
 
-  /** What was written here. */
+  /** Writes and expiry. */
   writes: 'Your writes',
-  wrote: (key: string) => `Set ${key}`,
-  deleted: (key: string) => `Delete ${key}`,
-  undone: (what: string) => `Undo: ${what}`,
-  writing: 'sent, no answer yet…',
-  done: (index: number, term: number) =>
-    `committed and applied at index ${integer(index)}, term ${term}`,
-  refused: 'refused: the key changed in the meantime, nothing was written',
+  removeConfirm: (key: string) => `Confirm delete ${key}`,
+  removeImpact: 'Deletes the key on every node. You can undo it until someone writes the key.',
+  removedMeanwhile: 'Deleted or expired in the meantime.',
+  expires: 'Expires',
+  expiry: { keep: 'as before', never: 'never', after: 'after…' },
+  ttl: 'Time to live',
+  unit: 'Unit',
+  units: { seconds: 'seconds', minutes: 'minutes', hours: 'hours', days: 'days' },
+  within: (time: string) => `in ${time}`,
+  due: 'now',
+
+  /** The whole store. */
+  tabs: { keys: 'Keys', leases: 'Leases', locks: 'Locks' },
+  groupHint: 'Select a key to see its value. Changes appear as they happen.',
+  stored: (used: string) => `${used} stored`,
+  quota: (used: string, limit: string, percent: number) =>
+    `Quota: ${used} of ${limit} (${percent} %)`,
+  quotaHint: 'A full store refuses writes that add data.',
+
+  /** Leases and locks. */
+  olderNode: 'This node has no leases or locks. Upgrade it, or read from another node.',
+  previous: 'Previous',
+  next: 'Next',
+  leaseColumn: 'Lease',
+  lease: (id: number) => `Lease ${id}`,
+  noLeases: 'No client has a lease.',
+  leasesHint:
+    'A client renews its lease while it runs. When the lease ends, its keys are deleted and its locks are released. Select a lease to see them.',
+  leaseEnded: 'This lease has ended, or has never existed.',
+  withoutRenewal: 'Unless it is renewed, it expires',
+  leaseLocks: 'Locks that it holds or waits for',
+  revoke: 'Revoke',
+  revokeName: (id: number) => `Revoke lease ${id}`,
+  revokeImpact: (bound: number, locks: number) =>
+    `Deletes ${keys(bound)} and gives up ${count(locks, 'lock')}. This cannot be undone.`,
+  lockPrefix: 'Name begins with',
+  lockColumns: ['Lock', 'Holder', 'Fencing token', 'Waiters', 'Action'],
+  noLocks: 'No lock is held. A lock appears here while a client holds it.',
+  noSuchLocks: 'No such lock is held.',
+  release: 'Release',
+  releaseName: (name: string) => `Release ${name}`,
+  releaseImpact: (lease: number, token: number, waiters: number) =>
+    `Takes the lock from lease ${lease}${waiters > 0 ? ' and gives it to the first waiter' : ''}. The holder may still be working: only writes that are fenced with its token ${token} are refused.`,
+  releasedAlready: (name: string) => `That holder no longer had ${name}. Nothing was changed.`,
+
+  /** Import, export and backup. */
+  transfers: { import: 'Import…', export: 'Export…', backup: 'Backup…' },
+  job: { running: 'Working…', done: 'Done.', stopped: 'Stopped.', failed: 'Failed.' },
+  lastRequest: 'The request that failed:',
+  ok: 'OK',
+  importTitle: 'Import keys',
+  importFile: 'A file from quorate export, etcdctl get -w json or consul kv export',
+  importImpact: 'Keys with the same names are overwritten. This cannot be undone.',
+  importTooLarge: (limit: string) =>
+    `The file has more than ${limit}. Use the command quorate import.`,
+  importCount: (number: number) => `Import ${keys(number)}`,
+  imported: (some: number, all: number) => `${integer(some)} of ${keys(all)} imported.`,
+  exportTitle: 'Export keys',
+  exportHint:
+    'Keys, values and times to expiry as JSON Lines, for an import. Writes during the export may be included in part.',
+  exportPrefix: 'Keys that begin with',
+  backupTitle: 'Download a backup',
+  backupHint:
+    'The whole store at one log index. Check the file with quorate verify; quorate restore makes a cluster from it.',
+  localCopy: (node: string) => `This is the local copy of ${node}. It may lack the latest writes.`,
+  download: 'Download',
+  received: (amount: string) => `${amount} received.`,
+  notSaved: 'No file was saved.',
 };

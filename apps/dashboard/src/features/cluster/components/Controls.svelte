@@ -7,7 +7,7 @@
   import ActionButton from '../../../ui/ActionButton.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
   import NodeActions from '../../../ui/NodeActions.svelte';
-  import QuickWrite from '../../data/KeyPanel.svelte';
+  import QuickWrite from '../../data/QuickWrite.svelte';
   import FaultButtons from '../../faults/FaultButtons.svelte';
 
   /** Everything that changes the cluster. `node` is selected on the ring. */

@@ -18,8 +18,8 @@
 </script>
 
 <div class="conflict" data-testid="conflict">
-  <p class="told" role="alert">
-    <b>{t.conflict}</b>
+  <p class="reason" role="alert">
+    <b>{i18n.t.write.conflict}</b>
     {conflict.theirs === null ? t.conflictGone : t.conflictTheirs(conflict.theirs.index)}
   </p>
   {#if conflict.lines === null}
@@ -72,7 +72,7 @@
     min-width: 0;
   }
 
-  .told {
+  .reason {
     padding: var(--space-2) var(--space-3);
     border-left: 3px solid var(--warn);
     background: var(--warn-wash);
@@ -128,11 +128,5 @@
     padding: 0 var(--space-2);
     border-radius: 3px;
     font-size: var(--text-s);
-  }
-
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
 </style>

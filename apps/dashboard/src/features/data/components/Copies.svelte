@@ -1,14 +1,16 @@
 <script lang="ts">
+  import { SvelteMap, SvelteSet } from 'svelte/reactivity';
   import { untrack } from 'svelte';
+  import { problemOf } from '../../../api/failure.js';
+  import { bytes, integer } from '../../../i18n/notation.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
   import { compared, type Copy, referenceOf } from '../logic/copies.js';
   import { textOf } from '../logic/value-text.js';
-  import { bytes, integer } from '../../../i18n/notation.js';
-  import { Copies } from '../state/copies.svelte.js';
-  import type { OpenKey } from '../state/open-key.svelte.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { readKey } from '../state/kv-api.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
 
   /** Compares the copies of a key on all nodes. */
-  const { open }: { open: OpenKey } = $props();
+  const { key }: { key: string } = $props();
 
   const cluster = useCluster();
   const i18n = useI18n();
@@ -16,9 +18,10 @@
   /** Characters of a value shown at most. */
   const previewLength = 40;
 
-  const asked = new Copies();
+  const store = useLiveStore();
+  const answers = new SvelteMap<string, Copy>();
   let isOpen = $state<boolean>(false);
-  const copies = $derived(asked.all);
+  const copies = $derived([...answers.values()]);
   const reference = $derived(referenceOf(copies, cluster.present.leadership.leader));
   const rows = $derived(copies.map((copy) => ({ copy, comparison: compared(copy, reference) })));
   const differing = $derived(
@@ -33,14 +36,29 @@
   );
   const silent = $derived(copies.filter(({ state }) => state === 'failed').length);
 
-  function read(): void {
-    const addresses = cluster.present.nodes.flatMap(({ id }) => cluster.addressOf(id) ?? []);
-    void asked.read(open.key, addresses);
+  /** A node that does not answer holds up neither the others nor more than one connection. */
+  const pending = new SvelteSet<string>();
+  async function readAt(node: string): Promise<void> {
+    const address = cluster.addressOf(node);
+    if (address === null || pending.has(node)) return;
+    pending.add(node);
+    if (!answers.has(node)) answers.set(node, { node, state: 'reading' });
+    try {
+      const found = await readKey({ address, consistency: 'local' }, key);
+      answers.set(node, { node, state: 'read', found });
+    } catch (error) {
+      answers.set(node, { node, state: 'failed', problem: problemOf(error, 'read') });
+    }
+    pending.delete(node);
   }
 
-  // Compare again when the key has been read again.
+  function read(): void {
+    for (const { id } of cluster.present.nodes) void readAt(id);
+  }
+
+  const revision = $derived(isOpen ? store.revisionOf(key) : null);
   $effect(() => {
-    if (isOpen && open.answer) untrack(read);
+    if (revision !== null) untrack(read);
   });
 
   function previewOf(copy: Copy & { readonly state: 'read' }): string {
@@ -57,7 +75,7 @@
   <p class="note">{t.copiesHint}</p>
   {#if isOpen}
     <div class="head">
-      <p role="status" class:differ={differing > 0}>
+      <p role="status" class:warning={differing > 0}>
         {summary}
         {silent > 0 ? t.notAsked(silent) : ''}
       </p>
@@ -66,11 +84,11 @@
     <!-- Only an element that takes the focus can be scrolled by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroller" tabindex="0" role="region" aria-label={t.copies}>
-      <table>
+      <table class="rows">
         <thead>
           <tr>
             <th scope="col">{t.copyColumns.node}</th>
-            <th scope="col" class="number">{t.copyColumns.index}</th>
+            <th scope="col">{t.copyColumns.index}</th>
             <th scope="col">{t.copyColumns.value}</th>
             <th scope="col">{t.copyColumns.comparison(reference?.node ?? '–')}</th>
           </tr>
@@ -84,7 +102,7 @@
             >
               <th scope="row">{copy.node}</th>
               {#if copy.state === 'read'}
-                <td class="number">{copy.found ? integer(copy.found.index) : '–'}</td>
+                <td>{copy.found ? integer(copy.found.index) : '–'}</td>
                 <td class="mono value">{previewOf(copy)}</td>
                 <td>{comparison ? t.comparisons[comparison] : ''}</td>
               {:else}
@@ -107,11 +125,6 @@
     cursor: pointer;
   }
 
-  .note {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
-  }
-
   .head {
     display: flex;
     align-items: center;
@@ -123,32 +136,8 @@
     flex: 1;
   }
 
-  .differ {
-    color: var(--warn);
-    font-weight: 600;
-  }
-
   .scroller {
     overflow-x: auto;
-  }
-
-  th,
-  td {
-    padding: 0.25rem 0.75rem 0.25rem 0.25rem;
-    border-top: 1px solid var(--line);
-    text-align: left;
-  }
-
-  thead th {
-    border: 0;
-    color: var(--ink-faint);
-    font-size: var(--text-s);
-    font-weight: 400;
-    white-space: nowrap;
-  }
-
-  .number {
-    text-align: right;
   }
 
   .value {

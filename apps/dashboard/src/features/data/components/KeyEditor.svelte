@@ -1,37 +1,43 @@
 <script lang="ts">
-  import type { DataDesk } from '../state/data-desk.svelte.js';
+  import { maxTtlMs } from '@quorate/contract';
+  import { useI18n } from '../../../state/context.js';
   import type { KeyEdit } from '../state/key-edit.svelte.js';
-  import { useActions, useCluster, useI18n } from '../../../state/context.js';
+  import { readKey } from '../state/kv-api.js';
+  import { LiveRead } from '../state/live-read.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import { useWhyNot } from '../state/why-not.js';
   import ConflictView from './ConflictView.svelte';
-  import { writeHindrance } from './write-hindrance.js';
 
   interface Props {
-    readonly data: DataDesk;
     readonly edit: KeyEdit;
-    /** The key is written. */
-    readonly written: (key: string) => void;
+    readonly onend: (edit: KeyEdit, isSaved: boolean) => void;
   }
-  const { data, edit, written }: Props = $props();
+  const { edit, onend }: Props = $props();
 
-  const actions = useActions();
-  const cluster = useCluster();
+  const units = { seconds: 1_000, minutes: 60_000, hours: 3_600_000, days: 86_400_000 };
+  const store = useLiveStore();
+  const whyNot = useWhyNot();
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
-  /** The change that was reported after the key was read. It does not touch the draft. */
-  const change = $derived(edit.isNew ? null : (data.open?.change ?? null));
-  const hindrance = $derived(writeHindrance(actions, cluster.present, i18n.t));
-  const problem = $derived(edit.problem ? i18n.t.failure.explain(edit.problem) : hindrance);
-  const jsonProblem = $derived(edit.jsonProblem);
-  let newValue = $state<HTMLTextAreaElement>();
-  const possible = $derived(
-    edit.key !== '' && !edit.isSaving && hindrance === null && data.source !== null,
+  /** Shows that another client has changed the key. It does not touch the draft. */
+  const current = new LiveRead(
+    () => store.revisionOf(edit.key),
+    async (source) => (edit.isNew ? null : readKey(source, edit.key)),
   );
+  const change = $derived.by(() => {
+    const found = current.answer?.value;
+    if (found === undefined || edit.isNew || edit.isSaving || edit.base === null) return null;
+    if (found === null) return t.removedMeanwhile;
+    return found.index > edit.base.index ? t.changedMeanwhile(found.index) : null;
+  });
+  const problem = $derived(edit.problem ? i18n.t.failure.explain(edit.problem) : whyNot());
+  const jsonProblem = $derived(edit.jsonProblem);
+  const possible = $derived(edit.key !== '' && !edit.isSaving && whyNot() === null);
+  let newValue = $state<HTMLTextAreaElement>();
 
   async function save(way: 'save' | 'overwrite'): Promise<void> {
-    if (!possible || !data.source) return;
     const saved = edit;
-    // The user may have gone on to another draft meanwhile.
-    if ((await saved[way](data.source)) && data.edit === saved) written(saved.key);
+    if (possible && store.source && (await saved[way](store.source))) onend(saved, true);
   }
 
   function submit(event: SubmitEvent): void {
@@ -51,11 +57,11 @@
   }
 </script>
 
-<form aria-labelledby="edit-title" onsubmit={submit} data-testid="editor">
-  <h2 id="edit-title" class="mono">{edit.isNew ? t.making : t.editing(edit.key)}</h2>
+<form class="pane" aria-labelledby="edit-title" onsubmit={submit} data-testid="editor">
+  <h2 id="edit-title" class="mono">{edit.isNew ? t.newKey : t.editing(edit.key)}</h2>
   {#if edit.isNew}
     <label class="field">
-      {t.keyName}
+      {i18n.t.write.key}
       <input
         {@attach focus}
         bind:value={edit.key}
@@ -71,7 +77,7 @@
       conflict={edit.conflict}
       isBusy={!possible}
       overwrite={() => void save('overwrite')}
-      takeTheirs={() => data.endEdit()}
+      takeTheirs={() => onend(edit, false)}
       editAgain={() => edit.editAgain()}
     />
   {:else}
@@ -85,19 +91,46 @@
       {/if}
     </label>
     {#if jsonProblem !== null}
-      <p class="changed" role="status">{t.brokenJson(jsonProblem)}</p>
+      <p class="warning" role="status">{t.brokenJson(jsonProblem)}</p>
     {/if}
-    {#if change}
-      <p class="changed" role="status" data-field="changed-meanwhile">
-        {change.bytes === null
-          ? t.removedMeanwhile(change.index)
-          : t.changedMeanwhile(change.index)}
-      </p>
-    {/if}
+    {#if change}<p class="warning" role="status" data-field="changed-meanwhile">{change}</p>{/if}
+    <div class="buttons">
+      <label class="field">
+        {t.expires}
+        <select bind:value={edit.expiry}>
+          {#if edit.base?.expiresAt === undefined}
+            <option value="keep">{t.expiry.never}</option>
+          {:else}
+            <option value="keep">{t.expiry.keep}</option>
+            <option value="never">{t.expiry.never}</option>
+          {/if}
+          <option value="after">{t.expiry.after}</option>
+        </select>
+      </label>
+      {#if edit.expiry === 'after'}
+        <label class="field amount">
+          <input
+            type="number"
+            aria-label={t.ttl}
+            required
+            min="1"
+            max={maxTtlMs / edit.ttl.unitMs}
+            bind:value={edit.ttl.amount}
+          />
+        </label>
+        <label class="field">
+          <select aria-label={t.unit} bind:value={edit.ttl.unitMs}>
+            {#each Object.entries(units) as [unit, ms] (unit)}<option value={ms}>
+                {t.units[unit as keyof typeof units]}
+              </option>{/each}
+          </select>
+        </label>
+      {/if}
+    </div>
     <label class="guard">
       <input type="checkbox" bind:checked={edit.isGuarded} />
       {edit.isNew ? t.guardedNew : t.guarded}
-      {#if !edit.isGuarded}<span>{t.unguarded}</span>{/if}
+      {#if !edit.isGuarded}<span class="warning">{t.unguarded}</span>{/if}
     </label>
     {#if problem}
       <p class="problem" role="alert" data-field="problem">{problem}</p>
@@ -106,28 +139,21 @@
       <button class="button primary" disabled={!possible}>
         {edit.isSaving ? t.saving : jsonProblem === null ? t.save : t.saveAnyway}
       </button>
-      <button type="button" class="button" onclick={() => data.endEdit()}>{t.cancel}</button>
+      <button type="button" class="button" onclick={() => onend(edit, false)}>{t.cancel}</button>
     </div>
   {/if}
 </form>
 
 <style>
-  form {
-    display: grid;
-    align-content: start;
-    gap: var(--space-3);
-    padding: var(--space-4);
-  }
-
-  h2 {
-    overflow-wrap: anywhere;
-  }
-
   textarea {
     min-height: 8rem;
     max-height: 60dvh;
     resize: vertical;
     field-sizing: content;
+  }
+
+  .amount {
+    width: 6rem;
   }
 
   .guard {
@@ -142,19 +168,5 @@
     width: 1rem;
     height: 1rem;
     accent-color: var(--ink);
-  }
-
-  .guard span,
-  .changed {
-    color: var(--warn);
-  }
-
-  .problem {
-    color: var(--crit);
-  }
-
-  .buttons {
-    display: flex;
-    gap: var(--space-2);
   }
 </style>

@@ -1,12 +1,15 @@
 <script lang="ts">
   import { bytes, integer } from '../../../i18n/notation.js';
-  import type { Found } from '../logic/kv-exchange.js';
-  import type { Answer } from '../state/open-key.svelte.js';
-  import { useI18n } from '../../../state/context.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
+  import { href } from '../../../state/route.js';
+  import type { Found } from '../logic/kv-request.js';
+  import type { Answer } from '../state/live-read.svelte.js';
+  import TimeLeft from './TimeLeft.svelte';
 
   /** Where a value comes from: entry, version, node and consistency. */
-  const { answer, found }: { answer: Answer; found: Found } = $props();
+  const { answer, found }: { answer: Answer<unknown>; found: Found } = $props();
 
+  const router = useRouter();
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
   const { address, consistency } = $derived(answer.source);
@@ -28,6 +31,19 @@
   <div>
     <dt>{t.facts.size}</dt>
     <dd title={t.bytes(found.value.length)}>{bytes(found.value.length)}</dd>
+  </div>
+  <div>
+    <dt>{t.expires}</dt>
+    <dd data-field="expiry">
+      {#if found.expiresAt === undefined}{t.expiry.never}{:else}<TimeLeft
+          until={found.expiresAt}
+        />{/if}
+      {#if found.lease !== undefined}· <a
+          href={href('data', 'leases', { ...router.params, lease: String(found.lease) })}
+        >
+          {t.lease(found.lease)}
+        </a>{/if}
+    </dd>
   </div>
   <div>
     <dt>{t.facts.read}</dt>

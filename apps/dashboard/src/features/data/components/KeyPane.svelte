@@ -1,137 +1,103 @@
 <script lang="ts">
+  import { action } from '../../../actions/action.js';
+  import { useConfirmation, useI18n } from '../../../state/context.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import CopyButton from '../../../ui/CopyButton.svelte';
-  import { facesOf } from '../logic/value-view.js';
-  import { curlOf, requestOf } from '../logic/kv-request.js';
-  import type { DataDesk } from '../state/data-desk.svelte.js';
-  import type { OpenKey } from '../state/open-key.svelte.js';
-  import { useActions, useCluster, useConfirmation, useI18n } from '../../../state/context.js';
+  import { curlOf, type Found, requestOf } from '../logic/kv-request.js';
+  import { formatsOf } from '../logic/value-view.js';
+  import { useDrafts } from '../state/drafts.js';
+  import { readKey } from '../state/kv-api.js';
+  import { LiveRead } from '../state/live-read.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import { useWhyNot } from '../state/why-not.js';
   import Copies from './Copies.svelte';
-  import { keyRemoval } from './key-removal.js';
   import KeyFacts from './KeyFacts.svelte';
   import PaneHead from './PaneHead.svelte';
   import ReadProblem from './ReadProblem.svelte';
   import ValueView from './ValueView.svelte';
-  import { writeHindrance } from './write-hindrance.js';
 
   interface Props {
-    readonly data: DataDesk;
-    readonly open: OpenKey;
-    readonly go: (place: { readonly prefix?: string }) => void;
+    readonly key: string;
+    readonly go: (target: { readonly prefix?: string }) => void;
+    readonly startEdit: (key: string, base: Found | null) => void;
   }
-  const { data, open, go }: Props = $props();
+  const { key, go, startEdit }: Props = $props();
 
-  const actions = useActions();
-  const cluster = useCluster();
   const confirmation = useConfirmation();
+  const { writes } = useDrafts();
+  const store = useLiveStore();
+  const whyNot = useWhyNot();
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
-  const { key } = $derived(open);
-  const { answer, found } = $derived(open);
-  const faces = $derived(found && facesOf(found.value));
-  const hindrance = $derived(writeHindrance(actions, cluster.present, i18n.t));
-  const curl = $derived(
-    data.source &&
-      curlOf(
-        requestOf(data.source.address.url, {
-          verb: 'get',
-          key,
-          consistency: data.source.consistency,
-        }),
-      ),
+
+  // The renewal of a lease moves the expiry of its keys without changing them.
+  const read: LiveRead<Found | null> = new LiveRead(
+    () => store.revisionOf(key) + (read.answer?.value?.lease ? store.logRevision : 0),
+    (source) => readKey(source, key),
   );
+  const { answer, problem } = $derived(read);
+  const found = $derived(answer?.value ?? null);
+  const formats = $derived(found && formatsOf(found.value));
+  const whyNotEdit = $derived(whyNot() ?? (formats?.text === null ? t.editUnavailable : null));
   const removal = $derived(
-    keyRemoval(i18n.t, key, {
+    action({
+      id: `remove-key:${encodeURIComponent(key)}`,
+      group: 'data',
       label: t.remove,
       name: t.removeName(key),
-      unavailable: hindrance,
-      run: () => void remove(),
+      loses: true,
+      unavailable: whyNot(),
+      confirm: { grade: 'click', name: t.removeConfirm(key), impact: '', whatIf: null, word: '' },
+      run: remove,
     }),
   );
 
   /** Deletes the key only if it still has the value that is shown. */
-  async function remove(): Promise<void> {
-    if (!data.source || !found) return;
+  function remove(): void {
+    if (!store.source || !found) return;
     const condition = { index: found.index };
-    const operation = { verb: 'remove', key, condition } as const;
-    await data.writes.perform(data.source.address, operation, found.value);
-    data.reread();
+    void writes.perform(store.source.address, { verb: 'remove', key, condition }, found);
   }
 </script>
 
-<article aria-labelledby="key-title" data-testid="key" aria-busy={open.isReading}>
-  <PaneHead name={key} {go}>
-    <CopyButton text={key} name={t.copyKey} />
-  </PaneHead>
-  {#if open.problem}
-    <ReadProblem {data} problem={open.problem} again={() => data.reread()} />
-  {/if}
-  {#if answer && found && faces}
-    <KeyFacts {answer} {found} />
+<article class="pane" aria-labelledby="key-title" data-testid="key">
+  <PaneHead name={key} {go}><CopyButton text={key} name={t.copyKey} /></PaneHead>
+  {#if problem}<ReadProblem {problem} />{/if}
+  {#if answer}
+    {@const { address, consistency } = answer.source}
+    {#if found}<KeyFacts {answer} {found} />{:else}<p class="note">{i18n.t.write.noSuchKey}</p>{/if}
     <div class="buttons">
       <button
         type="button"
         class="button primary"
-        disabled={hindrance !== null || faces.text === null}
-        title={hindrance ?? (faces.text === null ? t.editUnavailable : undefined)}
-        onclick={() => data.startEdit()}
+        disabled={whyNotEdit !== null}
+        title={whyNotEdit}
+        onclick={() => startEdit(key, found)}
       >
-        {t.edit}
+        {found ? t.edit : t.makeIt}
       </button>
-      <ActionButton action={removal} />
-      {#if faces.text !== null}
-        <CopyButton text={faces.text} name={t.copyValue} label={t.copyValue} />
+      {#if formats}
+        {#if formats.text !== null}<CopyButton
+            text={formats.text}
+            name={t.copyValue}
+            label={t.copyValue}
+          />{/if}
+        <CopyButton
+          text={curlOf(requestOf(address.url, { verb: 'get', key, consistency }))}
+          name={i18n.t.write.curl}
+          label={i18n.t.write.curl}
+        />
+        <ActionButton action={removal} />
       {/if}
-      {#if curl}<CopyButton text={curl} name={t.copyCurl} label={t.copyCurl} />{/if}
     </div>
-    {#if confirmation.isArmed(removal.id)}
-      <p class="impact" id="{removal.id}-impact">
-        {i18n.t.keys.removeImpact}
+    {#if whyNot()}<p class="note">{whyNot()}</p>{/if}
+    {#if confirmation.isArmed(removal.id)}<p class="problem" id="{removal.id}-impact">
+        {t.removeImpact}
         {i18n.t.actions.confirm.takeBack}
-      </p>
-    {/if}
-    <ValueView value={found.value} {faces} />
-    <Copies {open} />
-  {:else if answer}
-    <div class="missing">
-      <p>{t.noSuchKey}</p>
-      <button
-        type="button"
-        class="button"
-        disabled={hindrance !== null}
-        onclick={() => data.startNew(key)}
-      >
-        {t.makeIt}
-      </button>
-    </div>
-    <Copies {open} />
-  {:else if open.isReading}
-    <p class="missing">{t.reading}</p>
+      </p>{/if}
+    {#if found && formats}<ValueView value={found.value} {formats} />{/if}
+    <Copies {key} />
+  {:else if !problem}
+    <p class="note">{t.reading}</p>
   {/if}
 </article>
-
-<style>
-  article {
-    display: grid;
-    align-content: start;
-    gap: var(--space-3);
-    padding: var(--space-4);
-  }
-
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-
-  .impact {
-    color: var(--crit);
-  }
-
-  .missing {
-    display: grid;
-    justify-items: start;
-    gap: var(--space-3);
-    color: var(--ink-soft);
-  }
-</style>

@@ -1,47 +1,51 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { useI18n } from '../../../state/context.js';
   import VirtualRows from '../../../ui/VirtualRows.svelte';
   import { groupId, type Row, type TreeRows } from '../logic/tree-rows.js';
-  import { useI18n } from '../../../state/context.js';
+  import type { KeyBrowser } from '../state/key-browser.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
   import TreeRow, { rowHeight } from './TreeRow.svelte';
 
   interface Props {
-    readonly name: string;
     readonly rows: TreeRows;
+    /** null for the results of a search. */
+    readonly browser: KeyBrowser | null;
     /** Id of the row that is shown beside the tree. */
-    readonly selected: string | null;
-    readonly fresh: ReadonlyMap<string, number>;
+    readonly selected: string;
     readonly choose: (row: Row) => void;
-    /** Opens or closes a group. */
-    readonly toggle: (prefix: string) => void;
-    /** Loads the next page of a branch. */
-    readonly more: (prefix: string) => void;
   }
-  const { name, rows, selected, fresh, choose, toggle, more }: Props = $props();
+  const { rows, browser, selected, choose }: Props = $props();
 
   const i18n = useI18n();
-  const { t } = $derived(i18n);
+  const store = useLiveStore();
   const id = $props.id();
   let list: { readonly reveal: (at: number) => void };
   /** Id of the focused row. An index would change when rows are added above it. */
-  let activeId = $state<string | null>(null);
-  const active = $derived(Math.max(0, rows.indexOf(activeId ?? selected ?? '')));
+  let activeId = $derived(selected);
+  const active = $derived(Math.max(0, rows.indexOf(activeId)));
+
+  // Scrolls to the selected row once, as soon as it is loaded.
+  const loadedId = $derived(rows.indexOf(selected) < 0 ? null : selected);
+  $effect(() => {
+    if (loadedId !== null) untrack(() => move(rows.indexOf(selected)));
+  });
 
   function move(to: number): void {
     const at = Math.min(Math.max(0, to), rows.length - 1);
-    activeId = rows.at(at)?.id ?? null;
+    activeId = rows.at(at)?.id ?? selected;
     list.reveal(at);
   }
 
   function act(row: Row): void {
     activeId = row.id;
-    if (row.kind === 'rest') more(row.under);
-    else choose(row);
+    choose(row);
   }
 
   function onkeydown(event: KeyboardEvent): void {
     const row = rows.at(active);
     if (row === null || event.ctrlKey || event.metaKey || event.altKey) return;
-    const acts: Readonly<Record<string, () => void>> = {
+    const handlers: Readonly<Record<string, () => void>> = {
       ArrowDown: () => move(active + 1),
       ArrowUp: () => move(active - 1),
       PageDown: () => move(active + 15),
@@ -51,16 +55,16 @@
       ArrowRight: () => {
         if (row.kind !== 'group') return;
         if (row.isOpen) move(active + 1);
-        else toggle(row.prefix);
+        else browser?.toggle(row.prefix);
       },
       ArrowLeft: () => {
-        if (row.kind === 'group' && row.isOpen) toggle(row.prefix);
+        if (row.kind === 'group' && row.isOpen) browser?.toggle(row.prefix);
         else if (row.level > 1) move(rows.indexOf(groupId(row.under)));
       },
       Enter: () => act(row),
       ' ': () => act(row),
     };
-    const perform = acts[event.key];
+    const perform = handlers[event.key];
     if (perform === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -72,7 +76,7 @@
   bind:this={list}
   class="tree"
   role="tree"
-  aria-label={name}
+  aria-label={i18n.t.data.tree(store.source?.address.id ?? '')}
   aria-activedescendant={rows.length > 0 ? `${id}-${active}` : undefined}
   tabindex={0}
   count={rows.length}
@@ -87,11 +91,8 @@
         row={shown}
         isActive={at === active}
         isSelected={shown.id === selected}
-        freshAt={shown.kind === 'key' ? fresh.get(shown.key) : undefined}
-        {t}
+        {browser}
         onclick={() => act(shown)}
-        {toggle}
-        {more}
       />
     {/if}
   {/snippet}

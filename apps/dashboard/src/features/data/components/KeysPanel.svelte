@@ -1,101 +1,125 @@
 <script lang="ts">
-  import type { Row } from '../logic/tree-rows.js';
-  import type { DataDesk } from '../state/data-desk.svelte.js';
-  import { useI18n } from '../../../state/context.js';
+  import { untrack } from 'svelte';
+  import { elementIds } from '../../../actions/element-ids.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
+  import { groupId, keyId, type Row } from '../logic/tree-rows.js';
+  import { KeyBrowser } from '../state/key-browser.svelte.js';
+  import { KeySearch } from '../state/key-search.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import { useWhyNot } from '../state/why-not.js';
   import KeyTree from './KeyTree.svelte';
   import ReadProblem from './ReadProblem.svelte';
 
   interface Props {
-    readonly data: DataDesk;
-    readonly node: string | null;
-    /** What is searched for; empty for the whole tree. */
-    readonly text: string;
-    /** Id of the row that is shown beside. */
-    readonly selected: string;
-    readonly choose: (row: Row) => void;
+    /** What is shown beside the tree: a key, or else the group with the prefix. */
+    readonly key: string | null;
+    readonly prefix: string;
+    readonly go: (target: { readonly key?: string; readonly prefix?: string }) => void;
     readonly newKey: () => void;
   }
-  const { data, node, text, selected, choose, newKey }: Props = $props();
+  const { key, prefix, go, newKey }: Props = $props();
 
+  const router = useRouter();
+  const store = useLiveStore();
+  const whyNot = useWhyNot();
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
-  const { browser, search } = $derived(data);
-  const isSearch = $derived(text !== '');
-  const rows = $derived(isSearch ? search.rows : browser.rows);
-  /** Shown instead of an empty tree. */
-  const first = $derived(isSearch ? null : rows.at(0));
-  const root = $derived(first?.kind === 'rest' ? first.state : null);
-  const problem = $derived(isSearch ? search.problem : browser.problem);
+  const browser = new KeyBrowser(store);
+  const search = new KeySearch();
 
-  const status = $derived.by(() => {
-    if (!isSearch) return browser.isOutdated ? t.outdated : null;
+  const text = $derived(router.params.q ?? '');
+  const isSearch = $derived(text !== '');
+  const { rows, problem } = $derived(isSearch ? search : browser);
+  const selected = $derived(key === null ? groupId(prefix) : keyId(key));
+  const first = $derived(rows.at(0));
+  const searchStatus = $derived.by(() => {
     if (search.state === 'searching') return t.searching(search.reached);
     if (rows.length === 0 && search.state === 'done') return t.nothingFound(text);
-    return search.state === 'paused' ? t.searchPaused(rows.length) : t.found(rows.length);
+    return search.state === 'done' ? t.found(rows.length) : t.searchPaused(rows.length);
   });
+
+  $effect(() => {
+    const shown = key ?? prefix;
+    untrack(() => browser.openAround(shown));
+  });
+  $effect(() => {
+    if (first?.kind === 'rest') browser.keepPosition('', 0);
+    if (!isSearch) browser.keepName(key ?? prefix);
+  });
+  $effect(() => {
+    const [source, wanted] = [store.source, text];
+    if (source !== null && wanted !== '') untrack(() => search.find(source, wanted));
+    return () => search.stop();
+  });
+
+  function choose(row: Row): void {
+    if (row.kind === 'rest') store.refresh();
+    else if (row.kind === 'key') go({ key: row.key });
+    else if (row.id === selected) browser.toggle(row.prefix);
+    else go({ prefix: row.prefix });
+  }
 </script>
 
-{#if status !== null}
-  <div class="status">
-    <p role="status">{status}</p>
-    {#if isSearch && search.state === 'searching'}
+{#snippet newButton(label: string, primary: boolean)}
+  <button
+    type="button"
+    class={['button', { primary }]}
+    disabled={whyNot() !== null}
+    title={whyNot()}
+    onclick={newKey}
+  >
+    {label}
+  </button>
+{/snippet}
+
+<div class="tools">
+  <label class="field">
+    <input
+      id={elementIds.prefix}
+      type="search"
+      value={text}
+      aria-label={t.search}
+      placeholder={t.search}
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck="false"
+      oninput={({ currentTarget: { value } }) => router.set({ q: value === '' ? null : value })}
+    />
+  </label>
+  {@render newButton(t.newKey, true)}
+  {#if isSearch}
+    <p class="note" role="status">{searchStatus}</p>
+    {#if search.state === 'searching'}
       <button type="button" class="button" onclick={() => search.stop()}>{t.stop}</button>
-    {:else if isSearch && search.state === 'paused'}
+    {:else if search.state === 'paused'}
       <button type="button" class="button" onclick={() => search.more()}>{t.goOn}</button>
-    {:else if !isSearch}
-      <button type="button" class="button" onclick={() => data.refresh()}>{t.refresh}</button>
     {/if}
-  </div>
-{/if}
+  {/if}
+</div>
 {#if problem !== null}
-  <div class="empty">
-    <ReadProblem {data} {problem} again={() => (isSearch ? search.more() : browser.more(''))} />
+  <div class="pane">
+    <ReadProblem {problem} again={isSearch ? () => search.more() : store.refresh} />
   </div>
 {/if}
-{#if node === null}
-  <p class="empty">{t.nobody}</p>
-{:else if root === 'empty'}
-  <div class="empty">
-    <p>{t.noKeys}</p>
-    <button type="button" class="button primary" onclick={newKey}>{t.firstKey}</button>
+{#if first?.kind !== 'rest'}
+  {#if first}<KeyTree {rows} browser={isSearch ? null : browser} {selected} {choose} />{/if}
+{:else if first.state === 'empty'}
+  <div class="pane">
+    <p class="note">{t.noKeys}</p>
+    <p>{@render newButton(t.firstKey, false)}</p>
   </div>
-{:else if root === 'reading'}
-  <p class="empty">{t.reading}</p>
-{:else if root === null && rows.length > 0}
-  <KeyTree
-    name={t.tree(node)}
-    {rows}
-    {selected}
-    fresh={data.fresh}
-    {choose}
-    toggle={(prefix: string) => browser.toggle(prefix)}
-    more={(prefix: string) => browser.more(prefix)}
-  />
+{:else if first.state === 'reading'}
+  <p class="pane note">{t.reading}</p>
 {/if}
 
 <style>
-  .status {
-    display: flex;
+  .tools {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
     gap: var(--space-2);
-    min-height: 2.5rem;
-    padding: var(--space-1) var(--space-3);
+    padding: var(--space-3);
     border-bottom: 1px solid var(--line);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
-
-  .status p {
-    flex: 1;
-    min-width: 0;
     overflow-wrap: anywhere;
-  }
-
-  .empty {
-    display: grid;
-    justify-items: start;
-    gap: var(--space-3);
-    padding: var(--space-4);
-    color: var(--ink-soft);
   }
 </style>

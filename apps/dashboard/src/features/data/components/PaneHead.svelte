@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { groupsAround } from '../logic/key-tree.js';
   import { useI18n } from '../../../state/context.js';
+  import { groupsAround } from '../logic/branch.js';
 
   interface Props {
     /** A key, or the prefix of a group. */
     readonly name: string;
-    readonly go: (place: { readonly prefix?: string }) => void;
+    readonly go: (target: { readonly prefix?: string }) => void;
     readonly children?: Snippet;
   }
   /** The path of a key or group, with a link to each group in it. */
@@ -30,7 +30,7 @@
     </nav>
   {/if}
   <div class="name">
-    <h2 id="key-title" class="mono">{own || t.allKeys}</h2>
+    <h2 id="key-title" class:mono={own !== ''}>{own || t.allKeys}</h2>
     {@render children?.()}
   </div>
 </header>

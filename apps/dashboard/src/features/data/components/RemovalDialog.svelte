@@ -1,112 +1,60 @@
 <script lang="ts">
-  import { type PrefixRemoval, typedAbove } from '../state/prefix-removal.svelte.js';
+  import { backend } from '../../../api/backend.js';
   import { useI18n } from '../../../state/context.js';
+  import { Job } from '../state/job.svelte.js';
+  import { countKeys, removePrefix, searchKeys, type Source } from '../state/kv-api.js';
+  import { LiveRead } from '../state/live-read.svelte.js';
+  import JobDialog from './JobDialog.svelte';
+  import KeySample from './KeySample.svelte';
 
-  interface Props {
-    readonly removal: PrefixRemoval;
-    readonly onclose: () => void;
-  }
-  /** Shows which keys will be deleted, then the progress. */
-  const { removal, onclose }: Props = $props();
+  const { prefix, onclose }: { prefix: string; onclose: () => void } = $props();
 
+  /** To delete more keys than this, the user must type their number. */
+  const typedAbove = 100;
+  const { isSimulated } = backend();
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
-  const { extent, removed, state: stage } = $derived(removal);
-  const keys = $derived(extent?.keys ?? 0);
+  const job = new Job();
+  // Read once: a number that keeps changing could not be typed.
+  const extent = new LiveRead(
+    () => 0,
+    async ({ address }) => {
+      const consistency = isSimulated ? 'local' : 'linearizable';
+      const { items } = await searchKeys(address, {
+        verb: 'search',
+        prefix,
+        text: '',
+        after: null,
+        limit: 8,
+        consistency,
+      });
+      return {
+        keys: items.map(({ key }) => key),
+        total: await countKeys({ address, consistency }, prefix),
+      };
+    },
+  );
+  const total = $derived(extent.answer?.value.total ?? 0);
+  const mustType = $derived(total > typedAbove && !isSimulated);
   let typed = $state('');
-  const isConfirmed = $derived(keys > 0 && (keys <= typedAbove || typed.trim() === String(keys)));
-  const isOver = $derived(stage === 'done' || stage === 'stopped' || stage === 'failed');
-
-  function open(dialog: HTMLDialogElement): void {
-    dialog.showModal();
-  }
-
-  function accept(event: SubmitEvent): void {
-    event.preventDefault();
-    if (isConfirmed && stage === 'ready') void removal.run();
-  }
+  const start = $derived({
+    label: t.removeAll(total),
+    isPossible: total > 0 && (!mustType || typed.trim() === String(total)),
+    loses: true,
+    run: ({ address }: Source) => job.run(removePrefix(address, prefix), 'change'),
+  });
 </script>
 
-<dialog {@attach open} aria-labelledby="removal-title" {onclose}>
-  <form onsubmit={accept} data-testid="removal" data-state={stage}>
-    <h2 id="removal-title">{t.removeTitle(removal.prefix)}</h2>
-    {#if stage === 'counting'}
-      <p role="status">{t.counting}</p>
-    {/if}
-    {#if extent && (stage === 'ready' || stage === 'removing')}
-      <p data-field="extent">{t.removeCount(extent.keys)}</p>
-      <ul class="mono">
-        {#each extent.sample as key (key)}<li>{key}</li>{/each}
-      </ul>
-      {#if extent.keys > extent.sample.length}
-        <p class="note">{t.andMore(extent.keys - extent.sample.length)}</p>
-      {/if}
-    {/if}
-    {#if stage === 'ready' && keys > typedAbove}
-      <label class="field">
-        {t.typeCount(keys)}
-        <input bind:value={typed} inputmode="numeric" autocomplete="off" />
-      </label>
-    {/if}
-    {#if stage === 'removing'}
-      <progress max={keys} value={removed} aria-label={t.removedSoFar(removed, keys)}></progress>
-      <p role="status">{t.removedSoFar(removed, keys)}</p>
-    {:else if stage === 'done'}
-      <p role="status">{t.removalDone(removed)}</p>
-    {:else if stage === 'stopped'}
-      <p role="status">{t.removalStopped(removed)}</p>
-    {/if}
-    {#if removal.problem}
-      <p class="problem" role="alert" data-field="problem">
-        {i18n.t.failure.explain(removal.problem)}
-      </p>
-      {#if extent}<p>{t.removedSoFar(removed, keys)}</p>{/if}
-    {/if}
-    <footer>
-      {#if stage === 'removing'}
-        <button type="button" class="button" onclick={() => removal.stop()}>{t.stop}</button>
-      {:else}
-        <button type="button" class="button" onclick={onclose}>
-          {isOver ? t.close : t.cancel}
-        </button>
-      {/if}
-      {#if stage === 'ready' && keys > 0}
-        <button class="button danger" disabled={!isConfirmed}>{t.removeAll(keys)}</button>
-      {/if}
-    </footer>
-  </form>
-</dialog>
-
-<style>
-  form {
-    display: grid;
-    gap: var(--space-3);
-    overflow-wrap: anywhere;
-  }
-
-  ul {
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-s);
-    background: var(--inset);
-  }
-
-  .note {
-    color: var(--ink-soft);
-  }
-
-  .problem {
-    color: var(--crit);
-  }
-
-  progress {
-    width: 100%;
-    accent-color: var(--ink);
-  }
-
-  footer {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    gap: var(--space-2);
-  }
-</style>
+<JobDialog title={t.removeTitle(prefix)} {job} {total} describe={t.removed} {start} {onclose}>
+  {#if extent.answer}
+    <p>{t.removeCount(total)}</p>
+    <KeySample {...extent.answer.value} />
+  {:else}
+    <p role="status">{extent.problem ? i18n.t.failure.explain(extent.problem) : t.reading}</p>
+  {/if}
+  {#if mustType}
+    <label class="field">
+      {t.typeCount(total)}<input bind:value={typed} inputmode="numeric" autocomplete="off" />
+    </label>
+  {/if}
+</JobDialog>

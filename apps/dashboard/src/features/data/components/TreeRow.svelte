@@ -4,10 +4,14 @@
 </script>
 
 <script lang="ts">
-  import { maxItems } from '../logic/key-tree.js';
-  import type { Row } from '../logic/tree-rows.js';
   import { bytes } from '../../../i18n/notation.js';
-  import type { Catalogue } from '../../../i18n/catalogue.js';
+  import { useI18n } from '../../../state/context.js';
+  import { maxItems } from '../logic/branch.js';
+  import type { Row } from '../logic/tree-rows.js';
+  import type { KeyBrowser } from '../state/key-browser.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import KeyCount from './KeyCount.svelte';
+  import TimeLeft from './TimeLeft.svelte';
 
   interface Props {
     readonly id: string;
@@ -15,28 +19,22 @@
     /** Whether this row has the keyboard focus. */
     readonly isActive: boolean;
     readonly isSelected: boolean;
-    /** When the row was last highlighted because its key changed. */
-    readonly freshAt: number | undefined;
-    readonly t: Catalogue;
+    readonly browser: KeyBrowser | null;
     readonly onclick: () => void;
-    readonly toggle: (prefix: string) => void;
-    readonly more: (prefix: string) => void;
   }
-  const { id, row, isActive, isSelected, freshAt, t, onclick, toggle, more }: Props = $props();
+  const { id, row, isActive, isSelected, browser, onclick }: Props = $props();
 
-  const words = $derived(t.data);
+  const i18n = useI18n();
+  const store = useLiveStore();
+  const words = $derived(i18n.t.data);
+  const freshAt = $derived(row.kind === 'key' ? store.fresh.get(row.key) : undefined);
 
-  /** Loads the next page when this row becomes visible. */
-  const isNext = $derived(row.kind === 'rest' && row.state === 'more');
-  $effect(() => {
-    if (isNext && row.kind === 'rest') more(row.under);
-  });
+  $effect(() => browser?.keepPosition(row.under, row.position - 1));
 
   const restWords = $derived({
-    more: words.more,
     reading: words.reading,
     full: words.full(maxItems),
-    empty: row.level === 1 ? words.noKeys : words.noKeysHere,
+    empty: words.noKeysHere,
     failed: words.tryAgain,
   });
 </script>
@@ -63,15 +61,26 @@
       aria-hidden="true"
       onclick={(event) => {
         event.stopPropagation();
-        toggle(row.prefix);
+        browser?.toggle(row.prefix);
       }}
     >
       <svg width="10" height="10" viewBox="0 0 10 10"><path d="M3 1.5 7 5 3 8.5" /></svg>
     </span>
     <span class="label">{row.label}</span>
+    <span class="facts">
+      {#key row.prefix}<KeyCount prefix={row.prefix} />{/key}
+    </span>
   {:else if row.kind === 'key'}
     <span class="twist"></span>
     <span class="label">{row.label}</span>
+    {#if row.lease !== undefined}
+      <span class="facts tag">{words.lease(row.lease)}</span>
+    {:else if row.expiresAt !== undefined}
+      <span class="facts tag" title={words.expires}>
+        <span class="hidden-text">{words.expires}</span>
+        <TimeLeft until={row.expiresAt} />
+      </span>
+    {/if}
     <span class="facts">
       <span class="hidden-text">{words.bytes(row.bytes)}, {words.index(row.index)}</span>
       <span aria-hidden="true">{bytes(row.bytes)}</span>
@@ -82,7 +91,7 @@
   {:else}
     <span class="twist"></span>
     <span class={['label', row.state]}>
-      {#if row.problem}<span class="problem">{t.failure.explain(row.problem)}</span>{/if}
+      {#if row.problem}<span class="problem">{i18n.t.failure.explain(row.problem)}</span>{/if}
       {restWords[row.state]}
     </span>
   {/if}
@@ -152,14 +161,18 @@
     font-family: var(--sans);
   }
 
-  .problem {
-    color: var(--crit);
-  }
-
   .facts {
     flex: none;
+    min-width: 2.75rem;
+    text-align: right;
     color: var(--ink-faint);
     font-size: var(--text-s);
+  }
+
+  .tag {
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
   }
 
   .fresh {

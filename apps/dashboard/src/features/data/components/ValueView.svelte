@@ -3,7 +3,7 @@
   import {
     hexRow,
     hexRows,
-    type ValueFaces,
+    type ValueFormats,
     type ValueView,
     valueViews,
   } from '../logic/value-view.js';
@@ -11,9 +11,9 @@
 
   interface Props {
     readonly value: Uint8Array;
-    readonly faces: ValueFaces;
+    readonly formats: ValueFormats;
   }
-  const { value, faces }: Props = $props();
+  const { value, formats }: Props = $props();
 
   /** Longer texts are shown in part until the user asks for the rest, because their layout takes long. */
   const maxCharacters = 50_000;
@@ -22,26 +22,26 @@
   const router = useRouter();
   const t = $derived(i18n.t.data);
   const id = $props.id();
-  const view = $derived(valueViews.find((one) => one === router.params.view) ?? faces.best);
+  const view = $derived(valueViews.find((one) => one === router.params.view) ?? formats.best);
   const text = $derived(
     view === 'json'
-      ? faces.json && 'pretty' in faces.json
-        ? faces.json.pretty
+      ? formats.json && 'pretty' in formats.json
+        ? formats.json.pretty
         : null
-      : faces.text,
+      : formats.text,
   );
   const problem = $derived(
-    faces.text === null
+    formats.text === null
       ? t.noText
-      : faces.json && 'problem' in faces.json
-        ? t.noJson(faces.json.problem)
+      : formats.json && 'problem' in formats.json
+        ? t.noJson(formats.json.problem)
         : null,
   );
   let showsAll = $state(false);
   const isCut = $derived(text !== null && text.length > maxCharacters && !showsAll);
 
   function show(next: ValueView): void {
-    router.set({ view: next === faces.best ? null : next });
+    router.set({ view: next === formats.best ? null : next });
   }
 
   /** The tabs are one stop in the Tab order. The arrow keys change the tab. */

@@ -1,105 +1,76 @@
-import { compareKeys, type KeysChanged, type KeyTree } from '@quorate/contract';
+import { compareKeys, type KeyTree } from '@quorate/contract';
 import type { Problem } from '../../../api/failure.js';
-import { delimiter } from './kv-request.js';
+import { delimiter, type Expiry } from './kv-request.js';
 
-export type TreeItem = KeyTree['items'][number];
-export type KeyChange = NonNullable<KeysChanged['changes']>[number];
+/** Keys and groups of all branches together. More would make the page slow. */
+export const maxItems = 100_000;
+/** A page that is read again begins up to this many items earlier, so that scrolling up needs no request for each row. */
+const itemsBefore = 100;
+
+/** A key or group, with the revision of the `LiveStore` at which it was read. */
+export type TreeItem = KeyTree['items'][number] & Expiry & { readonly revision: number };
 
 /** The loaded keys and groups directly under a prefix. */
 export class Branch {
-  readonly #items: TreeItem[] = [];
-  #next: string | null = '';
-  #state: 'reading' | 'read' | 'failed' = 'reading';
-  #problem: Problem | null = null;
+  /** In the order of their names. */
+  items: readonly TreeItem[] = [];
+  /** The next page begins after this; null if there is none. */
+  next: string | null = '';
+  /** Of the latest read; -1 before the first. */
+  revision = -1;
+  /** Why the latest read failed. */
+  problem: Problem | null = null;
 
   constructor(readonly prefix: string) {}
 
-  /** In the order of their names. */
-  get items(): readonly TreeItem[] {
-    return this.#items;
-  }
-
-  /** The next page begins after this; null if there is none. */
-  get next(): string | null {
-    return this.#next;
-  }
-
-  get state() {
-    return this.#state;
-  }
-
-  /** Why the last page could not be read. */
-  get problem(): Problem | null {
-    return this.#problem;
-  }
-
-  /** Whether it is known to hold nothing. */
-  get isEmpty(): boolean {
-    return this.#items.length === 0 && this.#next === null;
-  }
-
-  reading(): void {
-    this.#state = 'reading';
-    this.#problem = null;
-  }
-
-  /** @param after what the page was asked to begin behind: null for the first, which replaces all */
-  took(after: string | null, { items, next }: KeyTree): void {
-    if (after === null) this.#items.length = 0;
-    this.#items.push(...items);
-    this.#next = next;
-    this.#state = 'read';
-  }
-
-  failed(problem: Problem): void {
-    this.#state = 'failed';
-    this.#problem = problem;
-  }
-
   /**
-   * Applies a reported change of a key with this prefix.
-   * @param isEmpty whether a group is known to hold nothing any more
+   * The name after which to read, so that a position becomes current; null if nothing needs to be read.
+   * @param at the position of an item, or the one after the last
    */
-  apply({ key, index, bytes }: KeyChange, isEmpty: (group: string) => boolean): void {
-    const item = this.#itemOf(key, index, bytes ?? 0);
-    const name = nameOf(item);
-    const { at, there } = this.find(name);
-    // The loaded page may already contain a later change.
-    if (there?.kind === 'key' && there.index > index) return;
-    if (bytes === null) {
-      const goes = there !== null && (item.kind === 'key' || isEmpty(item.prefix));
-      if (goes) this.#items.splice(at, 1);
-    } else if (there !== null) {
-      this.#items[at] = item;
-    } else if (this.#next === null || compareKeys(name, this.#next) <= 0) {
-      // Keys after the loaded pages will arrive with the next page.
-      this.#items.splice(at, 0, item);
-    }
+  pageFor(at: number, revision: number): string | null {
+    if (this.problem !== null && this.revision === revision) return null;
+    const item = this.items[at];
+    if (item === undefined && this.next !== null) return this.next;
+    if ((item ?? this).revision === revision) return null;
+    const before = this.items.findLast(
+      (one, i) => i < at && (one.revision === revision || at - i > itemsBefore),
+    );
+    return before === undefined ? '' : nameOf(before);
+  }
+
+  /** Replaces the items that a page covers: those after `after`, up to `next`. */
+  replace(after: string, items: readonly TreeItem[], next: string | null): void {
+    const following = next === null ? [] : this.items.slice(this.#countUpTo(next));
+    this.items = this.items.slice(0, this.#countUpTo(after)).concat(items, following);
+    if (following.length === 0) this.next = next;
   }
 
   /** The position of a name, or where it would be inserted. */
   find(name: string): { readonly at: number; readonly there: TreeItem | null } {
     let low = 0;
-    let high = this.#items.length;
+    let high = this.items.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      const item = this.#items[middle];
+      const item = this.items[middle];
       if (item !== undefined && compareKeys(nameOf(item), name) < 0) low = middle + 1;
       else high = middle;
     }
-    const item = this.#items[low];
+    const item = this.items[low];
     return { at: low, there: item !== undefined && nameOf(item) === name ? item : null };
   }
 
-  /** The item for a key in this branch: the key itself, or its group. */
-  #itemOf(key: string, index: number, bytes: number): TreeItem {
-    const end = key.indexOf(delimiter, this.prefix.length);
-    return end === -1
-      ? { kind: 'key', key, index, bytes }
-      : { kind: 'group', prefix: key.slice(0, end + delimiter.length) };
+  #countUpTo(name: string): number {
+    const { at, there } = this.find(name);
+    return there === null ? at : at + 1;
   }
 }
 
 export function nameOf(item: TreeItem): string {
   return item.kind === 'group' ? item.prefix : item.key;
+}
+
+/** The groups that contain a key or group, itself included: `a/` and `a/b/` for both `a/b/` and `a/b/c`. */
+export function groupsAround(name: string): string[] {
+  const parts = name.split(delimiter);
+  return parts.slice(0, -1).map((_, at) => parts.slice(0, at + 1).join(delimiter) + delimiter);
 }

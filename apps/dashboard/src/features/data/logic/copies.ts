@@ -1,5 +1,5 @@
 import type { Problem } from '../../../api/failure.js';
-import type { Found } from './kv-exchange.js';
+import type { Found } from './kv-request.js';
 
 /** One node's local copy of a key. */
 export type Copy = { readonly node: string } & (

@@ -1,4 +1,27 @@
 import type { Consistency } from '@quorate/contract';
+import { pageTime } from '../../../state/page-clock.js';
+
+/** When a key ends. With neither field, it stays. */
+export interface Expiry {
+  /** Page time. Each renewal of the key's lease moves it. */
+  readonly expiresAt?: number | undefined;
+  readonly lease?: number | undefined;
+}
+
+/** What a write stores. */
+export interface Content extends Expiry {
+  readonly value: string | Uint8Array<ArrayBuffer>;
+}
+
+/** A value that was read, and where it comes from. */
+export interface Found extends Content {
+  readonly value: Uint8Array<ArrayBuffer>;
+  /** Index of the entry that wrote it. */
+  readonly index: number;
+  /** Index of the entry that first wrote the key, and how often it was written since: 1 at first. */
+  readonly createdIndex: number;
+  readonly version: number;
+}
 
 /** A write is refused unless the key was last written by the entry at this index; null: unless the key does not exist. */
 export interface Condition {
@@ -7,12 +30,11 @@ export interface Condition {
 
 /** An operation on one key. */
 export type KeyOperation =
-  | {
+  | (Content & {
       readonly verb: 'set';
       readonly key: string;
-      readonly value: string | Uint8Array<ArrayBuffer>;
       readonly condition?: Condition | undefined;
-    }
+    })
   | { readonly verb: 'get'; readonly key: string; readonly consistency: Consistency }
   | { readonly verb: 'remove'; readonly key: string; readonly condition?: Condition | undefined };
 
@@ -54,7 +76,7 @@ export function requestOf(
   switch (operation.verb) {
     case 'set': {
       const { key, value, condition } = operation;
-      const url = keyUrl(base, key);
+      const url = keyUrl(base, key, lifetimeOf(operation));
       return { method: 'PUT', url, headers: conditionHeaders(condition), body: value };
     }
     case 'get': {
@@ -123,6 +145,12 @@ function keyUrl(
   return key === '.' || key === '..'
     ? `${base}/kv${query({ key, ...parameters })}`
     : `${base}/kv/${encodeURIComponent(key)}${query(parameters)}`;
+}
+
+function lifetimeOf({ lease, expiresAt }: Expiry): Record<string, string> {
+  if (lease !== undefined) return { lease: String(lease) };
+  if (expiresAt === undefined) return {};
+  return { ttlMs: String(Math.max(1, Math.round(expiresAt - pageTime()))) };
 }
 
 function conditionHeaders(condition: Condition | undefined): Readonly<Record<string, string>> {

@@ -1,9 +1,8 @@
 import type { KeySearch } from '@quorate/contract';
 import type { Problem } from '../../../api/failure.js';
-import { Branch, nameOf, type TreeItem } from './branch.js';
-import type { KeyTreeModel } from './key-tree.js';
+import { Branch, maxItems, nameOf, type TreeItem } from './branch.js';
 
-interface Place {
+interface Position {
   /** Unique among the rows. */
   readonly id: string;
   /** 1 at the root. */
@@ -11,44 +10,33 @@ interface Place {
   /** Position among its siblings, from 1, and their number; -1 if unknown. */
   readonly position: number;
   readonly size: number;
-  /** The prefix that it stands under. */
+  /** The prefix of its branch. */
   readonly under: string;
 }
 
 /** One line of the tree. */
-export type Row =
-  | (Place & {
-      readonly kind: 'group';
-      readonly prefix: string;
-      readonly label: string;
-      readonly isOpen: boolean;
-    })
-  | (Place & {
-      readonly kind: 'key';
-      readonly key: string;
-      readonly label: string;
-      readonly bytes: number;
-      readonly index: number;
-    })
-  /** The last row of a branch that is not completely loaded: more keys, or an error. */
-  | (Place & {
-      readonly kind: 'rest';
-      readonly state: Rest;
-      readonly problem: Problem | null;
-    });
+export type Row = Position &
+  (
+    | (TreeItem & { readonly label: string; readonly isOpen: boolean })
+    /** The last row of a branch that is empty or not completely loaded. */
+    | { readonly kind: 'rest'; readonly state: Rest; readonly problem: Problem | null }
+  );
 
-type Rest = 'more' | 'reading' | 'failed' | 'full' | 'empty';
+type Rest = 'reading' | 'failed' | 'full' | 'empty';
+
+/** The root and the open groups, by prefix. */
+type Branches = ReadonlyMap<string, Branch>;
 
 export const keyId = (key: string) => `key ${key}`;
 export const groupId = (prefix: string) => `group ${prefix}`;
 
-/** Neighbours of one branch with no open group between, or what else is in the branch. */
+/** Consecutive items of one branch without an open group between them, or its last row. */
 interface Run {
   /** The first row. */
   readonly start: number;
   readonly branch: Branch;
   readonly level: number;
-  /** Which of its items, up to the one before `to`; the rest stands alone. */
+  /** The positions of its items, without `to`. */
   readonly from: number;
   readonly to: number;
   readonly rest: Rest | null;
@@ -59,20 +47,30 @@ export class TreeRows {
   readonly #runs: Run[] = [];
   #length = 0;
 
-  private constructor(private readonly tree: KeyTreeModel | null) {}
+  /** Whether no further page may be loaded. */
+  readonly isFull: boolean;
+
+  private constructor(private readonly branches: Branches) {
+    this.isFull =
+      [...branches.values()].reduce((sum, { items }) => sum + items.length, 0) >= maxItems;
+  }
 
   /** The open groups with their loaded items. */
-  static of(tree: KeyTreeModel): TreeRows {
-    const rows = new TreeRows(tree);
-    rows.#addBranch(tree, '', 1);
+  static of(branches: Branches): TreeRows {
+    const rows = new TreeRows(branches);
+    rows.#addBranch('', 1);
     return rows;
   }
 
   /** The results of a search, each with its whole name. */
   static found(items: KeySearch['items']): TreeRows {
     const branch = new Branch('');
-    branch.took(null, { items: items.map((item) => ({ kind: 'key', ...item })), next: null });
-    const rows = new TreeRows(null);
+    branch.replace(
+      '',
+      items.map((item) => ({ kind: 'key', revision: 0, ...item })),
+      null,
+    );
+    const rows = new TreeRows(new Map());
     rows.#add(branch, 1, 0, items.length);
     return rows;
   }
@@ -88,15 +86,21 @@ export class TreeRows {
     const at = run.from + row - run.start;
     const under = branch.prefix;
     const size = branch.next === null ? branch.items.length : -1;
-    const place = { level, position: at + 1, size, under };
+    const position = { level, position: at + 1, size, under };
     if (rest !== null) {
-      return { kind: 'rest', id: `rest ${under}`, ...place, state: rest, problem: branch.problem };
+      return {
+        kind: 'rest',
+        id: `rest ${under}`,
+        ...position,
+        state: rest,
+        problem: branch.problem,
+      };
     }
     const item = branch.items[at];
-    return item === undefined ? null : this.#itemRow(item, place);
+    return item === undefined ? null : this.#itemRow(item, position);
   }
 
-  /** Where the row with an id stands; -1 when it is not there. */
+  /** The number of the row with an id; -1 when it is not there. */
   indexOf(id: string): number {
     for (const { start, branch, from, to, rest } of this.#runs) {
       if (rest !== null && id === `rest ${branch.prefix}`) return start;
@@ -108,17 +112,16 @@ export class TreeRows {
     return -1;
   }
 
-  #addBranch(tree: KeyTreeModel, prefix: string, level: number): void {
-    const branch = tree.branch(prefix) ?? new Branch(prefix);
+  #addBranch(prefix: string, level: number): void {
+    const branch = this.branches.get(prefix) ?? new Branch(prefix);
     let from = 0;
-    for (const group of openIn(tree, branch)) {
-      const { at } = branch.find(group);
+    for (const { group, at } of openIn(this.branches, branch)) {
       this.#add(branch, level, from, at + 1);
-      this.#addBranch(tree, group, level + 1);
+      this.#addBranch(group, level + 1);
       from = at + 1;
     }
     this.#add(branch, level, from, branch.items.length);
-    const rest = restOf(branch, tree.isFull);
+    const rest = restOf(branch, this.isFull);
     if (rest !== null) this.#add(branch, level, branch.items.length, branch.items.length + 1, rest);
   }
 
@@ -128,12 +131,17 @@ export class TreeRows {
     this.#length += to - from;
   }
 
-  #itemRow(item: TreeItem, place: Omit<Place, 'id'>): Row {
+  #itemRow(item: TreeItem, position: Omit<Position, 'id'>): Row {
     const id = idOf(item);
     // A key can be equal to the prefix of its group.
-    const label = nameOf(item).slice(place.under.length) || nameOf(item);
-    if (item.kind === 'key') return { ...item, ...place, id, label };
-    return { ...item, ...place, id, label, isOpen: this.tree?.isOpen(item.prefix) ?? false };
+    const label = nameOf(item).slice(position.under.length) || nameOf(item);
+    return {
+      ...item,
+      ...position,
+      id,
+      label,
+      isOpen: item.kind === 'group' && this.branches.has(item.prefix),
+    };
   }
 }
 
@@ -141,17 +149,16 @@ function idOf(item: TreeItem): string {
   return item.kind === 'key' ? keyId(item.key) : groupId(item.prefix);
 }
 
-/** The open groups that stand in a branch, in their order. */
-function openIn(tree: KeyTreeModel, branch: Branch): string[] {
-  return tree.openGroups
+/** The open groups of a branch, in their order. */
+function openIn(branches: Branches, branch: Branch) {
+  return [...branches.keys()]
     .map((group) => ({ group, ...branch.find(group) }))
-    .filter(({ there }) => there !== null)
-    .toSorted((a, b) => a.at - b.at)
-    .map(({ group }) => group);
+    .filter(({ there }) => there?.kind === 'group')
+    .toSorted((a, b) => a.at - b.at);
 }
 
-function restOf({ state, next, items }: Branch, isFull: boolean): Rest | null {
-  if (state !== 'read') return state;
-  if (next !== null) return isFull ? 'full' : 'more';
+function restOf({ problem, next, items }: Branch, isFull: boolean): Rest | null {
+  if (problem !== null) return 'failed';
+  if (next !== null) return isFull ? 'full' : 'reading';
   return items.length === 0 ? 'empty' : null;
 }

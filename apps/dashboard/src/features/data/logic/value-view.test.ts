@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { fc, test } from '../../../../../../vitest.properties.js';
 import { prettyJson } from './pretty-json.js';
-import { facesOf, hexRow, hexRows } from './value-view.js';
+import { formatsOf, hexRow, hexRows } from './value-view.js';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const prettyOf = (text: string) => {
@@ -26,10 +26,10 @@ test('invalid JSON shows the syntax error', () => {
 });
 
 test('a value opens in the most useful view', () => {
-  expect(facesOf(bytes('{"a":1}')).best).toBe('json');
-  expect(facesOf(bytes('17')).best).toBe('text');
-  expect(facesOf(bytes('hello')).best).toBe('text');
-  expect(facesOf(Uint8Array.of(0xff, 0xfe))).toEqual({ text: null, json: null, best: 'hex' });
+  expect(formatsOf(bytes('{"a":1}')).best).toBe('json');
+  expect(formatsOf(bytes('17')).best).toBe('text');
+  expect(formatsOf(bytes('hello')).best).toBe('text');
+  expect(formatsOf(Uint8Array.of(0xff, 0xfe))).toEqual({ text: null, json: null, best: 'hex' });
 });
 
 test('a hex dump shows offset, bytes and ASCII text', () => {

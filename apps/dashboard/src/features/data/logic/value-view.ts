@@ -5,7 +5,7 @@ export const valueViews = ['text', 'json', 'hex'] as const;
 export type ValueView = (typeof valueViews)[number];
 
 /** The possible views of a value. */
-export interface ValueFaces {
+export interface ValueFormats {
   /** null when the bytes are no UTF-8. */
   readonly text: string | null;
   /** null where there is no text. */
@@ -14,7 +14,7 @@ export interface ValueFaces {
   readonly best: ValueView;
 }
 
-export function facesOf(value: Uint8Array): ValueFaces {
+export function formatsOf(value: Uint8Array): ValueFormats {
   const text = textOf(value);
   if (text === null) return { text, json: null, best: 'hex' };
   const json = prettyJson(text);

@@ -1,6 +1,5 @@
 import { createContext } from 'svelte';
-import type { Found } from '../logic/kv-exchange.js';
-import { KeyEdit } from './key-edit.svelte.js';
+import type { KeyEdit } from './key-edit.svelte.js';
 import { Writes } from './writes.svelte.js';
 
 /** Keeps unsaved edits, and the writes that can be undone, while the user looks at other keys or pages. */
@@ -17,9 +16,7 @@ export class Drafts {
     return this.unsaved.find((edit) => !edit.isNew && edit.key === key) ?? null;
   }
 
-  /** @param base what was read; null for a key that is to be made */
-  begin(key: string, base: Found | null): KeyEdit {
-    const edit = new KeyEdit(key, base, this.writes);
+  keep(edit: KeyEdit): KeyEdit {
     this.#edits = [...this.unsaved, edit];
     return edit;
   }

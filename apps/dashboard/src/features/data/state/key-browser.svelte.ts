@@ -1,109 +1,78 @@
-import type { Consistency, KeysChanged } from '@quorate/contract';
-import { listTree } from './kv-api.js';
-import type { Address } from '../../../api/node-streams.js';
-import { KeyTreeModel } from '../logic/key-tree.js';
-import { TreeRows } from '../logic/tree-rows.js';
+import { SvelteMap } from 'svelte/reactivity';
 import { type Problem, problemOf } from '../../../api/failure.js';
+import { pageTime } from '../../../state/page-clock.js';
+import { Branch, groupsAround } from '../logic/branch.js';
+import { TreeRows } from '../logic/tree-rows.js';
+import { listTree, type Source } from './kv-api.js';
+import type { LiveStore } from './live-store.svelte.js';
 
 /** Keys and groups that one request asks for. */
-const pageSize = 500;
+const limit = 500;
 
-/** The node to read from, and the consistency. */
-export interface Source {
-  readonly address: Address;
-  readonly consistency: Consistency;
-}
-
-/** The keys of one node as a tree. Pages are loaded when they become visible. */
+/** The keys of one node as a tree. Only pages with a visible row are read, and read again after a change. */
 export class KeyBrowser {
-  #source: Source | null = null;
-  #tree = new KeyTreeModel();
-  #rows = $state.raw(TreeRows.of(this.#tree));
-  #problem = $state.raw<Problem | null>(null);
-  #isOutdated = $state(false);
+  readonly #branches = new SvelteMap([['', new Branch('')]]);
+  /** Where each branch is being read. */
+  readonly #reading = new WeakMap<Branch, Source>();
+  rows = $state.raw(TreeRows.of(this.#branches));
+  /** Why the root could not be read. Keys that were read earlier stay. */
+  problem = $state.raw<Problem | null>(null);
 
-  get rows(): TreeRows {
-    return this.#rows;
-  }
+  constructor(private readonly store: Pick<LiveStore, 'source' | 'revisionOf'>) {}
 
-  /** Whether changes were reported without names: the tree may be outdated. */
-  get isOutdated(): boolean {
-    return this.#isOutdated;
-  }
-
-  /** Why the keys could not be read. Keys that were read earlier stay. */
-  get problem(): Problem | null {
-    return this.#problem;
-  }
-
-  get openGroups(): readonly string[] {
-    return this.#tree.openGroups;
-  }
-
-  /** Starts again. The old keys stay until the first page arrives. */
-  look(source: Source | null, open: readonly string[]): void {
-    this.#source = source;
-    this.#tree = new KeyTreeModel();
-    this.#isOutdated = false;
-    for (const prefix of open) this.#tree.open(prefix);
-    for (const prefix of ['', ...open]) {
-      if (this.#tree.branch(prefix) === null) void this.#read(prefix, null);
-    }
-  }
-
-  /** Opens or closes a group. */
+  /** Opens a group, or closes it and forgets its content. */
   toggle(prefix: string): void {
-    if (this.#tree.isOpen(prefix)) this.#tree.close(prefix);
-    else this.open(prefix);
-    this.#show();
-  }
-
-  open(prefix: string): void {
-    if (this.#tree.isOpen(prefix)) return;
-    this.#tree.open(prefix);
-    void this.#read(prefix, null);
-    this.#show();
-  }
-
-  /** Reads the next page of a branch, or retries the failed one. */
-  more(prefix: string): void {
-    const branch = this.#tree.branch(prefix);
-    if (branch === null || branch.state === 'reading' || this.#tree.isFull) return;
-    void this.#read(prefix, branch.items.length === 0 ? null : branch.next);
-  }
-
-  told({ changes }: KeysChanged): void {
-    if (changes === null) {
-      this.#tree.missed();
-      this.#isOutdated = true;
-      return;
+    if (!this.#branches.has(prefix)) return this.openAround(prefix);
+    for (const inner of this.#branches.keys()) {
+      if (inner.startsWith(prefix)) this.#branches.delete(inner);
     }
-    for (const change of changes) this.#tree.apply(change);
-    if (changes.length > 0) this.#show();
+    this.rows = TreeRows.of(this.#branches);
   }
 
-  async #read(prefix: string, after: string | null): Promise<void> {
-    const source = this.#source;
-    const tree = this.#tree;
-    if (source === null) return;
-    tree.reading(prefix);
-    this.#show();
-    try {
-      const { consistency } = source;
-      const operation = { verb: 'tree', prefix, after, limit: pageSize, consistency } as const;
-      tree.took(prefix, after, await listTree(source.address, operation));
-    } catch (error) {
-      tree.failed(prefix, problemOf(error, 'read'));
+  openAround(name: string): void {
+    for (const prefix of groupsAround(name)) {
+      if (!this.#branches.has(prefix)) this.#branches.set(prefix, new Branch(prefix));
     }
-    if (tree === this.#tree) this.#show();
+    this.rows = TreeRows.of(this.#branches);
   }
 
-  #show(): void {
-    const root = this.#tree.branch('');
-    this.#problem = root?.problem ?? null;
-    const isRead = root !== null && (root.state === 'read' || root.items.length > 0);
-    const hadSome = this.#rows.length > 0 && this.#rows.at(0)?.kind !== 'rest';
-    if (!isRead && hadSome) return;
-    this.#rows = TreeRows.of(this.#tree);
+  /** In an effect: loads the pages up to a key or group. */
+  keepName(name: string): void {
+    const groups = groupsAround(name);
+    for (const [level, prefix] of ['', ...groups].entries()) {
+      const found = this.#branches.get(prefix)?.find(groups[level] ?? name);
+      if (found?.there === null && prefix !== name) this.keepPosition(prefix, found.at);
+    }
+  }
+
+  /** In an effect: keeps one position of a branch current. The position after the last item loads the next page. */
+  keepPosition(prefix: string, at: number): void {
+    const { isFull } = this.rows;
+    const [source, revision] = [this.store.source, this.store.revisionOf(prefix)];
+    const branch = this.#branches.get(prefix);
+    if (!source || !branch || this.#reading.get(branch) === source) return;
+    const after = branch.pageFor(at, revision);
+    if (after === null || (isFull && after === branch.next)) return;
+    void this.#read(source, branch, after, revision);
+  }
+
+  async #read(source: Source, branch: Branch, after: string, revision: number): Promise<void> {
+    this.#reading.set(branch, source);
+    const { address, consistency } = source;
+    const page = { prefix: branch.prefix, after: after === '' ? null : after, limit, consistency };
+    const [result] = await Promise.allSettled([listTree(address, { verb: 'tree', ...page })]);
+    if (this.#reading.get(branch) !== source) return;
+    this.#reading.delete(branch);
+    branch.revision = revision;
+    branch.problem = result.status === 'rejected' ? problemOf(result.reason, 'read') : null;
+    if (result.status === 'fulfilled') {
+      const items = result.value.items.map((item) => {
+        const ttlMs = item.kind === 'key' ? item.ttlMs : undefined;
+        return { ...item, revision, ...(ttlMs !== undefined && { expiresAt: pageTime() + ttlMs }) };
+      });
+      branch.replace(after, items, result.value.next);
+    }
+    if (branch.prefix === '') this.problem = branch.problem;
+    this.rows = TreeRows.of(this.#branches);
   }
 }

@@ -1,13 +1,13 @@
-import { readKey } from './kv-api.js';
+import { readKey, type Source } from './kv-api.js';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import { type DiffLine, diffValues } from '../logic/value-diff.js';
-import type { Found } from '../logic/kv-exchange.js';
+import { pageTime } from '../../../state/page-clock.js';
+import type { Expiry, Found } from '../logic/kv-request.js';
 import { withLineEndsOf, withLineFeeds } from '../logic/line-ends.js';
 import { prettyJson } from '../logic/pretty-json.js';
 import { textOf } from '../logic/value-text.js';
-import { facesOf } from '../logic/value-view.js';
-import type { Source } from './key-browser.svelte.js';
-import type { Writes } from './writes.svelte.js';
+import { formatsOf } from '../logic/value-view.js';
+import { isConflict, type Writes } from './writes.svelte.js';
 
 /** Another client changed the key while it was edited here. */
 export interface Conflict {
@@ -23,7 +23,11 @@ export class KeyEdit {
   draft = $state('');
   /** Compare and set: write only while the key is as it was read. */
   isGuarded = $state(true);
-  #base: Found | null;
+  /** A write replaces the expiry of its key, so `keep` sends it again. */
+  expiry = $state<'keep' | 'never' | 'after'>('keep');
+  /** The time for `after`. */
+  ttl = $state({ amount: 60, unitMs: 1_000 });
+  #base = $state.raw<Found | null>(null);
   /** The text from which the draft began, or which it was last saved as. */
   #original: string;
   readonly #wasJson: boolean;
@@ -45,8 +49,13 @@ export class KeyEdit {
     this.isNew = base === null;
     this.#base = base;
     this.#original = base === null ? '' : (textOf(base.value) ?? '');
-    this.#wasJson = base !== null && facesOf(base.value).best === 'json';
+    this.#wasJson = base !== null && formatsOf(base.value).best === 'json';
     this.draft = withLineFeeds(this.#original);
+  }
+
+  /** What the draft replaces. */
+  get base(): Found | null {
+    return this.#base;
   }
 
   get isUnsaved(): boolean {
@@ -104,16 +113,22 @@ export class KeyEdit {
   async #write(address: Source['address']): Promise<boolean> {
     const { key, isGuarded } = this;
     const value = withLineEndsOf(this.#original, this.draft);
-    const current = () => readKey(address, { verb: 'get', key, consistency: 'linearizable' });
+    const current = () => readKey({ address, consistency: 'linearizable' }, key);
     // Undo restores the value that is overwritten. Without the guard, that may not be the base.
     const before = isGuarded ? this.#base : await current();
     const condition = isGuarded ? { index: before?.index ?? null } : undefined;
-    const operation = { verb: 'set', key, value, condition } as const;
-    const result = await this.writes.perform(address, operation, before?.value ?? null);
-    if (result.state === 'done') this.#original = value;
-    if (result.state === 'refused') this.#compare(await current());
-    if (result.state === 'failed') this.#problem = result.problem;
-    return result.state === 'done';
+    const operation = { ...this.#expiryAfter(before), verb: 'set', key, value, condition } as const;
+    const problem = await this.writes.perform(address, operation, before);
+    if (problem === null) this.#original = value;
+    else if (isConflict(problem)) this.#compare(await current());
+    else this.#problem = problem;
+    return problem === null;
+  }
+
+  #expiryAfter(before: Expiry | null): Expiry {
+    if (this.expiry === 'never') return {};
+    if (this.expiry === 'keep') return { expiresAt: before?.expiresAt, lease: before?.lease };
+    return { expiresAt: pageTime() + this.ttl.amount * this.ttl.unitMs };
   }
 
   #compare(theirs: Found | null): void {

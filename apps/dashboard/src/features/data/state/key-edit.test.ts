@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FakeStore } from '../../../../test/fake-store.js';
 import { KeyEdit } from './key-edit.svelte.js';
-import { OpenKey } from './open-key.svelte.js';
+import { readKey } from './kv-api.js';
 import { Writes } from './writes.svelte.js';
 
 const source = {
@@ -18,9 +18,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 async function editOf(key: string): Promise<KeyEdit> {
-  const open = new OpenKey(key);
-  await open.read(source);
-  return new KeyEdit(key, open.found, new Writes());
+  return new KeyEdit(key, await readKey(source, key), new Writes());
 }
 
 test('a draft is written if the key has not changed', async () => {
@@ -109,4 +107,12 @@ test('undoing a write without the guard restores the value that it overwrote', a
   await edit.save(source);
   await writes.undo(writes.all[0]!, source.address);
   expect(store.get('k')).toBe('theirs');
+});
+
+test('an edit keeps the time that a key has left, unless the user removes it', async () => {
+  store.set('k', 'v', '?ttlMs=86400000');
+  await (await editOf('k')).save(source);
+  expect(Number(store.lifetimeOf('k').ttlMs)).toBeCloseTo(86_400_000, -6);
+  await Object.assign(await editOf('k'), { expiry: 'never' }).save(source);
+  expect(store.lifetimeOf('k')).toEqual({});
 });

@@ -1,8 +1,7 @@
 import type { KeySearch as Found } from '@quorate/contract';
-import { searchKeys } from './kv-api.js';
+import { searchKeys, type Source } from './kv-api.js';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import { TreeRows } from '../logic/tree-rows.js';
-import type { Source } from './key-browser.svelte.js';
 
 /** Keys after which a search pauses. */
 const hitsAtOnce = 500;

@@ -1,80 +1,91 @@
-import { KeyCount, KeySearch, KeyTree, PrefixRemoved, Removed, Written } from '@quorate/contract';
-import { RequestFailure } from '../../../api/failure.js';
-import type { Found, KvAnswer } from '../logic/kv-exchange.js';
+import type { Schema } from '@quorate/client';
 import {
+  type Consistency,
+  KeyCount,
+  KeySearch,
+  KeyTree,
+  PrefixRemoved,
+  Written,
+} from '@quorate/contract';
+import { backend } from '../../../api/backend.js';
+import { RequestFailure } from '../../../api/failure.js';
+import type { Address } from '../../../api/node-streams.js';
+import { type Answer, type Ask, request, requestJson } from '../../../api/request.js';
+import { pageTime } from '../../../state/page-clock.js';
+import {
+  type Found,
   type KeyOperation,
   type PageOperation,
   type PrefixOperation,
   requestOf,
+  type WriteOperation,
 } from '../logic/kv-request.js';
-import type { Address } from '../../../api/node-streams.js';
-import { type Answer, type Ask, request, requestJson } from '../../../api/request.js';
 
-type Verb<Operation, Name> = Extract<Operation, { readonly verb: Name }>;
+// Each request rejects with a `RequestFailure`.
 
-/**
- * @param trace names a write, for those who follow it in the traces of the nodes
- * @throws {RequestFailure} 412 when a condition does not hold
- */
-export async function performKv(
-  node: Address,
-  operation: KeyOperation,
-  trace?: string,
-): Promise<KvAnswer> {
-  const plain = askOf(node, operation);
-  const ask = trace ? { ...plain, headers: { ...plain.headers, 'quorate-trace': trace } } : plain;
-  switch (operation.verb) {
-    case 'set':
-      return { verb: 'set', ...(await requestJson(ask, Written)) };
-    case 'remove':
-      return { verb: 'remove', ...(await requestJson(ask, Removed)) };
-    case 'get':
-      return { verb: 'get', found: await readKey(node, operation) };
-  }
+/** In slow motion, an answer takes much longer than any timeout of a real node. */
+const slowMotionTimeoutMs = 600_000;
+
+/** The node to read from, and the consistency. */
+export interface Source {
+  readonly address: Address;
+  readonly consistency: Consistency;
 }
 
-/**
- * The value of one key; null when there is no such key.
- * @throws {RequestFailure}
- */
-export function readKey(
+/** @param trace the name of the write in the traces of the nodes */
+export function writeKey(
   node: Address,
-  operation: Verb<KeyOperation, 'get'>,
-): Promise<Found | null> {
-  return request(askOf(node, operation)).then(found, noneIfMissing);
+  operation: WriteOperation,
+  trace: string,
+): Promise<Written> {
+  const ask = askOf(node, operation);
+  return requestJson({ ...ask, headers: { ...ask.headers, 'quorate-trace': trace } }, Written);
 }
 
-/** @throws {RequestFailure} */
+/** null if there is no such key. */
+export function readKey({ address, consistency }: Source, key: string): Promise<Found | null> {
+  return request(askOf(address, { verb: 'get', key, consistency })).then(found, noneIfMissing);
+}
+
 export function listTree(node: Address, operation: PageOperation): Promise<KeyTree> {
   return requestJson(askOf(node, operation), KeyTree);
 }
 
-/** @throws {RequestFailure} */
 export function searchKeys(node: Address, operation: PageOperation): Promise<KeySearch> {
   return requestJson(askOf(node, operation), KeySearch);
 }
 
-/** @throws {RequestFailure} */
-export async function countKeys(
-  node: Address,
-  operation: Verb<PrefixOperation, 'count'>,
-): Promise<number> {
-  return (await requestJson(askOf(node, operation), KeyCount)).keys;
+export async function countKeys({ address, consistency }: Source, prefix: string): Promise<number> {
+  return (await requestJson(askOf(address, { verb: 'count', prefix, consistency }), KeyCount)).keys;
 }
 
-/** @throws {RequestFailure} */
-export function removePrefix(
-  node: Address,
-  operation: Verb<PrefixOperation, 'remove-prefix'>,
-): Promise<PrefixRemoved> {
-  return requestJson(askOf(node, operation), PrefixRemoved);
+/** Deletes the keys with a prefix in several requests. After each, yields how many are deleted. */
+export async function* removePrefix(node: Address, prefix: string): AsyncGenerator<number> {
+  for (let removed = 0, more = true; more;) {
+    const answer = await requestJson(askOf(node, { verb: 'remove-prefix', prefix }), PrefixRemoved);
+    more = answer.more;
+    yield (removed += answer.removed);
+  }
+}
+
+/** Reads leases or locks. An empty parameter is left out. */
+export function readJson<T>(
+  { address, consistency }: Source,
+  path: string,
+  schema: Schema<T>,
+  query: Readonly<Record<string, string>> = {},
+): Promise<T> {
+  const given = Object.entries({ ...query, consistency }).filter(([, value]) => value.length > 0);
+  const url = `${address.url}${path}?${new URLSearchParams(given).toString()}`;
+  return requestJson({ whom: address.id, method: 'GET', url }, schema);
 }
 
 function askOf(
   { id, url }: Address,
   operation: KeyOperation | PageOperation | PrefixOperation,
 ): Ask {
-  return { whom: id, ...requestOf(url, operation) };
+  const patience = backend().speed < 1 && { timeoutMs: slowMotionTimeoutMs };
+  return { whom: id, ...requestOf(url, operation), ...patience };
 }
 
 function found({ headers, bytes }: Answer): Found {
@@ -84,6 +95,8 @@ function found({ headers, bytes }: Answer): Found {
     index: number('quorate-index'),
     createdIndex: number('quorate-created-index'),
     version: number('quorate-version'),
+    ...(headers.has('quorate-ttl-ms') && { expiresAt: pageTime() + number('quorate-ttl-ms') }),
+    ...(headers.has('quorate-lease') && { lease: number('quorate-lease') }),
   };
 }
 

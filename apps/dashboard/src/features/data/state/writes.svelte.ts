@@ -1,103 +1,84 @@
-import { performKv } from './kv-api.js';
+import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-streams.js';
-import { type Problem, problemOf, RequestFailure } from '../../../api/failure.js';
-import { inverse } from '../logic/inverse.js';
-import type { WriteOperation } from '../logic/kv-request.js';
-import type { FollowedWrite } from '../logic/life.js';
-import { answeredWrite, newWrite } from './new-write.js';
+import { pageTime } from '../../../state/page-clock.js';
+import { type Content, curlOf, requestOf, type WriteOperation } from '../logic/kv-request.js';
+import type { FollowedWrite } from '../logic/write-progress.js';
+import { writeKey } from './kv-api.js';
 
 /** Writes that are kept, with the data to undo them. */
 const kept = 8;
 
-/** One write from this page and its result. */
-export interface Write {
-  readonly id: number;
-  readonly node: string;
+/** One write from this page. */
+export interface Write extends FollowedWrite {
   readonly operation: WriteOperation;
+  readonly curl: string;
   /** Whether it undoes an earlier write. */
   readonly isUndo: boolean;
-  readonly followed: FollowedWrite;
-  readonly result:
-    | { readonly state: 'requested' }
-    | { readonly state: 'done'; readonly index: number; readonly term: number }
-    /** Another client had changed the key, so nothing was written. */
-    | { readonly state: 'refused' }
-    | { readonly state: 'failed'; readonly problem: Problem };
-  /** The operation that restores the previous value; null if this write cannot be undone. */
+  readonly problem: Problem | null;
+  /** The operation that restores the previous value and its expiry; null if this write cannot be undone. */
   readonly undo: WriteOperation | null;
 }
 
 /** Writes from this page. A write counts as done only after the node has answered. */
 export class Writes {
   #all = $state.raw<readonly Write[]>([]);
-  #asked = 0;
 
   /** Newest first. */
   get all(): readonly Write[] {
     return this.#all;
   }
 
-  /** @param before the value that was there; null for none */
+  /**
+   * @param before what the key had; null if it did not exist
+   * @returns why it failed; null if it is done
+   */
   async perform(
     address: Address,
     operation: WriteOperation,
-    before: Uint8Array<ArrayBuffer> | null,
+    before: Content | null,
     isUndo = false,
-  ): Promise<Write['result']> {
-    this.#asked += 1;
-    const id = this.#asked;
-    const followed = newWrite();
-    const write: Write = {
-      id,
-      node: address.id,
-      operation,
-      isUndo,
-      followed,
-      undo: null,
-      result: { state: 'requested' },
-    };
-    this.#all = [write, ...this.#all].slice(0, kept);
-    const result = await answered(address, operation, followed.trace);
-    const settled: Write =
-      result.state === 'done'
-        ? {
-            ...write,
-            result,
-            undo: inverse(operation, result.index, before),
-            followed: answeredWrite(followed, result),
-          }
-        : { ...write, result };
-    this.#all = this.#all.map((one) => (one.id === id ? settled : one));
-    return result;
-  }
-
-  /** Undoes a write, unless the key has changed since. */
-  async undo(write: Write, address: Address): Promise<Write['result'] | null> {
-    if (write.undo === null) return null;
-    const after = write.operation.verb === 'set' ? bytesOf(write.operation.value) : null;
-    const { undo } = write;
-    this.#all = this.#all.map((one) => (one.id === write.id ? { ...one, undo: null } : one));
-    return this.perform(address, undo, after, true);
-  }
-}
-
-async function answered(
-  address: Address,
-  operation: WriteOperation,
-  trace: string,
-): Promise<Write['result']> {
-  try {
-    const answer = await performKv(address, operation, trace);
-    if (answer.verb === 'get') throw new Error('a write was answered as a read');
-    return { state: 'done', index: answer.index, term: answer.term };
-  } catch (error) {
-    if (error instanceof RequestFailure && error.body.code === 'condition-failed') {
-      return { state: 'refused' };
+  ): Promise<Problem | null> {
+    // `randomUUID` exists only on pages from localhost or over TLS.
+    const trace = `page-${crypto.getRandomValues(new Uint32Array(3)).join('-')}`;
+    const curl = curlOf(requestOf(address.url, { ...operation, condition: undefined }));
+    const pending = { sentAt: pageTime(), answered: null, problem: null, undo: null };
+    this.#all = [{ trace, operation, curl, isUndo, ...pending }, ...this.#all].slice(0, kept);
+    try {
+      const answered = { ...(await writeKey(address, operation, trace)), at: pageTime() };
+      this.#update(trace, { answered, undo: inverse(operation, answered.index, before) });
+      return null;
+    } catch (error) {
+      const problem = problemOf(error, 'change');
+      this.#update(trace, { problem });
+      return problem;
     }
-    return { state: 'failed', problem: problemOf(error, 'change') };
+  }
+
+  /** Undoes a write, unless the key has changed since. After any other failure, it can be tried again. */
+  async undo({ trace, operation, undo }: Write, address: Address): Promise<void> {
+    if (undo === null) return;
+    this.#update(trace, { undo: null });
+    const after = operation.verb === 'set' ? operation : null;
+    const problem = await this.perform(address, undo, after, true);
+    if (problem !== null && !isConflict(problem)) this.#update(trace, { undo });
+  }
+
+  #update(trace: string, changes: Partial<Write>): void {
+    this.#all = this.#all.map((one) => (one.trace === trace ? { ...one, ...changes } : one));
   }
 }
 
-function bytesOf(value: string | Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
-  return typeof value === 'string' ? new TextEncoder().encode(value) : value;
+/** Whether nothing was written because another client had changed the key. */
+export const isConflict = (problem: Problem | null) => problem?.code === 'condition-failed';
+
+/** The operation that undoes the write at `index`; null if that changed nothing. */
+function inverse(
+  { verb, key }: WriteOperation,
+  index: number,
+  before: Content | null,
+): WriteOperation | null {
+  // The condition: the key is still as this write left it.
+  const condition = { index: verb === 'remove' ? null : index };
+  if (before !== null) return { ...before, verb: 'set', key, condition };
+  return verb === 'remove' ? null : { verb: 'remove', key, condition };
 }

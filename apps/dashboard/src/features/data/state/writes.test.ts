@@ -3,7 +3,6 @@ import { FakeStore } from '../../../../test/fake-store.js';
 import { Writes } from './writes.svelte.js';
 
 const address = { id: 'n1', url: 'http://localhost:8000' };
-const bytes = (text: string) => new TextEncoder().encode(text);
 
 let store: FakeStore;
 let writes: Writes;
@@ -19,33 +18,37 @@ const latest = () => writes.all[0]!;
 
 test('a write is pending until the node has answered', async () => {
   const done = writes.perform(address, { verb: 'set', key: 'k', value: 'v' }, null);
-  expect(latest().result).toEqual({ state: 'requested' });
+  expect(latest().answered).toBeNull();
   expect(latest().undo).toBeNull();
   await done;
-  expect(latest().result).toEqual({ state: 'done', index: 1, term: 1 });
+  expect(latest().answered).toMatchObject({ index: 1, term: 1 });
 });
 
 test('undoing a removal restores the value, unless the key was written again', async () => {
   const index = store.set('k', 'v');
-  await writes.perform(address, { verb: 'remove', key: 'k', condition: { index } }, bytes('v'));
+  await writes.perform(address, { verb: 'remove', key: 'k', condition: { index } }, { value: 'v' });
   expect(store.get('k')).toBeNull();
   await writes.undo(latest(), address);
   expect(store.get('k')).toBe('v');
-  expect(latest()).toMatchObject({ isUndo: true, result: { state: 'done' } });
+  expect(latest()).toMatchObject({ isUndo: true, problem: null });
 });
 
 test('an undo does not overwrite a newer value', async () => {
   store.set('k', 'v');
-  await writes.perform(address, { verb: 'remove', key: 'k' }, bytes('v'));
+  await writes.perform(address, { verb: 'remove', key: 'k' }, { value: 'v' });
   store.set('k', 'theirs');
   await writes.undo(latest(), address);
   expect(store.get('k')).toBe('theirs');
-  expect(latest()).toMatchObject({ isUndo: true, result: { state: 'refused' }, undo: null });
+  expect(latest()).toMatchObject({
+    isUndo: true,
+    problem: { code: 'condition-failed' },
+    undo: null,
+  });
 });
 
 test('undoing a write restores the previous value, and the undo can be undone', async () => {
   store.set('k', 'old');
-  await writes.perform(address, { verb: 'set', key: 'k', value: 'new' }, bytes('old'));
+  await writes.perform(address, { verb: 'set', key: 'k', value: 'new' }, { value: 'old' });
   await writes.undo(latest(), address);
   expect(store.get('k')).toBe('old');
   await writes.undo(latest(), address);
@@ -57,14 +60,14 @@ test('a new key is undone by removing it, once', async () => {
   const [write] = writes.all;
   await writes.undo(write!, address);
   expect(store.get('k')).toBeNull();
-  expect(writes.all.find(({ id }) => id === write!.id)?.undo).toBeNull();
+  expect(writes.all.find(({ trace }) => trace === write!.trace)?.undo).toBeNull();
 });
 
 test('a failed write shows the error and cannot be undone', async () => {
   store.failure = { status: 503, code: 'no-leader' };
   await writes.perform(address, { verb: 'set', key: 'k', value: 'v' }, null);
   expect(latest()).toMatchObject({
-    result: { state: 'failed', problem: { code: 'no-leader', asked: 'change' } },
+    problem: { code: 'no-leader', asked: 'change' },
     undo: null,
   });
 });

@@ -47,7 +47,7 @@ const activeRow = () => {
 
 test('the tree shows groups and keys, and a click opens a group', async () => {
   await open('#/data');
-  expect(rows()[0]).toBe('config/');
+  await eventually(() => expect(rows()[0]).toBe('config/ 2 keys'));
   await fireEvent.click(screen.getAllByRole('treeitem')[0]!);
   await screen.findByText('motd');
   expect(screen.getAllByRole('treeitem')[0]?.getAttribute('aria-expanded')).toBe('true');
@@ -73,7 +73,7 @@ test('the tree can be used by keyboard', async () => {
 test('an address with a key opens the key and its groups', async () => {
   await open('#/data?key=config%2Fmotd');
   await screen.findByText('hello');
-  expect(screen.getByRole('treeitem', { selected: true }).textContent).toContain('motd');
+  expect((await screen.findByRole('treeitem', { selected: true })).textContent).toContain('motd');
   expect(screen.getByTestId('key').querySelector('[data-field=index]')?.textContent).toBe('1');
 });
 
@@ -130,7 +130,7 @@ test('a deleted key can be put back', async () => {
 test('deleting many keys needs their number as a confirmation', async () => {
   for (let i = 0; i < 101; i++) store.set(`many/${i}`, '');
   await open('#/data?prefix=many%2F');
-  await screen.findByText('101 keys');
+  store.pageSize = 60;
   await fireEvent.click(button('Delete all keys…'));
   const number = await screen.findByLabelText('Type 101 to confirm');
   expect(button('Delete 101 keys').disabled).toBe(true);
@@ -206,4 +206,50 @@ test('only the visible rows of 50,000 keys are rendered', async () => {
   expect(screen.getAllByRole('treeitem').length).toBeLessThan(60);
   await press('End');
   expect(activeRow()).toContain('k49999');
+});
+
+test('the tree loads pages up to the key of the address', async () => {
+  for (let i = 100; i < 400; i++) store.set(`many/${i}`, '');
+  store.pageSize = 100;
+  await open('#/data?key=many%2F390');
+  expect((await screen.findByRole('treeitem', { selected: true })).textContent).toContain('390');
+});
+
+test('the watch updates the tree, the counts and the open key, and closes while the tab is hidden', async () => {
+  await open('#/data?key=greeting');
+  for (const count of [3, 4]) {
+    store.set('greeting', `value ${count}`);
+    store.set(`config/${count}`, '');
+    store.set(`key ${count}`, '');
+    for (const text of [`value ${count}`, `${count} keys`, `key ${count}`])
+      await screen.findByText(text);
+  }
+  expect(store.watches.size).toBe(1);
+  const visibility = vi.spyOn(document, 'visibilityState', 'get').mockReturnValue('hidden');
+  await fireEvent(document, new Event('visibilitychange'));
+  visibility.mockRestore();
+  await eventually(() => expect(store.watches.size).toBe(0));
+});
+
+test.each([
+  ['has no watches', false],
+  ['sends too much', true],
+])('if a node %s, the page follows its applied index', async (_, hasWatches) => {
+  store.hasWatches = hasWatches;
+  const view = $state(observed());
+  await open('#/data', view);
+  await eventually(() => expect(store.asked).toContain('GET /watch'));
+  store.set('large', 'x'.repeat(300_000));
+  await eventually(() => expect(store.watches.size).toBe(0));
+  view.nodes[0]!.status!.appliedIndex += 1;
+  await screen.findByText('large');
+  store.set('later', '');
+  view.nodes[0]!.status!.appliedIndex += 1;
+  await screen.findByText('later');
+});
+
+test('without a leader, the page reads from a node that is up', async () => {
+  const n3 = { words: status('n3', { leader: null }) };
+  await open('#/data', observed({ n1: { words: null }, n2: { words: null }, n3 }));
+  expect(screen.getByRole('tree').getAttribute('aria-label')).toBe('Keys at n3');
 });

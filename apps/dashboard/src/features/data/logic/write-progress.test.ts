@@ -3,18 +3,18 @@ import type { TraceRecord } from '@quorate/contract';
 import { frame, leading, status } from '../../../../test/fixtures.js';
 import { now, observedHistory } from '../../../../test/observed.js';
 import type { History } from '../../../history/history.js';
-import { type FollowedWrite, lifeOf } from './life.js';
+import { type FollowedWrite, progressOf } from './write-progress.js';
 
 const members = ['n1', 'n2', 'n3'];
 const write = (changes: Partial<FollowedWrite> = {}): FollowedWrite => ({
   trace: 'w1',
-  askedAt: now,
+  sentAt: now,
   answered: null,
   ...changes,
 });
 
 /** What a node's trace tells; its clock stands at 0 when the page's stands at `now`. */
-function told(history: History, node: string, ...records: TraceRecord[]): void {
+function traced(history: History, node: string, ...records: TraceRecord[]): void {
   const one = frame(node === 'n1' ? leading() : status(node), `run-${node}`);
   const clock = { machine: 'traced', origin: 0 };
   history.take({ t: now, kind: 'frame', node, frame: { ...one, time: now, clock } });
@@ -26,16 +26,16 @@ const placed = { kind: 'placed', at: 2, trace: 'w1', index: 11, term: 3 } as con
 const mark = (at: number, commit: number, applied: number) =>
   ({ kind: 'mark', at, last: 11, durable: 11, commit, applied }) as const;
 
-function heard(): History {
+function tracedHistory(): History {
   const history = observedHistory();
-  told(history, 'n1', placed, mark(3, 10, 10), mark(5, 11, 10), mark(6, 11, 11));
-  told(history, 'n2', mark(8, 11, 11));
-  told(history, 'n3', mark(9, 10, 10));
+  traced(history, 'n1', placed, mark(3, 10, 10), mark(5, 11, 10), mark(6, 11, 11));
+  traced(history, 'n2', mark(8, 11, 11));
+  traced(history, 'n3', mark(9, 10, 10));
   return history;
 }
 
 test('a write without reports is only requested', () => {
-  expect(lifeOf(observedHistory(), write(), members, now + 100)).toEqual({
+  expect(progressOf(observedHistory(), write(), members, now + 100)).toEqual({
     accepted: null,
     committedAt: null,
     applied: [],
@@ -43,8 +43,8 @@ test('a write without reports is only requested', () => {
 });
 
 test('a write with an index is accepted, but not committed', () => {
-  const life = lifeOf(heard(), write(), members, now + 4);
-  expect(life).toEqual({
+  const progress = progressOf(tracedHistory(), write(), members, now + 4);
+  expect(progress).toEqual({
     accepted: { index: 11, term: 3, at: now + 2 },
     committedAt: null,
     applied: [],
@@ -52,15 +52,15 @@ test('a write with an index is accepted, but not committed', () => {
 });
 
 test('a committed entry of another term at the same index does not commit the write', () => {
-  const life = lifeOf(heard(), write(), members, now + 100);
-  expect(life.committedAt).toBeNull();
+  const progress = progressOf(tracedHistory(), write(), members, now + 100);
+  expect(progress.committedAt).toBeNull();
 });
 
 test('a write is committed by its own leader, and applied by each node separately', () => {
-  const history = heard();
+  const history = tracedHistory();
   const ahead = frame(leading('n1', { commitIndex: 11, appliedIndex: 11 }), 'run-n1');
   history.take({ t: now + 20, kind: 'frame', node: 'n1', frame: ahead });
-  expect(lifeOf(history, write(), members, now + 100)).toEqual({
+  expect(progressOf(history, write(), members, now + 100)).toEqual({
     accepted: { index: 11, term: 3, at: now + 2 },
     committedAt: now + 5,
     applied: [
@@ -73,12 +73,12 @@ test('a write is committed by its own leader, and applied by each node separatel
 test("without traces, the node's answer proves the commit", () => {
   const history = observedHistory();
   const answered = { index: 10, term: 3, at: now + 7 };
-  const life = lifeOf(history, write({ answered }), members, now + 100);
-  expect(life.accepted).toEqual(answered);
-  expect(life.applied.map(({ node }) => node)).toEqual(members);
+  const progress = progressOf(history, write({ answered }), members, now + 100);
+  expect(progress.accepted).toEqual(answered);
+  expect(progress.applied.map(({ node }) => node)).toEqual(members);
 });
 
 test('a view of the past contains no later steps', () => {
   const answered = { index: 11, term: 3, at: now + 7 };
-  expect(lifeOf(heard(), write({ answered }), members, now + 1).accepted).toBeNull();
+  expect(progressOf(tracedHistory(), write({ answered }), members, now + 1).accepted).toBeNull();
 });

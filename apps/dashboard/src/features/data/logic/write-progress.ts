@@ -1,45 +1,40 @@
+import type { Written } from '@quorate/contract';
 import type { History } from '../../../history/history.js';
 import type { NodeHistory } from '../../../history/node-history.js';
-
-/** Index and term of a write. */
-export interface Place {
-  readonly index: number;
-  readonly term: number;
-}
 
 /** A write from this page, followed through the cluster. */
 export interface FollowedWrite {
   /** The name that was sent with the request. Traces of the nodes use it. */
   readonly trace: string;
   /** Page time. */
-  readonly askedAt: number;
+  readonly sentAt: number;
   /** The node's answer. A node answers after the write is committed and applied. */
-  readonly answered: (Place & { readonly at: number }) | null;
+  readonly answered: (Written & { readonly at: number }) | null;
 }
 
 /** The reported progress of a write; times are page time. */
-export interface WriteLife {
+export interface WriteProgress {
   /** In the leader's log. */
-  readonly accepted: (Place & { readonly at: number }) | null;
+  readonly accepted: (Written & { readonly at: number }) | null;
   /** Stored by a quorum: it cannot be lost any more. */
   readonly committedAt: number | null;
   /** Nodes that have applied it, in this order. */
   readonly applied: readonly { readonly node: string; readonly at: number }[];
 }
 
-/** What happened later than this after the asking is not looked for, ms. */
+/** The times of the steps are searched for this long after the request, ms. */
 const followedMs = 60_000;
 /** Clocks of other machines may be behind by this much, ms. */
 const slackMs = 10_000;
 
-/** @param members who is to apply it */
-export function lifeOf(
+/** @param members the nodes that should apply it */
+export function progressOf(
   history: History,
   write: FollowedWrite,
   members: readonly string[],
   until: number,
-): WriteLife {
-  const span = { from: write.askedAt - slackMs, to: Math.min(until, write.askedAt + followedMs) };
+): WriteProgress {
+  const span = { from: write.sentAt - slackMs, to: Math.min(until, write.sentAt + followedMs) };
   const answered = write.answered && write.answered.at <= until ? write.answered : null;
   const accepted = placedIn(history, write.trace, span) ?? answered;
   if (!accepted) return { accepted: null, committedAt: null, applied: [] };
@@ -63,7 +58,7 @@ interface Span {
   readonly to: number;
 }
 
-function placedIn(history: History, trace: string, { from, to }: Span): WriteLife['accepted'] {
+function placedIn(history: History, trace: string, { from, to }: Span): WriteProgress['accepted'] {
   for (const node of history.nodes.values()) {
     for (const { t, record } of node.trace.between(from, to)) {
       if (record.kind === 'placed' && record.trace === trace) {
@@ -75,7 +70,7 @@ function placedIn(history: History, trace: string, { from, to }: Span): WriteLif
 }
 
 /** A later leader may replace what stands at an index: the leader of its own term never does. */
-function isCommitted(history: History, { index, term }: Place, { from, to }: Span): boolean {
+function isCommitted(history: History, { index, term }: Written, { from, to }: Span): boolean {
   return [...history.nodes.values()].some((node) =>
     node.frames
       .between(from, to)

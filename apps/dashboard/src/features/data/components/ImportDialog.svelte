@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { type CheckedImport, checkImport, itemsIn } from '@quorate/client/transfer';
+  import { problemOf } from '../../../api/failure.js';
+  import { bytes } from '../../../i18n/notation.js';
+  import { useI18n } from '../../../state/context.js';
+  import { Job } from '../state/job.svelte.js';
+  import type { Source } from '../state/kv-api.js';
+  import { importKeys } from '../state/transfers.js';
+  import JobDialog from './JobDialog.svelte';
+  import KeySample from './KeySample.svelte';
+
+  const { onclose }: { onclose: () => void } = $props();
+
+  /** The page does not respond while it checks a file. */
+  const maxBytes = 20_000_000;
+  const sampleSize = 5;
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
+  const job = new Job();
+  let input = $state.raw<CheckedImport | null>(null);
+  let refusal = $state<string | null>(null);
+  const total = $derived(input?.total ?? 0);
+  const start = $derived({
+    label: input ? t.importCount(total) : t.importTitle,
+    isPossible: total > 0,
+    loses: true,
+    async run(source: Source) {
+      if (input) await job.run(importKeys(source, input), 'change');
+    },
+  });
+
+  async function check(file: File | undefined): Promise<void> {
+    input = null;
+    refusal = file && file.size > maxBytes ? t.importTooLarge(bytes(maxBytes)) : null;
+    if (!file || refusal !== null) return;
+    try {
+      input = checkImport(new Uint8Array(await file.arrayBuffer()));
+    } catch (error) {
+      refusal = `${file.name}, ${i18n.t.failure.explain(problemOf(error, 'read'))}`;
+    }
+  }
+
+  function firstKeys({ text }: CheckedImport): string[] {
+    const keys: string[] = [];
+    for (const { key } of itemsIn(text)) if (keys.push(key) === sampleSize) break;
+    return keys;
+  }
+</script>
+
+<JobDialog
+  title={t.importTitle}
+  {job}
+  {total}
+  describe={(keys: number) => t.imported(keys, total)}
+  {start}
+  {onclose}
+>
+  <label class="field">
+    {t.importFile}<input
+      type="file"
+      onchange={({ currentTarget }) => check(currentTarget.files?.[0])}
+    />
+  </label>
+  {#if refusal !== null}<p class="problem" role="alert">{refusal}</p>{/if}
+  {#if input}
+    <KeySample keys={firstKeys(input)} {total} />
+    {#each input.warnings as warning (warning)}<p class="warning" role="status">{warning}</p>{/each}
+  {/if}
+  <p class="note">{t.importImpact}</p>
+</JobDialog>

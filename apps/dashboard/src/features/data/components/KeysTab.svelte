@@ -1,0 +1,115 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { useI18n, useRouter } from '../../../state/context.js';
+  import type { Found } from '../logic/kv-request.js';
+  import { groupId, keyId } from '../logic/tree-rows.js';
+  import { useDrafts } from '../state/drafts.js';
+  import { KeyEdit } from '../state/key-edit.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import GroupPane from './GroupPane.svelte';
+  import KeyEditor from './KeyEditor.svelte';
+  import KeyPane from './KeyPane.svelte';
+  import KeysPanel from './KeysPanel.svelte';
+  import WriteItem from './WriteItem.svelte';
+
+  const drafts = useDrafts();
+  const router = useRouter();
+  const store = useLiveStore();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
+
+  const key = $derived(router.params.key ?? null);
+  const prefix = $derived(router.params.prefix ?? '');
+  /** The open editor. A key with an unsaved draft opens with it. */
+  let edit = $derived.by(() => {
+    const shown = key;
+    return untrack(() => drafts.of(shown));
+  });
+
+  // The user's own write is shown at once, also without a watch.
+  $effect.pre(() => {
+    if (drafts.writes.all[0]?.answered) untrack(store.refresh);
+  });
+
+  /** Shows a key or a group beside the tree; without both, all keys. */
+  function go(target: { readonly key?: string; readonly prefix?: string }): void {
+    const others = Object.entries(router.params).filter(
+      ([name]) => name !== 'key' && name !== 'prefix',
+    );
+    router.go('data', null, { ...Object.fromEntries(others), ...target });
+  }
+
+  /** @param base null for a new key. An unsaved new key is continued instead. */
+  function startEdit(name: string, base: Found | null = null): void {
+    const unsaved = base ? drafts.of(name) : drafts.unsaved.find(({ isNew }) => isNew);
+    edit = unsaved ?? drafts.keep(new KeyEdit(name, base, drafts.writes));
+  }
+
+  function endEdit(ended: KeyEdit, isSaved: boolean): void {
+    drafts.discard(ended);
+    // The user may have gone on to another key while this one was saved.
+    if (ended !== edit) return;
+    edit = null;
+    if (isSaved && ended.key !== key) go({ key: ended.key });
+  }
+</script>
+
+<div class={['split', { detail: key !== null || edit !== null }]}>
+  <div class="keys card"><KeysPanel {key} {prefix} {go} newKey={() => startEdit(prefix)} /></div>
+  <div class="card">
+    {#key edit ?? (key === null ? groupId(prefix) : keyId(key))}
+      {#if edit}
+        <KeyEditor {edit} onend={endEdit} />
+      {:else if key !== null}
+        <KeyPane {key} {go} {startEdit} />
+      {:else}
+        <GroupPane {prefix} {go} />
+      {/if}
+    {/key}
+    {#if drafts.writes.all.length > 0}
+      <section class="pane" aria-labelledby="writes-title" aria-live="polite">
+        <h3 id="writes-title" class="eyebrow">{t.writes}</h3>
+        {#each drafts.writes.all as write (write.trace)}<WriteItem
+            {write}
+            address={store.source?.address ?? null}
+          />{/each}
+      </section>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .split {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(18rem, 2fr) minmax(0, 3fr);
+    gap: var(--space-3);
+    height: max(24rem, 100dvh - var(--bar) - 11.5rem);
+  }
+
+  .card {
+    display: flex;
+    flex-direction: column;
+    overflow: auto;
+  }
+
+  section {
+    margin-top: auto;
+    border-top: 1px solid var(--line);
+  }
+
+  @media (max-width: 60rem) {
+    .split {
+      grid-template: none / minmax(0, 1fr);
+      height: auto;
+    }
+
+    .keys {
+      height: 50dvh;
+    }
+
+    /* On a narrow screen, show either the tree or the selected key. */
+    .detail .keys {
+      display: none;
+    }
+  }
+</style>

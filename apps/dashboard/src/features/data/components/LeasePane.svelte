@@ -1,0 +1,80 @@
+<script lang="ts">
+  import { LeaseDetails } from '@quorate/contract';
+  import { action } from '../../../actions/action.js';
+  import { type Problem, problemOf } from '../../../api/failure.js';
+  import { revokeLease } from '../../../api/node-api.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
+  import { href } from '../../../state/route.js';
+  import ActionButton from '../../../ui/ActionButton.svelte';
+  import { readJson } from '../state/kv-api.js';
+  import { LiveRead } from '../state/live-read.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import { useWhyNot } from '../state/why-not.js';
+  import ReadProblem from './ReadProblem.svelte';
+  import TimeLeft from './TimeLeft.svelte';
+
+  const { id }: { id: number } = $props();
+
+  const router = useRouter();
+  const store = useLiveStore();
+  const whyNot = useWhyNot();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
+  const lease = new LiveRead(
+    () => store.logRevision,
+    (source) => readJson(source, `/leases/${id}`, LeaseDetails),
+  );
+  let failure = $state.raw<Problem | null>(null);
+
+  function revocation({ id: revoked, keys, locks }: LeaseDetails) {
+    const impact = t.revokeImpact(keys.length, locks.length);
+    return action({
+      id: `revoke:${revoked}`,
+      group: 'data',
+      label: t.revoke,
+      name: t.revokeName(revoked),
+      loses: true,
+      unavailable: whyNot(),
+      confirm: { grade: 'dialog', name: t.revoke, impact, whatIf: null, word: '' },
+      run() {
+        failure = null;
+        if (!store.source) return;
+        revokeLease(store.source.address, revoked).then(
+          store.refresh,
+          (error: unknown) => (failure = problemOf(error, 'change')),
+        );
+      },
+    });
+  }
+</script>
+
+{#snippet links(title: string, names: readonly string[], tab: string | null, parameter: string)}
+  <section>
+    <h3 class="eyebrow">{title}</h3>
+    <ul class="mono">
+      {#each names as name (name)}<li>
+          <a href={href('data', tab, { ...router.params, [parameter]: name })}>{name}</a>
+        </li>{:else}<li>–</li>{/each}
+    </ul>
+  </section>
+{/snippet}
+
+<h2>{t.lease(id)}</h2>
+{#if lease.problem?.code === 'lease-not-found'}
+  <p class="note" role="status">{t.leaseEnded}</p>
+{:else if lease.problem}
+  <ReadProblem problem={lease.problem} />
+{:else if lease.answer}
+  {@const { value, at } = lease.answer}
+  <p class="note">{t.withoutRenewal} <TimeLeft until={at + value.remainingMs} /></p>
+  <p><ActionButton action={revocation(value)} /> <span class="note">{whyNot()}</span></p>
+  {@render links(t.leaseLocks, value.locks, 'locks', 'lock')}
+  {@render links(t.tabs.keys, value.keys, null, 'key')}
+{/if}
+{#if failure}<p class="problem" role="alert">{i18n.t.failure.explain(failure)}</p>{/if}
+
+<style>
+  li {
+    line-height: 1.5rem;
+  }
+</style>

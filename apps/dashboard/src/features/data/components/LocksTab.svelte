@@ -1,0 +1,108 @@
+<script lang="ts">
+  import { type Lock, LockList } from '@quorate/contract';
+  import { action } from '../../../actions/action.js';
+  import { problemOf } from '../../../api/failure.js';
+  import { evictHolder } from '../../../api/node-api.js';
+  import { integer } from '../../../i18n/notation.js';
+  import { useI18n, useRouter } from '../../../state/context.js';
+  import { href } from '../../../state/route.js';
+  import ActionButton from '../../../ui/ActionButton.svelte';
+  import { readJson, type Source } from '../state/kv-api.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import { useWhyNot } from '../state/why-not.js';
+  import PagedTable from './PagedTable.svelte';
+
+  /** Characters of a holder's value that are shown. */
+  const previewLength = 80;
+  const router = useRouter();
+  const store = useLiveStore();
+  const whyNot = useWhyNot('operator');
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
+  const prefix = $derived(router.params.lock ?? '');
+  let failure = $state<string | null>(null);
+
+  /** Names the token, so that it cannot end the grant of a holder that the user has not seen. */
+  async function evict({ name, token }: Lock): Promise<void> {
+    if (!store.source) return;
+    try {
+      const { existed } = await evictHolder(store.source.address, name, token);
+      failure = existed ? null : t.releasedAlready(name);
+    } catch (error) {
+      failure = i18n.t.failure.explain(problemOf(error, 'change'));
+    }
+    store.refresh();
+  }
+
+  function release(lock: Lock) {
+    const impact = t.releaseImpact(lock.lease, lock.token, lock.waiters);
+    return action({
+      id: `release:${lock.token}:${lock.name}`,
+      group: 'data',
+      label: t.release,
+      name: t.releaseName(lock.name),
+      loses: true,
+      unavailable: whyNot(),
+      confirm: { grade: 'dialog', name: t.release, impact, whatIf: null, word: '' },
+      run: () => void evict(lock),
+    });
+  }
+</script>
+
+<div class="card pane">
+  <label class="field">
+    <input
+      type="search"
+      value={prefix}
+      aria-label={t.lockPrefix}
+      placeholder={t.lockPrefix}
+      autocapitalize="off"
+      spellcheck="false"
+      oninput={({ currentTarget: { value } }) => router.set({ lock: value === '' ? null : value })}
+    />
+  </label>
+  {#if failure !== null}<p class="warning" role="alert">{failure}</p>{/if}
+  {#key prefix}
+    <PagedTable
+      name={t.tabs.locks}
+      columns={t.lockColumns}
+      read={(source: Source, after: string) =>
+        readJson(source, '/locks', LockList, { prefix, after })}
+      idOf={({ name }: Lock) => name}
+      empty={prefix === '' ? t.noLocks : t.noSuchLocks}
+    >
+      {#snippet row(lock: Lock)}
+        <tr>
+          <th scope="row" class="mono">{lock.name}</th>
+          <td data-field="holder">
+            {#if lock.encoding === 'utf8' && lock.value !== ''}<span
+                class="mono"
+                title={lock.value}
+              >
+                {lock.value.slice(0, previewLength)}
+              </span> ·{/if}
+            <a href={href('data', 'leases', { ...router.params, lease: String(lock.lease) })}>
+              {t.lease(lock.lease)}
+            </a>
+          </td>
+          <td data-field="token">{lock.token}</td>
+          <td data-field="waiters">{integer(lock.waiters)}</td>
+          <td class="action"><ActionButton action={release(lock)} /></td>
+        </tr>
+      {/snippet}
+    </PagedTable>
+  {/key}
+  {#if whyNot()}<p class="note">{t.release}: {whyNot()}</p>{/if}
+</div>
+
+<style>
+  .field {
+    max-width: 24rem;
+  }
+
+  a,
+  .action {
+    width: 0;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,70 @@
+<script lang="ts" generics="Item">
+  import type { Snippet } from 'svelte';
+  import { useI18n } from '../../../state/context.js';
+  import type { Source } from '../state/kv-api.js';
+  import { LiveRead } from '../state/live-read.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import ReadProblem from './ReadProblem.svelte';
+
+  interface Props {
+    readonly name: string;
+    readonly columns: readonly string[];
+    /** Reads the page after a cursor. The first cursor is empty. */
+    readonly read: (
+      source: Source,
+      after: string,
+    ) => Promise<{ items: Item[]; next: string | number | null }>;
+    readonly idOf: (item: Item) => string | number;
+    readonly empty: string;
+    /** Gets the page time of the read, too. */
+    readonly row: Snippet<[Item, number]>;
+  }
+  /** One page of leases or locks, which follows the node's log. */
+  const { name, columns, read, idOf, empty, row }: Props = $props();
+
+  const store = useLiveStore();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
+  const cursors = $state<string[]>([]);
+  const after = $derived(cursors.at(-1) ?? '');
+  const page = new LiveRead(
+    () => `${store.logRevision} ${after}`,
+    (source) => read(source, after),
+  );
+  const { answer, problem } = $derived(page);
+  const next = $derived(String(answer?.value.next ?? after));
+</script>
+
+{#if problem?.code === 'not-found'}
+  <p class="note">{t.olderNode}</p>
+{:else if problem}
+  <ReadProblem {problem} />
+{:else if answer?.value.items.length}
+  <table class="rows" aria-label={name}>
+    <thead>
+      <tr>
+        {#each columns as column (column)}<th scope="col">{column}</th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each answer.value.items as item (idOf(item))}{@render row(item, answer.at)}{/each}
+    </tbody>
+  </table>
+{:else}
+  <p class="note">{answer ? empty : t.reading}</p>
+{/if}
+{#if after !== '' || next !== after}
+  <div class="buttons">
+    <button type="button" class="button" disabled={after === ''} onclick={() => cursors.pop()}>
+      {t.previous}
+    </button>
+    <button
+      type="button"
+      class="button"
+      disabled={next === after}
+      onclick={() => cursors.push(next)}
+    >
+      {t.next}
+    </button>
+  </div>
+{/if}

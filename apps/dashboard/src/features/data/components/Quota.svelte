@@ -1,0 +1,32 @@
+<script lang="ts">
+  import { bytes } from '../../../i18n/notation.js';
+  import { useI18n } from '../../../state/context.js';
+
+  const { usedBytes, limitBytes }: { usedBytes: number; limitBytes: number | null } = $props();
+
+  const warnFrom = 0.8;
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
+  const share = $derived(limitBytes === null ? 0 : usedBytes / limitBytes);
+</script>
+
+<p class={share >= warnFrom ? 'warning' : 'note'} data-testid="quota" title={t.quotaHint}>
+  {#if limitBytes === null}
+    {t.stored(bytes(usedBytes))}
+  {:else}
+    <span aria-hidden="true" style:--used="{Math.max(2, 100 * share)}%"></span>
+    {t.quota(bytes(usedBytes), bytes(limitBytes), Math.floor(100 * share))}
+    {#if share >= warnFrom}· {t.quotaHint}{/if}
+  {/if}
+</p>
+
+<style>
+  span {
+    display: inline-block;
+    width: 4rem;
+    height: 0.5rem;
+    margin-right: var(--space-1);
+    border-radius: 2px;
+    background: linear-gradient(to right, currentColor var(--used), var(--line) 0);
+  }
+</style>

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import { backend } from '../../../api/backend.js';
+  import { useI18n } from '../../../state/context.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import { useWhyNot } from '../state/why-not.js';
+  import DownloadDialog from './DownloadDialog.svelte';
+  import ImportDialog from './ImportDialog.svelte';
+
+  const { prefix }: { prefix: string } = $props();
+
+  const store = useLiveStore();
+  const whyNot = useWhyNot();
+  const i18n = useI18n();
+  const t = $derived(i18n.t.data);
+  const kinds = [
+    'import',
+    'export',
+    ...(backend().isSimulated ? [] : (['backup'] as const)),
+  ] as const;
+  let open = $state<(typeof kinds)[number] | null>(null);
+  const onclose = () => (open = null);
+</script>
+
+<div class="buttons">
+  {#each kinds as kind (kind)}
+    {@const reason = store.source === null ? t.noNode : kind === 'import' ? whyNot() : null}
+    <button
+      type="button"
+      class="button"
+      disabled={reason !== null}
+      title={reason}
+      onclick={() => (open = kind)}
+    >
+      {t.transfers[kind]}
+    </button>
+  {/each}
+</div>
+{#if open === 'import'}
+  <ImportDialog {onclose} />
+{:else if open !== null}
+  <DownloadDialog kind={open} {prefix} {onclose} />
+{/if}

@@ -1,0 +1,55 @@
+import { untrack } from 'svelte';
+import { type Problem, problemOf } from '../../../api/failure.js';
+import { pageTime } from '../../../state/page-clock.js';
+import type { Source } from './kv-api.js';
+import { useLiveStore } from './live-store.svelte.js';
+
+const maxRestMs = 10_000;
+
+export interface Answer<T> {
+  readonly value: T;
+  readonly source: Source;
+  /** Page time of its arrival. */
+  readonly at: number;
+  readonly tookMs: number;
+}
+
+/** A read that is repeated when its revision or source changes, one at a time. Create it while a component is created. */
+export class LiveRead<T> {
+  /** The last answer stays until the next one arrives. */
+  answer = $state.raw<Answer<T> | null>(null);
+  problem = $state.raw<Problem | null>(null);
+  #last: { readonly source: Source; readonly revision: unknown } | null = null;
+  #isBusy = $state(false);
+
+  /** @param restFactor for an expensive read: after an answer, it waits this many times as long as that took */
+  constructor(
+    revisionOf: () => number | string,
+    private readonly read: (source: Source) => Promise<T>,
+    private readonly restFactor = 0,
+  ) {
+    const store = useLiveStore();
+    $effect(() => {
+      const [source, revision] = [store.source, revisionOf()];
+      const canWait = this.#isBusy || revision === this.#last?.revision;
+      if (source === null || (canWait && source === this.#last?.source)) return;
+      untrack(() => void this.#run(source, revision));
+    });
+  }
+
+  async #run(source: Source, revision: unknown): Promise<void> {
+    const attempt = (this.#last = { source, revision });
+    this.#isBusy = true;
+    const start = performance.now();
+    const [result] = await Promise.allSettled([this.read(source)]);
+    if (attempt !== this.#last) return;
+    this.problem = result.status === 'rejected' ? problemOf(result.reason, 'read') : null;
+    if (result.status === 'fulfilled') {
+      const tookMs = performance.now() - start;
+      this.answer = { value: result.value, source, at: pageTime(), tookMs };
+      const restMs = Math.min(tookMs * this.restFactor, maxRestMs);
+      await new Promise((resolve) => setTimeout(resolve, restMs));
+    }
+    if (attempt === this.#last) this.#isBusy = false;
+  }
+}

@@ -1,0 +1,112 @@
+import { createContext, onDestroy, untrack } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
+import { problemOf } from '../../../api/failure.js';
+import { Throttle } from '../../../state/throttle.js';
+import { groupsAround } from '../logic/branch.js';
+import { type FreshKeys, noFreshKeys, refreshed } from '../logic/fresh-keys.js';
+import { changedKeys } from './changed-keys.js';
+import type { Source } from './kv-api.js';
+
+/** Changes from the watch are shown at most this often. */
+const batchMs = 250;
+/** Without a watch, the visible keys are read at most this often, while the node applies entries. */
+const pollMs = 1_000;
+const reopenMs = 5_000;
+/** Keys and groups with a revision of their own. */
+const maxNames = 2_000;
+
+/** Each function returns a derived value of the page. */
+interface Inputs {
+  readonly source: () => Source | null;
+  readonly appliedIndex: () => number;
+  readonly shouldWatch: () => boolean;
+}
+
+/**
+ * Knows which parts of a node's store must be read again. It holds no keys: each view reads what it shows whenever
+ * the revision of that has grown. Create it while a component is created.
+ */
+export class LiveStore {
+  #latest = 0;
+  #allChangedAt = $state(0);
+  readonly #changedAt = new SvelteMap<string, number>();
+  #fresh = $state.raw(noFreshKeys);
+  #isWatching = $state(false);
+  readonly #pending: string[] = [];
+  readonly #batch = new Throttle(batchMs, () => this.#markChanged(this.#pending.splice(0)));
+  readonly #poll = new Throttle(pollMs, () => this.refresh());
+
+  constructor(private readonly inputs: Inputs) {
+    $effect.pre(() => {
+      const { source } = this;
+      untrack(this.refresh);
+      if (source === null || !inputs.shouldWatch()) return;
+      const stop = new AbortController();
+      untrack(() => void this.#watch(source.address.url, stop.signal));
+      return () => stop.abort();
+    });
+    $effect.pre(() => {
+      if (!inputs.shouldWatch() || this.#isWatching || inputs.appliedIndex() === 0) return;
+      untrack(() => this.#poll.request());
+    });
+    onDestroy(() => this.#poll.cancel());
+  }
+
+  get source(): Source | null {
+    return this.inputs.source();
+  }
+
+  /** Recently changed keys, which are highlighted. */
+  get fresh(): FreshKeys {
+    return this.#fresh;
+  }
+
+  /** Grows when this key, or a key in this group, may have changed. */
+  revisionOf(name: string): number {
+    return this.#changedAt.get(name) ?? this.#allChangedAt;
+  }
+
+  /** Grows with each log entry. No watch reports leases, waiters, or locks whose names it does not know. */
+  get logRevision(): number {
+    return this.#allChangedAt + (this.inputs.shouldWatch() ? this.inputs.appliedIndex() : 0);
+  }
+
+  /** Makes all views read again. */
+  readonly refresh = (): void => {
+    this.#changedAt.clear();
+    this.#allChangedAt = ++this.#latest;
+  };
+
+  async #watch(url: string, signal: AbortSignal): Promise<void> {
+    signal.addEventListener('abort', () => (this.#isWatching = false));
+    for (;;) {
+      try {
+        for await (const keys of changedKeys(url, signal)) this.#receive(keys);
+      } catch (error) {
+        // Polling takes over, and its reads show the error if there is one.
+        if (problemOf(error, 'read').code === 'older-member') return;
+      }
+      if (signal.aborted) return;
+      this.#isWatching = false;
+      await new Promise((resolve) => setTimeout(resolve, reopenMs));
+    }
+  }
+
+  #receive(keys: readonly string[]): void {
+    // Keys may have changed between the last read and the start of the watch.
+    if (!this.#isWatching) this.refresh();
+    this.#isWatching = true;
+    this.#pending.push(...keys);
+    if (keys.length > 0) this.#batch.request();
+  }
+
+  #markChanged(keys: readonly string[]): void {
+    this.#latest += 1;
+    for (const name of ['', ...keys, ...keys.flatMap(groupsAround)])
+      this.#changedAt.set(name, this.#latest);
+    if (this.#changedAt.size > maxNames) this.refresh();
+    this.#fresh = refreshed(this.#fresh, keys, performance.now());
+  }
+}
+
+export const [useLiveStore, provideLiveStore] = createContext<LiveStore>();

@@ -1,0 +1,62 @@
+import { connect } from '@quorate/client';
+import {
+  type CheckedImport,
+  downloadBackup,
+  exportLines,
+  writeImport,
+} from '@quorate/client/transfer';
+import { clientOptions } from '../../../api/request.js';
+import { download } from '../../../ui/download.js';
+import type { Source } from './kv-api.js';
+
+// The steps of a `Job`. A file is saved only when it is complete. Until then it is kept in blobs, which a browser can
+// move to its disk.
+
+const linesInBlob = 100;
+
+/** The page may not reach the addresses that the members publish. */
+const clientOf = ({ address: { url } }: Source) =>
+  connect(url, { ...clientOptions(url), discover: false });
+const fileName = (type: string) => `quorate-${new Date().toISOString().slice(0, 19)}.${type}`;
+
+/** Yields the number of keys. */
+export async function* importKeys(source: Source, input: CheckedImport): AsyncGenerator<number> {
+  const client = clientOf(source);
+  try {
+    for await (const { imported, errors } of writeImport(client, input)) {
+      yield imported;
+      if (errors.length > 0) throw errors[0];
+    }
+  } finally {
+    await client.close();
+  }
+}
+
+/** Yields the number of keys. */
+export async function* exportKeys(source: Source, prefix: string): AsyncGenerator<number> {
+  const { consistency } = source;
+  const parts: Blob[] = [];
+  const lines: string[] = [];
+  for await (const line of exportLines(clientOf(source), prefix, { consistency })) {
+    if (lines.push(line) === linesInBlob) yield parts.push(new Blob(lines.splice(0))) * linesInBlob;
+  }
+  yield parts.length * linesInBlob + lines.length;
+  download(new Blob([...parts, ...lines]), fileName('jsonl'));
+}
+
+/** Yields the number of bytes. */
+export async function* saveBackup(source: Source): AsyncGenerator<number> {
+  const { body } = await downloadBackup(clientOf(source), source.consistency === 'local');
+  const reader = body.getReader();
+  const parts: Blob[] = [];
+  let bytes = 0;
+  try {
+    for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      parts.push(new Blob([read.value.slice()]));
+      yield (bytes += read.value.length);
+    }
+  } finally {
+    await reader.cancel();
+  }
+  download(new Blob(parts), fileName('snapshot'));
+}

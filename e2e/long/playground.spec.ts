@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { expect, type Page, test } from '@playwright/test';
+import { gzipSync } from 'node:zlib';
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, type Page } from '@playwright/test';
 import { build } from 'vite';
+import { pageTest as test } from '../support/page-test.js';
+import { ClusterPage, screens } from '../support/pages/cluster.js';
 import { StaticServer } from '../support/static-server.js';
 
 const root = fileURLToPath(new URL('../../apps/playground', import.meta.url));
@@ -14,77 +18,166 @@ test.beforeAll(async () => {
 
 test.afterAll(() => server.stop());
 
-const leader = (page: Page) => page.locator('header [data-field=leader]');
-const clusterTime = (page: Page) => page.getByRole('status', { name: 'Time since the start' });
+const bar = (page: Page) => page.getByRole('region', { name: 'Playground' });
+const clock = (page: Page) => bar(page).getByRole('timer');
+const health = (page: Page) => page.locator('header [data-field=health]');
+const leader = (page: Page) =>
+  page.getByTestId('ring').getByRole('button', { name: /^n\d, Leader/ });
+const button = (page: Page, name: string | RegExp) => new ClusterPage(page).button(name).first();
+const json = (path: string) =>
+  JSON.parse(readFileSync(`${root}/${path}`, 'utf8')) as Record<string, string | number>;
 
-async function events(page: Page): Promise<string> {
-  await page.getByRole('link', { name: 'Overview' }).click();
-  return page.getByRole('region', { name: 'Events' }).innerText();
+async function stopTime(page: Page): Promise<void> {
+  await button(page, 'Stop time').click();
+  await expect(button(page, 'Run')).toBeEnabled();
 }
 
-test('a cluster in the tab survives its leader, and a link repeats the same run in another browser', async ({
-  page,
-  browser,
-}) => {
-  await page.goto(`${server.url}#/chaos`);
-  await expect(leader(page)).toHaveText(/^n\d$/);
-  const first = await leader(page).innerText();
-  await page.getByRole('button', { name: `Kill ${first}` }).click();
-  await page.getByRole('button', { name: /^Confirm/ }).click();
-  await expect(leader(page)).not.toHaveText(first);
-  await expect(leader(page)).toHaveText(/^n\d$/);
-  await page.getByRole('button', { name: 'Pause cluster' }).click();
-  await expect(page.getByRole('button', { name: 'Run cluster' })).toBeVisible();
-  const told = await events(page);
-  const time = await clusterTime(page).innerText();
+/** @returns the sentence of the step */
+async function step(page: Page): Promise<string> {
+  const before = await bar(page).innerText();
+  await button(page, 'Step').click();
+  await expect.poll(() => bar(page).innerText()).not.toBe(before);
+  return bar(page).getByRole('status').innerText();
+}
 
-  await page.evaluate(() => {
-    Object.defineProperty(navigator, 'clipboard', {
-      value: { writeText: (text: string) => (document.title = text) },
+async function expectAccessible(page: Page): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
+    expect(violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
+  }
+}
+
+test('the playground opens on the ring and offers lesson 1, within its budget of bytes', async ({
+  page,
+}) => {
+  const files = new Set<string>();
+  page.on('request', (request) =>
+    files.add(request.url().slice(server.url.length) || 'index.html'),
+  );
+  await page.goto(server.url);
+  await expect(leader(page)).toBeInViewport();
+  await stopTime(page);
+  const sizes = [...files].map((file) => gzipSync(readFileSync(`${root}/dist/${file}`)).length);
+  expect([...files].join()).toContain('worker');
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(350_000);
+  await expectAccessible(page);
+  await button(page, 'Start lesson 1').click();
+  await expect(page.getByRole('heading', { name: /^1\. / })).toBeVisible();
+});
+
+for (const [locale, breakRaft] of [
+  ['en-GB', 'Break Raft'],
+  ['de-DE', 'Raft brechen'],
+] as const) {
+  test.describe(locale, () => {
+    test.use({ locale, viewport: screens.phone });
+
+    test('the bar fits a phone in one row', async ({ page }) => {
+      await page.goto(server.url);
+      await expect(button(page, breakRaft)).toBeVisible();
+      for (const control of await bar(page).getByRole('button').all()) {
+        await expect(control).toBeInViewport({ ratio: 1 });
+      }
+      expect((await bar(page).boundingBox())?.height).toBeLessThan(64);
     });
   });
-  await page.getByRole('button', { name: 'Copy link' }).click();
-  await expect(page).toHaveTitle(/run=/);
-  const other = await (await browser.newContext()).newPage();
-  await other.goto(await page.title());
-  await expect(other.getByRole('button', { name: 'Run cluster' })).toBeEnabled();
-  await expect(clusterTime(other)).toHaveText(time);
-  expect(await events(other)).toBe(told);
+}
+
+test('a link replays a kill, an expired timer and a dropped message, and the run continues the same', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(server.url);
+  await expect(leader(page)).toBeVisible();
+  await stopTime(page);
+  await button(page, 'Kill n1').click();
+  await button(page, 'Messages').click();
+  await button(page, 'Let the timer of n3 run out').click();
+  await button(page, /^Drop: .* n3 → n2/).click();
+  await expect(button(page, /^Drop: .* n3 → n2/)).toHaveCount(0);
+  await button(page, 'Link and new cluster').click();
+  await button(page, 'Copy link').click();
+  await expect(bar(page)).toContainText('The link is copied');
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const nextSteps = async () => {
+    const seen = [];
+    while (seen.length < 6) seen.push(`${await step(page)} ${await clock(page).innerText()}`);
+    return seen;
+  };
+  const first = await nextSteps();
+  for (const sentence of first) expect(sentence).toMatch(/^n[23] \w+/);
+
+  await page.goto(link);
+  await expect(button(page, 'Run')).toBeEnabled();
+  await expect(clock(page)).not.toHaveText('0.000 s');
+  expect(await nextSteps()).toEqual(first);
 });
 
 test('a visitor goes back to a moment and continues differently', async ({ page }) => {
-  await page.goto(`${server.url}#/chaos`);
-  await expect(leader(page)).toHaveText(/^n\d$/);
-  const first = await leader(page).innerText();
-  const before = await clusterTime(page).innerText();
-  await page.getByRole('button', { name: `Kill ${first}` }).click();
-  await page.getByRole('button', { name: /^Confirm/ }).click();
-  await expect(leader(page)).not.toHaveText(first);
-
+  await page.goto(server.url);
+  await expect(button(page, 'Stop time')).toBeEnabled();
+  await button(page, 'Kill n1').click();
+  await expect(leader(page)).toHaveAccessibleName(/^n[23]/);
   // The wall clock of each run starts at the same time.
-  const moment = Date.UTC(2026, 0, 1, 12) + parseFloat(before) * 1_000;
-  await page.goto(`${server.url}#/stage?t=${moment}`);
-  await page.getByRole('button', { name: `Continue from ${before}` }).click();
-  await expect(clusterTime(page)).toHaveText(before);
-  await expect(leader(page)).toHaveText(first);
-  await page.getByRole('button', { name: 'Run cluster' }).click();
-  await expect(clusterTime(page)).not.toHaveText(before);
-  await expect(page.getByRole('link', { name: 'Healthy: why?' })).toBeVisible();
+  await page.goto(`${server.url}#/cluster?t=${Date.UTC(2026, 0, 1, 12) + 900}`);
+  await button(page, 'Continue from 0.900 s').click();
+  await button(page, 'Run').click();
+  await expect(clock(page)).toHaveText(/^[2-9]\./);
+  await expect(leader(page)).toHaveAccessibleName(/^n1/);
+  await expect(health(page)).toHaveAttribute('data-health', 'healthy');
+});
+
+test('one button breaks Raft and stops at the damage, and another replays the run with the rule', async ({
+  page,
+}) => {
+  await page.goto(server.url);
+  await stopTime(page);
+  await button(page, 'Break Raft').click();
+  await expect(button(page, /^Forget the vote/)).toBeVisible();
+  await expectAccessible(page);
+  await button(page, /^Forget the vote/).click();
+  await expect(page.getByText('Term 3 has two leaders')).toBeVisible();
+  await expect(button(page, 'Run')).toBeVisible();
+  await expect(health(page)).toContainText('Election Safety is violated');
+  await expect(page.getByTestId('logs')).toContainText(/red[^]*blue/);
+  await expectAccessible(page);
+  await button(page, 'Replay with the rule in place').click();
+  await expect(page.getByText('Term 3 has one leader')).toBeVisible();
+  await expect(health(page)).not.toContainText('violated');
+});
+
+test('a link that cannot be replayed exactly says why, and an old one offers its actions', async ({
+  page,
+}) => {
+  const alert = bar(page).getByRole('alert');
+  await page.goto(`${server.url}?replay=H4sI`);
+  await expect(alert).toContainText('incomplete or damaged');
+  await page.goto(`${server.url}?seed=1&planted=nope&pauseMs=1000&version=0.1.0`);
+  await expect(alert).toContainText('“nope”');
+  await page.goto(`${server.url}?${json('src/links/links-0.1.0.json').writeAndKill}#/chaos`);
+  await expect(alert).toContainText('the run may differ');
+  await stopTime(page);
+  await expectAccessible(page);
+  await button(page, 'Repeat its actions').click();
+  await expect(leader(page)).toHaveAccessibleName(/^n[23]/);
+  await expect(page.getByTestId('logs')).toContainText('grün');
+  await expect(button(page, 'Run')).toBeEnabled();
+  await page.getByRole('link', { name: 'Data', exact: true }).click();
+  await expect(page.getByRole('main')).toContainText('colour');
 });
 
 test('a seed of the simulator runs in the page until it breaks a rule', async ({ page }) => {
-  const read = (path: string) =>
-    JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')) as object;
-  const { version } = read('apps/playground/package.json') as { version: string };
+  const { version } = json('../../libs/raft-sim/replay-version.json');
   const planted = 'takes-refusals-for-votes';
-  const seeds = read('libs/raft-sim/recorded-seeds.json') as Record<string, number>;
-  await page.goto(
-    `${server.url}?seed=${seeds[planted]}&planted=${planted}&pauseMs=1000&version=${version}#/stage`,
-  );
-  await expect(clusterTime(page)).toHaveText('1.000 s');
+  const seed = json('../../libs/raft-sim/recorded-seeds.json')[planted];
+  await page.goto(`${server.url}?seed=${seed}&planted=${planted}&pauseMs=1000&version=${version}`);
+  await expect(clock(page)).toHaveText('1.000 s');
   const rules = page.getByRole('list', { name: 'Safety rules of Raft' });
-  await expect(rules.getByText('✕')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Run cluster' }).click();
+  await expect(rules).not.toContainText('✕');
+  await bar(page).getByLabel('Speed').selectOption('10×');
+  await button(page, 'Run').click();
   await expect(rules.getByText('Broken at')).toContainText('Leader Completeness');
-  await expect(page.getByRole('button', { name: 'Run cluster' })).toBeVisible();
+  await expect(button(page, 'Run')).toBeVisible();
 });

@@ -40,8 +40,8 @@ export interface Simulation {
   readonly messages: readonly MessageInFlight[];
   /** When the node's election timer runs out, by `Backend.now`; null if none runs. */
   electionAt(node: string): number | null;
-  /** The content of an entry, also of a node that is down; null if unknown. */
-  entry(index: number, term: number): LogEntry | null;
+  /** The content of an entry, also of a node that is down; null if unknown. With a planted fault, nodes may disagree. */
+  entry(index: number, term: number, node: string): LogEntry | null;
   dropMessage(id: number): void;
   expireTimer(node: string): void;
 }
@@ -55,7 +55,9 @@ export interface Embedding {
   readonly pointers?: readonly Pointer[];
   /** Hides the controls that change the cluster, and gives their room to the panel. */
   readonly guided?: boolean;
-  readonly simulation?: Simulation;
+  /** Damage that no node can know of. It replaces the verdict. */
+  readonly alarm?: string | null;
+  readonly simulation?: Simulation | undefined;
 }
 
 export const embeddingKey = Symbol('embedding');

@@ -119,8 +119,10 @@ export interface Details {
   readonly messages: readonly MessageInFlight[];
   readonly electionAt: ReadonlyMap<string, number | null>;
   /** The latest entries of the logs that have changed since the last report. */
-  readonly entries: readonly LogEntry[];
+  readonly entries: readonly (readonly [key: string, LogEntry])[];
 }
+
+export const entryKey = (node: string, index: number, term: number) => `${node} ${index}@${term}`;
 
 /** Everything that the worker reports of one moment. */
 export interface Report {

@@ -15,12 +15,14 @@
   import { languageOf } from '../i18n/catalogue.js';
   import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
+  import { useEmbedding } from '../embedding.js';
   import { browserMemory } from '../state/preferences.svelte.js';
 
   const services = createServices(window, browserMemory());
   provideServices(services);
   const { actions, announcer, appearance, cluster, confirmation, drafts, i18n } = services;
   const { overlay, playhead, preferences, router, timeInAddress } = services;
+  const embedding = useEmbedding();
   const keyboard = new Keyboard();
   /** Height of the time bar, px: the inspector ends above it. */
   let footHeight = $state(0);
@@ -31,7 +33,7 @@
   const title = $derived.by(() => {
     const name = router.missing === null ? t.pages[router.page] : t.missing.title;
     const place = router.item === null ? name : `${router.item} · ${name}`;
-    return `${place} · ${i18n.t.verdict.health[verdict.health]} · Quorate`;
+    return `${place} · ${i18n.t.verdict.health[embedding.alarm ? 'damaged' : verdict.health]} · Quorate`;
   });
   // Do not load the page again when only the parameters of its address change.
   const pageName = $derived(router.page);

@@ -3,7 +3,7 @@
   import { useI18n } from '../state/context.js';
 
   interface Props {
-    health: Health;
+    health: Health | 'damaged';
     /** Shown instead of one word where there is room. */
     headline: string;
   }
@@ -11,11 +11,12 @@
   const { health, headline }: Props = $props();
 
   const i18n = useI18n();
-  const symbols: Record<Health, { tone: string; path: string }> = {
+  const symbols: Record<Props['health'], { tone: string; path: string }> = {
     healthy: { tone: 'ok', path: 'M3.5 8.5 6.5 11.5 12.5 4.5' },
     'at-risk': { tone: 'warn', path: 'M8 2.5 14 13H2ZM8 6.5V9.5M8 11.2V11.4' },
     'no-leader': { tone: 'crit', path: 'M8 3.5V9M8 12V12.3' },
     'quorum-lost': { tone: 'crit', path: 'M4 4 12 12M12 4 4 12' },
+    damaged: { tone: 'crit', path: 'M9 2 5 8.5H11L7 14' },
     disconnected: { tone: 'crit', path: 'M2.5 8H6M10 8H13.5M8 3V13' },
     empty: { tone: 'none', path: 'M3.5 8H12.5' },
     connecting: { tone: 'none', path: 'M3 8H3.2M8 8H8.2M13 8H13.2' },

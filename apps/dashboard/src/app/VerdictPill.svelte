@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { useEmbedding } from '../embedding.js';
   import { href } from '../state/route.js';
   import { questionAbout, questionText } from '../features/why/question.js';
   import { say } from '../i18n/phrases.js';
@@ -7,6 +8,7 @@
 
   /** The verdict in words, with a link to the reasons if there are any. */
   const cluster = useCluster();
+  const embedding = useEmbedding();
   const i18n = useI18n();
   const router = useRouter();
 
@@ -15,7 +17,9 @@
   const question = $derived(questionAbout(health));
 </script>
 
-{#if question}
+{#if embedding.alarm}
+  <p><HealthMark health="damaged" headline={embedding.alarm} /></p>
+{:else if question}
   <a
     href={href(router.page, router.item, { ...router.params, why: questionText(question) })}
     aria-label={i18n.t.shell.bar.why(sentence)}

@@ -1,6 +1,6 @@
 import type { LogEntry } from '@quorate/contract';
 import { logPage, tracedMessage } from '@quorate/observe';
-import { type Details, startTime } from '../protocol.js';
+import { type Details, entryKey, startTime } from '../protocol.js';
 import type { RunningNode } from './running-node.js';
 import type { Simulation } from './simulation.js';
 
@@ -13,18 +13,18 @@ export class DetailCollector {
   private readonly entries = new Map<string, LogEntry>();
 
   /** Call this after each event: the only node with an entry may crash at the next one. */
-  readLog(node: RunningNode): void {
+  readLog(id: string, node: RunningNode): void {
     const { last, lastTerm } = node.raft.marks;
     const end = `${last}@${lastTerm}`;
     if (this.logEnds.get(node) === end) return;
     this.logEnds.set(node, end);
     for (const entry of logPage(node.raft, { limit: latestEntries }).entries) {
-      this.entries.set(`${entry.index}@${entry.term}`, entry);
+      this.entries.set(entryKey(id, entry.index, entry.term), entry);
     }
   }
 
   take({ links, machines }: Simulation): Details {
-    const entries = [...this.entries.values()];
+    const entries = [...this.entries];
     this.entries.clear();
     return {
       entries,

@@ -166,7 +166,7 @@ export class Simulation implements Run {
 
   private observe({ id, node }: Machine): void {
     if (node === null) return;
-    this.details.readLog(node);
+    this.details.readLog(id, node);
     const seq = this.lastEventSeq.get(node) ?? 0;
     if (seq === node.raft.lastEventSeq) return;
     this.lastEventSeq.set(node, node.raft.lastEventSeq);

@@ -32,6 +32,12 @@
   const sentence = $derived(
     playground.lastStep && stepSentence(playground.lastStep, words.changes),
   );
+  const message = $derived(copied ? words[copied] : sentence);
+
+  // The sentence of a new step replaces the note about the link.
+  $effect(() => {
+    if (sentence !== null) copied = null;
+  });
 
   async function copy({ currentTarget }: { currentTarget: Element }): Promise<void> {
     currentTarget.closest<HTMLElement>('[popover]')?.hidePopover();
@@ -62,7 +68,7 @@
 <section aria-label={words.bar}>
   {#if playground.problem}<ProblemLine problem={playground.problem} />{/if}
   <div role="status">
-    {#if copied ?? sentence}<p>{copied ? words[copied] : sentence}</p>{/if}
+    {#if message}<p>{message}</p>{/if}
   </div>
   {#if !playhead.isLive}
     <p class="row">

@@ -1,6 +1,6 @@
 import type { LogEntry } from '@quorate/contract';
 import type { MessageInFlight, Simulation } from '@quorate/dashboard/embedding';
-import type { Details, Intervention, Report } from '../protocol.js';
+import { type Details, entryKey, type Intervention, type Report } from '../protocol.js';
 
 const maxEntries = 10_000;
 
@@ -18,7 +18,7 @@ export class SimulationView implements Simulation {
     this.#details = details;
     if (!details?.entries.length) return;
     const { entries } = this.#known;
-    for (const entry of details.entries) entries.set(`${entry.index}@${entry.term}`, entry);
+    for (const [key, entry] of details.entries) entries.set(key, entry);
     for (const oldest of entries.keys()) {
       if (entries.size <= maxEntries) break;
       entries.delete(oldest);
@@ -34,8 +34,8 @@ export class SimulationView implements Simulation {
     return this.#details?.electionAt.get(node) ?? null;
   }
 
-  entry(index: number, term: number): LogEntry | null {
-    return this.#known.entries.get(`${index}@${term}`) ?? null;
+  entry(index: number, term: number, node: string): LogEntry | null {
+    return this.#known.entries.get(entryKey(node, index, term)) ?? null;
   }
 
   dropMessage(id: number): void {

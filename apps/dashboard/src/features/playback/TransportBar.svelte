@@ -51,7 +51,7 @@
   {/if}
 {/snippet}
 
-{#if embedding.timeBar && playhead.isLive}
+{#if embedding.timeBar && !cluster.recording}
   <embedding.timeBar />
 {:else if shown}
   <section

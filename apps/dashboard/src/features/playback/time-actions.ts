@@ -30,7 +30,7 @@ export function timeActions(deps: Dependencies): Action[] {
     document.getElementById(elementIds.recording)?.click(),
   );
   // A simulation has its own controls for the present.
-  if (backend().isSimulated && playhead.isLive) return [open];
+  if (backend().isSimulated && !cluster.recording) return [open];
   return [
     playhead.playing
       ? time('pause', 'Space', words.pause, () => playhead.pause())

@@ -92,6 +92,7 @@ const headlines: Catalogue['verdict']['headlines'] = {
 export const verdict: Catalogue['verdict'] = {
   health: {
     healthy: 'In Ordnung',
+    damaged: 'Beschädigt',
     'at-risk': 'Gefährdet',
     'no-leader': 'Kein Leader',
     'quorum-lost': 'Quorum verloren',

@@ -18,6 +18,7 @@ const liveness: Record<Liveness, string> = {
 
 const health: Record<Health, string> = {
   healthy: 'Healthy',
+  damaged: 'Damaged',
   'at-risk': 'At risk',
   'no-leader': 'No leader',
   'quorum-lost': 'Quorum lost',

@@ -1,10 +1,12 @@
 <script lang="ts">
+  import { useEmbedding } from '../../../embedding.js';
   import { say } from '../../../i18n/phrases.js';
   import { useCluster, useI18n } from '../../../state/context.js';
   import { questionAbout } from '../../why/question.js';
   import WhyLink from '../../why/WhyLink.svelte';
 
   const cluster = useCluster();
+  const embedding = useEmbedding();
   const i18n = useI18n();
 
   const { health, headline, reasons } = $derived(cluster.view.verdict);
@@ -18,10 +20,12 @@
 
 <section aria-labelledby="verdict" data-testid="verdict" data-health={health}>
   <div>
-    <h1 id="verdict" data-field="headline">{say(i18n.t.verdict.headlines, headline)}</h1>
-    {#if question}<WhyLink {question} />{/if}
+    <h1 id="verdict" data-field="headline">
+      {embedding.alarm ?? say(i18n.t.verdict.headlines, headline)}
+    </h1>
+    {#if question && !embedding.alarm}<WhyLink {question} />{/if}
   </div>
-  <p data-field="reasons">{sentences}</p>
+  <p data-field="reasons">{embedding.alarm ? '' : sentences}</p>
 </section>
 
 <style>

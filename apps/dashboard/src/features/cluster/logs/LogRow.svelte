@@ -20,7 +20,7 @@
     /** The index that the keyboard is at. */
     cursor: number | null;
     showsValues: boolean;
-    contentOf: (index: number, term: number) => LogEntry | null;
+    contentOf: (index: number, term: number, node: string) => LogEntry | null;
     open: (index: number) => void;
   }
 
@@ -54,7 +54,7 @@
 {#each indexes.slice(compacted) as index, column (column)}
   {@const state = cellOf(log, leader, end, index)}
   {@const term = termAt(log, index)}
-  {@const content = term === null ? null : contentOf(index, term)}
+  {@const content = term === null ? null : contentOf(index, term, log.id)}
   {@const mark = markOf(log, index, content)}
   {@const pointer = pointers.find((one) => one.index === index)}
   <div

@@ -62,8 +62,8 @@
     );
   });
 
-  const contentOf = (index: number, term: number) =>
-    cluster.recording ? null : (embedding.simulation ?? contents).entry(index, term);
+  const contentOf = (index: number, term: number, node: string) =>
+    cluster.recording ? null : (embedding.simulation ?? contents).entry(index, term, node);
 
   /** The first visible entry without content that a running node can be asked for. */
   const { unreadNode, unreadIndex } = $derived.by(() => {

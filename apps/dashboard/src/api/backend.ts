@@ -19,7 +19,7 @@ export interface BackendSocket {
 }
 
 /** What a page can do to the machine of a simulated node. */
-export const machineActs = [
+export const machineCommands = [
   'clock-fast',
   'clock-slow',
   'clock-ahead',
@@ -28,7 +28,7 @@ export const machineActs = [
   'torn-write',
   'lose-disk',
 ] as const;
-export type MachineAct = (typeof machineActs)[number];
+export type MachineCommand = (typeof machineCommands)[number];
 
 /** What a page needs from outside: nodes, their supervisor, and their time. */
 export interface Backend {
@@ -41,7 +41,7 @@ export interface Backend {
   readonly speed: number;
   /** How late both ends of each message are known, ms of `now`. */
   readonly lagMs: number;
-  /** Simulated nodes have no processes that could be measured, but the page can do a `MachineAct` to their machines. */
+  /** Simulated nodes have no processes that could be measured, but the page can do a `MachineCommand` to their machines. */
   readonly isSimulated: boolean;
 }
 

@@ -1,5 +1,5 @@
 import { maxLogLines, NodeLog, NodeProcess, type ProcessAction } from '@quorate/contract';
-import type { MachineAct } from './backend.js';
+import type { MachineCommand } from './backend.js';
 import { request, requestJson } from './request.js';
 
 const whom = 'The supervisor';
@@ -11,7 +11,7 @@ const slowMs = 45_000;
  * Does something to the process or the machine of a node.
  * @throws {RequestFailure}
  */
-export async function actOn(id: string, action: ProcessAction | MachineAct): Promise<void> {
+export async function actOn(id: string, action: ProcessAction | MachineCommand): Promise<void> {
   const url = `api/nodes/${encodeURIComponent(id)}/${action}`;
   await request({ whom, method: 'POST', url, timeoutMs: slowMs });
 }

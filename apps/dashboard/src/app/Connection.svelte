@@ -29,7 +29,7 @@
 
 <style>
   p {
-    flex: 1 0.01 auto;
+    flex: 1 0 auto;
     display: flex;
     align-items: center;
     justify-content: flex-end;
@@ -45,6 +45,7 @@
   }
 
   i {
+    flex: none;
     width: 8px;
     height: 8px;
     border-radius: 50%;
@@ -55,17 +56,24 @@
     color: var(--crit);
   }
 
-  @media (max-width: 44rem) {
-    /* The time bar shows the time too. */
+  /* The verdict gets the room first. The time bar shows the time too. */
+  @media (max-width: 80rem) {
+    p {
+      flex-basis: 0;
+    }
+
+    p:has(button) {
+      min-width: auto;
+    }
+
     .past {
       display: none;
     }
+  }
 
-    .closed,
-    .connecting {
-      white-space: normal;
-      line-height: 1.2;
-      text-align: right;
+  @media (max-width: 44rem) {
+    .words {
+      display: none;
     }
   }
 </style>

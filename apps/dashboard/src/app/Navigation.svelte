@@ -43,7 +43,7 @@
   }
 
   /* A second row of the bar. */
-  @media (max-width: 50rem) {
+  @media (max-width: 58rem) {
     nav {
       position: absolute;
       inset: auto 0 0;

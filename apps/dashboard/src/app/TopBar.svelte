@@ -40,7 +40,7 @@
       {words.leader}
       <b class="mono" data-field="leader">{leadership.leader ?? words.none}</b>
     </span>
-    {#if verdict.tolerance !== null}<span class="tolerance">
+    {#if verdict.tolerance !== null}<span class={{ hidden: verdict.health !== 'healthy' }}>
         {words.tolerates} <b>{verdictWords.voters(verdict.tolerance)}</b>
       </span>{/if}
   </p>
@@ -129,14 +129,13 @@
   }
 
   @media (max-width: 80rem) {
-    .tolerance,
+    .facts,
     .search span:not(.hidden-text) {
       display: none;
     }
   }
 
   @media (max-width: 60rem) {
-    .facts,
     .lessons span {
       display: none;
     }

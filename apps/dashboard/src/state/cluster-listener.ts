@@ -19,13 +19,13 @@ export class ClusterListener {
 
   /**
    * @param page the address of this page
-   * @param tell hears of every change of the history, of nodes that can be heard again, and of a
+   * @param callbacks are called for every change of the history, for nodes that are connected again, and for a
    * supervisor that is not of this page's version
    */
   constructor(
     page: PageAddress,
-    readonly tell: {
-      readonly heard: (change: Change) => void;
+    readonly callbacks: {
+      readonly changed: (change: Change) => void;
       readonly notice: (notice: Notice) => void;
       readonly skew: (skew: SupervisorSkew | null) => void;
     },
@@ -47,7 +47,7 @@ export class ClusterListener {
         this.#followAddresses();
       },
       onInfo: (info) => this.routes.supervisorIs(info),
-      onSkew: this.tell.skew,
+      onSkew: this.callbacks.skew,
     });
     this.#followAddresses();
   }
@@ -59,7 +59,7 @@ export class ClusterListener {
   }
 
   #take(record: HistoryRecord): void {
-    this.tell.heard(this.history.take(record));
+    this.callbacks.changed(this.history.take(record));
   }
 
   /** A node whose process has ended is not listened to, and its socket may close before it reports that itself. */
@@ -91,7 +91,7 @@ export class ClusterListener {
       },
       onEvents: (batch) => {
         const returned = this.#lost.returned(node, batch);
-        if (returned) this.tell.notice(returned);
+        if (returned) this.callbacks.notice(returned);
         this.#take({ t: pageTime(), kind: 'events', node, batch });
       },
       onMetrics: (sample) => this.#take({ t: pageTime(), kind: 'metrics', node, sample }),

@@ -20,7 +20,7 @@ const tickMs = 250;
 /** Changes of role or state are shown at once, but at most this often, ms. */
 const urgentMs = 50;
 
-interface Tell {
+interface Callbacks {
   /** Reports changes to screen readers. */
   readonly announce: (news: readonly Announcement[]) => void;
   readonly notice: (notice: Notice) => void;
@@ -39,7 +39,7 @@ export class Cluster {
   #supervisorSkew = $state.raw<SupervisorSkew | null>(null);
   /** Replaced whenever the history has new records, so that components are updated. */
   #shown: { readonly history: History };
-  #grew = false;
+  #hasNewRecords = false;
 
   /**
    * @param page the address of this page
@@ -48,11 +48,11 @@ export class Cluster {
   constructor(
     page: PageAddress,
     readonly playhead: Playhead,
-    readonly tell: Tell,
+    readonly callbacks: Callbacks,
   ) {
     this.#listener = new ClusterListener(page, {
-      heard: (change) => this.#note(change),
-      notice: tell.notice,
+      changed: (change) => this.#onChange(change),
+      notice: callbacks.notice,
       skew: (skew) => (this.#supervisorSkew = skew),
     });
     this.#shown = $state.raw({ history: this.#listener.history });
@@ -153,8 +153,8 @@ export class Cluster {
   /** Call this after the playhead has moved: the view is updated at once. */
   readonly moved = (): void => this.#urgent.request();
 
-  #note(change: Change): void {
-    if (change !== 'none') this.#grew = true;
+  #onChange(change: Change): void {
+    if (change !== 'none') this.#hasNewRecords = true;
     if (change === 'weighty') this.#urgent.request();
   }
 
@@ -168,11 +168,11 @@ export class Cluster {
     const before = this.#present;
     this.#present = history.viewAt(pageTime());
     this.#view = this.playhead.isLive ? this.#present : history.viewAt(this.playhead.time);
-    if (this.#grew) this.#shown = { history };
-    this.#grew = false;
+    if (this.#hasNewRecords) this.#shown = { history };
+    this.#hasNewRecords = false;
     // Do not announce the state that the page found when it was opened.
     if (before.verdict.health !== 'connecting') {
-      this.tell.announce(announcements(before, this.#present));
+      this.callbacks.announce(announcements(before, this.#present));
     }
   }
 }

@@ -1,12 +1,12 @@
 import type { ProcessAction } from '@quorate/contract';
-import type { MachineAct } from '../api/backend.js';
+import type { MachineCommand } from '../api/backend.js';
 import { forceElection, takeSnapshot } from '../api/node-api.js';
 import type { Address } from '../api/node-streams.js';
 import { actOn, forgetNode } from '../api/supervisor-api.js';
 import { noAddress, type Problem, problemOf } from '../api/failure.js';
 
 /** What a node, or the supervisor for its process or machine, can do. */
-export type NodeCommand = ProcessAction | MachineAct | 'forget' | 'election' | 'snapshot';
+export type NodeCommand = ProcessAction | MachineCommand | 'forget' | 'election' | 'snapshot';
 
 /** For each node: the action that is running, and the error of the last one. */
 export class NodeCommands {

@@ -16,6 +16,8 @@ test('the error of a failed start goes once the node reports again', async () =>
   const services = servicesSeeing(observed());
   await services.nodeCommands.perform('n3', 'start');
   expect(services.nodeCommands.problem('n3')?.message).toBe(failure.message);
-  services.cluster.tell.announce([{ kind: 'liveness', node: 'n3', liveness: 'live', how: null }]);
+  services.cluster.callbacks.announce([
+    { kind: 'liveness', node: 'n3', liveness: 'live', how: null },
+  ]);
   expect(services.nodeCommands.problem('n3')).toBeNull();
 });

@@ -29,10 +29,7 @@
     perform(action, confirmation);
   }
 
-  function focusAfter(opener: HTMLElement): HTMLElement | null {
-    const menu = opener.closest('[popover]');
-    // The menu has closed, so its button takes the focus.
-    if (menu) return document.querySelector(`[popovertarget="${menu.id}"]`);
+  function focusAfter(opener: HTMLElement): HTMLElement {
     // The button may disappear after the action, so keep the focus in the panel.
     return (accepted && opener.closest<HTMLElement>('[data-node][tabindex]')) || opener;
   }

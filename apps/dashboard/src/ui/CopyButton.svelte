@@ -7,19 +7,19 @@
   const i18n = useI18n();
   const words = $derived(i18n.t.shell.copy);
 
-  let told = $state<'copied' | 'forbidden' | null>(null);
+  let result = $state<'copied' | 'forbidden' | null>(null);
 
   async function copy(): Promise<void> {
     try {
       await navigator.clipboard.writeText(text);
-      told = 'copied';
+      result = 'copied';
     } catch {
-      told = 'forbidden';
+      result = 'forbidden';
     }
-    setTimeout(() => (told = null), 2_000);
+    setTimeout(() => (result = null), 2_000);
   }
 </script>
 
-<button type="button" class="button" aria-label={told ? words[told] : name} onclick={copy}>
-  {told ? words[told] : (label ?? words.copy)}
+<button type="button" class="button" aria-label={result ? words[result] : name} onclick={copy}>
+  {result ? words[result] : (label ?? words.copy)}
 </button>

@@ -20,7 +20,12 @@
     const opener = document.activeElement;
     dialog.showModal();
     return () => {
-      if (opener instanceof HTMLElement && opener.isConnected) focusAfter(opener)?.focus();
+      if (!(opener instanceof HTMLElement && opener.isConnected)) return;
+      // A menu has closed in the meantime, so its button takes the focus.
+      const menu = opener.closest('[popover]');
+      const menuButton =
+        menu && document.querySelector<HTMLElement>(`[popovertarget="${menu.id}"]`);
+      (menuButton ?? focusAfter(opener))?.focus();
     };
   }
 

@@ -1,5 +1,5 @@
 import type { EventBatch } from '@quorate/contract';
-import type { MachineAct } from '@quorate/dashboard/backend';
+import type { MachineCommand } from '@quorate/dashboard/backend';
 import { expect, onTestFinished, test } from 'vitest';
 import { NodeSocket } from './node-socket.js';
 import { Server } from './server.js';
@@ -22,7 +22,7 @@ async function disturbed(seed = 1) {
     simulation,
     leader,
     follower,
-    act: (act: MachineAct | 'start') => ask(null, 'POST', `/api/nodes/${follower.id}/${act}`),
+    act: (act: MachineCommand | 'start') => ask(null, 'POST', `/api/nodes/${follower.id}/${act}`),
     write: (bytes: number) => ask(leader.id, 'PUT', '/kv/a', 'x'.repeat(bytes)),
     /** Runs the cluster for so long in its own time, not in real time. */
     runFor: (ms: number) => simulation.runUntil(timeline.now + ms),

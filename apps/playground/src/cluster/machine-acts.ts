@@ -1,11 +1,11 @@
-import type { MachineAct } from '@quorate/dashboard/backend';
+import type { MachineCommand } from '@quorate/dashboard/backend';
 import type { FileOperation } from '@quorate/raft/internals';
 import { type Machine, noClockError } from './machine.js';
 
 const hourMs = 3_600_000;
 
 /** What a visitor can do to a machine, with the clocks and disks of the simulator. */
-export const machineActs: Readonly<Record<MachineAct, (machine: Machine) => unknown>> = {
+export const machineCommands: Readonly<Record<MachineCommand, (machine: Machine) => unknown>> = {
   'clock-fast': (machine) => machine.setClock({ rate: 1.2, aheadMs: 0 }),
   'clock-slow': (machine) => machine.setClock({ rate: 0.8, aheadMs: 0 }),
   'clock-ahead': (machine) => machine.setClock({ rate: 1, aheadMs: hourMs }),
@@ -22,6 +22,6 @@ export const machineActs: Readonly<Record<MachineAct, (machine: Machine) => unkn
   },
 };
 
-export function isMachineAct(action: string): action is MachineAct {
-  return Object.hasOwn(machineActs, action);
+export function isMachineCommand(action: string): action is MachineCommand {
+  return Object.hasOwn(machineCommands, action);
 }

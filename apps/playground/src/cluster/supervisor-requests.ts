@@ -3,7 +3,7 @@ import { errorBody, HttpError } from '@quorate/http';
 import { version } from '../../package.json';
 import { type ClusterAnswer, type ClusterRequest, startTime } from '../protocol.js';
 import type { Machine } from './machine.js';
-import { isMachineAct, machineActs } from './machine-acts.js';
+import { isMachineCommand, machineCommands } from './machine-acts.js';
 import { checked, json } from './messages.js';
 import type { Simulation } from './simulation.js';
 
@@ -40,7 +40,7 @@ export async function answerSupervisor(
     return json(processList(simulation));
   }
   if (action === 'log') return json({ lines: [], earlier: 0 });
-  if (isMachineAct(action)) await machineActs[action](machine);
+  if (isMachineCommand(action)) await machineCommands[action](machine);
   else await machine[checked(action, ProcessAction)]();
   return json(machine.describe());
 }

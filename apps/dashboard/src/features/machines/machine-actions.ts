@@ -1,5 +1,5 @@
 import { action, type Action, type Confirm } from '../../actions/action.js';
-import { backend, type MachineAct, machineActs } from '../../api/backend.js';
+import { backend, type MachineCommand, machineCommands } from '../../api/backend.js';
 import type { NodeView } from '../../history/cluster/cluster-view.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
@@ -11,26 +11,26 @@ interface Dependencies {
   readonly t: Catalogue;
 }
 
-const needPower: readonly MachineAct[] = ['power-cut', 'torn-write'];
+const needPower: readonly MachineCommand[] = ['power-cut', 'torn-write'];
 
 /** Faults of a simulated node's clock, disk and power. */
 export function machineActions(deps: Dependencies): Action[] {
   if (!backend().isSimulated) return [];
   return deps.cluster.present.nodes.flatMap((node) =>
-    possible(node).map((act) => machineAction(act, node.id, deps)),
+    possible(node).map((command) => machineAction(command, node.id, deps)),
   );
 }
 
-function possible({ process }: NodeView): readonly MachineAct[] {
+function possible({ process }: NodeView): readonly MachineCommand[] {
   if (process === null) return [];
   return process.state === 'exited'
-    ? machineActs.filter((act) => !needPower.includes(act))
-    : machineActs;
+    ? machineCommands.filter((command) => !needPower.includes(command))
+    : machineCommands;
 }
 
-function machineAction(act: MachineAct, id: string, deps: Dependencies): Action {
-  const { acts, confirm: question } = deps.t.machines;
-  const words = acts[act];
+function machineAction(command: MachineCommand, id: string, deps: Dependencies): Action {
+  const { commands, confirm: question } = deps.t.machines;
+  const words = commands[command];
   const name = words.name(id);
   // A simulated cluster asks for no confirmation, but the button shows the effect as its tooltip.
   const confirm: Confirm = {
@@ -41,14 +41,14 @@ function machineAction(act: MachineAct, id: string, deps: Dependencies): Action 
     word: id,
   };
   return action({
-    id: `${act}:${id}`,
+    id: `${command}:${id}`,
     group: 'fault',
     node: id,
     label: words.label,
     name,
-    confirm: act === 'clock-right' ? null : confirm,
-    loses: act === 'lose-disk',
-    busy: deps.nodeCommands.pending(id) === act ? words.label : null,
-    run: () => void deps.nodeCommands.perform(id, act),
+    confirm: command === 'clock-right' ? null : confirm,
+    loses: command === 'lose-disk',
+    busy: deps.nodeCommands.pending(id) === command ? words.label : null,
+    run: () => void deps.nodeCommands.perform(id, command),
   });
 }

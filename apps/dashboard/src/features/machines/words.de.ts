@@ -1,7 +1,7 @@
 import type { Catalogue } from '../../i18n/catalogue.js';
 
 export const machines: Catalogue['machines'] = {
-  acts: {
+  commands: {
     'clock-fast': {
       label: 'Uhr geht 20 % vor',
       name: (node) => `Uhr von ${node} um 20 % zu schnell laufen lassen`,

@@ -1,4 +1,4 @@
-import type { MachineAct } from '../../api/backend.js';
+import type { MachineCommand } from '../../api/backend.js';
 
 interface MachineWords {
   readonly label: string;
@@ -10,10 +10,10 @@ interface MachineWords {
 
 /** What a visitor of the playground can do to the machine of a node. */
 export const machines: {
-  readonly acts: Record<MachineAct, MachineWords>;
+  readonly commands: Record<MachineCommand, MachineWords>;
   readonly confirm: (name: string) => string;
 } = {
-  acts: {
+  commands: {
     'clock-fast': {
       label: 'Clock 20% fast',
       name: (node) => `Run the clock of ${node} 20% fast`,

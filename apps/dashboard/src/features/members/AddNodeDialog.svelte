@@ -115,6 +115,10 @@
     gap: var(--space-3);
   }
 
+  .button {
+    flex: none;
+  }
+
   form {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;

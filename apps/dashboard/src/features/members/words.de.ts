@@ -53,7 +53,7 @@ export const members: Catalogue['members'] = {
         case 'accepted':
           return `bei Index ${integer(progress.index)}, noch nicht committet`;
         case 'committed':
-          return `committet bei Index ${integer(progress.index)}, ${progress.known} von ${progress.of} Knoten bekannt`;
+          return `committet bei Index ${integer(progress.index)}${progress.known < progress.of ? `, ${progress.known} von ${progress.of} Knoten bekannt` : ''}`;
         case 'handed-over':
           return 'erledigt';
         case 'failed':

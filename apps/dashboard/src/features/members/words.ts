@@ -73,7 +73,7 @@ export const members = {
         case 'accepted':
           return `at index ${integer(progress.index)}, not committed yet`;
         case 'committed':
-          return `committed at index ${integer(progress.index)}, known to ${progress.known} of ${count(progress.of, 'node')}`;
+          return `committed at index ${integer(progress.index)}${progress.known < progress.of ? `, known to ${progress.known} of ${count(progress.of, 'node')}` : ''}`;
         case 'handed-over':
           return 'done';
         case 'failed':

@@ -27,7 +27,7 @@ const disruptions: readonly ProcessAction[] = ['kill', 'stop', 'pause', 'restart
 /** Actions of the supervisor on node processes. */
 export function processActions(deps: Dependencies): Action[] {
   return deps.cluster.present.nodes.flatMap((node) => [
-    ...possible(node).map((act) => processAction(act, node, deps)),
+    ...possible(node).map((command) => processAction(command, node, deps)),
     ...(isForgettable(node) ? [forgetting(node.id, deps)] : []),
   ]);
 }
@@ -49,21 +49,21 @@ function possible({ process }: NodeView): readonly ProcessAction[] {
   }
 }
 
-function processAction(act: ProcessAction, node: NodeView, deps: Dependencies): Action {
-  const words = deps.t.actions.processes[act];
+function processAction(command: ProcessAction, node: NodeView, deps: Dependencies): Action {
+  const words = deps.t.actions.processes[command];
   const { supervisor } = deps.cluster.present;
   return action({
-    id: `${act}:${node.id}`,
+    id: `${command}:${node.id}`,
     group: 'node',
     node: node.id,
     label: words.label,
     name: words.name(node.id),
-    key: keys[act],
-    loses: act === 'wipe',
-    confirm: isDisruption(act) ? confirmation(act, node, deps) : null,
-    busy: deps.nodeCommands.pending(node.id) === act ? words.busy(node.id) : null,
+    key: keys[command],
+    loses: command === 'wipe',
+    confirm: isDisruption(command) ? confirmation(command, node, deps) : null,
+    busy: deps.nodeCommands.pending(node.id) === command ? words.busy(node.id) : null,
     unavailable: supervisor === 'open' ? null : deps.t.actions.noSupervisor,
-    run: () => void deps.nodeCommands.perform(node.id, act),
+    run: () => void deps.nodeCommands.perform(node.id, command),
   });
 }
 
@@ -95,17 +95,17 @@ function forgetting(id: string, deps: Dependencies): Action {
   });
 }
 
-function confirmation(act: Disruption, node: NodeView, deps: Dependencies): Confirm {
-  const impact = impactOf(act, node, deps.cluster.present);
+function confirmation(command: Disruption, node: NodeView, deps: Dependencies): Confirm {
+  const impact = impactOf(command, node, deps.cluster.present);
   return {
     grade: impact.grade,
-    name: deps.t.actions.processes[act].confirm(node.id),
+    name: deps.t.actions.processes[command].confirm(node.id),
     impact: deps.t.impact.ofNode(impact),
     whatIf: impact.votes ? impact.whatIf : null,
     word: node.id,
   };
 }
 
-function isDisruption(act: ProcessAction): act is Disruption {
-  return disruptions.includes(act);
+function isDisruption(command: ProcessAction): command is Disruption {
+  return disruptions.includes(command);
 }

@@ -38,7 +38,7 @@
     </th>
     <td data-field="role">{i18n.t.cluster.faces[face.word]}</td>
     <td>
-      {isLeaving ? t.table.leaving : t.states[membership]}
+      {#if isLeaving}{t.table.leaving}{:else if membership !== face.word}{t.states[membership]}{/if}
       {#if availability.critical.includes(id)}<small class="warn">{t.table.critical}</small>{/if}
     </td>
     <td class={['number detail', { warn: differs.term }]}>
@@ -83,7 +83,7 @@
 <style>
   th,
   td {
-    padding: var(--space-2) var(--space-4);
+    padding: var(--space-2) 0 var(--space-2) var(--space-4);
     text-align: left;
     white-space: nowrap;
   }
@@ -113,6 +113,7 @@
   }
 
   .number {
+    padding-right: var(--space-4);
     text-align: right;
   }
 
@@ -126,7 +127,7 @@
   }
 
   .actions {
-    width: 28%;
+    width: 33%;
   }
 
   /* Each row takes two lines, so that its actions stay in sight. The details below the table have the numbers. */

@@ -5,7 +5,13 @@ import { onAbort } from './on-abort.js';
 export const maxTimeoutMs = 2 ** 31 - 1;
 
 /** Refusals by the store itself. A session keeps them as the result of a write. */
-const keptRefusals = new Set(['condition-failed', 'lock-lost', 'lease-not-found', 'not-a-number']);
+const keptRefusals = new Set([
+  'condition-failed',
+  'lock-lost',
+  'lease-not-found',
+  'not-a-number',
+  'quota-exceeded',
+]);
 
 export interface CallTerms {
   readonly timeoutMs: number;

@@ -69,7 +69,7 @@ export interface DriverParts<Result> {
   readonly log: Pick<LogIo, 'write' | 'takesBeside'>;
   /** null on a node without a snapshot store, which keeps its whole log. */
   readonly snapshots: Omit<SnapshotIo, 'restore' | 'idle'> | null;
-  readonly replica: Pick<Replica<Result>, 'apply' | 'sessions' | 'deadlines'>;
+  readonly replica: Pick<Replica<Result>, 'apply' | 'restored' | 'sessions' | 'deadlines'>;
   readonly peers: Pick<Peers, 'send' | 'isConnected'>;
   readonly events: Pick<EventRing, 'push'>;
   readonly node: DriverOwner;
@@ -306,7 +306,8 @@ export class Driver<Result> {
     this.applier.hold();
   }
 
-  stateRestored({ index }: SnapshotInfo): void {
+  stateRestored({ index, configuration }: SnapshotInfo): void {
+    this.parts.replica.restored(configuration);
     this.calls.restored(index);
     this.clusterClock.restart();
     this.applier.resumeAt(index);

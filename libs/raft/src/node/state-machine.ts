@@ -1,3 +1,4 @@
+import type { Configuration } from '../core/configuration.js';
 import type { LogIndex, Term } from '../core/entry.js';
 import type { Deadlines } from './time/deadlines.js';
 
@@ -94,6 +95,18 @@ export interface RaftExtensions<Result = unknown> {
    * the oldest beyond that. Return 0 for commands that versions without this method apply, because those drop nothing.
    */
   resultBytes?(result: Result): number;
+
+  /** Instead of these 64 MiB. Like a result, it may depend only on the replicated state. */
+  readonly maxKeptResultBytes?: number | undefined;
+
+  /**
+   * Reports the size of the kept results, plus an estimate for each idempotency key. Each command sees the same number on
+   * every node. This method and the next are also called after a snapshot is restored, so they may only store their argument.
+   */
+  keptResultsCounted?(bytes: number): void;
+
+  /** Reports the members, attributes and features that hold for the commands that follow. */
+  configurationApplied?(configuration: Configuration): void;
 }
 
 /** Receives the chunks of a snapshot in their order. If it throws, the node stops. */

@@ -3,6 +3,9 @@ import type { Proposed } from '../calls/call.js';
 import type { LargeResults } from './large-results.js';
 import type { SessionRules } from './session-rules.js';
 
+/** The memory of a key besides its text, with a small result. State machines decide by it, so it must not change. */
+const keyOverheadBytes = 256;
+
 /** The result of the first command with this key. Immutable, because a snapshot in progress may share it. */
 export interface KeyedResult<Result> extends KeptResult<Result> {
   readonly key: string;
@@ -13,9 +16,11 @@ export interface KeyedResult<Result> extends KeptResult<Result> {
 /** The results of commands with an idempotency key, oldest first. */
 export class KeyedResults<Result> {
   private readonly byKey: Map<string, KeyedResult<Result>>;
+  bytes = 0;
 
   constructor(results: readonly KeyedResult<Result>[] = []) {
     this.byKey = new Map(results.map((result) => [result.key, result]));
+    for (const { key } of results) this.bytes += keyOverheadBytes + key.length;
   }
 
   get size(): number {
@@ -31,6 +36,7 @@ export class KeyedResults<Result> {
 
   keep(key: string, command: Uint8Array, answer: Proposed<Result>, since: number): void {
     this.byKey.set(key, { key, since, fingerprint: fingerprintOf(command), answer });
+    this.bytes += keyOverheadBytes + key.length;
   }
 
   replaceResult(key: string, result: Result): void {
@@ -43,6 +49,7 @@ export class KeyedResults<Result> {
     for (const kept of this.byKey.values()) {
       if (this.byKey.size <= maxKeys && clusterTime - kept.since < keyTtlMs) return;
       this.byKey.delete(kept.key);
+      this.bytes -= keyOverheadBytes + kept.key.length;
       large.release(kept);
     }
   }

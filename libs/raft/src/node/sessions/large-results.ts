@@ -12,7 +12,7 @@ export interface LargeResult {
 /** Counts the bytes of kept results, and names the oldest ones when there are too many. */
 export class LargeResults {
   private readonly byIndex = new Map<LogIndex, LargeResult>();
-  private bytes = 0;
+  bytes = 0;
 
   /** Call this in the order of the log. */
   add(result: LargeResult): void {

@@ -1,4 +1,4 @@
-import { decodeConfiguration } from '../../core/configuration.js';
+import { type Configuration, decodeConfiguration } from '../../core/configuration.js';
 import type { Entry } from '../../core/entry.js';
 import { mustSupport } from '../features/support.js';
 import type { Proposed } from '../calls/call.js';
@@ -13,7 +13,7 @@ import { applyWith, CommandFailure, droppedResult } from './command-failure.js';
 import { detached } from './detached-answer.js';
 import type { SessionEvent } from './session-event.js';
 import { encodeImage, ImageReader } from './session-image.js';
-import { type SessionRules } from './session-rules.js';
+import { maxKeptBytes, type SessionRules } from './session-rules.js';
 import { SessionTable, type SessionTablePorts } from './session-table.js';
 
 export interface ReplicaOptions<Result> extends FailureOptions {
@@ -53,6 +53,7 @@ export class Replica<Result> {
         this.deadlines.advance(at.clusterTimeMs, (names) => extensions.expired?.(names, at)),
       resultBytes: (result) =>
         result instanceof CommandFailure ? 0 : (extensions.resultBytes?.(result) ?? 0),
+      maxKeptBytes: () => extensions.maxKeptResultBytes ?? maxKeptBytes,
       droppedResult,
     };
     this.sessions = new SessionTable(ports, rules);
@@ -65,11 +66,15 @@ export class Replica<Result> {
     switch (entry.type) {
       case 'command':
         return { index, term, result: this.perform({ index, term, data, clusterTimeMs }) };
-      case 'session':
-        return this.sessions.apply(entry);
+      case 'session': {
+        const applied = this.sessions.apply(entry);
+        this.extensions.keptResultsCounted?.(this.sessions.keptBytes);
+        return applied;
+      }
       case 'configuration': {
         const configuration = decodeConfiguration(data);
         mustSupport('this node', this.extensions, configuration);
+        this.extensions.configurationApplied?.(configuration);
         if (configuration.replacedAt === index) {
           this.extensions.clusterReplaced?.({ index, term, clusterTimeMs });
         }
@@ -78,6 +83,12 @@ export class Replica<Result> {
       case 'noop':
         return { index, term, result: undefined };
     }
+  }
+
+  /** Call this with the configuration of a snapshot, after the state was restored from it. */
+  restored(configuration: Configuration): void {
+    this.extensions.configurationApplied?.(configuration);
+    this.extensions.keptResultsCounted?.(this.sessions.keptBytes);
   }
 
   /** Snapshots of the sessions and deadlines, followed by those of the state machine. */

@@ -8,7 +8,7 @@ import { KeyedResults } from './keyed-results.js';
 import { type LargeResult, LargeResults } from './large-results.js';
 import { decodeSessionEntry, type SessionEntry } from './session-entry.js';
 import { type SessionEvent, type SessionsStatus } from './session-event.js';
-import { maxKeptBytes, type SessionRules, sessionRules } from './session-rules.js';
+import { type SessionRules, sessionRules } from './session-rules.js';
 import {
   copyOf,
   earlierResult,
@@ -27,6 +27,7 @@ export interface SessionTablePorts<Result> {
   sessionEnded(session: number, at: LogPlace): void;
   timePassed(at: LogPlace): void;
   resultBytes(result: Result): number;
+  maxKeptBytes(): number;
   /** Replaces a result that is dropped for its size. */
   readonly droppedResult: Result;
 }
@@ -80,6 +81,11 @@ export class SessionTable<Result> {
 
   get clusterTimeMs(): number {
     return this.clusterTime;
+  }
+
+  /** Leaves out the small results of sessions, which their clients acknowledge soon. */
+  get keptBytes(): number {
+    return this.large.bytes + this.keys.bytes;
   }
 
   get status(): SessionsStatus {
@@ -140,7 +146,7 @@ export class SessionTable<Result> {
     if (session.kept.length >= this.rules.maxKeptResults) return 'overloaded';
     const answer = this.perform(place, entry.data, session.id);
     keepResult(session, entry, answer);
-    this.countBytes(session.id, answer);
+    if (this.countBytes(session.id, answer)) this.dropOldest();
     return answer;
   }
 
@@ -149,7 +155,7 @@ export class SessionTable<Result> {
     if (earlier !== null) return earlier;
     const answer = this.perform(place, data);
     this.keys.keep(key, data, answer, this.clusterTime);
-    this.countBytes(key, answer);
+    if (this.countBytes(key, answer)) this.dropOldest();
     this.keys.forget(this.clusterTime, this.rules, this.large);
     return answer;
   }
@@ -208,12 +214,16 @@ export class SessionTable<Result> {
     return true;
   }
 
-  /** Drops only the content of old results. Their commands are still known, so they are not applied again. */
-  private countBytes(owner: LargeResult['owner'], { index, result }: Proposed<Result>): void {
+  /** Returns whether the result has a size. */
+  private countBytes(owner: LargeResult['owner'], { index, result }: Proposed<Result>): boolean {
     const bytes = this.ports.resultBytes(result);
-    if (!(bytes > 0)) return;
-    this.large.add({ index, bytes: Math.ceil(bytes), owner });
-    for (const oldest of this.large.takeBeyond(maxKeptBytes)) this.drop(oldest);
+    if (bytes > 0) this.large.add({ index, bytes: Math.ceil(bytes), owner });
+    return bytes > 0;
+  }
+
+  /** Drops only the content of old results. Their commands are still known, so they are not applied again. */
+  private dropOldest(): void {
+    for (const oldest of this.large.takeBeyond(this.ports.maxKeptBytes())) this.drop(oldest);
   }
 
   private drop({ owner, index }: LargeResult): void {

@@ -28,7 +28,10 @@ export async function skipIndexes<Result>(
 
   const replica = new Replica({ ...options, tell: () => undefined });
   const machine = replica.snapshots(stateMachine);
-  if (snapshot !== null) await new SnapshotIo(machine, snapshots, options.log).restore(snapshot);
+  if (snapshot !== null) {
+    await new SnapshotIo(machine, snapshots, options.log).restore(snapshot);
+    replica.restored(snapshot.configuration);
+  }
   for (const entry of log.between((snapshot?.index ?? 0) + 1, lastIndex)) {
     try {
       replica.apply(entry);

@@ -16,9 +16,15 @@ export class Deadlines {
   private readonly unstarted = new Map<string, Deadline>();
   /** The others. Replaced and deleted ones stay until they come first, or are the majority. */
   private heap = new DeadlineHeap();
+  private characters = 0;
 
   get size(): number {
     return this.byName.size;
+  }
+
+  /** The lengths of all names together, for an estimate of their memory. */
+  get nameLength(): number {
+    return this.characters;
   }
 
   /**
@@ -33,7 +39,9 @@ export class Deadlines {
   /** Returns whether there was such a deadline. */
   delete(name: string): boolean {
     this.unstarted.delete(name);
-    return this.byName.delete(name);
+    const existed = this.byName.delete(name);
+    if (existed) this.characters -= name.length;
+    return existed;
   }
 
   /** Whether the deadline is set, and was not yet passed to `expired`. */
@@ -50,6 +58,7 @@ export class Deadlines {
   /** Deletes all deadlines. */
   clear(): void {
     this.byName.clear();
+    this.characters = 0;
     this.unstarted.clear();
     this.heap = new DeadlineHeap();
   }
@@ -94,6 +103,7 @@ export class Deadlines {
   }
 
   private put(deadline: Deadline): void {
+    if (!this.byName.has(deadline.name)) this.characters += deadline.name.length;
     this.byName.set(deadline.name, deadline);
     if (deadline.at === Infinity) this.unstarted.set(deadline.name, deadline);
     else this.heap.add(deadline);
@@ -111,7 +121,7 @@ export class Deadlines {
   private takePassed(): string | undefined {
     const first = this.first();
     if (first === undefined || first.at > this.now) return undefined;
-    this.byName.delete(first.name);
+    this.delete(first.name);
     return first.name;
   }
 

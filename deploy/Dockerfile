@@ -16,7 +16,8 @@ USER 1000:1000
 ENV HTTP_HOST=0.0.0.0 RAFT_HOST=0.0.0.0 RAFT_VOLUME_DIR=/data
 EXPOSE 8000 9000
 # The check sends no secret, and the certificate need not name this address.
-HEALTHCHECK --interval=5s --timeout=3s --start-period=10s \
+# The start period ends with the first success. It leaves time to load a large volume.
+HEALTHCHECK --interval=5s --timeout=3s --start-period=10m \
   CMD ["node", "-e", "process.env.NODE_TLS_REJECT_UNAUTHORIZED = '0'; const ask = (scheme) => fetch(scheme + '://127.0.0.1:8000/health/ready'); ask('https').catch(() => ask('http')).then((answer) => process.exit(answer.ok ? 0 : 1), () => process.exit(1))"]
 # A node ends cleanly on SIGTERM, also as process 1.
 ENTRYPOINT ["node", "/quorate/main.js"]

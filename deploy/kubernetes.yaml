@@ -105,6 +105,7 @@ spec:
             - { name: QUORATE_TLS_CERT_FILE, value: $(RAFT_TLS_CERT_FILE) }
             - { name: QUORATE_TLS_KEY_FILE, value: $(RAFT_TLS_KEY_FILE) }
             - { name: QUORATE_TOKENS_FILE, value: /etc/quorate/tokens }
+          # The quota of the store follows the memory limit: see docs/operations/memory.md.
           # No CPU limit: a throttled leader sends its heartbeats late.
           resources:
             requests: { cpu: 500m, memory: 2Gi }
@@ -112,7 +113,7 @@ spec:
           ports:
             - { name: http, containerPort: 8000 }
             - { name: raft, containerPort: 9000 }
-          # A node loads its data before it answers.
+          # A node that loads its data is live, but not ready.
           startupProbe:
             httpGet: { path: /health/live, port: http, scheme: HTTPS }
             periodSeconds: 2

@@ -65,6 +65,13 @@ groups:
         annotations:
           summary: 'The disk of {{ $labels.instance }} has less than 10 % of free space.'
           description: A node with a full disk accepts no writes. Free some space, or enlarge the disk.
+      - alert: QuorateStoreAlmostFull
+        expr: max(quorate_quota_used_bytes{job="quorate"} / (quorate_quota_limit_bytes > 0)) >= 0.8
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The store uses {{ $value | humanizePercentage }} of its quota.'
+          description: A full store refuses writes that add data. Remove keys, or give every member more memory or a higher QUORATE_QUOTA.
       - alert: QuorateSnapshotsFail
         expr: sum by (instance, attempt) (increase(quorate_snapshots_failed_total{job="quorate"}[15m])) > 0
         labels: { severity: warning }
@@ -77,7 +84,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Requests to {{ $labels.route }} fail.'
-          description: The errors in quorate_proposals_failed_total and quorate_reads_failed_total say why.
+          description: The errors in quorate_proposals_failed_total, quorate_quota_refusals_total and quorate_reads_failed_total say why.
       - alert: QuorateDifferentVersions
         expr: count(count by (version) (quorate_build_info{job="quorate"})) > 1
         for: 1d

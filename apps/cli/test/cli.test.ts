@@ -47,7 +47,9 @@ it('`list` prints the keys with a prefix, one per line', async () => {
 });
 
 it('`status` and `members` print each member with its role', async () => {
-  expect((await quorate(['status'])).output).toMatch(/^NODE .*\nn1 +leader +\d/);
+  expect((await quorate(['status'])).output).toMatch(
+    /^NODE .*\nn1 +leader +\d.* \d+% of [\d.]+ [MG]iB/,
+  );
   expect((await quorate(['members'])).output).toMatch(/\nn1 +voter +127/);
 });
 

@@ -6,12 +6,13 @@ import { BatchModule } from './batch/batch.module.js';
 import { ClusterModule } from './cluster/cluster.module.js';
 import type { Config } from './config/config.js';
 import { CONFIG, ConfigModule } from './config/config.module.js';
+import { logLimits } from './config/memory.js';
 import { CoordinationModule } from './coordination/coordination.module.js';
 import { EntriesModule } from './entries/entries.module.js';
 import { EventsModule } from './events/events.module.js';
 import { FaultsModule } from './faults/faults.module.js';
 import { GatewayModule } from './gateway/gateway.module.js';
-import { type KvResult, KvStateMachine } from '@quorate/kv';
+import { type KvResult, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import { AllowedMethods } from './http/allowed-methods.js';
 import { NoRouteController } from './http/no-route.controller.js';
 import { KvModule, KvStateModule } from './kv/kv.module.js';
@@ -77,13 +78,15 @@ function raftOptions(
     stateMachine,
     ...storesOf(config),
     transport,
-    attributes: attributesOf(config),
+    attributes: { ...attributesOf(config), ...quotaAttributes(config.memory.quotaBytes) },
     initialMembers: config.initialMembers,
     timing: config.timing,
     elections: { priority: config.priority },
     limits: {
+      ...logLimits(config.memory),
       ...(config.snapshots.everyEntries !== null && {
         snapshotEntries: config.snapshots.everyEntries,
+        snapshotPercent: 0,
       }),
       trailingEntries: config.snapshots.trailingEntries,
     },

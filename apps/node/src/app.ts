@@ -27,15 +27,10 @@ export async function createApp(
 ): Promise<NestFastifyApplication> {
   const certificates = new Certificates(config, log, ended);
   const tokens = config.tokensFile === null ? null : new Tokens(config.tokensFile, log, ended);
-  const origins = new OriginGuard({
-    hosts: [config.http.host, config.http.advertise, ...config.allowedHosts],
-    hostsSetting: 'QUORATE_ALLOWED_HOSTS',
-    https: config.https !== null,
-    origins: config.allowedOrigins,
-  });
+  const origins = originGuardOf(config);
   const app = await NestFactory.create<NestFastifyApplication>(
     AppModule.forRoot(config, log, certificates, tokens),
-    createAdapter(origins, certificates.https),
+    createAdapter(origins, certificates.https, { waitingBytes: config.memory.bufferBytes }),
     {
       logger: new NestLogger(log),
       abortOnError: false,
@@ -52,4 +47,13 @@ export async function createApp(
   app.useWebSocketAdapter(new GuardedIoAdapter(app, origins, tokens));
   app.get(ApiDocument).describe(app);
   return app;
+}
+
+export function originGuardOf(config: Config): OriginGuard {
+  return new OriginGuard({
+    hosts: [config.http.host, config.http.advertise, ...config.allowedHosts],
+    hostsSetting: 'QUORATE_ALLOWED_HOSTS',
+    https: config.https !== null,
+    origins: config.allowedOrigins,
+  });
 }

@@ -1,9 +1,17 @@
+import type { INestApplication } from '@nestjs/common';
+import { sizeText } from '@quorate/contract';
+import { KvStateMachine } from '@quorate/kv';
 import { RaftError } from '@quorate/raft';
 import { networkWarning, peerPortWarning } from './access/network-warning.js';
-import { createApp } from './app.js';
+import { createApp, originGuardOf } from './app.js';
 import type { Config } from './config/config.js';
+import { describeMemory } from './config/memory.js';
+import { createAdapter } from './http/adapter.js';
+import { answerWhileLoading } from './loading/answer-while-loading.js';
+import { logProgress } from './loading/log-progress.js';
 import type { Log } from './log/log.js';
 import { ownUrl } from './raft/member-url.js';
+import { Certificates } from './tls/certificates.js';
 import { RaftService } from '@quorate/nest';
 
 /**
@@ -29,11 +37,15 @@ export async function startNode(config: Config, log: Log): Promise<RunningNode> 
     return app.close();
   };
   try {
-    await app.init();
+    await load(app, config, log, ended.signal);
     await app.listen({ host: config.http.host, port: config.http.port });
     log.info(
       `listening: HTTP ${ownUrl(config)}, ` +
         `raft ${config.raft.address}, volume ${config.volumeDir}`,
+    );
+    const { memory } = config;
+    log.info(
+      `this node allows a quota of ${sizeText(memory.quotaBytes)}, with ${describeMemory(memory)}`,
     );
     if (config.bootstrap) await bootstrap(app.get(RaftService), log);
   } catch (error) {
@@ -41,6 +53,15 @@ export async function startNode(config: Config, log: Log): Promise<RunningNode> 
     throw error;
   }
   return { stop };
+}
+
+/** Opens the Raft node, which takes long with a large volume. */
+function load(app: INestApplication, config: Config, log: Log, ended: AbortSignal): Promise<void> {
+  const opening = app.init().then(() => app.get<RaftService>(RaftService).node);
+  logProgress(opening, app.get(KvStateMachine), log, ended);
+  const createServer = () =>
+    createAdapter(originGuardOf(config), app.get(Certificates).https).getInstance();
+  return answerWhileLoading(opening, createServer, config.http);
 }
 
 /** A node that has lost its volume does not create a cluster, but still starts: a member can add it again. */

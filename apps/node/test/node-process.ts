@@ -28,29 +28,32 @@ export async function runToEnd(
 export class NodeProcess extends ClusterNode {
   /** The file that the next start runs. */
   program = main;
+  /** A command that the next start puts before that of the node. It must replace itself by the node. */
+  launcher: readonly string[] = [];
   #process: ChildProcess | null = null;
   #output: string[] = [];
   #exit: Promise<Exit> | null = null;
 
   async start(env: NodeJS.ProcessEnv = {}, stdio: StdioOptions = 'pipe'): Promise<void> {
-    const process = spawnNode([this.program], this.environment(env), stdio);
+    const process = spawnNode([this.program], this.environment(env), stdio, this.launcher);
     this.#process = process;
     this.#output = linesOf(process);
     this.#exit = exitOf(process);
     const ended = this.#exit.then(() => {
       throw new Error(`${this.id} ended: ${this.output}`);
     });
-    await Promise.race([until(`${this.id} answers`, () => this.fetch('/health/live')), ended]);
+    const hasLoaded = async () => (await this.fetch('/version')).status !== 503 || null;
+    await Promise.race([until(`${this.id} answers`, hasLoaded), ended]);
   }
 
   get output(): string {
     return this.#output.join('');
   }
 
-  /** The memory that the process uses. Linux only. */
-  async residentBytes(): Promise<number> {
+  /** The memory that the process uses, or with `VmHWM` its peak. Linux only. */
+  async residentBytes(field: 'VmRSS' | 'VmHWM' = 'VmRSS'): Promise<number> {
     const status = await readFile(`/proc/${this.#process?.pid}/status`, 'utf8');
-    return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1]) * 1024;
+    return Number(new RegExp(`${field}:\\s+(\\d+) kB`).exec(status)?.[1]) * 1024;
   }
 
   /** Closes the IPC channel, as if the supervisor had ended. */
@@ -86,8 +89,10 @@ function spawnNode(
   args: readonly string[],
   env: NodeJS.ProcessEnv,
   stdio: StdioOptions = 'pipe',
+  launcher: readonly string[] = [],
 ): ChildProcess {
-  const child = spawn(process.execPath, args, {
+  const [command = '', ...rest] = [...launcher, process.execPath, ...args];
+  const child = spawn(command, rest, {
     env: { PATH: process.env.PATH, ...env },
     stdio,
   });

@@ -130,7 +130,9 @@ it('a cluster of the last release is upgraded node by node under load, and then 
   await expectRefusals([n1], [n2, n3]);
   await restart(n2, current, n3);
   await expectRefusals([n1, n2], [n3]);
+  expect((await n1.status()).quota?.limitBytes).toBeNull();
   await restart(n3, current, n1);
+  await until('the quota is on', async () => (await n3.status()).quota?.limitBytes ?? null);
 
   for (const [i, node] of members.entries()) {
     expect(await success(send(node, 'POST /txn', increment))).toMatchObject({

@@ -13,6 +13,7 @@ export * from './metrics.js';
 export * from './node.js';
 export * from './queries.js';
 export * from './requests.js';
+export * from './size-text.js';
 export * from './supervisor.js';
 export * from './trace.js';
 export * from './txn.js';

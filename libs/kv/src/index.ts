@@ -18,6 +18,7 @@ export {
 export type { KvResult } from './store/kv-result.js';
 export { SnapshotReader } from './store/kv-snapshot.js';
 export { KvStateMachine } from './store/kv-state-machine.js';
+export { quotaAttributes } from './store/quota.js';
 export type { StoredValue } from './store/stored-keys.js';
 export { endText, retryText } from './watch/event-text.js';
 export { type Watch, WatchHub, type WatchSink, watchTickMs } from './watch/watch-hub.js';

@@ -1,4 +1,4 @@
-import type { Member, NodeStatus } from '@quorate/contract';
+import { type Member, type NodeStatus, sizeText } from '@quorate/contract';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { table } from '../output/table.js';
@@ -14,15 +14,26 @@ export async function status(context: Context): Promise<void> {
   const reports = (await context.client.memberStatuses()).map((report): Report =>
     'error' in report ? { member: report.member, error: messageOf(report.error) } : report,
   );
-  const header = ['NODE', 'ROLE', 'TERM', 'COMMITTED', 'APPLIED', 'KEYS', 'ADDRESS'];
+  const header = ['NODE', 'ROLE', 'TERM', 'COMMITTED', 'APPLIED', 'KEYS', 'ADDRESS', 'QUOTA'];
   await show(context, reports, table(header, reports.map(row)));
 }
 
 function row(report: Report): readonly string[] {
   const { id, url } = report.member;
-  if ('error' in report) return [id, 'no answer', '-', '-', '-', '-', url ?? '-'];
+  if ('error' in report) return [id, 'no answer', '-', '-', '-', '-', url ?? '-', '-'];
   const { role, term, commitIndex, appliedIndex, keys } = report.status;
-  return [id, role, ...[term, commitIndex, appliedIndex, keys].map(String), url ?? '-'];
+  return [
+    id,
+    role,
+    ...[term, commitIndex, appliedIndex, keys].map(String),
+    url ?? '-',
+    quotaText(report.status),
+  ];
+}
+
+function quotaText({ quota }: NodeStatus): string {
+  if (quota === undefined || quota.limitBytes === null) return '-';
+  return `${Math.round((100 * quota.usedBytes) / quota.limitBytes)}% of ${sizeText(quota.limitBytes)}`;
 }
 
 /** A linearizable read of any key succeeds only when a quorum confirms its leader. */

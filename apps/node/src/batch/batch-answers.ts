@@ -1,17 +1,16 @@
+import { Injectable } from '@nestjs/common';
 import { HttpError } from '@quorate/http';
 import { batchAnswer, leftOut, type Outcome, valueBytesOf } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
-import { LargeAnswers } from '../http/large-answers.js';
-
-/** Up to this size of all values, an answer costs about as much as that for one large key. */
-const SMALL_BYTES = 256 * 1024;
+import { LargeAnswers, SMALL_ANSWER_BYTES } from '../http/large-answers.js';
 
 /** Sends the answers to batches, within the limits on time and memory for large answers. */
+@Injectable()
 export class BatchAnswers {
-  constructor(private readonly large = new LargeAnswers()) {}
+  constructor(private readonly large: LargeAnswers) {}
 
   async send(reply: FastifyReply, outcomes: readonly Outcome[]): Promise<void> {
-    if (valueBytesOf(outcomes) <= SMALL_BYTES) {
+    if (valueBytesOf(outcomes) <= SMALL_ANSWER_BYTES) {
       void reply.send(batchAnswer(outcomes));
       return;
     }

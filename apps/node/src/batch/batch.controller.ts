@@ -21,10 +21,9 @@ import { BatchAnswers } from './batch-answers.js';
 @ApiTags('batches')
 @Controller()
 export class BatchController {
-  readonly #answers = new BatchAnswers();
-
   constructor(
     private readonly batches: BatchService,
+    private readonly answers: BatchAnswers,
     private readonly audit: Audit,
   ) {}
 
@@ -43,7 +42,7 @@ export class BatchController {
   ): Promise<void> {
     const outcomes = await this.batches.run(operations, query, this.audit.writerCheck(request));
     this.audit.recordRemovals(request, operations, outcomes);
-    await this.#answers.send(reply, outcomes);
+    await this.answers.send(reply, outcomes);
   }
 
   @Post('sessions')

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { BatchService, KvService } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import { KvModule } from '../kv/kv.module.js';
+import { BatchAnswers } from './batch-answers.js';
 import { BatchController } from './batch.controller.js';
 
 const service = {
@@ -10,5 +11,5 @@ const service = {
   useFactory: (raft: RaftService, kv: KvService) => new BatchService(raft, kv),
 };
 
-@Module({ imports: [KvModule], controllers: [BatchController], providers: [service] })
+@Module({ imports: [KvModule], controllers: [BatchController], providers: [service, BatchAnswers] })
 export class BatchModule {}

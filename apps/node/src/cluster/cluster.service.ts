@@ -25,6 +25,7 @@ export class ClusterService {
       ...nodeStatus(this.raft.node.status, this.machine.size, faults),
       isUnprotected,
       isPeerPortOpen,
+      quota: this.machine.quota,
     };
   }
 

@@ -5,6 +5,7 @@ import { allowedHostsIn } from './allowed-hosts.js';
 import { contradictions } from './contradictions.js';
 import { Environment } from './environment.js';
 import { httpEndpoint, isLoopback, peerEndpoint } from './endpoints.js';
+import { memoryOfProcess, type MemoryPlan, memoryWarnings, planMemory } from './memory.js';
 import { unknownVariables } from './unknown-variables.js';
 import type { LogFormat, LogLevel } from './values.js';
 import { volumeDirOf } from './volume-dir.js';
@@ -22,6 +23,7 @@ export interface Config {
   readonly http: Endpoint;
   readonly raft: PeerEndpoint;
   readonly volumeDir: string;
+  readonly memory: MemoryPlan;
   /** Warnings to log at the start. */
   readonly warnings: readonly string[];
   /** Whether to create a cluster of this node alone if the volume is empty. */
@@ -95,15 +97,18 @@ export function readConfig(env: NodeJS.ProcessEnv, terminal: boolean): Config {
   if (faults.length > 0) throw new ConfigError([...faults, ...unknown]);
   const allowed = allowedHostsIn(values.QUORATE_ALLOWED_HOSTS);
   const volume = volumeDirOf(values.RAFT_VOLUME_DIR ?? join('.quorate', values.RAFT_NODE_ID));
+  const memory = planMemory(memoryOfProcess(), values.QUORATE_QUOTA);
   return {
     id: values.RAFT_NODE_ID,
     http: httpEndpoint(values),
     raft: peerEndpoint(values),
     volumeDir: volume.path,
+    memory,
     warnings: [
       ...unknown,
       ...(volume.warning === null ? [] : [volume.warning]),
       ...allowed.warnings,
+      ...memoryWarnings(memory),
     ],
     bootstrap: values.RAFT_BOOTSTRAP && values.RAFT_INITIAL_MEMBERS.length === 0,
     initialMembers: values.RAFT_INITIAL_MEMBERS,

@@ -16,6 +16,7 @@ import {
   LogPositions,
   Port,
   Priority,
+  Size,
   Switch,
 } from './values.js';
 
@@ -85,6 +86,9 @@ export const Environment = z.object({
   RAFT_TLS_KEY_FILE: File.optional().describe('The private key of the certificate (PEM).'),
   RAFT_TLS_CA_FILE: File.optional().describe(
     'The authority that signs the certificates of all nodes (PEM).',
+  ),
+  QUORATE_QUOTA: Size.optional().describe(
+    'Size of the store above which writes are refused, for example 512MiB. The smallest value of all members applies. Default: what fits into the memory of this node.',
   ),
   QUORATE_CHAOS: Switch.prefault('off').describe(
     'on: clients can inject faults between this node and its peers with POST /faults. For tests only.',

@@ -23,7 +23,13 @@ export class LeasesController {
   constructor(private readonly leases: LeaseService) {}
 
   @Post()
-  @Endpoint({ summary: 'Get a new lease', role: 'writer', body: formBody(), answer: LeaseGranted })
+  @Endpoint({
+    summary: 'Get a new lease',
+    role: 'writer',
+    body: formBody(),
+    answer: LeaseGranted,
+    errors: [507],
+  })
   @ApiRepeatable()
   grantLease(
     @Query({ schema: GrantLeaseQuery }) query: GrantLeaseQuery,

@@ -63,7 +63,7 @@ export class LocksController implements OnModuleDestroy {
     role: 'writer',
     body,
     answer: LockHolder,
-    errors: [404, ...errors],
+    errors: [404, 507, ...errors],
   })
   @ApiName()
   acquireLock(
@@ -77,7 +77,13 @@ export class LocksController implements OnModuleDestroy {
   }
 
   @Put('locks/*')
-  @Endpoint({ summary: "Change a lock's value", role: 'writer', body, answer: Written, errors })
+  @Endpoint({
+    summary: "Change a lock's value",
+    role: 'writer',
+    body,
+    answer: Written,
+    errors: [507, ...errors],
+  })
   @ApiName()
   setLockValue(
     @Param('*') name: string,

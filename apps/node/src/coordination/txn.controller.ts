@@ -1,4 +1,4 @@
-import { Body, Controller, Headers, Post, Query, Req } from '@nestjs/common';
+import { Body, Controller, Headers, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import {
   maxBatchBytes,
@@ -7,20 +7,27 @@ import {
   TxnRequest,
   WriteQuery,
 } from '@quorate/contract';
-import { KvService, type RequestHeaders, txnAnswer, writeOptions } from '@quorate/kv';
-import type { FastifyRequest } from 'fastify';
+import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
 import { httpErrorOf } from '../http/error-filter.js';
+import { LargeAnswers } from '../http/large-answers.js';
 import { ApiRepeatable } from '../kv/descriptions.js';
+import { Log } from '../log/log.js';
+import { sendTxnAnswer } from './send-txn-answer.js';
 
 @ApiTags('transactions')
 @Controller('txn')
 export class TxnController {
+  #hasWarned = false;
+
   constructor(
     private readonly kv: KvService,
+    private readonly answers: LargeAnswers,
     private readonly audit: Audit,
+    private readonly log: Log,
   ) {}
 
   @Post()
@@ -29,7 +36,7 @@ export class TxnController {
     role: 'reader',
     body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 40 * maxTxnOperations }),
     answer: TxnAnswer,
-    errors: [404],
+    errors: [404, 507],
   })
   @ApiRepeatable()
   async transact(
@@ -37,17 +44,29 @@ export class TxnController {
     @Query({ schema: WriteQuery }) query: WriteQuery,
     @Headers() headers: RequestHeaders,
     @Req() request: FastifyRequest,
-  ): Promise<TxnAnswer> {
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
     const checkWriter = this.audit.writerCheck(request);
     const operations = [{ type: 'txn', ...txn } as const];
+    let done;
     try {
-      const done = await this.kv.transact(txn, writeOptions(query, headers), checkWriter);
-      this.audit.recordRemovals(request, operations, [done]);
-      return txnAnswer(done);
+      done = await this.kv.transact(txn, writeOptions(query, headers), checkWriter);
     } catch (error) {
       const { status, body } = httpErrorOf(error);
       this.audit.recordRemovals(request, operations, [{ status, error: body }]);
       throw error;
     }
+    this.audit.recordRemovals(request, operations, [done]);
+    this.#warnOfCondition(headers);
+    await sendTxnAnswer(this.answers, reply, done);
+  }
+
+  /** A transaction with writes is refused for these headers. One that only reads has always been accepted. */
+  #warnOfCondition(headers: RequestHeaders): void {
+    if (this.#hasWarned || (headers['if-match'] ?? headers['if-none-match']) === undefined) return;
+    this.#hasWarned = true;
+    this.log.warn(
+      "a client has sent If-Match or If-None-Match to POST /txn, which ignores them. Conditions belong in the field 'if'",
+    );
   }
 }

@@ -39,8 +39,9 @@ function refuseSchema(): never {
 export function createAdapter(
   origins: OriginGuard,
   certificate: Certificate | null = null,
-  limits = TIME_LIMITS,
+  { waitingBytes, ...times }: Partial<TimeLimits> & { readonly waitingBytes?: number } = {},
 ): FastifyAdapter {
+  const limits = { ...TIME_LIMITS, ...times };
   const http = {
     IncomingMessage: WebRequest,
     // Node.js requires that `headersTimeout` is not higher than `requestTimeout`.
@@ -49,6 +50,8 @@ export function createAdapter(
   };
   const options: FastifyHttpOptions<Server> = {
     ...(certificate === null ? { http } : { https: { ...http, ...certificate.pem } }),
+    // Idle connections and connected dashboards must not delay a stop.
+    forceCloseConnections: true,
     keepAliveTimeout: limits.keepAliveSeconds * 1000,
     requestTimeout: limits.requestMs,
     connectionTimeout: limits.silenceMs,
@@ -71,7 +74,7 @@ export function createAdapter(
     Connection.of(request.socket).enqueue(reply.raw, () => arrivals.wait(done));
   });
   enableCors(server, origins);
-  installRawBodies(server);
+  installRawBodies(server, waitingBytes);
   return adapter;
 }
 

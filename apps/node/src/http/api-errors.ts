@@ -18,6 +18,7 @@ const descriptions = {
   431: 'The URL or the headers are too long.',
   503: 'The node cannot serve now, for example because there is no leader. See `outcome`.',
   504: 'There was no answer in time. See `outcome`.',
+  507: 'The store is full. The message has its use and its quota. Nothing was changed.',
 };
 
 export type ErrorStatus = keyof typeof descriptions;

@@ -30,7 +30,7 @@ it('no answer is encoded while clients have too much unread data', async () => {
 
 it('other requests are handled between two answers, even if both were requested together', async () => {
   const order: string[] = [];
-  const answers = new LargeAnswers();
+  const answers = new LargeAnswers(Infinity);
   const encode = () => {
     order.push('answer');
     const start = performance.now();

@@ -3,8 +3,8 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { errorBody, HttpError } from '@quorate/http';
 import type { FastifyReply } from 'fastify';
 
-/** Maximum size of all answers that clients have not read yet. */
-const MAX_UNREAD_BYTES = 128 * 1024 * 1024;
+/** Up to this size of all values, an answer costs about as much as that for one large key. */
+export const SMALL_ANSWER_BYTES = 256 * 1024;
 /** The pause after encoding an answer is this many times as long as the encoding. */
 const PAUSE_FACTOR = 3;
 
@@ -16,7 +16,8 @@ export class LargeAnswers {
   /** The pause after the last answer, until it is over. */
   #pause: Promise<void> | null = null;
 
-  constructor(private readonly maxUnreadBytes = MAX_UNREAD_BYTES) {}
+  /** @param maxUnreadBytes of all answers that clients have not read yet */
+  constructor(private readonly maxUnreadBytes: number) {}
 
   /** @throws HttpError 429 while clients have too much unread data */
   async sendJson(reply: FastifyReply, encode: () => Buffer): Promise<void> {

@@ -26,7 +26,13 @@ export class FormsController {
   constructor(private readonly kv: KvService) {}
 
   @Post('set')
-  @Endpoint({ summary: 'Write a key', role: 'writer', body: formWithValue, answer: Written })
+  @Endpoint({
+    summary: 'Write a key',
+    role: 'writer',
+    body: formWithValue,
+    answer: Written,
+    errors: [507],
+  })
   @ApiWrite()
   setByPost(
     @Query({ schema: SetQuery }) query: SetQuery,
@@ -36,7 +42,13 @@ export class FormsController {
   }
 
   @Get('set')
-  @Endpoint({ summary: 'Write a key', role: 'writer', body: formWithValue, answer: Written })
+  @Endpoint({
+    summary: 'Write a key',
+    role: 'writer',
+    body: formWithValue,
+    answer: Written,
+    errors: [507],
+  })
   @ApiWrite()
   setByGet(
     @Query({ schema: SetQuery }) query: SetQuery,

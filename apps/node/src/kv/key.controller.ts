@@ -26,7 +26,13 @@ export class KeyController {
   }
 
   @Put('*')
-  @Endpoint({ summary: 'Write a key', role: 'writer', body: valueBody, answer: Written })
+  @Endpoint({
+    summary: 'Write a key',
+    role: 'writer',
+    body: valueBody,
+    answer: Written,
+    errors: [507],
+  })
   @ApiWrite()
   setKey(
     @Param('*') key: string,
@@ -43,6 +49,7 @@ export class KeyController {
     role: 'writer',
     body: valueBody,
     answer: Written,
+    errors: [507],
   })
   @ApiWrite()
   setKeyByPost(

@@ -24,10 +24,9 @@ const EMPTY_PREFIX_DEPRECATED = '@1797811200';
 @ApiTags('keys')
 @Controller('kv')
 export class KvController {
-  private readonly answers = new LargeAnswers();
-
   constructor(
     private readonly kv: KvService,
+    private readonly answers: LargeAnswers,
     private readonly log: Log,
     private readonly audit: Audit,
   ) {}
@@ -55,6 +54,7 @@ export class KvController {
     role: 'writer',
     body: valueBody,
     answer: Written,
+    errors: [507],
   })
   @ApiWrite()
   setNamedKey(
@@ -71,6 +71,7 @@ export class KvController {
     role: 'writer',
     body: valueBody,
     answer: Written,
+    errors: [507],
   })
   @ApiWrite()
   setNamedKeyByPost(

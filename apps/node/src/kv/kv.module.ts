@@ -6,6 +6,7 @@ import { TraceService } from '@quorate/observe';
 import { RaftService } from '@quorate/nest';
 import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
+import { LargeAnswers } from '../http/large-answers.js';
 import { KvController } from './kv.controller.js';
 import { TraceModule } from '../trace/trace.module.js';
 
@@ -24,11 +25,17 @@ const service = {
   ) => new KvService(raft, machine, trace, timing),
 };
 
+const largeAnswers = {
+  provide: LargeAnswers,
+  inject: [CONFIG],
+  useFactory: ({ memory }: Config) => new LargeAnswers(memory.bufferBytes),
+};
+
 /** The REST interface of the store. */
 @Module({
   imports: [KvStateModule, TraceModule],
   controllers: [KeyController, KvController, FormsController],
-  providers: [service],
-  exports: [KvService],
+  providers: [service, largeAnswers],
+  exports: [KvService, LargeAnswers],
 })
 export class KvModule {}

@@ -12,6 +12,7 @@ import { certificateExposition } from './certificate-exposition.js';
 import { coordinationExposition } from './coordination-exposition.js';
 import { Exposition } from './exposition.js';
 import { processExposition } from './process-exposition.js';
+import { quotaExposition } from './quota-exposition.js';
 import { raftExposition } from './raft-exposition.js';
 import { RequestCounter } from './request-counter.js';
 import { VolumeSpace } from './volume-space.js';
@@ -28,7 +29,7 @@ export class MetricsController {
     private readonly certificates: Certificates,
     private readonly requests: RequestCounter,
     private readonly watches: WatchService,
-    @Inject(CONFIG) config: Config,
+    @Inject(CONFIG) private readonly config: Config,
   ) {
     this.#volume = new VolumeSpace(config.volumeDir);
   }
@@ -47,6 +48,7 @@ export class MetricsController {
     return [
       raftExposition(node, this.machine.size),
       coordinationExposition(this.machine, node.features),
+      quotaExposition(this.machine, this.config.memory),
       processExposition(space),
       this.requests.exposition(),
       watchExposition(this.watches.hub),

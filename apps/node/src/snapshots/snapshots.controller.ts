@@ -78,7 +78,7 @@ export class SnapshotsController {
     errors: clusterErrors,
   })
   async getBackup(
-    @Query({ schema: ReadQuery }) query: ReadQuery,
+    @Query({ schema: ReadQuery }) { _, ...query }: ReadQuery,
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {

@@ -12,6 +12,7 @@ import type { FastifyReply } from 'fastify';
 import { Tokens } from '../access/tokens.js';
 import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
+import { watchLimits } from '../config/memory.js';
 import { EventStream } from './event-stream.js';
 
 /** Connects the streams of this node with their responses, and ends them when the node may no longer serve them. */
@@ -28,13 +29,17 @@ export class WatchService implements OnApplicationBootstrap, OnModuleDestroy {
     @Inject(RaftService) private readonly raft: RaftService,
     machine: KvStateMachine,
     @Inject(Tokens) private readonly tokens: Tokens | null,
-    @Inject(CONFIG) { timing }: Config,
+    @Inject(CONFIG) { timing, memory }: Config,
   ) {
-    this.hub = new WatchHub(machine, {
-      now: () => performance.now(),
-      soon: (task) => void setImmediate(task),
-      appliedIndex: () => raft.node.marks.applied,
-    });
+    this.hub = new WatchHub(
+      machine,
+      {
+        now: () => performance.now(),
+        soon: (task) => void setImmediate(task),
+        appliedIndex: () => raft.node.marks.applied,
+      },
+      watchLimits(memory),
+    );
     this.#maxStaleMs = 2 * timing.electionMs[1];
     tokens?.onChange(() => {
       for (const watch of this.#open.keys()) this.#checkToken(watch);

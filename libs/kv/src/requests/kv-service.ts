@@ -300,14 +300,17 @@ export class KvService {
         : this.raft.node.propose(data, options);
     };
     const proposed = trace === undefined ? propose() : this.trace.traceWrite(trace, propose);
-    return proposed as Promise<Proposed<Result>>;
+    return proposed.then(unlessRefused) as Promise<Proposed<Result>>;
   }
 
   private async coordinate(data: Uint8Array, options: ProposeOptions): Promise<Proposed<KvResult>> {
     const { node } = this.raft;
     if (!node.features.has(coordination)) await node.features.require(coordination, options);
-    const proposed = await node.propose(data, options);
-    if ('refused' in proposed.result) throw refusalError(proposed.result);
-    return proposed;
+    return node.propose(data, options);
   }
+}
+
+function unlessRefused(proposed: Proposed<KvResult>): Proposed<KvResult> {
+  if ('refused' in proposed.result) throw refusalError(proposed.result);
+  return proposed;
 }

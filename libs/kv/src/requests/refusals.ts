@@ -5,12 +5,13 @@ import {
   maxLockRequests,
   maxLockWaiters,
   maxTxnReadBytes,
+  sizeText,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { Refusal } from '../store/kv-result.js';
 
 /** The HTTP response for a command that the store has refused. */
-export function refusalError({ refused, subject }: Refusal): HttpError {
+export function refusalError({ refused, subject, quota }: Refusal): HttpError {
   const error = (status: number, reason: string, advice: string, code: string = refused) =>
     new HttpError(status, errorBody(code, `${reason}. Nothing was changed. ${advice}.`));
   const limit = (reason: string, advice: string) =>
@@ -44,6 +45,14 @@ export function refusalError({ refused, subject }: Refusal): HttpError {
         `The transaction reads more than ${maxTxnReadBytes} bytes`,
         'Read the keys before it, and make their indexes its conditions',
       );
+    case 'quota-exceeded': {
+      const { used = 0, limit: allowed = 0, added = 0 } = quota ?? {};
+      return error(
+        507,
+        `The store is full: it uses ${sizeText(used)} of ${sizeText(allowed)}, and this write needs ${sizeText(added)} more`,
+        'Remove keys, or give every member more memory or a higher QUORATE_QUOTA. Then send the write again, with a new idempotency key if it had one',
+      );
+    }
     case 'too-many-leases':
       return limit(`The cluster has ${maxLeases} leases`, 'Revoke some, or share one');
     case 'too-many-lease-keys':

@@ -1,3 +1,4 @@
+import { LEASE_COST } from './costs.js';
 import type { CommandOf, KvCommand } from './kv-command.js';
 import { type KvResult, refusal } from './kv-result.js';
 import { listKeys } from './queries/list-keys.js';
@@ -16,7 +17,7 @@ export function applyCommand(store: Store, command: KvCommand, index: number): K
     case 'txn':
       return transact(store, command, index);
     case 'grant-lease':
-      return store.leases.grant(index, command.ttlMs);
+      return store.refusalOfGrowth(LEASE_COST) ?? store.leases.grant(index, command.ttlMs);
     case 'renew-lease':
       return store.leases.renew(command.lease);
     case 'revoke-lease': {
@@ -52,7 +53,7 @@ function set(store: Store, command: CommandOf<'set'>, index: number): KvResult {
     const refused = store.leases.refusalOfKeys(lease, store.leases.leaseOf(key) === lease ? 0 : 1);
     if (refused !== null) return refused;
   }
-  return { existed: store.set(key, value, command, index) };
+  return store.refusalOfSet(command) ?? { existed: store.set(key, value, command, index) };
 }
 
 function removePrefix(store: Store, { prefix, limit }: CommandOf<'remove-prefix'>): KvResult {

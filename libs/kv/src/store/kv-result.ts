@@ -47,6 +47,7 @@ export interface Refusal {
     | 'request-ended'
     | 'not-a-number'
     | 'read-too-large'
+    | 'quota-exceeded'
     | 'too-many-leases'
     | 'too-many-lease-keys'
     | 'too-many-lease-locks'
@@ -54,6 +55,8 @@ export interface Refusal {
     | 'too-many-lock-requests';
   /** The key, lock or lease that is the reason. */
   readonly subject: string;
+  /** For `quota-exceeded`: the store at that moment, and what the command would have added. */
+  readonly quota?: { readonly used: number; readonly limit: number; readonly added: number };
 }
 
 export function refusal(refused: Refusal['refused'], subject: string | number = ''): Refusal {

@@ -1,6 +1,7 @@
-import type { Selection } from '@quorate/contract';
+import type { QuotaStatus, Selection } from '@quorate/contract';
 import {
   type Command,
+  type Configuration,
   Deadlines,
   type LogPlace,
   type Restoration,
@@ -13,6 +14,7 @@ import { coordination, decodeCommand } from './kv-command.js';
 import type { KvResult } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { LockWaits } from './lock-waits.js';
+import { limitOf, Quota, quotaFeature } from './quota.js';
 import { Store } from './store.js';
 import type { KeysView, StoredKeys } from './stored-keys.js';
 import { Watchers } from './watchers.js';
@@ -23,13 +25,22 @@ const MAX_EXPIRY_CHANGES = 1000;
 /** The replicated key-value store. Nodes that have applied the same entries have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
   readonly raftExtensions = this;
-  readonly features = [coordination];
+  readonly features = [coordination, quotaFeature];
   readonly deadlines = new Deadlines();
   /** A copy would encode every value that a transaction has read, on every node. */
   readonly hasImmutableResults = true;
   readonly lockWaits = new LockWaits();
   /** Since this process started, for metrics. */
-  readonly counts = { transactions: 0, expiredKeys: 0, expiredLeases: 0, lockGrants: 0 };
+  readonly counts = {
+    transactions: 0,
+    expiredKeys: 0,
+    expiredLeases: 0,
+    lockGrants: 0,
+    quotaRefusals: 0,
+  };
+  readonly #quota = new Quota();
+  /** The store into which a snapshot is being loaded. */
+  #loading: Store | null = null;
   #store = this.#emptyStore();
   readonly #watchers = new Watchers();
   /** Of the entry that is being applied. */
@@ -48,6 +59,19 @@ export class KvStateMachine implements StateMachine<KvResult> {
     return this.#store;
   }
 
+  get quota(): QuotaStatus {
+    const { limitBytes } = this.#quota;
+    return {
+      usedBytes: this.#store.usedBytes,
+      limitBytes: limitBytes === Infinity ? null : limitBytes,
+    };
+  }
+
+  /** How many keys of a snapshot have been loaded so far; null if none is being loaded. */
+  get loadedKeys(): number | null {
+    return this.#loading?.keys.size ?? null;
+  }
+
   /** See `Watchers.add`. */
   watch(watcher: StoreWatcher, selection?: Selection): () => void {
     return this.#watchers.add(watcher, selection);
@@ -61,6 +85,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     const command = decodeCommand(data);
     if (command.type === 'txn') this.counts.transactions++;
     const result = applyCommand(this.#store, command, index);
+    if ('quota' in result) this.counts.quotaRefusals++;
     this.#report(index);
     return result;
   }
@@ -82,6 +107,18 @@ export class KvStateMachine implements StateMachine<KvResult> {
     this.#report(index);
   }
 
+  configurationApplied(configuration: Configuration): void {
+    this.#quota.limitBytes = limitOf(configuration);
+  }
+
+  keptResultsCounted(bytes: number): void {
+    this.#quota.keptResultBytes = bytes;
+  }
+
+  get maxKeptResultBytes(): number {
+    return this.#quota.maxKeptResultBytes;
+  }
+
   resultBytes(result: KvResult): number {
     if ('bytes' in result) return result.bytes;
     return 'refused' in result ? result.subject.length : 0;
@@ -94,6 +131,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
 
   restore(): Restoration {
     const store = this.#emptyStore();
+    this.#loading = store;
     const reader = new SnapshotReader((record) => store.load(record));
     return {
       write: (chunk) => {
@@ -102,6 +140,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
       finish: () => {
         reader.finish();
         this.#store = store;
+        this.#loading = null;
         this.#watchers.replaced();
         this.lockWaits.wakeAll();
       },
@@ -109,10 +148,14 @@ export class KvStateMachine implements StateMachine<KvResult> {
   }
 
   #emptyStore(): Store {
-    return new Store(this.deadlines, {
-      changed: (change) => void this.#changes.push(change),
-      decided: (request) => this.lockWaits.wake(request),
-    });
+    return new Store(
+      this.deadlines,
+      {
+        changed: (change) => void this.#changes.push(change),
+        decided: (request) => this.lockWaits.wake(request),
+      },
+      this.#quota,
+    );
   }
 
   #expireLeases(ids: readonly number[], index: number): void {

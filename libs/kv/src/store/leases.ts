@@ -1,6 +1,7 @@
 import { compareKeys, maxLeaseKeys, maxLeases } from '@quorate/contract';
 import type { Deadlines } from '@quorate/raft';
 import sortedBTree from 'sorted-btree';
+import { LEASE_COST, lifetimeCost } from './costs.js';
 import { leaseDeadline } from './deadline-names.js';
 import { type LeaseExtended, type Refusal, refusal } from './kv-result.js';
 import type { LeaseRecord } from './lease-records.js';
@@ -18,11 +19,23 @@ export class Leases {
   readonly #leaseOfKey = new sortedBTree.default<string, number>();
   /** The reverse of `#leaseOfKey`. The order of a set differs on a node that has loaded a snapshot. */
   readonly #keysOfLease = new Map<number, Set<string>>();
+  #keyLength = 0;
+  #deadlineNameLength = 0;
 
   constructor(private readonly deadlines: Deadlines) {}
 
   get size(): number {
     return this.#byId.size;
+  }
+
+  /** What the leases and their bindings count towards the quota. */
+  get bytes(): number {
+    return LEASE_COST * this.size + lifetimeCost(this.#leaseOfKey.size, this.#keyLength);
+  }
+
+  /** The part of `Deadlines.nameLength` that belongs to leases. */
+  get deadlineNameLength(): number {
+    return this.#deadlineNameLength;
   }
 
   /** A lease whose time has passed is not alive, although the entry that removes it may come later. */
@@ -61,7 +74,8 @@ export class Leases {
   }
 
   add({ id, ttlMs, endedRequest }: Lease): void {
-    this.#byId.set(id, { id, ttlMs, endedRequest });
+    const isNew = this.#byId.set(id, { id, ttlMs, endedRequest });
+    if (isNew) this.#deadlineNameLength += leaseDeadline(id).length;
   }
 
   renew(id: number): LeaseExtended | Refusal {
@@ -78,12 +92,12 @@ export class Leases {
 
   /** The caller removes its keys and its requests for locks. */
   delete(id: number): void {
-    this.#byId.delete(id);
+    if (this.#byId.delete(id)) this.#deadlineNameLength -= leaseDeadline(id).length;
     this.deadlines.delete(leaseDeadline(id));
   }
 
   bind(key: string, id: number): void {
-    this.#leaseOfKey.set(key, id);
+    if (this.#leaseOfKey.set(key, id)) this.#keyLength += key.length;
     this.#keysOfLease.set(id, (this.#keysOfLease.get(id) ?? new Set<string>()).add(key));
   }
 
@@ -91,6 +105,7 @@ export class Leases {
     const id = this.#leaseOfKey.get(key);
     if (id === undefined) return;
     this.#leaseOfKey.delete(key);
+    this.#keyLength -= key.length;
     const keys = this.#keysOfLease.get(id);
     keys?.delete(key);
     if (keys?.size === 0) this.#keysOfLease.delete(id);

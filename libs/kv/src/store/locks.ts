@@ -7,6 +7,7 @@ import {
 } from '@quorate/contract';
 import sortedBTree from 'sorted-btree';
 import type { Change, Holder } from './changes.js';
+import { lockRequestCost } from './costs.js';
 import type { CommandOf } from './kv-command.js';
 import { type KeyChanged, type Refusal, refusal } from './kv-result.js';
 import type { LeaseRecord } from './lease-records.js';
@@ -40,10 +41,12 @@ export class Locks {
   /** A name is listed once for each request. The order differs on a node that has loaded a snapshot. */
   readonly #namesOfLease = new Map<number, string[]>();
   #requests = 0;
+  #bytes = 0;
 
   constructor(
     private readonly leases: Leases,
     private readonly effects: StoreEffects,
+    private readonly refusalOfGrowth: (addedBytes: number) => Refusal | null,
   ) {}
 
   get size(): number {
@@ -53,6 +56,11 @@ export class Locks {
   /** Holders and waiters together. */
   get requests(): number {
     return this.#requests;
+  }
+
+  /** What the requests count towards the quota. */
+  get bytes(): number {
+    return this.#bytes;
   }
 
   get(name: string): HeldLock | undefined {
@@ -111,6 +119,7 @@ export class Locks {
     names.push(name);
     this.#namesOfLease.set(lease, names);
     this.#requests++;
+    this.#bytes += lockRequestCost(name, value);
   }
 
   /** Also ends a request that has not arrived yet. */
@@ -130,6 +139,10 @@ export class Locks {
   setValue({ name, token, value }: CommandOf<'set-lock-value'>): KeyChanged | Refusal {
     const lock = this.get(name);
     if (lock?.holder.token !== token) return refusal('lock-lost', name);
+    const added = value.length - lock.holder.value.length;
+    const refused = this.refusalOfGrowth(added);
+    if (refused !== null) return refused;
+    this.#bytes += added;
     this.#byName.set(name, { ...lock, holder: { ...lock.holder, value: toStored(value) } });
     this.#reportHolder(name);
     return { existed: true };
@@ -146,14 +159,15 @@ export class Locks {
     return recordsOf(this.#byName.clone().entries());
   }
 
-  #refusalOfPlace({ name, lease, waits }: CommandOf<'acquire'>): Refusal | null {
+  #refusalOfPlace({ name, lease, value, waits }: CommandOf<'acquire'>): Refusal | null {
     const lock = this.get(name);
     if (lock !== undefined && !waits) return refusal('lock-held', name);
     if ((lock?.waiters.length ?? 0) >= maxLockWaiters) return refusal('too-many-waiters', name);
     if ((this.#namesOfLease.get(lease)?.length ?? 0) >= maxLeaseLocks) {
       return refusal('too-many-lease-locks', lease);
     }
-    return this.#requests >= maxLockRequests ? refusal('too-many-lock-requests') : null;
+    if (this.#requests >= maxLockRequests) return refusal('too-many-lock-requests');
+    return this.refusalOfGrowth(lockRequestCost(name, value));
   }
 
   #remove(name: string, isEnding: (request: Waiter) => boolean, index: number): void {
@@ -175,11 +189,12 @@ export class Locks {
     if (holder !== null) this.effects.decided({ name, ...holder });
   }
 
-  #forget(name: string, { lease, request }: Waiter): void {
+  #forget(name: string, { lease, request, value }: Waiter): void {
     const names = this.#namesOfLease.get(lease) ?? [];
     names.splice(names.indexOf(name), 1);
     if (names.length === 0) this.#namesOfLease.delete(lease);
     this.#requests--;
+    this.#bytes -= lockRequestCost(name, value);
     this.effects.decided({ name, lease, request });
   }
 

@@ -1,9 +1,13 @@
 import type { Lifetime } from '@quorate/contract';
 import type { Deadlines } from '@quorate/raft';
+import { KEY_OVERHEAD, keyCost, lifetimeCost } from './costs.js';
 import { keyDeadline } from './deadline-names.js';
+import type { CommandOf } from './kv-command.js';
+import type { Refusal } from './kv-result.js';
 import type { LeaseRecord } from './lease-records.js';
 import { Leases } from './leases.js';
 import { Locks, type StoreEffects } from './locks.js';
+import type { Quota } from './quota.js';
 import type { StoredBytes } from './stored-bytes.js';
 import { StoredKeys, type StoredValue } from './stored-keys.js';
 
@@ -19,9 +23,35 @@ export class Store {
   constructor(
     private readonly deadlines: Deadlines,
     private readonly effects: StoreEffects,
+    private readonly quota: Quota,
   ) {
     this.leases = new Leases(deadlines);
-    this.locks = new Locks(this.leases, effects);
+    this.locks = new Locks(this.leases, effects, (added) => this.refusalOfGrowth(added));
+  }
+
+  /** What counts towards the quota. */
+  get usedBytes(): number {
+    const { keys, leases, locks, deadlines, quota } = this;
+    // All other deadlines belong to keys. Their names are one letter longer than the key.
+    const ttls = deadlines.size - leases.size;
+    const ttlBytes = lifetimeCost(ttls, deadlines.nameLength - leases.deadlineNameLength - ttls);
+    const keyBytes = keys.bytes + KEY_OVERHEAD * keys.size;
+    return keyBytes + ttlBytes + leases.bytes + locks.bytes + quota.countedResultBytes;
+  }
+
+  /** null if the store has room. A change that adds nothing is allowed even above the limit. */
+  refusalOfGrowth(added: number): Refusal | null {
+    const used = this.usedBytes;
+    const limit = this.quota.limitBytes;
+    if (added <= 0 || used + added <= limit) return null;
+    return { refused: 'quota-exceeded', subject: '', quota: { used, limit, added } };
+  }
+
+  /** Looks up the old value only if the new one would not fit beside it. */
+  refusalOfSet(command: CommandOf<'set'>): Refusal | null {
+    const { key } = command;
+    const cost = keyCost(key, command);
+    return this.refusalOfGrowth(cost) && this.refusalOfGrowth(cost - keyCost(key, this.get(key)));
   }
 
   get(key: string): TimedValue | undefined {

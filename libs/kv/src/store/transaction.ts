@@ -1,4 +1,5 @@
 import { type FoundValue, type Lifetime, maxTxnReadBytes, type TxnResult } from '@quorate/contract';
+import { keyCost } from './costs.js';
 import type { Check, Operation } from './json-command.js';
 import type { CommandOf } from './kv-command.js';
 import { type Refusal, refusal, type TxnDone } from './kv-result.js';
@@ -22,6 +23,8 @@ export function transact(store: Store, txn: CommandOf<'txn'>, index: number): Tx
     if ('refused' in result) return result;
     results.push(result);
   }
+  const refused = store.refusalOfGrowth(draft.addedBytes);
+  if (refused !== null) return refused;
   draft.commit();
   return { succeeded, results, bytes: draft.readBytes + RESULT_BYTES * results.length };
 }
@@ -42,6 +45,8 @@ function holds({ keys, locks }: Store, check: Check): boolean {
 /** The store as the operations so far would leave it. Nothing is written before all of them have succeeded. */
 class Draft {
   readBytes = 0;
+  /** Towards the quota. Negative if the operations make room. */
+  addedBytes = 0;
   readonly #values = new Map<string, TimedValue | undefined>();
   /** By lease. */
   readonly #addedKeys = new Map<number, number>();
@@ -64,7 +69,7 @@ class Draft {
         return this.#set(key, before, toStored(operation.value), operation) ?? { type: 'set' };
       case 'remove':
         this.#countKeys(before?.lease, -1);
-        this.#values.set(key, undefined);
+        this.#replace(key, before, undefined);
         this.#writes.push(() => void this.store.remove(key, 'remove'));
         return { type: 'remove', existed: before !== undefined };
       case 'increment': {
@@ -95,7 +100,7 @@ class Draft {
       if (refused !== null) return refused;
     }
     const { ttlMs, lease } = lifetime ?? before ?? {};
-    this.#values.set(key, {
+    this.#replace(key, before, {
       value,
       index,
       createdIndex: before?.createdIndex ?? index,
@@ -105,6 +110,11 @@ class Draft {
     });
     this.#writes.push(() => void store.set(key, value, lifetime, index));
     return null;
+  }
+
+  #replace(key: string, before: TimedValue | undefined, after: TimedValue | undefined): void {
+    this.#values.set(key, after);
+    this.addedBytes += keyCost(key, after) - keyCost(key, before);
   }
 
   /** Returns how many more keys the lease has than before the transaction. */

@@ -1,14 +1,22 @@
-import { encodeSessionEntry, Replica } from '@quorate/raft/internals';
+import type { Configuration } from '@quorate/raft';
+import {
+  encodeConfiguration,
+  encodeSessionEntry,
+  noConfiguration,
+  Replica,
+} from '@quorate/raft/internals';
 import type { Change } from '../changes.js';
 import type { Check, Operation } from '../json-command.js';
-import type { KvCommand } from '../kv-command.js';
+import { encodeCommand, type KvCommand } from '../kv-command.js';
 import { KvStateMachine } from '../kv-state-machine.js';
+import { quotaAttributes } from '../quota.js';
 import { appliedTo, text } from './machine.js';
 
 /** A store with the cluster's clock. Each call is one log entry. */
 export class TimedStore {
   readonly machine = new KvStateMachine();
   readonly #replica = new Replica({ stateMachine: this.machine, tell: () => undefined });
+  #configuration: Configuration = noConfiguration;
   index = 0;
   /** Of the latest entry. */
   changes: readonly Change[] = [];
@@ -50,6 +58,26 @@ export class TimedStore {
     return this.apply({ type: 'release', name: 'job', lease, request });
   }
 
+  /** With an idempotency key. */
+  keyed(key: string, command: KvCommand) {
+    const data = encodeSessionEntry({ type: 'keyed', key, data: encodeCommand(command) });
+    return this.#replica.apply({ index: ++this.index, term: 1, type: 'session', data });
+  }
+
+  limitTo(bytes: number, features = this.machine.features): void {
+    const member = {
+      id: 'n1',
+      incarnation: 'a',
+      address: 'n1:1',
+      role: 'voter',
+      promote: false,
+      attributes: quotaAttributes(bytes),
+    } as const;
+    this.#configuration = { members: [member], outgoing: null, features };
+    const data = encodeConfiguration(this.#configuration);
+    this.#replica.apply({ index: ++this.index, term: 1, type: 'configuration', data });
+  }
+
   tick(elapsedMs: number): void {
     this.changes = [];
     const data = encodeSessionEntry({ type: 'time', elapsedMs });
@@ -69,6 +97,8 @@ export class TimedStore {
     const restoration = copy.#replica.snapshots(copy.machine).restore();
     for (const chunk of this.#replica.snapshots(this.machine).snapshot()) restoration.write(chunk);
     restoration.finish();
+    copy.#configuration = this.#configuration;
+    copy.#replica.restored(this.#configuration);
     return copy;
   }
 }

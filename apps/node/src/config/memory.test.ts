@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readConfig } from './config.js';
+import { planMemory } from './memory.js';
+import { Size } from './values.js';
+
+const MIB = 2 ** 20;
+const configWith = (quota: string) => readConfig({ QUORATE_QUOTA: quota }, false);
+
+test.each([
+  '512MiB',
+  '512 mib',
+  '512Mi',
+  '512m',
+  '0.5G',
+  '536870912',
+  '536870912B',
+  ' "512M"\r',
+  '536.870912MB',
+])('QUORATE_QUOTA=%j means 512 MiB', (text) =>
+  expect(configWith(text).memory.quotaBytes).toBe(512 * MIB),
+);
+
+test.each([
+  ['512', 'without a unit means bytes'],
+  ['0', 'at least'],
+  ['-1g', 'must be a size'],
+  ['1,5g', 'for example 512MiB or 1.5GiB'],
+  ['80%', 'must be a size'],
+  ['9999999t', 'at most'],
+])('QUORATE_QUOTA=%s is refused with "%s"', (text, reason) => {
+  expect(() => configWith(text)).toThrow(new RegExp(`^QUORATE_QUOTA=[^\n]*${reason}[^\n]*$`));
+});
+
+test('only a quota that may not fit into memory causes a warning', () => {
+  expect(configWith('1m').warnings).toEqual([]);
+  expect(configWith('100t').warnings).toEqual([expect.stringContaining('may run out of memory')]);
+});
+
+test('the default quotas are those in the manual', () => {
+  const page = readFileSync(
+    new URL('../../../../docs/operations/memory.md', import.meta.url),
+    'utf8',
+  );
+  const rows = [...page.matchAll(/^\| (\d+ .iB) +\| (\d+ .iB) +\| (\d+ .iB) /gm)];
+  expect(rows.length).toBeGreaterThan(3);
+  for (const row of rows) {
+    const [total, heap, quota] = row.slice(1).map((size) => Size.parse(size));
+    expect(planMemory({ total: total!, heap: heap! }).quotaBytes).toBe(quota);
+  }
+});

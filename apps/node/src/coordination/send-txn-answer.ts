@@ -1,0 +1,21 @@
+import { HttpError } from '@quorate/http';
+import { txnAnswer } from '@quorate/kv';
+import type { FastifyReply } from 'fastify';
+import { type LargeAnswers, SMALL_ANSWER_BYTES } from '../http/large-answers.js';
+
+/** @throws HttpError 429 if the answer is large, and clients have too much unread data */
+export async function sendTxnAnswer(
+  answers: LargeAnswers,
+  reply: FastifyReply,
+  done: Parameters<typeof txnAnswer>[0],
+): Promise<void> {
+  if (done.bytes <= SMALL_ANSWER_BYTES) return void reply.send(txnAnswer(done));
+  try {
+    await answers.sendJson(reply, () => Buffer.from(JSON.stringify(txnAnswer(done))));
+  } catch (error) {
+    const hasWritten = done.results.some(({ type }) => type !== 'get');
+    if (!(error instanceof HttpError && hasWritten)) throw error;
+    const message = `The transaction ran at index ${done.index}, but this node has no room for its answer. Send it again only if it has an idempotency key.`;
+    throw new HttpError(error.status, { ...error.body, message, outcome: 'unknown' });
+  }
+}

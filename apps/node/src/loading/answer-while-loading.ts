@@ -1,0 +1,40 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Healthy } from '@quorate/contract';
+import { errorBody, HttpError } from '@quorate/http';
+import type { FastifyInstance } from 'fastify';
+import type { Endpoint } from '../config/config.js';
+import { sendError } from '../http/error-filter.js';
+
+/** After a shorter start, the first answer on the port comes from a node that serves. */
+const DELAY_MS = 1000;
+
+/**
+ * Nest listens only after the volume is loaded. Until then, another server holds its port, so that a liveness probe
+ * does not kill the node. Settles like `loading`, when the port is free again.
+ */
+export async function answerWhileLoading(
+  loading: Promise<unknown>,
+  createServer: () => FastifyInstance,
+  { host, port }: Pick<Endpoint, 'host' | 'port'>,
+): Promise<void> {
+  const isSlow = await Promise.race([
+    loading.then(() => false),
+    sleep(DELAY_MS, true, { ref: false }),
+  ]);
+  if (!isSlow) return;
+  const server = createServer();
+  server.addHook('onRequest', (_request, reply, done) => {
+    void reply.header('connection', 'close');
+    done();
+  });
+  server.get('/health/live', (): Healthy => ({ status: 'ok' }));
+  server.setNotFoundHandler((_request, reply) => {
+    const message =
+      'This node is loading its data. Nothing was changed. Try again later, or ask another node.';
+    sendError(reply, new HttpError(503, errorBody('not-ready', message, { retryable: true })));
+  });
+  // If the port is not free, the application reports that when it listens.
+  await Promise.allSettled([server.listen({ host, port }), loading]);
+  await server.close();
+  await loading;
+}

@@ -1,0 +1,20 @@
+import type { KvStateMachine } from '@quorate/kv';
+import type { MemoryPlan } from '../config/memory.js';
+import { Exposition } from './exposition.js';
+
+export function quotaExposition({ quota, counts }: KvStateMachine, memory: MemoryPlan): string {
+  const out = new Exposition();
+  out.gauge(
+    'quorate_quota_used_bytes',
+    'What the store counts towards its quota.',
+    quota.usedBytes,
+  );
+  out.gauge(
+    'quorate_quota_limit_bytes',
+    'The quota of the cluster; 0 while it has none.',
+    quota.limitBytes ?? 0,
+  );
+  out.gauge('quorate_quota_member_bytes', 'The quota that this node allows.', memory.quotaBytes);
+  out.counter('quorate_quota_refusals_total', 'Writes that did not fit.', counts.quotaRefusals);
+  return out.toString();
+}

@@ -1,0 +1,121 @@
+import { rm } from 'node:fs/promises';
+import { type PrefixRemoved, sizeText } from '@quorate/contract';
+import { expect, it } from 'vitest';
+import { Cluster } from './cluster.js';
+import { send } from './coordination-requests.js';
+import { success } from './http-assertions.js';
+import { withMemoryLimit } from './memory-limit.js';
+import { NodeProcess } from './node-process.js';
+import { until } from './until.js';
+
+const MIB = 2 ** 20;
+const memory = 512 * MIB;
+/** What a node finds in such a container. */
+const likeContainer = {
+  NODE_OPTIONS: `--max-old-space-size=256 --max-semi-space-size=1 --import=data:text/javascript,process.constrainedMemory=()=>${memory}`,
+};
+
+interface Filling {
+  readonly name: string;
+  readonly valueBytes: number;
+  readonly ttlMs?: number;
+}
+
+const fillings: readonly Filling[] = [
+  { name: 'tiny', valueBytes: 1 },
+  { name: 'medium', valueBytes: 1000 },
+  { name: 'large', valueBytes: MIB },
+  { name: 'expiring', valueBytes: 1, ttlMs: 86_400_000 },
+];
+
+let nextKey = 0;
+
+/** Writes new keys, and returns the status of the answer. */
+async function write(node: NodeProcess, { name, valueBytes, ttlMs }: Filling): Promise<number> {
+  const value = 'x'.repeat(valueBytes);
+  const set = () => ({ type: 'set', key: `${name}/${nextKey++}`, value, ttlMs });
+  const answer = await (valueBytes === MIB
+    ? send(node, `PUT /kv/${set().key}`, value)
+    : send(node, 'POST /txn', { then: Array.from({ length: 100 }, set) }));
+  await answer.arrayBuffer();
+  return answer.status;
+}
+
+/** The writers go on for a while after the first refusal, as real clients do. */
+async function fill(node: NodeProcess, filling: Filling): Promise<void> {
+  let refusals = 0;
+  const writer = async () => {
+    while (refusals < 100) {
+      const status = await write(node, filling);
+      expect([200, 429, 503, 504, 507]).toContain(status);
+      if (status === 507) refusals++;
+    }
+  };
+  await Promise.all(Array.from({ length: 32 }, writer));
+}
+
+it('three nodes with 512 MiB refuse writes when full, restart, take members back, and accept writes after a removal', async () => {
+  await using cluster = await Cluster.prepare(NodeProcess, 3);
+  const { nodes } = cluster;
+  for (const node of nodes) node.launcher = withMemoryLimit(memory) ?? [];
+  const hasCgroups = nodes.every(({ launcher }) => launcher.length > 0);
+  console.info(hasCgroups ? 'each node has a cgroup' : 'no cgroups: only the peaks are checked');
+  const env = {
+    RAFT_INITIAL_MEMBERS: nodes.map(({ id, raftPort }) => `${id}=127.0.0.1:${raftPort}`).join(),
+    RAFT_TRAILING_ENTRIES: '100',
+    ...(!hasCgroups && likeContainer),
+  };
+  const start = async (...started: readonly NodeProcess[]) => {
+    await Promise.all(started.map((node) => node.start(env)));
+    for (const node of nodes)
+      await until(`${node.id} is ready`, () => success(node.fetch('/health/ready')), 300_000);
+    return cluster.settled();
+  };
+  const expectAllHold = async (keys: number, step: string) => {
+    for (const node of nodes)
+      await until(
+        `${node.id} has all keys`,
+        async () => (await node.status()).keys === keys || null,
+      );
+    const peaks = await Promise.all(nodes.map((node) => node.residentBytes('VmHWM')));
+    console.info(`${step}: ${keys} keys, peaks of ${peaks.map(sizeText).join(', ')}`);
+    expect(Math.max(...peaks)).toBeLessThan(memory);
+  };
+
+  let leader = await start(...nodes);
+  for (const filling of fillings) {
+    await fill(leader, filling);
+    const { keys, quota } = await leader.status();
+    expect(quota?.limitBytes).toBe(64 * MIB);
+    expect(quota?.usedBytes).toBeGreaterThan(62 * MIB);
+    await expectAllHold(keys, `${filling.name}, filled`);
+
+    await Promise.all(nodes.map((node) => node.stop()));
+    leader = await start(...nodes);
+    const [emptied, lagging] = nodes.filter((node) => node !== leader) as [
+      NodeProcess,
+      NodeProcess,
+    ];
+    await emptied.stop();
+    await rm(emptied.volumeDir, { recursive: true });
+    leader = await start(emptied);
+
+    // This member holds its own store and that of the snapshot at the same time.
+    await lagging.stop();
+    for (let i = 0; i < 150; i++) await success(send(leader, 'DELETE /kv/none'));
+    await success(send(leader, 'POST /snapshot'));
+    leader = await start(lagging);
+    expect(lagging.output).toContain('snapshot installed');
+    await expectAllHold(keys, `${filling.name}, restarted`);
+    for (const node of nodes) {
+      expect(await write(node, filling)).toBe(507);
+      expect((await node.status()).quota).toEqual(quota);
+    }
+
+    const remove = () => success<PrefixRemoved>(send(leader, `DELETE /kv?prefix=${filling.name}/`));
+    await remove();
+    expect(await write(emptied, filling)).toBe(200);
+    while ((await remove()).more);
+    expect((await leader.status()).quota?.usedBytes).toBe(0);
+  }
+}, 1_800_000);

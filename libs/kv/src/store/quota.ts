@@ -1,0 +1,40 @@
+import type { Configuration } from '@quorate/raft';
+
+/** The feature of the cluster with which writes can be refused. Older programs would apply them. */
+export const quotaFeature = 'quota';
+
+const MIB = 1024 * 1024;
+
+/** The attributes with which a member publishes how much it can hold. */
+export function quotaAttributes(bytes: number): Record<string, string> {
+  return { quotaBytes: String(bytes) };
+}
+
+/** The smallest quota of all members, including learners and those that are leaving. Infinity if there is none. */
+export function limitOf({ members, outgoing, features }: Configuration): number {
+  if (features?.includes(quotaFeature) !== true) return Infinity;
+  const quotas = [...members, ...(outgoing ?? [])].map(({ attributes }) =>
+    Number(attributes.quotaBytes),
+  );
+  return Math.min(...quotas.filter(Number.isSafeInteger));
+}
+
+/** What the Raft library reports for the quota. It is the same on all nodes, but not in the store's snapshots. */
+export class Quota {
+  limitBytes = Infinity;
+  keptResultBytes = 0;
+
+  /** Users cannot remove kept results, so these must never fill the store. */
+  get countedResultBytes(): number {
+    return Math.min(this.keptResultBytes, this.#resultShare);
+  }
+
+  /** Without a limit, this is what older programs keep. A small store still keeps a few of the largest results. */
+  get maxKeptResultBytes(): number {
+    return Math.min(Math.max(this.#resultShare, 8 * MIB), 64 * MIB);
+  }
+
+  get #resultShare(): number {
+    return Math.floor(this.limitBytes / 4);
+  }
+}

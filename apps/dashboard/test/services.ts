@@ -1,17 +1,15 @@
 import { render } from '@testing-library/svelte';
 import type { Component } from 'svelte';
 import type { ClusterView } from '../src/history/cluster/cluster-view.js';
-import { EventLog } from '../src/history/event-log.js';
 import { type Embedding, embeddingKey } from '../src/embedding.js';
 import type { History } from '../src/history/history.js';
 import { createServices, provideServices, type Services } from '../src/app/services.js';
 
 /** The state of a page that shows this view, without sockets. */
-export function servicesSeeing(view: ClusterView, events = new EventLog()): Services {
+export function servicesSeeing(view: ClusterView): Services {
   const services = createServices(window, null);
   Object.defineProperty(services.cluster, 'view', { get: () => view });
   Object.defineProperty(services.cluster, 'present', { get: () => view });
-  services.cluster.latestEvents = (limit, of) => events.latest(limit, of);
   return services;
 }
 

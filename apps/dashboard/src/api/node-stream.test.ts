@@ -29,9 +29,8 @@ function listen(url: string) {
   };
   const texts = () =>
     log
-      .latest(100)
-      .map((entry) => (entry.kind === 'event' ? entry.event.text : 'gap'))
-      .reverse();
+      .between(-Infinity, Infinity)
+      .map((entry) => (entry.kind === 'event' ? entry.event.text : 'gap'));
   const stream = listenToNode(url, {
     cursor: () => log.of('n1').cursor,
     onLink: (link) => heard.links.push(link),

@@ -17,27 +17,29 @@ const batch = (seqs: number[], { run = 'a', dropped = 0 } = {}) => ({
 });
 
 /** `3` for an event, `-2` for a place where two are missing. */
+const newestFirst = (log: EventLog) => log.between(-Infinity, Infinity).reverse();
+
 function shape(entries: FeedEntry[]): number[] {
   return entries.map((entry) => (entry.kind === 'event' ? entry.event.seq : -entry.missing));
 }
 
-test('events are returned newest first', () => {
+test('events keep their order', () => {
   const log = new EventLog();
   log.of('n1').accept(batch([1, 2, 3]));
-  expect(shape(log.latest(10))).toEqual([3, 2, 1]);
+  expect(shape(newestFirst(log))).toEqual([3, 2, 1]);
 });
 
 test('a gap in the sequence is shown in its place, with its size', () => {
   const log = new EventLog();
   log.of('n1').accept(batch([1, 2]));
   log.of('n1').accept(batch([6, 7], { dropped: 3 }));
-  expect(shape(log.latest(10))).toEqual([7, 6, -3, 2, 1]);
+  expect(shape(newestFirst(log))).toEqual([7, 6, -3, 2, 1]);
 });
 
 test('events that a node had removed before the page connected are a gap', () => {
   const log = new EventLog();
   log.of('n1').accept(batch([40, 41], { dropped: 39 }));
-  expect(shape(log.latest(10))).toEqual([41, 40, -39]);
+  expect(shape(newestFirst(log))).toEqual([41, 40, -39]);
 });
 
 test('after a lost connection, the stream continues after the last event', () => {
@@ -46,28 +48,31 @@ test('after a lost connection, the stream continues after the last event', () =>
   log.of('n1').accept(batch([1, 2]));
   expect(log.of('n1').cursor).toEqual({ run: 'a', seq: 2 });
   log.of('n1').accept(batch([3, 4]));
-  expect(shape(log.latest(10))).toEqual([4, 3, 2, 1]);
+  expect(shape(newestFirst(log))).toEqual([4, 3, 2, 1]);
 });
 
 test('events from before a restart are kept, although their numbers start again', () => {
   const log = new EventLog();
   log.of('n1').accept(batch([1, 2, 3]));
   log.of('n1').accept({ run: 'b', dropped: 0, events: [event(1, 10), event(2, 11)] });
-  expect(shape(log.latest(10))).toEqual([2, 1, 3, 2, 1]);
+  expect(shape(newestFirst(log))).toEqual([2, 1, 3, 2, 1]);
   expect(log.of('n1').cursor).toEqual({ run: 'b', seq: 2 });
-  expect(new Set(log.latest(10).map(({ key }) => key)).size).toBe(5);
+  expect(new Set(newestFirst(log).map(({ key }) => key)).size).toBe(5);
 });
 
-test('events of all nodes are sorted by time, and can be limited to some nodes', () => {
+test('events of all nodes are sorted by time', () => {
   const log = new EventLog();
   log.of('n1').accept({ run: 'a', dropped: 0, events: [event(1, 10), event(2, 30)] });
   log.of('n2').accept({ run: 'b', dropped: 0, events: [event(1, 20), event(2, 40)] });
-  expect(log.latest(3).map(({ node, t }) => [node, t])).toEqual([
+  expect(
+    newestFirst(log)
+      .slice(0, 3)
+      .map(({ node, t }) => [node, t]),
+  ).toEqual([
     ['n2', 40],
     ['n1', 30],
     ['n2', 20],
   ]);
-  expect(log.latest(10, ['n1']).every(({ node }) => node === 'n1')).toBe(true);
 });
 
 test('a node keeps its newest five thousand entries, and never many more', () => {
@@ -76,7 +81,7 @@ test('a node keeps its newest five thousand entries, and never many more', () =>
   for (let more = 0; more < 3; more++) {
     const first = capacity + 11 + more * 1_000;
     log.of('n1').accept(batch(Array.from({ length: 1_000 }, (_, at) => first + at)));
-    const kept = shape(log.latest(2 * capacity));
+    const kept = shape(newestFirst(log));
     expect(kept[0]).toBe(first + 999);
     expect(kept.length).toBeGreaterThanOrEqual(capacity);
     expect(kept.length).toBeLessThanOrEqual(capacity * 1.25);
@@ -90,7 +95,7 @@ prop.prop([
   for (const seqs of batches) {
     log.of('n1').accept(batch([...new Set(seqs)].sort((a, b) => a - b)));
   }
-  const entries = shape(log.latest(1_000)).reverse();
+  const entries = shape(newestFirst(log)).reverse();
   const seqs = entries.filter((seq) => seq > 0);
   expect(seqs).toEqual([...new Set(seqs)].sort((a, b) => a - b));
   const missing = entries.filter((seq) => seq < 0).reduce((sum, gap) => sum - gap, 0);

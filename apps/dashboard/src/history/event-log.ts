@@ -75,30 +75,6 @@ export class EventLog {
     return log;
   }
 
-  forget(node: string): void {
-    this.#nodes.delete(node);
-  }
-
-  /** The `limit` newest entries up to a time, newest first; of some nodes, or of all. */
-  latest(limit: number, of: readonly string[] | null = null, until = Infinity): FeedEntry[] {
-    const logs = [...this.#nodes.values()].filter(({ node }) => of?.includes(node) ?? true);
-    const heads = logs.map(({ entries }) => {
-      return { entries, offset: entries.length - entries.countUntil(until) };
-    });
-    const found: FeedEntry[] = [];
-    while (found.length < limit) {
-      let newest: { entry: FeedEntry; head: (typeof heads)[number] } | null = null;
-      for (const head of heads) {
-        const entry = head.entries.fromNewest(head.offset);
-        if (entry && (!newest || entry.t > newest.entry.t)) newest = { entry, head };
-      }
-      if (!newest) break;
-      newest.head.offset += 1;
-      found.push(newest.entry);
-    }
-    return found;
-  }
-
   /** The entries of all nodes later than `after` and not later than `until`, oldest first. */
   between(after: number, until: number): FeedEntry[] {
     return [...this.#nodes.values()]

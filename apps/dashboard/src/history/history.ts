@@ -6,6 +6,7 @@ import { Clocks } from './clocks.js';
 import { commitRates } from './commit-rates.js';
 import { EventLog } from './event-log.js';
 import { NodeHistory } from './node-history.js';
+import { byId } from './node-order.js';
 import type { Change, HistoryRecord } from './record.js';
 import { Series } from './series.js';
 import { statusAt } from './status-at.js';
@@ -79,7 +80,7 @@ export class History {
 
   /** All known nodes, n2 before n10. */
   get ids(): string[] {
-    return [...this.#nodes.keys()].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    return [...this.#nodes.keys()].sort(byId);
   }
 
   /** The history of one node. Created on first use. */

@@ -40,11 +40,6 @@ export class Series<T extends Timed> {
     return this.#items.at(-1);
   }
 
-  /** The newest is 0; undefined beyond the oldest. */
-  fromNewest(offset: number): T | undefined {
-    return this.#items[this.#items.length - 1 - offset];
-  }
-
   /** Inserts an item by its time, after items with the same time. */
   push(item: T): void {
     const place = this.countUntil(item.t);

@@ -18,8 +18,9 @@ export function statusAt(history: History, id: string, t: number): NodeStatus | 
     const [first, last] = follower === id ? [] : whileFollowing(history, follower, leading, t);
     if (last?.clusterId !== own.clusterId) continue;
     // An unchanged commit index is from an earlier leader, and can really be higher than that of a new one.
-    if (last.commitIndex !== first?.commitIndex)
+    if (last.commitIndex !== first?.commitIndex) {
       commitIndex = Math.max(commitIndex, last.commitIndex);
+    }
     if (last.lastTerm === own.term && last.lastIndex > lastIndex) ({ lastIndex, lastTerm } = last);
   }
   return { ...own, commitIndex, lastIndex: Math.max(lastIndex, commitIndex), lastTerm };
@@ -38,8 +39,9 @@ function whileFollowing(
   const next = changes.find((change) => change.t > from && change.term > leader.term);
   const last = reportedStatus(history, id, next ? next.t - instantMs : t);
   // The event with which it began to follow may no longer be kept.
-  if (from === -Infinity)
+  if (from === -Infinity) {
     return last?.term === leader.term && last.leader?.id === leader.id ? [null, last] : [];
+  }
   return [reportedStatus(history, id, from - instantMs), last];
 }
 

@@ -10,7 +10,6 @@ import { members } from '../features/members/words.de.js';
 import { metrics } from '../features/metrics/words.de.js';
 import { nodes } from '../features/nodes/words.de.js';
 import { time } from '../features/playback/words.de.js';
-import { commentary } from '../features/stage/commentary-words.de.js';
 import { clusterPage } from '../features/cluster/words.de.js';
 import { timeline } from '../features/timeline/words.de.js';
 import { explanations } from '../features/why/explanation-words.de.js';
@@ -31,7 +30,6 @@ export const de: Catalogue = {
   actions,
   faults,
   cluster,
-  commentary,
   data,
   events,
   explanations,

@@ -1,4 +1,3 @@
-import { commentary } from '../features/stage/commentary-words.js';
 import { data } from '../features/data/words.js';
 import { explanations } from '../features/why/explanation-words.js';
 import { members } from '../features/members/words.js';
@@ -9,7 +8,6 @@ import { timeline } from '../features/timeline/words.js';
 
 /** English words that only the other pages and the inspector need: loaded with the first of them. */
 export const enPages = {
-  commentary,
   data,
   explanations,
   members,

@@ -2,7 +2,6 @@ import type { Address } from '../api/node-streams.js';
 import type { SupervisorSkew } from '../api/supervisor-stream.js';
 import { announcements, type Announcement } from '../history/cluster/announcements.js';
 import { type ClusterView, emptyView } from '../history/cluster/cluster-view.js';
-import type { FeedEntry } from '../history/event-log.js';
 import type { History } from '../history/history.js';
 import type { Change } from '../history/record.js';
 import type { RecordingHeader } from '../history/recording/header.js';
@@ -94,12 +93,6 @@ export class Cluster {
     if (recording) return { from: recording.from, to: recording.to, live: false };
     const to = pageTime();
     return { from: this.history.span?.from ?? to, to, live: true };
-  }
-
-  /** The latest events up to the playhead, newest first. `of` selects nodes; null means all. */
-  latestEvents(limit: number, of: readonly string[] | null): FeedEntry[] {
-    const until = this.playhead.isLive ? Infinity : this.playhead.time;
-    return this.history.events.latest(limit, of, until);
   }
 
   /** Where this page reaches a node; null for one without an address. */

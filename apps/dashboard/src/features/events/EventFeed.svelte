@@ -1,106 +1,67 @@
 <script lang="ts">
   import { elementIds } from '../../actions/element-ids.js';
-  import { type EventLine, eventLines } from './logic/event-lines.js';
-  import { clock } from '../../i18n/notation.js';
+  import { useEmbedding } from '../../embedding.js';
+  import { say } from '../../i18n/phrases.js';
   import { useCluster, useI18n } from '../../state/context.js';
-  import Filter from '../../ui/Filter.svelte';
   import ScrollingList from '../../ui/ScrollingList.svelte';
+  import FeedRow from './components/FeedRow.svelte';
+  import { causeOf, type FeedFilter, feedOf, mostLines, statementOf } from './logic/feed.js';
+  import { lastMessageStep } from './logic/messages.js';
 
-  /** The events of one node, or of the nodes that the user selects. */
-  const { of = null }: { of?: string | null } = $props();
+  interface Props {
+    /** Shows only the events of this node. */
+    of?: string;
+    /** Without one, shows everything up to the playhead. */
+    filter?: FeedFilter;
+  }
+  /** What happens in the cluster, sentence by sentence, newest first. */
+  const { of, filter }: Props = $props();
 
   const cluster = useCluster();
+  const embedding = useEmbedding();
   const i18n = useI18n();
   const words = $derived(i18n.t.events);
-  /** Lines shown at most, and events that they are made from. */
-  const most = 100;
-  const read = 300;
-  /** Events that change the role of a node. */
-  const weighty = new Set([
-    'election-won',
-    'stepped-down',
-    'election-started',
-    'storage-fault',
-    'started',
-    'stopping',
-  ]);
 
-  let chosen = $state.raw<readonly string[] | null>(null);
   let withDetails = $state(false);
-  let held = $state.raw<EventLine[] | null>(null);
+  let heldAt = $state<number | null>(null);
 
-  const latest = $derived(
-    eventLines(cluster.latestEvents(read, of === null ? chosen : [of]), { withDetails, most }),
-  );
-  const lines = $derived(held ?? latest);
-  const newer = $derived(held === null ? 0 : newSince(held[0]?.key, latest));
-  const newerSaid = $derived(newer === most ? `${most}+` : String(newer));
+  const span = $derived(filter?.span ?? { from: -Infinity, to: heldAt ?? cluster.view.at });
+  const nodes = $derived(of === undefined ? null : [of]);
+  const lines = $derived(feedOf(cluster.history, { nodes, ...filter, span, withDetails }));
+  const cause = $derived(causeOf(lines, cluster.view));
 
-  function newSince(key: string | undefined, lines: readonly EventLine[]): number {
-    const at = lines.findIndex((line) => line.key === key);
-    return at < 0 ? lines.length : at;
-  }
-
-  /** With the number of reports if one node repeats it. */
-  function textOf({ nodes, text, times }: Extract<EventLine, { kind: 'event' }>): string {
-    return nodes.length === 1 && times > 1 ? `${text} ×${times}` : text;
-  }
-
-  function choose(names: string | null): void {
-    chosen = names?.split(',') ?? null;
-    held = null;
-  }
+  /** What the last step of a stopped simulation did, unless the first line says it. */
+  const step = $derived.by(() => {
+    if (embedding.simulation?.isStopped !== true || filter || nodes) return null;
+    const message = lastMessageStep(cluster.history, span.to);
+    const [latest] = lines.toSorted((one, other) => other.lastAt - one.lastAt);
+    if (message && message.t > (latest?.lastAt ?? -Infinity)) return words.step(message);
+    return latest && latest !== lines[0] ? say(words.sentences, statementOf(latest)) : null;
+  });
 </script>
 
 <section class="card" aria-labelledby="events-title">
   <header>
     <h2 id="events-title">{words.title}</h2>
-    <label>
-      <input type="checkbox" bind:checked={withDetails} onchange={() => (held = null)} />
-      {words.details}
-    </label>
-    <button
-      type="button"
-      class="button"
-      aria-pressed={held !== null}
-      onclick={() => (held = held ? null : latest)}
-    >
-      {held === null ? words.hold : newer === 0 ? words.follow : words.followNew(newerSaid)}
-    </button>
-    {#if of === null}
-      <div class="filter">
-        <Filter
-          label={words.of}
-          options={cluster.view.nodes.map(({ id }) => id)}
-          {chosen}
-          {choose}
+    <label><input type="checkbox" bind:checked={withDetails} /> {words.details}</label>
+    {#if !filter && !embedding.simulation}
+      <label>
+        <input
+          type="checkbox"
+          onchange={({ currentTarget }) => (heldAt = currentTarget.checked ? span.to : null)}
         />
-      </div>
+        {words.hold}
+      </label>
     {/if}
   </header>
-  <ScrollingList id={elementIds.events} height="24rem" aria-label={words.list} aria-live="off">
+  <ScrollingList id={elementIds.events} height="24rem" aria-labelledby="events-title">
+    {#if step !== null}<li class="step" data-event="step">{step}</li>{/if}
     {#each lines as line (line.key)}
-      {#if line.kind === 'event'}
-        <li
-          data-node-event={line.nodes.join(' ')}
-          data-type={line.type}
-          class={{ weighty: weighty.has(line.type) }}
-        >
-          <time class="mono">{clock(line.t)}</time>
-          <b title={line.nodes.join(', ')}>
-            {line.nodes.length === 1 ? line.nodes[0] : words.nodes(line.nodes.length)}
-          </b>
-          <span lang="en">{textOf(line)}</span>
-        </li>
-      {:else}
-        <li class="gap" data-node-event={line.node} data-type="gap">
-          <b>{line.node}</b>
-          <span>{words.missing(line.missing)}</span>
-        </li>
-      {/if}
+      <FeedRow {line} isCause={line === cause} short={!filter} />
     {:else}
-      <li class="none">{words.none}</li>
+      <li class="eyebrow">{words.none}</li>
     {/each}
+    {#if lines.length >= mostLines}<li class="eyebrow">{words.limited}</li>{/if}
   </ScrollingList>
 </section>
 
@@ -109,15 +70,15 @@
     display: flex;
     flex-direction: column;
     min-height: 0;
+    overflow: hidden;
   }
 
   header {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    justify-content: space-between;
-    gap: var(--space-2);
-    padding: var(--space-3) var(--space-4);
+    gap: 0 var(--space-2);
+    padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
   }
 
@@ -128,53 +89,17 @@
   label {
     display: inline-flex;
     align-items: center;
-    gap: var(--space-1);
     min-height: 1.5rem;
     color: var(--ink-soft);
     font-size: var(--text-s);
   }
 
-  .filter {
-    width: 100%;
-  }
-
   li {
-    display: grid;
-    grid-template-columns: max-content 3.75rem 1fr;
-    gap: var(--space-2);
-    padding: 0.1875rem var(--space-4);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-    line-height: 1.4;
-    contain: layout;
+    padding: var(--space-1) var(--space-4);
   }
 
-  li span {
-    overflow-wrap: anywhere;
-  }
-
-  time {
-    color: var(--ink-faint);
-    font-size: 0.6875rem;
-    line-height: 1.5;
-  }
-
-  b {
-    font-weight: 600;
-  }
-
-  .weighty span {
-    color: var(--ink);
-    font-weight: 600;
-  }
-
-  .gap {
-    grid-template-columns: max-content 1fr;
-    color: var(--warn);
-  }
-
-  .none {
-    display: block;
-    color: var(--ink-faint);
+  .step {
+    background: var(--inset);
+    box-shadow: inset 3px 0 var(--ink);
   }
 </style>

@@ -1,56 +1,36 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { renderWith, servicesSeeing } from '../../../test/services.js';
-import { observed } from '../../../test/observed.js';
-import { EventLog } from '../../history/event-log.js';
+import { killed, process } from '../../../test/fixtures.js';
+import { now } from '../../../test/observed.js';
+import { renderWith, servicesAt } from '../../../test/services.js';
+import { Story } from '../../../test/story.js';
 import EventFeed from './EventFeed.svelte';
 
-function show(log: EventLog): void {
-  renderWith(servicesSeeing(observed(), log), EventFeed, {});
-}
+const show = ({ history }: Story, props = {}) =>
+  renderWith(servicesAt(history, now), EventFeed, props);
+const texts = () => [...document.querySelectorAll('li p')].map((row) => row.textContent.trim());
 
-function happened(log: EventLog, node: string, seqs: number[]): void {
-  const events = seqs.map((seq) => ({
-    seq,
-    at: seq,
-    time: seq,
-    type: 'x',
-    text: `${node} event ${seq}`,
-  }));
-  log.of(node).accept({ run: 'a', dropped: 0, events });
-}
-
-const texts = () => screen.getAllByRole('listitem').map((row) => row.lastElementChild?.textContent);
-
-test('events are listed newest first, with gaps', () => {
-  const log = new EventLog();
-  happened(log, 'n1', [1, 5]);
-  show(log);
-  expect(texts()).toEqual(['n1 event 5', '3 events missing here', 'n1 event 1']);
+test('a failure that lasts stays in the feed, however many events follow', () => {
+  const story = new Story().process(9_000, process('n3', killed));
+  for (let at = 0; at < 150; at += 1) {
+    story.happens(8_000 - at, 'n1', 'bad-message', { text: `event ${at}` });
+  }
+  show(story);
+  expect([texts().length, texts()[0], texts().at(-1)]).toEqual([
+    101,
+    'n1: event 149',
+    'n3 was killed.',
+  ]);
 });
 
-test('only a limited number of events is rendered', () => {
-  const log = new EventLog();
-  happened(
-    log,
-    'n1',
-    Array.from({ length: 300 }, (_, at) => at + 1),
-  );
-  show(log);
-  expect(texts()).toHaveLength(100);
-});
-
-test('the feed can be limited to some nodes', async () => {
-  const log = new EventLog();
-  happened(log, 'n1', [1]);
-  happened(log, 'n2', [1]);
-  show(log);
-  await fireEvent.click(screen.getByRole('button', { name: 'n2' }));
-  expect(texts()).toEqual(['n2 event 1']);
-  await fireEvent.click(screen.getByRole('button', { name: 'n1' }));
-  expect(texts()).toHaveLength(2);
-  await fireEvent.click(screen.getByRole('button', { name: 'n2' }));
-  expect(texts()).toEqual(['n1 event 1']);
-  await fireEvent.click(screen.getByRole('button', { name: 'All' }));
-  expect(texts()).toHaveLength(2);
+test("a node's feed has its own events, gaps and repeats, and details on request", async () => {
+  const story = new Story()
+    .happens(900, 'n2', 'peer-connected')
+    .happens(800, 'n1', 'write-failed')
+    .happens(700, 'n2', 'snapshot-taken')
+    .happens(600, 'n2', 'snapshot-taken');
+  show(story, { of: 'n2' });
+  expect(texts()).toEqual(['n2 takes a snapshot. ×2', 'Missing here: 1 event of n2.']);
+  await fireEvent.click(screen.getByRole('checkbox', { name: 'Details' }));
+  expect(texts()).toContain('n2: peer-connected');
 });

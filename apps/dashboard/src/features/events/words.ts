@@ -1,15 +1,136 @@
-import { count } from '../../i18n/phrases.js';
+import { isPositive, type MessageKind } from '../../history/flights/message-kind.js';
+import type { Way } from '../../history/faults/ways.js';
+import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
+import { integer } from '../../i18n/notation.js';
+import { count, groupList, list, type Sentences, verb } from '../../i18n/phrases.js';
+import type { Entries } from './logic/feed-event.js';
+import type { Statement } from './logic/feed.js';
+import type { MessageStep } from './logic/messages.js';
+import { sidesOf } from './logic/sides.js';
 
-/** The feed of what happened. */
+const refusals: Readonly<Record<string, string>> = {
+  'stale-term': 'the term is over',
+  'already-voted': 'already voted in this term',
+  'log-behind': "the candidate's log is older",
+  'leader-alive': 'there is a leader',
+  blank: 'a blank node does not vote',
+  'not-a-member': 'the candidate has been removed',
+};
+
+const stepDowns: Readonly<Record<string, string>> = {
+  'higher-term': 'another node has reached a higher term',
+  'lost-quorum': 'no majority answers it',
+  removed: 'it is no longer a voter',
+  'storage-fault': 'its disk refuses writes',
+  transferred: 'it has handed over',
+};
+
+const messages: Record<MessageKind, string> = {
+  'pre-vote': 'a request for a pre-vote',
+  vote: 'a request for a vote',
+  append: 'a request to append entries',
+  heartbeat: 'a heartbeat',
+  snapshot: 'a part of a snapshot',
+  'timeout-now': 'a request to take over',
+  propose: 'a forwarded write',
+  read: 'a request to confirm a read',
+  membership: 'a forwarded change of members',
+};
+
+/** `n1 follows`, `n1 and n2 follow` */
+const they = (nodes: readonly string[], many: string, one = `${many}s`) =>
+  `${list(nodes)} ${verb(nodes, one, many)}`;
+
+const entries = ({ from, to }: Entries) =>
+  from === to ? `entry ${integer(from)}` : `entries ${integer(from)} to ${integer(to)}`;
+
+function network(links: readonly Way[]): string {
+  const sides = sidesOf(links);
+  return `The network ${sides ? `between ${groupList(sides)}` : `on ${waysInWords(links)}`}`;
+}
+
+const sentences: Sentences<Statement> = {
+  process: ({ nodes, what, how }) =>
+    what === 'started' || what === 'crashed'
+      ? `${list(nodes)} ${what}${how === null ? '' : ` (${how})`}.`
+      : `${they(nodes, 'were', 'was')} ${what}.`,
+  fault: ({ links, effect, owner }) =>
+    `${network(links)} ${effect.type === 'cut' ? 'is cut' : `has a fault: ${effectInWords(effect)}`}${owner === null ? '' : ` (by ${owner})`}.`,
+  healed: ({ links }) => `${network(links)} is healed.`,
+  timeout({ nodes, leader, cause, preVote }) {
+    const asks = preVote
+      ? `, and ${verb(nodes, 'asks whether it', 'ask whether they')} could win an election`
+      : '';
+    if (cause === 'transfer') {
+      return `${they(nodes, 'are', 'is')} asked to take over, which needs no pre-vote.`;
+    }
+    if (cause === 'asked') return `${they(nodes, 'are', 'is')} told to campaign${asks}.`;
+    if (cause === 'disconnected') {
+      return `${they(nodes, 'lose')} the connection to ${leader ?? 'the leader'}${asks}.`;
+    }
+    return `${they(nodes, 'time')} out ${leader === null ? 'without a leader' : `waiting for ${leader}`}${asks}.`;
+  },
+  campaign: ({ nodes, term, afterPreVote }) =>
+    `${afterPreVote ? 'A majority answers yes. ' : ''}${they(nodes, 'start')} term ${term} and ${verb(nodes, 'asks', 'ask')} for votes.`,
+  vote: ({ nodes, candidate, refusal }) =>
+    refusal === null
+      ? `${they(nodes, 'vote')} for ${candidate}.`
+      : `${they(nodes, 'refuse')} ${candidate}: ${refusals[refusal] ?? refusal}.`,
+  won: ({ nodes, term, votes }) =>
+    `${they(nodes, 'win')} with ${count(votes, 'vote')} and ${verb(nodes, 'leads', 'lead')} term ${term}.`,
+  'not-elected': ({ nodes }) => `${they(nodes, 'are', 'is')} not elected.`,
+  handover: ({ nodes, peer }) => `${they(nodes, 'hand')} leadership over to ${peer}.`,
+  'stepped-down': ({ nodes, reason }) =>
+    `${they(nodes, 'step')} down: ${stepDowns[reason] ?? reason}.`,
+  follows: ({ nodes, leader }) => `${they(nodes, 'follow')} ${leader}.`,
+  appended: (it) => `${they(it.nodes, 'append')} ${entries(it)}.`,
+  stored: (it) => `${they(it.nodes, 'store')} ${entries(it)}.`,
+  'caught-up': (it) => `${they(it.nodes, 'catch', 'catches')} up on ${entries(it)}.`,
+  truncated: (it) => `${they(it.nodes, 'remove')} ${entries(it)}: the leader's log differs there.`,
+  committed: (it) =>
+    `${it.joint ? 'Majorities of the old and the new voters have' : 'A majority has'} ${entries(it)}: ${they(it.nodes, 'commit')} ${it.from === it.to ? 'it' : 'them'}.`,
+  members({ added, removed, promoted, demoted, joint }) {
+    const changes = [
+      [added, 'join', 'joins'],
+      [promoted, 'become voters', 'becomes a voter'],
+      [demoted, 'become learners', 'becomes a learner'],
+      [removed, 'leave', 'leaves'],
+    ] as const;
+    const parts = changes
+      .filter(([ids]) => ids.length > 0)
+      .map(([ids, many, one]) => they(ids, many, one));
+    return `${parts.join('; ')}.${joint ? ' For now, the old and the new voters decide together.' : ''}`;
+  },
+  'joint-ended': () => 'The joint configuration ends: the new voters decide alone.',
+  'snapshot-taken': ({ nodes }) => `${they(nodes, 'take')} a snapshot.`,
+  'snapshot-sending': ({ nodes, peer }) =>
+    `${peer} needs entries that are no longer in the log: ${they(nodes, 'send')} a snapshot.`,
+  'snapshot-installed': ({ nodes, index }) =>
+    `${they(nodes, 'catch', 'catches')} up to entry ${integer(index)} with the snapshot.`,
+  gap: ({ nodes, missing }) => `Missing here: ${count(missing, 'event')} of ${list(nodes)}.`,
+  logged: ({ nodes, text }) => `${nodes.join(', ')}: ${text}`,
+};
+
+/** The feed of what happens, on all pages. */
 export const events = {
-  title: 'Events',
+  title: 'What happens',
+  sentences,
+  refusals,
+  stepDowns,
+  step({ what, flight: { from, to, kind, message } }: MessageStep): string {
+    const request = kind === null ? 'a message' : messages[kind];
+    const answer = isPositive(message);
+    const it = answer === null ? request : `${answer ? 'a yes' : 'a no'} to ${request}`;
+    const named = answer !== null && kind === 'heartbeat' ? 'the answer to a heartbeat' : it;
+    if (what === 'lost') return `Lost between ${from} and ${to}: ${named}.`;
+    return what === 'sent'
+      ? `${from} sends ${to} ${named}.`
+      : `${to} receives from ${from} ${named}.`;
+  },
   details: 'Details',
-  nodes: (nodes: number) => count(nodes, 'node'),
-  hold: 'Pause feed',
-  follow: 'Resume feed',
-  followNew: (newer: string) => `Resume feed (${newer} new)`,
-  of: 'Events of',
-  list: 'Events, newest first',
-  missing: (events: number) => `${count(events, 'event')} missing here`,
-  none: 'No events yet.',
+  hold: 'Hold',
+  repeats: (times: number, last: string) => `${integer(times)} times, last at ${last}`,
+  goTo: (time: string) => `Show the cluster at ${time}`,
+  none: 'Nothing has happened yet.',
+  limited: 'Older events are left out. Choose their period on the Timeline.',
 };

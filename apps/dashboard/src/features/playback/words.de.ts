@@ -1,4 +1,3 @@
-import { timeline } from '../timeline/words.de.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { duration, clock } from '../../i18n/notation.js';
 
@@ -36,7 +35,12 @@ export const time: Catalogue['time'] = {
   marks: {
     won: (node, term) => `${node} gewählt, Term ${term}`,
     election: (node, term) => `${node} nicht gewählt, Term ${term}`,
-    ...timeline.happenings.processEvents,
+    started: (node) => `${node} gestartet`,
+    stopped: (node) => `${node} beendet`,
+    killed: (node) => `${node} hart beendet`,
+    crashed: (node) => `${node} abgestürzt`,
+    paused: (node) => `${node} angehalten`,
+    resumed: (node) => `${node} fortgesetzt`,
     membership: () => 'Mitglieder geändert',
     gap: (node) => `Ereignisse von ${node} fehlen`,
   },

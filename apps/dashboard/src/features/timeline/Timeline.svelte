@@ -1,12 +1,13 @@
 <script lang="ts">
   import SaveRecording from '../playback/SaveRecording.svelte';
-  import { happeningsOf, kinds, type Kind } from '../../history/timeline/happenings.js';
+  import EventFeed from '../events/EventFeed.svelte';
+  import { type Topic, topics } from '../events/topics.js';
+  import { nodesIn } from './logic/nodes-in.js';
   import { timelineOf } from '../../history/timeline/timeline.js';
   import { useActions, useCluster, useI18n, useRouter, useTimeRange } from '../../state/context.js';
   import Elections from './components/Elections.svelte';
   import Failovers from './components/Failovers.svelte';
   import Filter from '../../ui/Filter.svelte';
-  import Happenings from './components/Happenings.svelte';
   import Lanes from './components/Lanes.svelte';
 
   const actions = useActions();
@@ -19,16 +20,15 @@
 
   const timeline = $derived(timelineOf(cluster.history));
   const span = $derived(range.at(cluster.present.at));
-  const nodes = $derived(cluster.history.ids);
-  const chosenKinds = $derived(chosen(router.params.kinds, kinds));
+  const nodes = $derived(nodesIn(cluster.history, span));
+  const chosenKinds = $derived(chosen(router.params.kinds, topics));
   const chosenNodes = $derived(chosen(router.params.of, nodes));
-  const happenings = $derived(
-    happeningsOf(timeline, { kinds: chosenKinds, nodes: chosenNodes, span }),
-  );
   const elections = $derived(
-    happenings.flatMap((one) => (one.kind === 'election' ? [one.election] : [])),
+    timeline.elections.filter(
+      ({ t, candidate }) =>
+        t >= span.from && t <= span.to && (chosenNodes?.includes(candidate) ?? true),
+    ),
   );
-  const others = $derived(happenings.filter((one) => one.kind !== 'election'));
 
   /** null if nothing is selected: shows all. */
   function chosen<T extends string>(param: string | undefined, known: readonly T[]): T[] | null {
@@ -37,7 +37,7 @@
     return found.length === 0 ? null : found;
   }
 
-  const kindNames = (kind: string) => words.kinds[kind as Kind];
+  const kindNames = (kind: string) => words.kinds[kind as Topic];
 </script>
 
 <header>
@@ -57,7 +57,7 @@
   <div class="filters">
     <Filter
       label={words.filterKinds}
-      options={kinds}
+      options={topics}
       nameOf={kindNames}
       chosen={chosenKinds}
       choose={(names: string | null) => router.set({ kinds: names })}
@@ -69,9 +69,13 @@
       choose={(names: string | null) => router.set({ of: names })}
     />
   </div>
-  <Failovers {timeline} {span} />
-  <Elections {elections} />
-  <Happenings happenings={others} now={span.to} />
+  <div class="columns">
+    <div class="timeline">
+      <Failovers {timeline} {span} />
+      <Elections {elections} />
+    </div>
+    <EventFeed filter={{ span, nodes: chosenNodes, topics: chosenKinds }} />
+  </div>
 </div>
 
 {#if saving}
@@ -93,9 +97,17 @@
     margin-bottom: var(--space-4);
   }
 
-  .timeline {
+  .timeline,
+  .columns {
+    align-content: start;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-4);
+  }
+
+  @media (min-width: 62rem) {
+    .columns {
+      grid-template-columns: minmax(0, 5fr) minmax(0, 3fr);
+    }
   }
 </style>

@@ -41,7 +41,7 @@ test('each event links to the Cluster page at its time', () => {
 });
 
 test('the selected kind of events is stored in the address', async () => {
-  const list = () => within(region('Other events')).getAllByRole('listitem');
+  const list = () => within(region('What happens')).getAllByRole('listitem');
   const before = list().length;
   await fireEvent.click(screen.getByRole('button', { name: 'Processes' }));
   expect(services.router.params.kinds).toBe('process');
@@ -50,16 +50,17 @@ test('the selected kind of events is stored in the address', async () => {
     list()
       .map((row) => row.textContent)
       .join(),
-  ).toContain(`${killed} killed (SIGKILL)`);
+  ).toContain(`${killed} was killed.`);
   await fireEvent.click(screen.getByRole('button', { name: 'Processes' }));
   expect(list()).toHaveLength(before);
 });
 
-test('a change of leader shows the duration of each phase', () => {
+test('a change of leader shows its cause and the duration of each phase', () => {
   const figures = within(region('Changes of leader'));
+  expect(figures.getByText(/because the process of n\d was killed/)).toBeTruthy();
   for (const part of ['Detection', 'Election', 'First commit', 'Total']) {
     const figure = figures.getByText(part).nextElementSibling;
-    expect(figure?.textContent).toMatch(/^\d+ (ms|s) median$/);
+    expect(figure?.textContent).toMatch(/^\d+ (ms|s)$/);
   }
 });
 

@@ -21,7 +21,7 @@ test('an answer has a sentence, evidence with its time, and suggested actions', 
   const [answer] = answers();
   expect(answer?.textContent).toContain('n2 is down (SIGKILL).');
   expect(within(answer!).getByRole('button', { name: 'Start n2' })).toBeTruthy();
-  const moment = within(answer!).getByRole('link', { name: /on the Timeline/ });
+  const moment = within(answer!).getByRole('link', { name: /^\d\d:/ });
   const address = new URLSearchParams(moment.getAttribute('href')?.split('?')[1]);
   expect(Number(address.get('t'))).toBe(now - 4_000);
   expect(address.get('why')).toBe('at-risk');

@@ -6,19 +6,13 @@ import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import { duration, integer } from '../../i18n/notation.js';
 import { count, list, say, type Sentences } from '../../i18n/phrases.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
+import { events } from '../events/words.js';
 import { verdict } from '../../i18n/en/verdict.js';
 
 const disks = {
   full: 'is full',
   failed: 'refuses writes',
   stalled: 'does not answer',
-};
-
-const stepDowns: Record<string, string> = {
-  'lost-quorum': 'a quorum of the voters had not answered it',
-  removed: 'it was removed from the configuration',
-  'storage-fault': 'its disk refused writes',
-  transferred: 'it handed leadership over',
 };
 
 const became: Record<ProcessEvent['what'], string> = {
@@ -95,7 +89,7 @@ export const causes: Sentences<Cause> = {
   process: (it) =>
     `${won(it)}, because the process of ${old(it)} ${became[it.what]}${it.how === null ? '' : ` (${it.how})`}.`,
   'stepped-down': (it) =>
-    `${won(it)}, because ${old(it)} stepped down: ${stepDowns[it.reason] ?? it.reason}.`,
+    `${won(it)}, because ${old(it)} stepped down: ${events.stepDowns[it.reason] ?? it.reason}.`,
   'cut-off': (it) =>
     `${won(it)}, because of ${count(it.faults.length, 'injected fault')} between ${old(it)} and the others${by(it.faults)}.`,
   'loop-stall': (it) =>

@@ -4,6 +4,7 @@ import type { FaultSpan } from '../../history/timeline/faults.js';
 import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { list, waysInWords, effectInWords } from '../../i18n/de/phrases.js';
+import { events, processChanges } from '../events/words.de.js';
 import { verdict } from '../../i18n/de/verdict.js';
 import { integer, duration } from '../../i18n/notation.js';
 import { say, count } from '../../i18n/phrases.js';
@@ -12,13 +13,6 @@ const diskFaults = {
   full: 'ist voll',
   failed: 'verweigert das Schreiben',
   stalled: 'antwortet nicht',
-};
-
-const stepDownReasons: Record<string, string> = {
-  'lost-quorum': 'kein Quorum der Voter hat ihm geantwortet',
-  removed: 'er wurde aus der Konfiguration entfernt',
-  'storage-fault': 'sein Datenträger hat das Schreiben verweigert',
-  transferred: 'er hat die Führung übergeben',
 };
 
 /** The end of „… weil der Prozess von n1 …“ */
@@ -108,7 +102,7 @@ const causes: Catalogue['explanations']['causes'] = {
   process: (it) =>
     `${wonBy(it)}, weil der Prozess von ${formerLeader(it)} ${processEnds[it.what]}${it.how === null ? '' : ` (${it.how})`}.`,
   'stepped-down': (it) =>
-    `${wonBy(it)}, weil ${it.before ?? 'der Leader'} zurückgetreten ist: ${stepDownReasons[it.reason] ?? it.reason}.`,
+    `${wonBy(it)}, weil ${it.before ?? 'der Leader'} zurückgetreten ist: ${events.stepDowns[it.reason] ?? it.reason}.`,
   'cut-off': (it) =>
     `${wonBy(it)}, wegen ${count(it.faults.length, 'erzeugter Störung', 'erzeugter Störungen')} zwischen ${formerLeader(it)} und den anderen${byOwners(it.faults)}.`,
   'loop-stall': (it) =>
@@ -179,18 +173,9 @@ const causes: Catalogue['explanations']['causes'] = {
 const percent = (part: number, whole: number): string =>
   whole === 0 ? '0 %' : `${Math.floor((part / whole) * 100)} %`;
 
-const processTurns: Record<ProcessEvent['what'], string> = {
-  killed: 'hart beendet',
-  crashed: 'abgestürzt',
-  stopped: 'beendet',
-  paused: 'angehalten',
-  resumed: 'fortgesetzt',
-  started: 'gestartet',
-};
-
 const proofs: Catalogue['explanations']['proofs'] = {
   event: ({ text }) => text,
-  process: ({ what, how }) => `Prozess ${processTurns[what]}${how === null ? '' : ` (${how})`}`,
+  process: ({ what, how }) => `Prozess ${processChanges[what]}${how === null ? '' : ` (${how})`}`,
   link: ({ link, problem }) => `keine Verbindung zu dieser Seite (${problem ?? link})`,
   fault: ({ fault: { effect, owner, ways } }) =>
     `erzeugte Störung${owner === null ? '' : ` von ${owner}`}: ${waysInWords(ways)} ${effectInWords(effect)}`,
@@ -210,7 +195,4 @@ export const explanations: Catalogue['explanations'] = {
   more: (number) => `${number} weitere`,
   remedies: 'Empfohlene Aktionen',
   seen: (time) => `Stand von ${time}`,
-  atThatMoment: (time) => `Gehe zu ${time} auf der Zeitleiste`,
-  onStage: 'Auf der Bühne zeigen',
-  onStageAt: (time) => `${time} auf der Bühne zeigen`,
 };

@@ -1,22 +1,12 @@
-import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import type { Proof } from './logic/answer.js';
 import { duration, integer } from '../../i18n/notation.js';
 import type { Sentences } from '../../i18n/phrases.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
 import { causes } from './causes-words.js';
 
-const processEvents: Record<ProcessEvent['what'], string> = {
-  killed: 'killed',
-  crashed: 'ended by a failure',
-  stopped: 'stopped',
-  paused: 'paused',
-  resumed: 'resumed',
-  started: 'started',
-};
-
 const proofs: Sentences<Proof> = {
   event: ({ text }) => text,
-  process: ({ what, how }) => `process ${processEvents[what]}${how === null ? '' : ` (${how})`}`,
+  process: ({ what, how }) => `process ${what}${how === null ? '' : ` (${how})`}`,
   link: ({ link, problem }) => `no connection to this page (${problem ?? link})`,
   fault: ({ fault: { effect, owner, ways } }) =>
     `injected fault${owner === null ? '' : ` by ${owner}`}: ${waysInWords(ways)} ${effectInWords(effect)}`,
@@ -37,7 +27,4 @@ export const explanations = {
   more: (number: number) => `${number} more`,
   remedies: 'Suggested actions',
   seen: (time: string) => `As of ${time}`,
-  atThatMoment: (time: string) => `Go to ${time} on the Timeline`,
-  onStage: 'Show on the Stage',
-  onStageAt: (time: string) => `Show ${time} on the Stage`,
 };

@@ -1,4 +1,5 @@
 import type { NodeStatus } from '@quorate/contract';
+import { byId } from '../node-order.js';
 import { type Availability, availabilityOf } from './availability.js';
 import { type Configuration, configurationOf, withNewestConfiguration } from './configuration.js';
 import { contactMs, leaderReport, type Leadership, leadershipOf } from './leadership.js';
@@ -105,7 +106,7 @@ export function viewOf(observed: Observed): ClusterView {
         differs: { ...differs, lagging: lags(status, differs.behind, observed, leadership.leader) },
       };
     })
-    .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+    .sort((a, b) => byId(a.id, b.id));
 
   const topology = topologyOf({ nodes, configuration, leadership });
   const situation = {

@@ -83,9 +83,9 @@ export function networkRisks(situation: Situation): Risk[] {
   for (const { id: from, reaches } of inside) {
     for (const peer of inside.filter(({ id }) => !reaches.includes(id))) {
       const ignoresLeader = from === leader && !leadership.agreeing.includes(peer.id);
-      if (ignoresLeader && peer.reaches.includes(from))
+      if (ignoresLeader && peer.reaches.includes(from)) {
         risks.push({ kind: 'not-following', node: peer.id, leader });
-      else links.push({ from, to: peer.id });
+      } else links.push({ from, to: peer.id });
     }
   }
   return links.length > 0 ? [...risks, { kind: 'broken-links', links }] : risks;

@@ -80,8 +80,9 @@ function empty({ nodes, configuration }: Situation): Verdict | null {
   if (configuration.members.length > 0) return null;
   if (nodes.length === 0) return withoutQuorumData('empty', 'no-nodes', { kind: 'add-node' });
   const states = nodes.map(({ liveness }) => liveness);
-  if (states.includes('live'))
+  if (states.includes('live')) {
     return withoutQuorumData('empty', 'no-cluster', { kind: 'bootstrap' });
+  }
   return states.includes('starting')
     ? withoutQuorumData('connecting', 'starting', {
         kind: 'waiting-for',
@@ -123,8 +124,9 @@ function noLeader(situation: Situation): Omit<Verdict, 'tolerance'> {
     return { health, headline, reasons: [...agreement(situation), ...risks] };
   }
   const cutOff = topology.servers.find(({ id }) => id === leadership.leader);
-  if (cutOff)
+  if (cutOff) {
     return { health, headline: { kind: 'leader-cut-off', leader: cutOff.id }, reasons: risks };
+  }
   const candidates = campaigns(situation);
   const [because = null, ...others] = risks;
   const { voters, quorum, working } = availability;

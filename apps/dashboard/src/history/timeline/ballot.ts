@@ -39,8 +39,9 @@ export function ballotAt(
   const votes = voters.map((voter): Vote => {
     if (voter === candidate) return { voter, state: 'granted', refusal: null };
     const vote = round.votes.find((one) => one.voter === voter && one.castAt <= t);
-    if (!vote?.counted || vote.t > t)
+    if (!vote?.counted || vote.t > t) {
       return { voter, state: vote ? 'coming' : 'open', refusal: null };
+    }
     return { voter, state: vote.refusal === null ? 'granted' : 'refused', refusal: vote.refusal };
   });
   const { term, preVote, votesNeeded: needed, t: startedAt } = round;

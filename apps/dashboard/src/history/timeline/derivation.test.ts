@@ -5,7 +5,7 @@ import { wholeEvent } from '../../../test/whole-event.js';
 import { History } from '../history.js';
 import { electionsOf } from './elections.js';
 import { axisTimes } from '../../features/timeline/logic/axis.js';
-import { membersChanged } from './happenings.js';
+import { memberChanges } from './memberships.js';
 import { momentNear, nextMoment, previousMoment } from '../../features/playback/logic/moments.js';
 import { quantile } from '../metrics/quantile.js';
 import { timelineOf } from './timeline.js';
@@ -131,7 +131,7 @@ test('a configuration that several nodes report is one change, committed when th
     { key: 'n1/a/0', t: 1, node: 'n1', index: 7, committedAt: 3, members, joint: false },
   ]);
   const before = { ...memberships[0]!, members: [{ id: 'n4', role: 'voter' as const }] };
-  expect(membersChanged(memberships[0]!, before)).toEqual({
+  expect(memberChanges(before, memberships[0]!)).toEqual({
     added: ['n1'],
     removed: [],
     promoted: [],

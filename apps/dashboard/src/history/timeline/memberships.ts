@@ -24,6 +24,7 @@ export const membershipTypes = ['configuration-changed'] as const;
 /** Each configuration once, oldest first. @param events in the order of their times */
 export function membershipsOf(events: readonly ReportedEvent[]): MembershipChange[] {
   const all = new Map<string, MembershipChange>();
+  let committedIndex = 0;
   for (const { key, t, node, event } of events) {
     if (event.type !== 'configuration-changed') continue;
     const { configuration } = event;
@@ -33,6 +34,9 @@ export function membershipsOf(events: readonly ReportedEvent[]): MembershipChang
     // An uncommitted configuration may have been replaced at the same index.
     const name = `${index}: ${members.map(({ id, role }) => `${id} ${role}`).join()}`;
     const known = all.get(name);
+    // A node that catches up reports configurations of the past.
+    if (!known && index < committedIndex) continue;
+    if (event.committed) committedIndex = Math.max(committedIndex, index);
     const joint = configuration.outgoing !== null;
     all.set(
       name,
@@ -42,4 +46,19 @@ export function membershipsOf(events: readonly ReportedEvent[]): MembershipChang
     );
   }
   return [...all.values()];
+}
+
+export type MemberChanges = Record<'added' | 'removed' | 'promoted' | 'demoted', readonly string[]>;
+
+/** The differences between two configurations. */
+export function memberChanges(before: MembershipChange, after: MembershipChange): MemberChanges {
+  const roles = new Map(before.members.map(({ id, role }) => [id, role]));
+  const ids = (test: (member: MemberOf) => boolean) =>
+    after.members.filter(test).map(({ id }) => id);
+  return {
+    added: ids(({ id }) => !roles.has(id)),
+    removed: [...roles.keys()].filter((id) => !after.members.some((member) => member.id === id)),
+    promoted: ids(({ id, role }) => role === 'voter' && roles.get(id) === 'learner'),
+    demoted: ids(({ id, role }) => role === 'learner' && roles.get(id) === 'voter'),
+  };
 }

@@ -3,7 +3,6 @@ import { Recorded } from '../../../test/recorded.js';
 import { recordedElection } from '../../../test/recorded-election.js';
 import type { History } from '../history.js';
 import { failoversOf } from '../../features/timeline/logic/failovers.js';
-import { happeningsOf } from './happenings.js';
 import { downSpans, type ProcessEvent } from './process-events.js';
 import { reignsOf } from './reigns.js';
 import { tapeOf } from '../../features/playback/logic/tape.js';
@@ -109,16 +108,6 @@ test('the time bar shows the exit, the election and the writes, without gaps in 
   expect(tape.unheard).toEqual([]);
   const earlier = tapeOf(history, { from: span.from - 60_000, to: span.from - 30_000 }, 10);
   expect(earlier.unheard).toEqual([{ from: span.from - 60_000, to: span.from - 30_000 }]);
-});
-
-test('events can be filtered by kind and node, and are sorted newest first', () => {
-  const choice = { kinds: ['process'], nodes: [first], span } as const;
-  const found = happeningsOf(timelineOf(history), choice);
-  expect(found.map(({ kind, node }) => [kind, node])).toEqual([
-    ['process', first],
-    ['process', first],
-  ]);
-  expect(found[0]!.t).toBeGreaterThan(found[1]!.t);
 });
 
 test('a leader whose events are gone is known from its followers', () => {

@@ -1,4 +1,3 @@
-import type { EventType } from '@quorate/contract';
 import type { History } from '../history.js';
 import { type Election, electionsOf, electionTypes } from './elections.js';
 import { type KnownLeader, knownLeadersOf, knownLeaderTypes } from './known-leaders.js';
@@ -6,7 +5,7 @@ import { type FaultSpan, faultsOf, faultTypes } from './faults.js';
 import { processTypes, type ProcessEvent, processEventsOf } from './process-events.js';
 import { type MembershipChange, membershipsOf, membershipTypes } from './memberships.js';
 import { type Tenure, tenuresOf, tenureTypes } from './tenures.js';
-import { type ReportedEvent, eventsOfType } from './reported-event.js';
+import { eventsOfType } from './reported-event.js';
 
 /** Everything that happened, derived from the history. Each list is sorted, oldest first. */
 export interface Timeline {
@@ -16,24 +15,8 @@ export interface Timeline {
   readonly memberships: readonly MembershipChange[];
   readonly faults: readonly FaultSpan[];
   readonly processEvents: readonly ProcessEvent[];
-  readonly snapshots: readonly ReportedEvent[];
-  readonly storage: readonly ReportedEvent[];
 }
 
-const snapshotTypes = new Set<EventType>([
-  'snapshot-taken',
-  'snapshot-sending',
-  'snapshot-installed',
-  'snapshot-failed',
-]);
-const storageTypes = new Set<EventType>([
-  'storage-fault',
-  'disk-stalled',
-  'disk-recovered',
-  'write-failed',
-  'torn-write-cut',
-  'log-older-than-snapshot',
-]);
 const allTypes = [
   ...electionTypes,
   ...tenureTypes,
@@ -41,16 +24,14 @@ const allTypes = [
   ...membershipTypes,
   ...faultTypes,
   ...processTypes,
-  ...snapshotTypes,
-  ...storageTypes,
 ];
 
-const made = new WeakMap<History, { readonly stamp: string; readonly timeline: Timeline }>();
+const cache = new WeakMap<History, { readonly stamp: string; readonly timeline: Timeline }>();
 
 /** Cached until a record arrives that can change it. */
 export function timelineOf(history: History): Timeline {
   const stamp = stampOf(history);
-  const last = made.get(history);
+  const last = cache.get(history);
   if (last?.stamp === stamp) return last.timeline;
   const entries = history.events.nodes.flatMap((node) => history.events.of(node).entries.all());
   const events = eventsOfType(entries, allTypes);
@@ -62,10 +43,8 @@ export function timelineOf(history: History): Timeline {
     memberships: membershipsOf(events),
     faults: faultsOf(history, events, processEvents),
     processEvents,
-    snapshots: events.filter(({ event }) => snapshotTypes.has(event.type)),
-    storage: events.filter(({ event }) => storageTypes.has(event.type)),
   };
-  made.set(history, { stamp, timeline });
+  cache.set(history, { stamp, timeline });
   return timeline;
 }
 

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { termStyle } from '../../../ui/palette.js';
-  import type { Election, Vote } from '../../../history/timeline/elections.js';
-  import { clock, duration } from '../../../i18n/notation.js';
+  import { type Election, isGranted, type Vote } from '../../../history/timeline/elections.js';
+  import { duration } from '../../../i18n/notation.js';
   import { useI18n } from '../../../state/context.js';
-  import OnStage from './OnStage.svelte';
+  import TimeLink from '../../events/TimeLink.svelte';
 
-  /** One election. Opened, it shows every vote with its reason. */
-  const { election }: { election: Election } = $props();
+  /** An election, and how often it was repeated. Opened, it shows every vote with its reason. */
+  const { election, times }: { election: Election; times: number } = $props();
 
   const i18n = useI18n();
   const words = $derived(i18n.t.timeline.elections);
@@ -28,20 +28,16 @@
     }
   });
 
-  function isGranted({ refusal, counted }: Vote): boolean {
-    return refusal === null && counted;
-  }
-
-  function told({ refusal, counted }: Vote): string {
+  function answerOf({ refusal, counted }: Vote): string {
     const answer =
-      refusal === null ? words.granted : words.refused(words.refusals[refusal] ?? refusal);
+      refusal === null ? words.granted : words.refused(i18n.t.events.refusals[refusal] ?? refusal);
     return counted ? answer : `${answer} (${words.uncounted})`;
   }
 </script>
 
 <tbody>
   <tr>
-    <td class="mono">
+    <td>
       <button
         type="button"
         class="button"
@@ -51,26 +47,27 @@
       >
         {open ? '▾' : '▸'}
       </button>
-      <time>{clock(election.t)}</time>
+      <TimeLink t={election.t} />
     </td>
     <td class="mono"><i style:background={termStyle(election.term)}></i>{election.term}</td>
     <td class="mono">{election.candidate}</td>
-    <td>{cause}</td>
+    <td class="cause">{cause}</td>
     <td>{last ? words.tally(granted, last.votesNeeded) : '–'}</td>
     <td>{election.until === null ? '–' : duration(election.until - election.t)}</td>
-    <td class={election.outcome}>{words.outcomes[election.outcome]}</td>
-    <td><OnStage t={election.t} /></td>
+    <td class={election.outcome}>
+      {words.outcomes[election.outcome]}{times > 1 ? ` ×${times}` : ''}
+    </td>
   </tr>
   {#if open}
     <tr>
-      <td colspan="8">
+      <td colspan="7">
         {#each election.rounds as round, at (at)}
           <h3>{words.round(round.preVote, round.term)}</h3>
           <ul>
             {#each round.votes as vote (vote.voter)}
               <li class={{ granted: isGranted(vote) }}>
                 <b class="mono">{vote.voter}</b>
-                {told(vote)}
+                {answerOf(vote)}
                 <span class="mono">+{(vote.t - round.t).toFixed(1)} ms</span>
               </li>
             {:else}
@@ -88,6 +85,11 @@
     padding: var(--space-1) var(--space-3) var(--space-1) 0;
     border-bottom: 1px solid var(--line);
     white-space: nowrap;
+  }
+
+  .cause {
+    min-width: 7rem;
+    white-space: normal;
   }
 
   .button {

@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Election } from '../../../history/timeline/elections.js';
   import { useI18n } from '../../../state/context.js';
+  import ScrollArea from '../../../ui/ScrollArea.svelte';
+  import { withoutRepeats } from '../logic/repeats.js';
   import ElectionRow from './ElectionRow.svelte';
 
   /** All elections: candidate, trigger, votes and result. */
@@ -8,7 +10,8 @@
 
   const i18n = useI18n();
   const words = $derived(i18n.t.timeline.elections);
-  const most = 100;
+  const most = 30;
+  const rows = $derived(withoutRepeats(elections).reverse());
 </script>
 
 <section class="card" aria-labelledby="elections-title">
@@ -16,8 +19,7 @@
   {#if elections.length === 0}
     <p class="eyebrow">{words.none}</p>
   {:else}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="scroller" role="group" tabindex="0" aria-labelledby="elections-title">
+    <ScrollArea name={words.title}>
       <table>
         <thead>
           <tr>
@@ -28,16 +30,15 @@
             <th scope="col">{words.votes}</th>
             <th scope="col">{words.took}</th>
             <th scope="col">{words.outcome}</th>
-            <td></td>
           </tr>
         </thead>
-        {#each elections.slice(0, most) as election (election.key)}
-          <ElectionRow {election} />
+        {#each rows.slice(0, most) as { election, times } (election.key)}
+          <ElectionRow {election} {times} />
         {/each}
       </table>
-    </div>
-    {#if elections.length > most}
-      <p class="eyebrow">{i18n.t.timeline.happenings.more(elections.length - most)}</p>
+    </ScrollArea>
+    {#if rows.length > most}
+      <p class="eyebrow">{words.older(rows.length - most)}</p>
     {/if}
   {/if}
 </section>
@@ -50,12 +51,7 @@
     padding: var(--space-3) var(--space-4);
   }
 
-  .scroller {
-    overflow-x: auto;
-  }
-
-  th,
-  td {
+  th {
     padding: var(--space-1) var(--space-3) var(--space-1) 0;
     border-bottom: 1px solid var(--line);
     color: var(--ink-faint);

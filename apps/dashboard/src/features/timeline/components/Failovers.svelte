@@ -1,87 +1,86 @@
 <script lang="ts">
-  import type { Span } from '../../../history/recording/kept-record.js';
-  import { failoversOf, type Failover } from '../logic/failovers.js';
   import { quantile } from '../../../history/metrics/quantile.js';
+  import type { Span } from '../../../history/recording/kept-record.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
   import { duration } from '../../../i18n/notation.js';
   import { useCluster, useI18n } from '../../../state/context.js';
+  import TimeLink from '../../events/TimeLink.svelte';
+  import LeaderChange from '../../why/LeaderChange.svelte';
+  import { failoversOf } from '../logic/failovers.js';
 
-  /** How long the cluster was without a leader: median and p99 of each phase. */
+  /** The latest changes of leader: why each happened, and how long its phases took. */
   const { timeline, span }: { timeline: Timeline; span: Span } = $props();
 
   const cluster = useCluster();
   const i18n = useI18n();
   const words = $derived(i18n.t.timeline.failovers);
-  const seen = $derived(
-    failoversOf(cluster.history, timeline).filter(({ t }) => t >= span.from && t <= span.to),
+  const most = 8;
+  const phases = ['detection', 'election', 'commit', 'total'] as const;
+
+  const failovers = $derived(
+    failoversOf(cluster.history, timeline).filter(
+      ({ electedAt }) => electedAt >= span.from && electedAt <= span.to,
+    ),
   );
-  const unplanned = $derived(seen.filter(({ planned }) => !planned));
-  const parts = $derived([
-    { name: words.detection, of: figures('detectionMs') },
-    { name: words.election, of: figures('electionMs') },
-    { name: words.commit, of: figures('commitMs') },
-    { name: words.total, of: figures('totalMs') },
-  ]);
-
-  function figures(part: keyof Failover): number[] {
-    return unplanned.flatMap((one) => {
-      const ms = one[part];
-      return typeof ms === 'number' ? [ms] : [];
-    });
-  }
-
-  const told = (ms: number | null) => (ms === null ? '–' : duration(ms));
+  const totals = $derived(
+    failovers.flatMap(({ planned, totalMs }) => (planned ? [] : (totalMs ?? []))),
+  );
 </script>
 
 <section class="card" aria-labelledby="failovers-title">
   <h2 id="failovers-title">{words.title}</h2>
-  {#if seen.length === 0}
-    <p class="eyebrow">{words.none}</p>
-  {:else}
-    <dl>
-      {#each parts as { name, of } (name)}
-        <div>
-          <dt>{name}</dt>
-          <dd><b>{told(quantile(of, 0.5))}</b> {words.median}</dd>
-          <dd><b>{told(quantile(of, 0.99))}</b> {words.p99}</dd>
-        </div>
-      {/each}
-    </dl>
-    <p class="eyebrow">{words.of(unplanned.length, seen.length - unplanned.length)} {words.seen}</p>
+  {#if totals.length > 1}
+    <p class="eyebrow">
+      {words.summary(totals.length, quantile(totals, 0.5) ?? 0, Math.max(...totals))}
+    </p>
   {/if}
+  <ol>
+    {#each failovers.slice(-most).reverse() as failover (failover.key)}
+      <li>
+        <p><LeaderChange electedAt={failover.electedAt} /></p>
+        <TimeLink t={failover.electedAt} params={{ why: 'change' }} />
+        <dl class="eyebrow">
+          {#each phases as phase (phase)}
+            {@const ms = failover[`${phase}Ms`]}
+            {#if ms !== null}
+              <div>
+                <dt>{words[phase]}</dt>
+                <dd>{duration(ms)}</dd>
+              </div>
+            {/if}
+          {/each}
+        </dl>
+      </li>
+    {:else}
+      <li class="eyebrow">{words.none}</li>
+    {/each}
+  </ol>
 </section>
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-3);
     padding: var(--space-3) var(--space-4);
   }
 
-  dl {
+  li {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(10rem, 100%), 1fr));
-    gap: var(--space-3) 0;
+    grid-template-columns: minmax(0, 1fr) max-content;
+    gap: 0 var(--space-3);
+    align-items: baseline;
+    margin-top: var(--space-2);
   }
 
-  dl div {
-    padding: 0 var(--space-3);
-    border-left: 1px solid var(--line);
-  }
-
-  dt {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
+  dl,
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    grid-column: 1 / -1;
+    gap: 0 var(--space-1);
   }
 
   dd {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
-  }
-
-  b {
+    margin-right: var(--space-3);
     color: var(--ink);
-    font-size: var(--text-l);
-    font-weight: 620;
+    font-weight: 600;
   }
 </style>

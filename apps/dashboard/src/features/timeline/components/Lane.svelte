@@ -45,7 +45,7 @@
   {/each}
   {#each timeline.elections.filter((one) => one.candidate === node && one.t >= span.from && one.t <= span.to) as { key, t, term, outcome } (key)}
     <i
-      class={['stood', outcome]}
+      class={['election', outcome]}
       style:left="{scale.at(t)}%"
       title={outcome === 'won'
         ? i18n.t.time.marks.won(node, term)
@@ -100,7 +100,7 @@
     font-weight: 700;
   }
 
-  .stood {
+  .election {
     position: absolute;
     bottom: 1px;
     color: var(--ink-soft);
@@ -110,7 +110,7 @@
     transform: translateX(-50%);
   }
 
-  .stood.won {
+  .election.won {
     color: var(--ink);
     font-size: 11px;
   }

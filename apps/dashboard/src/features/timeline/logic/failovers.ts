@@ -10,6 +10,7 @@ export interface Failover {
   readonly term: number;
   /** When the old leader ended, page time. */
   readonly t: number;
+  readonly electedAt: number;
   /** Whether it was a leadership transfer. */
   readonly planned: boolean;
   /** Time until the first campaign; null if the old leader ended later, for example in a partition. */
@@ -31,14 +32,14 @@ export function failoversOf(history: History, timeline: Timeline): Failover[] {
   return tenures.slice(1).flatMap((next, at): Failover[] => {
     const last = tenures[at];
     if (!last || next.term <= last.term) return [];
-    const stood = elections.filter(({ t }) => t > last.from && t <= next.from);
-    const won = stood.find(
+    const campaigns = elections.filter(({ t }) => t > last.from && t <= next.from);
+    const won = campaigns.find(
       ({ candidate, outcome }) => candidate === next.node && outcome === 'won',
     );
     const endedAt = pausedAt(timeline, last, next) ?? last.to;
-    const detectedAt = stood.find(({ t }) => endedAt === null || t >= endedAt)?.t ?? null;
-    const stoodAt = stood[0]?.t ?? next.from;
-    const lostAt = Math.min(endedAt ?? stoodAt, next.from);
+    const detectedAt = campaigns.find(({ t }) => endedAt === null || t >= endedAt)?.t ?? null;
+    const campaignedAt = campaigns[0]?.t ?? next.from;
+    const lostAt = Math.min(endedAt ?? campaignedAt, next.from);
     const committedAt = firstCommit(history, next);
     const detectionMs = endedAt !== null && detectedAt !== null ? detectedAt - lostAt : null;
     return [
@@ -48,9 +49,10 @@ export function failoversOf(history: History, timeline: Timeline): Failover[] {
         to: next.node,
         term: next.term,
         t: lostAt,
+        electedAt: next.from,
         planned: won?.cause === 'transfer',
         detectionMs,
-        electionMs: next.from - (detectedAt ?? stoodAt),
+        electionMs: next.from - (detectedAt ?? campaignedAt),
         commitMs: committedAt === null ? null : committedAt - next.from,
         totalMs: committedAt === null || detectionMs === null ? null : committedAt - lostAt,
       },
@@ -60,10 +62,10 @@ export function failoversOf(history: History, timeline: Timeline): Failover[] {
 
 /** When the old leader was paused, if it still was when the next one was elected: it steps down only when it resumes. */
 function pausedAt({ processEvents }: Timeline, last: Tenure, next: Tenure): number | null {
-  const turn = processEvents.findLast(
+  const change = processEvents.findLast(
     ({ node, t }) => node === last.node && t > last.from && t < next.from,
   );
-  return turn?.what === 'paused' ? turn.t : null;
+  return change?.what === 'paused' ? change.t : null;
 }
 
 /**

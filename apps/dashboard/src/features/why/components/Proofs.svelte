@@ -1,7 +1,6 @@
 <script lang="ts">
-  import { href } from '../../../state/route.js';
+  import TimeLink from '../../events/TimeLink.svelte';
   import type { Proof } from '../logic/answer.js';
-  import { clock } from '../../../i18n/notation.js';
   import { say } from '../../../i18n/phrases.js';
   import { useI18n } from '../../../state/context.js';
 
@@ -17,32 +16,15 @@
 
   /** Lines visible without a click. */
   const shown = 8;
-
-  const at = (t: number) => ({ t: String(Math.round(t)), why: subject });
 </script>
 
 {#snippet lines(some: readonly Proof[])}
   <ul>
     {#each some as proof, place (place)}
-      {@const time = clock(proof.t)}
       <li>
-        <a
-          class="mono time"
-          href={href('timeline', null, at(proof.t))}
-          aria-label={words.atThatMoment(time)}
-        >
-          {time}
-        </a>
+        <TimeLink t={proof.t} params={{ why: subject }} />
         <span class="mono node">{proof.node}</span>
         <span class="said">{say(words.proofs, proof)}</span>
-        <a
-          class="stage"
-          href={href('cluster', null, at(proof.t))}
-          aria-label={words.onStageAt(time)}
-          title={words.onStage}
-        >
-          ◎
-        </a>
       </li>
     {/each}
   </ul>
@@ -69,19 +51,12 @@
 
   li {
     display: grid;
-    grid-template-columns: max-content 2.25rem minmax(0, 1fr) 1.5rem;
+    grid-template-columns: max-content 2.25rem minmax(0, 1fr);
     gap: 0 var(--space-2);
     align-items: baseline;
     padding: 0.125rem 0;
     border-top: 1px solid var(--line);
     font-size: var(--text-s);
-  }
-
-  a {
-    min-height: 1.5rem;
-    color: inherit;
-    text-decoration-color: var(--control-line);
-    text-underline-offset: 0.2em;
   }
 
   summary {
@@ -98,10 +73,5 @@
   .said {
     color: var(--ink-soft);
     overflow-wrap: anywhere;
-  }
-
-  .stage {
-    text-align: center;
-    text-decoration: none;
   }
 </style>

@@ -40,8 +40,9 @@ export type BehindCause = { readonly node: string } & (
 export function whyBehind(evidence: Evidence, id: string): Answer[] {
   const node = evidence.node(id);
   if (!node) return [answer({ kind: 'unknown-node', node: id })];
-  if (node.liveness !== 'live' && !node.isHeardByPeers)
+  if (node.liveness !== 'live' && !node.isHeardByPeers) {
     return [explainReason(evidence, away(node))];
+  }
   if (node.membership === 'blank' || node.membership === 'outsider') {
     return [answer({ kind: 'not-a-member', node: id }, { remedies: [`join:${id}`] })];
   }

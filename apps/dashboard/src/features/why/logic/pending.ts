@@ -144,8 +144,9 @@ class Pending {
   #joint(): Answer<PendingCause> | null {
     const { index, leader } = this;
     const [current = [], outgoing] = this.evidence.view.configuration.electorate;
-    if (!outgoing || !isQuorum([current], this.#have()) || isQuorum([outgoing], this.#have()))
+    if (!outgoing || !isQuorum([current], this.#have()) || isQuorum([outgoing], this.#have())) {
       return null;
+    }
     return answer({ kind: 'joint', index, leader: leader.id });
   }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { recordedElection } from '../../../../test/recorded-election.js';
+import { timelineOf } from '../../../history/timeline/timeline.js';
 import { explainWhy } from './explain.js';
 
 test('a recording of a real cluster tells that the leader was killed, and how another won', async () => {
@@ -13,7 +14,7 @@ test('a recording of a real cluster tells that the leader was killed, and how an
 
 test('at a moment between two leaders it tells who is missing, and that an election is due', async () => {
   const { history } = await recordedElection();
-  const exit = history.processes.all().find(({ list }) => list.processes[0]?.state === 'exited');
+  const exit = timelineOf(history).processEvents.find(({ what }) => what === 'killed');
   const then = history.viewAt(exit?.t ?? NaN);
   expect(explainWhy({ kind: 'no-leader' }, history, then)[0]).toMatchObject({
     cause: { headline: { kind: 'no-leader', electing: false } },

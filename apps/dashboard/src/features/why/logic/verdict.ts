@@ -22,8 +22,9 @@ export function explainVerdict(evidence: Evidence): Answer<VerdictCause>[] {
     ...reasons.map((reason) => explainReason(evidence, reason)),
   ];
   if (health === 'no-leader') answers.push(...whyElectionsFail(evidence));
-  else if (tolerance !== null && tolerance >= 0)
+  else if (tolerance !== null && tolerance >= 0) {
     answers.push(answer({ kind: 'tolerates', failures: tolerance }));
+  }
   const named = answers
     .flatMap(({ proofs }) => proofs)
     .flatMap((proof) => (proof.kind === 'fault' ? [proof.fault.key] : []));

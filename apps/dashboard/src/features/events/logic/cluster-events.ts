@@ -1,0 +1,194 @@
+import { type EventType, isEvent } from '@quorate/contract';
+import type { FeedEntry } from '../../../history/event-log.js';
+import { waysOf } from '../../../history/faults/standing-faults.js';
+import type { History } from '../../../history/history.js';
+import { type Election, isGranted } from '../../../history/timeline/elections.js';
+import { memberChanges } from '../../../history/timeline/memberships.js';
+import { type Timeline, timelineOf } from '../../../history/timeline/timeline.js';
+import type { Content, FeedEvent } from './feed-event.js';
+
+/** Events that have their sentence from the timeline. */
+const inTimeline: ReadonlySet<string> = new Set<EventType>([
+  'started',
+  'failed',
+  'election-timeout',
+  'election-started',
+  'election-won',
+  'stepped-down',
+  'leader-changed',
+  'fault-injected',
+  'fault-healed',
+]);
+
+const details: ReadonlySet<string> = new Set<EventType>([
+  'adopted',
+  'append-rejected',
+  'configuration-changed',
+  'founding',
+  'log-compacted',
+  'peer-connected',
+  'peer-disconnected',
+  'peer-lost',
+  'progress-changed',
+  'removed',
+  'replication-started',
+  'replication-stopped',
+  'role-changed',
+  'session-closed',
+  'session-opened',
+  'sessions-expired',
+  'snapshot-receiving',
+  'snapshot-restored',
+  'snapshot-sent',
+  'stopping',
+  'vote-cast',
+  'vote-received',
+]);
+
+const aboutStorage: ReadonlySet<string> = new Set<EventType>([
+  'storage-fault',
+  'disk-stalled',
+  'disk-recovered',
+  'write-failed',
+  'torn-write-cut',
+  'log-older-than-snapshot',
+  'snapshot-failed',
+]);
+
+const cache = new WeakMap<Timeline, readonly FeedEvent[]>();
+
+/** All events except the changes of the logs, oldest first. */
+export function clusterEvents(history: History): readonly FeedEvent[] {
+  const timeline = timelineOf(history);
+  // Events at the same time stay in this order.
+  const events =
+    cache.get(timeline) ??
+    [
+      ...stepDowns(timeline),
+      ...timeline.elections.flatMap(electionEvents),
+      ...newFollowers(timeline),
+      ...history.events.between(-Infinity, Infinity).flatMap(nodeEvent),
+      ...memberEvents(timeline),
+      ...processEvents(timeline),
+      ...faultEvents(timeline),
+    ].sort((one, other) => one.t - other.t);
+  cache.set(timeline, events);
+  return events;
+}
+
+function electionEvents(election: Election): FeedEvent[] {
+  const { key, candidate, lastLeader: leader, cause, rounds, outcome, until, term } = election;
+  const events: FeedEvent[] = [];
+  function add(t: number, content: Content, node = candidate): void {
+    events.push({ key: `${key}/${events.length}`, t, node, topic: 'election', content });
+  }
+  const preVote = rounds[0]?.preVote ?? false;
+  add(election.t, { kind: 'timeout', leader, cause, preVote });
+  for (const round of rounds) {
+    if (!round.preVote) add(round.t, { kind: 'campaign', term, afterPreVote: preVote });
+    for (const { voter, castAt, refusal } of round.votes) {
+      if (voter === candidate || (round.preVote && refusal === null)) continue;
+      add(castAt, { kind: 'vote', candidate, term, refusal }, voter);
+    }
+  }
+  const votes = rounds.at(-1)?.votes.filter(isGranted).length ?? 0;
+  if (until !== null && outcome === 'won') add(until, { kind: 'won', term, votes });
+  if (until !== null && outcome === 'lost') add(until, { kind: 'not-elected' });
+  return events;
+}
+
+function stepDowns({ tenures }: Timeline): FeedEvent[] {
+  return tenures.flatMap(({ key, node, to: t, end: reason }, at) => {
+    // The end of a process has its own sentence.
+    if (t === null || reason === null || ['killed', 'stopped', 'crashed'].includes(reason)) {
+      return [];
+    }
+    const content = { kind: 'stepped-down', reason } as const;
+    return [
+      {
+        key: `${key}/end`,
+        t,
+        node,
+        topic: 'tenure',
+        content,
+        lastsUntil: tenures[at + 1]?.from ?? Infinity,
+      },
+    ];
+  });
+}
+
+function newFollowers({ knownLeaders }: Timeline): FeedEvent[] {
+  return knownLeaders
+    .filter(({ node, leader }) => node !== leader)
+    .map(({ key, t, node, leader }) => ({
+      key,
+      t,
+      node,
+      topic: 'tenure',
+      content: { kind: 'follows', leader },
+    }));
+}
+
+function memberEvents({ memberships }: Timeline): FeedEvent[] {
+  return memberships.flatMap((change, at): FeedEvent[] => {
+    const { t, node, joint } = change;
+    const before = memberships[at - 1];
+    if (!before) return [];
+    const base = { key: `${change.key}/members`, t, node, topic: 'membership' } as const;
+    const changes = memberChanges(before, change);
+    if (Object.values(changes).flat().length > 0) {
+      return [{ ...base, content: { kind: 'members', joint, ...changes } }];
+    }
+    return before.joint && !joint ? [{ ...base, content: { kind: 'joint-ended' } }] : [];
+  });
+}
+
+function processEvents({ processEvents: all }: Timeline): FeedEvent[] {
+  return all.map(({ key, t, node, what, how }, at) => {
+    const next = all.find((one, later) => later > at && one.node === node);
+    const lastsUntil = what === 'started' || what === 'resumed' ? t : (next?.t ?? Infinity);
+    const content = { kind: 'process', what, how: what === 'crashed' ? how : null } as const;
+    return { key, t, node, topic: 'process', content, lastsUntil };
+  });
+}
+
+function faultEvents({ faults }: Timeline): FeedEvent[] {
+  return faults.flatMap((fault): FeedEvent[] => {
+    const { key, node, effect, owner, from, to } = fault;
+    const base = { node, topic: 'fault', links: waysOf(node, fault) } as const;
+    const begin: FeedEvent = {
+      ...base,
+      key,
+      t: from,
+      content: { kind: 'fault', effect, owner },
+      lastsUntil: to ?? Infinity,
+    };
+    return to === null
+      ? [begin]
+      : [begin, { ...base, key: `${key}/end`, t: to, content: { kind: 'healed' } }];
+  });
+}
+
+function nodeEvent(entry: FeedEntry): FeedEvent[] {
+  const { key, t, node } = entry;
+  const as = (topic: FeedEvent['topic'], content: Content) => [{ key, t, node, topic, content }];
+  if (entry.kind === 'gap') return as(null, { kind: 'gap', missing: entry.missing });
+  const { event } = entry;
+  const { type, text } = event;
+  if (inTimeline.has(type)) return [];
+  if (isEvent(event, ['transfer-started'])) {
+    return as('tenure', { kind: 'handover', peer: event.to });
+  }
+  if (isEvent(event, ['log-truncated'])) {
+    return as('log', { kind: 'truncated', from: event.from, to: event.to });
+  }
+  if (isEvent(event, ['snapshot-taken'])) return as('snapshot', { kind: event.type });
+  if (isEvent(event, ['snapshot-sending'])) {
+    return as('snapshot', { kind: event.type, peer: event.peer });
+  }
+  if (isEvent(event, ['snapshot-installed'])) {
+    return as('snapshot', { kind: event.type, index: event.index });
+  }
+  const isDetail = details.has(type) || (isEvent(event, ['transfer-ended']) && event.succeeded);
+  return as(aboutStorage.has(type) ? 'storage' : null, { kind: 'logged', text, isDetail });
+}

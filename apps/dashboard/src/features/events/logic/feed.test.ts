@@ -1,0 +1,194 @@
+import { expect, test } from 'vitest';
+import { process } from '../../../../test/fixtures.js';
+import { now } from '../../../../test/observed.js';
+import { recordedElection } from '../../../../test/recorded-election.js';
+import { beatAnswer, heartbeat, Recorded, voteAnswer } from '../../../../test/recorded.js';
+import { SimulatedCluster } from '../../../../test/simulated-cluster.js';
+import { Story } from '../../../../test/story.js';
+import type { History } from '../../../history/history.js';
+import { say } from '../../../i18n/phrases.js';
+import { events } from '../words.js';
+import { causeOf, feedOf, statementOf } from './feed.js';
+import { inspectionOf, lastMessageStep } from './messages.js';
+
+const linesSince = (history: History, from: number, to = Date.now()) =>
+  feedOf(history, { span: { from, to } });
+
+/** Oldest first. */
+const sentences = (...span: Parameters<typeof linesSince>) =>
+  linesSince(...span)
+    .map((line) => say(events.sentences, statementOf(line)))
+    .reverse();
+
+/** Runs a scenario in which n1 leads at first, and returns the sentences about it. */
+async function commentary(
+  voters: number,
+  scenario: (cluster: SimulatedCluster) => Promise<unknown>,
+): Promise<string[]> {
+  let said: string[] = [];
+  await SimulatedCluster.run({ voters, limits: { trailingEntries: 0 } }, async (cluster) => {
+    if (cluster.leader.status.id !== 'n1') void cluster.leader.transferLeadership('n1');
+    await cluster.settle();
+    const from = Date.now();
+    await scenario(cluster);
+    said = sentences(cluster.history, from);
+  });
+  return said;
+}
+
+const inOrder = (...parts: string[]) => new RegExp(parts.join('.*'), 's');
+
+test('a write is appended, stored and committed', async () => {
+  expect((await commentary(3, (cluster) => cluster.write())).join(' ')).toMatch(
+    /^n1 appends entry (\d+)\. n2 and n3 store entry \1\. A majority has entry \1: n1 commits it\.$/,
+  );
+});
+
+test('many writes take two lines', async () => {
+  const said = await commentary(3, async (cluster) => {
+    for (let writes = 0; writes < 60; writes += 1) await cluster.write(20);
+  });
+  const [, from, to] = /^n1 appends entries (\d+) to (\d+)\.$/.exec(said[0] ?? '') ?? [];
+  expect([said.length, Number(to) - Number(from) + 1]).toEqual([2, 60]);
+});
+
+test('the cause of a long outage stays, and its repeated elections are one line with a count', async () => {
+  const said = await commentary(4, async (cluster) => {
+    cluster.isolate('n1', 'n2');
+    for (let round = 0; round < 12; round += 1) await cluster.settle();
+    const lines = linesSince(cluster.history, -Infinity);
+    expect(causeOf(lines, cluster.view)?.content.kind).toBe('fault');
+    expect(Math.max(...lines.map(({ counts }) => counts.get('n3') ?? 0))).toBeGreaterThan(50);
+  });
+  expect(said[0]).toBe('The network between n1, n2 and n3, n4 is cut.');
+  expect(said).toContain('n1 steps down: no majority answers it.');
+  expect(said.length).toBeLessThan(7);
+});
+
+test('a leader that was cut off removes its entry and catches up, after the network is healed', async () => {
+  const said = await commentary(3, async (cluster) => {
+    cluster.isolate('n1');
+    await cluster.write();
+    await cluster.settle();
+    cluster.heal();
+    await cluster.settle();
+  });
+  expect(said.join('\n')).toMatch(
+    inOrder(
+      'is cut',
+      'n1 appends',
+      'waiting for n1',
+      'A majority answers yes',
+      'votes for',
+      'wins with 2 votes',
+      'is healed',
+      'n1 follows',
+      'n1 removes entry',
+      'n1 catches up on entr',
+    ),
+  );
+});
+
+test('a follower catches up with a snapshot', async () => {
+  const said = await commentary(3, async (cluster) => {
+    cluster.isolate('n3');
+    await cluster.settle();
+    await cluster.write();
+    void cluster.leader.snapshot();
+    await cluster.settle();
+    cluster.heal();
+    await cluster.settle();
+  });
+  expect(said.join('\n')).toMatch(
+    inOrder('n1 takes a snapshot', 'n1 sends a snapshot', 'n3 catches up to entry'),
+  );
+});
+
+test('a refused vote has its reason, and appears once', async () => {
+  const said = await commentary(3, async (cluster) => {
+    cluster.cut([{ from: 'n1', to: 'n3' }]);
+    await cluster.settle();
+  });
+  expect(said.filter((one) => one.includes('refuse'))).toEqual([
+    'n1 and n2 refuse n3: there is a leader.',
+  ]);
+});
+
+test('a handover has no pre-vote', async () => {
+  const said = await commentary(3, (cluster) =>
+    Promise.all([cluster.leader.transferLeadership('n2'), cluster.advance(500)]),
+  );
+  expect(said.join('\n')).toMatch(
+    inOrder(
+      '^n1 hands leadership over to n2',
+      'no pre-vote.\nn2 starts term',
+      'n1 steps down',
+      'n2 wins',
+    ),
+  );
+});
+
+test('a joint configuration is committed by both majorities before it ends', async () => {
+  const said = await commentary(5, (cluster) =>
+    Promise.all([cluster.leader.membership.change({ remove: ['n4', 'n5'] }), cluster.advance(500)]),
+  );
+  expect(said.join('\n')).toMatch(
+    inOrder(
+      'n4 and n5 leave',
+      'Majorities of the old and the new',
+      'The joint configuration ends',
+      'A majority has',
+    ),
+  );
+});
+
+test('a node is resumed before it steps down, although the supervisor reports it later', () => {
+  const { history } = new Story()
+    .process(9_000, process('n1', { state: 'paused' }))
+    .happens(1_020, 'n1', 'stepped-down', { term: 3, reason: 'higher-term' })
+    .process(1_000, process('n1'));
+  expect(sentences(history, 0, now).join()).toMatch(
+    inOrder('was paused', 'was resumed', 'steps down'),
+  );
+});
+
+test('a recorded failover gives causes before effects, and leads to its messages', async () => {
+  const { history, header } = await recordedElection();
+  expect(sentences(history, header.from, header.to).join()).toMatch(
+    inOrder(
+      'n1 was killed',
+      'the connection to n1',
+      'wins with 2 votes',
+      'n1 started',
+      'n1 follows',
+    ),
+  );
+  const campaign = linesSince(history, header.from, header.to).find(
+    ({ content }) => content.kind === 'campaign',
+  );
+  const flight = history.flights.find(inspectionOf(history, campaign!)?.message ?? '');
+  expect(flight?.message).toMatchObject({ type: 'vote-request', preVote: false });
+});
+
+test('each step of a message has a sentence', () => {
+  const lost = { at: 30, side: 'in', reason: 'cut' } as const;
+  const recorded = new Recorded()
+    .message({ from: 'n1', to: 'n2', sent: 0, received: 5, message: heartbeat() })
+    .message({ from: 'n2', to: 'n1', sent: 5, received: 10, message: beatAnswer() })
+    .message({
+      from: 'n2',
+      to: 'n3',
+      sent: 20,
+      received: null,
+      lost,
+      message: voteAnswer(4, 'log-behind'),
+    });
+  expect(
+    [0, 5, 10, 30].map((ms) => events.step(lastMessageStep(recorded.history, recorded.t(ms))!)),
+  ).toEqual([
+    'n1 sends n2 a heartbeat.',
+    'n2 receives from n1 a heartbeat.',
+    'n1 receives from n2 the answer to a heartbeat.',
+    'Lost between n2 and n3: a no to a request for a vote.',
+  ]);
+});

@@ -1,0 +1,99 @@
+import type { Way } from '../../../history/faults/ways.js';
+import type { Content, FeedEvent } from './feed-event.js';
+
+/** One or several events that read the same. It keeps the place of the first, so that causes stay before effects. */
+export interface FeedLine {
+  readonly key: string;
+  readonly t: number;
+  content: Content;
+  /** How often it happened on each node. */
+  readonly counts: Map<string, number>;
+  readonly links: Way[];
+  lastAt: number;
+  lastsUntil: number;
+}
+
+/** An event that returns within this time is a repeat, ms. */
+const repeatMs = 30_000;
+/** Events that follow each other within this time belong to one action or one burst, ms. */
+const burstMs = 2_000;
+/** A longer burst of entries or terms becomes one line. */
+const longestBurst = 4;
+
+/** What happens after one of these is news, even if it has happened before. */
+export const turningPoints = new Set<Content['kind']>([
+  'process',
+  'fault',
+  'healed',
+  'won',
+  'members',
+  'handover',
+]);
+
+/** @param events oldest first */
+export function fold(events: readonly FeedEvent[]): FeedLine[] {
+  return foldBursts(foldRepeats(events));
+}
+
+function foldRepeats(events: readonly FeedEvent[]): FeedLine[] {
+  const lines: FeedLine[] = [];
+  const open = new Map<string, FeedLine>();
+  for (const { key, t, node, content, links = [], lastsUntil = -Infinity } of events) {
+    const text = JSON.stringify(content);
+    const isTurningPoint = turningPoints.has(content.kind);
+    let line = open.get(text);
+    const hadEffects = content.kind === 'process' && line !== lines.at(-1);
+    if (!line || hadEffects || t - line.lastAt > (isTurningPoint ? burstMs : repeatMs)) {
+      if (isTurningPoint) open.clear();
+      line = { key, t, content, counts: new Map(), links: [], lastAt: t, lastsUntil };
+      open.set(text, line);
+      lines.push(line);
+    }
+    line.counts.set(node, links.length > 0 ? 1 : (line.counts.get(node) ?? 0) + 1);
+    line.links.push(...links);
+    line.lastAt = t;
+    line.lastsUntil = Math.max(line.lastsUntil, lastsUntil);
+  }
+  return lines;
+}
+
+function foldBursts(lines: readonly FeedLine[]): FeedLine[] {
+  const folded = new Set<FeedLine>();
+  for (const [first, ...others] of burstsOf(lines)) {
+    const last = others.at(-1);
+    if (!first || !last || others.length < longestBurst) continue;
+    for (const line of others) folded.add(line);
+    // Followers store different ranges at any moment, and the line about the commits says enough.
+    if (first.content.kind === 'stored') folded.add(first);
+    first.lastAt = last.lastAt;
+    if ('from' in first.content && 'to' in last.content) {
+      first.content = { ...first.content, to: last.content.to };
+    } else {
+      first.content = last.content;
+      for (const node of first.counts.keys()) first.counts.set(node, others.length + 1);
+    }
+  }
+  return lines.filter((line) => !folded.has(line));
+}
+
+/** Lines in quick succession that differ only in their entries or their term. */
+function burstsOf(lines: readonly FeedLine[]): FeedLine[][] {
+  const bursts: FeedLine[][] = [];
+  const open = new Map<string, FeedLine[]>();
+  for (const line of lines) {
+    const { content, counts, t } = line;
+    if (turningPoints.has(content.kind)) open.clear();
+    if (!('from' in content || 'term' in content)) continue;
+    const nodes = content.kind === 'stored' ? [] : [...counts.keys()].sort();
+    const vote = content.kind === 'vote' ? [content.candidate, content.refusal] : [];
+    const subject = [content.kind, ...nodes, ...vote].join();
+    let burst = open.get(subject);
+    if (!burst || t - (burst.at(-1)?.t ?? t) > burstMs) {
+      burst = [];
+      open.set(subject, burst);
+      bursts.push(burst);
+    }
+    burst.push(line);
+  }
+  return bursts;
+}

@@ -1,0 +1,90 @@
+import { committedBy } from '../../../history/commit-rates.js';
+import type { History } from '../../../history/history.js';
+import type { NodeHistory } from '../../../history/node-history.js';
+import { Series } from '../../../history/series.js';
+import { timelineOf } from '../../../history/timeline/timeline.js';
+import type { Content, Entries, FeedEvent } from './feed-event.js';
+
+/** Entries that a node has added to its log, or knows to be committed. */
+interface LogChange extends Entries {
+  readonly t: number;
+  readonly kind: 'added' | 'committed';
+}
+
+/** Further changes within a second extend the previous one. */
+const mostPerSecond = 24;
+
+/** Collects the latest changes of a node's log. Reads each record of its trace once. */
+class LogChanges {
+  readonly #changes = new Series<LogChange>(400);
+  /** Records read, including those that the trace has removed since. */
+  #read = 0;
+  #last = Infinity;
+  #commit = Infinity;
+
+  of({ trace }: NodeHistory): readonly LogChange[] {
+    for (const { t, record } of trace.all().slice(Math.max(0, this.#read - trace.dropped))) {
+      if (record.kind === 'log') {
+        // A node sends its whole log when the page connects, and may have caught up before that.
+        const from = record.whole ? this.#last + 1 : (record.runs[0]?.[0] ?? Infinity);
+        this.#add({ t, kind: 'added', from, to: record.runs.at(-1)?.[1] ?? 0 });
+      } else if (record.kind === 'mark') {
+        this.#add({ t, kind: 'committed', from: this.#commit + 1, to: record.commit });
+        this.#last = record.last;
+        this.#commit = record.commit;
+      }
+    }
+    this.#read = trace.dropped + trace.length;
+    return this.#changes.all();
+  }
+
+  #add(change: LogChange): void {
+    if (change.from > change.to) return;
+    const recent = this.#changes.between(change.t - 1_000, change.t);
+    const previous = recent.findLast(({ kind }) => kind === change.kind);
+    if (previous && recent.length >= mostPerSecond) previous.to = change.to;
+    else this.#changes.push(change);
+  }
+}
+
+const readers = new WeakMap<NodeHistory, LogChanges>();
+
+/** The entries that a node has lately appended, received and committed. */
+export function logEvents(history: History, node: NodeHistory): FeedEvent[] {
+  const reader = readers.get(node) ?? new LogChanges();
+  readers.set(node, reader);
+  const { tenures, memberships } = timelineOf(history);
+  const own = tenures.filter((tenure) => tenure.node === node.id);
+  const returns = returnsOf(history, node.id);
+
+  function contentOf({ t, kind, from, to }: LogChange): Content | null {
+    const leads = own.some((tenure) => tenure.from <= t && t < (tenure.to ?? Infinity));
+    if (kind === 'committed') {
+      const joint = memberships.some((one) => one.joint && from <= one.index && one.index <= to);
+      return leads ? { kind, from, to, joint } : null;
+    }
+    if (leads) return { kind: 'appended', from, to };
+    const missed = returns.findLast((one) => one.t <= t)?.committed ?? 0;
+    return { kind: from <= missed ? 'caught-up' : 'stored', from, to };
+  }
+
+  return reader.of(node).flatMap((change) => {
+    const { t, kind, from } = change;
+    const content = contentOf(change);
+    return content
+      ? [{ key: `${node.id}/${kind}/${from}/${t}`, t, node: node.id, topic: 'log', content }]
+      : [];
+  });
+}
+
+/** When a node may have regained contact with the leader, and the cluster's commit index at that time. */
+function returnsOf(history: History, id: string): { t: number; committed: number | null }[] {
+  const { knownLeaders, processEvents, faults } = timelineOf(history);
+  const nodes = [...history.nodes.values()];
+  return [
+    ...[...knownLeaders, ...processEvents].filter(({ node }) => node === id).map(({ t }) => t),
+    ...faults.filter(({ node, peer }) => node === id || peer === id).flatMap(({ to }) => to ?? []),
+  ]
+    .sort((one, other) => one - other)
+    .map((t) => ({ t, committed: committedBy(nodes, t) }));
+}

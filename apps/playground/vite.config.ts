@@ -15,6 +15,8 @@ export default defineConfig({
     modulePreload: false,
     // The first load has three scripts (shared, page, worker), because many small ones are larger when compressed.
     rolldownOptions: {
+      // The libraries use the global Buffer of Node.js.
+      transform: { inject: { Buffer: ['buffer/', 'Buffer'] } },
       output: {
         codeSplitting: {
           groups: [

@@ -1,4 +1,3 @@
-import './global-buffer.js';
 import type { ToWorker } from '../protocol.js';
 import { Player } from './player.js';
 

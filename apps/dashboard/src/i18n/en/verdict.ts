@@ -16,7 +16,7 @@ const liveness: Record<Liveness, string> = {
   unreachable: 'cannot be reached',
 };
 
-const health: Record<Health, string> = {
+const health: Record<Health | 'damaged', string> = {
   healthy: 'Healthy',
   damaged: 'Damaged',
   'at-risk': 'At risk',

@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { gzip } from '../../rolldown.gzip.js';
@@ -16,7 +17,9 @@ export default defineConfig({
     // The first load has three scripts (shared, page, worker), because many small ones are larger when compressed.
     rolldownOptions: {
       // The libraries use the global Buffer of Node.js.
-      transform: { inject: { Buffer: ['buffer/', 'Buffer'] } },
+      transform: {
+        inject: { Buffer: [createRequire(import.meta.url).resolve('buffer/'), 'Buffer'] },
+      },
       output: {
         codeSplitting: {
           groups: [

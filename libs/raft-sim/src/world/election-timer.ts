@@ -12,7 +12,7 @@ interface PrivateParts {
  * @param deadline on the node's own clock
  */
 export function setElectionDeadline(node: RaftNode<unknown>, deadline: number): void {
-  const { core, driver } = node as unknown as PrivateParts;
+  const { core, driver } = (node as unknown as { readonly parts: PrivateParts }).parts;
   core.state.electionDeadline = Math.max(deadline, core.state.noElectionBefore);
   // The driver reads the deadline after each step.
   driver.step({ type: 'tick' });

@@ -107,15 +107,15 @@ describe('a snapshot', () => {
     },
   );
 
-  it('has chunks of about 64 KiB, and a larger one for a large value', () => {
+  it('has chunks of about 512 KiB, and a larger one for a large value', () => {
     const { machine, apply } = store();
-    apply(full.slice(0, 300).map((command) => ({ ...command, value: new Uint8Array(1000) })));
+    apply(full.map((command) => ({ ...command, value: new Uint8Array(1000) })));
     apply([{ type: 'set', key: 'zzz', value: new Uint8Array(1024 * 1024) }]);
     const sizes = [...machine.snapshot()].map(({ length }) => length);
     expect(sizes[0]).toBe(7);
-    expect(Math.max(...sizes.slice(1, -1))).toBeLessThan(66 * 1024);
-    expect(Math.min(...sizes.slice(1, -2))).toBeGreaterThan(63 * 1024);
-    expect(sizes.at(-1)).toBeLessThan(1024 * 1024 + 66 * 1024);
+    expect(Math.max(...sizes.slice(1, -1))).toBeLessThan(514 * 1024);
+    expect(Math.min(...sizes.slice(1, -2))).toBeGreaterThan(511 * 1024);
+    expect(sizes.at(-1)).toBeLessThan(1024 * 1024 + 514 * 1024);
   });
 
   it('preserves the index, creation and version of each key', () => {

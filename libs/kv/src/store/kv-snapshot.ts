@@ -16,8 +16,11 @@ export class KvSnapshotError extends Error {
 const KEYS_ONLY = 2;
 const WITH_LEASES = 3;
 const COUNT_BYTES = 6;
-/** A chunk ends with the record with which it reaches this size, so a large value makes it longer. */
-const CHUNK_BYTES = 64 * 1024;
+/**
+ * A chunk ends with the record with which it reaches this size, so a large value makes it longer. A node saves one chunk
+ * in a turn of the event loop. With smaller chunks, batches of writes make the log grow about as fast as the snapshot.
+ */
+const CHUNK_BYTES = 512 * 1024;
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 

@@ -44,7 +44,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
   #store = this.#emptyStore();
   readonly #watchers = new Watchers();
   /** Of the entry that is being applied. */
-  #changes: Change[] = [];
+  readonly #changes: Change[] = [];
 
   get size(): number {
     return this.#store.keys.size;
@@ -124,7 +124,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     return 'refused' in result ? result.subject.length : 0;
   }
 
-  /** @param chunkBytes size at which a chunk ends. Default 64 KiB. */
+  /** @param chunkBytes size at which a chunk ends. Default 512 KiB. */
   snapshot(chunkBytes?: number): Iterable<Uint8Array> {
     return encodeSnapshot(this.#store, chunkBytes);
   }
@@ -164,9 +164,9 @@ export class KvStateMachine implements StateMachine<KvResult> {
   }
 
   #report(index: number): void {
-    const changes = this.#changes;
-    if (changes.length === 0) return;
-    this.#changes = [];
+    if (this.#changes.length === 0) return;
+    // The history keeps this array. Unlike one that has grown, it has no spare room.
+    const changes = this.#changes.splice(0);
     for (const change of changes) {
       if (change.type === 'expire') this.counts.expiredKeys++;
       if (change.type === 'lock' && change.holder?.token === index) this.counts.lockGrants++;

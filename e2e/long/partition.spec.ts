@@ -16,11 +16,11 @@ test('clicks on the ring choose the sides of a partition, and another page can h
   await expect(first.plan).toContainText(`${leader} leads now and keeps its quorum.`);
   await first.button(/^Apply: /).click();
 
-  await expect(first.faults).toContainText(new RegExp(`cut between n\\d, n\\d and ${follower}\\.`));
   await dashboard.expectHealth('at-risk');
   await expect.poll(async () => (await cluster.status(follower))?.faults).toHaveLength(2);
 
   await dashboard.goTo('data');
+  await expect(first.faults).toContainText(`${follower} is cut off from`);
   await first.healAll();
   expect((await cluster.status(follower))?.faults).toEqual([]);
   await dashboard.expectHealthy();

@@ -17,11 +17,10 @@ test('a link with a time and a node opens the dashboard at that time with that n
   await page.getByRole('button', { name: 'LIVE', exact: true }).click();
   await expect(page).not.toHaveURL(/[?&]t=\d+/);
   await dashboard.goTo('timeline');
-  await expect(dashboard.inspector('Node')).toHaveCount(0);
 
   await page.evaluate((url) => (location.href = url), link);
   await expect(scrubber).toHaveAttribute('aria-valuetext', moment ?? '');
-  await expect(dashboard.inspector('Node')).toContainText('n1');
+  await expect(page.getByRole('group', { name: 'Selected node' })).toContainText('n1');
 });
 
 ownClusterTest(

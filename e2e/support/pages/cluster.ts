@@ -51,7 +51,7 @@ export class ClusterPage {
   async split(): Promise<void> {
     await this.button('Split the network').click();
     await this.button(/^Apply: /).click();
-    await expect(this.faults).toContainText('The network is cut between');
+    await expect(this.faults).toContainText('Injected partition');
   }
 
   async healAll(): Promise<void> {

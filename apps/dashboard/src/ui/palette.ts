@@ -13,6 +13,7 @@ const names = [
   'follower',
   'learner',
   'gone',
+  'ok',
   'warn',
   'crit',
   'term-0',

@@ -38,7 +38,7 @@
       <Ring selected={selected?.id ?? null} {draft} />
       <Majorities {logs} />
       <div class="menu"><MessageMenu /></div>
-      {#if hasControls}<p class="eyebrow">
+      {#if hasControls && !draft && nodes.length <= 5}<p class="eyebrow">
           {simulation ? i18n.t.clusterPage.simulationHint : i18n.t.clusterPage.hint}
         </p>{/if}
     </div>

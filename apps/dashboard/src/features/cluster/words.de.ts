@@ -78,6 +78,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     more: 'Zeichen und frühere Einträge',
     scroll: 'Erster angezeigter Index',
     snapshot: (index) => `Snapshot 1–${integer(index)}`,
+    shortMarks: { configuration: '⚙ Konfig.', joint: '⚙ alt+neu', 'no-op': 'leer' },
     legend: {
       committed: 'committet',
       term: 'Zahl und Farbe: der Term des Eintrags',

@@ -92,6 +92,7 @@ export const clusterPage = {
     more: 'Signs and earlier entries',
     scroll: 'First index shown',
     snapshot: (index: number) => `snapshot 1–${integer(index)}`,
+    shortMarks: { configuration: '⚙ config', joint: '⚙ joint', 'no-op': 'no-op' },
     legend: {
       committed: 'committed',
       term: 'number and colour: the term of the entry',

@@ -150,5 +150,5 @@ test('a partition is one line, also after the separated node has gone down', () 
     n3: { process: process('n3', killed) },
   });
   expect(screen.getAllByTestId('divider')).toHaveLength(1);
-  expect(screen.getByText('The network is cut between n1, n2 and n3.')).toBeTruthy();
+  expect(screen.getByText('Injected partition.')).toBeTruthy();
 });

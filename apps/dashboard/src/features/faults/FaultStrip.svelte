@@ -3,7 +3,7 @@
   import { useEmbedding } from '../../embedding.js';
   import { partitionOf } from '../../history/faults/partition.js';
   import { standingFaults } from '../../history/faults/standing-faults.js';
-  import { useActions, useCluster, useI18n, usePlayhead } from '../../state/context.js';
+  import { useActions, useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import Menu from '../../ui/Menu.svelte';
   import { healAllId } from './fault-actions.js';
@@ -17,6 +17,7 @@
   const i18n = useI18n();
   const injector = useFaultInjector();
   const playhead = usePlayhead();
+  const router = useRouter();
 
   const words = $derived(i18n.t.faults);
   const faults = $derived(standingFaults(cluster.present));
@@ -36,7 +37,10 @@
       const alike = rest.filter((fault) => words.effect(fault.effect) === effect);
       return `${words.ways(alike.flatMap(({ ways }) => ways))} ${effect}.`;
     });
-    return rest.length < faults.length ? [words.strip.split(one, other), ...effects] : effects;
+    if (rest.length === faults.length) return effects;
+    // On the Cluster page, the verdict and the ring already name the groups.
+    const isShown = router.page === 'cluster' && playhead.isLive;
+    return [isShown ? words.strip.partition : words.strip.split(one, other), ...effects];
   });
 </script>
 

@@ -7,11 +7,12 @@ import { now, observed } from '../../../test/observed.js';
 import FaultStrip from './FaultStrip.svelte';
 
 test('the strip shows the faults, their owners, and when the first one heals', () => {
+  window.location.hash = '#/data';
   const faults = [fault({ leftMs: 30_100 }), fault({ id: 'f2', peer: 'n3', leftMs: 12_000 })];
   const view = observed({ n1: { words: leading('n1', { faults }) } });
   renderWith(servicesSeeing(view), FaultStrip, {});
   const strip = screen.getByTestId('fault-strip');
-  expect(strip.textContent).toContain('The network is cut between n2, n3 and n1.');
+  expect(strip.textContent).toContain('n1 is cut off from n2 and n3.');
   expect(strip.textContent).toContain('by ann');
   expect(strip.textContent).toContain('the first heals in 12 s');
 });

@@ -104,8 +104,9 @@ export const faults: Catalogue['faults'] = {
     busy: (node) => `${node} wird isoliert …`,
   },
   strip: {
+    partition: 'Absichtliche Partition.',
     split: (one, other) =>
-      `Das Netzwerk ist zwischen ${one.join(', ')} und ${other.join(', ')} getrennt.`,
+      `${list(other)} ${other.length === 1 ? 'ist' : 'sind'} von ${list(one)} getrennt.`,
     show: 'Jede Störung anzeigen',
     label: 'Aktive Störungen',
     now: 'Diese Störungen sind jetzt aktiv; die Seite unten zeigt die Vergangenheit.',

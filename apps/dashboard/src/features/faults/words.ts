@@ -116,8 +116,9 @@ export const faults = {
     busy: (node: string) => `Isolating ${node}…`,
   },
   strip: {
+    partition: 'Injected partition.',
     split: (one: readonly string[], other: readonly string[]) =>
-      `The network is cut between ${one.join(', ')} and ${other.join(', ')}.`,
+      `${list(other)} ${other.length === 1 ? 'is' : 'are'} cut off from ${list(one)}.`,
     show: 'Show each fault',
     label: 'Faults in force',
     now: 'These faults are active now; the page below shows the past.',

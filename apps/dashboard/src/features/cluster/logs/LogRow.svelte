@@ -20,13 +20,25 @@
     /** The index that the keyboard is at. */
     cursor: number | null;
     showsValues: boolean;
+    /** Whether a square has room for words beside its term and sign. */
+    hasWords: boolean;
     contentOf: (index: number, term: number, node: string) => LogEntry | null;
     open: (index: number) => void;
   }
 
   /** The squares of one log, as items of the parent's grid. */
-  const { log, leader, progress, indexes, end, cursor, showsValues, contentOf, open }: Props =
-    $props();
+  const {
+    log,
+    leader,
+    progress,
+    indexes,
+    end,
+    cursor,
+    showsValues,
+    hasWords,
+    contentOf,
+    open,
+  }: Props = $props();
 
   const embedding = useEmbedding();
   const i18n = useI18n();
@@ -70,9 +82,14 @@
   >
     <Square
       {state}
-      {term}
+      quiet={mark !== null || content?.type === 'session'}
+      term={hasWords && term !== null ? i18n.t.clusterPage.term(term) : term}
       colour={term === null ? undefined : termStyle(term)}
-      value={mark ? markSigns[mark] : showsValues && content ? summaryOf(content) : ''}
+      value={mark
+        ? (hasWords ? words.shortMarks : markSigns)[mark]
+        : showsValues && content
+          ? summaryOf(content)
+          : ''}
       outline={cursor === index ? 'var(--ink)' : pointer && toneStyle(pointer)}
     />
   </div>

@@ -22,7 +22,7 @@
   const contents = new EntryContents();
 
   /** Widths in px: of the nodes' names, and of a square. */
-  const widths = { name: 40, small: 32, large: 72 };
+  const widths = { name: 40, small: 32, medium: 52, large: 72 };
   /** Logs up to this length show their values. */
   const shortLog = 40;
   /** Contents are read once the visible entries have stayed this long, so a busy cluster gets no requests, ms. */
@@ -35,16 +35,20 @@
 
   const words = $derived(i18n.t.clusterPage.log);
   const { nodes, leadership, at } = $derived(cluster.view);
-  const leader = $derived(logs.find(({ id }) => id === leadership.leader) ?? null);
+  /** Without it, no conflicts or match indexes are drawn: in a lesson, they would give away the result. */
+  const leader = $derived(
+    embedding.guided ? null : (logs.find(({ id }) => id === leadership.leader) ?? null),
+  );
   const progress = $derived(leader ? progressAt(cluster.history.of(leader.id), at) : []);
   const end = $derived(Math.max(0, ...logs.map(({ last }) => last)));
   const showsValues = $derived(end <= shortLog);
+  const isLarge = $derived(showsValues && logs.length <= 5);
   const fitting = (square: number) => Math.floor((width - widths.name) / square);
   const columns = $derived(
     Math.max(
       5,
       showsValues
-        ? clamp(end, fitting(widths.large), Math.max(8, fitting(54)))
+        ? clamp(end, fitting(widths.large), Math.max(8, fitting(widths.medium)))
         : fitting(widths.small),
     ),
   );
@@ -135,7 +139,7 @@
     role="application"
     tabindex="0"
     aria-label={words.region}
-    class={{ large: showsValues && logs.length <= 5 }}
+    class={{ large: isLarge }}
     style:--rows={logs.length}
     style:--columns={columns}
     bind:clientWidth={width}
@@ -158,6 +162,7 @@
         {indexes}
         {end}
         {showsValues}
+        hasWords={isLarge && columns <= fitting(widths.medium)}
         {contentOf}
         progress={progress.find(({ id }) => id === log.id)}
         cursor={cursor?.row === row ? cursor.index : null}
@@ -183,7 +188,7 @@
   }
 
   .large {
-    --square: clamp(1.625rem, (36dvh - 9rem) / var(--rows), min(2.75rem, 7vw));
+    --square: clamp(1.625rem, (36dvh - 7.5rem) / var(--rows), min(2.75rem, 7vw));
     --flow: column;
   }
 

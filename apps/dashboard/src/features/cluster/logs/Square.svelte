@@ -3,18 +3,27 @@
 
   interface Props {
     state: LogCell;
-    term?: number | null;
+    term?: number | string | null;
     value?: string;
+    /** Raft's own entries are less prominent than those of clients. */
+    quiet?: boolean;
     colour?: string | undefined;
     outline?: string | undefined;
   }
 
   /** A log entry: filled once it is committed. */
-  const { state, term = null, value = '', colour = 'var(--gone)', outline }: Props = $props();
+  const {
+    state,
+    term = null,
+    value = '',
+    quiet = false,
+    colour = 'var(--gone)',
+    outline,
+  }: Props = $props();
 </script>
 
 <span class={state} style:--colour={colour} style:outline={outline && `2.5px solid ${outline}`}>
-  <small>{term}</small><b>{value}</b>
+  <small>{term}</small><b class={{ quiet }}>{value}</b>
 </span>
 
 <style>
@@ -73,6 +82,11 @@
     line-height: 1.2;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+
+  .quiet {
+    font-size: 0.6875rem;
+    font-weight: 400;
   }
 
   :empty {

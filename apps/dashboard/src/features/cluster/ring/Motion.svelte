@@ -12,10 +12,18 @@
   } from '../../../state/context.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
-  import PointerLabel from '../components/PointerLabel.svelte';
   import { hiddenKinds } from '../hidden-kinds.js';
   import { tracedElectionAt } from './election-timer.js';
-  import { along, clamp, distance, laneOf, type Layout, type Point } from './layout.js';
+  import {
+    along,
+    clamp,
+    distance,
+    laneOf,
+    type Layout,
+    occupiedPoints,
+    type Point,
+  } from './layout.js';
+  import MessagePointer from './MessagePointer.svelte';
   import { paintMessage, paintStream, paintTimer } from './painter.js';
   import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
   import { linkOf, trafficAt } from './traffic.js';
@@ -137,28 +145,15 @@
   }
 </script>
 
-<div class="canvas"><Canvas {draw} {moving} /></div>
 {#each pointers as { pointer, at }, index (index)}
-  <div class="pointer" style:left="{at.x}px" style:top="{at.y}px">
-    <PointerLabel {pointer} caret={0.5} />
-  </div>
+  <MessagePointer {pointer} {at} obstacles={[...occupiedPoints(layout), ...sprites()]} />
 {/each}
+<div><Canvas {draw} {moving} /></div>
 
 <style>
   div {
     position: absolute;
-    pointer-events: none;
-  }
-
-  .canvas {
     inset: 0;
-  }
-
-  .pointer {
-    z-index: 1;
-    display: flex;
-    width: max-content;
-    max-width: 9rem;
-    translate: -50% 1rem;
+    pointer-events: none;
   }
 </style>

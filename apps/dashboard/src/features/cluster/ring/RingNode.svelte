@@ -55,7 +55,8 @@
   class="node"
   data-node={id}
   style:left="{at.x}px"
-  style:top="{at.y}px"
+  style:--y="{at.y}px"
+  style:--to-bottom="{layout.height - at.y}px"
   style:--size="{layout.radius}px"
   style:--to-edge="{toEdge}px"
 >
@@ -98,6 +99,10 @@
     position: absolute;
   }
 
+  .node {
+    top: var(--y);
+  }
+
   .disc {
     --halo: transparent;
 
@@ -110,7 +115,7 @@
     border: 1.5px dashed var(--gone);
     border-radius: 50%;
     background: var(--surface);
-    box-shadow: 0 0 0 11px color-mix(in oklab, var(--halo) 28%, transparent);
+    box-shadow: 0 0 0 10px color-mix(in oklab, var(--halo) 28%, transparent);
     font: 600 max(12px, var(--size) * 0.5) / 1.1 var(--mono);
     cursor: pointer;
     translate: -50% -50%;
@@ -157,7 +162,7 @@
   }
 
   .caption {
-    --gap: calc(var(--size) + 13px);
+    --gap: calc(var(--size) + 12px);
 
     display: flex;
     gap: 2px var(--space-2);
@@ -181,7 +186,7 @@
   .right {
     flex-direction: column;
     max-width: calc(var(--to-edge) - var(--gap) - 2px);
-    translate: 0 -50%;
+    translate: 0 clamp(4px - var(--y), -50%, var(--to-bottom) - 4px - 100%);
   }
 
   .left {

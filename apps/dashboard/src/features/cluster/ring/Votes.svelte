@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { backend } from '../../../api/backend.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { ballotAt } from '../../../history/timeline/ballot.js';
   import { useCluster, useI18n } from '../../../state/context.js';
@@ -21,7 +22,13 @@
   const ballot = $derived.by(() => {
     const { id, status } = node;
     if (!status || (status.role === 'follower' && status.leader)) return null;
-    const { at, configuration } = cluster.view;
+    const { at, configuration, nodes } = cluster.view;
+    // A simulation can be stopped, so its result need not stay.
+    const isFollowed = nodes.some(
+      (other) =>
+        other.id !== id && other.status?.leader?.id === id && other.status.term === status.term,
+    );
+    if (status.role === 'leader' && isFollowed && backend().isSimulated) return null;
     const voters = [...new Set(configuration.electorate.flat())];
     const isOver = status.role === 'leader' || status.role === 'follower';
     return ballotAt(cluster.history, id, voters, at, isOver ? resultMs : undefined);

@@ -50,9 +50,9 @@ export function ringLayout(
 
   const radius = clamp(Math.min(width * 0.7, height) / (ids.length > 5 ? 14 : 11), 17, 36);
   const margin = (side: NodePosition['caption']) =>
-    radius + (points.some(({ caption }) => caption === side) ? 48 : 20);
+    radius + (points.some(({ caption }) => caption === side) ? 52 : 20);
   const free = {
-    width: Math.max(0, width - 2 * (radius + clamp(width * 0.23, 90, 190))),
+    width: Math.max(0, width - 2 * (radius + clamp(width * 0.23, 96, 190))),
     height: Math.max(0, height - margin('above') - margin('below')),
   };
   const [xs, ys] = [extent(points.map(({ x }) => x)), extent(points.map(({ y }) => y))];
@@ -100,6 +100,22 @@ export function laneOf({ nodes, radius }: Layout, from: string, to: string): [Po
     y: y + ((b.x - a.x) / length) * 7,
   });
   return [toRight(along(a, b, inset)), toRight(along(a, b, 1 - inset))];
+}
+
+/** Points on the nodes and their captions, which a label should not cover. */
+export function occupiedPoints({ nodes, radius }: Layout): Point[] {
+  const away = radius + 35;
+  return [...nodes.values()].flatMap(({ x, y, caption }) => {
+    const middle = {
+      above: { x, y: y - away },
+      below: { x, y: y + away },
+      left: { x: x - away, y },
+      right: { x: x + away, y },
+    }[caption];
+    return [{ x, y }, middle].flatMap((point) =>
+      [-radius, 0, radius].map((dy) => ({ ...point, y: point.y + dy })),
+    );
+  });
 }
 
 export const along = (from: Point, to: Point, share: number): Point => ({

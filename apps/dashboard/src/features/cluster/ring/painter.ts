@@ -27,9 +27,9 @@ function colourOf({ palette }: Pen, message: TracedMessage): string {
   return message.type === 'vote-response' ? palette.ok : termColour(palette, message.term);
 }
 
-function paintShape({ context, palette }: Pen, message: TracedMessage): void {
+function paintShape({ context, palette, width }: Pen, message: TracedMessage): void {
   const path = pathOf(messageShapes[kindOf(message) ?? 'unknown']);
-  context.scale(1.25, 1.25);
+  if (width > 500) context.scale(1.25, 1.25);
   context.lineWidth = 1.3;
   if (isReply(message)) context.fillStyle = palette.surface;
   context.fill(path, 'evenodd');

@@ -18,7 +18,7 @@
 
   /** Choosing the node at the other end reverses the link. */
   function choose(end: keyof Way, id: string): void {
-    const { from, to } = { ...way, [end]: id };
+    const { from, to }: Way = { ...way, [end]: id };
     router.set({ link: from === to ? `${way.to}>${way.from}` : `${from}>${to}` });
   }
 </script>

@@ -3,7 +3,6 @@ import { explanations } from '../features/why/explanation-words.js';
 import { members } from '../features/members/words.js';
 import { metrics } from '../features/metrics/words.js';
 import { nodes } from '../features/nodes/words.js';
-import { clusterPage } from '../features/cluster/words.js';
 import { timeline } from '../features/timeline/words.js';
 
 /** English words that only the other pages and the inspector need: loaded with the first of them. */
@@ -13,6 +12,5 @@ export const enPages = {
   members,
   metrics,
   nodes,
-  clusterPage,
   timeline,
 };

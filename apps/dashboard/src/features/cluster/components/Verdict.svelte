@@ -9,10 +9,8 @@
   const embedding = useEmbedding();
   const i18n = useI18n();
 
-  const { health, headline, reasons } = $derived(cluster.view.verdict);
-  const question = $derived(
-    health === 'healthy' ? ({ kind: 'change' } as const) : questionAbout(health),
-  );
+  const { health, headline, reasons, tolerance } = $derived(cluster.view.verdict);
+  const question = $derived(questionAbout(health));
   const sentences = $derived(
     reasons.map((reason) => say(i18n.t.verdict.reasons, reason)).join(' '),
   );
@@ -23,7 +21,13 @@
     <h1 id="verdict" data-field="headline">
       {embedding.alarm ?? say(i18n.t.verdict.headlines, headline)}
     </h1>
-    {#if question && !embedding.alarm}<WhyLink {question} />{/if}
+    {#if !embedding.alarm}
+      {#if tolerance !== null}<b data-field="tolerance">
+          {i18n.t.verdict.canLose}
+          {i18n.t.verdict.voters(tolerance)}.
+        </b>{/if}
+      {#if question}<WhyLink {question} />{/if}
+    {/if}
   </div>
   <p data-field="reasons">{embedding.alarm ? '' : sentences}</p>
 </section>
@@ -46,6 +50,10 @@
 
   :is([data-health='quorum-lost'], [data-health='no-leader'], [data-health='disconnected']) h1 {
     color: var(--crit);
+  }
+
+  b {
+    font-weight: 600;
   }
 
   p {

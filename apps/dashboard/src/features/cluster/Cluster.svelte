@@ -18,7 +18,7 @@
   const i18n = useI18n();
 
   const { panel: Panel, guided = false, simulation } = $derived(embedding);
-  const { nodes } = $derived(cluster.view);
+  const { nodes, configuration } = $derived(cluster.view);
   const logs = $derived(logsOf(cluster.history, cluster.view));
   const hasControls = $derived(!guided && !cluster.recording);
   const draft = $derived(hasControls ? draftOf(router.params, cluster.present) : null);
@@ -42,7 +42,10 @@
           {simulation ? i18n.t.clusterPage.simulationHint : i18n.t.clusterPage.hint}
         </p>{/if}
     </div>
-    <div class="logs"><Logs {logs} /></div>
+    <div class="logs">
+      <!-- Another cluster has other contents at the same index and term. -->
+      {#key configuration.clusterId}<Logs {logs} />{/key}
+    </div>
   </div>
   <div class="column side">
     {#if Panel && !draft}<div class="card panel"><Panel /></div>{/if}

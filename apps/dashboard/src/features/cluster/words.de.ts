@@ -66,7 +66,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     if (positive) return `${name} ${isVote ? 'erteilt' : 'angenommen'}`;
     return `${name} ${isVote ? 'verweigert' : 'abgelehnt'}`;
   },
-  fates: {
+  outcomes: {
     flying: 'unterwegs',
     arrived: 'angekommen',
     lost: 'verloren',
@@ -102,7 +102,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     sent: 'Gesendet',
     received: 'Empfangen',
     took: 'Latenz',
-    fate: 'Ergebnis',
+    outcome: 'Ergebnis',
     lost: (side, reason) =>
       `verloren auf der Seite des ${side === 'out' ? 'Senders' : 'Empfängers'}: ${reason}`,
     unwatched: 'nicht aufgezeichnet',

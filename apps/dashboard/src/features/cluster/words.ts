@@ -1,4 +1,4 @@
-import type { Fate } from '../../history/flights/flight.js';
+import type { Outcome } from '../../history/flights/flight.js';
 import type { MessageKind } from '../../history/flights/message-kind.js';
 import type { VoteState } from '../../history/timeline/ballot.js';
 import type { EntryMark, LogCell } from './logs/log-cells.js';
@@ -17,7 +17,7 @@ const kinds: Record<MessageKind, string> = {
   membership: 'Membership',
 };
 
-const fates: Record<Fate, string> = {
+const outcomes: Record<Outcome, string> = {
   flying: 'in flight',
   arrived: 'arrived',
   lost: 'lost',
@@ -85,7 +85,7 @@ export const clusterPage = {
     if (positive) return `${name} ${isVote ? 'granted' : 'accepted'}`;
     return `${name} ${isVote ? 'refused' : 'rejected'}`;
   },
-  fates,
+  outcomes,
   log: {
     title: 'Logs',
     follow: 'Follow latest',
@@ -111,7 +111,7 @@ export const clusterPage = {
     sent: 'Sent',
     received: 'Received',
     took: 'Latency',
-    fate: 'Result',
+    outcome: 'Result',
     lost: (side: 'out' | 'in', reason: string) =>
       `lost on the ${side === 'out' ? 'sender’s' : 'receiver’s'} side: ${reason}`,
     unwatched: 'not traced',

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { StandingFault } from '../../history/faults/standing-faults.js';
+  import type { ActiveFault } from '../../history/faults/active-faults.js';
   import { useActions, useI18n } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
 
   /** One fault in force: effect, owner, remaining time, and a button that heals it. */
-  const { fault }: { fault: StandingFault } = $props();
+  const { fault }: { fault: ActiveFault } = $props();
 
   const actions = useActions();
   const i18n = useI18n();

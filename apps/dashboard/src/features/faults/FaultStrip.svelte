@@ -2,7 +2,7 @@
   import { backend } from '../../api/backend.js';
   import { useEmbedding } from '../../embedding.js';
   import { partitionOf } from '../../history/faults/partition.js';
-  import { standingFaults } from '../../history/faults/standing-faults.js';
+  import { activeFaults } from '../../history/faults/active-faults.js';
   import { useActions, useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import Menu from '../../ui/Menu.svelte';
@@ -20,7 +20,7 @@
   const router = useRouter();
 
   const words = $derived(i18n.t.faults);
-  const faults = $derived(standingFaults(cluster.present));
+  const faults = $derived(activeFaults(cluster.present));
   const secondsLeft = $derived(faults.map(({ leftMs }) => Math.ceil(leftMs / 1_000)));
   const soonest = $derived(Math.min(...secondsLeft));
   const owners = $derived([...new Set(faults.flatMap(({ owner }) => owner ?? []))]);

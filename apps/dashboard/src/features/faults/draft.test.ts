@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { observed } from '../../../test/observed.js';
 import { draftOf } from './draft.js';
-import { effectOf, effectText, usual } from './logic/effect-text.js';
+import { effectOf, effectText, defaultEffects } from './logic/effect-text.js';
 
 const view = observed();
 const cut = { type: 'cut' };
@@ -45,6 +45,9 @@ test('a preset means what it means for this leader', () => {
   expect(draftOf({ preset: 'isolate-leader' }, view)).toMatchObject({ preset: 'isolate-leader' });
 });
 
-test.each(Object.values(usual))('$type comes back from the address as it went', (effect) => {
-  expect(effectOf(effectText(effect))).toEqual(effect);
-});
+test.each(Object.values(defaultEffects))(
+  '$type comes back from the address as it went',
+  (effect) => {
+    expect(effectOf(effectText(effect))).toEqual(effect);
+  },
+);

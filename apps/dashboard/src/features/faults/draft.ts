@@ -3,7 +3,7 @@ import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import { effectOf } from './logic/effect-text.js';
 import { between, cut } from './logic/plan.js';
 import { isPreset, type Preset, rulesOf } from './logic/presets.js';
-import { endsOf } from '../../history/faults/reachability.js';
+import { linkedNodes } from '../../history/faults/reachability.js';
 import type { LinkRule, Way } from '../../history/faults/ways.js';
 
 /** Faults that are planned and not applied yet. */
@@ -32,7 +32,7 @@ export const noDraft = { preset: null, side: null, link: null, effect: null, bot
 
 /** The draft in the address; null if there is none, or it does not fit the cluster. */
 export function draftOf(params: DraftParams, view: ClusterView): Draft | null {
-  const ends = endsOf(view);
+  const ends = linkedNodes(view);
   if (params.link !== undefined) return linkDraft(params, ends);
   if (isPreset(params.preset)) {
     const rules = rulesOf(params.preset, view);

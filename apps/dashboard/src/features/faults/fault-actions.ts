@@ -2,8 +2,8 @@ import { type Draft, type DraftParams, draftOf, noDraft } from './draft.js';
 import { between, cut, place, takesFaults } from './logic/plan.js';
 import { minorityOf, presets } from './logic/presets.js';
 import type { LinkRule } from '../../history/faults/ways.js';
-import { endsOf } from '../../history/faults/reachability.js';
-import { type StandingFault, standingFaults } from '../../history/faults/standing-faults.js';
+import { linkedNodes } from '../../history/faults/reachability.js';
+import { type ActiveFault, activeFaults } from '../../history/faults/active-faults.js';
 import { ifLinks } from '../../actions/what-if/what-if.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { FaultInjector } from './state/injector.svelte.js';
@@ -24,7 +24,7 @@ export const applyId = 'apply-plan';
 
 /** Actions that heal and inject faults between nodes. */
 export function faultActions(deps: Dependencies): Action[] {
-  const faults = standingFaults(deps.cluster.present);
+  const faults = activeFaults(deps.cluster.present);
   if (faults.length === 0 && !deps.cluster.present.nodes.some(takesFaults)) return [];
   const draft = draftOf(deps.router.params, deps.cluster.present);
   return [
@@ -37,7 +37,7 @@ export function faultActions(deps: Dependencies): Action[] {
 }
 
 /** Never asks for confirmation, and also works while the page shows the past, so healing is always one click away. */
-function healAll(faults: readonly StandingFault[], deps: Dependencies): Action {
+function healAll(faults: readonly ActiveFault[], deps: Dependencies): Action {
   const { injector } = deps;
   const words = deps.t.faults.heal;
   return action({
@@ -52,7 +52,7 @@ function healAll(faults: readonly StandingFault[], deps: Dependencies): Action {
   });
 }
 
-function heal(fault: StandingFault, deps: Dependencies): Action {
+function heal(fault: ActiveFault, deps: Dependencies): Action {
   const { injector } = deps;
   const words = deps.t.faults.heal;
   const id = `heal:${fault.key}`;
@@ -69,7 +69,7 @@ function heal(fault: StandingFault, deps: Dependencies): Action {
 
 /** These open the preview of a fault. They do not apply it. */
 function previews({ cluster: { present }, router, t }: Dependencies): Action[] {
-  const ends = endsOf(present);
+  const ends = linkedNodes(present);
   if (ends.length < 2) return [];
   const preview = (id: string, name: string, params: DraftParams) =>
     action({
@@ -91,7 +91,7 @@ function previews({ cluster: { present }, router, t }: Dependencies): Action[] {
 /** Only nodes that are up can be isolated. */
 function isolations(deps: Dependencies): Action[] {
   const { cluster, injector, t } = deps;
-  const ends = endsOf(cluster.present);
+  const ends = linkedNodes(cluster.present);
   const words = t.faults.isolate;
   const up = cluster.present.nodes.filter(({ id, liveness }) => {
     return liveness === 'live' && ends.includes(id);
@@ -109,7 +109,7 @@ function isolations(deps: Dependencies): Action[] {
       name: words.name(node),
       confirm: confirmation(words.confirm(node), rules, deps),
       busy: injector.isPending(id) ? words.busy(node) : null,
-      unavailable: hindrance(rules, deps),
+      unavailable: whyUnavailable(rules, deps),
       run: () => void injector.inject(id, rules),
     });
   });
@@ -129,7 +129,7 @@ function apply(draft: Draft, deps: Dependencies): Action {
       ? confirmation(words.confirm(what), draft.rules, deps)
       : null,
     busy: injector.isPending(applyId) ? words.busy : null,
-    unavailable: hindrance(draft.rules, deps),
+    unavailable: whyUnavailable(draft.rules, deps),
     run: () => {
       void injector.inject(applyId, draft.rules).then(() => {
         if (!injector.problem) router.set(noDraft);
@@ -167,7 +167,7 @@ const losesQuorum = (rules: readonly LinkRule[], { cluster }: Dependencies): boo
   ifLinks(rules, cluster.present).after.electable.length === 0;
 
 /** Why no node can apply these rules; null if at least one rule can be applied. */
-function hindrance(rules: readonly LinkRule[], { cluster, t }: Dependencies): string | null {
+function whyUnavailable(rules: readonly LinkRule[], { cluster, t }: Dependencies): string | null {
   const { placements, unplaced } = place(rules, cluster.present);
   if (placements.length > 0) return null;
   const [first] = unplaced;

@@ -4,7 +4,7 @@ import { list, effectInWords, waysInWords } from '../../i18n/de/phrases.js';
 
 export const faults: Catalogue['faults'] = {
   off: 'Störungen sind ausgeschaltet: Starten Sie die Knoten mit QUORATE_CHAOS=on.',
-  passages: {
+  linkStates: {
     up: 'verbunden',
     delayed: 'verzögert',
     lossy: 'mit Verlusten',

@@ -27,7 +27,7 @@ export const faults = {
   effect: effectInWords,
   ways: waysInWords,
   presets,
-  passages: {
+  linkStates: {
     up: 'up',
     delayed: 'delayed',
     lossy: 'lossy',

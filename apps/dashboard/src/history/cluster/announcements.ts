@@ -1,4 +1,4 @@
-import { standingFaults } from '../faults/standing-faults.js';
+import { activeFaults } from '../faults/active-faults.js';
 import type { ClusterView } from './cluster-view.js';
 import { exitInWords, type Liveness } from './observation.js';
 import type { Headline } from './verdict.js';
@@ -50,6 +50,6 @@ function health({ verdict: before }: ClusterView, { verdict: after }: ClusterVie
 }
 
 function faults(before: ClusterView, after: ClusterView): Announcement[] {
-  const count = standingFaults(after).length;
-  return standingFaults(before).length === count ? [] : [{ kind: 'faults', count }];
+  const count = activeFaults(after).length;
+  return activeFaults(before).length === count ? [] : [{ kind: 'faults', count }];
 }

@@ -98,10 +98,10 @@ function failsToReach(node: NodeView, peer: NodeView, { leadership }: Reports): 
 /** A flapping link counts as cut, except while it connects the leader with a follower. */
 function cutLinks(reports: Reports): Way[] {
   const { leader, agreeing } = reports.leadership;
-  return reachability(reports).filter(({ from, to, passage }) => {
+  return reachability(reports).filter(({ from, to, state }) => {
     const isInUse =
       [from, to].every((id) => agreeing.includes(id)) && (from === leader || to === leader);
-    return passage === 'cut' || (passage === 'flapping' && !isInUse);
+    return state === 'cut' || (state === 'flapping' && !isInUse);
   });
 }
 

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../cluster/cluster-view.js';
-import { standingFaults } from './standing-faults.js';
+import { activeFaults } from './active-faults.js';
 
 /**
  * The largest group of a split network, and the other nodes; null if it is not split. A node that is down stays on
@@ -7,7 +7,7 @@ import { standingFaults } from './standing-faults.js';
  */
 export function partitionOf(view: ClusterView): [string[], string[]] | null {
   const [largest = [], ...others] = view.availability.groups;
-  const cuts = standingFaults(view).filter(({ effect }) => effect.type === 'cut');
+  const cuts = activeFaults(view).filter(({ effect }) => effect.type === 'cut');
   const isCutOff = (id: string) =>
     largest.every((member) => cuts.some(({ at, peer }) => at === member && peer === id));
   const ids = view.nodes.map(({ id }) => id);

@@ -1,5 +1,5 @@
 import type { ClusterView, NodeView } from '../cluster/cluster-view.js';
-import { standingFaults, type StandingFault } from './standing-faults.js';
+import { activeFaults, type ActiveFault } from './active-faults.js';
 import { isSameWay, type Way } from './ways.js';
 
 /**
@@ -8,20 +8,20 @@ import { isSameWay, type Way } from './ways.js';
  * - `down`: one of the two is not running
  * - `disconnected`: the sender has no connection, and no injected fault explains it
  */
-export type Passage = 'up' | 'delayed' | 'lossy' | 'flapping' | 'cut' | 'disconnected' | 'down';
+export type LinkState = 'up' | 'delayed' | 'lossy' | 'flapping' | 'cut' | 'disconnected' | 'down';
 
 export interface LinkView extends Way {
-  readonly passage: Passage;
+  readonly state: LinkState;
   /** The injected faults on this link. */
-  readonly faults: readonly StandingFault[];
+  readonly faults: readonly ActiveFault[];
   /** The sender's connection error; null if it is connected. */
   readonly error: string | null;
 }
 
 /** All links between two members, and other links with faults. */
 export function reachability(view: Pick<ClusterView, 'nodes'>): LinkView[] {
-  const faults = standingFaults(view);
-  const ids = endsOf(view, faults);
+  const faults = activeFaults(view);
+  const ids = linkedNodes(view, faults);
   const nodes = new Map(view.nodes.map((node) => [node.id, node]));
   return ids.flatMap((from) =>
     ids
@@ -31,7 +31,10 @@ export function reachability(view: Pick<ClusterView, 'nodes'>): LinkView[] {
 }
 
 /** The nodes that have links, in the order of the view. */
-export function endsOf(view: Pick<ClusterView, 'nodes'>, faults = standingFaults(view)): string[] {
+export function linkedNodes(
+  view: Pick<ClusterView, 'nodes'>,
+  faults = activeFaults(view),
+): string[] {
   const named = new Set(faults.flatMap(({ at, peer }) => [at, peer]));
   return view.nodes
     .filter(({ id, membership }) => {
@@ -44,7 +47,7 @@ function linkView(
   way: Way,
   sender: NodeView | undefined,
   receiver: NodeView | undefined,
-  all: readonly StandingFault[],
+  all: readonly ActiveFault[],
 ): LinkView {
   const faults = all.filter(({ ways }) => ways.some((one) => isSameWay(one, way)));
   const connection =
@@ -52,15 +55,15 @@ function linkView(
       ? sender.status?.connections.find(({ id }) => id === way.to)
       : undefined;
   const error = connection?.connected === false ? (connection.error ?? '') : null;
-  const passage = worst(faults) ?? withoutFaults(sender, receiver, error);
-  return { ...way, passage, faults, error };
+  const state = worst(faults) ?? withoutFaults(sender, receiver, error);
+  return { ...way, state, faults, error };
 }
 
 function withoutFaults(
   sender: NodeView | undefined,
   receiver: NodeView | undefined,
   error: string | null,
-): Passage {
+): LinkState {
   if (!runs(sender) || !runs(receiver)) return 'down';
   return error === null ? 'up' : 'disconnected';
 }
@@ -70,11 +73,11 @@ const runs = (node: NodeView | undefined): boolean =>
   node?.liveness === 'live' || node?.liveness === 'unreachable';
 
 const bySeverity = ['cut', 'flapping', 'lossy', 'delayed'] as const;
-const passages = { cut: 'cut', flap: 'flapping', loss: 'lossy', delay: 'delayed' } as const;
+const linkStates = { cut: 'cut', flap: 'flapping', loss: 'lossy', delay: 'delayed' } as const;
 
-function worst(faults: readonly StandingFault[]): Passage | null {
+function worst(faults: readonly ActiveFault[]): LinkState | null {
   const found = faults.map(({ effect }) =>
-    effect.type === 'loss' && effect.chance === 1 ? 'cut' : passages[effect.type],
+    effect.type === 'loss' && effect.chance === 1 ? 'cut' : linkStates[effect.type],
   );
-  return bySeverity.find((passage) => found.includes(passage)) ?? null;
+  return bySeverity.find((state) => found.includes(state)) ?? null;
 }

@@ -16,11 +16,11 @@ export const isSameWay = (one: Way, other: Way): boolean =>
 
 /** Combines the two directions of a link into one item. */
 export function paired(ways: readonly Way[]): (Way & { readonly both: boolean })[] {
-  const told: (Way & { readonly both: boolean })[] = [];
+  const pairs: (Way & { readonly both: boolean })[] = [];
   for (const way of ways) {
     const back = { from: way.to, to: way.from };
-    if (told.some((one) => isSameWay(one, way) || (one.both && isSameWay(one, back)))) continue;
-    told.push({ ...way, both: ways.some((other) => isSameWay(other, back)) });
+    if (pairs.some((one) => isSameWay(one, way) || (one.both && isSameWay(one, back)))) continue;
+    pairs.push({ ...way, both: ways.some((other) => isSameWay(other, back)) });
   }
-  return told;
+  return pairs;
 }

@@ -10,7 +10,7 @@ import {
   voteAnswer,
   voteRequest,
 } from '../../../test/recorded.js';
-import { fateAt, flightTime } from './flight.js';
+import { outcomeAt, flightTime } from './flight.js';
 
 const flightsOf = ({ history }: Recorded) => history.flights.all.all();
 const way = { from: 'n1', to: 'n2' };
@@ -32,8 +32,11 @@ test('a message is where it is told to be at every time', () => {
   recorded.message({ ...way, sent: 0, received: 5, message: heartbeat() });
   recorded.message({ ...way, sent: 10, received: null, message: heartbeat(1) });
   const [heard, unheard] = flightsOf(recorded);
-  expect([4, 5].map((ms) => fateAt(heard!, recorded.t(ms)))).toEqual(['flying', 'arrived']);
-  expect([100, 3_000].map((ms) => fateAt(unheard!, recorded.t(ms)))).toEqual(['flying', 'unheard']);
+  expect([4, 5].map((ms) => outcomeAt(heard!, recorded.t(ms)))).toEqual(['flying', 'arrived']);
+  expect([100, 3_000].map((ms) => outcomeAt(unheard!, recorded.t(ms)))).toEqual([
+    'flying',
+    'unheard',
+  ]);
 });
 
 test.each(['out', 'in'] as const)('a message lost on the side “%s” says where and why', (side) => {
@@ -42,7 +45,7 @@ test.each(['out', 'in'] as const)('a message lost on the side “%s” says wher
   recorded.message({ ...way, sent: 0, received: null, lost, message: heartbeat() });
   const [flight] = flightsOf(recorded);
   expect(flight?.loss).toEqual({ at: recorded.t(1), side, reason: 'cut by ann' });
-  expect([0, 1].map((ms) => fateAt(flight!, recorded.t(ms)))).toEqual(['flying', 'lost']);
+  expect([0, 1].map((ms) => outcomeAt(flight!, recorded.t(ms)))).toEqual(['flying', 'lost']);
 });
 
 test('a message whose sender did not report it is known from its arrival', () => {

@@ -4,7 +4,7 @@ import { Series } from '../series.js';
 import type { Flight, Loss } from './flight.js';
 import { kindOf } from './message-kind.js';
 
-type Told<K extends TraceRecord['kind']> = Extract<TraceRecord, { kind: K }>;
+type Traced<K extends TraceRecord['kind']> = Extract<TraceRecord, { kind: K }>;
 
 /** A message whose end is not known yet. */
 interface Open extends Flight {
@@ -112,7 +112,7 @@ export class FlightLog {
     }
   }
 
-  #sent(from: string, run: string, t: number, { id, to, message }: Told<'sent'>): void {
+  #sent(from: string, run: string, t: number, { id, to, message }: Traced<'sent'>): void {
     const way = wayOf(from, to, id);
     const flight = this.#add({ key: `${run}/${id}`, from, to, message, t, sentAt: t });
     const end = this.#early.get(way);
@@ -161,12 +161,12 @@ export class FlightLog {
     else flight.receivedAt = t;
   }
 
-  #add(told: Omit<Flight, 'kind' | 'receivedAt' | 'loss' | 'answers'>): Open {
-    const { from, to, message } = told;
+  #add(known: Omit<Flight, 'kind' | 'receivedAt' | 'loss' | 'answers'>): Open {
+    const { from, to, message } = known;
     const answered = answeredKey(message);
     const answers = answered === null ? null : this.#asked.get(`${to}>${from} ${answered}`);
     const flight: Open = {
-      ...told,
+      ...known,
       kind: kindOf(message),
       receivedAt: null,
       loss: null,
@@ -182,7 +182,7 @@ export class FlightLog {
   #end(
     from: string,
     to: string,
-    { id, message }: Told<'received' | 'lost'>,
+    { id, message }: Traced<'received' | 'lost'>,
     t: number,
     loss: Loss | null,
   ): End {

@@ -28,12 +28,12 @@ export interface Loss {
 }
 
 /** `unheard`: its arrival was not reported in time, so it is probably lost. */
-export type Fate = 'flying' | 'arrived' | 'lost' | 'unheard';
+export type Outcome = 'flying' | 'arrived' | 'lost' | 'unheard';
 
 /** After this time, a message without a reported arrival counts as lost, ms. */
 const unheardAfterMs = 2_000;
 
-export function fateAt(flight: Flight, t: number): Fate {
+export function outcomeAt(flight: Flight, t: number): Outcome {
   const { sentAt, receivedAt, loss } = flight;
   if (loss) return t < loss.at ? 'flying' : 'lost';
   if (receivedAt !== null) return t < receivedAt ? 'flying' : 'arrived';

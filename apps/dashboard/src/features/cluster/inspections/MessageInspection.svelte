@@ -6,7 +6,7 @@
   import { useCluster, useI18n, usePlayhead, useRouter } from '../../../state/context.js';
   import Facts from './Facts.svelte';
   import MessageShape from '../ring/MessageShape.svelte';
-  import { fateInWords, messageInWords } from './message-words.js';
+  import { outcomeInWords, messageInWords } from './message-words.js';
 
   /** A message with all its fields. `subject` is the key of its flight. */
   const { subject }: { subject: string } = $props();
@@ -48,8 +48,8 @@
     <dd class="mono">{flight.receivedAt === null ? '–' : clock(flight.receivedAt)}</dd>
     <dt>{t.took}</dt>
     <dd class="mono">{took === null ? '–' : `${took.toFixed(3)} ms`}</dd>
-    <dt>{t.fate}</dt>
-    <dd>{fateInWords(flight, playhead.time, i18n.t.clusterPage)}</dd>
+    <dt>{t.outcome}</dt>
+    <dd>{outcomeInWords(flight, playhead.time, i18n.t.clusterPage)}</dd>
     {#if flight.answers}
       <dt>{t.answers}</dt>
       <dd>

@@ -6,7 +6,7 @@
   import { hiddenKinds } from '../hidden-kinds.js';
   import MessageShape from '../ring/MessageShape.svelte';
   import { latestFlights } from './latest-flights.js';
-  import { fateInWords, messageInWords } from './message-words.js';
+  import { outcomeInWords, messageInWords } from './message-words.js';
 
   /** The latest messages, newest first. `subject` is `all`, or a link as `n1~n2`. */
   const { subject }: { subject: string } = $props();
@@ -40,7 +40,7 @@
       <a href={hrefWith({ between: `${from}~${to}` })}>{from} → {to}</a>
       <MessageShape {kind} reply={isReply(message)} />
       <a href={hrefWith({ message: key })}>{messageInWords(message, words)}</a>
-      <span class="eyebrow">{fateInWords(flight, cluster.view.at, words)}</span>
+      <span class="eyebrow">{outcomeInWords(flight, cluster.view.at, words)}</span>
     </li>
   {:else}
     <li class="eyebrow">{words.inspect.quiet}</li>

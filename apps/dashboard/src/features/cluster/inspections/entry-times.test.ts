@@ -29,7 +29,7 @@ test('an entry is appended, then durable, then committed, then applied', () => {
   expect(times(written(), 12, 8)).toEqual([5, 7, null, null]);
 });
 
-test('an entry from before anybody looked has no times', () => {
+test('an entry from before the trace began has no times', () => {
   expect(times(written(), 10, 100)).toEqual([null, null, null, null]);
 });
 

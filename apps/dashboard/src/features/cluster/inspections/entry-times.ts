@@ -1,6 +1,6 @@
 import type { NodeHistory, TimedTrace } from '../../../history/node-history.js';
 
-/** When a node had an entry, page time; null for what it has not, or what nobody saw. */
+/** When a node had an entry, page time; null for a step that has not happened or was not traced. */
 export interface EntryTimes {
   readonly id: string;
   readonly appended: number | null;
@@ -10,8 +10,8 @@ export interface EntryTimes {
 }
 
 /**
- * When a node came to have an entry of a term, up to a time.
- * @param term of the entry that is meant: another one may have stood at its place before
+ * When a node stored, committed and applied an entry, up to a time.
+ * @param term of the entry: another one may have had its index before
  */
 export function entryTimes(node: NodeHistory, index: number, term: number, t: number): EntryTimes {
   const records = node.trace.all();
@@ -19,7 +19,7 @@ export function entryTimes(node: NodeHistory, index: number, term: number, t: nu
   const appendedAt = lastWrite(records, until, index, term);
   const from = appendedAt ?? 0;
   const reached = (mark: 'durable' | 'commit' | 'applied'): number | null => {
-    // The first mark that is known may be long behind what it tells.
+    // The first known mark may report a step that happened long before.
     let before = appendedAt !== null;
     for (let at = from; at < until; at++) {
       const timed = records[at];
@@ -38,7 +38,7 @@ export function entryTimes(node: NodeHistory, index: number, term: number, t: nu
   };
 }
 
-/** Where in the trace the entry was written for the last time; null where nobody saw it. */
+/** Where in the trace the entry was written for the last time; null if that was not traced. */
 function lastWrite(
   records: readonly TimedTrace[],
   until: number,
@@ -49,7 +49,7 @@ function lastWrite(
     const record = records[at]?.record;
     if (record?.kind !== 'log') continue;
     const wrote = record.runs.some(([from, to, of]) => from <= index && index <= to && of === term);
-    // A log told whole was written long before.
+    // A record of the whole log does not say when an entry was written.
     if (wrote) return record.whole ? null : at;
   }
   return null;

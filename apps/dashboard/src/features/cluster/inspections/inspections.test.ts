@@ -58,7 +58,7 @@ test('an answer names its request, and its moment can be shown', async () => {
   expect(services.playhead.speed).toBe(1 / 1_000);
 });
 
-test('a message that nobody knows is said to be unknown', () => {
+test('a message that has left the history shows a note', () => {
   renderWith(servicesOf(recorded(), 9), MessageInspection, { subject: 'x/1' });
   expect(shown()).toContain('no longer in the history');
 });
@@ -74,7 +74,7 @@ test('an entry shows when each node had it, counted from its first append', () =
   expect(shown()).toContain('Go back to live to read its content');
 });
 
-test('live, what is in an entry is asked of its node', async () => {
+test('the live page reads the content of an entry from its node', async () => {
   const asked: string[] = [];
   const command = { operation: 'set', key: 'colour', preview: 'blue' };
   const entry = { index: 11, term: 3, type: 'command', bytes: 9, command, text: null };
@@ -90,7 +90,7 @@ test('live, what is in an entry is asked of its node', async () => {
   expect(asked).toEqual(['http://localhost:8000/log?from=11&limit=1']);
 });
 
-test('an entry that is not there is said not to be', () => {
+test('a missing entry shows a note', () => {
   const services = servicesOf(recorded(), 9);
   renderWith(services, EntryInspection, { subject: 'n3:12' });
   expect(shown()).toContain('n3 has no entry 12 in its log.');

@@ -1,7 +1,7 @@
 import type { Series } from '../../../history/series.js';
 import type { Flight } from '../../../history/flights/flight.js';
 
-/** The latest flights up to a time that somebody wants to see, newest first. */
+/** The latest flights up to a time that pass a filter, newest first. */
 export function latestFlights(
   flights: Series<Flight>,
   t: number,

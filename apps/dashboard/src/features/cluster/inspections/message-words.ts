@@ -1,5 +1,5 @@
 import type { TracedMessage } from '@quorate/contract';
-import { fateAt, type Flight } from '../../../history/flights/flight.js';
+import { outcomeAt, type Flight } from '../../../history/flights/flight.js';
 import { isPositive, kindOf } from '../../../history/flights/message-kind.js';
 import type { Catalogue } from '../../../i18n/catalogue.js';
 
@@ -11,9 +11,9 @@ export function messageInWords(message: TracedMessage, words: Words): string {
 }
 
 /** What has become of a message up to a time. */
-export function fateInWords(flight: Flight, t: number, words: Words): string {
-  const fate = fateAt(flight, t);
-  return fate === 'lost' && flight.loss
+export function outcomeInWords(flight: Flight, t: number, words: Words): string {
+  const outcome = outcomeAt(flight, t);
+  return outcome === 'lost' && flight.loss
     ? words.message.lost(flight.loss.side, flight.loss.reason)
-    : words.fates[fate];
+    : words.outcomes[outcome];
 }

@@ -19,7 +19,7 @@ const log = (changes: Partial<NodeLog>): NodeLog => ({
 const cells = (one: NodeLog, leader: NodeLog | null, end: number) =>
   Array.from({ length: 10 }, (_, at) => cellOf(one, leader, end, at + 1));
 
-test('a log is what a snapshot stands for, what is applied, committed, not committed, and missing', () => {
+test('an entry is compacted, applied, committed, not committed or missing', () => {
   expect(cells(log({}), log({}), 9)).toEqual([
     ...['compacted', 'compacted', 'applied', 'applied', 'applied', 'committed'],
     ...['uncommitted', 'uncommitted', 'missing', 'unwritten'],
@@ -51,7 +51,7 @@ test('entries behind the end of the leader conflict if an earlier entry does', (
   expect(cells(log({ commit: 5 }), log({ last: 7 }), 8)[7]).toBe('uncommitted');
 });
 
-test('where a term is not known, or nobody leads, nothing is said to conflict', () => {
+test('without a known term or a leader, no entry conflicts', () => {
   const other = log({ runs: [[8, 8, 3]], commit: 5 });
   expect(cells(log({ commit: 5 }), other, 8)[6]).toBe('uncommitted');
   expect(cells(log({ commit: 5 }), null, 8)[6]).toBe('uncommitted');

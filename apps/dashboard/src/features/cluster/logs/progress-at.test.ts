@@ -3,7 +3,7 @@ import { leading } from '../../../../test/fixtures.js';
 import { append, appendAnswer, Recorded } from '../../../../test/recorded.js';
 import { progressAt } from './progress-at.js';
 
-test('between two statuses, a follower is as far as what was sent and answered tells', () => {
+test('between two statuses, match and next index follow the traced messages', () => {
   const recorded = new Recorded().frame('n1', 0, leading());
   recorded.message({ from: 'n1', to: 'n2', sent: 1, received: 2, message: append(11, 12) });
   recorded.message({ from: 'n2', to: 'n1', sent: 3, received: 4, message: appendAnswer(12) });

@@ -2,8 +2,8 @@ import type { Progress, TraceRecord } from '@quorate/contract';
 import type { NodeHistory } from '../../../history/node-history.js';
 
 /**
- * What a leader knows of its followers: as its last status tells, and what has been sent and answered
- * since, as far as that was told message by message.
+ * What a leader knows of its followers: its last status, updated with the messages that were
+ * traced since.
  */
 export function progressAt(leader: NodeHistory, t: number): readonly Progress[] {
   const timed = leader.frames.at(t);

@@ -24,7 +24,7 @@
       const [a, b] = [nodes.get(from), nodes.get(to)];
       if (!a || !b || (divider !== null && (a.x - divider) * (b.x - divider) < 0)) return [];
       const joins = (way: Way) => [way.from, way.to].every((id) => id === from || id === to);
-      const state = links.find((link) => joins(link) && link.passage !== 'up')?.passage ?? 'up';
+      const state = links.find((link) => joins(link) && link.state !== 'up')?.state ?? 'up';
       return {
         key: `${from}~${to}`,
         from,
@@ -40,7 +40,7 @@
 {#each pairs as { key, from, to, state, isPlanned, path } (key)}
   <!-- Not in the Tab order, because seven nodes have 21 links. The list of messages leads to them too. -->
   <a href={href('cluster', null, { ...router.params, between: key })} tabindex="-1">
-    <title>{i18n.t.clusterPage.link(from, to)}: {i18n.t.faults.passages[state]}</title>
+    <title>{i18n.t.clusterPage.link(from, to)}: {i18n.t.faults.linkStates[state]}</title>
     <path class="target" d={path} />
     <path class={['line', state, { planned: isPlanned }]} d={path} />
   </a>

@@ -21,6 +21,11 @@
     const next = new Set(messageKinds.filter((one) => hidden.has(one) !== (one === kind)));
     router.set({ without: withoutParam(next) });
   }
+
+  function openList({ currentTarget }: { currentTarget: HTMLElement }): void {
+    currentTarget.closest<HTMLElement>('[popover]')?.hidePopover();
+    router.set({ messages: 'all' });
+  }
 </script>
 
 <Menu name={words.messages}>
@@ -32,7 +37,7 @@
         {words.kinds[kind]}
       </label>
     {/each}
-    <button type="button" class="button" onclick={() => router.set({ messages: 'all' })}>
+    <button type="button" class="button" onclick={openList}>
       {words.inspect.latest}
     </button>
     {#if simulation?.isStopped}

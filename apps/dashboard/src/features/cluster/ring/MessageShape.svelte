@@ -2,7 +2,7 @@
   import type { MessageKind } from '../../../history/flights/message-kind.js';
   import { messageShapes } from './message-shapes.js';
 
-  /** The shape of a message, hollow for an answer. The word stands beside it. */
+  /** The shape of a message, hollow for an answer. Its name is shown beside it. */
   const { kind, reply = false }: { kind: MessageKind | null; reply?: boolean } = $props();
 </script>
 

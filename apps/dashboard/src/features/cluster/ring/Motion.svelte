@@ -53,9 +53,7 @@
   const hidden = $derived(hiddenKinds(router.params));
   const traffic = $derived(trafficAt(cluster.history, cluster.view.at));
   const cut = $derived(
-    new Set(
-      links.filter(({ passage }) => passage === 'cut').map(({ from, to }) => linkOf(from, to)),
-    ),
+    new Set(links.filter(({ state }) => state === 'cut').map(({ from, to }) => linkOf(from, to))),
   );
   const pointers = $derived(
     (embedding.pointers ?? []).flatMap((pointer) => {

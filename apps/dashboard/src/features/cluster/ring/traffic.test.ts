@@ -7,7 +7,7 @@ function counted(peer: string, direction: 'out' | 'in', type: string, count: num
   return { kind, messages: [{ peer, direction, type, count }] };
 }
 
-test('traffic is what was told one by one and what was counted, of the last second', () => {
+test('traffic includes the traced and the counted messages of the last second', () => {
   const recorded = new Recorded();
   const way = { from: 'n1', to: 'n2' };
   recorded.message({ ...way, sent: -1_500, received: -1_499, message: heartbeat() });
@@ -20,7 +20,7 @@ test('traffic is what was told one by one and what was counted, of the last seco
   expect(Object.fromEntries(traffic?.kinds ?? [])).toEqual({ append: 71, heartbeat: 1 });
 });
 
-test('where nobody hears the sender, the receiver tells', () => {
+test('without a report of the sender, that of the receiver counts', () => {
   const recorded = new Recorded();
   recorded.trace('n2', -300, counted('n1', 'in', 'heartbeat', 5));
   expect(trafficAt(recorded.history, recorded.t(0)).get('n1>n2')?.rate).toBe(5);

@@ -11,7 +11,7 @@ export interface Traffic {
   readonly kinds: ReadonlyMap<MessageKind, number>;
 }
 
-/** Named messages and counted ones come at different times: a second has both. */
+/** Single messages and counts are reported at different times. One second contains both. */
 const overMs = 1_000;
 
 export const linkOf = (from: string, to: string): string => `${from}>${to}`;

@@ -1,6 +1,6 @@
 import { type EventType, isEvent } from '@quorate/contract';
 import type { FeedEntry } from '../../../history/event-log.js';
-import { waysOf } from '../../../history/faults/standing-faults.js';
+import { waysOf } from '../../../history/faults/active-faults.js';
 import type { History } from '../../../history/history.js';
 import { type Election, isGranted } from '../../../history/timeline/elections.js';
 import { memberChanges } from '../../../history/timeline/memberships.js';

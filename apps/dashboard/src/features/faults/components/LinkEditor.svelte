@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { FaultEffect } from '@quorate/contract';
-  import { endsOf } from '../../../history/faults/reachability.js';
+  import { linkedNodes } from '../../../history/faults/reachability.js';
   import type { Way } from '../../../history/faults/ways.js';
   import { useCluster, useI18n, useRouter } from '../../../state/context.js';
-  import { effectText, usual } from '../logic/effect-text.js';
+  import { effectText, defaultEffects } from '../logic/effect-text.js';
   import Amounts from './Amounts.svelte';
 
   /** Edits the planned fault of one link, which the address contains. */
@@ -28,7 +28,7 @@
     <label class="field">
       {words[end]}
       <select value={way[end]} onchange={(event) => choose(end, event.currentTarget.value)}>
-        {#each endsOf(cluster.present) as id (id)}<option value={id}>{id}</option>{/each}
+        {#each linkedNodes(cluster.present) as id (id)}<option value={id}>{id}</option>{/each}
       </select>
     </label>
   {/each}
@@ -36,7 +36,7 @@
     {words.kind}
     <select
       value={effect.type}
-      onchange={(event) => change(usual[event.currentTarget.value as FaultEffect['type']])}
+      onchange={(event) => change(defaultEffects[event.currentTarget.value as FaultEffect['type']])}
     >
       {#each Object.entries(words.kinds) as [type, name] (type)}<option value={type}>
           {name}

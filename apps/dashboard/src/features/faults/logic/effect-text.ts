@@ -28,7 +28,7 @@ export function effectOf(text: string): FaultEffect | null {
 }
 
 /** Default parameters of each effect. */
-export const usual: Readonly<Record<FaultEffect['type'], FaultEffect>> = {
+export const defaultEffects: Readonly<Record<FaultEffect['type'], FaultEffect>> = {
   cut: { type: 'cut' },
   delay: { type: 'delay', ms: 200 },
   loss: { type: 'loss', chance: 0.2 },

@@ -4,7 +4,7 @@ import { backend } from '../../../api/backend.js';
 import type { Address } from '../../../api/node-streams.js';
 import { place, takesFaults } from '../logic/plan.js';
 import { anonymous } from '../../../history/faults/owner.js';
-import { type StandingFault, standingFaults } from '../../../history/faults/standing-faults.js';
+import { type ActiveFault, activeFaults } from '../../../history/faults/active-faults.js';
 import { isSameWay, type LinkRule } from '../../../history/faults/ways.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { noAddress, type Problem, problemOf } from '../../../api/failure.js';
@@ -12,7 +12,7 @@ import type { Memory } from '../../../state/preferences.svelte.js';
 
 /** Selectable times after which a fault heals automatically, seconds. */
 export const ttls = [10, 30, 60, 300, 900] as const;
-const usualTtl = 60;
+const defaultTtl = 60;
 const longestTtlMs = 3_600_000;
 const maxOwner = 64;
 
@@ -30,7 +30,7 @@ export class FaultInjector {
   /** Why the last action failed; null if it did not. */
   problem = $state.raw<Problem | null>(null);
   #owner = $state('');
-  #ttl = $state<number>(usualTtl);
+  #ttl = $state<number>(defaultTtl);
 
   constructor(
     readonly cluster: ClusterAccess,
@@ -38,7 +38,7 @@ export class FaultInjector {
   ) {
     this.#owner = memory?.getItem('quorate.owner') ?? '';
     const ttl = Number(memory?.getItem('quorate.fault-ttl'));
-    this.#ttl = ttls.find((one) => one === ttl) ?? usualTtl;
+    this.#ttl = ttls.find((one) => one === ttl) ?? defaultTtl;
   }
 
   /** Whether the action with this id is running. */
@@ -71,7 +71,7 @@ export class FaultInjector {
     const view = this.cluster.present;
     const owner = this.#owner.trim() || anonymous;
     const ttlMs = backend().isSimulated ? longestTtlMs : this.#ttl * 1_000;
-    const replaced = standingFaults(view).filter(({ ways }) =>
+    const replaced = activeFaults(view).filter(({ ways }) =>
       ways.every((way) => rules.some((rule) => isSameWay(rule, way))),
     );
     const injections = place(rules, view).placements.map(({ node, request }) =>
@@ -82,7 +82,7 @@ export class FaultInjector {
     if (!this.problem) await this.heal(id, replaced);
   }
 
-  async heal(id: string, faults: readonly StandingFault[]): Promise<void> {
+  async heal(id: string, faults: readonly ActiveFault[]): Promise<void> {
     await this.#track(
       id,
       faults.map((fault) => this.#at(fault.at, (address) => healFault(address, fault.id))),

@@ -5,7 +5,7 @@
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
   import { paintTape, tapeHeight } from './paint-tape.js';
-  import { tellMoment } from './tell-moment.js';
+  import { describeMoment } from './describe-moment.js';
 
   /** The time bar: a slider with the events of the visible range. */
   const cluster = useCluster();
@@ -96,7 +96,7 @@
   <i class={['thumb', { live: playhead.isLive }]} style:left={place(at)}></i>
   {#if hovered !== null}
     <p class="told" style:left={place(hovered)}>
-      {#each tellMoment(tape, hovered, (5 * (to - from)) / width, words) as line, at (at)}
+      {#each describeMoment(tape, hovered, (5 * (to - from)) / width, words) as line, at (at)}
         <span>{line}</span>
       {/each}
     </p>

@@ -33,7 +33,7 @@ const keptEveryMs = 10_000;
 const silentAfterMs = 2_000;
 const thinnedAfterMs = 2 * 3_600_000;
 
-/** @param parts how finely writes and silence are told */
+/** @param parts into how many parts the span is divided for writes and gaps */
 export function tapeOf(history: History, span: Span, parts: number): Tape {
   const timeline = timelineOf(history);
   const nodes = [...history.nodes.values()];

@@ -1,6 +1,6 @@
 import type { Progress } from '@quorate/contract';
 import type { Link } from '../../../history/cluster/observation.js';
-import type { StandingFault } from '../../../history/faults/standing-faults.js';
+import type { ActiveFault } from '../../../history/faults/active-faults.js';
 import type { ProcessEvent } from '../../../history/timeline/process-events.js';
 import type { BehindCause } from './behind.js';
 import type { ChangeCause } from './change.js';
@@ -17,7 +17,7 @@ export type Proof = { readonly node: string; readonly t: number } & (
   | { readonly kind: 'link'; readonly link: Link; readonly problem: string | null }
   | {
       readonly kind: 'fault';
-      readonly fault: Pick<StandingFault, 'key' | 'owner' | 'effect' | 'ways'>;
+      readonly fault: Pick<ActiveFault, 'key' | 'owner' | 'effect' | 'ways'>;
     }
   /** The leader's report about a follower. */
   | { readonly kind: 'progress'; readonly progress: Progress }

@@ -1,6 +1,6 @@
 import type { SnapshotTransfer } from '@quorate/contract';
 import { away } from '../../../history/cluster/reasons.js';
-import type { StandingFault } from '../../../history/faults/standing-faults.js';
+import type { ActiveFault } from '../../../history/faults/active-faults.js';
 import { answer, type Answer } from './answer.js';
 import type { Evidence } from './evidence.js';
 import { Lag } from './lag.js';
@@ -14,7 +14,7 @@ export type BehindCause = { readonly node: string } & (
   | {
       readonly kind: 'link-faults';
       readonly leader: string;
-      readonly faults: readonly StandingFault[];
+      readonly faults: readonly ActiveFault[];
     }
   | { readonly kind: 'not-connected'; readonly leader: string; readonly error: string }
   | {

@@ -1,5 +1,5 @@
 import type { EventType } from '@quorate/contract';
-import { waysOf } from '../../../history/faults/standing-faults.js';
+import { waysOf } from '../../../history/faults/active-faults.js';
 import type { Election } from '../../../history/timeline/elections.js';
 import type { FaultSpan } from '../../../history/timeline/faults.js';
 import type { ProcessEvent } from '../../../history/timeline/process-events.js';

@@ -1,7 +1,7 @@
 import type { EventType } from '@quorate/contract';
 import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
 import { reachability } from '../../../history/faults/reachability.js';
-import type { StandingFault } from '../../../history/faults/standing-faults.js';
+import type { ActiveFault } from '../../../history/faults/active-faults.js';
 import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import { type ReportedEvent, eventsOfType } from '../../../history/timeline/reported-event.js';
@@ -86,7 +86,7 @@ export class Evidence {
     return { proofs, remedies: [] };
   }
 
-  ofFaults(faults: readonly StandingFault[]): Pick<Answer, 'proofs' | 'remedies'> {
+  ofFaults(faults: readonly ActiveFault[]): Pick<Answer, 'proofs' | 'remedies'> {
     return {
       proofs: faults.map((fault) => {
         const began = this.events(['fault-injected'], Infinity, fault.at).findLast(

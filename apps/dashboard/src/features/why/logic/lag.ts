@@ -1,5 +1,5 @@
 import type { NodeView } from '../../../history/cluster/cluster-view.js';
-import { standingFaults } from '../../../history/faults/standing-faults.js';
+import { activeFaults } from '../../../history/faults/active-faults.js';
 import { answer, type Answer, type Rule } from './answer.js';
 import type { BehindCause } from './behind.js';
 import { type Evidence, proofOf } from './evidence.js';
@@ -46,7 +46,7 @@ export class Lag {
 
   #linkFaults(leader: NodeView): Answer<BehindCause> | null {
     const ends = [leader.id, this.#id];
-    const faults = standingFaults(this.evidence.view).filter(
+    const faults = activeFaults(this.evidence.view).filter(
       ({ at, peer }) => ends.includes(at) && ends.includes(peer),
     );
     if (faults.length === 0) return null;

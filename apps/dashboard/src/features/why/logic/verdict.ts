@@ -1,7 +1,7 @@
 import type { Outage } from '../../../history/cluster/availability.js';
 import type { Reason } from '../../../history/cluster/reasons.js';
 import type { Headline } from '../../../history/cluster/verdict.js';
-import { standingFaults } from '../../../history/faults/standing-faults.js';
+import { activeFaults } from '../../../history/faults/active-faults.js';
 import { answer, type Answer } from './answer.js';
 import { type CampaignCause, whyElectionsFail } from './campaigns.js';
 import type { Evidence } from './evidence.js';
@@ -28,7 +28,7 @@ export function explainVerdict(evidence: Evidence): Answer<VerdictCause>[] {
   const named = answers
     .flatMap(({ proofs }) => proofs)
     .flatMap((proof) => (proof.kind === 'fault' ? [proof.fault.key] : []));
-  const others = standingFaults(evidence.view).filter(({ key }) => !named.includes(key));
+  const others = activeFaults(evidence.view).filter(({ key }) => !named.includes(key));
   if (others.length === 0) return answers;
   return [
     ...answers,

@@ -4,7 +4,7 @@ import { ownerName } from './owner.js';
 import type { Way } from './ways.js';
 
 /** A fault in force, as reported by the node that applies it. */
-export interface StandingFault extends Omit<Fault, 'owner'> {
+export interface ActiveFault extends Omit<Fault, 'owner'> {
   /** null if it has no name. */
   readonly owner: string | null;
   readonly at: string;
@@ -15,7 +15,7 @@ export interface StandingFault extends Omit<Fault, 'owner'> {
 }
 
 /** All reported faults that have not expired. The faults of a node end with its process. */
-export function standingFaults(view: Pick<ClusterView, 'nodes'>): StandingFault[] {
+export function activeFaults(view: Pick<ClusterView, 'nodes'>): ActiveFault[] {
   return view.nodes.flatMap(({ id: at, liveness, status, ageMs }) => {
     if (liveness === 'dead') return [];
     return (status?.faults ?? []).flatMap((fault) => {

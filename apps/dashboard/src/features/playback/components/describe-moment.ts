@@ -6,7 +6,7 @@ import type { Catalogue } from '../../../i18n/catalogue.js';
 const most = 6;
 
 /** Describes what the time bar shows at one time. @param reachMs how far a sign reaches to both sides */
-export function tellMoment(
+export function describeMoment(
   tape: Tape,
   t: number,
   reachMs: number,

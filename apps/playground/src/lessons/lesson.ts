@@ -74,7 +74,7 @@ export function atMessage(from: string, to: string, label?: Text, tone?: Tone): 
   return { kind: 'message', from, to, label, tone };
 }
 
-/** The same index in several logs. The first one gets the label. */
+/** The same index in several logs. The last one gets the label. */
 export function atEntry(
   nodes: string[],
   index: number,
@@ -86,6 +86,6 @@ export function atEntry(
     node,
     index,
     tone,
-    ...(row === 0 && { label }),
+    ...(row === nodes.length - 1 && { label }),
   }));
 }

@@ -37,12 +37,13 @@ export const commitAWrite: Lesson = {
       moves: [write('n1', 'red'), halfway],
       goal: all(storedOn('red', 'n1'), isWaiting('red')),
       seen: t(
-        'The leader appends “red” to its log and sends it to the followers. The client has no answer yet.',
-        'Der Leader hängt „red“ an sein Log an und sendet es den Followern. Der Client hat noch keine Antwort.',
+        'The leader appends “red” to its log, with the present term, and sends it to the followers. The client has no answer yet.',
+        'Der Leader hängt „red“ mit dem jetzigen Term an sein Log an und sendet es den Followern. Der Client hat noch keine Antwort.',
       ),
       pointers: [
         ...atEntry(['n1'], 3, t('on 1 of 3', 'auf 1 von 3')),
-        atMessage('n1', 'n2', t('“red”', '„red“')),
+        atMessage('n1', 'n2'),
+        atMessage('n1', 'n3'),
       ],
       clients: [{ state: t('write “red” → waiting', '„red“ schreiben → wartet') }],
     },

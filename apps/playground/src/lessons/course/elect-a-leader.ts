@@ -88,7 +88,7 @@ export const electALeader: Lesson = {
         'Wie viele Stimmen braucht n4, mit seiner eigenen?',
       ),
       answers: [t('Two', 'Zwei'), right(t('Three', 'Drei')), t('Four', 'Vier')],
-      moves: [],
+      moves: [until(leads('n4', 3)), halfway],
       goal: happened({ type: 'election-won', node: 'n4', term: 3, tally: 3 }),
       seen: t(
         'Three of five are a *majority*: more than half of all nodes, running or not. n4 leads without waiting for the last vote.',
@@ -99,8 +99,8 @@ export const electALeader: Lesson = {
     {
       question: t('n1 restarts. What will it be?', 'n1 startet neu. Was wird er sein?'),
       answers: [t('The leader again', 'Wieder Leader'), right(t('A follower', 'Follower'))],
-      moves: [restart('n1'), fastUntil(follows('n1', 'n4'), logsAgree)],
-      goal: all(leads('n4', 3), is('n1', { role: 'follower', term: 3 }), isQuiet),
+      moves: [restart('n1')],
+      goal: all(leads('n4', 3), is('n1', { role: 'follower', term: 3 }), logsAgree, isQuiet),
       seen: t(
         'Every node starts as a follower. n1 hears from n4, and takes over its higher term.',
         'Jeder Knoten startet als Follower. n1 hört von n4 und übernimmt dessen höheren Term.',

@@ -77,6 +77,8 @@ const b: Step = {
     crash('n1'),
     timers({ n2: 990, n3: 960, n4: 930, n5: 520 }),
     fastUntil(campaigns('n5', 3)),
+    until(leads('n5', 3)),
+    halfway,
   ],
   goal: all(
     leads('n5', 3),
@@ -101,7 +103,7 @@ const c: Step = {
     '(c) n1 gewinnt Term 4 und kopiert „red“ zu n3. Jetzt speichert eine Mehrheit diesen Eintrag aus Term 2.',
   ),
   pointers: atEntry(
-    ['n3', 'n1', 'n2'],
+    ['n1', 'n2', 'n3'],
     3,
     t('on 3 of 5: a majority', 'auf 3 von 5: eine Mehrheit'),
   ),
@@ -150,7 +152,7 @@ const otherEnding: Lesson = {
         'n2 und n3 lehnen ab: Ihre Logs enden in Term 4, das von n5 in Term 3. Jetzt kann nur ein Knoten mit „red“ gewinnen.',
       ),
       pointers: [
-        atMessage('n2', 'n5', t('refused', 'abgelehnt'), 'bad'),
+        atMessage('n2', 'n5', undefined, 'bad'),
         atMessage('n3', 'n5', undefined, 'bad'),
         ...atEntry(['n2', 'n3'], 4, t('newer', 'neuer'), 'good'),
         ...atEntry(['n5'], 3, t('older', 'älter'), 'bad'),

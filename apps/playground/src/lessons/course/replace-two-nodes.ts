@@ -90,7 +90,7 @@ export const replaceTwoNodes: Lesson = {
         'Jetzt haben ihn auch zwei der drei alten Voter. Sobald n1 das erfährt, hängt er einen Eintrag nur mit den neuen Votern an.',
       ),
       pointers: atEntry(
-        ['n2', 'n1', 'n4', 'n5'],
+        ['n1', 'n2', 'n4', 'n5'],
         4,
         t('both majorities', 'beide Mehrheiten'),
         'good',

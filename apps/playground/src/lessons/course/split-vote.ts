@@ -3,6 +3,7 @@ import {
   crash,
   fastUntil,
   founded,
+  halfway,
   paperCluster,
   timers,
   until,
@@ -33,7 +34,7 @@ export const splitVote: Lesson = {
         fastUntil(campaigns('n2', 3), campaigns('n3', 3)),
         timers({ n2: 912, n3: 563 }),
         until(refused('n2', 'n3', 'already-voted'), refused('n3', 'n2', 'already-voted')),
-        wait(5),
+        wait(8),
       ],
       goal: all(is('n2', { term: 3, votedFor: 'n2' }), is('n3', { term: 3, votedFor: 'n3' })),
       seen: t(
@@ -48,7 +49,7 @@ export const splitVote: Lesson = {
         'Sehen Sie auf die Timer. Wer gewinnt Term 4?',
       ),
       answers: [t('n2', 'n2'), right(t('n3', 'n3')), t('Neither', 'Keiner')],
-      moves: [wait(30), fastUntil(campaigns('n3', 4))],
+      moves: [wait(30), fastUntil(campaigns('n3', 4)), until(leads('n3', 4)), halfway],
       goal: all(leads('n3', 4), is('n2', { votedFor: 'n3' })),
       seen: t(
         'This time n3 was far ahead. In the new term n2 had a new vote, and gave it to n3.',

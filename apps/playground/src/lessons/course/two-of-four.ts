@@ -7,6 +7,7 @@ import {
   paperCluster,
   split,
   timers,
+  until,
 } from '../../scripts/moves.js';
 import { atNode, type Lesson, right, t } from '../lesson.js';
 
@@ -42,7 +43,7 @@ export const twoOfFour: Lesson = {
     },
     {
       button: t('Repair the network', 'Netz reparieren'),
-      moves: [heal, fastUntil(campaigns('n3', 5))],
+      moves: [heal, fastUntil(campaigns('n3', 5)), until(leads('n3', 5)), halfway],
       goal: happened({ type: 'election-won', node: 'n3', tally: 3 }),
       seen: t(
         'In its next election, n3 gets a third vote.',

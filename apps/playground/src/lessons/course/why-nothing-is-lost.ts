@@ -62,7 +62,8 @@ export const whyNothingIsLost: Lesson = {
         'Der Timer von n3 lief zuerst ab. Seine Bitte um eine Stimme nennt den letzten Eintrag seines Logs.',
       ),
       pointers: [
-        atMessage('n3', 'n2', t('“my log ends at 2”', '„Mein Log endet bei 2“')),
+        atMessage('n3', 'n2'),
+        atNode('n3', t('“my log ends at 2”', '„Mein Log endet bei 2“')),
         ...atEntry(['n3'], 2),
       ],
     },
@@ -79,7 +80,8 @@ export const whyNothingIsLost: Lesson = {
         'n2 lehnt ab, denn sein Log ist *neuer*. Von zwei Logs ist das neuer, dessen letzter Eintrag den höheren Term hat. Bei gleichem Term, wie hier, ist es das längere.',
       ),
       pointers: [
-        atMessage('n2', 'n3', t('“no, my log is newer”', '„Nein, mein Log ist neuer“'), 'bad'),
+        atMessage('n2', 'n3', undefined, 'bad'),
+        atNode('n2', t('“no, my log is newer”', '„Nein, mein Log ist neuer“'), 'bad'),
         ...atEntry(['n2'], 3, t('newer', 'neuer'), 'good'),
         ...atEntry(['n3'], 2, t('older', 'älter'), 'bad'),
       ],

@@ -19,16 +19,16 @@ test('the explanation for a missing leader has a button that starts a stopped vo
   await dashboard.banner.getByRole('link', { name: /why\?$/ }).click();
   const why = dashboard.inspector('Why');
   await expect(why.getByRole('heading', { name: 'Why is there no leader?' })).toBeVisible();
-  await expect(why).toContainText('Only 1 of 3 voters are up; an election needs 2.');
+  await expect(why).toContainText('Quorum lost: 1 of 3 voters available, 2 needed.');
   await why
     .getByRole('button', { name: `Start ${follower}` })
     .first()
     .click();
-  await expect(why).toContainText(/There is a leader: n\d leads term \d+, and a quorum agrees\./);
+  await expect(why).toContainText(/n\d leads term \d+; 2 of 3 voters agree/);
   await dashboard.expectHealth('at-risk');
 });
 
-test('a leader change is explained by the killed leader, with a link to the time on the Timeline', async ({
+test('a leader change is explained by the killed leader, with a link to that moment', async ({
   page,
   cluster,
   dashboard,
@@ -40,10 +40,10 @@ test('a leader change is explained by the killed leader, with a link to the time
   await dashboard.goTo('overview?why=change');
   await expect(answer(dashboard)).toContainText(`the process of ${first} was killed (SIGKILL)`);
   await answer(dashboard)
-    .getByRole('link', { name: /on the Timeline/ })
+    .getByRole('link', { name: /^\d\d:/ })
     .first()
     .click();
-  await expect(page).toHaveURL(/#\/timeline\?.*t=\d+/);
+  await expect(page).toHaveURL(/#\/cluster\?.*t=\d+/);
 });
 
 test('a leader change is explained by injected faults, with the name of who injected them', async ({

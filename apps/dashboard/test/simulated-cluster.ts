@@ -8,7 +8,7 @@ import {
   RaftNode,
   type RaftNodeOptions,
 } from '@quorate/raft';
-import { Random } from '@quorate/raft-sim/parts';
+import * as fc from 'fast-check';
 import { vi } from 'vitest';
 import type { ClusterView } from '../src/history/cluster/cluster-view.js';
 import type { Way } from '../src/history/faults/ways.js';
@@ -50,7 +50,7 @@ export class SimulatedCluster {
     vi.useFakeTimers({ now: 1_700_000_000_000 });
     const cluster = new SimulatedCluster(Array.from({ length: voters }, (_, at) => `n${at + 1}`));
     try {
-      await cluster.#start(new Random(seed), limits);
+      await cluster.#start(seed, limits);
       await test(cluster);
     } finally {
       vi.useRealTimers();
@@ -137,7 +137,9 @@ export class SimulatedCluster {
     this.#listProcesses();
   }
 
-  async #start(random: Random, limits: NonNullable<Setup['limits']>): Promise<void> {
+  async #start(seed: number, limits: NonNullable<Setup['limits']>): Promise<void> {
+    const numbers = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 499 });
+    let drawn = 0;
     const network = memoryNetwork();
     const initialMembers = this.ids.map((id) => ({ id, address: `${id}:9000` }));
     for (const { id, address } of initialMembers) {
@@ -153,7 +155,7 @@ export class SimulatedCluster {
         },
         log: memoryLog(),
         snapshots: memorySnapshots(),
-        random: () => random.next(),
+        random: () => numbers[drawn++ % numbers.length]! / 1_000,
       });
       await vi.advanceTimersByTimeAsync(20);
       const node = await opening;

@@ -1,6 +1,7 @@
 import {
   type ClientToNode,
   MetricsSample,
+  PastMetrics,
   type NodeToClient,
   TraceBatch,
   type TraceRecord,
@@ -176,4 +177,14 @@ it('a dashboard receives metrics once per second', async () => {
   expect(busy.writes.latency.p50).toBeGreaterThan(0);
   expect(busy.log.syncs).toBeGreaterThan(0);
   expect(busy.process.rssBytes).toBeGreaterThan(0);
+});
+
+it('a client that asks for past metrics receives the samples from before it connected', async () => {
+  const [earlier, later] = [connect(leader), connect(leader)];
+  earlier.emit('resume', { run: null, seq: 0 });
+  const sample = await new Promise((resolve) => earlier.once('metrics', resolve));
+  earlier.disconnect();
+  later.emit('resume', { run: null, seq: 0, pastMetrics: true });
+  const past = await new Promise((resolve) => later.once('past-metrics', resolve));
+  expect(PastMetrics.parse(past).samples).toContainEqual(sample);
 });

@@ -3,7 +3,7 @@ import { z } from 'zod';
 /** Milliseconds; null when nothing was measured in the sampling period. */
 const Quantiles = z.object({ p50: z.number().nullable(), p99: z.number().nullable() });
 
-/** Rates of a node over the last sampling period (about one second), and its current queues and process. */
+/** Rates of a node over the last sampling period (one second; five while no client is connected), and its current queues and process. */
 export const MetricsSample = z.object({
   run: z.string(),
   /** Milliseconds of the node's monotonic clock, at the end of the sampling period. */
@@ -50,8 +50,12 @@ export const MetricsSample = z.object({
     heapBytes: z.number().nullable(),
     /** Used CPU cores, from 0 to the number of cores. */
     cpu: z.number().nullable(),
-    /** Delay of the event loop. */
+    /** Delay of the event loop. It is measured only while a client is connected. */
     loop: Quantiles,
   }),
 });
 export type MetricsSample = z.infer<typeof MetricsSample>;
+
+/** The samples that a node has kept, oldest first. `at` is the present time of its monotonic clock. */
+export const PastMetrics = z.object({ at: z.number(), samples: z.array(MetricsSample) });
+export type PastMetrics = z.infer<typeof PastMetrics>;

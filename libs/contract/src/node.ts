@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { Leader } from './error.js';
 import { Fault } from './faults.js';
-import { MetricsSample } from './metrics.js';
+import type { MetricsSample, PastMetrics } from './metrics.js';
 import { Index, Term } from './numbers.js';
 import type { Resume } from './requests.js';
 import { TraceBatch } from './trace.js';
@@ -218,6 +218,8 @@ export interface NodeToClient {
   events: (batch: EventBatch) => void;
   /** Sent once per second. */
   metrics: (sample: MetricsSample) => void;
+  /** Sent once, if `resume` asks for it. */
+  'past-metrics': (past: PastMetrics) => void;
   trace: (batch: TraceBatch) => void;
   keys: (changed: KeysChanged) => void;
   /** Sent by a node with tokens: after `resume`, and when its tokens have changed. */

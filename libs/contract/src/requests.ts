@@ -76,5 +76,10 @@ export type FaultRequest = z.infer<typeof FaultRequest>;
  * The last event that a client has. The node sends the events after it. If `run` is not the current run,
  * the node starts with its oldest event.
  */
-export const Resume = z.object({ run: z.string().nullable(), seq: z.number().int() });
+export const Resume = z.object({
+  run: z.string().nullable(),
+  seq: z.number().int(),
+  /** Asks for the message `past-metrics`. Older nodes ignore it. */
+  pastMetrics: z.boolean().optional(),
+});
 export type Resume = z.infer<typeof Resume>;

@@ -6,6 +6,7 @@ export { nodeStatus } from './status/node-status.js';
 export { tracedMessage } from './trace/traced-message.js';
 export { TraceService } from './trace/trace-service.js';
 export { KeySubscription } from './viewers/key-subscription.js';
+export { MetricsHistory } from './viewers/metrics-history.js';
 export { MetricsSampler } from './viewers/metrics-sampler.js';
 export { StatusFrames } from './viewers/status-frames.js';
 export { Viewer } from './viewers/viewer.js';

@@ -71,7 +71,7 @@ test('the page reconnects to a restarted node within about a second', async () =
   again.happen('after');
   await eventually(() => expect(texts()).toEqual(['before', 'after']));
   expect(heard.links.at(-1)).toBe('open');
-  expect(again.resumes).toEqual([{ run: 'a', seq: 1 }]);
+  expect(again.resumes).toEqual([{ run: 'a', seq: 1, pastMetrics: true }]);
 });
 
 test('a message that does not match the contract is reported and ignored', async () => {

@@ -2,6 +2,7 @@ import {
   EventBatch,
   MetricsSample,
   type NodeToClient,
+  PastMetrics,
   type Resume,
   StatusFrame,
   TraceBatch,
@@ -17,7 +18,7 @@ export interface NodeListener {
   onLink: OnLink;
   onFrame: (frame: StatusFrame) => void;
   onEvents: (batch: EventBatch) => void;
-  onMetrics: (sample: MetricsSample) => void;
+  onMetrics: (sample: MetricsSample, ageMs: number) => void;
   onTrace: (batch: TraceBatch) => void;
   /** A message did not match the contract. */
   onGarbage: (problem: string) => void;
@@ -34,7 +35,7 @@ export function listenToNode(url: string, listener: NodeListener): NodeStream {
   const { socket, close } = openStream(url, '/health/live', (link, problem) => {
     // The node starts streaming after it has received the last known event.
     if (link === 'open') {
-      socket.emit('resume', listener.cursor());
+      socket.emit('resume', { ...listener.cursor(), pastMetrics: true });
       socket.emit('trace', true);
     }
     listener.onLink(link, problem);
@@ -48,7 +49,10 @@ export function listenToNode(url: string, listener: NodeListener): NodeStream {
   }
   hear('status', StatusFrame, listener.onFrame);
   hear('events', EventBatch, listener.onEvents);
-  hear('metrics', MetricsSample, listener.onMetrics);
+  hear('metrics', MetricsSample, (sample) => listener.onMetrics(sample, 0));
+  hear('past-metrics', PastMetrics, ({ at, samples }) => {
+    for (const sample of samples) listener.onMetrics(sample, at - sample.at);
+  });
   hear('trace', TraceBatch, listener.onTrace);
   return { close };
 }

@@ -1,14 +1,5 @@
 import type { NodeHistory } from './node-history.js';
 
-/** Entries committed in each of the last `seconds` before `t`, oldest first, without the current second. */
-export function commitRates(nodes: readonly NodeHistory[], t: number, seconds: number): number[] {
-  const present = Math.floor(t / 1_000);
-  return committedBetween(
-    nodes,
-    Array.from({ length: seconds + 1 }, (_, at) => (present - seconds + at) * 1_000),
-  );
-}
-
 /** Entries committed from each of these times to the next one. */
 export function committedBetween(
   nodes: readonly NodeHistory[],

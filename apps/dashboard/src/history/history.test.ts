@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { frame, leading, status } from '../../test/fixtures.js';
+import { sample } from '../../test/heard.js';
 import { now, observedHistory } from '../../test/observed.js';
 
 const commit = (index: number) => frame(leading('n1', { commitIndex: index }));
@@ -31,14 +32,12 @@ test('without data, the view is empty', () => {
   expect(history.span).toEqual({ from: now - 10_000, to: now - 100 });
 });
 
-test('commit rates count the entries of each second, without the current one', () => {
-  const history = observedHistory({ n1: { words: null } });
-  const second = (at: number) => Math.floor(now / 1_000) * 1_000 + at * 1_000;
-  history.take({ t: second(0) - 1, kind: 'frame', node: 'n1', frame: commit(10) });
-  history.take({ t: second(0) + 900, kind: 'frame', node: 'n1', frame: commit(15) });
-  history.take({ t: second(1) + 500, kind: 'frame', node: 'n1', frame: commit(40) });
-  history.take({ t: second(2) + 100, kind: 'frame', node: 'n1', frame: commit(99) });
-  expect(history.viewAt(second(2) + 200).commitRates.slice(-2)).toEqual([5, 25]);
+test('past metrics that a node sends again are kept once', () => {
+  const history = observedHistory();
+  for (const at of [1, 2, 1, 2, 3]) {
+    history.take({ t: now + at, kind: 'metrics', node: 'n1', sample: sample({ at }) });
+  }
+  expect(history.of('n1').metrics.length).toBe(3);
 });
 
 test('trace records of one machine are ordered by its clock, also between nodes', () => {

@@ -3,7 +3,6 @@ import { type ClusterView, viewOf } from './cluster/cluster-view.js';
 import type { Link, Observation } from './cluster/observation.js';
 import { FlightLog } from './flights/flight-log.js';
 import { Clocks } from './clocks.js';
-import { commitRates } from './commit-rates.js';
 import { EventLog } from './event-log.js';
 import { NodeHistory } from './node-history.js';
 import { byId } from './node-order.js';
@@ -18,9 +17,6 @@ export interface Listening {
   readonly id: string;
   readonly url: string;
 }
-
-/** Number of seconds with commit rates. */
-export const rateSeconds = 60;
 
 /**
  * Everything that this page has received, in the order of time. It uses no sockets and no clock.
@@ -140,7 +136,6 @@ export class History {
           return status ? [[id, status]] : [];
         }),
       ),
-      commitRates: commitRates([...this.#nodes.values()], t, rateSeconds),
     });
   }
 
@@ -183,7 +178,10 @@ export class History {
 
   #takeMetrics({ t, node, sample }: Extract<HistoryRecord, { kind: 'metrics' }>): void {
     const { metrics } = this.of(node);
-    metrics.push({ t, sample: withSharedParts(metrics.last?.sample, sample) });
+    const last = metrics.last?.sample;
+    // A node sends its past samples again on each connection.
+    if (last?.run === sample.run && sample.at <= last.at) return;
+    metrics.push({ t, sample: withSharedParts(last, sample) });
   }
 
   #takeTrace({ t, node, batch }: Extract<HistoryRecord, { kind: 'trace' }>): Change {
@@ -200,7 +198,7 @@ export class History {
 }
 
 /** A node lags if it has not reached the leader's commit index of this long ago, ms. */
-const laggingAfterMs = 1_000;
+export const laggingAfterMs = 1_000;
 
 /** Peers connect to a node within this time after its start, ms. */
 const reconnectsWithinMs = 3_000;

@@ -21,13 +21,15 @@ test('a view has the role that the last event reports, before a status does', ()
   expect(rolesAt(recorded, 20)).toMatchObject({ leader: 'n2', term: 4 });
 });
 
-test('the verdict names the new leader as soon as a quorum reports it by events', () => {
+test('the verdict names the new leader as soon as it has won, before its followers know it', () => {
   const recorded = new Recorded();
   recorded.event('n2', 20, 'role-changed', { role: 'leader', term: 4 });
   recorded.event('n2', 20, 'leader-changed', { leader: 'n2', term: 4 });
-  expect(rolesAt(recorded, 25).health).toBe('no-leader');
+  expect(recorded.history.viewAt(recorded.t(25)).verdict.reasons).toEqual([
+    { kind: 'elected', leader: 'n2', term: 4 },
+  ]);
   recorded.event('n3', 30, 'leader-changed', { leader: 'n2', term: 4 });
-  expect(rolesAt(recorded, 30)).toMatchObject({ leader: 'n2', term: 4, health: 'at-risk' });
+  expect(rolesAt(recorded, 30)).toMatchObject({ leader: 'n2', term: 4, health: 'healthy' });
 });
 
 test('an event from before the status changes nothing', () => {

@@ -94,7 +94,8 @@ export class ClusterListener {
         if (returned) this.callbacks.notice(returned);
         this.#take({ t: pageTime(), kind: 'events', node, batch });
       },
-      onMetrics: (sample) => this.#take({ t: pageTime(), kind: 'metrics', node, sample }),
+      onMetrics: (sample, ageMs) =>
+        this.#take({ t: pageTime() - ageMs, kind: 'metrics', node, sample }),
       onTrace: (batch) => this.#take({ t: pageTime(), kind: 'trace', node, batch }),
     };
   }

@@ -92,7 +92,13 @@ export class Cluster {
     const { recording } = this;
     if (recording) return { from: recording.from, to: recording.to, live: false };
     const to = pageTime();
-    return { from: this.history.span?.from ?? to, to, live: true };
+    const firsts = [...this.history.nodes.values()].map(({ metrics }) => metrics.first?.t ?? to);
+    return {
+      from: this.history.span?.from ?? to,
+      to,
+      live: true,
+      metricsFrom: Math.min(...firsts),
+    };
   }
 
   /** Where this page reaches a node; null for one without an address. */

@@ -9,6 +9,8 @@ export interface Bounds {
   readonly to: number;
   /** `to` is the present; otherwise it is the end of a recording. */
   readonly live: boolean;
+  /** Nodes also report metrics from before `from`. */
+  readonly metricsFrom?: number;
 }
 
 /** The time that the page shows: the present, or a time in the past. */

@@ -72,8 +72,8 @@ export class TimeRange {
 
   /** In its first minute, a cluster would take only a small part of a longer range. */
   #fitting(): number {
-    const { from, to } = this.playhead.bounds();
-    return to - from < lengths[0] ? lengths[0] : lengths[1];
+    const { from, to, metricsFrom = from } = this.playhead.bounds();
+    return to - Math.min(from, metricsFrom) < lengths[0] ? lengths[0] : lengths[1];
   }
 }
 

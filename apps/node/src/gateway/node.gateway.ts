@@ -1,4 +1,4 @@
-import { Inject } from '@nestjs/common';
+import { Inject, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import {
   type OnGatewayConnection,
   type OnGatewayDisconnect,
@@ -14,6 +14,7 @@ import { EventFeed } from '../events/event-feed.js';
 import { KvStateMachine } from '@quorate/kv';
 import {
   KeySubscription,
+  MetricsHistory,
   MetricsSampler,
   StatusFrames,
   TraceService,
@@ -32,19 +33,18 @@ const WATCHING = 'watching';
 const Prefix = z.string().max(maxKeyBytes).nullable();
 const Switch = z.boolean();
 
-/** Exists only while there are viewers. */
-interface Watch {
-  readonly loop: PacedLoop;
-  readonly metrics: MetricsSampler;
-}
-
-/** Streams the state of the node to dashboards. Does no work while none is connected. */
+/** Streams the state of the node to dashboards. While none is connected, it only keeps the history of the metrics. */
 @WebSocketGateway()
-export class NodeGateway implements OnGatewayConnection, OnGatewayDisconnect {
+export class NodeGateway
+  implements OnApplicationBootstrap, OnModuleDestroy, OnGatewayConnection, OnGatewayDisconnect
+{
   @WebSocketServer() private readonly server!: Server<ClientToNode, NodeToClient>;
   readonly #viewers = new Map<NodeSocket, Viewer>();
   readonly #frames: StatusFrames;
-  #watch: Watch | null = null;
+  readonly #process = new ProcessMeter();
+  #metrics: MetricsHistory | null = null;
+  /** Runs only while there are viewers. */
+  #loop: PacedLoop | null = null;
   /** Sequence number of the last event before the latest update. */
   #sentSeq = 0;
 
@@ -59,6 +59,17 @@ export class NodeGateway implements OnGatewayConnection, OnGatewayDisconnect {
     this.#frames = new StatusFrames(events.run, machineClock());
   }
 
+  onApplicationBootstrap(): void {
+    const read = () => this.raft.node.metrics();
+    const sampler = new MetricsSampler(this.events.run, read, this.#process, performance.now());
+    this.#metrics = new MetricsHistory(sampler);
+  }
+
+  onModuleDestroy(): void {
+    this.#metrics?.stop();
+    this.#metrics = null;
+  }
+
   handleConnection(socket: NodeSocket): void {
     if (this.server.sockets.sockets.size <= MAX_SOCKETS) return;
     this.log.warn(`refused a dashboard connection: ${MAX_SOCKETS} are open`);
@@ -68,10 +79,10 @@ export class NodeGateway implements OnGatewayConnection, OnGatewayDisconnect {
   handleDisconnect(socket: NodeSocket): void {
     this.#viewers.get(socket)?.leave();
     this.#viewers.delete(socket);
-    if (this.#viewers.size > 0 || this.#watch === null) return;
-    this.#watch.loop.stop();
-    this.#watch.metrics.stop();
-    this.#watch = null;
+    if (this.#viewers.size > 0) return;
+    this.#loop?.stop();
+    this.#loop = null;
+    this.#process.stop();
   }
 
   @SubscribeMessage('resume')
@@ -83,7 +94,10 @@ export class NodeGateway implements OnGatewayConnection, OnGatewayDisconnect {
     }
     this.#viewers.get(socket)?.leave();
     this.#viewers.set(socket, new Viewer(socket, this.events, resume.data));
-    this.#watch ??= this.beginWatch();
+    this.#loop ??= this.startUpdates();
+    if (resume.data.pastMetrics === true) {
+      socket.emit('past-metrics', { at: performance.now(), samples: this.#metrics?.samples ?? [] });
+    }
     await socket.join(WATCHING);
     this.#frames.renew();
   }
@@ -105,19 +119,12 @@ export class NodeGateway implements OnGatewayConnection, OnGatewayDisconnect {
     else viewer.subscribe(new KeySubscription(this.machine, prefix.data));
   }
 
-  private beginWatch(): Watch {
-    return {
-      loop: new PacedLoop(
-        () => this.sendUpdate(),
-        () => this.events.lastSeq !== this.#sentSeq,
-      ),
-      metrics: new MetricsSampler(
-        this.events.run,
-        () => this.raft.node.metrics(),
-        new ProcessMeter(),
-        performance.now(),
-      ),
-    };
+  private startUpdates(): PacedLoop {
+    this.#process.start();
+    return new PacedLoop(
+      () => this.sendUpdate(),
+      () => this.events.lastSeq !== this.#sentSeq,
+    );
   }
 
   /**
@@ -131,7 +138,7 @@ export class NodeGateway implements OnGatewayConnection, OnGatewayDisconnect {
     const { status } = this.cluster;
     const frame = this.#frames.next(now, status);
     if (frame !== null) this.server.to(WATCHING).volatile.emit('status', frame);
-    const metrics = this.#watch?.metrics.next(now) ?? null;
+    const metrics = this.#metrics?.next(now) ?? null;
     for (const [, viewer] of idle) viewer.send({ now, appliedIndex: status.appliedIndex, metrics });
   }
 }

@@ -8,10 +8,13 @@ const { version } = manifest;
 
 /** Measures the memory, processor time and event loop delay of this process between two readings. */
 export class ProcessMeter {
-  readonly #delay: IntervalHistogram = monitorEventLoopDelay({ resolution: RESOLUTION_MS });
+  #delay: IntervalHistogram | null = null;
   #cpu = process.cpuUsage();
 
-  constructor() {
+  /** Measures the delay of the event loop until `stop`. */
+  start(): void {
+    // A histogram that is enabled again would count the time in between as a delay.
+    this.#delay = monitorEventLoopDelay({ resolution: RESOLUTION_MS });
     this.#delay.enable();
   }
 
@@ -20,7 +23,7 @@ export class ProcessMeter {
     this.#cpu = process.cpuUsage();
     const { rss, heapUsed } = process.memoryUsage();
     const loop = { p50: this.#delayMs(50), p99: this.#delayMs(99) };
-    this.#delay.reset();
+    this.#delay?.reset();
     return {
       pid: process.pid,
       version,
@@ -33,12 +36,12 @@ export class ProcessMeter {
   }
 
   stop(): void {
-    this.#delay.disable();
+    this.#delay?.disable();
   }
 
   /** The histogram contains the time between two measurements, which without a delay is RESOLUTION_MS. */
   #delayMs(percentile: number): number | null {
-    if (this.#delay.count === 0) return null;
+    if (this.#delay === null || this.#delay.count === 0) return null;
     return Math.max(0, this.#delay.percentile(percentile) / 1e6 - RESOLUTION_MS);
   }
 }

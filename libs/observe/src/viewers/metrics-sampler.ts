@@ -10,7 +10,7 @@ export interface ProcessMeter {
   stop(): void;
 }
 
-/** Creates a sample of the node's metrics every second. Exists only while a dashboard is connected. */
+/** Creates a sample of the node's metrics at most once a second. */
 export class MetricsSampler {
   #before: RaftMetrics;
   #at: number;

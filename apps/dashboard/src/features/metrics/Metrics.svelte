@@ -1,13 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Filter from '../../ui/Filter.svelte';
-  import { csvOf, curvesOf, timesOf } from '../../history/metrics/curves.js';
-  import { measures, measuresOfProcess } from '../../history/metrics/measures.js';
+  import { csvOf, curvesOf, timesOf } from './logic/curves.js';
+  import { measures, measuresOfProcess } from './logic/measures.js';
   import { backend } from '../../api/backend.js';
   import { useCluster, useI18n, useRouter, useTimeRange } from '../../state/context.js';
   import { download } from '../../ui/download.js';
   import FigureTable from './components/FigureTable.svelte';
-  import Legend from './components/Legend.svelte';
+  import { reignsOf } from '../../history/timeline/reigns.js';
+  import { timelineOf } from '../../history/timeline/timeline.js';
   import MetricChart from './components/MetricChart.svelte';
 
   /** Small multiples over time, a line for each node. */
@@ -43,12 +44,19 @@
     const found = order.filter((node) => names.includes(node));
     return found.length === 0 ? null : found;
   });
+  const times = $derived(timesOf(span, most));
+  const leaders = $derived.by(() => {
+    const periods = reignsOf(timelineOf(untrack(() => cluster.history)), span);
+    return times.map((t) => periods.findLast((period) => period.from <= t)?.leader ?? null);
+  });
   const all = $derived.by(() => {
     const history = untrack(() => cluster.history);
-    const times = timesOf(span, most);
-    const asked = { quantile, message } as const;
+    const selection = { quantile, message } as const;
     return new Map(
-      shown.map((measure) => [measure, curvesOf(history, measure, chosen ?? order, times, asked)]),
+      shown.map((measure) => [
+        measure,
+        curvesOf(history, measure, chosen ?? order, times, selection),
+      ]),
     );
   });
   const messages = $derived.by(() => {
@@ -118,14 +126,14 @@
   </div>
 </header>
 
-<div class="who">
-  <Legend nodes={order} />
+<div class="filter">
   <Filter
     label={words.nodes}
     options={order}
     {chosen}
     choose={(names: string | null) => router.set({ of: names })}
   />
+  {#if !asTable}<p class="eyebrow">{words.hint}</p>{/if}
 </div>
 
 {#if empty}
@@ -133,19 +141,35 @@
 {:else if asTable}
   <FigureTable {all} />
 {:else}
-  <p class="eyebrow">{words.hint}</p>
   <div class="charts">
     {#each [...all] as [measure, curves] (measure)}
-      <MetricChart {measure} {curves} {span} />
+      <MetricChart {measure} {curves} {span} {leaders} nodes={order} />
     {/each}
   </div>
+{/if}
+
+{#if !backend().isSimulated && !cluster.recording}
+  <p class="tools eyebrow prometheus">
+    Prometheus:
+    {#each order.flatMap((node) => cluster.addressOf(node) ?? []) as { id, url } (id)}
+      <a
+        class="button"
+        href="{url}/metrics"
+        target="_blank"
+        rel="noreferrer"
+        aria-label={words.prometheusOf(id)}
+      >
+        {id}
+      </a>
+    {/each}
+  </p>
 {/if}
 
 <style>
   header,
   .tools,
   .tools > div,
-  .who {
+  .filter {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
@@ -153,7 +177,7 @@
   }
 
   header,
-  .who {
+  .filter {
     justify-content: space-between;
     margin-bottom: var(--space-3);
   }
@@ -184,13 +208,17 @@
     color: var(--surface);
   }
 
+  .prometheus {
+    margin-top: var(--space-3);
+  }
+
   .note {
     padding: var(--space-4);
   }
 
   .charts {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(22rem, 100%), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr));
     gap: var(--space-3);
     margin-top: var(--space-2);
   }

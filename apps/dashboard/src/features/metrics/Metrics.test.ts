@@ -29,7 +29,7 @@ test('the same stands in a table, and the address remembers it', async () => {
   expect(rows).toHaveLength(1 + 15 * 3);
 });
 
-test('one node can be asked for', async () => {
+test('one node can be selected', async () => {
   await fireEvent.click(screen.getByRole('button', { name: 'n2' }));
   expect(screen.getAllByRole('img')[0]?.getAttribute('aria-label')).not.toContain('n1');
   expect(services.router.params.of).toBe('n2');

@@ -1,4 +1,4 @@
-import type { Measure, Unit } from '../../history/metrics/measures.js';
+import type { Measure, Unit } from './logic/measures.js';
 
 const names: Record<Measure, string> = {
   committed: 'Entries committed',
@@ -42,8 +42,8 @@ export const metrics = {
   table: 'Table',
   csv: 'Save as CSV',
   prometheusOf: (node: string) => `Metrics of ${node} in Prometheus format`,
-  none: 'No data in this period. New values arrive once a second while this page is open.',
-  hint: 'Click to go to a moment, drag to zoom in. With the keyboard, use the time bar below.',
+  none: 'No data in this period. Nodes keep their last minutes, unless they have an older version.',
+  hint: 'A line is gold while its node leads. Click to go to a moment, drag to zoom in.',
   now: 'Latest',
   lowest: 'Lowest',
   median: 'Median',

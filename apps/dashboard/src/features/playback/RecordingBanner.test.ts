@@ -37,7 +37,6 @@ test('where no cluster answers, a recording is offered', () => {
     supervisor: 'closed',
     observations: [],
     earlier: new Map(),
-    commitRates: [],
     at: 0,
   });
   renderWith(servicesSeeing(nobody), RecordingBanner, {});

@@ -59,8 +59,6 @@ export interface ClusterView {
   readonly verdict: Verdict;
   /** The highest index in any live node's log. */
   readonly lastIndex: number;
-  /** Entries committed in each of the last seconds, oldest first. */
-  readonly commitRates: readonly number[];
 }
 
 export interface Observed {
@@ -68,7 +66,6 @@ export interface Observed {
   readonly observations: readonly Observation[];
   /** Statuses of a moment ago, by id. A node lags if it has not reached the commit index of that time. */
   readonly earlier: ReadonlyMap<string, NodeStatus>;
-  readonly commitRates: readonly number[];
   readonly at: number;
 }
 
@@ -88,7 +85,7 @@ export function viewOf(observed: Observed): ClusterView {
       withNewestConfiguration(recent) ??
       withNewestConfiguration(statuses(observed.observations)),
   );
-  const leadership = leadershipOf(recent, configuration, silent);
+  const leadership = leadershipOf(recent, configuration, silent, observed.earlier);
   const leader = recent.find((status) => status.id === leadership.leader) ?? null;
 
   const nodes = seen
@@ -118,7 +115,6 @@ export function viewOf(observed: Observed): ClusterView {
     topology,
     availability: availabilityOf(topology),
     lastIndex: Math.max(0, ...recent.map((status) => status.lastIndex)),
-    commitRates: observed.commitRates,
   };
   return { ...situation, verdict: verdictOf(situation) };
 }
@@ -127,7 +123,6 @@ export const emptyView = viewOf({
   supervisor: 'connecting',
   observations: [],
   earlier: new Map(),
-  commitRates: [],
   at: 0,
 });
 

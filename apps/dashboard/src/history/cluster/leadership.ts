@@ -9,7 +9,7 @@ export interface Leadership {
   readonly term: number | null;
   /** The node that leads the highest term; null if none does. */
   readonly leader: string | null;
-  /** Voters that follow this leader in this term, the leader among them. */
+  /** Voters that follow this leader in this term, the leader among them. Just after an election, also those that it has not reached yet. */
   readonly agreeing: readonly string[];
   /** Members that do not report to this page, but work, as other nodes report. */
   readonly unheard: readonly string[];
@@ -32,10 +32,12 @@ export function leaderReport(
     .sort((one, other) => other.term - one.term)[0];
 }
 
+/** @param earlier the statuses of a moment ago, by id */
 export function leadershipOf(
   statuses: readonly NodeStatus[],
   configuration: Configuration,
   silent: readonly string[],
+  earlier: ReadonlyMap<string, NodeStatus>,
 ): Leadership {
   const report = leaderReport(statuses, silent);
   const leader = report?.role === 'leader' ? report.id : report?.leader?.id;
@@ -44,9 +46,13 @@ export function leadershipOf(
     return { term, leader: null, agreeing: [], unheard: [], confirmed: false };
   }
   const { term } = report;
-  const following = statuses.filter(
-    (status) => status.term === term && status.leader?.id === leader,
-  );
+  const before = earlier.get(leader);
+  const hasJustWon = report.id === leader && (before?.role !== 'leader' || before.term !== term);
+  const following = statuses.filter((status) => {
+    if (status.clusterId !== report.clusterId || status.term > term) return false;
+    if (status.term === term && status.leader?.id === leader) return true;
+    return hasJustWon && contactMs(report, status.id) === null;
+  });
   // Followers exchange no messages, so one of them knows only whether another is connected.
   const unheard = silent.filter((id) =>
     report.id === leader ? hears(report, id) : isConnected(report, id),

@@ -39,6 +39,7 @@ export type Reason =
   | { readonly kind: 'voters-needed'; readonly missing: number }
   | { readonly kind: 'links-needed'; readonly quorum: number }
   | ({ readonly kind: 'agreement'; readonly leader: string; readonly term: number } & Majority)
+  | { readonly kind: 'elected'; readonly leader: string; readonly term: number }
   | ({ readonly kind: 'enough-to-elect' } & Majority)
   | {
       readonly kind: 'campaign';

@@ -155,10 +155,13 @@ function working(situation: Situation): Omit<Verdict, 'tolerance'> {
   };
 }
 
-function agreement({ availability, leadership }: Situation): Reason[] {
+function agreement({ nodes, availability, leadership }: Situation): Reason[] {
   const { leader, term, agreeing } = leadership;
   if (leader === null || term === null) return [];
   const reached = availability.working.filter((id) => agreeing.includes(id));
+  if (nodes.some(({ id, differs }) => differs.leader && reached.includes(id))) {
+    return [{ kind: 'elected', leader, term }];
+  }
   return [{ kind: 'agreement', leader, term, ...majorityOf(availability.voters, reached) }];
 }
 

@@ -1,5 +1,5 @@
 import type { NodeEvent, TraceRecord } from '@quorate/contract';
-import { type History, rateSeconds } from '../history.js';
+import { type History, laggingAfterMs } from '../history.js';
 import type { HistoryRecord } from '../record.js';
 import type { Series, Timed } from '../series.js';
 
@@ -91,7 +91,10 @@ function sourcesOf(history: History, span: Span): Source[] {
       source(atItsBeginning(node.links, span), (item) => {
         return { kind: 'link', node: node.id, ...item };
       }),
-      source(ledUpTo(node.frames, span), (item) => ({ kind: 'frame', node: node.id, ...item })),
+      source(
+        atItsBeginning(node.frames, { ...span, from: span.from - laggingAfterMs }),
+        (item) => ({ kind: 'frame', node: node.id, ...item }),
+      ),
       source(within(node.trace, span), (item) => ({ kind: 'trace', node: node.id, ...item })),
       source(within(node.traceGaps, span), (item) => {
         return { kind: 'trace-gap', node: node.id, ...item };
@@ -127,19 +130,4 @@ function within<T extends Timed>(series: Series<T>, { from, to }: Span): T[] {
 function atItsBeginning<T extends Timed>(series: Series<T>, { from, to }: Span): T[] {
   const first = Math.max(0, series.countUntil(from) - 1);
   return series.all().slice(first, series.countUntil(to));
-}
-
-/** With one frame for each second whose commit rate is told at the beginning, and the last second whole. */
-function ledUpTo<T extends Timed>(series: Series<T>, span: Span): T[] {
-  const second = Math.floor(span.from / 1_000);
-  const marks = Array.from({ length: rateSeconds + 1 }, (_, at) => {
-    return series.at((second - rateSeconds + at) * 1_000);
-  });
-  const lead = new Set(marks.filter((item) => item !== undefined));
-  const lastSecond = atItsBeginning(series, { from: span.from - 1_000, to: span.from });
-  return [
-    ...[...lead].filter((item) => !lastSecond.includes(item) && item.t <= span.from),
-    ...lastSecond,
-    ...series.between(span.from, span.to),
-  ];
 }

@@ -7,7 +7,7 @@ import { electionsOf } from './elections.js';
 import { axisTimes } from '../../features/timeline/logic/axis.js';
 import { memberChanges } from './memberships.js';
 import { momentNear, nextMoment, previousMoment } from '../../features/playback/logic/moments.js';
-import { quantile } from '../metrics/quantile.js';
+import { quantile } from '../quantile.js';
 import { timelineOf } from './timeline.js';
 import type { ReportedEvent } from './reported-event.js';
 

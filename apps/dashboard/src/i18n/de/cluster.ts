@@ -1,7 +1,7 @@
 import type { Catalogue } from '../catalogue.js';
 import { faultCount } from './phrases.js';
 import { verdict } from './verdict.js';
-import { duration, integer } from '../notation.js';
+import { duration } from '../notation.js';
 import { say } from '../phrases.js';
 
 const ago = (ms: number) => (ms < 1_000 ? 'gerade eben' : `vor ${duration(ms)}`);
@@ -42,6 +42,4 @@ export const cluster: Catalogue['cluster'] = {
   },
   ago,
   lastWord: (ms) => `letzter Kontakt ${ago(ms)}`,
-  logTail: ({ last, uncommitted, missing }) =>
-    `Log bis ${integer(last)}: ${integer(uncommitted)} nicht committet, ${integer(missing)} fehlen.`,
 };

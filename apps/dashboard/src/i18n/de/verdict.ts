@@ -45,6 +45,8 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
     `Schreiben ist erst wieder möglich, wenn ${missing === 1 ? 'ein weiterer Voter läuft' : `${missing} weitere Voter laufen`}.`,
   agreement: ({ leader, term, ...share }) =>
     `${leader} ist Leader in Term ${term}; ${shareOfVoters(share)} ${verb(share.working, 'bestätigt', 'bestätigen')} das, ${needed(share.quorum)}.`,
+  elected: ({ leader, term }) =>
+    `${leader} hat gerade Term ${term} gewonnen. Noch wissen das nicht alle Follower.`,
   'enough-to-elect': (share) =>
     `${shareOfVoters(share)} verfügbar, ${needed(share.quorum)} für eine Wahl.`,
   campaign: ({ node, term, preVote }) =>

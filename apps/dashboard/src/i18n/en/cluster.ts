@@ -1,8 +1,7 @@
 import type { Announcement } from '../../history/cluster/announcements.js';
 import type { Face } from '../../history/cluster/face.js';
-import type { LogTail } from '../../history/cluster/log-tail.js';
 import type { Liveness } from '../../history/cluster/observation.js';
-import { duration, integer } from '../notation.js';
+import { duration } from '../notation.js';
 import { count, say, type Sentences } from '../phrases.js';
 import { verdict } from './verdict.js';
 
@@ -54,6 +53,4 @@ export const cluster = {
   announcements,
   ago,
   lastWord: (ms: number) => `last contact ${ago(ms)}`,
-  logTail: ({ last, uncommitted, missing }: LogTail) =>
-    `Log to ${integer(last)}: ${integer(uncommitted)} not committed, ${integer(missing)} missing.`,
 };

@@ -55,6 +55,8 @@ const reasons: Sentences<Reason> = {
     `Nothing can be written until ${missing === 1 ? 'one more voter is' : `${missing} more voters are`} back.`,
   agreement: ({ leader, term, ...share }) =>
     `${leader} leads term ${term}; ${some(share)} ${verb(share.working, 'agrees', 'agree')}, ${share.quorum} needed.`,
+  elected: ({ leader, term }) =>
+    `${leader} has just won term ${term}. Not all followers know it yet.`,
   'enough-to-elect': (share) => `${some(share)} available, ${share.quorum} needed to elect.`,
   campaign: ({ node, term, preVote }) =>
     preVote

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { type Curves, summariesOf } from '../../../history/metrics/curves.js';
-  import { type Measure, unitOf } from '../../../history/metrics/measures.js';
+  import { type Curves, summariesOf } from '../logic/curves.js';
+  import { type Measure, unitOf } from '../logic/measures.js';
   import { useI18n } from '../../../state/context.js';
   import { figureText } from './figures.js';
 

@@ -1,60 +1,44 @@
 <script lang="ts">
-  import { useCluster, useI18n } from '../../../state/context.js';
-  import { lineStyle } from './line-style.js';
+  import type { Line } from './draw-chart.js';
+  import { figureText } from './figures.js';
 
-  /** Which line belongs to which node, with links to the nodes' Prometheus metrics. */
-  const { nodes }: { nodes: readonly string[] } = $props();
-
-  const cluster = useCluster();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.metrics);
+  /** Which line belongs to which node, and its value at one position of the chart. */
+  const { lines, index }: { lines: readonly Line[]; index: number } = $props();
 </script>
 
-<ul aria-label={words.nodes}>
-  {#each nodes as node (node)}
-    {@const { colour, dash } = lineStyle(node)}
-    {@const url = cluster.addressOf(node)?.url}
+<ul>
+  {#each lines as { name, dash, figures, leads } (name)}
     <li>
-      <svg width="34" height="8" viewBox="0 0 34 8" aria-hidden="true">
-        <path d="M1 4H33" style:stroke="var({colour})" stroke-dasharray={dash.join(' ')} />
+      <svg width="22" height="4" aria-hidden="true" class={{ leader: leads[index] }}>
+        <path d="M0 2H22" stroke-dasharray={dash.join(' ')} />
       </svg>
-      <span class="mono">{node}</span>
-      {#if url}
-        <a
-          href="{url}/metrics"
-          target="_blank"
-          rel="noreferrer"
-          aria-label={words.prometheusOf(node)}
-        >
-          /metrics
-        </a>
-      {/if}
+      {name}
+      <b>{figureText(figures[index] ?? null)}</b>
     </li>
   {/each}
 </ul>
 
 <style>
   ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-4);
-  }
-
-  li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    min-height: 1.5rem;
-  }
-
-  path {
-    fill: none;
-    stroke-width: 2.5;
-  }
-
-  a {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(5.5rem, 1fr));
+    padding: var(--space-1);
     color: var(--ink-soft);
     font-size: var(--text-s);
-    line-height: 1.5rem;
+  }
+
+  svg {
+    stroke: var(--ink-soft);
+    stroke-width: 2;
+    vertical-align: middle;
+  }
+
+  .leader {
+    stroke: var(--leader);
+  }
+
+  b {
+    color: var(--ink);
+    font-weight: 600;
   }
 </style>

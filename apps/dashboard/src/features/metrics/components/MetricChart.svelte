@@ -1,23 +1,30 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import 'uplot/dist/uPlot.min.css';
-  import { type Curves, summariesOf } from '../../../history/metrics/curves.js';
-  import { type Measure, unitOf } from '../../../history/metrics/measures.js';
+  import { type Curves, summariesOf } from '../logic/curves.js';
+  import { type Measure, unitOf } from '../logic/measures.js';
   import type { Span } from '../../../history/recording/kept-record.js';
   import { useAppearance, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
   import { Chart } from './draw-chart.js';
   import { figureText, scaled } from './figures.js';
-  import { lineStyle } from './line-style.js';
+  import { dashesOf } from './dashes.js';
+  import Legend from './Legend.svelte';
 
   /** One measure of all nodes over time, and in words for those who do not see it. */
   const {
     measure,
     curves,
     span,
+    nodes,
+    leaders,
   }: {
     measure: Measure;
     curves: Curves;
     span: Span;
+    /** All nodes, also those that are not chosen. */
+    nodes: readonly string[];
+    /** The leader at each time of the curves. */
+    leaders: readonly (string | null)[];
   } = $props();
 
   const appearance = useAppearance();
@@ -35,20 +42,26 @@
     [...curves.byNode].map(([name, of]) => ({
       name,
       figures: of.map((figure) => (figure === null ? null : scaled(figure, unit))),
-      ...lineStyle(name),
+      dash: dashesOf(name, nodes),
+      leads: leaders.map((leader) => leader === name),
     })),
   );
   const at = $derived(playhead.isLive ? span.to : playhead.time);
 
   let parent: HTMLElement;
   let width = $state(0);
+  let pointed = $state<number | null>(null);
   let chart: Chart | null = null;
 
   onMount(() => () => chart?.destroy());
 
   $effect(() => {
     if (width === 0) return;
-    chart ??= new Chart(parent, { seek, look: (span) => range.look(span) });
+    chart ??= new Chart(parent, {
+      seek,
+      point: (index) => (pointed = index),
+      look: (span) => range.look(span),
+    });
     const { colours } = appearance;
     const drawing = { span, times: curves.times, lines, at };
     const over = width;
@@ -75,6 +88,7 @@
     bind:this={parent}
     bind:clientWidth={width}
   ></div>
+  <Legend {lines} index={pointed ?? curves.times.findLastIndex((t) => t <= at)} />
 </figure>
 
 <style>

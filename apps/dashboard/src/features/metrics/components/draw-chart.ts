@@ -1,11 +1,13 @@
 import uPlot from 'uplot';
 import type { Span } from '../../../history/recording/kept-record.js';
 import { clock } from '../../../i18n/notation.js';
-import type { LineStyle } from './line-style.js';
 
-export interface Line extends LineStyle {
+export interface Line {
+  readonly dash: readonly number[];
   readonly name: string;
   readonly figures: readonly (number | null)[];
+  /** For each figure, whether the node was the leader then. */
+  readonly leads: readonly boolean[];
 }
 
 export interface Drawing {
@@ -17,6 +19,8 @@ export interface Drawing {
 }
 
 export interface ChartEvents {
+  /** The cursor is at this index of the times; null when it has left. */
+  readonly point: (index: number | null) => void;
   readonly seek: (t: number) => void;
   readonly look: (span: Span) => void;
 }
@@ -29,7 +33,7 @@ const dragFrom = 4;
 export class Chart {
   #plot: uPlot | null = null;
   /** Lines and theme of the current plot. A change of either needs a new plot. */
-  #made = '';
+  #key = '';
   #at = 0;
 
   constructor(
@@ -40,12 +44,22 @@ export class Chart {
   draw(drawing: Drawing, width: number, colours: string): void {
     const { span, times, lines, at } = drawing;
     this.#at = at;
-    const data: uPlot.AlignedData = [[...times], ...lines.map(({ figures }) => [...figures])];
-    const made = `${colours} ${lines.map(({ name }) => name).join()}`;
-    if (made !== this.#made) {
+    const data: uPlot.AlignedData = [
+      [...times], // Each node has two series: as follower, which overlaps by one point, and as leader.
+      ...lines.map(({ figures, leads }) =>
+        figures.map((figure, index) =>
+          leads.slice(Math.max(0, index - 1), index + 2).includes(false) ? figure : null,
+        ),
+      ),
+      ...lines.map(({ figures, leads }) =>
+        figures.map((figure, index) => (leads[index] === true ? figure : null)),
+      ),
+    ];
+    const key = `${colours} ${lines.map(({ name, dash }) => [name, dash]).join()}`;
+    if (key !== this.#key) {
       this.destroy();
       this.#plot = new uPlot(this.#options(lines, width), data, this.parent);
-      this.#made = made;
+      this.#key = key;
     }
     const plot = this.#plot;
     if (!plot) return;
@@ -59,7 +73,7 @@ export class Chart {
   destroy(): void {
     this.#plot?.destroy();
     this.#plot = null;
-    this.#made = '';
+    this.#key = '';
   }
 
   #options(lines: readonly Line[], width: number): uPlot.Options {
@@ -87,22 +101,21 @@ export class Chart {
       ],
       series: [
         {},
-        ...lines.map(({ name, colour: property, dash }) => ({
-          label: name,
-          stroke: colour(property),
-          width: 1.5,
-          dash: [...dash],
-          points: { show: false },
-        })),
+        ...lines.map((line) => seriesOf(line, colour('--ink-soft'), 1)),
+        ...lines.map((line) => seriesOf(line, colour('--leader'), 2)),
       ],
       cursor: {
         // Other charts show the cursor, but do not select a range.
-        sync: { key: 'metrics', filters: { pub: (type) => type.startsWith('mousemove') } },
+        sync: {
+          key: 'metrics',
+          filters: { pub: (type) => type === 'mousemove' || type === 'mouseleave' },
+        },
         y: false,
         drag: { x: true, y: false, setScale: false },
       },
       hooks: {
         draw: [(plot) => this.#paintPlayhead(plot, colour('--ink'))],
+        setCursor: [({ cursor }) => this.events.point(cursor.idx ?? null)],
         ready: [(plot) => this.#listen(plot)],
         setSelect: [
           (plot) => {
@@ -132,6 +145,25 @@ export class Chart {
     ctx.fillStyle = colour;
     ctx.fillRect(x - devicePixelRatio, bbox.top, 2 * devicePixelRatio, bbox.height);
   }
+}
+
+function seriesOf({ name, dash }: Line, stroke: string, width: number): uPlot.Series {
+  const points = { show: false, filter: isolatedPoints, size: 4, fill: stroke };
+  return {
+    label: name,
+    stroke,
+    width,
+    dash: dash.map((length) => length * devicePixelRatio),
+    points,
+  };
+}
+
+/** A figure without neighbours has no line, for example the latency of a single write. */
+function isolatedPoints(plot: uPlot, series: number): number[] {
+  const has = (index: number) => typeof plot.data[series]?.[index] === 'number';
+  return [...plot.data[0].keys()].filter(
+    (index) => has(index) && !has(index - 1) && !has(index + 1),
+  );
 }
 
 /** A canvas cannot resolve custom properties, so read the value from an element. */

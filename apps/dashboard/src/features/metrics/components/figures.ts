@@ -1,4 +1,4 @@
-import type { Unit } from '../../../history/metrics/measures.js';
+import type { Unit } from '../logic/measures.js';
 import { integer } from '../../../i18n/notation.js';
 
 /** Size of one displayed unit in the unit of the samples. */
@@ -9,9 +9,9 @@ export function scaled(figure: number, unit: Unit): number {
 }
 
 /** `1 240`, `12.4`, `0.35`: at most three significant digits, except for large numbers; – for no value. */
-export function figureText(figure: number | null, unit: Unit): string {
+export function figureText(figure: number | null, unit?: Unit): string {
   if (figure === null) return '–';
-  const value = scaled(figure, unit);
+  const value = unit ? scaled(figure, unit) : figure;
   if (value >= 100 || Number.isInteger(value)) return integer(Math.round(value));
   return value.toFixed(value >= 10 ? 1 : 2);
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { quantile } from '../../../history/metrics/quantile.js';
+  import { quantile } from '../../../history/quantile.js';
   import type { Span } from '../../../history/recording/kept-record.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
   import { duration } from '../../../i18n/notation.js';

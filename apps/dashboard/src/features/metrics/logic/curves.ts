@@ -1,7 +1,7 @@
-import type { History } from '../history.js';
-import type { Span } from '../recording/kept-record.js';
-import { quantile } from './quantile.js';
-import { type Asked, figureOf, type Measure } from './measures.js';
+import type { History } from '../../../history/history.js';
+import type { Span } from '../../../history/recording/kept-record.js';
+import { quantile } from '../../../history/quantile.js';
+import { type Selection, figureOf, type Measure } from './measures.js';
 
 /** One metric of several nodes at the same times; null where there is no sample. */
 export interface Curves {
@@ -26,13 +26,13 @@ export function curvesOf(
   measure: Measure,
   nodes: readonly string[],
   times: readonly number[],
-  asked: Asked,
+  selection: Selection,
 ): Curves {
   const step = Math.max(sampleMs, (times[1] ?? 0) - (times[0] ?? 0));
   const figureAt = (node: string, t: number) =>
     measure === 'lag'
       ? lagAt(history, node, t)
-      : sampledAt(history, node, t, step, (sample) => figureOf(measure, sample, asked));
+      : sampledAt(history, node, t, step, (sample) => figureOf(measure, sample, selection));
   return {
     times,
     byNode: new Map(nodes.map((node) => [node, times.map((t) => figureAt(node, t))])),
@@ -46,7 +46,13 @@ function sampledAt(
   step: number,
   figure: (sample: Parameters<typeof figureOf>[1]) => number | null,
 ): number | null {
-  const found = history.nodes.get(node)?.metrics.at(t);
+  const { metrics } = history.of(node);
+  const next = metrics.all()[metrics.countUntil(t)];
+  // A node without a client takes a sample only every few seconds.
+  if (next && next.sample.overMs > 2 * sampleMs && t > next.t - next.sample.overMs) {
+    return figure(next.sample);
+  }
+  const found = metrics.at(t);
   // Allow half an interval more, because samples do not arrive exactly once a second.
   return found && t - found.t < step + sampleMs / 2 ? figure(found.sample) : null;
 }
@@ -54,14 +60,20 @@ function sampledAt(
 /** Without a frame for this long, a node's lag is unknown, ms. */
 const heardWithinMs = 2_000;
 
-/** How far a node's commit index was behind the cluster's. */
+/** The committed entries that a node lacked. Both indexes are from one report of the leader, so from the same moment. */
 function lagAt(history: History, node: string, t: number): number | null {
-  const own = history.nodes.get(node)?.frames.at(t);
-  if (!own || t - own.t > heardWithinMs) return null;
-  const highest = [...history.nodes.values()].map(
-    ({ frames }) => frames.at(t)?.frame.status.commitIndex ?? 0,
-  );
-  return Math.max(...highest) - own.frame.status.commitIndex;
+  const [leader] = [...history.nodes.values()]
+    .flatMap(({ frames }) => frames.at(t) ?? [])
+    .filter(
+      (timed) =>
+        timed.frame.status.role === 'leader' && t - (timed.until ?? timed.t) <= heardWithinMs,
+    )
+    .map(({ frame }) => frame.status)
+    .sort((one, other) => other.term - one.term);
+  if (leader?.id === node) return 0;
+  // Until its first answer, a leader does not know what a follower has.
+  const peer = leader?.peers.find(({ id, match }) => id === node && match > 0);
+  return leader && peer ? Math.max(0, leader.commitIndex - peer.match) : null;
 }
 
 export interface Summary {

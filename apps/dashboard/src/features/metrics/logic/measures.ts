@@ -44,7 +44,7 @@ export const unitOf: Readonly<Record<Measure, Unit>> = {
   loop: 'ms',
 };
 
-export interface Asked {
+export interface Selection {
   /** The quantile, for latencies. */
   readonly quantile: 'p50' | 'p99';
   /** The message type; null for all. */
@@ -55,7 +55,7 @@ export interface Asked {
 export function figureOf(
   measure: Exclude<Measure, 'lag'>,
   sample: MetricsSample,
-  { quantile, message }: Asked,
+  { quantile, message }: Selection,
 ): number | null {
   switch (measure) {
     case 'committed':

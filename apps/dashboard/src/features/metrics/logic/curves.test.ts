@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { frame, leading, status } from '../../../test/fixtures.js';
-import { sample } from '../../../test/heard.js';
-import { History } from '../history.js';
+import { frame, leading, status } from '../../../../test/fixtures.js';
+import { sample } from '../../../../test/heard.js';
+import { History } from '../../../history/history.js';
 import { csvOf, curvesOf, summariesOf, timesOf } from './curves.js';
 import { figureOf, measures } from './measures.js';
 
-const asked = { quantile: 'p99', message: null } as const;
+const selection = { quantile: 'p99', message: null } as const;
 
 function sampled(node: string, ...rates: [t: number, rate: number][]): History {
   const history = new History();
@@ -15,7 +15,7 @@ function sampled(node: string, ...rates: [t: number, rate: number][]): History {
       t,
       kind: 'metrics',
       node,
-      sample: sample({ log: { ...log, committed: rate } }),
+      sample: sample({ at: t, log: { ...log, committed: rate } }),
     });
   }
   return history;
@@ -34,13 +34,13 @@ test('a value is the latest sample since the previous time, or null without one'
     'committed',
     ['n1', 'n2'],
     [1_000, 2_000, 3_000, 4_000, 6_000],
-    asked,
+    selection,
   );
   expect(byNode.get('n1')).toEqual([5, 7, 7, null, 9]);
   expect(byNode.get('n2')).toEqual([null, null, null, null, null]);
 });
 
-test("the lag is the difference between the cluster's commit index and the node's", () => {
+test("the lag is what the leader reports, however old the follower's own report is", () => {
   const history = new History();
   history.take({
     t: 1_000,
@@ -54,25 +54,32 @@ test("the lag is the difference between the cluster's commit index and the node'
     node: 'n2',
     frame: frame(status('n2', { commitIndex: 9 })),
   });
-  const { byNode } = curvesOf(history, 'lag', ['n1', 'n2'], [1_500, 9_000], asked);
+  const { byNode } = curvesOf(history, 'lag', ['n1', 'n2'], [1_500, 9_000], selection);
   expect([byNode.get('n1'), byNode.get('n2')]).toEqual([
     [0, null],
-    [3, null],
+    [2, null],
   ]);
+});
+
+test('a sample from before the page was opened fills its whole period', () => {
+  const history = new History();
+  history.take({ t: 6_500, kind: 'metrics', node: 'n1', sample: sample({ overMs: 5_000 }) });
+  const { byNode } = curvesOf(history, 'writes', ['n1'], [1_000, 2_000, 6_000], selection);
+  expect(byNode.get('n1')).toEqual([null, 100, 100]);
 });
 
 test('every metric can be read from a sample', () => {
   for (const measure of measures) {
     if (measure === 'lag') continue;
-    expect([measure, typeof figureOf(measure, sample(), asked)]).toEqual([measure, 'number']);
+    expect([measure, typeof figureOf(measure, sample(), selection)]).toEqual([measure, 'number']);
   }
 });
 
 test('messages can be counted by type', () => {
   const sent = sample({ sent: { heartbeat: 3, 'append-request': 4 } });
-  expect(figureOf('sent', sent, asked)).toBe(7);
-  expect(figureOf('sent', sent, { ...asked, message: 'heartbeat' })).toBe(3);
-  expect(figureOf('sent', sent, { ...asked, message: 'vote-request' })).toBe(0);
+  expect(figureOf('sent', sent, selection)).toBe(7);
+  expect(figureOf('sent', sent, { ...selection, message: 'heartbeat' })).toBe(3);
+  expect(figureOf('sent', sent, { ...selection, message: 'vote-request' })).toBe(0);
 });
 
 test('a line of a chart has a summary, and can be exported as CSV', () => {

@@ -70,6 +70,14 @@ describe('a node with a snapshot store', () => {
     expect(await second.node.read(() => second.words.list)).toEqual(again.words.list);
   });
 
+  it('keeps its log in memory while its snapshots fail', async () => {
+    const first = await open('n1', {}, { limits: { ...limits, snapshotPercent: 100 } });
+    first.snapshots.saveError = new Error('no space');
+    await first.node.bootstrap();
+    await write(first.node, 50);
+    expect(first.node.status.firstIndex).toBe(1);
+  });
+
   it('restores its latest snapshot and the later entries after a restart', async () => {
     const log = memoryLog();
     const snapshots = new TestSnapshots();

@@ -30,6 +30,11 @@ export class SnapshotTaker {
     private readonly clock: SteadyClock,
   ) {}
 
+  /** Whether there is a snapshot, and no attempt has failed since the last one was taken. */
+  get isHealthy(): boolean {
+    return this.latest !== null && this.retryMs === firstRetryMs;
+  }
+
   applied(entry: Entry): void {
     this.growth.add(entry);
   }

@@ -79,7 +79,8 @@ export class Snapshots {
   /** Call this after entries were applied. */
   advanced(): void {
     this.taker.look();
-    this.evict();
+    // While snapshots fail, a follower can only catch up from the entries in memory.
+    if (this.taker.isHealthy) this.evict();
   }
 
   /** Requests a snapshot that includes everything applied so far. */

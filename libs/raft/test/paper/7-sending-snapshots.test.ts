@@ -189,8 +189,9 @@ describe('a leader that has evicted entries after its latest snapshot from memor
       if (net.sent().length === 0) net.expire('S1');
       net.deliver();
     }
-    net.take({ to: 'S3' });
+    net.isolate('S3');
     writeAndEvict(net, 'k');
+    net.heal();
     net.elapse(500);
     expect(net.applied('S3')).toEqual('abcdefghijk'.split(''));
     expect(net.events('S1', 'snapshot-sending')).toHaveLength(1);

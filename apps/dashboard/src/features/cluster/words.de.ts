@@ -78,7 +78,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     more: 'Zeichen und frühere Einträge',
     scroll: 'Erster angezeigter Index',
     snapshot: (index) => `Snapshot 1–${integer(index)}`,
-    shortMarks: { configuration: '⚙ Konfig.', joint: '⚙ alt+neu', 'no-op': 'leer' },
+    shortMarks: { configuration: '⚙ Konfig.', joint: '⚙ alt+neu', 'no-op': 'leer', session: '◷' },
     legend: {
       committed: 'committet',
       term: 'Zahl und Farbe: der Term des Eintrags',
@@ -91,6 +91,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     cells: entryStates,
     marks: {
       configuration: 'eine Konfiguration der Mitglieder',
+      session: 'die Uhr des Leaders oder die Sitzung eines Clients',
       joint: 'eine gemeinsame Konfiguration aus alten und neuen Mitgliedern',
       'no-op': 'der leere Eintrag, mit dem der Term eines Leaders beginnt',
     },

@@ -43,6 +43,7 @@ const cells: Record<LogCell, string> = {
 
 const marks: Record<NonNullable<EntryMark>, string> = {
   configuration: 'a membership configuration',
+  session: 'the leader’s clock, or a client’s session',
   joint: 'a joint configuration of old and new members',
   'no-op': 'the empty entry that begins a leader’s term',
 };
@@ -92,7 +93,7 @@ export const clusterPage = {
     more: 'Signs and earlier entries',
     scroll: 'First index shown',
     snapshot: (index: number) => `snapshot 1–${integer(index)}`,
-    shortMarks: { configuration: '⚙ config', joint: '⚙ joint', 'no-op': 'no-op' },
+    shortMarks: { configuration: '⚙ config', joint: '⚙ joint', 'no-op': 'no-op', session: '◷' },
     legend: {
       committed: 'committed',
       term: 'number and colour: the term of the entry',

@@ -47,7 +47,7 @@
       {/if}
       <p><Square state="committed" term={2} />{words.legend.term}</p>
       <p><Square state="conflicting" term={2} />{words.cells.conflicting}</p>
-      {#each ['configuration', 'joint', 'no-op'] as const as mark (mark)}
+      {#each ['configuration', 'joint', 'no-op', 'session'] as const as mark (mark)}
         <p><b>{markSigns[mark]}</b>{words.marks[mark]}</p>
       {/each}
       <p><b>▁</b>{words.cells.compacted}</p>

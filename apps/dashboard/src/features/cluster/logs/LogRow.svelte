@@ -82,7 +82,7 @@
   >
     <Square
       {state}
-      quiet={mark !== null || content?.type === 'session'}
+      quiet={mark !== null}
       term={hasWords && term !== null ? i18n.t.clusterPage.term(term) : term}
       colour={term === null ? undefined : termStyle(term)}
       value={mark

@@ -28,7 +28,7 @@ export function cellOf(log: NodeLog, leader: NodeLog | null, end: number, index:
   return own !== null && leaders !== null && own !== leaders ? 'conflicting' : 'uncommitted';
 }
 
-export const markSigns = { configuration: '⚙', joint: '⚙⚙', 'no-op': '∅' };
+export const markSigns = { configuration: '⚙', joint: '⚙⚙', 'no-op': '∅', session: '◷' };
 
 /** The kind of an entry that is no command. */
 export type EntryMark = keyof typeof markSigns | null;
@@ -36,7 +36,7 @@ export type EntryMark = keyof typeof markSigns | null;
 /** @param content null if the entry has not been read */
 export function markOf(log: NodeLog, index: number, content: LogEntry | null = null): EntryMark {
   const type = log.configurations.get(index) ?? content?.type;
-  if (index > log.last || type === 'command' || type === 'session') return null;
+  if (index > log.last || type === 'command') return null;
   return type ?? (beginsTerm(log, index) ? 'no-op' : null);
 }
 

@@ -24,7 +24,7 @@
 </script>
 
 <svg aria-hidden="true" style:color={toneStyle(pointer)}>
-  <circle cx={at.x} cy={at.y} r="14" />
+  <circle data-testid="message-highlight" cx={at.x} cy={at.y} r="14" />
   {#if pointer.label}<path d="M{tip.x} {tip.y} {label.x} {label.y}" />{/if}
 </svg>
 <div style:left="{label.x}px" style:top="{label.y}px"><PointerLabel {pointer} /></div>

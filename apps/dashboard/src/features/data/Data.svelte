@@ -120,6 +120,12 @@
     text-decoration: none;
   }
 
+  @media (max-width: 40rem) {
+    nav {
+      width: 100%;
+    }
+  }
+
   a[aria-current] {
     border-color: var(--ink);
     color: var(--ink);

@@ -58,7 +58,7 @@
 </script>
 
 <form class="pane" aria-labelledby="edit-title" onsubmit={submit} data-testid="editor">
-  <h2 id="edit-title" class="mono">{edit.isNew ? t.newKey : t.editing(edit.key)}</h2>
+  <h2 id="edit-title">{edit.isNew ? t.newKey : t.editing(edit.key)}</h2>
   {#if edit.isNew}
     <label class="field">
       {i18n.t.write.key}

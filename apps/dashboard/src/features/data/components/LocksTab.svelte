@@ -102,7 +102,28 @@
 
   a,
   .action {
-    width: 0;
     white-space: nowrap;
+  }
+
+  /* The name gets a line of its own. */
+  @media (max-width: 40rem) {
+    .card :global(tr) {
+      display: grid;
+      grid-template-columns: 1fr 4.25rem 4.25rem 5rem;
+      align-items: center;
+    }
+
+    .card :global(.rows tr > *) {
+      height: auto;
+      padding-left: 0;
+    }
+
+    .card :global(th:first-child) {
+      grid-column: 1 / -1;
+    }
+
+    .card td {
+      border: 0;
+    }
   }
 </style>

@@ -45,9 +45,17 @@
 
 <style>
   .field {
-    display: flex;
+    grid-auto-flow: column;
     align-items: center;
     gap: var(--space-2);
     white-space: nowrap;
+  }
+
+  @media (max-width: 40rem) {
+    .field {
+      flex: auto;
+      grid-auto-flow: row;
+      gap: 0;
+    }
   }
 </style>

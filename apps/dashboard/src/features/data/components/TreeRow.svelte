@@ -76,10 +76,7 @@
     {#if row.lease !== undefined}
       <span class="facts tag">{words.lease(row.lease)}</span>
     {:else if row.expiresAt !== undefined}
-      <span class="facts tag" title={words.expires}>
-        <span class="hidden-text">{words.expires}</span>
-        <TimeLeft until={row.expiresAt} />
-      </span>
+      <span class="facts tag">{words.expires} <TimeLeft until={row.expiresAt} /></span>
     {/if}
     <span class="facts">
       <span class="hidden-text">{words.bytes(row.bytes)}, {words.index(row.index)}</span>

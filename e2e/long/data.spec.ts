@@ -138,6 +138,7 @@ test('keys, leases and locks are accessible, and fit a phone', async ({
   for (const route of ['?prefix=workers/', '?key=workers/a', `/leases?lease=${id}`, '/locks']) {
     await dashboard.goTo(`data${route}`);
     await dashboard.main.getByText(`Lease ${id}`).last().waitFor();
+    await expect(page.getByTestId('quota')).toContainText(/Quota: \d.* of \d/);
     expect(await dashboard.overflow()).toBe(0);
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });

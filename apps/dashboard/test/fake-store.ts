@@ -61,8 +61,9 @@ export class FakeStore {
     const method = init.method ?? 'GET';
     this.asked.push(`${method} ${key === '' ? url.search : key}`);
     if (this.failure) return Promise.resolve(refusal(this.failure.status, this.failure.code));
-    if (key === '/status')
+    if (key === '/status') {
       return Promise.resolve(Response.json(status('n1', { appliedIndex: this.#index })));
+    }
     if (key === '/watch') return Promise.resolve(this.#watch());
     return Promise.resolve(
       key === ''

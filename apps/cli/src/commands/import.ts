@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { BadLine, checkImport, maxImportBytes, writeImport } from '@quorate/client/transfer';
 import { type Context, showChange } from '../context.js';
-import { CommandError, exitCodeOf, exitCodes, messageOf } from '../errors.js';
+import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { keyCount } from '../output/key-count.js';
 import { readAll } from '../read-all.js';
 
@@ -34,8 +34,9 @@ async function readAndCheck(context: Context, file: string) {
 function failureAfter(imported: number, total: number, errors: readonly unknown[]): unknown {
   const cause = errors.find((error) => exitCodeOf(error) === exitCodes.unknownOutcome) ?? errors[0];
   if (imported === 0) return cause;
+  const advice = hasCode(cause, 'quota-exceeded') ? 'Make room, and run' : 'Run';
   const message =
-    `The import has stopped after at least ${imported} of ${keyCount(total)}. Run it again to write all of them.\n` +
+    `The import has stopped after at least ${imported} of ${keyCount(total)}. ${advice} it again to write all of them.\n` +
     `The write that failed: ${messageOf(cause)}`;
   return new CommandError(exitCodes.unknownOutcome, message, { cause });
 }

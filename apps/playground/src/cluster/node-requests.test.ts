@@ -55,3 +55,28 @@ test.each([
   const { status, text } = await ask(method, path, {});
   expect([status, text]).toEqual([400, expect.stringContaining(message)]);
 });
+
+test('a watch reports changes, and neither it nor local reads change the run', async () => {
+  async function run(isWatched: boolean) {
+    const cluster = new Simulation({ seed: 2 });
+    const received: unknown[] = [];
+    const page = new Server(cluster, (message) => received.push(message));
+    const send = (method: string, path: string) =>
+      page.answer({ node: 'n2', method, path, headers: {}, body: null });
+    await cluster.begin();
+    await cluster.runUntil(3_000);
+    page.connect(1, 'n2');
+    if (isWatched) page.heard(1, 'watch', '/watch?prefix=&after=0');
+    void send('PUT', '/kv/a?ttlMs=500');
+    for (let time = 3_100; time < 6_000; time += 100) {
+      await cluster.runUntil(time);
+      page.update();
+      if (isWatched) await send('GET', '/kv?delimiter=/&consistency=local');
+    }
+    const nodes = cluster.machines.map(({ node, random }) => [node?.raft.traffic, random.next()]);
+    return { nodes, received: JSON.stringify(received) };
+  }
+  const watched = await run(true);
+  expect(watched.received).toMatch(/"set.*"expire/);
+  expect(watched.nodes).toEqual((await run(false)).nodes);
+});

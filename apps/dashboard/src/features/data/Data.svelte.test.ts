@@ -221,8 +221,9 @@ test('the watch updates the tree, the counts and the open key, and closes while 
     store.set('greeting', `value ${count}`);
     store.set(`config/${count}`, '');
     store.set(`key ${count}`, '');
-    for (const text of [`value ${count}`, `${count} keys`, `key ${count}`])
+    for (const text of [`value ${count}`, `${count} keys`, `key ${count}`]) {
       await screen.findByText(text);
+    }
   }
   expect(store.watches.size).toBe(1);
   const visibility = vi.spyOn(document, 'visibilityState', 'get').mockReturnValue('hidden');
@@ -252,4 +253,13 @@ test('without a leader, the page reads from a node that is up', async () => {
   const n3 = { words: status('n3', { leader: null }) };
   await open('#/data', observed({ n1: { words: null }, n2: { words: null }, n3 }));
   expect(screen.getByRole('tree').getAttribute('aria-label')).toBe('Keys at n3');
+});
+
+test('actions that the role forbids are disabled with the reason', async () => {
+  visit('#/data?key=greeting');
+  services.actions.whyNot = (role) => `Needs ${role}.`;
+  await screen.findByText('Needs writer.');
+  for (const name of ['Edit', 'Delete greeting']) {
+    expect(button(name)).toMatchObject({ disabled: true, title: 'Needs writer.' });
+  }
 });

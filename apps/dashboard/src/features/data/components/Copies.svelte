@@ -4,6 +4,7 @@
   import { problemOf } from '../../../api/failure.js';
   import { bytes, integer } from '../../../i18n/notation.js';
   import { useCluster, useI18n } from '../../../state/context.js';
+  import ScrollArea from '../../../ui/ScrollArea.svelte';
   import { compared, type Copy, referenceOf } from '../logic/copies.js';
   import { textOf } from '../logic/value-text.js';
   import { readKey } from '../state/kv-api.js';
@@ -81,9 +82,7 @@
       </p>
       <button type="button" class="button" onclick={read}>{t.compare}</button>
     </div>
-    <!-- Only an element that takes the focus can be scrolled by keyboard. -->
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="scroller" tabindex="0" role="region" aria-label={t.copies}>
+    <ScrollArea name={t.copies}>
       <table class="rows">
         <thead>
           <tr>
@@ -114,7 +113,7 @@
           {/each}
         </tbody>
       </table>
-    </div>
+    </ScrollArea>
   {/if}
 </details>
 
@@ -134,10 +133,6 @@
 
   .head p {
     flex: 1;
-  }
-
-  .scroller {
-    overflow-x: auto;
   }
 
   .value {

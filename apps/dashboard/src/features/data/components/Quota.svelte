@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { bytes } from '../../../i18n/notation.js';
+  import { type QuotaStatus, sizeText } from '@quorate/contract';
   import { useI18n } from '../../../state/context.js';
 
-  const { usedBytes, limitBytes }: { usedBytes: number; limitBytes: number | null } = $props();
+  const { usedBytes, limitBytes }: QuotaStatus = $props();
 
   const warnFrom = 0.8;
   const i18n = useI18n();
@@ -12,10 +12,10 @@
 
 <p class={share >= warnFrom ? 'warning' : 'note'} data-testid="quota" title={t.quotaHint}>
   {#if limitBytes === null}
-    {t.stored(bytes(usedBytes))}
+    {t.stored(sizeText(usedBytes))}
   {:else}
     <span aria-hidden="true" style:--used="{Math.max(2, 100 * share)}%"></span>
-    {t.quota(bytes(usedBytes), bytes(limitBytes), Math.floor(100 * share))}
+    {t.quota(sizeText(usedBytes), sizeText(limitBytes), Math.floor(100 * share))}
     {#if share >= warnFrom}· {t.quotaHint}{/if}
   {/if}
 </p>

@@ -102,8 +102,9 @@ export class LiveStore {
 
   #markChanged(keys: readonly string[]): void {
     this.#latest += 1;
-    for (const name of ['', ...keys, ...keys.flatMap(groupsAround)])
+    for (const name of ['', ...keys, ...keys.flatMap(groupsAround)]) {
       this.#changedAt.set(name, this.#latest);
+    }
     if (this.#changedAt.size > maxNames) this.refresh();
     this.#fresh = refreshed(this.#fresh, keys, performance.now());
   }

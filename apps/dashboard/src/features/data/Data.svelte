@@ -165,15 +165,16 @@
       color: inherit;
     }
 
-    .rows :is(th, td) {
-      height: var(--row);
-      padding: var(--space-1) var(--space-2);
+    .rows tbody tr {
       border-top: 1px solid var(--line);
+    }
+
+    .rows :is(th, td) {
+      padding: 0.375rem;
       text-align: left;
     }
 
     .rows thead th {
-      border: 0;
       color: var(--ink-faint);
       font-size: var(--text-s);
       font-weight: 400;

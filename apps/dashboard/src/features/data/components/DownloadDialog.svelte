@@ -10,10 +10,11 @@
   interface Props {
     readonly kind: 'export' | 'backup';
     /** Suggested for an export. */
-    prefix: string;
+    readonly prefix: string;
     readonly onclose: () => void;
   }
-  let { kind, prefix, onclose }: Props = $props();
+  const { kind, prefix: suggested, onclose }: Props = $props();
+  let prefix = $derived(suggested);
 
   const store = useLiveStore();
   const i18n = useI18n();

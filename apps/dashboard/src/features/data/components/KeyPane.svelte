@@ -31,8 +31,8 @@
   const t = $derived(i18n.t.data);
 
   // The renewal of a lease moves the expiry of its keys without changing them.
-  const read: LiveRead<Found | null> = new LiveRead(
-    () => store.revisionOf(key) + (read.answer?.value?.lease ? store.logRevision : 0),
+  const read = new LiveRead<Found | null>(
+    (): number => store.revisionOf(key) + (read.answer?.value?.lease ? store.logRevision : 0),
     (source) => readKey(source, key),
   );
   const { answer, problem } = $derived(read);

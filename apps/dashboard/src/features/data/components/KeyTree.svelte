@@ -26,9 +26,14 @@
   const active = $derived(Math.max(0, rows.indexOf(activeId)));
 
   // Scrolls to the selected row once, as soon as it is loaded.
+  const rowsBelow = 2;
   const loadedId = $derived(rows.indexOf(selected) < 0 ? null : selected);
   $effect(() => {
-    if (loadedId !== null) untrack(() => move(rows.indexOf(selected)));
+    if (loadedId === null) return;
+    untrack(() => {
+      list.reveal(active + rowsBelow);
+      list.reveal(active);
+    });
   });
 
   function move(to: number): void {

@@ -109,21 +109,13 @@
   @media (max-width: 40rem) {
     .card :global(tr) {
       display: grid;
-      grid-template-columns: 1fr 4.25rem 4.25rem 5rem;
+      grid-template-columns: 1fr 3.75rem 3.75rem 4.75rem;
       align-items: center;
-    }
-
-    .card :global(.rows tr > *) {
-      height: auto;
-      padding-left: 0;
     }
 
     .card :global(th:first-child) {
       grid-column: 1 / -1;
-    }
-
-    .card td {
-      border: 0;
+      margin-bottom: -0.5rem;
     }
   }
 </style>

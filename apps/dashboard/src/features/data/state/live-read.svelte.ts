@@ -4,7 +4,7 @@ import { pageTime } from '../../../state/page-clock.js';
 import type { Source } from './kv-api.js';
 import { useLiveStore } from './live-store.svelte.js';
 
-const maxRestMs = 10_000;
+const maxRestMs = 3_000;
 
 export interface Answer<T> {
   readonly value: T;

@@ -23,6 +23,7 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
+            // Must match every module that both use: the worker cannot run the page's script.
             {
               name: 'shared',
               tags: ['$initial'],

@@ -60,7 +60,7 @@ test('the playground opens on the ring and offers lesson 1, within its budget of
   await stopTime(page);
   const sizes = [...files].map((file) => gzipSync(readFileSync(`${root}/dist/${file}`)).length);
   expect([...files].join()).toContain('worker');
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(350_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(310_000);
   await expectAccessible(page);
   await button(page, 'Start lesson 1').click();
   await expect(page.getByRole('heading', { name: /^1\. / })).toBeVisible();
@@ -127,6 +127,13 @@ test('a visitor goes back to a moment and continues differently', async ({ page 
   await expect(clock(page)).toHaveText(/^[2-9]\./);
   await expect(leader(page)).toHaveAccessibleName(/^n1/);
   await expect(health(page)).toHaveAttribute('data-health', 'healthy');
+
+  await bar(page).getByRole('slider').press('Home');
+  await expect(page).toHaveURL(/t=/);
+  await button(page, 'Link and new cluster').click();
+  await button(page, 'New cluster').click();
+  await expect(button(page, 'Stop time')).toBeEnabled();
+  await expect(leader(page)).toBeVisible();
 });
 
 test('one button breaks Raft and stops at the damage, and another replays the run with the rule', async ({

@@ -4,7 +4,9 @@ import { build } from 'vite';
 import { picture } from '../support/picture.js';
 import { StaticServer } from '../support/static-server.js';
 
-test('takes the screenshot of a lesson in the playground', async ({ page }) => {
+test('takes the screenshots of a lesson and of a broken rule in the playground', async ({
+  page,
+}) => {
   const root = fileURLToPath(new URL('../../apps/playground', import.meta.url));
   await build({ root, logLevel: 'warn' });
   const server = await StaticServer.start('playground');
@@ -14,5 +16,9 @@ test('takes the screenshot of a lesson in the playground', async ({ page }) => {
   await lessons.getByRole('button', { name: 'No', exact: true }).click();
   await expect(lessons.getByText('You were right.')).toBeVisible();
   await picture(page, 'playground');
+  await page.goto(`${server.url}?lesson=forgets-its-vote&step=2`);
+  await expect(page.getByTestId('logs')).toContainText('blue');
+  await expect(page.getByText('voted twice')).toBeVisible();
+  await picture(page, 'break-raft');
   await server.stop();
 });

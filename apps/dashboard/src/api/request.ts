@@ -1,16 +1,12 @@
-import {
-  type Client,
-  connectNode,
-  type HttpRequest,
-  QuorateError,
-  type Schema,
-} from '@quorate/client';
+import { type Client, type HttpRequest, QuorateError, type Schema } from '@quorate/client';
 import { pageTokenHeader } from '@quorate/contract';
 import { backend } from './backend.js';
 import { RequestFailure } from './failure.js';
 import { nodeToken } from './node-token.js';
 
 const defaultTimeoutMs = 10_000;
+/** The time of a simulation may stand still. It ends its requests itself. */
+const simulatedTimeoutMs = 3_600_000;
 
 export interface Ask {
   /** The server's name for error messages, for example `n1`. */
@@ -76,10 +72,14 @@ async function withClient<T>(
   ask: Ask,
   send: (client: Client, request: HttpRequest) => Promise<T>,
 ): Promise<T> {
-  const { method, body = null, type, timeoutMs = defaultTimeoutMs } = ask;
+  const { method, body = null, type } = ask;
+  const timeoutMs = backend().isSimulated
+    ? simulatedTimeoutMs
+    : (ask.timeoutMs ?? defaultTimeoutMs);
   const { origin, pathname, search } = new URL(ask.url, location.href);
   const token = nodeToken.value;
   const headers = { ...ask.headers, ...(type !== undefined && { 'content-type': type }) };
+  const { connectNode } = await import('./client.js');
   try {
     const client = connectNode(origin, { ...clientOptions(origin + pathname), timeoutMs });
     return await send(client, { method, path: pathname + search, headers, body });

@@ -17,6 +17,8 @@ export function statusAt(history: History, id: string, t: number): NodeStatus | 
   for (const follower of history.nodes.keys()) {
     const [first, last] = follower === id ? [] : whileFollowing(history, follower, leading, t);
     if (last?.clusterId !== own.clusterId) continue;
+    // With a planted fault, a term can have a second leader.
+    if (last.term === leading.term && (last.leader?.id ?? id) !== id) continue;
     // An unchanged commit index is from an earlier leader, and can really be higher than that of a new one.
     if (last.commitIndex !== first?.commitIndex) {
       commitIndex = Math.max(commitIndex, last.commitIndex);

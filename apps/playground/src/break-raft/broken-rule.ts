@@ -25,10 +25,9 @@ export interface BrokenRule {
 
 /** The run with the fault. Its sequel has the same seed and the same moves, on correct nodes. */
 export function lessonOf(broken: BrokenRule): Lesson {
-  const { fault, title, setup, start, moves, violates } = broken;
+  const { fault, title, rule, setup, start, moves, violates } = broken;
   const endingIn = (ending: Ending, check: Condition) => ({
     isBreakRaft: true,
-    remember: broken.rule,
     source: { paper: broken.section },
     steps: [
       start,
@@ -39,11 +38,16 @@ export function lessonOf(broken: BrokenRule): Lesson {
     id: fault,
     title,
     setup: { ...setup, fault },
+    remember: t(
+      `*${violates}* is violated. The missing rule: ${rule.en}`,
+      `*${violates}* ist verletzt. Die fehlende Regel: ${rule.de}`,
+    ),
     ...endingIn(broken.damage, ({ safety }) => safety.violationOf(violates) !== null),
     sequel: {
       id: `${fault}-repaired`,
       title: t('The same run with the rule in place', 'Derselbe Ablauf mit der Regel'),
       setup,
+      remember: rule,
       ...endingIn(broken.noDamage, ({ violations }) => violations.length === 0),
     },
   };

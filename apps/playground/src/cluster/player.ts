@@ -116,6 +116,7 @@ export class Player {
     this.lastStep = null;
     begin();
     await this.current.runUntil(now);
+    this.server.update();
   }
 
   /** Stops time where a safety rule breaks, unless a script sets the speed. */

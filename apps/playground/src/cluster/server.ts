@@ -7,6 +7,14 @@ import { NodeSocket } from './node-socket.js';
 import type { Run, WatchedMachine } from './run.js';
 import { supervisorInfo } from './supervisor-requests.js';
 
+/** A request without an answer ends after this much of the cluster's time. */
+const patienceMs = 60_000;
+
+interface OpenRequest {
+  readonly isLost: () => boolean;
+  readonly end: (answer: null) => void;
+}
+
 interface OpenSocket {
   /** null for the supervisor. */
   readonly machine: WatchedMachine | null;
@@ -16,6 +24,7 @@ interface OpenSocket {
 /** Connects a page to the nodes of a run and to their supervisor. */
 export class Server {
   private readonly sockets = new Map<number, OpenSocket>();
+  private readonly requests = new Set<OpenRequest>();
   /** The processes, as the page knows them. */
   private told = '';
 
@@ -31,8 +40,25 @@ export class Server {
     return this.run.machines.every(({ node }) => node === null || watched.has(node));
   }
 
-  /** @returns null if nothing answers there */
-  async answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
+  /** @returns null if nothing answers there, or an update finds that the node has ended or takes too long */
+  answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
+    const { timeline } = this.run;
+    const machine = this.machineOf(request.node);
+    const [node, deadline] = [machine?.node, timeline.now + patienceMs];
+    return new Promise((resolve) => {
+      const open = {
+        isLost: () => machine?.node !== node || timeline.now > deadline,
+        end: (answer: ClusterAnswer | null) => {
+          this.requests.delete(open);
+          resolve(answer);
+        },
+      };
+      this.requests.add(open);
+      void this.answerOrError(request).then(open.end);
+    });
+  }
+
+  private async answerOrError(request: ClusterRequest): Promise<ClusterAnswer | null> {
     try {
       return await this.run.answer(request);
     } catch (error) {
@@ -71,6 +97,7 @@ export class Server {
 
   /** Sends what is new to the page. */
   update(): void {
+    for (const request of this.requests) if (request.isLost()) request.end(null);
     const processes = this.run.machines.map((machine) => machine.describe());
     const now = JSON.stringify(processes);
     for (const [socket, { machine, node }] of this.sockets) {
@@ -96,7 +123,7 @@ export class Server {
     this.send({ type: 'heard', socket, name, message });
   }
 
-  private machineOf(id: string): WatchedMachine | undefined {
+  private machineOf(id: string | null): WatchedMachine | undefined {
     return this.run.machines.find((machine) => machine.id === id);
   }
 }

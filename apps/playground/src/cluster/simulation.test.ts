@@ -19,7 +19,7 @@ async function runningCluster(seed = 1) {
     while (answer === undefined) await simulation.runUntil(simulation.timeline.now + 10);
     return answer;
   };
-  return { simulation, leader, ask };
+  return { simulation, server, leader, ask };
 }
 
 /** All events of all nodes, with their times. */
@@ -49,6 +49,15 @@ it('the same seed and the same requests lead to the same events at the same time
   expect(first.length).toBeGreaterThan(20);
   expect(await run(5)).toEqual(first);
   expect(await run(6)).not.toEqual(first);
+});
+
+it('a request ends without an answer when its node is killed', async () => {
+  const { simulation, server, leader: node } = await runningCluster();
+  const answer = server.answer({ node, method: 'PUT', path: '/kv/a', headers: {}, body: 'red' });
+  await simulation.runUntil(simulation.timeline.now + 1);
+  simulation.machine(node)?.kill();
+  server.update();
+  expect(await answer).toBeNull();
 });
 
 describe('a page can', () => {

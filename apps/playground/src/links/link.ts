@@ -32,7 +32,7 @@ const Action = z.union([
   z.object({ at: Time, type: z.literal('expire-timer'), node: z.string() }),
 ]);
 const common = { version: z.string(), seed: z.int(), fault: z.nullable(z.string()), until: Time };
-const Link = z.object({ ...common, script: z.optional(z.string()), actions: z.array(Action) });
+const Link = z.object({ ...common, script: z.exactOptional(z.string()), actions: z.array(Action) });
 /** Version 0.1.0 recorded only requests, and had no checksum. */
 const FirstLink = z.object({ ...common, acts: z.array(z.object({ at: Time, request: Request })) });
 

@@ -8,6 +8,7 @@
     useRouter,
     useTimeRange,
   } from '@quorate/dashboard/parts';
+  import { untrack } from 'svelte';
   import { startTime } from '../protocol.js';
   import { usePlayground } from './context.js';
   import ProblemLine from './ProblemLine.svelte';
@@ -34,6 +35,13 @@
   );
   const message = $derived(copied ? words[copied] : sentence);
 
+  // In slow motion, a whole visit takes only seconds of the cluster's time.
+  const rangeMs = $derived([5_000, 15_000].find((ms) => playground.elapsedMs < ms) ?? 60_000);
+  $effect(() => {
+    const lengthMs = rangeMs;
+    untrack(() => range.follow(lengthMs));
+  });
+
   // The sentence of a new step replaces the note about the link.
   $effect(() => {
     if (sentence !== null) copied = null;
@@ -41,7 +49,7 @@
 
   async function copy({ currentTarget }: { currentTarget: Element }): Promise<void> {
     currentTarget.closest<HTMLElement>('[popover]')?.hidePopover();
-    const link = await playground.link();
+    const link = await playground.link(shownMs);
     if (link.length > longestLink) playground.problem = { type: 'long-link' };
     try {
       await navigator.clipboard.writeText(link);

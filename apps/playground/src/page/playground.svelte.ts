@@ -137,6 +137,7 @@ export class Playground implements Embedding {
     const run = ++this.#run;
     // The old page closes its sockets at once, before the worker begins the next run.
     void this.#closePage?.();
+    history.replaceState(null, '', location.pathname + location.search + hashWithoutTime());
     this.#opened = { ...moment, step: undefined };
     this.#lesson = moment.script ?? this.#lesson;
     this.progress = null;
@@ -173,19 +174,18 @@ export class Playground implements Embedding {
 
   /** Goes back to an earlier time. What follows it now may be different. */
   continueFrom(until: number): void {
-    history.replaceState(null, '', location.hash.replace(/\?.*/, ''));
-    this.open({ ...this.#opened, actions: this.#actions.filter(({ at }) => at < until), until });
+    this.open(this.#momentAt(until));
   }
 
-  /** An address that replays this run up to the present. */
-  async link(): Promise<string> {
+  /** An address that replays this run up to a time. */
+  async link(until: number): Promise<string> {
     const { linkQuery } = await import('../links/link.js');
-    const query = await linkQuery({
-      ...this.#opened,
-      actions: this.#actions,
-      until: this.elapsedMs,
-    });
-    return `${location.origin}${location.pathname}?${query}${location.hash}`;
+    const query = await linkQuery(this.#momentAt(until));
+    return `${location.origin}${location.pathname}?${query}${hashWithoutTime()}`;
+  }
+
+  #momentAt(until: number): Moment {
+    return { ...this.#opened, actions: this.#actions.filter(({ at }) => at <= until), until };
   }
 
   #writeAddress(step: number): void {
@@ -219,6 +219,11 @@ export class Playground implements Embedding {
     if (speed > 0) this.speed = speed;
     if (violations.length !== this.violations.length) this.violations = violations;
   }
+}
+
+/** A run that has just begun has no past that the dashboard could show. */
+function hashWithoutTime(): string {
+  return /[?&]t=/.test(location.hash) ? location.hash.replace(/\?.*/, '') : location.hash;
 }
 
 function newCluster(fault: string | null): Moment {

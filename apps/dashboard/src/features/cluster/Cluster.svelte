@@ -82,8 +82,8 @@
 
   .menu {
     position: absolute;
-    top: var(--space-1);
-    right: var(--space-3);
+    top: 0;
+    right: var(--space-1);
   }
 
   p {

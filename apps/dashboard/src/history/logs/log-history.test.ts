@@ -72,10 +72,21 @@ test('without a trace, last index and last term come from the status', () => {
   expect([9, 10, 11].map((index) => termAt(log, index))).toEqual([null, 3, null]);
 });
 
+test.each([
+  { firstIndex: 0, snapshotIndex: 10, first: 11 },
+  { firstIndex: 3, snapshotIndex: 10, first: 3 },
+  { firstIndex: 9, snapshotIndex: 4, first: 5 },
+])(
+  'with first index $firstIndex and a snapshot at $snapshotIndex, the log begins at $first',
+  ({ first, ...indexes }) => {
+    expect(logOf(new Recorded().frame('n2', 5, status('n2', indexes)), 5).first).toBe(first);
+  },
+);
+
 test('entries in a snapshot have no known term', () => {
   const recorded = new Recorded();
   recorded.trace('n2', 0, { kind: 'log', whole: true, runs: [[1, 10, 3]] });
-  recorded.frame('n2', 5, status('n2', { firstIndex: 8 }));
+  recorded.frame('n2', 5, status('n2', { firstIndex: 8, snapshotIndex: 7 }));
   expect([7, 8].map((index) => termAt(logOf(recorded, 5), index))).toEqual([null, 3]);
 });
 

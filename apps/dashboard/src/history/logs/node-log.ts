@@ -30,7 +30,8 @@ export function logsOf(history: History, { nodes, at }: ClusterView): NodeLog[] 
     const isTraced = last === 0 || runAt(traced, last) !== null;
     return {
       id,
-      first: status.firstIndex,
+      // `firstIndex` is 0 for a log without entries, and skips entries that are only on disk.
+      first: Math.min(status.firstIndex || Infinity, status.snapshotIndex + 1),
       last,
       snapshot: status.snapshotIndex,
       commit: status.commitIndex,
@@ -50,10 +51,11 @@ function configurationsOf(
   for (const entry of history.events.of(status.id).entries.between(-Infinity, t)) {
     if (entry.kind !== 'event') continue;
     const { event } = entry;
-    if (isEvent(event, ['configuration-changed']))
+    if (isEvent(event, ['configuration-changed'])) {
       found.push([event.configuration.index, kindOf(event.configuration)]);
-    else if (isEvent(event, ['log-truncated']))
+    } else if (isEvent(event, ['log-truncated'])) {
       found = found.filter(([index]) => index < event.from);
+    }
   }
   return new Map(found).set(status.configurationIndex, kindOf(status));
 }

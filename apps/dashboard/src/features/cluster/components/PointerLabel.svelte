@@ -27,6 +27,7 @@
     font-weight: 600;
     line-height: 1.2;
     text-align: center;
+    text-wrap: balance;
   }
 
   i {

@@ -15,8 +15,8 @@
   const label = $derived(
     Array.from({ length: 12 }, (_, step) => (step * Math.PI) / 6)
       .map((angle) => ({
-        x: at.x + 84 * Math.cos(angle),
-        y: Math.max(16, at.y + 38 * Math.sin(angle)),
+        x: at.x + 102 * Math.cos(angle),
+        y: Math.max(16, at.y + 44 * Math.sin(angle)),
       }))
       .reduce((best, point) => (clearance(point) > clearance(best) ? point : best)),
   );

@@ -185,7 +185,7 @@
   .left,
   .right {
     flex-direction: column;
-    max-width: calc(var(--to-edge) - var(--gap) - 2px);
+    max-width: calc(var(--to-edge) - var(--gap) - var(--size) / 7);
     translate: 0 clamp(4px - var(--y), -50%, var(--to-bottom) - 4px - 100%);
   }
 

@@ -24,11 +24,10 @@
     if (!status || (status.role === 'follower' && status.leader)) return null;
     const { at, configuration, nodes } = cluster.view;
     // A simulation can be stopped, so its result need not stay.
-    const isFollowed = nodes.some(
-      (other) =>
-        other.id !== id && other.status?.leader?.id === id && other.status.term === status.term,
+    const isAnnounced = nodes.some(
+      (other) => other.id !== id && other.status?.leader && other.status.term >= status.term,
     );
-    if (status.role === 'leader' && isFollowed && backend().isSimulated) return null;
+    if (status.role === 'leader' && isAnnounced && backend().isSimulated) return null;
     const voters = [...new Set(configuration.electorate.flat())];
     const isOver = status.role === 'leader' || status.role === 'follower';
     return ballotAt(cluster.history, id, voters, at, isOver ? resultMs : undefined);

@@ -52,7 +52,7 @@ export function ringLayout(
   const margin = (side: NodePosition['caption']) =>
     radius + (points.some(({ caption }) => caption === side) ? 52 : 20);
   const free = {
-    width: Math.max(0, width - 2 * (radius + clamp(width * 0.23, 96, 190))),
+    width: Math.max(0, width - 2 * (radius + clamp(width * 0.26, 96, 210))),
     height: Math.max(0, height - margin('above') - margin('below')),
   };
   const [xs, ys] = [extent(points.map(({ x }) => x)), extent(points.map(({ y }) => y))];

@@ -12,13 +12,11 @@ export function paintMessage(pen: Pen, sprite: Sprite & Point, label: string | n
   const { x, y, message, isLost } = sprite;
   context.save();
   context.translate(x, y);
-  context.fillStyle = context.strokeStyle = isLost ? palette.gone : colourOf(pen, message);
-  if (label !== null && !isLost) paintLabel(pen, label, isPositive(message) === false);
+  context.fillStyle = context.strokeStyle = isLost ? palette.crit : colourOf(pen, message);
+  context.lineWidth = 2.5;
+  if (isLost) context.stroke(pathOf('M-5-5 5 5M5-5-5 5'));
+  else if (label !== null) paintLabel(pen, label, isPositive(message) === false);
   else paintShape(pen, message);
-  if (isLost) {
-    context.strokeStyle = palette.crit;
-    context.stroke(pathOf('M-4-4 4 4M4-4-4 4'));
-  }
   context.restore();
 }
 

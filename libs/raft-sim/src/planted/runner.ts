@@ -1,8 +1,15 @@
 import type { Entry, Message, NodeId } from '@quorate/raft';
-import type { Applied } from '@quorate/raft/internals';
+import type { Applied, DriverParts } from '@quorate/raft/internals';
 import type { Observation } from '../world/ledger.js';
 import { withDriver, withParts } from './broken-driver.js';
 import type { Planted } from './planted.js';
+
+type Replica = DriverParts<Observation>['replica'];
+
+function withApply(replica: Replica, apply: Replica['apply']): { replica: Replica } {
+  const { sessions, deadlines } = replica;
+  return { replica: { apply, sessions, deadlines, restored: replica.restored.bind(replica) } };
+}
 
 /** Faults in the driver, which carries out the effects of the core. */
 export const runnerFaults: readonly Planted[] = [
@@ -35,7 +42,7 @@ export const runnerFaults: readonly Planted[] = [
         if (last === null || entry.index % 50 < 49) last = replica.apply(entry);
         return last;
       };
-      return { replica: { apply, sessions: replica.sessions, deadlines: replica.deadlines } };
+      return withApply(replica, apply);
     }),
     breaks: ['appliedInOrder', 'acknowledged', 'linearizable', 'liveness'],
   },
@@ -47,7 +54,7 @@ export const runnerFaults: readonly Planted[] = [
         if (entry.index % 50 === 49) replica.apply(entry);
         return replica.apply(entry);
       };
-      return { replica: { apply, sessions: replica.sessions, deadlines: replica.deadlines } };
+      return withApply(replica, apply);
     }),
     breaks: ['appliedInOrder'],
   },

@@ -36,6 +36,8 @@ export class WorkloadLedger extends Ledger {
       ...(extensions.deadlines && { deadlines: extensions.deadlines }),
       expired: (names, at) => run.withOwnGlobals(() => extensions.expired?.(names, at)),
       sessionEnded: (id, at) => run.withOwnGlobals(() => extensions.sessionEnded?.(id, at)),
+      configurationApplied: (configuration) => extensions.configurationApplied?.(configuration),
+      keptResultsCounted: (bytes) => extensions.keptResultsCounted?.(bytes),
     };
   }
 

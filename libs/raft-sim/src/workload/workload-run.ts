@@ -1,4 +1,5 @@
-import type { Entry, Limits, LogIndex } from '@quorate/raft';
+import type { Configuration, Entry, Limits, LogIndex } from '@quorate/raft';
+import { decodeConfiguration, noConfiguration } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import { type Rule, rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
@@ -25,8 +26,13 @@ export class WorkloadRun {
   /** Never restored, so a difference from the reference is not the fault of a snapshot. */
   private readonly twin: SimReplica;
   private restored: SimReplica | null = null;
-  private reading: { first: Uint8Array[]; rest: Iterator<Uint8Array>; later: Entry[] } | null =
-    null;
+  private configuration: Configuration = noConfiguration;
+  private reading: {
+    configuration: Configuration;
+    first: Uint8Array[];
+    rest: Iterator<Uint8Array>;
+    later: Entry[];
+  } | null = null;
   private readonly sentAt = new Map<number, number>();
   private inspector: Inspector | undefined;
 
@@ -112,10 +118,16 @@ export class WorkloadRun {
   private followBySnapshots(entry: Entry): void {
     const { reading } = this;
     this.restored?.apply(entry);
+    if (entry.type === 'configuration') this.configuration = decodeConfiguration(entry.data);
     if (entry.index % restoreEvery === 0) {
       const rest = this.twin.snapshots(this.twin.ledger).snapshot()[Symbol.iterator]();
       const first = rest.next();
-      this.reading = { first: first.done === true ? [] : [first.value], rest, later: [] };
+      this.reading = {
+        configuration: this.configuration,
+        first: first.done === true ? [] : [first.value],
+        rest,
+        later: [],
+      };
     } else if (reading?.later.push(entry) === entriesWhileReading) {
       const replica = this.newReplica();
       const state = replica.snapshots(replica.ledger).restore();
@@ -123,6 +135,7 @@ export class WorkloadRun {
         state.write(chunk);
       }
       state.finish();
+      replica.restored(reading.configuration);
       for (const later of reading.later) replica.apply(later);
       this.restored = replica;
       this.reading = null;

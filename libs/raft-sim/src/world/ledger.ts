@@ -22,7 +22,7 @@ export interface Observation {
 export class Ledger implements StateMachine<Observation> {
   checkpoint: Checkpoint = { index: 0, digest: 0 };
   /** What a replica passes on besides commands. */
-  hooks: Pick<RaftExtensions, 'deadlines' | 'expired' | 'sessionEnded'> = {};
+  hooks: RaftExtensions = {};
   private values = new Map<number, number>();
 
   apply({ index, data }: Command): Observation {

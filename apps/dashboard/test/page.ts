@@ -2,6 +2,7 @@ import { configure } from '@testing-library/svelte';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { useBackend } from '../src/api/backend.js';
 import { realBackend } from '../src/api/real-backend.js';
+import { loadClient } from '../src/api/request.js';
 import { I18n } from '../src/state/i18n.svelte.js';
 
 // Timeout of `findBy…`. Long enough for a busy machine.
@@ -19,6 +20,7 @@ vi.mock('../src/features/metrics/components/draw-chart.js', () => ({
 HTMLElement.prototype.hidePopover = () => undefined;
 
 useBackend(realBackend);
+await loadClient();
 
 // A page of an earlier test may still send requests. No server answers.
 globalThis.fetch = () => Promise.reject(new TypeError('no server in tests'));

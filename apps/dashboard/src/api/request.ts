@@ -1,12 +1,21 @@
 import { type Client, type HttpRequest, QuorateError, type Schema } from '@quorate/client';
 import { pageTokenHeader } from '@quorate/contract';
 import { backend } from './backend.js';
+import type * as ClientModule from './client.js';
 import { RequestFailure } from './failure.js';
 import { nodeToken } from './node-token.js';
 
 const defaultTimeoutMs = 10_000;
 /** The time of a simulation may stand still. It ends its requests itself. */
 const simulatedTimeoutMs = 3_600_000;
+
+let loaded: typeof ClientModule | null = null;
+
+/** The first request calls this, unless the page has done so before. */
+export async function loadClient(): Promise<typeof ClientModule> {
+  loaded = await import('./client.js');
+  return loaded;
+}
 
 export interface Ask {
   /** The server's name for error messages, for example `n1`. */
@@ -79,7 +88,7 @@ async function withClient<T>(
   const { origin, pathname, search } = new URL(ask.url, location.href);
   const token = nodeToken.value;
   const headers = { ...ask.headers, ...(type !== undefined && { 'content-type': type }) };
-  const { connectNode } = await import('./client.js');
+  const { connectNode } = loaded ?? (await loadClient());
   try {
     const client = connectNode(origin, { ...clientOptions(origin + pathname), timeoutMs });
     return await send(client, { method, path: pathname + search, headers, body });

@@ -86,12 +86,12 @@
 <style>
   header {
     position: sticky;
-    top: var(--above);
+    top: 0;
     z-index: 2;
     display: flex;
     align-items: center;
     gap: var(--space-2) var(--space-4);
-    height: var(--header);
+    height: var(--bar);
     padding: 0 var(--space-5) var(--tabs);
     border-bottom: 1px solid var(--line);
     background: var(--surface);

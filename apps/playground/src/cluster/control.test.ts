@@ -49,18 +49,6 @@ test.each(['dropped', 'filtered', 'cut off'])(
   },
 );
 
-test('a held message arrives when it is released', async () => {
-  const { links, status, runFor, sendEntry } = await elected();
-  const { lastIndex } = status('n2');
-  links.holds = ({ to }) => to === 'n2';
-  await sendEntry();
-  await runFor(200);
-  expect(status('n2').lastIndex).toBe(lastIndex);
-  links.release();
-  await runFor(0);
-  expect(status('n2').lastIndex).toBe(lastIndex + 1);
-});
-
 test.each([0, 200, 3_000])('an election timer that is set to %i ms runs out then', async (ms) => {
   const { timeline, machine, status, until, runFor } = await elected({ silentCrashes: true });
   machine('n1').kill();

@@ -30,12 +30,9 @@ export interface Flight extends SentMessage {
 /** How long a lost message stays listed, so that a page can show the loss. */
 const lostListedMs = 30;
 
-/** The links between the nodes, on which each message can be seen, dropped and held. */
+/** The links between the nodes, on which each message can be seen and dropped. */
 export class Links extends LinkConditions {
-  /** Asked when a message would arrive. It then waits for `release`. */
-  holds: MessageFilter | null = null;
   private readonly flights = new Map<number, Flight>();
-  private readonly waiting: (() => void)[] = [];
   private arriving: Flight | null = null;
   private lastId = 0;
 
@@ -49,7 +46,7 @@ export class Links extends LinkConditions {
     super({ ...calm, delayMs }, timeline, random);
   }
 
-  /** The messages that are in flight, are held, or were lost a moment ago. */
+  /** The messages that are in flight, or were lost a moment ago. */
   get messages(): readonly Flight[] {
     return [...this.flights.values()];
   }
@@ -58,12 +55,6 @@ export class Links extends LinkConditions {
   drop(id: number): void {
     const flight = this.flights.get(id);
     if (flight?.lostAt === null) this.lose(flight);
-  }
-
-  /** Delivers the held messages, and holds no further ones. */
-  release(): void {
-    this.holds = null;
-    for (const deliver of this.waiting.splice(0)) this.timeline.after(0, deliver);
   }
 
   /** Lists a message that its sender's transport has discarded, as lost on half of its way. */
@@ -80,11 +71,7 @@ export class Links extends LinkConditions {
 
   override carry(from: string, to: string, lane: Lane, arrive: () => void, message: Message): void {
     const flight = this.list({ from, to, message }, this.arrival(lane));
-    const deliver = () => this.deliver(flight, arrive);
-    this.timeline.at(flight.arrivesAt, () => {
-      if (this.holds?.(flight) === true) this.waiting.push(deliver);
-      else deliver();
-    });
+    this.timeline.at(flight.arrivesAt, () => this.deliver(flight, arrive));
   }
 
   private deliver(flight: Flight, arrive: () => void): void {

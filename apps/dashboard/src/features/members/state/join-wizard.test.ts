@@ -42,7 +42,6 @@ test('the leader checks a new node only after it has started', async () => {
   );
   const all = wizard();
   const starting = all.startNew();
-  await vi.dynamicImportSettled();
   await vi.advanceTimersByTimeAsync(1_000);
   expect(asked).toEqual([`${location.origin}/api/nodes {}`]);
   live.push('n4');

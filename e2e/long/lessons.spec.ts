@@ -1,5 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { button, panel, stop, takeFirstChoice } from '../support/pages/lessons.js';
 import { StaticServer } from '../support/static-server.js';
 
 const lessonCount = 16;
@@ -18,10 +19,6 @@ test.beforeAll(async () => {
 });
 
 test.afterAll(() => server.stop());
-
-const panel = (page: Page) => page.getByRole('region', { name: /^(Lessons|Lektionen)$/ });
-const stop = (page: Page, step: number) => panel(page).locator(`[data-stop="${step}"]`);
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function expectAccessible(page: Page): Promise<void> {
   const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
@@ -52,11 +49,12 @@ async function checkStop(page: Page, name: string): Promise<void> {
   for (const screen of screens) {
     await page.setViewportSize(screen);
     expect.soft(await panel(page).evaluate(layoutFaults), `${name} at ${screen.width}`).toEqual([]);
-    if (shots)
+    if (shots) {
       await page.screenshot({
         path: `${shots}/${screen.width}-${name}.png`,
         animations: 'disabled',
       });
+    }
   }
 }
 
@@ -66,12 +64,7 @@ async function walk(page: Page, name: string): Promise<void> {
     await expect(stop(page, step)).toBeVisible();
     await checkStop(page, `${name}-${step + 1}`);
     if (await panel(page).locator('cite').isVisible()) return expectAccessible(page);
-    await stop(page, step).getByRole('button').first().click();
-    await expect(stop(page, step)).toBeHidden();
-    // A short step may be over already.
-    await button(page, 'Skip to the result').evaluateAll((found: HTMLElement[]) =>
-      found[0]?.click(),
-    );
+    await takeFirstChoice(page, step);
   }
 }
 
@@ -100,10 +93,8 @@ test('a visitor who does something else is told nothing about the lesson, and ca
 }) => {
   await page.goto(`${server.url}?lesson=why-nothing-is-lost&step=3`);
   await expect(stop(page, 2)).toBeVisible();
-  await page
-    .getByTestId('ring')
-    .getByRole('button', { name: /timer of n2/ })
-    .press('Enter');
+  await page.getByRole('button', { name: /^Messages/ }).click();
+  await button(page, 'Let the timer of n2 run out').click();
   await expect(panel(page)).toContainText('The cluster is yours now');
   await expect(page.getByTestId('pointer')).toHaveCount(0);
   await button(page, 'Back to the lesson').click();
@@ -118,10 +109,11 @@ test('a lesson continues after a look at other pages and after a reload, but not
   await expect(stop(page, 0)).toBeVisible();
   await button(page, 'Run').click();
   await expect(stop(page, 1)).toBeVisible();
-  for (const name of ['Nodes', 'Data', 'Timeline', 'Metrics', 'Cluster']) {
+  for (const name of ['Nodes', 'Data', 'Timeline', 'Metrics']) {
     await page.getByRole('navigation').getByRole('link', { name }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toBeAttached();
+    await expect(page.getByRole('heading', { level: 1, name })).toBeAttached();
   }
+  await page.getByRole('navigation').getByRole('link', { name: 'Cluster' }).click();
   await expect(stop(page, 1)).toBeVisible();
   await page.reload();
   await expect(stop(page, 1)).toBeVisible();

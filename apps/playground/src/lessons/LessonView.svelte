@@ -35,10 +35,14 @@
   const prediction = $derived(predictions[progress.step]);
   let view = $state<HTMLElement>();
 
-  /** Buttons disappear with their step. From here, Tab leads to the next ones. */
-  const keepFocus = () => view?.focus({ preventScroll: true });
+  function resetView(): void {
+    // Buttons disappear with their step. From here, Tab leads to the next ones.
+    view?.focus({ preventScroll: true });
+    // On a phone, the visitor may have scrolled the ring out of sight.
+    window.scrollTo({ top: 0 });
+  }
 
-  $effect(keepFocus);
+  $effect(resetView);
 
   $effect(() => {
     if (!isAtStop) return undefined;
@@ -50,14 +54,12 @@
   function play(answer?: Answer): void {
     predictions[progress.step + 1] = answer;
     playground.setSpeed(scriptSpeeds.slow);
-    keepFocus();
-    // On a phone, the visitor may have scrolled the ring out of sight.
-    window.scrollTo({ top: 0 });
+    resetView();
   }
 
   function skip(): void {
     playground.skip();
-    keepFocus();
+    resetView();
   }
 </script>
 
@@ -157,6 +159,7 @@
 
   .button {
     min-height: 2.25rem;
+    padding-block: var(--space-1);
     font-size: var(--text-m);
   }
 

@@ -1,6 +1,6 @@
 import { assert, describe, expect, test } from 'vitest';
 import type { NodeEvent } from '../cluster/simulation.js';
-import { campaigns, leads, logsAgree } from '../scripts/conditions.js';
+import { campaigns, leads, logsAgree, succeeded } from '../scripts/conditions.js';
 import {
   call,
   commit,
@@ -11,7 +11,6 @@ import {
   timers,
   until,
   wait,
-  write,
 } from '../scripts/moves.js';
 import type { Script, ScriptStep } from '../scripts/script.js';
 import { ScriptedSimulation } from '../scripts/scripted-simulation.js';
@@ -134,7 +133,7 @@ const cases: Record<string, Case> = {
     tooEarly: [heal],
   },
   snapshot: {
-    step: 3,
+    step: 2,
     check: sees({ type: 'snapshot-installed', node: 'n3', index: 5 }),
     tooEarly: [restart('n3'), until(logsAgree)],
     before: 1,
@@ -160,7 +159,10 @@ const cases: Record<string, Case> = {
   'fencing-token': {
     step: 3,
     check: ({ replies }) => expect(replies.get('red')).toEqual({ ok: false, text: 'lock-lost' }),
-    tooEarly: [call('B', 'n1', 'POST /leases?ttlMs=60000'), write('n1', 'red')],
+    tooEarly: [
+      call('red', 'n1', 'PUT /kv/colour?lock=colour&token=5', { body: 'red' }),
+      until(succeeded('red')),
+    ],
     before: 1,
   },
 };

@@ -28,4 +28,4 @@ export interface ScriptProgress {
 }
 
 /** Shares of real time: one for following messages, and one for watching timers. */
-export const scriptSpeeds = { slow: 1 / 20, fast: 1 / 5 } as const;
+export const scriptSpeeds = { slow: 1 / 50, fast: 1 / 5 } as const;

@@ -1,6 +1,7 @@
 import {
   all,
   committedOn,
+  follows,
   happened,
   isGone,
   isWaiting,
@@ -70,7 +71,7 @@ export const anEntryIsRemoved: Lesson = {
         t('It follows “blue”', 'Es folgt auf „blue“'),
         right(t('It is removed', 'Es wird entfernt')),
       ],
-      moves: [heal],
+      moves: [heal, fastUntil(follows('n1', 'n2'))],
       goal: all(
         happened({ type: 'log-truncated', node: 'n1', from: 3 }),
         isGone('red'),

@@ -60,7 +60,7 @@ export const commitAWrite: Lesson = {
         'n2 hat den Eintrag bestätigt, also speichert ihn eine Mehrheit. Er ist *committet*: Er geht nie mehr verloren. Das weiß bisher nur n1, und er antwortet dem Client.',
       ),
       pointers: atEntry(
-        ['n1', 'n2'],
+        ['n2', 'n1'],
         3,
         t('on 2 of 3: committed', 'auf 2 von 3: committet'),
         'good',

@@ -45,7 +45,7 @@ export const electALeader: Lesson = {
     },
     {
       button: t('Let time pass', 'Zeit laufen lassen'),
-      moves: [wait(200), until(not(isQuiet)), halfway],
+      moves: [wait(650, scriptSpeeds.fast), fastUntil(not(isQuiet)), halfway],
       goal: all(leads('n1', 2), timersDiffer),
       seen: t(
         'The leader sends *heartbeats* to show that it is alive. Each one restarts the timer of a follower, with a new *random* length between 500 and 1000 ms.',
@@ -99,7 +99,7 @@ export const electALeader: Lesson = {
     {
       question: t('n1 restarts. What will it be?', 'n1 startet neu. Was wird er sein?'),
       answers: [t('The leader again', 'Wieder Leader'), right(t('A follower', 'Follower'))],
-      moves: [restart('n1')],
+      moves: [restart('n1'), fastUntil(follows('n1', 'n4'))],
       goal: all(leads('n4', 3), is('n1', { role: 'follower', term: 3 }), logsAgree, isQuiet),
       seen: t(
         'Every node starts as a follower. n1 hears from n4, and takes over its higher term.',

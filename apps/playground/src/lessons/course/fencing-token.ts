@@ -59,8 +59,8 @@ export const fencingToken: Lesson = {
       moves: [fastUntil(is('n1', { commitIndex: b.lease - 1 })), takeLock(b.lease, 60_000)],
       goal: granted(b.token),
       seen: t(
-        'The leader notes its clock in the log, so all nodes see the lease expire. B gets the lock with a higher token. A knows nothing of this.',
-        'Der Leader notiert seine Uhr im Log, so sehen alle Knoten die Lease ablaufen. B bekommt die Sperre mit einem höheren Token. A weiß davon nichts.',
+        'The leader notes its clock (◷) in the log, so all nodes see the lease expire. B gets the lock with a higher token. A knows nothing of this.',
+        'Der Leader notiert seine Uhr (◷) im Log, so sehen alle Knoten die Lease ablaufen. B bekommt die Sperre mit einem höheren Token. A weiß davon nichts.',
       ),
       pointers: atEntry(['n1'], b.token, t(`B: token ${b.token}`, `B: Token ${b.token}`), 'good'),
       clients: [paused, { name: 'B', state: holds(b.token), tone: 'good' }],

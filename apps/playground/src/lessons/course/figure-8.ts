@@ -133,7 +133,7 @@ const otherEnding: Lesson = {
         '(e) Ein Eintrag aus dem eigenen Term des Leaders liegt auf einer Mehrheit. Damit ist er committet, und „red“ davor auch.',
       ),
       pointers: atEntry(
-        ['n1', 'n2', 'n3'],
+        ['n3', 'n2', 'n1'],
         4,
         t('commits “red” too', 'committet auch „red“'),
         'good',

@@ -113,7 +113,7 @@ export const replaceTwoNodes: Lesson = {
         'The new voters commit it alone. n2 and n3 can be switched off.',
         'Die neuen Voter committen ihn allein. n2 und n3 können abgeschaltet werden.',
       ),
-      pointers: atEntry(['n1', 'n4', 'n5'], 5, t('only new voters', 'nur neue Voter'), 'good'),
+      pointers: atEntry(['n5', 'n4', 'n1'], 5, t('only new voters', 'nur neue Voter'), 'good'),
     },
   ],
   remember: t(

@@ -17,6 +17,7 @@ import {
   paperCluster,
   restart,
   until,
+  wait,
   write,
 } from '../../scripts/moves.js';
 import type { Condition } from '../../scripts/script.js';
@@ -42,44 +43,39 @@ export const snapshot: Lesson = {
       ],
       goal: all(isDown('n3'), committedOn('blue', 'n1', 'n2'), isQuiet),
       seen: t(
-        'n3 is down and has missed three writes of the same key. A log cannot grow for ever, and only the last value still matters.',
-        'n3 ist ausgefallen und hat drei Werte desselben Schlüssels verpasst. Ein Log kann nicht ewig wachsen, und nur der letzte Wert zählt noch.',
+        'n3 is down and has missed three writes of the same key. A log cannot grow for ever, so a node can save its present data as a *snapshot* and discard the entries.',
+        'n3 ist ausgefallen und hat drei Werte desselben Schlüssels verpasst. Ein Log kann nicht ewig wachsen. Deshalb kann ein Knoten seine Daten als *Snapshot* speichern und die Einträge verwerfen.',
       ),
       pointers: atEntry(['n3'], 2, t('3 entries behind', '3 Einträge zurück')),
     },
     {
-      button: t('Take a snapshot on n1', 'Snapshot auf n1 anlegen'),
-      moves: [call('snapshot', 'n1', 'POST /snapshot'), halfway],
-      goal: happened({ type: 'log-compacted', node: 'n1', upTo: 5 }),
-      seen: t(
-        'n1 has saved its present data as a *snapshot*, and has discarded entries 1 to 5. Each node does this by itself from time to time.',
-        'n1 hat seine jetzigen Daten als *Snapshot* gespeichert und die Einträge 1 bis 5 verworfen. Das tut jeder Knoten von Zeit zu Zeit selbst.',
-      ),
-      pointers: atEntry(['n1'], 5, t('colour = blue', 'colour = blue')),
-    },
-    {
       question: t(
-        'n3 restarts and needs entry 3. What does it get?',
-        'n3 startet neu und braucht Eintrag 3. Was bekommt er?',
+        'n1 does that, and then n3 restarts. What does n3 get?',
+        'n1 tut das, dann startet n3 neu. Was bekommt n3?',
       ),
       answers: [
         t('The entries of n2', 'Die Einträge von n2'),
         right(t('The snapshot', 'Den Snapshot')),
       ],
-      moves: [restart('n3'), fastUntil(isOnItsWay), halfway],
-      goal: all(isOnItsWay, is('n3', { lastIndex: 2 })),
+      moves: [
+        call('snapshot', 'n1', 'POST /snapshot'),
+        wait(80),
+        restart('n3'),
+        fastUntil(isOnItsWay),
+        halfway,
+      ],
+      goal: all(
+        happened({ type: 'log-compacted', node: 'n1', upTo: 5 }),
+        isOnItsWay,
+        is('n3', { lastIndex: 2 }),
+      ),
       seen: t(
         'Only the leader sends entries, and it no longer has these. So it sends its snapshot.',
         'Nur der Leader sendet Einträge, und diese hat er nicht mehr. Also sendet er seinen Snapshot.',
       ),
       pointers: [
-        {
-          kind: 'message',
-          from: 'n1',
-          to: 'n3',
-          type: 'snapshot-request',
-          label: t('snapshot up to entry 5', 'Snapshot bis Eintrag 5'),
-        },
+        { kind: 'message', from: 'n1', to: 'n3', type: 'snapshot-request' },
+        ...atEntry(['n1'], 5, t('keeps only “blue”', 'enthält nur „blue“')),
       ],
     },
     {

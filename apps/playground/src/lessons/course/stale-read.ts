@@ -64,8 +64,8 @@ export const staleRead: Lesson = {
     },
     {
       question: t(
-        'Both leaders get such a read. Which one answers?',
-        'Beide Leader sollen so lesen. Welcher antwortet?',
+        'Both leaders get a linearizable read. Which one answers?',
+        'Beide Leader sollen linearisierbar lesen. Welcher antwortet?',
       ),
       answers: [t('n1', 'n1'), right(t('n2', 'n2')), t('Both', 'Beide')],
       moves: [call('at n1', 'n1', 'GET /kv/colour'), call('at n2', 'n2', 'GET /kv/colour')],

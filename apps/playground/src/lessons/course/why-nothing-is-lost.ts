@@ -2,6 +2,7 @@ import {
   all,
   campaigns,
   committedOn,
+  is,
   isDown,
   leads,
   noLeader,
@@ -56,10 +57,14 @@ export const whyNothingIsLost: Lesson = {
         fastUntil(campaigns('n3', 3)),
         halfway,
       ],
-      goal: all(campaigns('n3', 3), storedOn('red', 'n2')),
+      goal: all(
+        campaigns('n3', 3),
+        is('n3', { lastIndex: 2, commitIndex: 0 }),
+        storedOn('red', 'n2'),
+      ),
       seen: t(
-        'The timer of n3 ran out first. Its request for a vote names the last entry of its log.',
-        'Der Timer von n3 lief zuerst ab. Seine Bitte um eine Stimme nennt den letzten Eintrag seines Logs.',
+        'n3 has kept its log, but not which entries are committed. Its timer ran out first. Its request for a vote names the last entry of its log.',
+        'n3 hat sein Log noch, weiß aber nicht mehr, was committet ist. Sein Timer lief zuerst ab. Seine Bitte um eine Stimme nennt den letzten Eintrag seines Logs.',
       ),
       pointers: [
         atMessage('n3', 'n2'),

@@ -1,0 +1,24 @@
+import { expect, test } from '@playwright/test';
+import { button, panel, stop, takeFirstChoice } from '../support/pages/lessons.js';
+import { StaticServer } from '../support/static-server.js';
+
+let server: StaticServer;
+
+test.beforeAll(async () => {
+  server = await StaticServer.start('playground');
+});
+
+test.afterAll(() => server.stop());
+
+test('lesson 1 stops at the election, corrects a wrong prediction, and is then marked as finished', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?lesson=elect-a-leader`);
+  for (const step of [0, 1, 2, 3]) await takeFirstChoice(page, step);
+  await expect(stop(page, 4)).toContainText('Not quite. The answer: Three.');
+  await expect(page.getByTestId('pointer')).toHaveText('elected by 3 of 5');
+  await takeFirstChoice(page, 4);
+  await expect(stop(page, 5)).toContainText('a term never has two leaders');
+  await button(page, 'Lessons').click();
+  await expect(panel(page).getByRole('link', { name: '1 Elect a leader finished' })).toBeVisible();
+});

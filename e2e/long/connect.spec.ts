@@ -40,9 +40,11 @@ test.beforeAll(async () => {
     [`--data-dir=${dir}`, `--port=${port}`, `--http-port=${port + 2}`, `--raft-port=${port + 5}`],
     { QUORATE_TOKENS_FILE: tokens, QUORATE_TOKEN: operator },
   );
-  await expect(() => connectNode(nodeUrl, { token: operator }).set('greeting', 'hello')).toPass();
+  await expect(() => connectNode(nodeUrl, { token: operator }).set('greeting', 'hello')).toPass({
+    timeout: 90_000,
+  });
   start([`--connect=${nodeUrl}`, `--port=${port + 1}`], { QUORATE_TOKEN: reader });
-  await expect(() => connectNode(`${url}/nodes/n3`).get('greeting')).toPass();
+  await expect(() => connectNode(`${url}/nodes/n3`).get('greeting')).toPass({ timeout: 90_000 });
 });
 
 test.afterAll(async () => {

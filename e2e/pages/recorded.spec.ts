@@ -36,9 +36,9 @@ test('Nodes page of a recording: comparison of the nodes, and the leader that ea
 }) => {
   const { main } = dashboard;
   await dashboard.goTo(at('nodes', second));
-  const comparison = main.getByRole('table', { name: 'Nodes side by side' });
+  const comparison = main.getByRole('group', { name: 'Role and term' });
   await expect(comparison.getByRole('columnheader')).toHaveCount(4);
-  await expect(comparison.locator('[data-row="role"]')).toContainText('leader');
+  await expect(comparison.getByRole('row', { name: /^Role (?!and)/ })).toContainText('leader');
 
   await dashboard.goTo(at(`nodes/${third}`, first));
   await expect(dashboard.fact(third, 'leader')).toHaveAttribute('data-value', first.leader);
@@ -77,13 +77,13 @@ test('Timeline of a recording: the election with its votes, and the leaders over
   await expect(main.getByRole('img', { name: `${first.leader} is down` })).toBeVisible();
 });
 
-test('Membership page of a recording: three voters, one of them down', async ({ dashboard }) => {
+test('Nodes page of a recording: three voters, one of them down', async ({ dashboard }) => {
   const { main } = dashboard;
-  await dashboard.goTo(at('members', second));
-  await expect(main.getByText('3 voters: each decision needs 2 of them.')).toBeVisible();
+  await dashboard.goTo(at('nodes', second));
+  await expect(main.getByText('2 of 3 voters working, 2 needed.')).toBeVisible();
   const row = (id: string) => main.locator(`tr[data-node="${id}"]`);
-  await expect(row(second.leader)).toContainText('leads');
-  await expect(row(first.leader)).toContainText('down');
+  await expect(row(second.leader)).toContainText('Leader');
+  await expect(row(first.leader)).toContainText('Down');
 });
 
 test('no page of a recording offers an action that changes a cluster', async ({ dashboard }) => {

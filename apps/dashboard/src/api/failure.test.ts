@@ -8,7 +8,9 @@ test('an error says whether the change may have taken effect, and what to do', (
   const said = (outcome: 'unknown' | 'not-applied', asked: Asked) =>
     en.failure.explain(problemOf(new RequestFailure(503, { ...body, outcome }), asked));
   expect(said('not-applied', 'change')).toBe('No leader. Nothing was changed. Try again.');
-  expect(said('unknown', 'change')).toContain('This may have taken effect');
+  expect(said('unknown', 'change')).toBe(
+    'No leader. This may have taken effect. Check before retrying.',
+  );
   expect(said('unknown', 'read')).toBe('No leader. Try again.');
 });
 

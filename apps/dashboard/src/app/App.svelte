@@ -68,8 +68,9 @@
 
   // Earlier versions opened the lessons with `#/overview?lessons=open`.
   $effect(() => {
-    if (router.params.lessons !== undefined)
+    if (router.params.lessons !== undefined) {
       location.replace(backend().isSimulated ? '?lesson' : lessonsUrl);
+    }
   });
 
   $effect(() => {

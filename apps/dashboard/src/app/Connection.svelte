@@ -22,8 +22,8 @@
     <span class="words" title={words.heard(heard, nodes.length)}>
       <span class="hidden-text">{words.supervisor.open}. </span>{words.live}
     </span>
-  {:else}
-    <span>{words.supervisor[supervisor]}</span>
+  {:else if cluster.view.verdict.health !== 'disconnected'}
+    <span title={words.supervisor[supervisor]}>{words.supervisor[supervisor]}</span>
   {/if}
 </p>
 

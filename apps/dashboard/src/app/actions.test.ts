@@ -31,7 +31,10 @@ test('a fault that is in force now can be healed from the past, and not from a r
     expect([id, services.actions.find(id)?.unavailable]).toEqual([id, null]);
   }
   const recorded = await servicesWithRecording();
-  expect(recorded.actions.find('heal-all')?.unavailable).toContain('The page shows a recording');
+  expect(recorded.actions.find('heal-all')).toBeNull();
+  expect(recorded.actions.whyNot('operator', { inPast: true })).toContain(
+    'The page shows a recording',
+  );
 });
 
 test.each([

@@ -29,7 +29,7 @@ export class I18n {
     this.#spoken = language;
   }
 
-  /** Wait for this before you show another page than the Overview, or the inspector. */
+  /** Wait for this before you show another page than Cluster, or the inspector. */
   async loadPageWords(): Promise<void> {
     const { enPages } = await import('../i18n/en-pages.js');
     english = { ...en, ...enPages };

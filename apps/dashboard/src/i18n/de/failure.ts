@@ -32,7 +32,8 @@ export const failure: Catalogue['failure'] = {
           : 'Die Änderung ist vielleicht trotzdem erfolgt. Prüfen Sie das, bevor Sie sie wiederholen.',
       );
     }
-    if (retryable) parts.push('Versuchen Sie es erneut.');
+    const needsCheck = asked === 'change' && outcome === 'unknown';
+    if (retryable && !needsCheck) parts.push('Versuchen Sie es erneut.');
     if (leader !== null && !message.includes(leader)) parts.push(`${leader} ist der Leader.`);
     return parts.join(' ');
   },

@@ -23,7 +23,8 @@ export const failure = {
           : 'This may have taken effect. Check before retrying.',
       );
     }
-    if (retryable && !/try again/i.test(message)) parts.push('Try again.');
+    const needsCheck = asked === 'change' && outcome === 'unknown';
+    if (retryable && !needsCheck && !/try again/i.test(message)) parts.push('Try again.');
     if (leader !== null && !message.includes(leader)) parts.push(`${leader} leads.`);
     return parts.join(' ');
   },

@@ -169,6 +169,7 @@ test('while the page shows the past, no action on the node is available', () => 
   services.playhead.seek(now - 5_000);
   show('n2', observed(), services);
   const actions = within(screen.getByRole('group', { name: 'Actions on n2' }));
-  for (const one of actions.getAllByRole('button', { name: /^(?!More)/ }))
+  for (const one of actions.getAllByRole('button', { name: /^(?!More)/ })) {
     expect(one).toHaveProperty('disabled', true);
+  }
 });

@@ -1,5 +1,5 @@
 import type { Figure, Kind } from './figure.js';
-import { type Expectation, type Row, type RowId, type SectionId, sections } from './sections.js';
+import { type Row, type RowId, type SectionId, sections } from './sections.js';
 import type { NodeFacts } from './node-facts.js';
 
 /** One value of one node, compared with the leader's. */

@@ -57,7 +57,7 @@ test('a leader change is explained by injected faults, with the name of who inje
   await dashboard.leaderAfter(first);
   await dashboard.goTo('overview?why=change');
   await expect(answer(dashboard)).toHaveAttribute('data-cause', 'cut-off');
-  await expect(answer(dashboard)).toContainText('because of 2 injected faults between');
+  await expect(answer(dashboard)).toContainText('because of injected faults between');
 });
 
 test('a lagging follower is explained by a fault, and healing the fault lets it catch up', async ({

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { test as prop } from '../../../../vitest.properties.js';
-import { capacity, EventLog, type FeedEntry } from './event-log.js';
+import { capacity, EventLog, type EventLogEntry } from './event-log.js';
 
 const event = (seq: number, time = seq) => ({
   seq,
@@ -19,7 +19,7 @@ const batch = (seqs: number[], { run = 'a', dropped = 0 } = {}) => ({
 /** `3` for an event, `-2` for a place where two are missing. */
 const newestFirst = (log: EventLog) => log.between(-Infinity, Infinity).reverse();
 
-function shape(entries: FeedEntry[]): number[] {
+function shape(entries: EventLogEntry[]): number[] {
   return entries.map((entry) => (entry.kind === 'event' ? entry.event.seq : -entry.missing));
 }
 

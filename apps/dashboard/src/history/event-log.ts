@@ -2,7 +2,7 @@ import type { EventBatch, EventHead, Resume } from '@quorate/contract';
 import { Series } from './series.js';
 
 /** An event, or a gap where events are missing. */
-export type FeedEntry = { readonly key: string; readonly node: string; readonly t: number } & (
+export type EventLogEntry = { readonly key: string; readonly node: string; readonly t: number } & (
   | {
       readonly kind: 'event';
       /** The run of the process that reported it. */
@@ -17,7 +17,7 @@ export const capacity = 5_000;
 
 /** The events of one node in their order, with gaps where some are missing. */
 export class NodeEventLog {
-  readonly entries = new Series<FeedEntry>(capacity);
+  readonly entries = new Series<EventLogEntry>(capacity);
   #run: string | null = null;
   /** Sequence number of the last event of this run; null before the first. */
   #seq: number | null = null;
@@ -76,7 +76,7 @@ export class EventLog {
   }
 
   /** The entries of all nodes later than `after` and not later than `until`, oldest first. */
-  between(after: number, until: number): FeedEntry[] {
+  between(after: number, until: number): EventLogEntry[] {
     return [...this.#nodes.values()]
       .flatMap(({ entries }) => entries.between(after, until))
       .sort((one, other) => one.t - other.t);

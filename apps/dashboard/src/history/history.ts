@@ -37,13 +37,13 @@ export class History {
     switch (record.kind) {
       case 'supervisor':
         this.supervisor.push({ t, link: record.link });
-        return 'weighty';
+        return 'state';
       case 'processes':
         this.processes.push({ t, list: record.list });
-        return 'weighty';
+        return 'state';
       case 'link':
         this.of(record.node).links.push({ t, link: record.link, problem: record.problem });
-        return 'weighty';
+        return 'state';
       case 'frame': {
         this.clocks.note(record.frame);
         const { frames } = this.of(record.node);
@@ -51,7 +51,7 @@ export class History {
         const frame = withSharedParts(before, record.frame);
         const { until } = record;
         frames.push(until === undefined ? { t, frame } : { t, frame, until });
-        return differ(before?.status, frame.status) ? 'weighty' : 'numbers';
+        return differ(before?.status, frame.status) ? 'state' : 'numbers';
       }
       case 'events': {
         const { node, batch } = record;

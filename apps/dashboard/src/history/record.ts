@@ -30,4 +30,4 @@ export type HistoryRecord = { readonly t: number } & (
 );
 
 /** What a record changes: a role or state, only numbers, or nothing. */
-export type Change = 'weighty' | 'numbers' | 'none';
+export type Change = 'state' | 'numbers' | 'none';

@@ -154,7 +154,7 @@ export class Cluster {
 
   #onChange(change: Change): void {
     if (change !== 'none') this.#hasNewRecords = true;
-    if (change === 'weighty') this.#urgent.request();
+    if (change === 'state') this.#urgent.request();
   }
 
   #refresh(): void {

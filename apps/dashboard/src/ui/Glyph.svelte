@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Shape } from '../history/cluster/face.js';
+  import type { Shape } from '../history/cluster/node-state.js';
 
   /** The symbol of a role or state. Hidden from screen readers, because a word beside it says the same. */
   const { shape, size = 16 }: { shape: Shape; size?: number } = $props();

@@ -120,6 +120,8 @@ export class NodeGateway
   }
 
   private startUpdates(): PacedLoop {
+    // Ends the period without viewers now, so that `past-metrics` contains it.
+    this.#metrics?.next(performance.now());
     this.#process.start();
     return new PacedLoop(
       () => this.sendUpdate(),

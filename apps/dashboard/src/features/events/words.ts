@@ -44,9 +44,9 @@ const they = (nodes: readonly string[], many: string, one = `${many}s`) =>
 const entries = ({ from, to }: Entries) =>
   from === to ? `entry ${integer(from)}` : `entries ${integer(from)} to ${integer(to)}`;
 
-function network(links: readonly Way[]): string {
+function where(links: readonly Way[]): string {
   const sides = sidesOf(links);
-  return `The network ${sides ? `between ${groupList(sides)}` : `on ${waysInWords(links)}`}`;
+  return sides ? `between ${groupList(sides)}` : `on ${waysInWords(links)}`;
 }
 
 const sentences: Sentences<Statement> = {
@@ -55,8 +55,8 @@ const sentences: Sentences<Statement> = {
       ? `${list(nodes)} ${what}${how === null ? '' : ` (${how})`}.`
       : `${they(nodes, 'were', 'was')} ${what}.`,
   fault: ({ links, effect, owner }) =>
-    `${network(links)} ${effect.type === 'cut' ? 'is cut' : `has a fault: ${effectInWords(effect)}`}${owner === null ? '' : ` (by ${owner})`}.`,
-  healed: ({ links }) => `${network(links)} is healed.`,
+    `The network ${effect.type === 'cut' ? `is cut ${where(links)}` : `has a fault ${where(links)}: ${effectInWords(effect)}`}${owner === null ? '' : ` (by ${owner})`}.`,
+  healed: ({ links }) => `The network is healed ${where(links)}.`,
   timeout({ nodes, leader, cause, preVote }) {
     const asks = preVote
       ? `, and ${verb(nodes, 'asks whether it', 'ask whether they')} could win an election`

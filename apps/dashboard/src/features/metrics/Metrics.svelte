@@ -7,7 +7,7 @@
   import { useCluster, useI18n, useRouter, useTimeRange } from '../../state/context.js';
   import { download } from '../../ui/download.js';
   import FigureTable from './components/FigureTable.svelte';
-  import { reignsOf } from '../../history/timeline/reigns.js';
+  import { leaderPeriodsOf } from '../../history/timeline/leader-periods.js';
   import { timelineOf } from '../../history/timeline/timeline.js';
   import MetricChart from './components/MetricChart.svelte';
 
@@ -46,7 +46,7 @@
   });
   const times = $derived(timesOf(span, most));
   const leaders = $derived.by(() => {
-    const periods = reignsOf(timelineOf(untrack(() => cluster.history)), span);
+    const periods = leaderPeriodsOf(timelineOf(untrack(() => cluster.history)), span);
     return times.map((t) => periods.findLast((period) => period.from <= t)?.leader ?? null);
   });
   const all = $derived.by(() => {
@@ -104,24 +104,14 @@
         {/each}
       </select>
     </label>
-    <div role="group" aria-label={words.show}>
-      <button
-        type="button"
-        class="button"
-        aria-pressed={!asTable}
-        onclick={() => router.set({ as: null })}
-      >
-        {words.charts}
-      </button>
-      <button
-        type="button"
-        class="button"
-        aria-pressed={asTable}
-        onclick={() => router.set({ as: 'table' })}
-      >
-        {words.table}
-      </button>
-    </div>
+    <button
+      type="button"
+      class="button"
+      aria-pressed={asTable}
+      onclick={() => router.set({ as: asTable ? null : 'table' })}
+    >
+      {words.table}
+    </button>
     <button type="button" class="button" onclick={save}>{words.csv}</button>
   </div>
 </header>
@@ -168,7 +158,6 @@
 <style>
   header,
   .tools,
-  .tools > div,
   .filter {
     display: flex;
     flex-wrap: wrap;
@@ -180,10 +169,6 @@
   .filter {
     justify-content: space-between;
     margin-bottom: var(--space-3);
-  }
-
-  .tools > div {
-    gap: 2px;
   }
 
   label {
@@ -218,7 +203,7 @@
 
   .charts {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(clamp(30%, 19rem, 100%), 1fr));
     gap: var(--space-3);
     margin-top: var(--space-2);
   }

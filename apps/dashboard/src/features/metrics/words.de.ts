@@ -32,8 +32,6 @@ export const metrics: Catalogue['metrics'] = {
   messages: 'Nachrichten',
   allMessages: 'alle Arten',
   nodes: 'Knoten',
-  show: 'Anzeigen',
-  charts: 'Diagramme',
   table: 'Tabelle',
   csv: 'Als CSV speichern',
   prometheusOf: (node) => `Messwerte von ${node} im Prometheus-Format`,

@@ -37,8 +37,6 @@ export const metrics = {
   messages: 'Messages',
   allMessages: 'all types',
   nodes: 'Nodes',
-  show: 'Show',
-  charts: 'Charts',
   table: 'Table',
   csv: 'Save as CSV',
   prometheusOf: (node: string) => `Metrics of ${node} in Prometheus format`,

@@ -20,6 +20,13 @@
 
   const timeline = $derived(timelineOf(cluster.history));
   const span = $derived(range.at(cluster.present.at));
+  /** The lanes of a young cluster begin with its first event. */
+  const lanesSpan = $derived.by(() => {
+    const { events, span: known } = cluster.history;
+    const firsts = events.nodes.map((id) => events.of(id).entries.first?.t ?? Infinity);
+    const first = Math.min(...firsts, known?.from ?? Infinity, span.to - 10_000);
+    return range.fixed ? span : { ...span, from: Math.max(span.from, first) };
+  });
   const nodes = $derived(nodesIn(cluster.history, span));
   const chosenKinds = $derived(chosen(router.params.kinds, topics));
   const chosenNodes = $derived(chosen(router.params.of, nodes));
@@ -53,7 +60,7 @@
 </header>
 
 <div class="timeline">
-  <Lanes {timeline} {span} {nodes} />
+  <Lanes {timeline} span={lanesSpan} {nodes} />
   <div class="filters">
     <Filter
       label={words.filterKinds}

@@ -60,7 +60,7 @@ test('a change of leader shows its cause and the duration of each phase', () => 
   expect(figures.getByText(/because the process of n\d was killed/)).toBeTruthy();
   for (const part of ['Detection', 'Election', 'First commit', 'Total']) {
     const figure = figures.getByText(part).nextElementSibling;
-    expect(figure?.textContent).toMatch(/^\d+ (ms|s)$/);
+    expect(figure?.textContent).toMatch(/^[\d.]+ (ms|s)$/);
   }
 });
 

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../i18n/catalogue.js';
-import { duration, integer } from '../../i18n/notation.js';
+import { duration, integer, latency } from '../../i18n/notation.js';
 
 export const timeline: Catalogue['timeline'] = {
   kinds: {
@@ -16,7 +16,7 @@ export const timeline: Catalogue['timeline'] = {
   filterNodes: 'Knoten',
   lanes: 'Leader nach Knoten',
   lanesHint:
-    'Ziehen vergrößert. Balken: Terme als Leader. ▲ Wahl, ✕ läuft nicht, Streifen: Störungen.',
+    'Ziehen vergrößert. Balken: Terme als Leader. ▲ Wahl, ✕ läuft nicht, gelb: eine Störung im Netz.',
   whole: 'Alles anzeigen',
   leads: (node, term, ms) => `${node} ist ${duration(ms)} lang Leader in Term ${term}`,
   down: (node) => `${node} läuft nicht`,
@@ -28,7 +28,7 @@ export const timeline: Catalogue['timeline'] = {
     commit: 'Erster Commit',
     total: 'Insgesamt',
     summary: (number, median, longest) =>
-      `${integer(number)} ungeplante Wechsel: Median ${duration(median)}, längster ${duration(longest)}.`,
+      `${integer(number)} ungeplante Wechsel: Median ${latency(median)}, längster ${latency(longest)}.`,
   },
   elections: {
     title: 'Wahlen',

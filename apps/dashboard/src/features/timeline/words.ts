@@ -1,6 +1,6 @@
 import type { Topic } from '../events/topics.js';
 import type { Outcome } from '../../history/timeline/elections.js';
-import { duration, integer } from '../../i18n/notation.js';
+import { duration, integer, latency } from '../../i18n/notation.js';
 
 const kinds: Record<Topic, string> = {
   election: 'Elections',
@@ -26,7 +26,7 @@ export const timeline = {
   filterKinds: 'Kinds',
   filterNodes: 'Nodes',
   lanes: 'Leaders by node',
-  lanesHint: 'Drag to zoom in. Bars: terms as leader. ▲ election, ✕ down, stripes: faults.',
+  lanesHint: 'Drag to zoom in. Bars: terms as leader. ▲ election, ✕ down, amber: a network fault.',
   whole: 'Show all',
   leads: (node: string, term: number, ms: number) =>
     `${node} leads term ${term} for ${duration(ms)}`,
@@ -39,7 +39,7 @@ export const timeline = {
     commit: 'First commit',
     total: 'Total',
     summary: (number: number, median: number, longest: number) =>
-      `${integer(number)} unplanned changes: median ${duration(median)}, longest ${duration(longest)}.`,
+      `${integer(number)} unplanned changes: median ${latency(median)}, longest ${latency(longest)}.`,
   },
   elections: {
     title: 'Elections',

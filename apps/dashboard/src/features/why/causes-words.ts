@@ -1,8 +1,7 @@
 import type { Cause } from './logic/answer.js';
-import type { Missing } from './logic/pending.js';
+import type { Progress } from '@quorate/contract';
 import type { Refusal } from './logic/refused.js';
 import type { FaultSpan } from '../../history/timeline/faults.js';
-import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import { duration, integer } from '../../i18n/notation.js';
 import { count, list, say, type Sentences } from '../../i18n/phrases.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
@@ -13,15 +12,6 @@ const disks = {
   full: 'is full',
   failed: 'refuses writes',
   stalled: 'does not answer',
-};
-
-const became: Record<ProcessEvent['what'], string> = {
-  killed: 'was killed',
-  crashed: 'ended by a failure',
-  stopped: 'was stopped',
-  paused: 'was paused',
-  resumed: 'was resumed',
-  started: 'started',
 };
 
 const refused: Record<Refusal, string> = {
@@ -48,7 +38,7 @@ const refused: Record<Refusal, string> = {
   deadline: 'It was not committed in time, because no quorum of the voters answered.',
 };
 
-const missing = ({ id, match, lastContactMs }: Missing): string =>
+const missing = ({ id, match, lastContactMs }: Progress): string =>
   `${id} has up to ${integer(match)}` +
   (lastContactMs === null ? '' : ` (last contact ${duration(lastContactMs)} ago)`);
 
@@ -87,11 +77,11 @@ export const causes: Sentences<Cause> = {
   transfer: (it) => `${won(it)}, because ${old(it)} handed over to it on request.`,
   asked: (it) => `${won(it)}, because a request forced the election.`,
   process: (it) =>
-    `${won(it)}, because the process of ${old(it)} ${became[it.what]}${it.how === null ? '' : ` (${it.how})`}.`,
+    `${won(it)}, because the process of ${old(it)} ${it.what === 'crashed' ? it.what : `was ${it.what}`}${it.how === null ? '' : ` (${it.how})`}.`,
   'stepped-down': (it) =>
     `${won(it)}, because ${old(it)} stepped down: ${events.stepDowns[it.reason] ?? it.reason}.`,
   'cut-off': (it) =>
-    `${won(it)}, because of ${count(it.faults.length, 'injected fault')} between ${old(it)} and the others${by(it.faults)}.`,
+    `${won(it)}, because of injected faults between ${old(it)} and the others${by(it.faults)}.`,
   'loop-stall': (it) =>
     `${won(it)}, because the process of ${old(it)} was blocked for ${duration(it.ms)}.`,
   'connection-closed': (it) =>

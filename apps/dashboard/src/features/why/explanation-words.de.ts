@@ -1,7 +1,6 @@
-import type { Missing } from './logic/pending.js';
+import type { Progress } from '@quorate/contract';
 import type { Refusal } from './logic/refused.js';
 import type { FaultSpan } from '../../history/timeline/faults.js';
-import type { ProcessEvent } from '../../history/timeline/process-events.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { list, waysInWords, effectInWords } from '../../i18n/de/phrases.js';
 import { events, processChanges } from '../events/words.de.js';
@@ -13,16 +12,6 @@ const diskFaults = {
   full: 'ist voll',
   failed: 'verweigert das Schreiben',
   stalled: 'antwortet nicht',
-};
-
-/** The end of „… weil der Prozess von n1 …“ */
-const processEnds: Record<ProcessEvent['what'], string> = {
-  killed: 'hart beendet wurde',
-  crashed: 'abgestürzt ist',
-  stopped: 'beendet wurde',
-  paused: 'angehalten wurde',
-  resumed: 'fortgesetzt wurde',
-  started: 'gestartet wurde',
 };
 
 const refusedChanges: Record<Refusal, string> = {
@@ -58,7 +47,7 @@ const refusedChanges: Record<Refusal, string> = {
     'Die Änderung wurde nicht rechtzeitig committet, weil kein Quorum der Voter geantwortet hat.',
 };
 
-const missingEntries = ({ id, match, lastContactMs }: Missing): string =>
+const missingEntries = ({ id, match, lastContactMs }: Progress): string =>
   `${id} hat sie bis ${integer(match)}` +
   (lastContactMs === null ? '' : ` (letzter Kontakt vor ${duration(lastContactMs)})`);
 
@@ -100,7 +89,7 @@ const causes: Catalogue['explanations']['causes'] = {
     `${wonBy(it)}, weil die Führung auf Anfrage von ${formerLeader(it)} übergeben wurde.`,
   asked: (it) => `${wonBy(it)}, weil eine Anfrage die Wahl erzwungen hat.`,
   process: (it) =>
-    `${wonBy(it)}, weil der Prozess von ${formerLeader(it)} ${processEnds[it.what]}${it.how === null ? '' : ` (${it.how})`}.`,
+    `${wonBy(it)}, weil der Prozess von ${formerLeader(it)} ${processChanges[it.what]} ${it.what === 'crashed' ? 'ist' : 'wurde'}${it.how === null ? '' : ` (${it.how})`}.`,
   'stepped-down': (it) =>
     `${wonBy(it)}, weil ${it.before ?? 'der Leader'} zurückgetreten ist: ${events.stepDowns[it.reason] ?? it.reason}.`,
   'cut-off': (it) =>

@@ -4,7 +4,7 @@ import { verdictSaid } from '../../../test/said.js';
 import { SimulatedCluster } from '../../../test/simulated-cluster.js';
 import { ifDown, ifLinks } from '../../actions/what-if/what-if.js';
 import { allVoters } from './configuration.js';
-import { faceOf } from './face.js';
+import { nodeStateOf } from './node-state.js';
 
 const scenarios = fc.noBias(
   fc.integer({ min: 3, max: 7 }).chain((voters) => {
@@ -126,7 +126,7 @@ test('the only node that reaches a majority cannot lead with an old log', () =>
 
 test('late reports are no outage, whichever nodes they are from', () =>
   SimulatedCluster.run({ voters: 3 }, async (cluster) => {
-    const roles = () => cluster.view.nodes.map((node) => faceOf(node).word);
+    const roles = () => cluster.view.nodes.map((node) => nodeStateOf(node).word);
     const before = roles();
     for (const id of cluster.ids) {
       await cluster.advance(2_500, [id]);

@@ -10,7 +10,7 @@ import {
   three,
 } from '../../../test/fixtures.js';
 import { now, observed, observedHistory } from '../../../test/observed.js';
-import { faceOf } from './face.js';
+import { nodeStateOf } from './node-state.js';
 
 const node = (view: ReturnType<typeof observed>, id: string) =>
   view.nodes.find((candidate) => candidate.id === id)!;
@@ -18,7 +18,7 @@ const node = (view: ReturnType<typeof observed>, id: string) =>
 test('a killed node is dead at once, although its last status is recent', () => {
   const view = observed({ n2: { process: process('n2', killed), ageMs: 5 } });
   expect(node(view, 'n2')).toMatchObject({ liveness: 'dead', ageMs: 5, membership: 'voter' });
-  expect(faceOf(node(view, 'n2'))).toEqual({ shape: 'dead', word: 'dead' });
+  expect(nodeStateOf(node(view, 'n2'))).toEqual({ shape: 'dead', word: 'dead' });
 });
 
 test('what differs from the leader is marked, on nodes that are up', () => {

@@ -57,8 +57,6 @@ export interface ClusterView {
   readonly topology: Topology;
   readonly availability: Availability;
   readonly verdict: Verdict;
-  /** The highest index in any live node's log. */
-  readonly lastIndex: number;
 }
 
 export interface Observed {
@@ -114,7 +112,6 @@ export function viewOf(observed: Observed): ClusterView {
     leadership,
     topology,
     availability: availabilityOf(topology),
-    lastIndex: Math.max(0, ...recent.map((status) => status.lastIndex)),
   };
   return { ...situation, verdict: verdictOf(situation) };
 }

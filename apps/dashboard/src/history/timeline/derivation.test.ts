@@ -109,7 +109,7 @@ test('a killed leader led until a peer lost its connection, which is before the 
   expect(timelineOf(history).tenures[0]).toMatchObject({ to: 1_949.999, end: 'killed' });
 });
 
-test('a configuration that several nodes report is one change, committed when the first reports it', () => {
+test('a configuration that several nodes report is one change', () => {
   const members = [
     { id: 'n1', role: 'voter' },
     { id: 'n4', role: 'learner' },
@@ -128,7 +128,7 @@ test('a configuration that several nodes report is one change, committed when th
   );
   const { memberships } = timelineOf(history);
   expect(memberships).toEqual([
-    { key: 'n1/a/0', t: 1, node: 'n1', index: 7, committedAt: 3, members, joint: false },
+    { key: 'n1/a/0', t: 1, node: 'n1', index: 7, members, joint: false },
   ]);
   const before = { ...memberships[0]!, members: [{ id: 'n4', role: 'voter' as const }] };
   expect(memberChanges(before, memberships[0]!)).toEqual({

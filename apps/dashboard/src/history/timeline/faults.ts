@@ -1,79 +1,47 @@
-import type { FaultEffect, FaultRequest } from '@quorate/contract';
+import type { FaultRequest } from '@quorate/contract';
 import { ownerName } from '../faults/owner.js';
 import type { History } from '../history.js';
-import type { ProcessEvent } from './process-events.js';
 import type { ReportedEvent } from './reported-event.js';
 
-/** A fault between a node and a peer, for as long as it was in force. */
-export interface FaultSpan {
+/** A fault between a node and a peer, for as long as it was active. */
+export interface FaultSpan extends Pick<FaultRequest, 'peer' | 'direction' | 'effect'> {
   readonly key: string;
   /** Where it was injected. */
   readonly node: string;
-  readonly peer: string;
-  readonly direction: FaultRequest['direction'];
-  readonly effect: FaultEffect;
   /** null if it has no name. */
   readonly owner: string | null;
   readonly from: number;
-  /** null while it is in force. */
-  readonly to: number | null;
+  /** null while it is active. */
+  to: number | null;
 }
 
-export const faultTypes = ['fault-injected', 'fault-healed'] as const;
+export const faultTypes = ['fault-injected', 'fault-healed', 'started'] as const;
 
 /** All reported faults, oldest first. A restart of the node ends its faults. */
-export function faultsOf(
-  history: History,
-  events: readonly ReportedEvent[],
-  processEvents: readonly ProcessEvent[],
-): FaultSpan[] {
-  const ends = [
-    ...events.flatMap(({ node, t, event }) => {
-      return event.type === 'fault-healed' ? [{ node, t, id: event.id }] : [];
-    }),
-    ...processEvents.flatMap(({ node, t, what }) =>
-      what === 'started' ? [{ node, t, id: null }] : [],
-    ),
-  ].sort((one, other) => one.t - other.t);
-  const injected = events.flatMap(({ event, ...one }) =>
-    event.type === 'fault-injected' ? [spanOf({ ...one, event })] : [],
-  );
-  const known = new Set(injected.map(({ node, id }) => `${node}/${id}`));
-  return [...injected, ...activeWithoutEvent(history, known)]
-    .map(({ id, ...span }): FaultSpan => {
-      const end = ends.find(
-        (one) => one.node === span.node && one.t > span.from && (one.id === id || one.id === null),
-      );
-      return { ...span, to: end?.t ?? null };
-    })
-    .sort((one, other) => one.from - other.from);
-}
-
-type Beginning = Omit<FaultSpan, 'to'> & { readonly id: string };
-
-function spanOf({ key, node, t, event }: ReportedEvent<'fault-injected'>): Beginning {
-  return {
-    key,
-    id: event.id,
-    node,
-    peer: event.peer,
-    direction: event.direction,
-    effect: event.effect,
-    owner: ownerName(event.owner),
-    from: t,
-  };
-}
-
-/** Faults that the nodes report as active, but whose events are no longer kept. */
-function activeWithoutEvent(history: History, known: ReadonlySet<string>): Beginning[] {
-  return [...history.nodes.values()].flatMap(({ id: node, frames }) => {
-    const last = frames.last;
-    return (last?.frame.status.faults ?? [])
-      .filter(({ id }) => !known.has(`${node}/${id}`))
-      .map(({ id, peer, direction, effect, owner, ttlMs, leftMs }) => ({
-        key: `${node}/fault/${id}`,
-        ...{ id, node, peer, direction, effect, owner: ownerName(owner) },
-        from: (last?.t ?? 0) - (ttlMs - leftMs),
-      }));
-  });
+export function faultsOf(history: History, events: readonly ReportedEvent[]): FaultSpan[] {
+  const spans = new Map<string, FaultSpan>();
+  function begin(node: string, run: string, from: number, fault: FaultRequest & { id: string }) {
+    const { id, peer, direction, effect, owner } = fault;
+    const key = `${node}/${run}/fault/${id}`;
+    if (spans.has(key)) return;
+    spans.set(key, { key, node, peer, direction, effect, owner: ownerName(owner), from, to: null });
+  }
+  for (const { node, run, t, event } of events) {
+    if (event.type === 'fault-injected') begin(node, run, t, event);
+    if (event.type === 'fault-healed') {
+      const span = spans.get(`${node}/${run}/fault/${event.id}`);
+      if (span) span.to = t;
+    } else if (event.type === 'started') {
+      for (const span of spans.values()) if (span.node === node) span.to ??= t;
+    }
+  }
+  // The event of a fault that is still active may no longer be kept.
+  for (const { id, frames } of history.nodes.values()) {
+    if (!frames.last) continue;
+    const { t, frame } = frames.last;
+    for (const fault of frame.status.faults ?? []) {
+      begin(id, frame.run, t - fault.ttlMs + fault.leftMs, fault);
+    }
+  }
+  return [...spans.values()].sort((one, other) => one.from - other.from);
 }

@@ -12,8 +12,6 @@ export interface MembershipChange {
   /** The node that reported it first. */
   readonly node: string;
   readonly index: number;
-  /** When the first node reported it as committed; null until then. */
-  readonly committedAt: number | null;
   readonly members: readonly MemberOf[];
   /** Whether it is a joint configuration. */
   readonly joint: boolean;
@@ -29,21 +27,14 @@ export function membershipsOf(events: readonly ReportedEvent[]): MembershipChang
     if (event.type !== 'configuration-changed') continue;
     const { configuration } = event;
     const index = configuration.index;
-    const committedAt = event.committed ? t : null;
     const members = configuration.members.map(({ id, role }) => ({ id, role }));
     // An uncommitted configuration may have been replaced at the same index.
     const name = `${index}: ${members.map(({ id, role }) => `${id} ${role}`).join()}`;
-    const known = all.get(name);
     // A node that catches up reports configurations of the past.
-    if (!known && index < committedIndex) continue;
+    if (index < committedIndex) continue;
     if (event.committed) committedIndex = Math.max(committedIndex, index);
     const joint = configuration.outgoing !== null;
-    all.set(
-      name,
-      known
-        ? { ...known, committedAt: known.committedAt ?? committedAt }
-        : { key, t, node, index, committedAt, members, joint },
-    );
+    if (!all.has(name)) all.set(name, { key, t, node, index, members, joint });
   }
   return [...all.values()];
 }

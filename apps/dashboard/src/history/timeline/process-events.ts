@@ -101,7 +101,7 @@ export interface DownSpan {
   readonly to: number | null;
 }
 
-const ends: ReadonlySet<ProcessEvent['what']> = new Set(['killed', 'stopped', 'crashed']);
+export const isExit = (what: string): boolean => ['killed', 'stopped', 'crashed'].includes(what);
 
 /** The periods in which a node was down; `to` is null while it is. */
 export function downSpans(processEvents: readonly ProcessEvent[], node: string): DownSpan[] {
@@ -109,7 +109,7 @@ export function downSpans(processEvents: readonly ProcessEvent[], node: string):
   let downSince: number | null = null;
   for (const { what, t } of processEvents.filter((one) => one.node === node)) {
     // Both the node and the supervisor can report the same end.
-    if (ends.has(what)) downSince ??= t;
+    if (isExit(what)) downSince ??= t;
     if (what !== 'started' || downSince === null) continue;
     spans.push({ from: downSince, to: t });
     downSince = null;

@@ -1,5 +1,5 @@
 import type { History } from '../history.js';
-import type { ProcessEvent } from './process-events.js';
+import { isExit, type ProcessEvent } from './process-events.js';
 import type { ReportedEvent } from './reported-event.js';
 
 /** One node's time as leader of one term, as it reported. */
@@ -14,13 +14,7 @@ export interface Tenure {
   readonly end: string | null;
 }
 
-export const tenureTypes = ['role-changed', 'stepped-down', 'stopping', 'failed'] as const;
-
-interface End {
-  readonly node: string;
-  readonly t: number;
-  readonly why: string | null;
-}
+export const tenureTypes = ['role-changed', 'stepped-down'] as const;
 
 /** All leaders, oldest first. */
 export function tenuresOf(
@@ -28,69 +22,34 @@ export function tenuresOf(
   events: readonly ReportedEvent[],
   processEvents: readonly ProcessEvent[],
 ): Tenure[] {
-  const ends = [...reportedEnds(events), ...endsOfProcesses(history, processEvents)].sort(
-    (one, other) => one.t - other.t,
+  const stepDowns = events.flatMap(({ node, t, event }) =>
+    event.type === 'stepped-down' ? [{ node, t, what: event.reason }] : [],
   );
-  return [...reportedBeginnings(events), ...leadingAtFirst(history, events)]
-    .map((beginning): Tenure => {
-      const end = ends.find(
-        ({ node, t, why }) =>
-          node === beginning.node && (why === null ? t > beginning.from : t >= beginning.from),
-      );
-      return { ...beginning, to: end?.t ?? null, end: end?.why ?? null };
-    })
-    .sort((one, other) => one.from - other.from);
+  const restarts = processEvents.filter(({ what }) => isExit(what) || what === 'started');
+  const ends = [...stepDowns, ...restarts].sort((one, other) => one.t - other.t);
+  return beginningsOf(history, events).map((beginning) => {
+    const { node, from } = beginning;
+    const end = ends.find((one) => one.node === node && one.t >= from);
+    if (end?.what !== 'started') {
+      return { ...beginning, to: end?.t ?? null, end: end?.what ?? null };
+    }
+    // Its exit was not reported, so its last status before the restart counts.
+    return { ...beginning, to: history.of(node).frames.at(end.t)?.t ?? end.t, end: null };
+  });
 }
 
-type Beginning = Omit<Tenure, 'to' | 'end'>;
-
-function reportedBeginnings(events: readonly ReportedEvent[]): Beginning[] {
-  return events.flatMap(({ key, node, t, event }) =>
+function beginningsOf(history: History, events: readonly ReportedEvent[]) {
+  const beginnings = events.flatMap(({ key, node, t, event }) =>
     event.type === 'role-changed' && event.role === 'leader'
       ? [{ key, node, term: event.term, from: t }]
       : [],
   );
-}
-
-/** Leaders that were elected before the first record. */
-function leadingAtFirst(history: History, events: readonly ReportedEvent[]): Beginning[] {
-  return [...history.nodes.values()].flatMap(({ id, frames }): Beginning[] => {
-    const first = frames.first;
-    if (first?.frame.status.role !== 'leader') return [];
-    const { term } = first.frame.status;
-    const hasEvent = events.some(
-      ({ node, t, event }) =>
-        node === id && event.type === 'role-changed' && t <= first.t && event.term === term,
-    );
-    return hasEvent ? [] : [{ key: `${id}/first`, node: id, term, from: first.t }];
-  });
-}
-
-function reportedEnds(events: readonly ReportedEvent[]): End[] {
-  return events.flatMap(({ node, t, event }): End[] => {
-    switch (event.type) {
-      case 'stepped-down':
-        return [{ node, t, why: event.reason }];
-      case 'stopping':
-        return [{ node, t, why: 'stopped' }];
-      case 'failed':
-        return [{ node, t, why: 'crashed' }];
-      case 'role-changed':
-        return event.role === 'leader' ? [] : [{ node, t, why: null }];
-      default:
-        return [];
-    }
-  });
-}
-
-function endsOfProcesses(history: History, processEvents: readonly ProcessEvent[]): End[] {
-  return processEvents.flatMap(({ node, t, what }, at): End[] => {
-    if (what === 'killed' || what === 'crashed' || what === 'stopped') {
-      return [{ node, t, why: what }];
-    }
-    // If its exit was not reported, its last record before the restart counts.
-    const last = what === 'started' ? history.of(node).frames.at(t)?.t : undefined;
-    const exit = processEvents.slice(0, at).findLast((one) => one.node === node)?.how ?? null;
-    return last === undefined || exit !== null ? [] : [{ node, t: last, why: null }];
-  });
+  // The events of an election long ago are no longer kept.
+  for (const { id: node, frames } of history.nodes.values()) {
+    if (frames.first?.frame.status.role !== 'leader') continue;
+    const { term } = frames.first.frame.status;
+    if (beginnings.some((one) => one.node === node && one.term === term)) continue;
+    beginnings.push({ key: `${node}/first`, node, term, from: frames.first.t });
+  }
+  return beginnings.sort((one, other) => one.from - other.from);
 }

@@ -4,7 +4,7 @@ import { recordedElection } from '../../../test/recorded-election.js';
 import type { History } from '../history.js';
 import { failoversOf } from '../../features/timeline/logic/failovers.js';
 import { downSpans, type ProcessEvent } from './process-events.js';
-import { reignsOf } from './reigns.js';
+import { leaderPeriodsOf } from './leader-periods.js';
 import { tapeOf } from '../../features/playback/logic/tape.js';
 import { timelineOf } from './timeline.js';
 
@@ -39,15 +39,15 @@ test('a recorded failover shows leaders, candidates, causes, votes and the winne
 });
 
 test('the last answer of a voter counts: a refusal from an earlier election can arrive before it', () => {
-  const told = new Recorded();
-  told.event('n1', 0, 'election-started', { term: 3, preVote: false, votesNeeded: 2 });
+  const recorded = new Recorded();
+  recorded.event('n1', 0, 'election-started', { term: 3, preVote: false, votesNeeded: 2 });
   for (const [ms, refusal] of [
     [1, 'already-voted'],
     [2, null],
   ] as const) {
-    told.event('n1', ms, 'vote-received', { from: 'n2', term: 3, preVote: false, refusal });
+    recorded.event('n1', ms, 'vote-received', { from: 'n2', term: 3, preVote: false, refusal });
   }
-  const [election] = timelineOf(told.history).elections;
+  const [election] = timelineOf(recorded.history).elections;
   expect(election!.rounds[0]!.votes).toMatchObject([{ voter: 'n2', refusal: null }]);
 });
 
@@ -72,7 +72,7 @@ test('a node that was killed is down until it starts', () => {
 });
 
 test('a node whose end is reported twice is down once', () => {
-  const turn = (t: number, what: ProcessEvent['what']) => ({
+  const change = (t: number, what: ProcessEvent['what']) => ({
     key: `${t}`,
     node: 'n1',
     t,
@@ -80,24 +80,24 @@ test('a node whose end is reported twice is down once', () => {
     how: null,
   });
   const processEvents = [
-    turn(1, 'started'),
-    turn(5, 'crashed'),
-    turn(5, 'crashed'),
-    turn(9, 'started'),
+    change(1, 'started'),
+    change(5, 'crashed'),
+    change(5, 'crashed'),
+    change(9, 'started'),
   ];
   expect(downSpans(processEvents, 'n1')).toEqual([{ from: 5, to: 9 }]);
-  expect(downSpans([...processEvents, turn(12, 'killed')], 'n1').at(-1)).toEqual({
+  expect(downSpans([...processEvents, change(12, 'killed')], 'n1').at(-1)).toEqual({
     from: 12,
     to: null,
   });
 });
 
 test('the time bar shows one leader at a time, and terms never decrease', () => {
-  const reigns = reignsOf(timelineOf(history), span);
-  expect(reigns.map(({ leader }) => leader)).toEqual([first, null, second]);
-  reigns.slice(1).forEach((reign, at) => {
-    expect(reign.from).toBe(reigns[at]?.to);
-    expect(reign.term).toBeGreaterThanOrEqual(reigns[at]?.term ?? NaN);
+  const periods = leaderPeriodsOf(timelineOf(history), span);
+  expect(periods.map(({ leader }) => leader)).toEqual([first, null, second]);
+  periods.slice(1).forEach((period, at) => {
+    expect(period.from).toBe(periods[at]?.to);
+    expect(period.term).toBeGreaterThanOrEqual(periods[at]?.term ?? NaN);
   });
 });
 
@@ -113,12 +113,12 @@ test('the time bar shows the exit, the election and the writes, without gaps in 
 test('a leader whose events are gone is known from its followers', () => {
   const story = new Recorded();
   const { start } = story;
-  story.event('n1', 200, 'role-changed', { role: 'follower', term: 4 });
+  story.event('n1', 200, 'stepped-down', { term: 3 });
   story.event('n1', 300, 'leader-changed', { leader: 'n3', term: 4 });
   story.event('n2', 310, 'leader-changed', { leader: 'n3', term: 4 });
   story.event('n2', 500, 'role-changed', { role: 'leader', term: 5 });
-  const reigns = reignsOf(timelineOf(story.history), { from: start, to: start + 600 });
-  expect(reigns.map(({ from, term, leader }) => [from - start, term, leader])).toEqual([
+  const periods = leaderPeriodsOf(timelineOf(story.history), { from: start, to: start + 600 });
+  expect(periods.map(({ from, term, leader }) => [from - start, term, leader])).toEqual([
     [0, 3, 'n1'],
     [200, 3, null],
     [300, 4, 'n3'],

@@ -41,7 +41,7 @@ export function timelineOf(history: History): Timeline {
     tenures: tenuresOf(history, events, processEvents),
     knownLeaders: knownLeadersOf(events),
     memberships: membershipsOf(events),
-    faults: faultsOf(history, events, processEvents),
+    faults: faultsOf(history, events),
     processEvents,
   };
   cache.set(history, { stamp, timeline });

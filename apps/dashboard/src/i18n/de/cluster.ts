@@ -7,7 +7,7 @@ import { say } from '../phrases.js';
 const ago = (ms: number) => (ms < 1_000 ? 'gerade eben' : `vor ${duration(ms)}`);
 
 export const cluster: Catalogue['cluster'] = {
-  faces: {
+  states: {
     leader: 'Leader',
     candidate: 'Kandidat',
     'pre-candidate': 'Pre-Kandidat',

@@ -110,5 +110,4 @@ export const verdict: Catalogue['verdict'] = {
   canLose: 'Toleriert',
   voters: (tolerance) =>
     tolerance > 0 ? count(tolerance, 'Ausfall', 'Ausfälle') : 'keinen Ausfall',
-  remedies: 'Empfohlene Aktionen',
 };

@@ -1,11 +1,11 @@
 import type { Announcement } from '../../history/cluster/announcements.js';
-import type { Face } from '../../history/cluster/face.js';
+import type { NodeState } from '../../history/cluster/node-state.js';
 import type { Liveness } from '../../history/cluster/observation.js';
 import { duration } from '../notation.js';
 import { count, say, type Sentences } from '../phrases.js';
 import { verdict } from './verdict.js';
 
-const faces: Record<Face['word'], string> = {
+const states: Record<NodeState['word'], string> = {
   leader: 'Leader',
   candidate: 'Candidate',
   'pre-candidate': 'Pre-candidate',
@@ -47,7 +47,7 @@ function ago(ms: number): string {
 
 /** Words for nodes and the cluster that several pages use. */
 export const cluster = {
-  faces,
+  states,
   liveness,
   membership: { voter: 'voter', learner: 'learner' },
   announcements,

@@ -113,5 +113,4 @@ export const verdict = {
   none: 'none',
   canLose: 'Tolerates',
   voters: (tolerance: number) => (tolerance > 0 ? count(tolerance, 'failure') : 'no failures'),
-  remedies: 'Suggested actions',
 };

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
-  import { faceOf } from '../../../history/cluster/face.js';
+  import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import { integer } from '../../../i18n/notation.js';
   import { useActions, useI18n, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
@@ -26,7 +26,7 @@
 
 <section class="card" aria-label={words.controls}>
   {#if node}
-    {@const face = faceOf(node)}
+    {@const face = nodeStateOf(node)}
     <div
       role="group"
       aria-label={words.selected}
@@ -38,7 +38,7 @@
       <header>
         <Glyph shape={face.shape} />
         <h2><a href={href('nodes', node.id)} title={words.details}>{node.id}</a></h2>
-        {i18n.t.cluster.faces[face.word]}
+        {i18n.t.cluster.states[face.word]}
         {#if node.status}<span class="eyebrow">
             {words.commit(integer(node.status.commitIndex))}
           </span>{/if}

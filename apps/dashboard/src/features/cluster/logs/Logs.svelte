@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { useEmbedding } from '../../../embedding.js';
-  import { faceOf } from '../../../history/cluster/face.js';
+  import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
   import { integer } from '../../../i18n/notation.js';
   import { useCluster, useI18n, useRouter } from '../../../state/context.js';
@@ -154,7 +154,7 @@
     {#each logs as log, row (log.id)}
       {@const node = nodes.find(({ id }) => id === log.id)}
       <b class="mono">
-        {#if node}<Glyph shape={faceOf(node).shape} size={12} />{/if}{log.id}
+        {#if node}<Glyph shape={nodeStateOf(node).shape} size={12} />{/if}{log.id}
       </b>
       <LogRow
         {log}

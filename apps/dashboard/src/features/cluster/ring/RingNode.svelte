@@ -1,7 +1,7 @@
 <script lang="ts">
   import { useEmbedding } from '../../../embedding.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
-  import { faceOf } from '../../../history/cluster/face.js';
+  import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { termStyle } from '../../../ui/palette.js';
@@ -27,8 +27,8 @@
 
   const words = $derived(i18n.t.clusterPage);
   const { id, status, liveness } = $derived(node);
-  const face = $derived(faceOf(node));
-  const role = $derived(i18n.t.cluster.faces[face.word]);
+  const face = $derived(nodeStateOf(node));
+  const role = $derived(i18n.t.cluster.states[face.word]);
   const pointers = $derived(
     (embedding.pointers ?? []).filter(
       (one) => (one.kind === 'node' || one.kind === 'timer') && one.node === id,

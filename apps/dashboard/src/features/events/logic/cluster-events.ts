@@ -1,9 +1,10 @@
 import { type EventType, isEvent } from '@quorate/contract';
-import type { FeedEntry } from '../../../history/event-log.js';
+import type { EventLogEntry } from '../../../history/event-log.js';
 import { waysOf } from '../../../history/faults/active-faults.js';
 import type { History } from '../../../history/history.js';
 import { type Election, isGranted } from '../../../history/timeline/elections.js';
 import { memberChanges } from '../../../history/timeline/memberships.js';
+import { isExit } from '../../../history/timeline/process-events.js';
 import { type Timeline, timelineOf } from '../../../history/timeline/timeline.js';
 import type { Content, FeedEvent } from './feed-event.js';
 
@@ -100,33 +101,17 @@ function electionEvents(election: Election): FeedEvent[] {
 function stepDowns({ tenures }: Timeline): FeedEvent[] {
   return tenures.flatMap(({ key, node, to: t, end: reason }, at) => {
     // The end of a process has its own sentence.
-    if (t === null || reason === null || ['killed', 'stopped', 'crashed'].includes(reason)) {
-      return [];
-    }
+    if (t === null || reason === null || isExit(reason)) return [];
     const content = { kind: 'stepped-down', reason } as const;
-    return [
-      {
-        key: `${key}/end`,
-        t,
-        node,
-        topic: 'tenure',
-        content,
-        lastsUntil: tenures[at + 1]?.from ?? Infinity,
-      },
-    ];
+    const lastsUntil = tenures[at + 1]?.from ?? Infinity;
+    return [{ key: `${key}/end`, t, node, topic: 'tenure', content, lastsUntil }];
   });
 }
 
 function newFollowers({ knownLeaders }: Timeline): FeedEvent[] {
-  return knownLeaders
-    .filter(({ node, leader }) => node !== leader)
-    .map(({ key, t, node, leader }) => ({
-      key,
-      t,
-      node,
-      topic: 'tenure',
-      content: { kind: 'follows', leader },
-    }));
+  return knownLeaders.flatMap(({ key, t, node, leader }) =>
+    node === leader ? [] : { key, t, node, topic: 'tenure', content: { kind: 'follows', leader } },
+  );
 }
 
 function memberEvents({ memberships }: Timeline): FeedEvent[] {
@@ -156,20 +141,14 @@ function faultEvents({ faults }: Timeline): FeedEvent[] {
   return faults.flatMap((fault): FeedEvent[] => {
     const { key, node, effect, owner, from, to } = fault;
     const base = { node, topic: 'fault', links: waysOf(node, fault) } as const;
-    const begin: FeedEvent = {
-      ...base,
-      key,
-      t: from,
-      content: { kind: 'fault', effect, owner },
-      lastsUntil: to ?? Infinity,
-    };
-    return to === null
-      ? [begin]
-      : [begin, { ...base, key: `${key}/end`, t: to, content: { kind: 'healed' } }];
+    const content = { kind: 'fault', effect, owner } as const;
+    const begin = { ...base, key, t: from, content, lastsUntil: to ?? Infinity };
+    if (to === null) return [begin];
+    return [begin, { ...base, key: `${key}/end`, t: to, content: { kind: 'healed' } }];
   });
 }
 
-function nodeEvent(entry: FeedEntry): FeedEvent[] {
+function nodeEvent(entry: EventLogEntry): FeedEvent[] {
   const { key, t, node } = entry;
   const as = (topic: FeedEvent['topic'], content: Content) => [{ key, t, node, topic, content }];
   if (entry.kind === 'gap') return as(null, { kind: 'gap', missing: entry.missing });

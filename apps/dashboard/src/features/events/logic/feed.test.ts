@@ -60,7 +60,7 @@ test('the cause of a long outage stays, and its repeated elections are one line 
     expect(causeOf(lines, cluster.view)?.content.kind).toBe('fault');
     expect(Math.max(...lines.map(({ counts }) => counts.get('n3') ?? 0))).toBeGreaterThan(50);
   });
-  expect(said[0]).toBe('The network between n1, n2 and n3, n4 is cut.');
+  expect(said[0]).toBe('The network is cut between n1, n2 and n3, n4.');
   expect(said).toContain('n1 steps down: no majority answers it.');
   expect(said.length).toBeLessThan(7);
 });
@@ -168,6 +168,16 @@ test('a recorded failover gives causes before effects, and leads to its messages
   );
   const flight = history.flights.find(inspectionOf(history, campaign!)?.message ?? '');
   expect(flight?.message).toMatchObject({ type: 'vote-request', preVote: false });
+});
+
+test('a leader wins before it appends, although its trace has an earlier time than its events', () => {
+  const recorded = new Recorded()
+    .event('n2', 0, 'election-started', { term: 4 })
+    .trace('n2', 9, { kind: 'log', whole: false, runs: [[11, 11, 4]] })
+    .event('n2', 10, 'election-won', { term: 4 })
+    .event('n2', 10, 'role-changed', { role: 'leader', term: 4 })
+    .event('n2', 10, 'leader-changed', { leader: 'n2', term: 4 });
+  expect(sentences(recorded.history, 0).join()).toMatch(inOrder('n2 wins', 'n2 appends entry 11'));
 });
 
 test('each step of a message has a sentence', () => {

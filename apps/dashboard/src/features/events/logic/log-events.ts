@@ -2,6 +2,7 @@ import { committedBy } from '../../../history/commit-rates.js';
 import type { History } from '../../../history/history.js';
 import type { NodeHistory } from '../../../history/node-history.js';
 import { Series } from '../../../history/series.js';
+import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import type { Content, Entries, FeedEvent } from './feed-event.js';
 
@@ -9,6 +10,8 @@ import type { Content, Entries, FeedEvent } from './feed-event.js';
 interface LogChange extends Entries {
   readonly t: number;
   readonly kind: 'added' | 'committed';
+  /** The term of the last added entry. */
+  readonly term?: number;
 }
 
 /** Further changes within a second extend the previous one. */
@@ -27,7 +30,8 @@ class LogChanges {
       if (record.kind === 'log') {
         // A node sends its whole log when the page connects, and may have caught up before that.
         const from = record.whole ? this.#last + 1 : (record.runs[0]?.[0] ?? Infinity);
-        this.#add({ t, kind: 'added', from, to: record.runs.at(-1)?.[1] ?? 0 });
+        const [, to = 0, term = 0] = record.runs.at(-1) ?? [];
+        this.#add({ t, kind: 'added', from, to, term });
       } else if (record.kind === 'mark') {
         this.#add({ t, kind: 'committed', from: this.#commit + 1, to: record.commit });
         this.#last = record.last;
@@ -69,12 +73,26 @@ export function logEvents(history: History, node: NodeHistory): FeedEvent[] {
   }
 
   return reader.of(node).flatMap((change) => {
-    const { t, kind, from } = change;
-    const content = contentOf(change);
-    return content
-      ? [{ key: `${node.id}/${kind}/${from}/${t}`, t, node: node.id, topic: 'log', content }]
-      : [];
+    const t = causedAt(history, node.id, change);
+    const content = contentOf({ ...change, t });
+    const key = `${node.id}/${change.kind}/${change.from}/${change.t}`;
+    return content ? [{ key, t, node: node.id, topic: 'log', content }] : [];
   });
+}
+
+/** The events of one step of a node can have times up to this much later than its trace, ms. */
+const stepMs = 100;
+
+/** The time of a change, but not before the election or the truncation that has caused it. */
+function causedAt(history: History, node: string, { t, from, term }: LogChange): number {
+  const entries = history.events.of(node).entries.between(t, t + stepMs);
+  if (term === undefined || entries.length === 0) return t;
+  const cause = eventsOfType(entries, ['leader-changed', 'log-truncated']).findLast(({ event }) =>
+    event.type === 'log-truncated'
+      ? event.from === from && event.term === term
+      : event.leader !== null && event.term === term,
+  );
+  return cause?.t ?? t;
 }
 
 /** When a node may have regained contact with the leader, and the cluster's commit index at that time. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type Curves, summariesOf } from '../logic/curves.js';
-  import { type Measure, unitOf } from '../logic/measures.js';
+  import { definitions, type Measure } from '../logic/measures.js';
   import { useI18n } from '../../../state/context.js';
   import { figureText } from './figures.js';
 
@@ -26,7 +26,7 @@
       </tr>
     </thead>
     {#each [...all] as [measure, curves] (measure)}
-      {@const unit = unitOf[measure]}
+      {@const unit = definitions[measure].unit}
       {@const rows = summariesOf(curves)}
       <tbody>
         {#each rows as row, at (row.node)}

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import 'uplot/dist/uPlot.min.css';
   import { type Curves, summariesOf } from '../logic/curves.js';
-  import { type Measure, unitOf } from '../logic/measures.js';
+  import { definitions, type Measure } from '../logic/measures.js';
   import type { Span } from '../../../history/recording/kept-record.js';
   import { useAppearance, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
   import { Chart } from './draw-chart.js';
@@ -11,13 +11,7 @@
   import Legend from './Legend.svelte';
 
   /** One measure of all nodes over time, and in words for those who do not see it. */
-  const {
-    measure,
-    curves,
-    span,
-    nodes,
-    leaders,
-  }: {
+  interface Props {
     measure: Measure;
     curves: Curves;
     span: Span;
@@ -25,14 +19,15 @@
     nodes: readonly string[];
     /** The leader at each time of the curves. */
     leaders: readonly (string | null)[];
-  } = $props();
+  }
+  const { measure, curves, span, nodes, leaders }: Props = $props();
 
   const appearance = useAppearance();
   const i18n = useI18n();
   const playhead = usePlayhead();
   const range = useTimeRange();
   const words = $derived(i18n.t.metrics);
-  const unit = $derived(unitOf[measure]);
+  const unit = $derived(definitions[measure].unit);
   const figures = $derived(
     summariesOf(curves).map(({ node, last, highest }) =>
       words.figures(node, figureText(last, unit), figureText(highest, unit)),
@@ -46,7 +41,7 @@
       leads: leaders.map((leader) => leader === name),
     })),
   );
-  const at = $derived(playhead.isLive ? span.to : playhead.time);
+  const at = $derived(playhead.isLive ? Infinity : playhead.time);
 
   let parent: HTMLElement;
   let width = $state(0);

@@ -1,6 +1,7 @@
 import uPlot from 'uplot';
 import type { Span } from '../../../history/recording/kept-record.js';
 import { clock } from '../../../i18n/notation.js';
+import { readPalette } from '../../../ui/palette.js';
 
 export interface Line {
   readonly dash: readonly number[];
@@ -14,7 +15,7 @@ export interface Drawing {
   readonly span: Span;
   readonly times: readonly number[];
   readonly lines: readonly Line[];
-  /** The time that is shown, page time. */
+  /** The time that is shown, page time; Infinity while the page is live. */
   readonly at: number;
 }
 
@@ -78,11 +79,11 @@ export class Chart {
 
   #options(lines: readonly Line[], width: number): uPlot.Options {
     const style = getComputedStyle(this.parent);
-    const colour = (property: string) => resolved(this.parent, property);
+    const palette = readPalette(this.parent);
     const axis: uPlot.Axis = {
-      stroke: colour('--ink-faint'),
+      stroke: palette['ink-faint'],
       font: `11px ${style.fontFamily}`,
-      grid: { stroke: colour('--line'), width: 1 },
+      grid: { stroke: palette.line, width: 1 },
       ticks: { show: false },
     };
     return {
@@ -101,8 +102,8 @@ export class Chart {
       ],
       series: [
         {},
-        ...lines.map((line) => seriesOf(line, colour('--ink-soft'), 1)),
-        ...lines.map((line) => seriesOf(line, colour('--leader'), 2)),
+        ...lines.map((line) => seriesOf(line, palette['ink-soft'], 1.25)),
+        ...lines.map((line) => seriesOf(line, palette.leader, 2)),
       ],
       cursor: {
         // Other charts show the cursor, but do not select a range.
@@ -114,7 +115,7 @@ export class Chart {
         drag: { x: true, y: false, setScale: false },
       },
       hooks: {
-        draw: [(plot) => this.#paintPlayhead(plot, colour('--ink'))],
+        draw: [(plot) => this.#paintPlayhead(plot, palette.ink)],
         setCursor: [({ cursor }) => this.events.point(cursor.idx ?? null)],
         ready: [(plot) => this.#listen(plot)],
         setSelect: [
@@ -164,15 +165,6 @@ function isolatedPoints(plot: uPlot, series: number): number[] {
   return [...plot.data[0].keys()].filter(
     (index) => has(index) && !has(index - 1) && !has(index + 1),
   );
-}
-
-/** A canvas cannot resolve custom properties, so read the value from an element. */
-function resolved(within: HTMLElement, property: string): string {
-  const probe = within.appendChild(document.createElement('i'));
-  probe.style.color = `var(${property})`;
-  const { color } = getComputedStyle(probe);
-  probe.remove();
-  return color;
 }
 
 /** As everywhere on the page; only a chart that is drawn large shows parts of a second. */

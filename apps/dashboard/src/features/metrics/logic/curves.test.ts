@@ -3,7 +3,7 @@ import { frame, leading, status } from '../../../../test/fixtures.js';
 import { sample } from '../../../../test/heard.js';
 import { History } from '../../../history/history.js';
 import { csvOf, curvesOf, summariesOf, timesOf } from './curves.js';
-import { figureOf, measures } from './measures.js';
+import { definitions, measures } from './measures.js';
 
 const selection = { quantile: 'p99', message: null } as const;
 
@@ -71,15 +71,18 @@ test('a sample from before the page was opened fills its whole period', () => {
 test('every metric can be read from a sample', () => {
   for (const measure of measures) {
     if (measure === 'lag') continue;
-    expect([measure, typeof figureOf(measure, sample(), selection)]).toEqual([measure, 'number']);
+    expect([measure, typeof definitions[measure].read(sample(), selection)]).toEqual([
+      measure,
+      'number',
+    ]);
   }
 });
 
 test('messages can be counted by type', () => {
   const sent = sample({ sent: { heartbeat: 3, 'append-request': 4 } });
-  expect(figureOf('sent', sent, selection)).toBe(7);
-  expect(figureOf('sent', sent, { ...selection, message: 'heartbeat' })).toBe(3);
-  expect(figureOf('sent', sent, { ...selection, message: 'vote-request' })).toBe(0);
+  expect(definitions.sent.read(sent, selection)).toBe(7);
+  expect(definitions.sent.read(sent, { ...selection, message: 'heartbeat' })).toBe(3);
+  expect(definitions.sent.read(sent, { ...selection, message: 'vote-request' })).toBe(0);
 });
 
 test('a line of a chart has a summary, and can be exported as CSV', () => {

@@ -1,7 +1,9 @@
+import type { MetricsSample } from '@quorate/contract';
+import type { NodeHistory } from '../../../history/node-history.js';
 import type { History } from '../../../history/history.js';
 import type { Span } from '../../../history/recording/kept-record.js';
 import { quantile } from '../../../history/quantile.js';
-import { type Selection, figureOf, type Measure } from './measures.js';
+import { type Selection, definitions, type Measure } from './measures.js';
 
 /** One metric of several nodes at the same times; null where there is no sample. */
 export interface Curves {
@@ -29,32 +31,26 @@ export function curvesOf(
   selection: Selection,
 ): Curves {
   const step = Math.max(sampleMs, (times[1] ?? 0) - (times[0] ?? 0));
-  const figureAt = (node: string, t: number) =>
-    measure === 'lag'
-      ? lagAt(history, node, t)
-      : sampledAt(history, node, t, step, (sample) => figureOf(measure, sample, selection));
+  function figureAt(node: string, t: number): number | null {
+    if (measure === 'lag') return lagAt(history, node, t);
+    const sample = sampleAt(history.of(node), t, step);
+    return sample && definitions[measure].read(sample, selection);
+  }
   return {
     times,
     byNode: new Map(nodes.map((node) => [node, times.map((t) => figureAt(node, t))])),
   };
 }
 
-function sampledAt(
-  history: History,
-  node: string,
-  t: number,
-  step: number,
-  figure: (sample: Parameters<typeof figureOf>[1]) => number | null,
-): number | null {
-  const { metrics } = history.of(node);
+function sampleAt({ metrics }: NodeHistory, t: number, step: number): MetricsSample | null {
   const next = metrics.all()[metrics.countUntil(t)];
   // A node without a client takes a sample only every few seconds.
   if (next && next.sample.overMs > 2 * sampleMs && t > next.t - next.sample.overMs) {
-    return figure(next.sample);
+    return next.sample;
   }
   const found = metrics.at(t);
-  // Allow half an interval more, because samples do not arrive exactly once a second.
-  return found && t - found.t < step + sampleMs / 2 ? figure(found.sample) : null;
+  // Allow an interval more, because samples do not arrive exactly once a second.
+  return found && t - found.t < step + sampleMs ? found.sample : null;
 }
 
 /** Without a frame for this long, a node's lag is unknown, ms. */

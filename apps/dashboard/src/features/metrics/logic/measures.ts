@@ -1,48 +1,6 @@
 import type { MetricsSample } from '@quorate/contract';
 
-/** The metrics of a node, in the order of the page. */
-export const measures = [
-  'committed',
-  'writes',
-  'reads',
-  'writeLatency',
-  'readLatency',
-  'sync',
-  'batch',
-  'openCalls',
-  'unapplied',
-  'lag',
-  'sent',
-  'elections',
-  'memory',
-  'cpu',
-  'loop',
-] as const;
-export type Measure = (typeof measures)[number];
-
-/** A simulated node has no process of its own. */
-export const measuresOfProcess: readonly Measure[] = ['memory', 'cpu', 'loop'];
-
-/** The unit of a metric. */
 export type Unit = 'perSecond' | 'ms' | 'entries' | 'calls' | 'times' | 'bytes' | 'share';
-
-export const unitOf: Readonly<Record<Measure, Unit>> = {
-  committed: 'perSecond',
-  writes: 'perSecond',
-  reads: 'perSecond',
-  writeLatency: 'ms',
-  readLatency: 'ms',
-  sync: 'ms',
-  batch: 'entries',
-  openCalls: 'calls',
-  unapplied: 'entries',
-  lag: 'entries',
-  sent: 'perSecond',
-  elections: 'times',
-  memory: 'bytes',
-  cpu: 'share',
-  loop: 'ms',
-};
 
 export interface Selection {
   /** The quantile, for latencies. */
@@ -51,42 +9,37 @@ export interface Selection {
   readonly message: string | null;
 }
 
-/** The value in a sample; null if it has none. Lag is computed elsewhere. */
-export function figureOf(
-  measure: Exclude<Measure, 'lag'>,
-  sample: MetricsSample,
-  { quantile, message }: Selection,
-): number | null {
-  switch (measure) {
-    case 'committed':
-      return sample.log.committed;
-    case 'writes':
-      return sample.writes.rate;
-    case 'reads':
-      return sample.reads.rate;
-    case 'writeLatency':
-      return sample.writes.latency[quantile];
-    case 'readLatency':
-      return sample.reads.latency[quantile];
-    case 'sync':
-      return sample.log.sync[quantile];
-    case 'batch':
-      return sample.log.batch;
-    case 'openCalls':
-      return sample.queues.openCalls;
-    case 'unapplied':
-      return sample.queues.unapplied;
-    case 'sent':
-      return message === null
-        ? Object.values(sample.sent).reduce((sum, rate) => sum + rate, 0)
-        : (sample.sent[message] ?? 0);
-    case 'elections':
-      return sample.elections.started;
-    case 'memory':
-      return sample.process.rssBytes;
-    case 'cpu':
-      return sample.process.cpu;
-    case 'loop':
-      return sample.process.loop[quantile];
-  }
-}
+/** Reads a metric from a sample; null if the sample has no value for it. */
+type Read = (sample: MetricsSample, selection: Selection) => number | null;
+
+const metric = (unit: Unit, read: Read) => ({ unit, read });
+
+/** The metrics of a node, in the order of the page. */
+export const definitions = {
+  committed: metric('perSecond', ({ log }) => log.committed),
+  writes: metric('perSecond', ({ writes }) => writes.rate),
+  reads: metric('perSecond', ({ reads }) => reads.rate),
+  writeLatency: metric('ms', ({ writes }, { quantile }) => writes.latency[quantile]),
+  readLatency: metric('ms', ({ reads }, { quantile }) => reads.latency[quantile]),
+  sync: metric('ms', ({ log }, { quantile }) => log.sync[quantile]),
+  batch: metric('entries', ({ log }) => log.batch),
+  openCalls: metric('calls', ({ queues }) => queues.openCalls),
+  unapplied: metric('entries', ({ queues }) => queues.unapplied),
+  /** It comes from the leader's status, not from a sample. */
+  lag: { unit: 'entries' as const },
+  sent: metric('perSecond', ({ sent }, { message }) =>
+    message === null
+      ? Object.values(sent).reduce((sum, one) => sum + one, 0)
+      : (sent[message] ?? 0),
+  ),
+  elections: metric('times', ({ elections }) => elections.started),
+  memory: metric('bytes', ({ process }) => process.rssBytes),
+  cpu: metric('share', ({ process }) => process.cpu),
+  loop: metric('ms', ({ process }, { quantile }) => process.loop[quantile]),
+};
+
+export type Measure = keyof typeof definitions;
+export const measures = Object.keys(definitions) as Measure[];
+
+/** A simulated node has no process of its own. */
+export const measuresOfProcess: readonly Measure[] = ['memory', 'cpu', 'loop'];

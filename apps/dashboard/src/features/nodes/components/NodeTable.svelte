@@ -1,7 +1,7 @@
 <script lang="ts">
   import { catchUpOf } from '../../../history/cluster/catch-up.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
-  import { faceOf } from '../../../history/cluster/face.js';
+  import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import { integer } from '../../../i18n/notation.js';
   import { useCluster, useI18n } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
@@ -23,7 +23,7 @@
 
 {#snippet row(node: NodeView)}
   {@const { id, liveness, membership, differs, lastContactMs } = node}
-  {@const face = faceOf(node)}
+  {@const face = nodeStateOf(node)}
   {@const status = membership === 'blank' ? null : node.status}
   {@const progress = leader?.peers.find((peer) => peer.id === id)}
   {@const isLeaving = configuration.leaving.some((member) => member.id === id)}
@@ -36,7 +36,7 @@
     <th scope="row">
       <a class="mono" href={href('nodes', id)}><Glyph shape={face.shape} size={16} />{id}</a>
     </th>
-    <td data-field="role">{i18n.t.cluster.faces[face.word]}</td>
+    <td data-field="role">{i18n.t.cluster.states[face.word]}</td>
     <td>
       {#if isLeaving}{t.table.leaving}{:else if membership !== face.word}{t.states[membership]}{/if}
       {#if availability.critical.includes(id)}<small class="warn">{t.table.critical}</small>{/if}

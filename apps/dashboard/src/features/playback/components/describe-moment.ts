@@ -12,10 +12,10 @@ export function describeMoment(
   reachMs: number,
   words: Catalogue['time'],
 ): string[] {
-  const reign = tape.reigns.find(({ from, to }) => from <= t && t <= to);
+  const period = tape.periods.find(({ from, to }) => from <= t && t <= to);
   const unheard = tape.unheard.some(({ from, to }) => from <= t && t <= to);
   const lines = [
-    reign ? words.moment(t, reign.term, reign.leader) : clock(t),
+    period ? words.moment(t, period.term, period.leader) : clock(t),
     ...(unheard ? [words.unheard] : []),
     ...tape.marks
       .filter((mark) => Math.abs(mark.t - t) <= reachMs)

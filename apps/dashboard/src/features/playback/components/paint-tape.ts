@@ -65,7 +65,7 @@ export function paintTape(pen: Pen, tape: Tape): void {
     hatch(context, { ...box, top: 0, height: tapeHeight });
   }
   paintWrites(pen, tape.writes);
-  paintReigns(pen, tape.reigns, x);
+  paintPeriods(pen, tape.periods, x);
   context.strokeStyle = palette.warn;
   for (const fault of tape.faults) {
     const left = x(Math.max(from, fault.from));
@@ -75,15 +75,15 @@ export function paintTape(pen: Pen, tape: Tape): void {
   paintMarks(pen, tape.marks, x);
 }
 
-function paintReigns(
+function paintPeriods(
   { context, palette }: Pen,
-  reigns: Tape['reigns'],
+  periods: Tape['periods'],
   x: (t: number) => number,
 ): void {
   context.font = '600 10px system-ui, sans-serif';
   context.textBaseline = 'middle';
   context.textAlign = 'left';
-  for (const { from, to, term, leader } of reigns) {
+  for (const { from, to, term, leader } of periods) {
     const left = x(from);
     const width = Math.max(1, x(to) - left);
     if (leader === null) {

@@ -4,7 +4,7 @@ import type { NodeHistory } from '../../../history/node-history.js';
 import type { Span } from '../../../history/recording/kept-record.js';
 import type { FaultSpan } from '../../../history/timeline/faults.js';
 import type { ProcessEvent } from '../../../history/timeline/process-events.js';
-import { type Reign, reignsOf } from '../../../history/timeline/reigns.js';
+import { type LeaderPeriod, leaderPeriodsOf } from '../../../history/timeline/leader-periods.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 
 /** An event, drawn as a symbol on the time bar. */
@@ -19,7 +19,7 @@ export interface Mark {
 /** What the time bar shows for a range of time. */
 export interface Tape {
   readonly span: Span;
-  readonly reigns: readonly Reign[];
+  readonly periods: readonly LeaderPeriod[];
   readonly marks: readonly Mark[];
   readonly faults: readonly FaultSpan[];
   /** Entries committed in each of equal parts of the span. */
@@ -41,7 +41,7 @@ export function tapeOf(history: History, span: Span, parts: number): Tape {
   const times = Array.from({ length: parts + 1 }, (_, at) => span.from + at * step);
   return {
     span,
-    reigns: reignsOf(timeline, span),
+    periods: leaderPeriodsOf(timeline, span),
     marks: marksOf(history).filter(({ t }) => t >= span.from && t <= span.to),
     faults: timeline.faults.filter(
       ({ from, to }) => from <= span.to && (to ?? Infinity) >= span.from,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { termStyle } from '../../../ui/palette.js';
   import { type Election, isGranted, type Vote } from '../../../history/timeline/elections.js';
-  import { duration } from '../../../i18n/notation.js';
+  import { latency } from '../../../i18n/notation.js';
   import { useI18n } from '../../../state/context.js';
   import TimeLink from '../../events/TimeLink.svelte';
 
@@ -14,19 +14,9 @@
 
   const last = $derived(election.rounds.at(-1));
   const granted = $derived(last?.votes.filter(isGranted).length ?? 0);
-  const cause = $derived.by(() => {
-    const { causes } = words;
-    switch (election.cause) {
-      case 'timeout':
-      case 'disconnected':
-      case 'transfer':
-        return causes[election.cause](election.lastLeader);
-      case 'asked':
-        return causes.asked();
-      default:
-        return causes.unknown();
-    }
-  });
+  const cause = $derived(
+    new Map(Object.entries(words.causes)).get(election.cause ?? '') ?? words.causes.unknown,
+  );
 
   function answerOf({ refusal, counted }: Vote): string {
     const answer =
@@ -51,12 +41,12 @@
     </td>
     <td class="mono"><i style:background={termStyle(election.term)}></i>{election.term}</td>
     <td class="mono">{election.candidate}</td>
-    <td class="cause">{cause}</td>
-    <td>{last ? words.tally(granted, last.votesNeeded) : '–'}</td>
-    <td>{election.until === null ? '–' : duration(election.until - election.t)}</td>
     <td class={election.outcome}>
       {words.outcomes[election.outcome]}{times > 1 ? ` ×${times}` : ''}
     </td>
+    <td class="cause">{cause(election.lastLeader)}</td>
+    <td>{last ? words.tally(granted, last.votesNeeded) : '–'}</td>
+    <td>{election.until === null ? '–' : latency(election.until - election.t)}</td>
   </tr>
   {#if open}
     <tr>

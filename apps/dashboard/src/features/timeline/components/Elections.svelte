@@ -10,6 +10,7 @@
 
   const i18n = useI18n();
   const words = $derived(i18n.t.timeline.elections);
+  const columns = ['when', 'term', 'candidate', 'outcome', 'cause', 'votes', 'took'] as const;
   const most = 30;
   const rows = $derived(withoutRepeats(elections).reverse());
 </script>
@@ -23,13 +24,7 @@
       <table>
         <thead>
           <tr>
-            <th scope="col">{words.when}</th>
-            <th scope="col">{words.term}</th>
-            <th scope="col">{words.candidate}</th>
-            <th scope="col">{words.cause}</th>
-            <th scope="col">{words.votes}</th>
-            <th scope="col">{words.took}</th>
-            <th scope="col">{words.outcome}</th>
+            {#each columns as column (column)}<th scope="col">{words[column]}</th>{/each}
           </tr>
         </thead>
         {#each rows.slice(0, most) as { election, times } (election.key)}

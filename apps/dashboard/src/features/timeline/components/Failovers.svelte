@@ -2,7 +2,7 @@
   import { quantile } from '../../../history/quantile.js';
   import type { Span } from '../../../history/recording/kept-record.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
-  import { duration } from '../../../i18n/notation.js';
+  import { latency } from '../../../i18n/notation.js';
   import { useCluster, useI18n } from '../../../state/context.js';
   import TimeLink from '../../events/TimeLink.svelte';
   import LeaderChange from '../../why/LeaderChange.svelte';
@@ -45,7 +45,7 @@
             {#if ms !== null}
               <div>
                 <dt>{words[phase]}</dt>
-                <dd>{duration(ms)}</dd>
+                <dd>{latency(ms)}</dd>
               </div>
             {/if}
           {/each}

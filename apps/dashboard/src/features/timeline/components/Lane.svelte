@@ -3,6 +3,7 @@
   import { downSpans } from '../../../history/timeline/process-events.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
   import { useI18n } from '../../../state/context.js';
+  import { withoutRepeats } from '../logic/repeats.js';
   import type { Scale } from './scale.js';
 
   interface Props {
@@ -16,9 +17,21 @@
   const i18n = useI18n();
   const words = $derived(i18n.t.timeline);
   const { span } = $derived(scale);
+  const elections = $derived(
+    timeline.elections.filter(
+      ({ candidate, t }) => candidate === node && scale.shows({ from: t, to: t }),
+    ),
+  );
 </script>
 
 <div class="lane">
+  {#each timeline.faults.filter((one) => [one.node, one.peer].includes(node) && scale.shows(one)) as fault (fault.key)}
+    <span
+      class="fault"
+      style={scale.bar(fault)}
+      title={i18n.t.time.fault(fault.node, fault.peer, fault.owner)}
+    ></span>
+  {/each}
   {#each timeline.tenures.filter((one) => one.node === node && scale.shows(one)) as tenure (tenure.key)}
     {@const { term, from, to } = tenure}
     {@const name = words.leads(node, term, (to ?? span.to) - from)}
@@ -43,7 +56,7 @@
       ✕
     </span>
   {/each}
-  {#each timeline.elections.filter((one) => one.candidate === node && one.t >= span.from && one.t <= span.to) as { key, t, term, outcome } (key)}
+  {#each withoutRepeats(elections).map(({ election }) => election) as { key, t, term, outcome } (key)}
     <i
       class={['election', outcome]}
       style:left="{scale.at(t)}%"
@@ -66,11 +79,17 @@
     background: var(--inset);
   }
 
+  .fault,
   .tenure,
   .down {
     position: absolute;
     top: 0;
     bottom: 0;
+  }
+
+  .fault {
+    border-bottom: 2px solid var(--warn);
+    background: var(--warn-wash);
   }
 
   .tenure {

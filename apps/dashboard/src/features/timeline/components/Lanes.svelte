@@ -102,11 +102,6 @@
       {#each nodes as node (node)}
         <Lane {node} {timeline} {scale} />
       {/each}
-      {#each timeline.faults.filter((one) => scale.shows(one)) as fault (fault.key)}
-        {@const { node, peer, owner } = fault}
-        <span class="fault" style={scale.bar(fault)} title={i18n.t.time.fault(node, peer, owner)}
-        ></span>
-      {/each}
       <i class="playhead" style:left="{scale.at(at)}%"></i>
       {#if brush}
         <i class="brush" style={scale.bar(brushed(brush))}></i>
@@ -159,23 +154,8 @@
     user-select: none;
   }
 
-  .fault,
+  .playhead,
   .brush {
-    position: absolute;
-    top: 0;
-    bottom: 0;
-  }
-
-  .fault {
-    background: repeating-linear-gradient(
-      45deg,
-      transparent 0 6px,
-      color-mix(in srgb, var(--warn) 28%, transparent) 6px 8px
-    );
-    pointer-events: none;
-  }
-
-  .playhead {
     position: absolute;
     top: 0;
     bottom: 0;

@@ -23,11 +23,11 @@ export type Proof = { readonly node: string; readonly t: number } & (
   | { readonly kind: 'progress'; readonly progress: Progress }
 );
 
-/** One cause, with evidence and remedies. */
 export type Cause = VerdictCause | ChangeCause | BehindCause | PendingCause | RefusedCause;
 
-export interface Answer<C = Cause> {
-  readonly cause: C;
+/** One cause, with evidence and remedies. */
+export interface Answer {
+  readonly cause: Cause;
   readonly proofs: readonly Proof[];
   /** Ids of actions that help. */
   readonly remedies: readonly string[];
@@ -35,12 +35,6 @@ export interface Answer<C = Cause> {
   readonly next: Question | null;
 }
 
-/** A rule: what it finds, or nothing. */
-export type Rule<C> = () => Answer<C> | null;
-
-export function answer<C>(
-  cause: C,
-  { proofs = [], remedies = [], next = null }: Partial<Omit<Answer, 'cause'>> = {},
-): Answer<C> {
-  return { cause, proofs, remedies, next };
+export function answer(cause: Cause, support: Partial<Omit<Answer, 'cause'>> = {}): Answer {
+  return { cause, proofs: [], remedies: [], next: null, ...support };
 }

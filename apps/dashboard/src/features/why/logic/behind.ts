@@ -1,51 +1,96 @@
-import type { SnapshotTransfer } from '@quorate/contract';
+import type { NodeStatus, SnapshotTransfer } from '@quorate/contract';
+import type { NodeView } from '../../../history/cluster/cluster-view.js';
 import { away } from '../../../history/cluster/reasons.js';
-import type { ActiveFault } from '../../../history/faults/active-faults.js';
+import { type ActiveFault, activeFaults } from '../../../history/faults/active-faults.js';
 import { answer, type Answer } from './answer.js';
-import type { Evidence } from './evidence.js';
-import { Lag } from './lag.js';
+import { type Evidence, proofOf } from './evidence.js';
 import { explainReason } from './verdict.js';
 
-export type BehindCause = { readonly node: string } & (
-  | { readonly kind: 'unknown-node' }
-  | { readonly kind: 'not-behind' }
-  | { readonly kind: 'not-a-member' }
-  | { readonly kind: 'nobody-leads' }
-  | {
-      readonly kind: 'link-faults';
-      readonly leader: string;
-      readonly faults: readonly ActiveFault[];
-    }
-  | { readonly kind: 'not-connected'; readonly leader: string; readonly error: string }
-  | {
-      readonly kind: 'snapshot';
-      readonly leader: string;
-      readonly transfer: SnapshotTransfer | null;
-    }
-  | { readonly kind: 'conflict'; readonly leader: string; readonly next: number }
-  | { readonly kind: 'disk-refuses'; readonly fault: 'full' | 'failed' | 'stalled' }
-  | { readonly kind: 'disk-slow'; readonly undurable: number; readonly syncMs: number }
-  | { readonly kind: 'stalls'; readonly ms: number }
-  | { readonly kind: 'just-started'; readonly ms: number; readonly missing: number }
-  | { readonly kind: 'applying'; readonly unapplied: number }
-  | {
-      readonly kind: 'catching-up';
-      readonly leader: string;
-      readonly missing: number;
-      readonly inflight: number;
-    }
+export type BehindCause = { node: string } & (
+  | { kind: 'unknown-node' }
+  | { kind: 'not-behind' }
+  | { kind: 'not-a-member' }
+  | { kind: 'nobody-leads' }
+  | { kind: 'link-faults'; leader: string; faults: readonly ActiveFault[] }
+  | { kind: 'not-connected'; leader: string; error: string }
+  | { kind: 'snapshot'; leader: string; transfer: SnapshotTransfer | null }
+  | { kind: 'conflict'; leader: string; next: number }
+  | { kind: 'disk-refuses'; fault: 'full' | 'failed' | 'stalled' }
+  | { kind: 'disk-slow'; undurable: number; syncMs: number }
+  | { kind: 'stalls'; ms: number }
+  | { kind: 'just-started'; ms: number; missing: number }
+  | { kind: 'applying'; unapplied: number }
+  | { kind: 'catching-up'; leader: string; missing: number; inflight: number }
 );
 
+/** A process younger than this may still be catching up, ms. */
+const youngMs = 15_000;
+const recentMs = 5_000;
+/** A longer fsync or stall slows a node down, ms. */
+const slowMs = 100;
+
 /** Why a node lacks entries that are committed, or has not applied what it has: the main cause first. */
-export function whyBehind(evidence: Evidence, id: string): Answer[] {
-  const node = evidence.node(id);
-  if (!node) return [answer({ kind: 'unknown-node', node: id })];
-  if (node.liveness !== 'live' && !node.isHeardByPeers) {
-    return [explainReason(evidence, away(node))];
+export function whyBehind(evidence: Evidence, node: string): Answer[] {
+  const view = evidence.node(node);
+  if (!view) return [answer({ kind: 'unknown-node', node })];
+  if (view.liveness !== 'live') return [explainReason(evidence, away(view))];
+  if (view.membership === 'blank' || view.membership === 'outsider') {
+    return [answer({ kind: 'not-a-member', node }, { remedies: [`join:${node}`] })];
   }
-  if (node.membership === 'blank' || node.membership === 'outsider') {
-    return [answer({ kind: 'not-a-member', node: id }, { remedies: [`join:${id}`] })];
+  const { leader } = evidence;
+  if (!leader) return [answer({ kind: 'nobody-leads', node }, { next: { kind: 'no-leader' } })];
+  const found = [...inReplication(evidence, leader, node), ...onNode(evidence, view)];
+  if (found.length > 0) return found;
+  const missing = view.differs.behind;
+  if (missing === 0) return [answer({ kind: 'not-behind', node })];
+  const inflight = leader.peers.find(({ id }) => id === node)?.inflight ?? 0;
+  const proofs = evidence.ofProgress(leader, [node]);
+  return [answer({ kind: 'catching-up', node, leader: leader.id, missing, inflight }, { proofs })];
+}
+
+function* inReplication(evidence: Evidence, status: NodeStatus, node: string): Generator<Answer> {
+  const { id: leader, connections, peers } = status;
+  const eventsOf = (type: 'peer-disconnected' | 'snapshot-sending' | 'append-rejected') =>
+    evidence.events([type], youngMs, leader).filter(({ event }) => event.peer === node);
+  const faults = activeFaults(evidence.view).filter(({ at, peer }) =>
+    [at, peer].every((id) => id === leader || id === node),
+  );
+  if (faults.length > 0) {
+    yield answer({ kind: 'link-faults', node, leader, faults }, evidence.ofFaults(faults));
   }
-  const found = new Lag(evidence, node).causes();
-  return found.length > 0 ? found : [answer({ kind: 'not-behind', node: id })];
+  const lost = connections.find(({ id, connected }) => id === node && !connected);
+  if (lost) {
+    const proofs = eventsOf('peer-disconnected').map(proofOf);
+    yield answer({ kind: 'not-connected', node, leader, error: lost.error ?? '' }, { proofs });
+  }
+  const progress = peers.find(({ id }) => id === node);
+  if (progress?.state === 'snapshot') {
+    const proofs = eventsOf('snapshot-sending').map(proofOf);
+    yield answer({ kind: 'snapshot', node, leader, transfer: progress.snapshot }, { proofs });
+  }
+  const rejections = eventsOf('append-rejected').map(proofOf);
+  if (progress?.state === 'probe' && rejections.length > 0) {
+    yield answer({ kind: 'conflict', node, leader, next: progress.next }, { proofs: rejections });
+  }
+}
+
+function* onNode(evidence: Evidence, view: NodeView): Generator<Answer> {
+  const { id: node, status, process, differs } = view;
+  if (!status) return;
+  if (status.storageFault) {
+    const proofs = evidence.latest(['storage-fault', 'disk-stalled'], node);
+    yield answer({ kind: 'disk-refuses', node, fault: status.storageFault }, { proofs });
+  }
+  const syncMs = evidence.history.metricsAt(node, evidence.t)?.log.sync.p99 ?? 0;
+  const undurable = Math.max(0, status.lastIndex - status.durableIndex);
+  if (syncMs >= slowMs) yield answer({ kind: 'disk-slow', node, undurable, syncMs });
+  const stallMs = evidence.loopDelayMs(node, recentMs);
+  if (differs.behind > 0 && stallMs >= slowMs) yield answer({ kind: 'stalls', node, ms: stallMs });
+  const ms = evidence.t - (process?.startedAt ?? -Infinity);
+  if (differs.behind > 0 && ms <= youngMs) {
+    const proofs = evidence.latest(['started'], node);
+    yield answer({ kind: 'just-started', node, ms, missing: differs.behind }, { proofs });
+  }
+  const unapplied = status.commitIndex - status.appliedIndex;
+  if (unapplied > 0) yield answer({ kind: 'applying', node, unapplied });
 }

@@ -4,16 +4,11 @@ import { answer, type Answer } from './answer.js';
 import type { Evidence } from './evidence.js';
 
 export type CampaignCause =
-  | { readonly kind: 'stalled'; readonly node: string; readonly ms: number }
-  | { readonly kind: 'split-vote'; readonly candidates: readonly string[]; readonly term: number }
-  | {
-      readonly kind: 'terms-rising';
-      readonly from: number;
-      readonly to: number;
-      readonly ms: number;
-    }
-  | ({ readonly kind: 'log-behind' } & Refusals)
-  | ({ readonly kind: 'leader-alive' } & Refusals);
+  | { kind: 'stalled'; node: string; ms: number }
+  | { kind: 'split-vote'; candidates: readonly string[]; term: number }
+  | { kind: 'terms-rising'; from: number; to: number; ms: number }
+  | ({ kind: 'log-behind' } & Refusals)
+  | ({ kind: 'leader-alive' } & Refusals);
 
 interface Refusals {
   readonly candidate: string;
@@ -29,7 +24,7 @@ const recentMs = 10_000;
 const stallMs = 3_000;
 
 /** Why the elections since the last won one have no winner, although a leader can be elected. */
-export function whyElectionsFail(evidence: Evidence): Answer<CampaignCause>[] {
+export function whyElectionsFail(evidence: Evidence): Answer[] {
   const { elections, tenures } = timelineOf(evidence.history);
   const lastWin = tenures.findLast(({ from }) => from <= evidence.t)?.from ?? -Infinity;
   const rounds = elections
@@ -47,11 +42,11 @@ export function whyElectionsFail(evidence: Evidence): Answer<CampaignCause>[] {
 }
 
 /** A process that cannot run for longer than an election timeout misses heartbeats and votes. */
-function stalls(evidence: Evidence): Answer<CampaignCause>[] {
+function stalls(evidence: Evidence): Answer[] {
   return evidence.view.nodes.flatMap(({ id: node, status }) => {
-    const ms = evidence.loopDelayMs(node, stallMs) ?? 0;
+    const ms = evidence.loopDelayMs(node, stallMs);
     return status && ms > status.timing.electionMs[0]
-      ? [answer<CampaignCause>({ kind: 'stalled', node, ms })]
+      ? [answer({ kind: 'stalled', node, ms })]
       : [];
   });
 }
@@ -60,7 +55,7 @@ function refusals(
   evidence: Evidence,
   rounds: readonly Campaign[],
   kind: 'log-behind' | 'leader-alive',
-): Answer<CampaignCause>[] {
+): Answer[] {
   const refusersIn = ({ votes }: Round) =>
     votes
       .filter(({ refusal, castAt }) => refusal === kind && castAt <= evidence.t)
@@ -72,7 +67,7 @@ function refusals(
   return [answer({ kind, candidate: last.candidate, refusers, term: last.term }, { proofs })];
 }
 
-function undecidedTerms(evidence: Evidence, rounds: readonly Campaign[]): Answer<CampaignCause>[] {
+function undecidedTerms(evidence: Evidence, rounds: readonly Campaign[]): Answer[] {
   const [first] = rounds;
   if (!first) return [];
   const term = Math.max(...rounds.map((round) => round.term));

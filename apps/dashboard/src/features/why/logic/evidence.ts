@@ -1,4 +1,4 @@
-import type { EventType } from '@quorate/contract';
+import type { EventType, NodeStatus } from '@quorate/contract';
 import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
 import { reachability } from '../../../history/faults/reachability.js';
 import type { ActiveFault } from '../../../history/faults/active-faults.js';
@@ -22,8 +22,8 @@ export class Evidence {
     return this.view.nodes.find((node) => node.id === id);
   }
 
-  get leader(): NodeView | undefined {
-    return this.view.nodes.find(({ leads }) => leads);
+  get leader(): NodeStatus | null {
+    return this.view.nodes.find(({ leads }) => leads)?.status ?? null;
   }
 
   /** Events of these types of the last `withinMs`, oldest first; of one node, or of all. */
@@ -55,11 +55,11 @@ export class Evidence {
   /** Evidence that a node does not answer: its process event, else its connection. */
   ofAbsence(id: string): Proof[] {
     const node = this.node(id);
-    const turn = timelineOf(this.history)
+    const change = timelineOf(this.history)
       .processEvents.filter((one) => one.node === id && one.t <= this.t)
       .at(-1);
-    if (node?.process && node.process.state !== 'running' && turn && turn.what !== 'started') {
-      return [{ kind: 'process', node: id, t: turn.t, what: turn.what, how: turn.how }];
+    if (node?.process && node.process.state !== 'running' && change && change.what !== 'started') {
+      return [{ kind: 'process', node: id, t: change.t, what: change.what, how: change.how }];
     }
     const link = this.history.nodes.get(id)?.links.at(this.t);
     if (node?.liveness === 'unreachable' && link) return [{ kind: 'link', node: id, ...link }];
@@ -98,11 +98,17 @@ export class Evidence {
     };
   }
 
-  /** The longest delay of a node's event loop within a time, ms; null if it has reported none. */
-  loopDelayMs(id: string, withinMs: number, until = this.t): number | null {
+  /** What a leader reports about these followers. */
+  ofProgress({ id: node, peers }: NodeStatus, followers: readonly string[]): Proof[] {
+    return peers
+      .filter(({ id }) => followers.includes(id))
+      .map((progress) => ({ kind: 'progress', node, t: this.t, progress }));
+  }
+
+  /** The longest delay of a node's event loop within a time, ms. */
+  loopDelayMs(id: string, withinMs: number, until = this.t): number {
     const samples = this.history.nodes.get(id)?.metrics.between(until - withinMs, until) ?? [];
-    const delays = samples.flatMap(({ sample }) => sample.process.loop.p99 ?? []);
-    return delays.length === 0 ? null : Math.max(...delays);
+    return Math.max(0, ...samples.map(({ sample }) => sample.process.loop.p99 ?? 0));
   }
 }
 

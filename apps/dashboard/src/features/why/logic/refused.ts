@@ -26,44 +26,25 @@ export const refusals = [
 export type Refusal = (typeof refusals)[number];
 
 export type RefusedCause = { readonly node: string | null } & (
-  | { readonly kind: 'refused'; readonly code: Refusal }
+  | { kind: 'refused'; code: Refusal }
   /** The earlier change is not committed: lists the voters that have not acknowledged it. */
-  | {
-      readonly kind: 'waits-for-change';
-      readonly index: number;
-      readonly missing: readonly string[];
-    }
+  | { kind: 'waits-for-change'; index: number; missing: readonly string[] }
 );
 
 /** Why a membership change was refused. */
-export function whyRefused(
-  evidence: Evidence,
-  code: string,
-  node: string | null,
-): Answer<RefusedCause>[] {
+export function whyRefused(evidence: Evidence, code: string, node: string | null): Answer[] {
   const known = refusals.find((refusal) => refusal === code);
   if (known === undefined) return [];
   const waits = known === 'change-in-progress' ? waitsForChange(evidence, node) : null;
   if (waits) return [waits];
-  return [
-    answer(
-      { kind: 'refused', code: known, node },
-      {
-        proofs: evidence
-          .events(refusalEvents, 60_000)
-          .filter(
-            (one) =>
-              node === null ||
-              one.node === node ||
-              ('peer' in one.event && one.event.peer === node),
-          )
-          .slice(-3)
-          .map(proofOf),
-        remedies: node !== null && known === 'peer-unreachable' ? [`start:${node}`] : [],
-        next: known === 'no-leader' ? { kind: 'no-leader' } : null,
-      },
-    ),
-  ];
+  const proofs = evidence
+    .events(refusalEvents, 60_000)
+    .filter((one) => [null, one.node, 'peer' in one.event ? one.event.peer : null].includes(node))
+    .slice(-3)
+    .map(proofOf);
+  const remedies = node !== null && known === 'peer-unreachable' ? [`start:${node}`] : [];
+  const next = known === 'no-leader' ? { kind: known } : null;
+  return [answer({ kind: 'refused', code: known, node }, { proofs, remedies, next })];
 }
 
 const refusalEvents = [
@@ -75,8 +56,8 @@ const refusalEvents = [
 ] as const;
 
 /** One configuration at a time: the one before must be committed first. */
-function waitsForChange(evidence: Evidence, node: string | null): Answer<RefusedCause> | null {
-  const status = evidence.leader?.status;
+function waitsForChange(evidence: Evidence, node: string | null): Answer | null {
+  const status = evidence.leader;
   if (!status || status.configurationCommitted) return null;
   const index = status.configurationIndex;
   const voters = status.peers.filter(({ id }) => evidence.view.configuration.voters.includes(id));

@@ -7,17 +7,17 @@ import { type CampaignCause, whyElectionsFail } from './campaigns.js';
 import type { Evidence } from './evidence.js';
 
 export type VerdictCause =
-  | { readonly kind: 'headline'; readonly headline: Headline }
-  | { readonly kind: 'reason'; readonly reason: Reason }
-  | { readonly kind: 'tolerates'; readonly failures: number }
-  | { readonly kind: 'other-faults'; readonly faults: number }
+  | { kind: 'headline'; headline: Headline }
+  | { kind: 'reason'; reason: Reason }
+  | { kind: 'tolerates'; failures: number }
+  | { kind: 'other-faults'; faults: number }
   | CampaignCause;
 
 /** The verdict of the view and its reasons, each with evidence and remedies. */
-export function explainVerdict(evidence: Evidence): Answer<VerdictCause>[] {
+export function explainVerdict(evidence: Evidence): Answer[] {
   const { health, headline, reasons, tolerance } = evidence.view.verdict;
   const because = 'because' in headline ? headline.because : null;
-  const answers: Answer<VerdictCause>[] = [
+  const answers: Answer[] = [
     answer({ kind: 'headline', headline }, because ? supportFor(evidence, because) : {}),
     ...reasons.map((reason) => explainReason(evidence, reason)),
   ];
@@ -36,7 +36,7 @@ export function explainVerdict(evidence: Evidence): Answer<VerdictCause>[] {
   ];
 }
 
-export function explainReason(evidence: Evidence, reason: Reason): Answer<VerdictCause> {
+export function explainReason(evidence: Evidence, reason: Reason): Answer {
   return answer({ kind: 'reason', reason }, supportFor(evidence, reason));
 }
 

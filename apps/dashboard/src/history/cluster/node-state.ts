@@ -1,0 +1,34 @@
+import type { NodeView } from './cluster-view.js';
+
+/** The symbol and colour of a node's role or state. The shape alone identifies it. */
+export type Shape =
+  | 'leader'
+  | 'candidate'
+  | 'pre-candidate'
+  | 'follower'
+  | 'learner'
+  | 'blank'
+  | 'outsider'
+  | 'dead'
+  | 'paused'
+  | 'starting'
+  | 'silent';
+
+export interface NodeState {
+  readonly shape: Shape;
+  /** The word beside the symbol: a key of `t.cluster.states`. */
+  readonly word: Shape | 'stopping' | 'unreachable';
+}
+
+export function nodeStateOf(node: NodeView): NodeState {
+  const word = node.liveness === 'live' || node.isHeardByPeers ? roleOf(node) : node.liveness;
+  if (word === 'stopping') return { shape: 'dead', word };
+  return { shape: word === 'unreachable' ? 'silent' : word, word };
+}
+
+function roleOf({ membership, status, isHeardByPeers, leads }: NodeView): Shape {
+  if (leads) return 'leader';
+  if (membership === 'blank' || membership === 'outsider') return membership;
+  const role = isHeardByPeers ? 'follower' : (status?.role ?? 'starting');
+  return role === 'follower' && membership === 'learner' ? 'learner' : role;
+}

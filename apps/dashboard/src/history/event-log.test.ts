@@ -103,3 +103,14 @@ prop.prop([
     expect((seqs.at(-1) ?? 0) - (seqs[0] ?? 0) + 1).toBe(seqs.length + missing);
   }
 });
+
+test('hours of repeated pre-votes do not push out the events before them', () => {
+  const log = new EventLog();
+  const repeats = Array.from({ length: 2 * capacity }, (_, at) => ({
+    ...event(at + 2, at * 1_000),
+    type: 'election-timeout',
+  }));
+  log.of('n1').accept({ run: 'a', dropped: 0, events: [event(1, 0), ...repeats] });
+  const kept = shape(newestFirst(log));
+  expect([kept[0], kept.at(-1)]).toEqual([2 * capacity + 1, 1]);
+});

@@ -1,4 +1,4 @@
-import type { EventBatch, EventHead, Resume } from '@quorate/contract';
+import type { EventBatch, EventHead, NodeEvent, Resume } from '@quorate/contract';
 import { Series } from './series.js';
 
 /** An event, or a gap where events are missing. */
@@ -15,9 +15,27 @@ export type EventLogEntry = { readonly key: string; readonly node: string; reado
 /** Entries kept of each node. */
 export const capacity = 5_000;
 
+/** A node that cannot win repeats its pre-vote for as long as an outage lasts. So many of these events in a row stay. */
+const keptPreVoteEvents = 100;
+/** Further ones are removed after this time, ms. Otherwise they would push out the cause of the outage. */
+const repeatsKeptMs = 60_000;
+
+function belongsToPreVote({ type, preVote, role }: NodeEvent): boolean {
+  return (
+    preVote === true ||
+    type === 'election-timeout' ||
+    role === 'pre-candidate' ||
+    role === 'follower'
+  );
+}
+
 /** The events of one node in their order, with gaps where some are missing. */
 export class NodeEventLog {
-  readonly entries = new Series<EventLogEntry>(capacity);
+  readonly entries = new Series<EventLogEntry>(capacity, (kept, entry, newest) =>
+    this.#repeats.has(entry) && newest.t - entry.t > repeatsKeptMs ? kept : null,
+  );
+  readonly #repeats = new WeakSet<EventLogEntry>();
+  #preVoteEvents = 0;
   #run: string | null = null;
   /** Sequence number of the last event of this run; null before the first. */
   #seq: number | null = null;
@@ -50,10 +68,13 @@ export class NodeEventLog {
 
   #append(run: string, event: EventHead, t: number, missing: number): void {
     // Keep the node's order, even if its clock has jumped.
-    const place = { node: this.node, t: Math.max(t, this.entries.last?.t ?? t) };
+    const origin = { node: this.node, t: Math.max(t, this.entries.last?.t ?? t) };
     const key = `${this.node}/${run}/${event.seq}`;
-    if (missing > 0) this.entries.push({ ...place, key: `${key}/gap`, kind: 'gap', missing });
-    this.entries.push({ ...place, key, kind: 'event', run, event });
+    if (missing > 0) this.entries.push({ ...origin, key: `${key}/gap`, kind: 'gap', missing });
+    const entry = { ...origin, key, kind: 'event', run, event } as const;
+    this.#preVoteEvents = belongsToPreVote(event) ? this.#preVoteEvents + 1 : 0;
+    if (this.#preVoteEvents > keptPreVoteEvents) this.#repeats.add(entry);
+    this.entries.push(entry);
     this.#seq = event.seq;
   }
 }

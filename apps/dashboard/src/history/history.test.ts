@@ -3,8 +3,6 @@ import { frame, leading, status } from '../../test/fixtures.js';
 import { sample } from '../../test/heard.js';
 import { now, observedHistory } from '../../test/observed.js';
 
-const commit = (index: number) => frame(leading('n1', { commitIndex: index }));
-
 test('later records do not change the view of an earlier time', () => {
   const history = observedHistory();
   const before = history.viewAt(now);

@@ -63,6 +63,8 @@ const sentences: Catalogue['events']['sentences'] = {
   fault: ({ links, effect, owner }) =>
     `${network(links)} ${effect.type === 'cut' ? 'ist getrennt' : `ist gestört: ${effectInWords(effect)}`}${owner === null ? '' : ` (von ${owner})`}.`,
   healed: ({ links }) => `${network(links)} ist wieder in Ordnung.`,
+  disconnected: ({ links }) => `${network(links)} hat keine Verbindung mehr.`,
+  reconnected: ({ links }) => `${network(links)} ist wieder verbunden.`,
   timeout({ nodes, leader, cause, preVote }) {
     const asks = preVote
       ? ` und ${verb(nodes, 'fragt', 'fragen')}, ob eine Wahl zu gewinnen wäre`

@@ -57,6 +57,8 @@ const sentences: Sentences<Statement> = {
   fault: ({ links, effect, owner }) =>
     `The network ${effect.type === 'cut' ? `is cut ${where(links)}` : `has a fault ${where(links)}: ${effectInWords(effect)}`}${owner === null ? '' : ` (by ${owner})`}.`,
   healed: ({ links }) => `The network is healed ${where(links)}.`,
+  disconnected: ({ links }) => `The connections ${where(links)} are lost.`,
+  reconnected: ({ links }) => `The connections ${where(links)} are back.`,
   timeout({ nodes, leader, cause, preVote }) {
     const asks = preVote
       ? `, and ${verb(nodes, 'asks whether it', 'ask whether they')} could win an election`

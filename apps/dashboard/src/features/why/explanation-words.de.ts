@@ -93,7 +93,7 @@ const causes: Catalogue['explanations']['causes'] = {
   'stepped-down': (it) =>
     `${wonBy(it)}, weil ${it.before ?? 'der Leader'} zurückgetreten ist: ${events.stepDowns[it.reason] ?? it.reason}.`,
   'cut-off': (it) =>
-    `${wonBy(it)}, wegen ${count(it.faults.length, 'erzeugter Störung', 'erzeugter Störungen')} zwischen ${formerLeader(it)} und den anderen${byOwners(it.faults)}.`,
+    `${wonBy(it)}, wegen erzeugter Störungen zwischen ${formerLeader(it)} und den anderen${byOwners(it.faults)}.`,
   'loop-stall': (it) =>
     `${wonBy(it)}, weil der Prozess von ${formerLeader(it)} ${duration(it.ms)} blockiert war.`,
   'connection-closed': (it) =>

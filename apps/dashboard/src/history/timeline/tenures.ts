@@ -27,14 +27,15 @@ export function tenuresOf(
   );
   const restarts = processEvents.filter(({ what }) => isExit(what) || what === 'started');
   const ends = [...stepDowns, ...restarts].sort((one, other) => one.t - other.t);
-  return beginningsOf(history, events).map((beginning) => {
+  return beginningsOf(history, events).map((beginning, at, all) => {
     const { node, from } = beginning;
     const end = ends.find((one) => one.node === node && one.t >= from);
-    if (end?.what !== 'started') {
-      return { ...beginning, to: end?.t ?? null, end: end?.what ?? null };
-    }
-    // Its exit was not reported, so its last status before the restart counts.
-    return { ...beginning, to: history.of(node).frames.at(end.t)?.t ?? end.t, end: null };
+    if (end && end.what !== 'started') return { ...beginning, to: end.t, end: end.what };
+    // No supervisor has reported its exit, so its last status counts.
+    const { frames, links } = history.of(node);
+    const goneBy = end?.t ?? (links.last?.link === 'closed' ? all[at + 1]?.from : undefined);
+    const to = goneBy === undefined ? null : (frames.at(goneBy)?.t ?? goneBy);
+    return { ...beginning, to, end: null };
   });
 }
 

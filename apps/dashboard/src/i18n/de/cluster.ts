@@ -41,5 +41,4 @@ export const cluster: Catalogue['cluster'] = {
       number === 0 ? 'Alle Störungen sind behoben.' : `${faultCount(number)} aktiv.`,
   },
   ago,
-  lastWord: (ms) => `letzter Kontakt ${ago(ms)}`,
 };

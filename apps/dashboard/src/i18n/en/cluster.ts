@@ -52,5 +52,4 @@ export const cluster = {
   membership: { voter: 'voter', learner: 'learner' },
   announcements,
   ago,
-  lastWord: (ms: number) => `last contact ${ago(ms)}`,
 };

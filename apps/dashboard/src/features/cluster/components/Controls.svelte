@@ -26,7 +26,7 @@
 
 <section class="card" aria-label={words.controls}>
   {#if node}
-    {@const face = nodeStateOf(node)}
+    {@const shown = nodeStateOf(node)}
     <div
       role="group"
       aria-label={words.selected}
@@ -36,9 +36,9 @@
       onpointerdown={keepSelection}
     >
       <header>
-        <Glyph shape={face.shape} />
+        <Glyph shape={shown.shape} />
         <h2><a href={href('nodes', node.id)} title={words.details}>{node.id}</a></h2>
-        {i18n.t.cluster.states[face.word]}
+        {i18n.t.cluster.states[shown.word]}
         {#if node.status}<span class="eyebrow">
             {words.commit(integer(node.status.commitIndex))}
           </span>{/if}

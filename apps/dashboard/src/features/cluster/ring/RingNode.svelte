@@ -27,8 +27,8 @@
 
   const words = $derived(i18n.t.clusterPage);
   const { id, status, liveness } = $derived(node);
-  const face = $derived(nodeStateOf(node));
-  const role = $derived(i18n.t.cluster.states[face.word]);
+  const shown = $derived(nodeStateOf(node));
+  const role = $derived(i18n.t.cluster.states[shown.word]);
   const pointers = $derived(
     (embedding.pointers ?? []).filter(
       (one) => (one.kind === 'node' || one.kind === 'timer') && one.node === id,
@@ -62,14 +62,14 @@
 >
   <button
     type="button"
-    class={['disc', face.shape]}
+    class={['disc', shown.shape]}
     style:--halo={pointers[0] && toneStyle(pointers[0])}
     aria-label={words.node(id, role, status?.term ?? null)}
     aria-pressed={selected}
     title={id}
     {onclick}
   >
-    {#if face.shape !== 'follower'}<Glyph shape={face.shape} size={layout.radius * 0.56} />{/if}
+    {#if shown.shape !== 'follower'}<Glyph shape={shown.shape} size={layout.radius * 0.56} />{/if}
     <span>{id}</span>
   </button>
   <div class={['caption', at.caption]}>

@@ -5,6 +5,7 @@ import type { History } from '../../../history/history.js';
 import { type Election, isGranted } from '../../../history/timeline/elections.js';
 import { memberChanges } from '../../../history/timeline/memberships.js';
 import { isExit } from '../../../history/timeline/process-events.js';
+import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import { type Timeline, timelineOf } from '../../../history/timeline/timeline.js';
 import type { Content, FeedEvent } from './feed-event.js';
 
@@ -65,6 +66,7 @@ export function clusterEvents(history: History): readonly FeedEvent[] {
   const events =
     cache.get(timeline) ??
     [
+      ...connectionEvents(history, timeline),
       ...stepDowns(timeline),
       ...timeline.elections.flatMap(electionEvents),
       ...newFollowers(timeline),
@@ -146,6 +148,38 @@ function faultEvents({ faults }: Timeline): FeedEvent[] {
     if (to === null) return [begin];
     return [begin, { ...base, key: `${key}/end`, t: to, content: { kind: 'healed' } }];
   });
+}
+
+/** Connections that closed although no process is known to have stopped: a real partition, or a node that runs elsewhere. */
+function connectionEvents(history: History, { processEvents: all }: Timeline): FeedEvent[] {
+  const isExplained = (id: string, t: number) => {
+    const last = all.findLast((one) => one.node === id && one.t <= t);
+    if (!last || last.what === 'started') return false;
+    // A node notices just after a pause that its peers have given up on it.
+    return last.what !== 'resumed' || t - last.t < 2_000;
+  };
+  const events: FeedEvent[] = [];
+  const states = new Map<string, FeedEvent | 'connected' | 'explained'>();
+  const entries = history.events.between(-Infinity, Infinity);
+  for (const { key, t, node, event } of eventsOfType(entries, [
+    'peer-connected',
+    'peer-disconnected',
+  ])) {
+    const { peer } = event;
+    const link = [node, peer].sort().join();
+    const state = states.get(link);
+    const links = waysOf(node, { peer, direction: 'both' });
+    const base = { key: `${key}/link`, t, node, topic: 'fault', links } as const;
+    if (event.type === 'peer-connected') {
+      states.set(link, 'connected');
+      if (typeof state !== 'object') continue;
+      events.push({ ...state, lastsUntil: t }, { ...base, content: { kind: 'reconnected' } });
+    } else if (state === 'connected') {
+      const lost: FeedEvent = { ...base, content: { kind: 'disconnected' }, lastsUntil: Infinity };
+      states.set(link, isExplained(node, t) || isExplained(peer, t) ? 'explained' : lost);
+    }
+  }
+  return [...events, ...[...states.values()].filter((state) => typeof state === 'object')];
 }
 
 function nodeEvent(entry: EventLogEntry): FeedEvent[] {

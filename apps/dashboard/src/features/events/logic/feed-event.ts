@@ -15,6 +15,8 @@ export type Content = Readonly<
   | { kind: 'process'; what: ProcessEvent['what']; how: string | null }
   | { kind: 'fault'; effect: FaultEffect; owner: string | null }
   | { kind: 'healed' }
+  | { kind: 'disconnected' }
+  | { kind: 'reconnected' }
   | { kind: 'timeout'; leader: string | null; cause: string | null; preVote: boolean }
   | { kind: 'campaign'; term: number; afterPreVote: boolean }
   | { kind: 'vote'; candidate: string; term: number; refusal: string | null }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { process } from '../../../../test/fixtures.js';
+import { killed, process } from '../../../../test/fixtures.js';
 import { now } from '../../../../test/observed.js';
 import { recordedElection } from '../../../../test/recorded-election.js';
 import { beatAnswer, heartbeat, Recorded, voteAnswer } from '../../../../test/recorded.js';
@@ -178,6 +178,19 @@ test('a leader wins before it appends, although its trace has an earlier time th
     .event('n2', 10, 'role-changed', { role: 'leader', term: 4 })
     .event('n2', 10, 'leader-changed', { leader: 'n2', term: 4 });
   expect(sentences(recorded.history, 0).join()).toMatch(inOrder('n2 wins', 'n2 appends entry 11'));
+});
+
+test('closed connections are a lasting failure, unless a process event explains them', () => {
+  const story = new Story();
+  for (const node of ['n1', 'n2']) {
+    story
+      .happens(9_000, node, 'peer-connected', { peer: 'n3' })
+      .happens(5_000, node, 'peer-disconnected', { peer: 'n3' });
+  }
+  const lasting = () => sentences(story.history, now - 1_000, now);
+  expect(lasting()).toEqual(['The connections between n3 and n1, n2 are lost.']);
+  story.process(4_900, process('n3', killed));
+  expect(lasting()).toEqual(['n3 was killed.']);
 });
 
 test('each step of a message has a sentence', () => {

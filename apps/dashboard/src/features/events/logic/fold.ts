@@ -25,6 +25,8 @@ export const turningPoints = new Set<Content['kind']>([
   'process',
   'fault',
   'healed',
+  'disconnected',
+  'reconnected',
   'won',
   'members',
   'handover',

@@ -23,7 +23,7 @@
 
 {#snippet row(node: NodeView)}
   {@const { id, liveness, membership, differs, lastContactMs } = node}
-  {@const face = nodeStateOf(node)}
+  {@const shown = nodeStateOf(node)}
   {@const status = membership === 'blank' ? null : node.status}
   {@const progress = leader?.peers.find((peer) => peer.id === id)}
   {@const isLeaving = configuration.leaving.some((member) => member.id === id)}
@@ -34,11 +34,13 @@
     tabindex="-1"
   >
     <th scope="row">
-      <a class="mono" href={href('nodes', id)}><Glyph shape={face.shape} size={16} />{id}</a>
+      <a class="mono" href={href('nodes', id)}><Glyph shape={shown.shape} size={16} />{id}</a>
     </th>
-    <td data-field="role">{i18n.t.cluster.states[face.word]}</td>
+    <td data-field="role">{i18n.t.cluster.states[shown.word]}</td>
     <td>
-      {#if isLeaving}{t.table.leaving}{:else if membership !== face.word}{t.states[membership]}{/if}
+      {#if isLeaving}{t.table.leaving}{:else if membership !== shown.word}{t.states[
+          membership
+        ]}{/if}
       {#if availability.critical.includes(id)}<small class="warn">{t.table.critical}</small>{/if}
     </td>
     <td class={['number detail', { warn: differs.term }]}>

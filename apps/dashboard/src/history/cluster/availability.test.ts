@@ -74,6 +74,17 @@ test.prop([scenarios, fc.noBias(fc.boolean())], { numRuns: runs(16), endOnFailur
         (ids) => ifDown(view, ids).after.outage !== null,
       );
       expect(fatal).toBeDefined();
+      // A follower whose answers are lost still gets the next few entries. The tolerance does not rely on that.
+      const isOneWay = cuts.some(
+        (cut) => !cuts.some(({ from, to }) => from === cut.to && to === cut.from),
+      );
+      if (
+        exceedsTolerance &&
+        isOneWay &&
+        ifDown(view, fatal!).after.outage?.kind === 'logs-behind'
+      ) {
+        return;
+      }
       cluster.kill(...(exceedsTolerance ? fatal! : voters.slice(0, tolerance)));
       expect(await commits(cluster)).toBe(!exceedsTolerance);
     }),

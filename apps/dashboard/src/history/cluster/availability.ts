@@ -118,7 +118,7 @@ function groupsOf(servers: readonly Server[]): string[][] {
     for (const member of group) {
       left.delete(member);
       for (const other of left) {
-        if (member.reaches.includes(other.id) && other.reaches.includes(member.id)) {
+        if (member.reaches.includes(other.id) || other.reaches.includes(member.id)) {
           group.add(other);
         }
       }

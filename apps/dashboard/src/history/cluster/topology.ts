@@ -73,8 +73,13 @@ export function ledBy(topology: Topology, { id, reaches, electorate }: Server): 
   return { servers, electorate, leader: id };
 }
 
-function isUsable(node: NodeView, { nodes, leadership }: Reports): boolean {
+function isUsable(node: NodeView, { nodes, configuration, leadership }: Reports): boolean {
   const { id, liveness, membership, status } = node;
+  if (membership === 'blank') {
+    // Founding members are blank until the founder, whose log has one entry, has reached them.
+    const isFounding = nodes.every((one) => (one.status?.lastIndex ?? 0) <= 1);
+    return isFounding && liveness === 'live' && configuration.voters.includes(id);
+  }
   if (membership !== 'voter' && membership !== 'learner' && !node.leads) return false;
   if (liveness === 'live') return !status?.storageFault && !status?.rolledBack.includes(id);
   if (leadership.confirmed) return leadership.unheard.includes(id);

@@ -187,6 +187,22 @@ test('a learner is no voter', () => {
   expect(verdict.reasons).toContain('n3 is a learner: it becomes a voter once caught up.');
 });
 
+test('a cluster that is being founded waits for its election, and has not lost its quorum', () => {
+  const n1 = { words: status('n1', { ...none, lastIndex: 1 }) };
+  expect(
+    observed({ n1, n2: { words: blank('n2') }, n3: { words: blank('n3') } }).verdict.health,
+  ).toBe('no-leader');
+});
+
+test('a leader is not cut off from followers that only fail to connect to it', () => {
+  const connections = [{ id: 'n1', connected: false, error: 'refused', protocol: null }];
+  const view = observed({
+    n2: { words: status('n2', { connections }) },
+    n3: { words: status('n3', { connections }) },
+  });
+  expect(view.availability).toMatchObject({ leader: 'n1', groups: [['n1', 'n2', 'n3']] });
+});
+
 test('blank nodes are an empty cluster', () => {
   const verdict = verdictSaid(
     observed({

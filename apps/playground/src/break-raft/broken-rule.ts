@@ -3,7 +3,11 @@ import type { Setup } from '../cluster/setup.js';
 import { type Lesson, type Stop, t, type Text } from '../lessons/lesson.js';
 import type { FaultName } from '../protocol.js';
 import { all } from '../scripts/conditions.js';
-import type { Condition } from '../scripts/script.js';
+import { until } from '../scripts/moves.js';
+import type { Condition, Move } from '../scripts/script.js';
+
+/** Faster than a lesson, because the whole run plays without a stop. */
+const slowestSpeed = 1 / 20;
 
 type Ending = Omit<Stop, 'moves'>;
 
@@ -23,6 +27,14 @@ export interface BrokenRule {
   readonly noDamage: Ending;
 }
 
+function withoutLongWaits(moves: Stop['moves']): Move[] {
+  return moves
+    .flat()
+    .map((move) =>
+      'until' in move ? { ...move, speed: Math.max(move.speed, slowestSpeed) } : move,
+    );
+}
+
 /** The run with the fault. Its sequel has the same seed and the same moves, on correct nodes. */
 export function lessonOf(broken: BrokenRule): Lesson {
   const { fault, title, rule, setup, start, moves, violates } = broken;
@@ -31,7 +43,12 @@ export function lessonOf(broken: BrokenRule): Lesson {
     source: { paper: broken.section },
     steps: [
       start,
-      { ...ending, moves, goal: all(ending.goal, check), button: t('Play', 'Abspielen') },
+      {
+        ...ending,
+        moves: withoutLongWaits([...moves, until(ending.goal)]),
+        goal: all(ending.goal, check),
+        button: t('Play', 'Abspielen'),
+      },
     ] as const,
   });
   return {

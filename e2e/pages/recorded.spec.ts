@@ -52,7 +52,7 @@ test('Data page of a recording: a note says that recordings have no values', asy
 }) => {
   await dashboard.goTo(at('data', second));
   await expect(dashboard.main.getByRole('note')).toContainText('the history holds no values');
-  await expect(dashboard.main.getByRole('button', { name: 'New key', exact: true })).toBeDisabled();
+  await expect(dashboard.main.getByRole('button', { name: 'New key', exact: true })).toHaveCount(0);
 });
 
 test('Timeline of a recording: the election with its votes, and the leaders over time', async ({

@@ -18,6 +18,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     const leader = await dashboard.leader();
     await cluster.set(leader, 'greeting', 'hello');
     await cluster.set(leader, 'colour', 'red');
+    await expect(first.logs.getByTitle(/applied$/).filter({ hasText: 'red' })).toHaveCount(5);
     await cluster.act(leader, 'kill');
     const next = await dashboard.leaderAfter(leader);
     await cluster.set(next, 'colour', 'blue');
@@ -35,6 +36,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await first.split();
     await cluster.set(await dashboard.leaderAfter(leader), 'colour', 'green');
     await expect(first.logs.getByTitle(/applied$/).filter({ hasText: 'green' })).toHaveCount(3);
+    await expect(first.node(leader)).toHaveAccessibleName(/Pre-candidate/);
     await picture(page, 'partition');
     await dashboard.goTo('cluster?why=change');
     await expect(dashboard.inspector('Why').getByText('Evidence')).toBeVisible();

@@ -43,7 +43,10 @@ export interface Limits {
    * so the last one may exceed it. Default 16 MiB.
    */
   readonly maxInflightBytes: number;
-  /** Size of uncommitted entries from which on proposals are refused with `overloaded`. Default 64 MiB. */
+  /**
+   * Size of uncommitted entries from which on proposals are refused with `overloaded`. A leader also delays commits while
+   * its own disk lacks committed entries of more than this size and 4 MiB. Default 64 MiB.
+   */
   readonly maxUncommittedBytes: number;
   /** Number of waiting reads and forwarded requests. Further ones are refused with `overloaded`. Default 65,536. */
   readonly maxWaiting: number;

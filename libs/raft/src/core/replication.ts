@@ -11,6 +11,9 @@ import type { Progress } from './progress.js';
 import { reachedByQuorum } from './quorum.js';
 import type { RaftState } from './raft-state.js';
 
+/** A disk that keeps up can have this much in flight. */
+const normalDiskLagBytes = 4 * 1024 * 1024;
+
 /** Sends each follower the entries that it lacks, as far as the limits allow (paper §5.3). */
 export function replicate(raft: RaftState): void {
   if (raft.leadership === null) return;
@@ -167,12 +170,22 @@ export function handleHeartbeatResponse(
  */
 export function advanceCommit(raft: RaftState): void {
   const reached = reachedByVoters(raft, raft.disk.durableIndex, ({ match }) => match);
-  if (reached > raft.commitIndex && raft.log.termAt(reached) === raft.term) {
+  if (reached > raft.commitIndex && raft.log.termAt(reached) === raft.term && !isDiskBehind(raft)) {
     raft.commitTo(reached);
   }
   for (const { id, match } of raft.leadership?.progress.values() ?? []) {
     raft.acknowledgements.committed(id, Math.min(match, raft.commitIndex));
   }
+}
+
+/**
+ * Entries stay in memory until they are on the leader's disk. If faster followers went on committing without it, these
+ * would grow without limit. Delaying the commit slows the clients down instead.
+ */
+function isDiskBehind({ log, disk, commitIndex, limits }: RaftState): boolean {
+  if (commitIndex <= disk.durableIndex) return false;
+  const { size } = log.between(disk.durableIndex + 1, commitIndex);
+  return size > Math.max(limits.maxUncommittedBytes, normalDiskLagBytes);
 }
 
 /** The latest time since which this leader has heard from a quorum (CheckQuorum, thesis §6.2). */

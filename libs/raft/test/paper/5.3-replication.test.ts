@@ -86,6 +86,19 @@ describe('§5.3 the leader', () => {
     expect(net.status('S1')).toMatchObject({ durableIndex: 2, commitIndex: 3 });
   });
 
+  test('a leader delays commits while its own disk is far behind', () => {
+    const net = new Network({ limits: { maxUncommittedBytes: 100 } });
+    net.elect('S1');
+    net.slowDisk('S1');
+    for (const command of ['x'.repeat(4 * 1024 * 1024 + 1), 'y']) {
+      net.propose('S1', command);
+      net.settle();
+    }
+    expect(net.status('S1')).toMatchObject({ durableIndex: 2, commitIndex: 3, lastIndex: 4 });
+    net.persist('S1');
+    expect(net.status('S1').commitIndex).toBe(4);
+  });
+
   test('a leader retries after a lost request until the follower has all entries', () => {
     const net = new Network();
     net.elect('S1');

@@ -1,5 +1,5 @@
 import { rm } from 'node:fs/promises';
-import { type PrefixRemoved, sizeText } from '@quorate/contract';
+import { type KeySearch, type PrefixRemoved, sizeText } from '@quorate/contract';
 import { expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
@@ -54,6 +54,18 @@ async function fill(node: NodeProcess, filling: Filling): Promise<void> {
   await Promise.all(Array.from({ length: 32 }, writer));
 }
 
+/** A full store still takes these, so they pass through all buffers of the nodes, several times their memory in all. */
+async function overwrite(node: NodeProcess, prefix: string): Promise<void> {
+  const { items } = await success<KeySearch>(node.fetch(`/kv?contains=${prefix}&limit=12`));
+  const value = 'y'.repeat(MIB);
+  const writer = async (key: string) => {
+    for (let i = 0; i < 100; i++) {
+      await until('an overwrite succeeds', () => success(send(node, `PUT /kv/${key}`, value)));
+    }
+  };
+  await Promise.all(items.map(({ key }) => writer(key)));
+}
+
 it('three nodes with 512 MiB refuse writes when full, restart, take members back, and accept writes after a removal', async () => {
   await using cluster = await Cluster.prepare(NodeProcess, 3);
   const { nodes } = cluster;
@@ -67,16 +79,18 @@ it('three nodes with 512 MiB refuse writes when full, restart, take members back
   };
   const start = async (...started: readonly NodeProcess[]) => {
     await Promise.all(started.map((node) => node.start(env)));
-    for (const node of nodes)
+    for (const node of nodes) {
       await until(`${node.id} is ready`, () => success(node.fetch('/health/ready')), 300_000);
+    }
     return cluster.settled();
   };
   const expectAllHold = async (keys: number, step: string) => {
-    for (const node of nodes)
+    for (const node of nodes) {
       await until(
         `${node.id} has all keys`,
         async () => (await node.status()).keys === keys || null,
       );
+    }
     const peaks = await Promise.all(nodes.map((node) => node.residentBytes('VmHWM')));
     console.info(`${step}: ${keys} keys, peaks of ${peaks.map(sizeText).join(', ')}`);
     expect(Math.max(...peaks)).toBeLessThan(memory);
@@ -88,6 +102,7 @@ it('three nodes with 512 MiB refuse writes when full, restart, take members back
     const { keys, quota } = await leader.status();
     expect(quota?.limitBytes).toBe(64 * MIB);
     expect(quota?.usedBytes).toBeGreaterThan(62 * MIB);
+    if (filling.valueBytes === MIB) await overwrite(leader, `${filling.name}/`);
     await expectAllHold(keys, `${filling.name}, filled`);
 
     await Promise.all(nodes.map((node) => node.stop()));

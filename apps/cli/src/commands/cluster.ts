@@ -32,7 +32,7 @@ function row(report: Report): readonly string[] {
 }
 
 function quotaText({ quota }: NodeStatus): string {
-  if (quota === undefined || quota.limitBytes === null) return '-';
+  if (typeof quota?.limitBytes !== 'number') return '-';
   return `${Math.round((100 * quota.usedBytes) / quota.limitBytes)}% of ${sizeText(quota.limitBytes)}`;
 }
 

@@ -15,7 +15,7 @@ export interface Memory {
 /** How a node divides its memory: see docs/operations/memory.md. */
 export interface MemoryPlan extends Memory {
   readonly quotaBytes: number;
-  /** The limit for each kind of data in transit, such as incomplete requests or unread answers. */
+  /** The limit for each kind of data in transit, such as unanswered requests or unread answers. */
   readonly bufferBytes: number;
 }
 

@@ -1,3 +1,4 @@
+import type { TxnAnswer } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
 import { txnAnswer } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
@@ -7,7 +8,7 @@ import { type LargeAnswers, SMALL_ANSWER_BYTES } from '../http/large-answers.js'
 export async function sendTxnAnswer(
   answers: LargeAnswers,
   reply: FastifyReply,
-  done: Parameters<typeof txnAnswer>[0],
+  done: TxnAnswer & { readonly bytes: number },
 ): Promise<void> {
   if (done.bytes <= SMALL_ANSWER_BYTES) return void reply.send(txnAnswer(done));
   try {

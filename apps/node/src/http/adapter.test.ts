@@ -4,7 +4,7 @@ import { type AddressInfo, connect, type Socket } from 'node:net';
 import { text as allOf } from 'node:stream/consumers';
 import { setImmediate as turn } from 'node:timers/promises';
 import { OriginGuard } from '@quorate/http';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createAdapter } from './adapter.js';
 import { readBody } from './bodies/raw-body.js';
@@ -18,8 +18,8 @@ const echoed = vi.fn((body: unknown) => String(body));
 const withBody = { config: { takesBody: true } };
 
 /** Answers some turns later, like a write. */
-async function echo(request: FastifyRequest): Promise<string> {
-  const answer = echoed(await readBody(request));
+async function echo(_request: FastifyRequest, reply: FastifyReply): Promise<string> {
+  const answer = echoed(await readBody(reply));
   for (let turns = 0; turns < 3; turns++) await turn();
   return answer;
 }

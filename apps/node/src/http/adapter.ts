@@ -50,8 +50,6 @@ export function createAdapter(
   };
   const options: FastifyHttpOptions<Server> = {
     ...(certificate === null ? { http } : { https: { ...http, ...certificate.pem } }),
-    // Idle connections and connected dashboards must not delay a stop.
-    forceCloseConnections: true,
     keepAliveTimeout: limits.keepAliveSeconds * 1000,
     requestTimeout: limits.requestMs,
     connectionTimeout: limits.silenceMs,

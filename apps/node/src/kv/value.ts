@@ -2,7 +2,7 @@ import { applyDecorators, createParamDecorator } from '@nestjs/common';
 import { ApiBody, ApiConsumes } from '@nestjs/swagger';
 import { maxValueBytes } from '@quorate/contract';
 import { type StoredValue, valueAnswer } from '@quorate/kv';
-import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyReply } from 'fastify';
 import { mediaType, readBody, unsupportedType } from '../http/bodies/raw-body.js';
 
 /** Describes the body that `@Value()` reads. */
@@ -20,8 +20,9 @@ export const valueBody = valueBodyUpTo('1 MiB');
 
 /** The body as it was sent, whatever its content type. */
 export const Value = createParamDecorator(async (_data, context): Promise<Uint8Array> => {
-  const request = context.switchToHttp().getRequest<FastifyRequest>();
-  const value = await readBody(request, maxValueBytes);
+  const reply = context.switchToHttp().getResponse<FastifyReply>();
+  const { request } = reply;
+  const value = await readBody(reply, maxValueBytes);
   if (!mediaType(request).startsWith('multipart/')) return value;
   throw unsupportedType(
     'The body is a multipart form, which would be stored with its boundaries and headers. Nothing was changed. ' +

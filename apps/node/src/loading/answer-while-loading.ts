@@ -1,12 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Healthy } from '@quorate/contract';
-import { errorBody, HttpError } from '@quorate/http';
+import { errorBody, HttpError, OpenConnections } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import type { Endpoint } from '../config/config.js';
 import { sendError } from '../http/error-filter.js';
 
 /** After a shorter start, the first answer on the port comes from a node that serves. */
 const DELAY_MS = 1000;
+/** Closing frees the port at once. A slow client must not delay the start for longer than this. */
+const LAST_ANSWERS_MS = 50;
 
 /**
  * Nest listens only after the volume is loaded. Until then, another server holds its port, so that a liveness probe
@@ -23,6 +25,7 @@ export async function answerWhileLoading(
   ]);
   if (!isSlow) return;
   const server = createServer();
+  const connections = new OpenConnections(server.server);
   server.addHook('onRequest', (_request, reply, done) => {
     void reply.header('connection', 'close');
     done();
@@ -35,6 +38,7 @@ export async function answerWhileLoading(
   });
   // If the port is not free, the application reports that when it listens.
   await Promise.allSettled([server.listen({ host, port }), loading]);
-  await server.close();
+  connections.endAfter(LAST_ANSWERS_MS);
+  await Promise.race([server.close(), sleep(LAST_ANSWERS_MS)]);
   await loading;
 }

@@ -122,8 +122,8 @@ export class NodeProcess {
     if (!(await this.#conditions.until(() => this.#state !== 'starting', startMs))) {
       throw new SupervisorError(
         'node-timeout',
-        `${this.id} (pid ${this.pid ?? '?'}) runs, but does not answer on port ` +
-          `${this.place.httpPort} after ${startMs / 1000} s. See its log for the reason.`,
+        `${this.id} (pid ${this.pid ?? '?'}) runs, but does not serve on port ` +
+          `${this.place.httpPort} after ${startMs / 1000} s. It may still be loading its data: see its log.`,
         { outcome: 'unknown' },
       );
     }

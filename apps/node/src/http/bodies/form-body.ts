@@ -1,6 +1,6 @@
 import { type NestInterceptor, UseInterceptors } from '@nestjs/common';
 import { badRequest, decodePairs, queryOf, type RawQuery } from '@quorate/http';
-import type { FastifyRequest } from 'fastify';
+import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { decodeUtf8, parseJson } from './json.js';
 import { mediaType, readBody, unsupportedType } from './raw-body.js';
@@ -24,10 +24,9 @@ const JsonFields = z.record(
 export function formBody(maxBytes?: number): MethodDecorator {
   return UseInterceptors({
     async intercept(context, next) {
-      const request = context
-        .switchToHttp()
-        .getRequest<FastifyRequest<{ Querystring: RawQuery }>>();
-      const fields = fieldsOf(await readBody(request, maxBytes), mediaType(request));
+      const reply = context.switchToHttp().getResponse<FastifyReply<{ Querystring: RawQuery }>>();
+      const { request } = reply;
+      const fields = fieldsOf(await readBody(reply, maxBytes), mediaType(request));
       request.query = queryOf([...Object.entries(request.query), ...fields]);
       return next.handle();
     },

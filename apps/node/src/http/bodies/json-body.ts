@@ -1,5 +1,5 @@
 import { type NestInterceptor, UseInterceptors } from '@nestjs/common';
-import type { FastifyRequest } from 'fastify';
+import type { FastifyReply } from 'fastify';
 import { parseJson } from './json.js';
 import { mediaType, readBody, unsupportedType } from './raw-body.js';
 
@@ -14,8 +14,9 @@ interface JsonLimits {
 export function jsonBody({ maxBytes, maxValues }: JsonLimits = {}): MethodDecorator {
   return UseInterceptors({
     async intercept(context, next) {
-      const request = context.switchToHttp().getRequest<FastifyRequest>();
-      const bytes = await readBody(request, maxBytes);
+      const reply = context.switchToHttp().getResponse<FastifyReply>();
+      const { request } = reply;
+      const bytes = await readBody(reply, maxBytes);
       if (mediaType(request) !== 'application/json') {
         throw unsupportedType('Send the request as application/json.');
       }

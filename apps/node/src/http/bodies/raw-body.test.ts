@@ -1,4 +1,4 @@
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import Fastify from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -14,10 +14,10 @@ it.each(['/', '/answered-early'])(
     server.put(
       '/',
       { config: { takesBody: true } },
-      async (request) => (await readBody(request, large)).length,
+      async (_request, reply) => (await readBody(reply, large)).length,
     );
-    server.put('/answered-early', { config: { takesBody: true } }, (request) =>
-      Promise.race([readBody(request, large), Promise.resolve('a wrong parameter')]),
+    server.put('/answered-early', { config: { takesBody: true } }, (_request, reply) =>
+      Promise.race([readBody(reply, large), Promise.resolve('a wrong parameter')]),
     );
     await server.listen({ port: 0, host: '127.0.0.1' });
     onTestFinished(() => server.close());
@@ -34,3 +34,23 @@ it.each(['/', '/answered-early'])(
     await vi.waitUntil(async () => (await put()).status === 200, 10_000);
   },
 );
+
+it('a complete body counts towards the memory limit until its request is answered', async () => {
+  await using server = Fastify({ forceCloseConnections: true });
+  const cluster = new EventEmitter();
+  installRawBodies(server, large);
+  server.put('/*', { config: { takesBody: true } }, async (request, reply) => {
+    await readBody(reply, large);
+    cluster.emit('proposed');
+    if (request.url === '/slow') await once(cluster, 'committed');
+    return 'written';
+  });
+  const url = await server.listen({ port: 0, host: '127.0.0.1' });
+  const put = async (path: string) =>
+    (await fetch(url + path, { method: 'PUT', body: 'x'.repeat(large) })).status;
+  const slow = put('/slow');
+  await once(cluster, 'proposed');
+  expect(await put('/')).toBe(429);
+  cluster.emit('committed');
+  expect([await slow, await put('/')]).toEqual([200, 200]);
+});

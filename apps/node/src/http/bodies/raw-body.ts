@@ -1,7 +1,7 @@
-import { type IncomingMessage, METHODS } from 'node:http';
+import { type IncomingMessage, METHODS, type ServerResponse } from 'node:http';
 import type { ErrorBody } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { settingsOf } from '../route-settings.js';
 
 declare module 'fastify' {
@@ -23,11 +23,11 @@ const DEFAULT_MAX_BYTES = 64 * 1024;
  */
 const MAX_IGNORED_BYTES = 32 * 1024 * 1024;
 
-/** Memory limit for all incomplete bodies together. The first bytes of each body are not counted. */
+/** Memory limit for the bodies of all unanswered requests. The first bytes of each body are not counted. */
 const MAX_WAITING_BYTES = 128 * 1024 * 1024;
 const UNCOUNTED_BYTES = 64 * 1024;
 const tooManyBodies =
-  'Too many large requests are arriving. Nothing was changed. Send this one again later.';
+  'Too many large requests are in progress. Nothing was changed. Send this one again later.';
 
 /** Leaves each body to its route, which reads it after the guard. So a stranger's body takes no memory. */
 export function installRawBodies(
@@ -47,8 +47,11 @@ export function installRawBodies(
   });
 }
 
-/** @throws HttpError 413 for a body over the limit, 429 while too many large bodies are arriving */
-export function readBody(request: FastifyRequest, limit = DEFAULT_MAX_BYTES): Promise<Buffer> {
+/** @throws HttpError 413 for a body over the limit, 429 while too many large requests are in progress */
+export function readBody(
+  { request, raw: response }: FastifyReply,
+  limit = DEFAULT_MAX_BYTES,
+): Promise<Buffer> {
   const body = new IncomingBody(limit, request.server.waitingBytes);
   return new Promise((resolve, reject) => {
     request.raw.on('data', (piece: Buffer) => {
@@ -56,10 +59,11 @@ export function readBody(request: FastifyRequest, limit = DEFAULT_MAX_BYTES): Pr
       if (body.refusal !== null && body.bytes > limit + MAX_IGNORED_BYTES) reject(body.refusal);
     });
     whenComplete(request.raw, (error) => {
-      body.release();
+      if (error === undefined) body.releaseAfter(response);
+      else body.release();
       const refusal = error ?? body.refusal;
       if (refusal !== null) return reject(refusal);
-      request.rawBody = body.whole();
+      request.rawBody = body.take();
       resolve(request.rawBody);
     });
   });
@@ -122,9 +126,16 @@ class IncomingBody {
     else this.refuse(429, errorBody('overloaded', tooManyBodies, { retryable: true }));
   }
 
-  whole(): Buffer {
-    const [first] = this.#pieces;
-    return first?.length === this.bytes ? first : Buffer.concat(this.#pieces, this.bytes);
+  take(): Buffer {
+    const pieces = this.#pieces.splice(0);
+    const [first] = pieces;
+    return first?.length === this.bytes ? first : Buffer.concat(pieces, this.bytes);
+  }
+
+  /** A write keeps its body in memory while it waits for the cluster. */
+  releaseAfter(response: ServerResponse): void {
+    if (this.#counted === 0 || response.writableEnded) this.release();
+    else response.once('close', () => this.release());
   }
 
   release(): void {
@@ -140,7 +151,7 @@ class IncomingBody {
   }
 }
 
-/** Counts the bytes of all large bodies that are incomplete. */
+/** Counts the bytes of all large bodies whose requests have no answer yet. */
 class WaitingBytes {
   #bytes = 0;
 

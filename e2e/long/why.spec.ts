@@ -37,7 +37,7 @@ test('a leader change is explained by the killed leader, with a link to that mom
   const first = await dashboard.leader();
   await cluster.act(first, 'kill');
   await dashboard.leaderAfter(first);
-  await dashboard.goTo('overview?why=change');
+  await dashboard.goTo('cluster?why=change');
   await expect(answer(dashboard)).toContainText(`the process of ${first} was killed (SIGKILL)`);
   await answer(dashboard)
     .getByRole('link', { name: /^\d\d:/ })
@@ -55,7 +55,7 @@ test('a leader change is explained by injected faults, with the name of who inje
   const others = ['n1', 'n2', 'n3'].filter((id) => id !== first);
   for (const other of others) await cluster.fault(first, other, { type: 'cut' });
   await dashboard.leaderAfter(first);
-  await dashboard.goTo('overview?why=change');
+  await dashboard.goTo('cluster?why=change');
   await expect(answer(dashboard)).toHaveAttribute('data-cause', 'cut-off');
   await expect(answer(dashboard)).toContainText('because of injected faults between');
 });
@@ -66,7 +66,7 @@ test('a lagging follower is explained by a fault, and healing the fault lets it 
 }) => {
   await dashboard.expectHealthy();
   const [leader, follower] = [await dashboard.leader(), await dashboard.follower()];
-  await dashboard.goTo(`overview?why=behind%3A${follower}`);
+  await dashboard.goTo(`cluster?why=behind%3A${follower}`);
   await expect(answer(dashboard)).toHaveAttribute('data-cause', 'not-behind');
   await cluster.fault(leader, follower, { type: 'cut' });
   await cluster.set(leader, 'meanwhile', 'yes');
@@ -82,7 +82,7 @@ test('a pending write is explained by the nodes that have not acknowledged it', 
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
   const others = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
-  await dashboard.goTo('overview?why=pending');
+  await dashboard.goTo('cluster?why=pending');
   await expect(answer(dashboard)).toHaveAttribute('data-cause', 'nothing-pending');
   // The delay is shorter than the election timeout, so the leader stays.
   for (const other of others) await cluster.fault(leader, other, { type: 'delay', ms: 400 });

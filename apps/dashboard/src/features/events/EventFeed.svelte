@@ -1,12 +1,10 @@
 <script lang="ts">
   import { elementIds } from '../../actions/element-ids.js';
   import { useEmbedding } from '../../embedding.js';
-  import { say } from '../../i18n/phrases.js';
   import { useCluster, useI18n } from '../../state/context.js';
   import ScrollingList from '../../ui/ScrollingList.svelte';
   import FeedRow from './components/FeedRow.svelte';
-  import { causeOf, type FeedFilter, feedOf, mostLines, statementOf } from './logic/feed.js';
-  import { lastMessageStep } from './logic/messages.js';
+  import { causeOf, type FeedFilter, feedOf, mostLines } from './logic/feed.js';
 
   interface Props {
     /** Shows only the events of this node. */
@@ -29,15 +27,6 @@
   const nodes = $derived(of === undefined ? null : [of]);
   const lines = $derived(feedOf(cluster.history, { nodes, ...filter, span, withDetails }));
   const cause = $derived(causeOf(lines, cluster.view));
-
-  /** What the last step of a stopped simulation did, unless the first line says it. */
-  const step = $derived.by(() => {
-    if (embedding.simulation?.isStopped !== true || filter || nodes) return null;
-    const message = lastMessageStep(cluster.history, span.to);
-    const [latest] = lines.toSorted((one, other) => other.lastAt - one.lastAt);
-    if (message && message.t > (latest?.lastAt ?? -Infinity)) return words.step(message);
-    return latest && latest !== lines[0] ? say(words.sentences, statementOf(latest)) : null;
-  });
 </script>
 
 <section class="card" aria-labelledby="events-title">
@@ -55,7 +44,6 @@
     {/if}
   </header>
   <ScrollingList id={elementIds.events} height="24rem" aria-labelledby="events-title">
-    {#if step !== null}<li class="step" data-event="step">{step}</li>{/if}
     {#each lines as line (line.key)}
       <FeedRow {line} isCause={line === cause} short={!filter} />
     {:else}
@@ -96,10 +84,5 @@
 
   li {
     padding: var(--space-1) var(--space-4);
-  }
-
-  .step {
-    background: var(--inset);
-    box-shadow: inset 3px 0 var(--ink);
   }
 </style>

@@ -1,4 +1,3 @@
-import { isPositive, type MessageKind } from '../../history/flights/message-kind.js';
 import type { Way } from '../../history/faults/ways.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { effectInWords, list, waysInWords } from '../../i18n/de/phrases.js';
@@ -31,18 +30,6 @@ export const processChanges = {
   crashed: 'abgestürzt',
   paused: 'angehalten',
   resumed: 'fortgesetzt',
-};
-
-const messages: Record<MessageKind, string> = {
-  'pre-vote': 'eine Bitte um ein Pre-Vote',
-  vote: 'eine Bitte um eine Stimme',
-  append: 'eine Bitte, Einträge anzuhängen',
-  heartbeat: 'einen Heartbeat',
-  snapshot: 'einen Teil eines Snapshots',
-  'timeout-now': 'eine Bitte, die Führung zu übernehmen',
-  propose: 'einen weitergeleiteten Schreibvorgang',
-  read: 'eine Bitte, einen Lesevorgang zu bestätigen',
-  membership: 'eine weitergeleitete Änderung der Mitglieder',
 };
 
 /** `n1 folgt`, `n1 und n2 folgen` */
@@ -126,16 +113,6 @@ export const events: Catalogue['events'] = {
   sentences,
   refusals,
   stepDowns,
-  step({ what, flight: { from, to, kind, message } }) {
-    const request = kind === null ? 'eine Nachricht' : messages[kind];
-    const answer = isPositive(message);
-    const it = answer === null ? request : `${answer ? 'ein Ja' : 'ein Nein'} auf ${request}`;
-    const named = answer !== null && kind === 'heartbeat' ? 'die Antwort auf einen Heartbeat' : it;
-    if (what === 'lost') return `Das Netz verliert zwischen ${from} und ${to} ${named}.`;
-    return what === 'sent'
-      ? `${from} sendet ${to} ${named}.`
-      : `${to} erhält von ${from} ${named}.`;
-  },
   details: 'Details',
   hold: 'Festhalten',
   repeats: (times, last) => `${integer(times)}-mal, zuletzt um ${last}`,

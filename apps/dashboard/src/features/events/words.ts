@@ -1,11 +1,9 @@
-import { isPositive, type MessageKind } from '../../history/flights/message-kind.js';
 import type { Way } from '../../history/faults/ways.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
 import { integer } from '../../i18n/notation.js';
 import { count, groupList, list, type Sentences, verb } from '../../i18n/phrases.js';
 import type { Entries } from './logic/feed-event.js';
 import type { Statement } from './logic/feed.js';
-import type { MessageStep } from './logic/messages.js';
 import { sidesOf } from './logic/sides.js';
 
 const refusals: Readonly<Record<string, string>> = {
@@ -23,18 +21,6 @@ const stepDowns: Readonly<Record<string, string>> = {
   removed: 'it is no longer a voter',
   'storage-fault': 'its disk refuses writes',
   transferred: 'it has handed over',
-};
-
-const messages: Record<MessageKind, string> = {
-  'pre-vote': 'a request for a pre-vote',
-  vote: 'a request for a vote',
-  append: 'a request to append entries',
-  heartbeat: 'a heartbeat',
-  snapshot: 'a part of a snapshot',
-  'timeout-now': 'a request to take over',
-  propose: 'a forwarded write',
-  read: 'a request to confirm a read',
-  membership: 'a forwarded change of members',
 };
 
 /** `n1 follows`, `n1 and n2 follow` */
@@ -119,16 +105,6 @@ export const events = {
   sentences,
   refusals,
   stepDowns,
-  step({ what, flight: { from, to, kind, message } }: MessageStep): string {
-    const request = kind === null ? 'a message' : messages[kind];
-    const answer = isPositive(message);
-    const it = answer === null ? request : `${answer ? 'a yes' : 'a no'} to ${request}`;
-    const named = answer !== null && kind === 'heartbeat' ? 'the answer to a heartbeat' : it;
-    if (what === 'lost') return `Lost between ${from} and ${to}: ${named}.`;
-    return what === 'sent'
-      ? `${from} sends ${to} ${named}.`
-      : `${to} receives from ${from} ${named}.`;
-  },
   details: 'Details',
   hold: 'Hold',
   repeats: (times: number, last: string) => `${integer(times)} times, last at ${last}`,

@@ -5,7 +5,7 @@
   import { href } from '../../../state/route.js';
   import { statementOf } from '../logic/feed.js';
   import { type FeedLine, turningPoints } from '../logic/fold.js';
-  import { inspectionOf } from '../logic/messages.js';
+  import { inspectionOf } from '../logic/inspection.js';
   import TimeLink from '../TimeLink.svelte';
 
   interface Props {

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { killed, process } from '../../../../test/fixtures.js';
 import { now } from '../../../../test/observed.js';
 import { recordedElection } from '../../../../test/recorded-election.js';
-import { beatAnswer, heartbeat, Recorded, voteAnswer } from '../../../../test/recorded.js';
+import { Recorded } from '../../../../test/recorded.js';
 import { SimulatedCluster } from '../../../../test/simulated-cluster.js';
 import { Story } from '../../../../test/story.js';
 import type { History } from '../../../history/history.js';
 import { say } from '../../../i18n/phrases.js';
 import { events } from '../words.js';
 import { causeOf, feedOf, statementOf } from './feed.js';
-import { inspectionOf, lastMessageStep } from './messages.js';
+import { inspectionOf } from './inspection.js';
 
 const linesSince = (history: History, from: number, to = Date.now()) =>
   feedOf(history, { span: { from, to } });
@@ -193,25 +193,13 @@ test('closed connections are a lasting failure, unless a process event explains 
   expect(lasting()).toEqual(['n3 was killed.']);
 });
 
-test('each step of a message has a sentence', () => {
-  const lost = { at: 30, side: 'in', reason: 'cut' } as const;
-  const recorded = new Recorded()
-    .message({ from: 'n1', to: 'n2', sent: 0, received: 5, message: heartbeat() })
-    .message({ from: 'n2', to: 'n1', sent: 5, received: 10, message: beatAnswer() })
-    .message({
-      from: 'n2',
-      to: 'n3',
-      sent: 20,
-      received: null,
-      lost,
-      message: voteAnswer(4, 'log-behind'),
-    });
-  expect(
-    [0, 5, 10, 30].map((ms) => events.step(lastMessageStep(recorded.history, recorded.t(ms))!)),
-  ).toEqual([
-    'n1 sends n2 a heartbeat.',
-    'n2 receives from n1 a heartbeat.',
-    'n1 receives from n2 the answer to a heartbeat.',
-    'Lost between n2 and n3: a no to a request for a vote.',
-  ]);
+test('a follower that gets an entry well after its commit has its own line', () => {
+  const mark = (commit: number) =>
+    ({ kind: 'mark', last: 11, durable: 11, commit, applied: 10 }) as const;
+  const { history } = new Recorded()
+    .trace('n1', 0, mark(10))
+    .trace('n2', 5, { kind: 'log', whole: false, runs: [[11, 11, 3]] })
+    .trace('n1', 10, mark(11))
+    .trace('n3', 100, { kind: 'log', whole: false, runs: [[11, 11, 3]] });
+  expect(sentences(history, 0).join()).toMatch(inOrder('n2 stores', 'commits it', 'n3 stores'));
 });

@@ -17,6 +17,7 @@ export interface FeedLine {
 const repeatMs = 30_000;
 /** Events that follow each other within this time belong to one action or one burst, ms. */
 const burstMs = 2_000;
+const sameTimeMs = 20;
 /** A longer burst of entries or terms becomes one line. */
 const longestBurst = 4;
 
@@ -42,11 +43,9 @@ function foldRepeats(events: readonly FeedEvent[]): FeedLine[] {
   const open = new Map<string, FeedLine>();
   for (const { key, t, node, content, links = [], lastsUntil = -Infinity } of events) {
     const text = JSON.stringify(content);
-    const isTurningPoint = turningPoints.has(content.kind);
     let line = open.get(text);
-    const hadEffects = content.kind === 'process' && line !== lines.at(-1);
-    if (!line || hadEffects || t - line.lastAt > (isTurningPoint ? burstMs : repeatMs)) {
-      if (isTurningPoint) open.clear();
+    if (!line || t - line.lastAt > foldsWithinMs(line, line === lines.at(-1))) {
+      if (turningPoints.has(content.kind)) open.clear();
       line = { key, t, content, counts: new Map(), links: [], lastAt: t, lastsUntil };
       open.set(text, line);
       lines.push(line);
@@ -57,6 +56,12 @@ function foldRepeats(events: readonly FeedEvent[]): FeedLine[] {
     line.lastsUntil = Math.max(line.lastsUntil, lastsUntil);
   }
   return lines;
+}
+
+/** A line must not take up an event that came after the line's own effects, such as an election or a commit. */
+function foldsWithinMs({ content: { kind } }: FeedLine, isLast: boolean): number {
+  if (!isLast && (kind === 'process' || kind === 'stored')) return sameTimeMs;
+  return turningPoints.has(kind) ? burstMs : repeatMs;
 }
 
 function foldBursts(lines: readonly FeedLine[]): FeedLine[] {

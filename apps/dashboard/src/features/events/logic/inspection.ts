@@ -1,31 +1,8 @@
-import type { Flight } from '../../../history/flights/flight.js';
 import type { History } from '../../../history/history.js';
 import type { FeedLine } from './fold.js';
 
-/** A message that was sent, has arrived or was lost at `t`. */
-export interface MessageStep {
-  readonly t: number;
-  readonly what: 'sent' | 'received' | 'lost';
-  readonly flight: Flight;
-}
-
 /** Messages are looked for within this time, ms. */
 const nearMs = 1_000;
-
-/** The last thing that happened to a message. An arrival counts more than the answer that is sent at the same time. */
-export function lastMessageStep({ flights }: History, until: number): MessageStep | undefined {
-  const recent = flights.all.between(until - flights.longestMs - nearMs, until);
-  return [
-    ...recent.map((flight): MessageStep => ({ t: flight.t, what: 'sent', flight })),
-    ...recent.map((flight): MessageStep => {
-      const { loss, receivedAt } = flight;
-      return { t: loss?.at ?? receivedAt ?? Infinity, what: loss ? 'lost' : 'received', flight };
-    }),
-  ]
-    .filter(({ t }) => t <= until)
-    .sort((one, other) => one.t - other.t)
-    .at(-1);
-}
 
 /** The parameter of the address that opens the entry or the message that a line is about; null if there is none. */
 export function inspectionOf(

@@ -84,9 +84,9 @@ test('the dashboard reconnects within a second after a network failure, and miss
     const openMs = Date.now() - openStart;
     await dashboard.expectHealthy(after);
     await dashboard.goTo('cluster');
-    const events = page.getByRole('list', { name: 'Events' });
-    await expect(events.locator('[data-type="election-won"]').first()).toContainText(after);
-    await expect(page.locator('[data-type="gap"]')).toHaveCount(0);
+    const events = page.getByRole('list', { name: 'What happens' });
+    await expect(events.locator('[data-event="won"]').first()).toContainText(after);
+    await expect(page.locator('[data-event="gap"]')).toHaveCount(0);
     return updatedMs - openMs;
   });
   measured(`up to date after ${reconnectMs} ms, without the time for opening sockets`);

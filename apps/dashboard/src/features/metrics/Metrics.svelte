@@ -29,7 +29,9 @@
   // Samples arrive once a second, so do not redraw more often.
   const visible = $derived(range.at(cluster.present.at));
   const step = $derived(visible.to - visible.from < 10_000 ? 250 : 1_000);
-  const from = $derived(Math.floor(visible.from / step) * step);
+  /** The charts of a young cluster begin with its first sample. */
+  const first = $derived(Math.min(cluster.bounds.metricsFrom ?? -Infinity, visible.to - 30_000));
+  const from = $derived(Math.floor(Math.max(visible.from, first) / step) * step);
   const to = $derived(Math.floor(visible.to / step) * step);
   const span = $derived({ from, to });
   /** A string, so that an equal list of nodes does not cause an update. Nodes that were removed long ago have no line. */

@@ -4,7 +4,7 @@ import { now } from '../../../test/observed.js';
 import { wholeEvent } from '../../../test/whole-event.js';
 import { History } from '../history.js';
 import { electionsOf } from './elections.js';
-import { axisTimes } from '../../features/timeline/logic/axis.js';
+import { axisTimes } from '../../features/timeline/axis.js';
 import { memberChanges } from './memberships.js';
 import { momentNear, nextMoment, previousMoment } from '../../features/playback/logic/moments.js';
 import { quantile } from '../quantile.js';

@@ -91,6 +91,8 @@ function electionEvents(election: Election): FeedEvent[] {
     if (!round.preVote) add(round.t, { kind: 'campaign', term, afterPreVote: preVote });
     for (const { voter, castAt, refusal } of round.votes) {
       if (voter === candidate || (round.preVote && refusal === null)) continue;
+      const isLate = outcome === 'won' && castAt > (until ?? Infinity);
+      if (isLate && (refusal === null || refusal === 'leader-alive')) continue;
       add(castAt, { kind: 'vote', candidate, term, refusal }, voter);
     }
   }

@@ -193,6 +193,17 @@ test('closed connections are a lasting failure, unless a process event explains 
   expect(lasting()).toEqual(['n3 was killed.']);
 });
 
+test('a former leader steps down before it follows, although another node has followed earlier', () => {
+  const { history } = new Recorded()
+    .event('n2', 0, 'role-changed', { role: 'leader', term: 4 })
+    .event('n3', 1, 'leader-changed', { leader: 'n2', term: 4 })
+    .event('n1', 2, 'stepped-down', { term: 3 })
+    .event('n1', 3, 'leader-changed', { leader: 'n2', term: 4 });
+  expect(sentences(history, 0).join()).toMatch(
+    inOrder('n3 follows', 'n1 steps down', 'n1 follows'),
+  );
+});
+
 test('a follower that gets an entry well after its commit has its own line', () => {
   const mark = (commit: number) =>
     ({ kind: 'mark', last: 11, durable: 11, commit, applied: 10 }) as const;

@@ -42,6 +42,8 @@ function foldRepeats(events: readonly FeedEvent[]): FeedLine[] {
   const lines: FeedLine[] = [];
   const open = new Map<string, FeedLine>();
   for (const { key, t, node, content, links = [], lastsUntil = -Infinity } of events) {
+    // Otherwise a former leader would join the other followers in a line from before it stepped down.
+    if (content.kind === 'stepped-down' && lastsUntil <= t) open.clear();
     const text = JSON.stringify(content);
     let line = open.get(text);
     if (!line || t - line.lastAt > foldsWithinMs(line, line === lines.at(-1))) {
@@ -68,7 +70,8 @@ function foldBursts(lines: readonly FeedLine[]): FeedLine[] {
   const folded = new Set<FeedLine>();
   for (const [first, ...others] of burstsOf(lines)) {
     const last = others.at(-1);
-    if (!first || !last || others.length < longestBurst) continue;
+    if (!first || !last) continue;
+    if (others.length < longestBurst && first.content.kind !== 'caught-up') continue;
     for (const line of others) folded.add(line);
     // Followers store different ranges at any moment, and the line about the commits says enough.
     if (first.content.kind === 'stored') folded.add(first);

@@ -1,6 +1,7 @@
 import uPlot from 'uplot';
 import type { Span } from '../../../history/recording/kept-record.js';
 import { clock } from '../../../i18n/notation.js';
+import { tickSteps } from '../../timeline/axis.js';
 import { readPalette } from '../../../ui/palette.js';
 
 export interface Line {
@@ -91,13 +92,19 @@ export class Chart {
       height,
       ms: 1,
       legend: { show: false },
-      padding: [8, 8, 0, 0],
+      padding: [8, 24, 0, 0],
       scales: {
         x: { time: true },
         y: { range: (_plot, _min, max) => [0, max > 0 ? max * 1.1 : 1] },
       },
       axes: [
-        { ...axis, size: 22, space: 70, values: (_plot, times) => times.map(timeOfDay) },
+        {
+          ...axis,
+          size: 22,
+          space: 70,
+          incrs: tickSteps,
+          values: (_plot, times) => times.map(timeOfDay),
+        },
         { ...axis, size: 46, space: 28 },
       ],
       series: [

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Span } from '../../../history/recording/kept-record.js';
-  import { axisTimes } from '../logic/axis.js';
+  import { axisTimes } from '../axis.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
   import { clock } from '../../../i18n/notation.js';
   import { useCluster, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';

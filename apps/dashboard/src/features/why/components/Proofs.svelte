@@ -30,7 +30,7 @@
   </ul>
 {/snippet}
 
-<section aria-label={words.evidence}>
+<div>
   <h4>{words.evidence}</h4>
   {@render lines(proofs.slice(0, shown))}
   {#if proofs.length > shown}
@@ -39,7 +39,7 @@
       {@render lines(proofs.slice(shown))}
     </details>
   {/if}
-</section>
+</div>
 
 <style>
   h4 {

@@ -214,3 +214,11 @@ test('a follower that gets an entry well after its commit has its own line', () 
     .trace('n3', 100, { kind: 'log', whole: false, runs: [[11, 11, 3]] });
   expect(sentences(history, 0).join()).toMatch(inOrder('n2 stores', 'commits it', 'n3 stores'));
 });
+
+test('entries that a restarted node reads from its own disk are no news', () => {
+  const { history } = new Recorded()
+    .trace('n2', 0, { kind: 'mark', last: 6, durable: 6, commit: 6, applied: 6 })
+    .event('n2', 100, 'started', { lastIndex: 8 })
+    .trace('n2', 200, { kind: 'log', whole: true, runs: [[1, 10, 3]] });
+  expect(sentences(history, 0)).toEqual(['n2 started.', 'n2 catches up on entries 9 to 10.']);
+});

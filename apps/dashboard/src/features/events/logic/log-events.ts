@@ -25,11 +25,13 @@ class LogChanges {
   #last = Infinity;
   #commit = Infinity;
 
-  of({ trace }: NodeHistory): readonly LogChange[] {
-    for (const { t, record } of trace.all().slice(Math.max(0, this.#read - trace.dropped))) {
+  of(history: History, { id, trace }: NodeHistory): readonly LogChange[] {
+    for (const { t, run, record } of trace.all().slice(Math.max(0, this.#read - trace.dropped))) {
       if (record.kind === 'log') {
         // A node sends its whole log when the page connects, and may have caught up before that.
-        const from = record.whole ? this.#last + 1 : (record.runs[0]?.[0] ?? Infinity);
+        const from = record.whole
+          ? Math.max(this.#last, lastIndexAtStart(history, id, run)) + 1
+          : (record.runs[0]?.[0] ?? Infinity);
         const [, to = 0, term = 0] = record.runs.at(-1) ?? [];
         this.#add({ t, kind: 'added', from, to, term });
       } else if (record.kind === 'mark') {
@@ -49,6 +51,12 @@ class LogChanges {
     if (previous && recent.length >= mostPerSecond) previous.to = change.to;
     else this.#changes.push(change);
   }
+}
+
+/** A node reads the entries up to this index from its own disk, even if it was killed before it reported them. */
+function lastIndexAtStart(history: History, id: string, run: string): number {
+  const starts = eventsOfType(history.events.of(id).entries.all(), ['started']);
+  return starts.find((start) => start.run === run)?.event.lastIndex ?? 0;
 }
 
 const readers = new WeakMap<NodeHistory, LogChanges>();
@@ -72,7 +80,7 @@ export function logEvents(history: History, node: NodeHistory): FeedEvent[] {
     return { kind: from <= missed ? 'caught-up' : 'stored', from, to };
   }
 
-  return reader.of(node).flatMap((change) => {
+  return reader.of(history, node).flatMap((change) => {
     const t = causedAt(history, node.id, change);
     const content = contentOf({ ...change, t });
     const key = `${node.id}/${change.kind}/${change.from}/${change.t}`;

@@ -208,7 +208,9 @@ export class KvService {
   private async count(prefix: string, options: ReadOptions): Promise<Listing> {
     const freeze = () => ({ keys: this.machine.keys.clone(), headers: this.readHeaders() });
     const { keys, headers } = await this.read(freeze, options);
-    return { found: { keys: await countKeys(keys, prefix) }, headers };
+    const found = { keys: await countKeys(keys, prefix) };
+    keys.close();
+    return { found, headers };
   }
 
   /** Call this inside a read. A watch that starts after this index misses no change. */

@@ -3,6 +3,7 @@ import { isUtf8 } from '../platform.js';
 import { LeaseRecord } from './lease-records.js';
 import { HEADER_BYTES, readKey, recordEnd, valueStart } from './memory/key-record.js';
 import type { Store } from './store.js';
+import type { KeysClone } from './stored-keys.js';
 
 /** The snapshot is damaged, or a later version of this program has written it. */
 export class KvSnapshotError extends Error {
@@ -39,7 +40,7 @@ export function encodeSnapshot(
 ): Iterable<Uint8Array> {
   return concatenated([
     [encodeHeader(keys.size, leases.recordCount + locks.requests)],
-    keyChunks(keys.clone().records(), chunkBytes),
+    keyChunks(keys.clone(), chunkBytes),
     leaseChunks(concatenated([leases.records(), locks.records()]), chunkBytes),
   ]);
 }
@@ -67,10 +68,10 @@ function* leaseChunks(records: Iterable<LeaseRecord>, chunkBytes: number): Gener
   if (json !== '') yield Buffer.from(`${json}]`);
 }
 
-function* keyChunks(all: Iterable<Buffer>, chunkBytes: number): Generator<Uint8Array> {
+function* keyChunks(keys: KeysClone, chunkBytes: number): Generator<Uint8Array> {
   let records: Buffer[] = [];
   let bytes = 0;
-  for (const record of all) {
+  for (const record of keys.records()) {
     records.push(record);
     bytes += record.length;
     if (bytes < chunkBytes) continue;
@@ -79,6 +80,7 @@ function* keyChunks(all: Iterable<Buffer>, chunkBytes: number): Generator<Uint8A
     bytes = 0;
   }
   if (records.length > 0) yield Buffer.concat(records, bytes);
+  keys.close();
 }
 
 /** Decodes the chunks of a snapshot one after another. Each chunk must be as `encodeSnapshot` returned it. */

@@ -165,7 +165,6 @@ export class KvStateMachine implements StateMachine<KvResult> {
 
   #report(index: number): void {
     if (this.#changes.length === 0) return;
-    // The history keeps this array. Unlike one that has grown, it has no spare room.
     const changes = this.#changes.splice(0);
     for (const change of changes) {
       if (change.type === 'expire') this.counts.expiredKeys++;

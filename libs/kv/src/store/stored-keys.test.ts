@@ -130,17 +130,31 @@ it('overwriting takes at most a sixth more memory, even if a clone is never drop
   expect(clone.get('k1')?.version).toBe(1);
 });
 
-it('free memory is used again after the last clone has been dropped', async () => {
+function reusesMemory(stored: StoredKeys): boolean {
+  const [first, second] = [1, 2].map((index) => {
+    stored.delete('a');
+    stored.write('a', '', index);
+    return [...stored.records()][0]?.byteOffset;
+  });
+  return first === second;
+}
+
+it('free memory is used again when the last clone is closed, however often the others are', () => {
+  const stored = new StoredKeys();
+  const [first, last] = [stored.clone(), stored.clone()];
+  first.close();
+  first.close();
+  expect(reusesMemory(stored)).toBe(false);
+  last.close();
+  expect(reusesMemory(stored)).toBe(true);
+});
+
+it('free memory is used again after a clone has been dropped without being closed', async () => {
   const stored = new StoredKeys();
   stored.clone();
-  const offsetAfterWrite = () => {
-    stored.delete('a');
-    stored.write('a', '', 1);
-    return [...stored.records()][0]?.byteOffset;
-  };
-  expect(offsetAfterWrite()).not.toBe(offsetAfterWrite());
+  expect(reusesMemory(stored)).toBe(false);
   await vi.waitFor(() => {
     gc?.();
-    expect(offsetAfterWrite()).toBe(offsetAfterWrite());
+    expect(reusesMemory(stored)).toBe(true);
   }, 20_000);
 });

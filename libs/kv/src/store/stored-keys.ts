@@ -77,6 +77,14 @@ export class KeysView {
   }
 }
 
+/** The keys at one moment. Later writes do not change them. */
+export class KeysClone extends KeysView {
+  /** Lets the store use its free memory again. The clone cannot be read afterwards. */
+  close(): void {
+    this.buffers.close();
+  }
+}
+
 /** All keys and values. They are outside of the JavaScript heap, so that garbage collection stays short. */
 export class StoredKeys extends KeysView {
   readonly #table: BufferTable;
@@ -102,10 +110,10 @@ export class StoredKeys extends KeysView {
     return this.#table.bytes;
   }
 
-  /** Takes constant time. Later writes do not change the clone. */
-  clone(): KeysView {
+  /** Takes constant time. */
+  clone(): KeysClone {
     const buffers = this.#table.view();
-    return new KeysView(buffers, this.index.clone(buffers));
+    return new KeysClone(buffers, this.index.clone(buffers));
   }
 
   /** Stores a copy of the value of the entry at `index`. */

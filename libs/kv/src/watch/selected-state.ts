@@ -2,7 +2,7 @@ import { compareKeys, type LockHolder, type Selection } from '@quorate/contract'
 import { lockHolder } from '../requests/kv-answers.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import { keysIn } from '../store/queries/list-keys.js';
-import type { KeysView, StoredEntry } from '../store/stored-keys.js';
+import type { KeysClone, StoredEntry } from '../store/stored-keys.js';
 
 export interface SelectedState {
   readonly locks: readonly LockHolder[];
@@ -19,7 +19,7 @@ export function selectedState(machine: KvStateMachine, selection: Selection): Se
   return { locks, keys: selectedKeys(machine.keys.clone(), selection) };
 }
 
-function* selectedKeys(keys: KeysView, { prefix, key }: Selection): Generator<StoredEntry> {
+function* selectedKeys(keys: KeysClone, { prefix, key }: Selection): Generator<StoredEntry> {
   let lastPrefix: string | null = null;
   for (const name of [...new Set([...prefix, ...key])].sort(compareKeys)) {
     if (lastPrefix !== null && name.startsWith(lastPrefix)) continue;
@@ -31,4 +31,5 @@ function* selectedKeys(keys: KeysView, { prefix, key }: Selection): Generator<St
       if (stored !== undefined) yield [name, stored];
     }
   }
+  keys.close();
 }

@@ -8,16 +8,24 @@ const numberOf = (address: Address): number => Math.floor(address / SLAB_BYTES);
 
 /** Finds the buffer of an address. */
 export class BufferView {
-  constructor(protected buffers: (Buffer | undefined)[]) {}
+  constructor(
+    protected buffers: (Buffer | undefined)[],
+    private readonly onClose?: () => void,
+  ) {}
 
   at(address: Address): Buffer {
     const buffer = this.buffers[numberOf(address)];
     if (buffer === undefined) throw new RangeError(`no buffer has the address ${address}`);
     return buffer;
   }
+
+  close(): void {
+    this.buffers = [];
+    this.onClose?.();
+  }
 }
 
-/** Readers need not close a view. If the garbage collector reports one late, only the reuse of memory is delayed. */
+/** A reader that stops halfway need not close its view. That only delays the reuse of memory. */
 const collectedViews = new FinalizationRegistry<{ count: number }>((views) => views.count--);
 
 /** Gives each buffer of the store an address. */
@@ -42,10 +50,12 @@ export class BufferTable extends BufferView {
 
   /** The view keeps the present buffers, also those that are removed later. */
   view(): BufferView {
-    const view = new BufferView(this.buffers);
+    const view = new BufferView(this.buffers, () => {
+      if (collectedViews.unregister(view)) this.#views.count--;
+    });
     this.#isShared = true;
     this.#views.count++;
-    collectedViews.register(view, this.#views);
+    collectedViews.register(view, this.#views, view);
     return view;
   }
 

@@ -138,8 +138,9 @@ export class KeyIndex {
 
   #joinWithPrevious({ start, pointers }: Page): void {
     const previous = this.pages.nextLowerPair(start)?.[1];
-    if (previous === undefined || previous.pointers.length + pointers.length > MAX_PAGE_KEYS)
+    if (previous === undefined || previous.pointers.length + pointers.length > MAX_PAGE_KEYS) {
       return;
+    }
     this.#setPage(previous.start, previous.pointers.concat(pointers));
     this.pages.delete(start);
   }

@@ -1,7 +1,7 @@
 import { encodeCommand, type KvCommand } from '../kv-command.js';
 import type { KvResult } from '../kv-result.js';
 import { KvStateMachine } from '../kv-state-machine.js';
-import type { KeysView } from '../stored-keys.js';
+import type { KeysClone } from '../stored-keys.js';
 
 export const text = (value: string) => Buffer.from(value);
 
@@ -23,7 +23,7 @@ export function storeWith(keys: Iterable<string>, value = ''): KvStateMachine {
 
 /** Counts how many keys are visited through a view. Unlike a time, this number is the same on every machine. */
 export function withVisitCount(keys: KvStateMachine['keys']): {
-  readonly keys: KeysView;
+  readonly keys: KeysClone;
   readonly visits: () => number;
 } {
   const view = keys.clone();

@@ -19,8 +19,12 @@ export class SnapshotWriter {
   private checksum = 0;
   private chunks = 0;
   private dataBytes = 0;
-  /** Lengths and checksums wait here, so that they are written together with data. */
-  private unwritten: Buffer[] = [];
+  /**
+   * Lengths and checksums wait here, so that they are written together with data. One buffer serves all writes, because
+   * new ones would cause a full garbage collection every few megabytes.
+   */
+  private buffer = Buffer.alloc(0);
+  private unwritten = 0;
 
   private constructor(files: VolumeFiles, path: string, file: VolumeFile) {
     this.files = files;
@@ -77,16 +81,23 @@ export class SnapshotWriter {
 
   private add(bytes: Uint8Array): void {
     this.checksum = crc32(bytes, this.checksum);
-    this.unwritten.push(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+    this.append(bytes);
   }
 
   private addChecksum(): void {
-    this.unwritten.push(u32(this.checksum));
+    this.append(u32(this.checksum));
+  }
+
+  private append(bytes: Uint8Array): void {
+    const end = this.unwritten + bytes.length;
+    if (end > this.buffer.length) this.buffer = Buffer.concat([this.buffer], 2 * end);
+    this.buffer.set(bytes, this.unwritten);
+    this.unwritten = end;
   }
 
   private async flush(): Promise<void> {
-    const bytes = Buffer.concat(this.unwritten);
-    this.unwritten = [];
+    const bytes = this.buffer.subarray(0, this.unwritten);
+    this.unwritten = 0;
     await this.try(this.file.write(bytes, this.position));
     this.position += bytes.length;
     if (this.position - this.synced < syncBytes) return;

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Limits } from '../core/options.js';
 import { memoryLog } from '../storage/memory-log.js';
 import type { LogStore } from '../storage/log-store.js';
@@ -23,6 +23,7 @@ beforeEach(() => {
 afterEach(() => cluster[Symbol.asyncDispose]());
 
 const limits = { snapshotEntries: 10, trailingEntries: 0 };
+const longLog = { limits: { ...limits, snapshotPercent: 1_000_000 } };
 
 /** Opens a node with a snapshot store: a new one, or a restarted one if its log and snapshots are given. */
 async function open(
@@ -55,14 +56,13 @@ describe('a node with a snapshot store', () => {
 
   it('keeps a long log only on disk, and still restarts and takes a new member', async () => {
     const stores = { log: memoryLog(), snapshots: new TestSnapshots() };
-    const options = { limits: { ...limits, snapshotPercent: 1_000_000 } };
-    const first = await open('n1', stores, options);
+    const first = await open('n1', stores, longLog);
     await first.node.bootstrap();
     await write(first.node, 100);
     const status = await until(first, ({ firstIndex }) => firstIndex > 80);
     expect(status.snapshotIndex).toBeLessThan(20);
     await first.node.close();
-    const again = await open('n1', stores, options);
+    const again = await open('n1', stores, longLog);
     expect(await again.node.read(() => again.words.list)).toHaveLength(100);
     await until(again, ({ firstIndex }) => firstIndex > 80);
     const second = await open('n2');
@@ -76,6 +76,43 @@ describe('a node with a snapshot store', () => {
     await first.node.bootstrap();
     await write(first.node, 50);
     expect(first.node.status.firstIndex).toBe(1);
+  });
+
+  it('keeps on disk the entries that left the memory while a snapshot was saved', async () => {
+    const stores = { log: memoryLog(), snapshots: new TestSnapshots() };
+    const first = await open('n1', stores, longLog);
+    await first.node.bootstrap();
+    await first.node.snapshot();
+    await write(first.node, 1);
+    vi.spyOn(stores.snapshots, 'save').mockImplementationOnce(async (meta, chunks) => {
+      await write(first.node, 50);
+      await until(first, ({ firstIndex }) => firstIndex > 30);
+      return stores.snapshots.save(meta, chunks);
+    });
+    await first.node.snapshot();
+    await write(first.node, 1);
+    await first.node.close();
+    const again = await open('n1', stores, longLog);
+    expect(await again.node.read(() => again.words.list)).toHaveLength(52);
+  });
+
+  it('stops evicting entries when a later snapshot fails, and serves a new member after the retry', async () => {
+    const first = await open('n1', {}, longLog);
+    await first.node.bootstrap();
+    await write(first.node, 50);
+    await until(first, ({ firstIndex }) => firstIndex > 30);
+    first.snapshots.saveError = new Error('no space');
+    await expect(first.node.snapshot()).rejects.toThrow('no space');
+    await write(first.node, 50);
+    expect(first.node.status.firstIndex).toBeLessThan(50);
+    const second = await open('n2');
+    await first.node.membership.add({
+      id: 'n2',
+      address: second.node.status.address,
+      learner: true,
+    });
+    first.snapshots.saveError = null;
+    await until(second, () => second.words.list.length === 100);
   });
 
   it('restores its latest snapshot and the later entries after a restart', async () => {

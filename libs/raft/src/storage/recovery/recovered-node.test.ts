@@ -2,7 +2,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Configuration } from '../../core/configuration.js';
+import type { Command } from '../../node/state-machine.js';
 import { leads, TestCluster, until, untilEvent, word } from '../../node/test/cluster.js';
+import { KeptWords, TestSnapshots } from '../../node/test/snapshots.js';
 import { fileLog } from '../disk-stores.js';
 import { planRecovery, recoverVolume } from './recover.js';
 
@@ -50,4 +53,38 @@ test('a recovered node leads alone, keeps its data, refuses its old cluster and 
 
   const blank = await cluster.join(await cluster.open('n4'), recovered);
   expect(await blank.node.read(() => [...blank.words.list])).toEqual(['a', 'b', 'c']);
+});
+
+/** Records with each command what the library has reported before it. */
+class Reports extends KeptWords {
+  readonly raftExtensions = this;
+  private members = 0;
+  private keptBytes = 0;
+
+  configurationApplied({ members }: Configuration): void {
+    this.members = members.length;
+  }
+
+  keptResultsCounted(bytes: number): void {
+    this.keptBytes = bytes;
+  }
+
+  override apply(command: Command): number {
+    return super.apply({ ...command, data: word(`${this.members} ${this.keptBytes}`) });
+  }
+}
+
+test('a recovery applies the commands after a snapshot with their former configuration and kept results', async () => {
+  const stores = { log: fileLog({ dir }), snapshots: new TestSnapshots() };
+  const { node } = await cluster.open('n1', { ...stores, stateMachine: new Reports() });
+  await node.bootstrap();
+  await node.propose(word('a'), { key: 'k' });
+  await node.snapshot();
+  await node.propose(word('b'));
+  await node.close();
+  await recoverVolume({ dir, id: 'n1', reason: 'a test' });
+
+  const stateMachine = new Reports();
+  await cluster.open('n1', { ...stores, stateMachine });
+  expect(stateMachine.list).toEqual(['1 0', '1 257']);
 });

@@ -115,6 +115,29 @@ describe('a node with a snapshot store', () => {
     await until(second, () => second.words.list.length === 100);
   });
 
+  it.each([
+    [1, 256],
+    [512, 512],
+    [4096, 1024],
+  ])(
+    'with appends of %i KiB, sends a large snapshot in pieces of %i KiB',
+    async (append, piece) => {
+      const options = { limits: { trailingEntries: 0, maxAppendBytes: append * 1024 } };
+      const { node, snapshots } = await open('n1', {}, options);
+      await node.bootstrap();
+      vi.spyOn(snapshots, 'save').mockImplementationOnce(async (meta, chunks) => ({
+        ...(await snapshots.save(meta, chunks)),
+        bytes: 2 ** 30,
+      }));
+      await node.snapshot();
+      const read = vi.spyOn(snapshots, 'read').mockRejectedValue(new Error('its size is faked'));
+      const { address } = (await open('n2')).node.status;
+      await node.membership.add({ id: 'n2', address, learner: true });
+      await vi.waitUntil(() => read.mock.lastCall, 20_000);
+      expect(read).toHaveBeenCalledWith(expect.anything(), 0, piece * 1024);
+    },
+  );
+
   it('restores its latest snapshot and the later entries after a restart', async () => {
     const log = memoryLog();
     const snapshots = new TestSnapshots();

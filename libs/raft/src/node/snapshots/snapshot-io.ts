@@ -61,8 +61,15 @@ export class SnapshotIo {
     };
   }
 
-  read(snapshot: SnapshotInfo, offset: number, ending: Ending<Uint8Array>): void {
-    const bytes = snapshot.bytes < large.snapshotBytes ? pieceBytes : large.pieceBytes;
+  /** @param maxAppendBytes also limits large pieces, because the transport may drop longer messages */
+  read(
+    snapshot: SnapshotInfo,
+    offset: number,
+    ending: Ending<Uint8Array>,
+    maxAppendBytes: number,
+  ): void {
+    const largest = Math.max(pieceBytes, Math.min(large.pieceBytes, maxAppendBytes));
+    const bytes = snapshot.bytes < large.snapshotBytes ? pieceBytes : largest;
     this.run(this.snapshots.read(snapshot, offset, bytes), ending);
   }
 

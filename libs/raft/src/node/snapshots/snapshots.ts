@@ -159,13 +159,14 @@ export class Snapshots {
   private read({ to, session, snapshot, offset }: Task<'read'>): void {
     const read = (data: Uint8Array | null) =>
       this.driver.step({ type: 'snapshot-read', to, session, snapshot, offset, data });
-    this.io.read(snapshot, offset, {
+    const ending: Ending<Uint8Array> = {
       done: read,
       failed: (error) => {
         this.failed('send', error);
         read(null);
       },
-    });
+    };
+    this.io.read(snapshot, offset, ending, this.driver.tuning.limits.maxAppendBytes);
   }
 
   private storeNext(): void {

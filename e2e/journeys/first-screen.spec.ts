@@ -12,8 +12,9 @@ test('a visitor adds a node, writes a key, kills the leader and starts it again 
   async function clickInSight(control: Locator): Promise<void> {
     for (const screen of [screens.desktop, screens.laptop]) {
       await page.setViewportSize(screen);
-      for (const part of [control, first.ring, first.logs])
+      for (const part of [control, first.ring, first.logs]) {
         await expect(part).toBeInViewport({ ratio: 1 });
+      }
     }
     await control.click();
   }

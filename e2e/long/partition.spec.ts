@@ -59,8 +59,9 @@ test('seven split nodes, their logs and the preview of a fault fit a laptop and 
   await dashboard.leaderAfter(leader);
   const preview = 'cluster?link=n1>n2&effect=flap:500:500';
   await dashboard.goTo(preview);
-  for (const part of [first.ring, first.logs, first.button(/^Apply: /)])
+  for (const part of [first.ring, first.logs, first.button(/^Apply: /)]) {
     await expect(part).toBeInViewport({ ratio: 1 });
+  }
   expect(await accessibilityViolations(dashboard, [preview, 'cluster'])).toEqual([]);
   await page.setViewportSize(screens.phone);
   await expect.poll(() => dashboard.overflow()).toBe(0);

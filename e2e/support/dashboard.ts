@@ -88,8 +88,9 @@ export class Dashboard {
     await this.openNode(id);
     const button = this.panel(id).locator(`button[aria-label="${name} ${id}"]`);
     await button.waitFor({ state: 'attached' });
-    if (await button.isHidden())
+    if (await button.isHidden()) {
       await this.page.getByRole('button', { name: `More actions on ${id}` }).click();
+    }
     await button.click();
   }
 

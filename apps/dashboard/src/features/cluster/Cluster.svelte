@@ -1,25 +1,30 @@
 <script lang="ts">
   import { useEmbedding } from '../../embedding.js';
   import { logsOf } from '../../history/logs/node-log.js';
-  import { useCluster, useI18n, useRouter } from '../../state/context.js';
+  import { useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
   import EventFeed from '../events/EventFeed.svelte';
   import { draftOf } from '../faults/draft.js';
   import FaultPlan from '../faults/FaultPlan.svelte';
   import Controls from './components/Controls.svelte';
   import Verdict from './components/Verdict.svelte';
+  import { alignedLogs } from './logs/aligned-logs.js';
   import Logs from './logs/Logs.svelte';
   import Majorities from './ring/Majorities.svelte';
   import MessageMenu from './ring/MessageMenu.svelte';
   import Ring from './ring/Ring.svelte';
 
   const cluster = useCluster();
+  const playhead = usePlayhead();
   const router = useRouter();
   const embedding = useEmbedding();
   const i18n = useI18n();
 
   const { panel: Panel, guided = false, simulation } = $derived(embedding);
   const { nodes, configuration } = $derived(cluster.view);
-  const logs = $derived(logsOf(cluster.history, cluster.view));
+  /** A simulation reports all nodes at once, and in the past the trace has each node's own times. */
+  const logs = $derived(
+    (playhead.isLive && !simulation ? alignedLogs : logsOf)(cluster.history, cluster.view),
+  );
   const hasControls = $derived(!guided && !cluster.recording);
   const draft = $derived(hasControls ? draftOf(router.params, cluster.present) : null);
   const selected = $derived(

@@ -80,7 +80,7 @@ export const faults: Catalogue['faults'] = {
   },
   settings: {
     owner: 'Ihr Name',
-    ownerExample: 'Name oder Kürzel',
+    ownerExample: 'optional',
     ownerHint: 'Wird anderen neben Ihren Störungen angezeigt. In diesem Browser gespeichert.',
     ttl: 'Endet automatisch nach',
     ttls: (seconds) => (seconds < 60 ? `${seconds} s` : `${seconds / 60} min`),

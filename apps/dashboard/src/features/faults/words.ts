@@ -62,7 +62,7 @@ export const faults = {
   },
   settings: {
     owner: 'Your name',
-    ownerExample: 'Name or initials',
+    ownerExample: 'optional',
     ownerHint: 'Shown to others beside your faults. Stored in this browser.',
     ttl: 'Heals automatically after',
     ttls: (seconds: number) => (seconds < 60 ? `${seconds} s` : `${seconds / 60} min`),

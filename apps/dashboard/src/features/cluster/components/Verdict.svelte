@@ -22,7 +22,7 @@
       {embedding.alarm ?? say(i18n.t.verdict.headlines, headline)}
     </h1>
     {#if !embedding.alarm}
-      {#if tolerance !== null}<b data-field="tolerance">
+      {#if tolerance !== null && health !== 'quorum-lost'}<b data-field="tolerance">
           {i18n.t.verdict.canLose}
           {i18n.t.verdict.voters(tolerance)}.
         </b>{/if}

@@ -42,7 +42,8 @@ export function markOf(log: NodeLog, index: number, content: LogEntry | null = n
 
 /** What fits into the square of a command: its value, or what it is about. */
 export function summaryOf({ type, command, text }: LogEntry): string {
-  if (command)
+  if (command) {
     return command.operation === 'set' ? (command.preview ?? command.key) : `−${command.key}`;
+  }
   return /transaction|release|lock|lease/.exec(text ?? '')?.[0] ?? type;
 }

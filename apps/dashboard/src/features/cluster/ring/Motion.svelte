@@ -81,8 +81,9 @@
     return all.flatMap((sprite) => {
       const { from, to, message } = sprite;
       const kind = kindOf(message);
-      if (kind && (hidden.has(kind) || (frequentKinds.has(kind) && loadOf(from, to) > 1)))
+      if (kind && (hidden.has(kind) || (frequentKinds.has(kind) && loadOf(from, to) > 1))) {
         return [];
+      }
       const at = positionOf(sprite, layout, cut.has(linkOf(from, to)));
       return at ? { ...sprite, ...at } : [];
     });
@@ -106,8 +107,9 @@
     const { labels } = words;
     if (isPositive(message) === false) return labels.no;
     if (message.type === 'vote-response') return labels.yes;
-    if (message.type === 'vote-request')
+    if (message.type === 'vote-request') {
       return message.preVote === true ? labels.preVote : labels.vote;
+    }
     if (message.type === 'snapshot-request') return words.kinds.snapshot;
     if (!message.entries) return null;
     const { from, to } = message.entries;

@@ -46,7 +46,7 @@ function baseForCatchingUp(raft: RaftState, index: LogIndex): LogIndex {
   const needed = [...(raft.leadership?.progress.values() ?? [])]
     .filter(({ isCatchingUp, lastContact }) => isCatchingUp && lastContact >= since)
     .map(({ outgoing, match }) => outgoing?.snapshot.index ?? match);
-  const { snapshotEntries, snapshotBytes, snapshotPercent } = limits;
+  const { snapshotEntries, snapshotBytes, snapshotPercent = 0 } = limits;
   const limit = Math.min(
     log.baseKeeping(keptSnapshots * snapshotEntries, keptSnapshots * snapshotBytes, index),
     log.baseKeeping(Infinity, ((snapshot?.bytes ?? 0) * snapshotPercent) / 100, index),

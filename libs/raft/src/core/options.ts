@@ -59,7 +59,7 @@ export interface Limits {
    * §5.1.2). They then limit the applied entries in memory. The members take their snapshots in turns, from half of the
    * log's limit on. 0 turns both off. Default 100, but 0 if `snapshotEntries` or `snapshotBytes` is given.
    */
-  readonly snapshotPercent: number;
+  readonly snapshotPercent?: number;
   /**
    * Number of entries that the log keeps although a snapshot covers them, so that a slightly lagging follower needs no
    * snapshot. Their size is limited by `snapshotBytes`. Default 10,000.

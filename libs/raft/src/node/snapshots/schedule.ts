@@ -30,7 +30,7 @@ export function isSnapshotDue(
   turn: number,
 ): boolean {
   if (growth.entries === 0) return false;
-  if (limits.snapshotPercent === 0) return growth.shareOf(limits) >= 1;
+  if (!limits.snapshotPercent) return growth.shareOf(limits) >= 1;
   const allowedBytes = (lastBytes * limits.snapshotPercent) / 100;
   const share = Math.min(growth.shareOf(limits), growth.bytes / allowedBytes);
   // The indexes are divided into rounds, in which each member has its turn. A round fits into half of the log's limit.

@@ -191,7 +191,7 @@ export class Snapshots {
 
   private evict(): void {
     const { limits } = this.driver.tuning;
-    if (limits.snapshotPercent === 0 || this.sinceEviction.shareOf(limits) < evictedShare) return;
+    if (!limits.snapshotPercent || this.sinceEviction.shareOf(limits) < evictedShare) return;
     const appliedIndex = this.sinceEviction.lastIndex;
     this.sinceEviction = new LogGrowth();
     // Later, because the driver may still be performing the effects of a step.

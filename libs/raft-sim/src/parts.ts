@@ -12,7 +12,6 @@ export type { Cluster } from './world/cluster.js';
 export { decodeCommand } from './world/command.js';
 export { calm } from './world/conditions.js';
 export { Disk, type Ending } from './world/disk.js';
-export { setElectionDeadline } from './world/election-timer.js';
 export { Lifetime } from './world/lifetime.js';
 export { type Lane, LinkConditions } from './world/link-conditions.js';
 export { Network } from './world/network.js';

@@ -47,6 +47,7 @@ export { RollbackWatch } from './node/cluster/rollback-watch.js';
 export { PeerAddresses } from './node/cluster/peer-addresses.js';
 export { type Core, Driver, type DriverParts } from './node/driver.js';
 export { LogIo } from './node/effects/log-io.js';
+export { setElectionDeadline } from './node/election-deadline.js';
 export type { Ending } from './node/ending.js';
 export type { Applied } from './node/sessions/applied.js';
 export { LogView } from './node/log-view.js';

@@ -1,12 +1,7 @@
 import type { NodeProcess, ProcessState } from '@quorate/contract';
 import type { InitialMember } from '@quorate/raft';
-import {
-  Disk,
-  type Ending,
-  Lifetime,
-  type Random,
-  setElectionDeadline,
-} from '@quorate/raft-sim/parts';
+import { setElectionDeadline } from '@quorate/raft/internals';
+import { Disk, type Ending, Lifetime, type Random } from '@quorate/raft-sim/parts';
 import { startTime } from '../protocol.js';
 import { openNode, type RunningNode } from './running-node.js';
 import type { WatchedMachine } from './run.js';

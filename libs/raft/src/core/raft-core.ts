@@ -69,6 +69,11 @@ export class RaftCore {
     return raft.takeEffects();
   }
 
+  /** For simulations: moves the end of the election timer, but not into a time in which elections are forbidden. */
+  setElectionDeadline(deadline: number): void {
+    this.state.electionDeadline = Math.max(deadline, this.state.noElectionBefore);
+  }
+
   /**
    * An upper bound for how many milliseconds a state with the entries up to `appliedIndex` lags behind the commits of
    * the cluster; Infinity if it is unknown.

@@ -31,6 +31,9 @@ import type { Marks, Tap } from './watching/tap.js';
 import type { PeerTraffic } from './watching/traffic.js';
 import { type Leading, whileLeading } from './while-leading.js';
 
+/** The private parts of a node. The package does not export this. */
+export let partsOf: <Result>(node: RaftNode<Result>) => NodeParts<Result>;
+
 /** One member of a Raft cluster. It runs the core with real time, disk and network. */
 export class RaftNode<Result> implements AsyncDisposable {
   readonly membership: Membership;
@@ -43,6 +46,10 @@ export class RaftNode<Result> implements AsyncDisposable {
    * machine threw. An unhandled rejection ends the process.
    */
   readonly closed: Promise<void>;
+
+  static {
+    partsOf = (node) => node.parts;
+  }
 
   /**
    * Opens a node on its volume and starts it. With a new volume the node is blank: it does nothing until it is

@@ -6,7 +6,7 @@ import { sharedTestOptions } from '../../vitest.shared.js';
 import { workerEntry } from './worker-entry.config.js';
 
 export default defineConfig({
-  plugins: [workerEntry(), svelte(), gzip],
+  plugins: [workerEntry('page'), svelte(), gzip],
   // The page works from any folder of any server.
   base: './',
   build: {
@@ -14,7 +14,7 @@ export default defineConfig({
     license: { fileName: 'NOTICES.md' },
     // Preloading needs a document, which the worker does not have.
     modulePreload: false,
-    // The first load has three scripts (shared, page, worker), because many small ones are larger when compressed.
+    // The first load has few scripts, because many small ones are larger when compressed.
     rolldownOptions: {
       // The libraries use the global Buffer of Node.js.
       transform: {
@@ -23,7 +23,7 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            // Must match every module that both use: the worker cannot run the page's script.
+            // Must match every module that both use, or the build fails.
             {
               name: 'shared',
               tags: ['$initial'],

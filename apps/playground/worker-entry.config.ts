@@ -5,8 +5,11 @@ const suffix = '?entry-url';
 /**
  * `import url from './file.ts?entry-url'` makes the file a second entry of the page's build. Vite's own workers get a
  * build of their own, so a browser would load everything twice that both page and worker use.
+ *
+ * @param pageChunk the chunk that needs a document. The build fails if the worker could load it.
  */
-export function workerEntry(): Plugin {
+export function workerEntry(pageChunk: string): Plugin {
+  const workers = new Set<string>();
   return {
     name: 'worker-entry',
     enforce: 'pre',
@@ -14,7 +17,24 @@ export function workerEntry(): Plugin {
       if (!id.endsWith(suffix)) return null;
       const entry = id.slice(0, -suffix.length);
       const chunk = this.emitFile({ type: 'chunk', id: entry, preserveSignature: false });
+      workers.add(chunk);
       return `export default import.meta.ROLLUP_FILE_URL_${chunk};`;
+    },
+    generateBundle(_options, bundle) {
+      const files = new Set([...workers].map((worker) => this.getFileName(worker)));
+      for (const file of files) {
+        const chunk = bundle[file];
+        if (chunk?.type !== 'chunk') continue;
+        for (const imported of [...chunk.imports, ...chunk.dynamicImports]) {
+          const target = bundle[imported];
+          if (target?.type === 'chunk' && target.name === pageChunk) {
+            this.error(
+              `The worker cannot run ${imported}, but ${file} imports it. Add the modules that both use to the group "shared" in vite.config.ts.`,
+            );
+          }
+          files.add(imported);
+        }
+      }
     },
   };
 }

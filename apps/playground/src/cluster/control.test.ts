@@ -8,6 +8,7 @@ import { Simulation } from './simulation.js';
 async function elected(setup: Partial<Setup> = {}) {
   const simulation = new Simulation({ seed: 1, ...setup });
   const { timeline, links } = simulation;
+  await simulation.prepare();
   await simulation.begin();
   await simulation.runUntil(2_000);
   const machine = (id: string) => simulation.machine(id) ?? expect.unreachable();

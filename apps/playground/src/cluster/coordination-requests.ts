@@ -15,7 +15,7 @@ import { errorBody, HttpError } from '@quorate/http';
 import { txnAnswer, writeOptions } from '@quorate/kv';
 import type { ClusterRequest } from '../protocol.js';
 import { bytesIn, checked, jsonIn, queryIn } from './messages.js';
-import type { RunningNode } from './running-node.js';
+import type { NodeServices } from './node-services.js';
 
 /** The id of a lease or the name of a lock in a path. */
 const nameInPath = /(?<=^\/leases\/)[^/]+|(?<=^\/(?:locks|lock-holders)\/).*/;
@@ -25,7 +25,7 @@ const nameInPath = /(?<=^\/leases\/)[^/]+|(?<=^\/(?:locks|lock-holders)\/).*/;
  * @throws the errors of the library, and HttpError: 404 for any other route
  */
 export async function answerCoordination(
-  { kv, leases, locks }: RunningNode,
+  { kv, leases, locks }: NodeServices,
   request: ClusterRequest,
 ): Promise<object> {
   const { method, headers } = request;

@@ -9,6 +9,7 @@ import { simulateGlobals } from './simulated-globals.js';
 /** A cluster with a leader, one of its followers, and functions that disturb this follower. */
 async function disturbed(seed = 1) {
   const simulation = new Simulation({ seed });
+  await simulation.prepare();
   const server = new Server(simulation, () => undefined);
   const { machines, timeline } = simulation;
   for (const machine of machines) void machine.start();

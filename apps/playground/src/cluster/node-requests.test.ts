@@ -6,6 +6,7 @@ const simulation = new Simulation({ seed: 1 });
 const server = new Server(simulation, () => undefined);
 
 beforeAll(async () => {
+  await simulation.prepare();
   await simulation.begin();
   await simulation.runUntil(3_000);
 });
@@ -63,6 +64,7 @@ test('a watch reports changes, and neither it nor local reads change the run', a
     const page = new Server(cluster, (message) => received.push(message));
     const send = (method: string, path: string) =>
       page.answer({ node: 'n2', method, path, headers: {}, body: null });
+    await cluster.prepare();
     await cluster.begin();
     await cluster.runUntil(3_000);
     page.connect(1, 'n2');

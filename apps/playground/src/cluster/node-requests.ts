@@ -22,18 +22,11 @@ import { logPage } from '@quorate/observe';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 import { answerCoordination } from './coordination-requests.js';
 import { bytesIn, checked, json, jsonIn, queryIn } from './messages.js';
+import { servicesOf } from './node-services.js';
 import type { RunningNode } from './running-node.js';
 
 /** The paths that end with a key or an id. */
 const pathWithName = /^(\/(?:kv|sessions|faults)\/)(.*)/;
-
-/** Whether a node answers this from what it has. That sends no message, so a run is the same with and without it. */
-export function onlyObserves({ method, path }: ClusterRequest): boolean {
-  const { pathname, searchParams } = new URL(path, 'http://node');
-  const isLocalRead = searchParams.get('consistency') === 'local' && !searchParams.has('minIndex');
-  const isReport = /^\/(api|log|status)\b/.test(pathname);
-  return method === 'HEAD' || (method === 'GET' && (isLocalRead || isReport));
-}
 
 /** Passes the requests of a dashboard to the services of a node, in place of its controllers. */
 export class NodeRequests {
@@ -42,7 +35,8 @@ export class NodeRequests {
 
   /** @throws the errors of the library, and HttpError */
   async answer(node: RunningNode, request: ClusterRequest): Promise<ClusterAnswer> {
-    const { kv, batches, membership, leadership, faults, raft } = node;
+    const { kv, batches, membership, leadership } = servicesOf(node);
+    const { faults, raft } = node;
     const { method, headers } = request;
     const [path = ''] = request.path.split('?', 1);
     const [, route = path, encoded = ''] = pathWithName.exec(path) ?? [];
@@ -92,9 +86,6 @@ export class NodeRequests {
           queryIn(request, WriteQuery),
         );
         return { status: 204, headers: {}, body: null };
-      case 'HEAD /health/live':
-      case 'GET /health/live':
-        return json({ status: 'ok' });
       case 'GET /status':
         return json(node.status);
       case 'GET /log':
@@ -124,12 +115,12 @@ export class NodeRequests {
       case 'DELETE /faults/':
         return json(faults.heal(name));
       default:
-        return json(await answerCoordination(node, request));
+        return json(await answerCoordination(servicesOf(node), request));
     }
   }
 
-  private transfer({ leadership }: RunningNode, query: TransferQuery): Promise<NodeStatus> {
-    return leadership.transfer(query, (refusal) => {
+  private transfer(node: RunningNode, query: TransferQuery): Promise<NodeStatus> {
+    return servicesOf(node).leadership.transfer(query, (refusal) => {
       const leader = refusal.leader && this.nodeOf(refusal.leader.id);
       if (leader === null) throw refusal;
       return this.transfer(leader, { ...query, forward: false });

@@ -1,6 +1,6 @@
 import type { Action, Change, ClusterRequest, FromWorker, Report, ToWorker } from '../protocol.js';
 import { step } from './changes.js';
-import { onlyObserves } from './node-requests.js';
+import { onlyObserves } from './cluster-requests.js';
 import { nextTask, realNow, sleep } from './real-time.js';
 import { createRun, replay } from './replay.js';
 import type { Run } from './run.js';
@@ -99,6 +99,7 @@ export class Player {
 
   private async answer(id: number, request: ClusterRequest): Promise<void> {
     const { server, outbox } = this;
+    await this.current.prepare?.(request);
     const ask = () => {
       void server.answer(request).then((answer) => outbox.push({ type: 'answer', id, answer }));
     };

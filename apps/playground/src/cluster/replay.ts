@@ -34,9 +34,11 @@ export async function* replay(
   }
   for (const action of actions) {
     yield* runTo(action.at);
-    // A refused request is part of the run too.
-    if (action.type === 'request') run.answer(action.request).catch(() => undefined);
-    else run.intervene(action);
+    if (action.type === 'request') {
+      await run.prepare?.(action.request);
+      // A refused request is part of the run too.
+      run.answer(action.request).catch(() => undefined);
+    } else run.intervene(action);
     await run.runUntil(timeline.now);
   }
   yield* runTo(until);

@@ -53,6 +53,11 @@ export interface Run {
   intervene(action: Intervention): void;
   takeDetails(): Details | null;
   /**
+   * Loads the code that answers this request, or any request. Wait for it before `answer`, and let no simulated time
+   * pass meanwhile: then the run does not depend on how long the download takes.
+   */
+  prepare?(request?: ClusterRequest): Promise<void>;
+  /**
    * @returns null if nothing answers there
    * @throws the errors of the library, and HttpError
    */

@@ -1,13 +1,5 @@
-import { FaultsService, LeadershipService, MembershipService } from '@quorate/admin';
-import {
-  BatchService,
-  KvService,
-  type KvResult,
-  KvStateMachine,
-  LeaseService,
-  LockService,
-  WatchHub,
-} from '@quorate/kv';
+import { FaultsService } from '@quorate/admin';
+import { type KvResult, KvStateMachine, WatchHub } from '@quorate/kv';
 import { nodeStatus, TraceService } from '@quorate/observe';
 import {
   type Clock,
@@ -67,12 +59,6 @@ export interface NodeParts {
 /** A node that the page can also change. */
 export interface RunningNode extends WatchedNode {
   readonly raft: RaftNode<KvResult>;
-  readonly kv: KvService;
-  readonly batches: BatchService;
-  readonly leases: LeaseService;
-  readonly locks: LockService;
-  readonly membership: MembershipService;
-  readonly leadership: LeadershipService;
   readonly faults: FaultsService;
   readonly transport: NetworkTransport;
 }
@@ -120,25 +106,17 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
   };
   const raft = await RaftNode.open(options);
   const trace = new TraceService({ node: raft }, run);
-  const kv = new KvService({ node: raft }, store, trace, raft.status.timing);
   const { faults } = faulty;
-  const status = () => nodeStatus(raft.status, store.size, faults.list());
   return {
     run,
     raft,
     store,
-    kv,
     trace,
-    batches: new BatchService({ node: raft }, kv),
-    leases: new LeaseService(kv, store),
-    locks: new LockService({ node: raft }, kv, store),
     watches,
-    membership: new MembershipService({ node: raft }),
-    leadership: new LeadershipService({ node: raft }, status),
     faults: new FaultsService(id, faults),
     transport,
     get status() {
-      return status();
+      return nodeStatus(raft.status, store.size, faults.list());
     },
   };
 }

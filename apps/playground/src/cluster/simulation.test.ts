@@ -6,6 +6,7 @@ import { Simulation } from './simulation.js';
 /** A cluster that has elected its leader, and a function that sends it a request and waits for the answer. */
 async function runningCluster(seed = 1) {
   const simulation = new Simulation({ seed });
+  await simulation.prepare();
   const server = new Server(simulation, () => undefined);
   for (const machine of simulation.machines) void machine.start();
   await simulation.runUntil(3_000);

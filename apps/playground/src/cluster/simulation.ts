@@ -1,6 +1,5 @@
 import type { RaftEvent } from '@quorate/raft';
 import { type CoreOptions, RaftCore } from '@quorate/raft/internals';
-import { coreFaults } from '@quorate/raft-sim/core-faults';
 import {
   Journal,
   Network,
@@ -42,7 +41,8 @@ export class Simulation implements Run {
   readonly links: Links;
   readonly network: Network;
   readonly safety: SafetyWatch;
-  readonly createCore: (options: CoreOptions) => RaftCore;
+  /** `begin` replaces it if the setup has a fault. */
+  createCore = (options: CoreOptions): RaftCore => new RaftCore(options);
   /** The latest events of all nodes, oldest first. */
   readonly events: NodeEvent[] = [];
   /** Asked when a message would arrive. */
@@ -59,11 +59,9 @@ export class Simulation implements Run {
     readonly setup: Setup,
     settled?: () => Promise<void>,
   ) {
-    const { seed, fault, founders = 3, delayMs = [10, 15] } = setup;
+    const { seed, founders = 3, delayMs = [10, 15] } = setup;
     this.timeline = new Timeline(settled);
     this.safety = new SafetyWatch(this.timeline);
-    const broken = coreFaults.find(({ name }) => name === fault);
-    this.createCore = broken?.createCore ?? ((options) => new RaftCore(options));
     this.random = new Random(seed);
     const { timeline, random } = this;
     this.links = new Links(
@@ -101,6 +99,11 @@ export class Simulation implements Run {
   }
 
   async begin(): Promise<void> {
+    if (this.setup.fault) {
+      const { coreFaults } = await import('@quorate/raft-sim/core-faults');
+      const broken = coreFaults.find(({ name }) => name === this.setup.fault);
+      if (broken) this.createCore = broken.createCore;
+    }
     for (const machine of this.all) void machine.start();
     await this.runUntil(Infinity, () => this.all.every(({ node }) => node !== null));
   }
@@ -147,6 +150,10 @@ export class Simulation implements Run {
       for (const machine of this.all) this.observe(machine);
       return timeline.nextAt !== timeline.now && isOver();
     });
+  }
+
+  prepare(request?: ClusterRequest): Promise<void> {
+    return this.requests.prepare(request);
   }
 
   answer(request: ClusterRequest): Promise<ClusterAnswer | null> {

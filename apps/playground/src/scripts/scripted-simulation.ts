@@ -2,7 +2,7 @@ import type { LogEntry } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
 import { logPage } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
-import { onlyObserves } from '../cluster/node-requests.js';
+import { onlyObserves } from '../cluster/cluster-requests.js';
 import { type NodeEvent, Simulation } from '../cluster/simulation.js';
 import type { ClusterAnswer, ClusterRequest, Intervention } from '../protocol.js';
 import { type Move, type Script, type ScriptProgress, scriptSpeeds } from './script.js';
@@ -81,6 +81,7 @@ export class ScriptedSimulation extends Simulation {
   }
 
   override async begin(): Promise<void> {
+    await this.prepare();
     await super.begin();
     this.beginStep(0);
   }

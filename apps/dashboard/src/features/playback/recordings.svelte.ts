@@ -3,7 +3,6 @@ import { version } from '../../../package.json';
 import type { RecordingHeader } from '../../history/recording/header.js';
 import type { Span } from '../../history/recording/kept-record.js';
 import { openingSpan } from '../../history/recording/opening.js';
-import { readRecording } from '../../history/recording/read-recording.js';
 import {
   type RecordingFault,
   RecordingProblem,
@@ -48,6 +47,7 @@ export class Recordings {
   /** Opens a recording. If it cannot be read, the page stays as it is. */
   async read(file: Blob): Promise<void> {
     await this.#during('opening', async () => {
+      const { readRecording } = await import('../../history/recording/read-recording.js');
       const recording = await readRecording(file);
       this.#skipped = recording.skipped;
       this.cluster.open(recording);

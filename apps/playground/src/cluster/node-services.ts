@@ -1,0 +1,27 @@
+import { LeadershipService, MembershipService } from '@quorate/admin';
+import { BatchService, KvService, LeaseService, LockService } from '@quorate/kv';
+import type { RunningNode } from './running-node.js';
+
+export type NodeServices = ReturnType<typeof createServices>;
+
+const created = new WeakMap<RunningNode, NodeServices>();
+
+/** The services behind the routes of a node. Its first request creates them, which does not change the run. */
+export function servicesOf(node: RunningNode): NodeServices {
+  const services = created.get(node) ?? createServices(node);
+  created.set(node, services);
+  return services;
+}
+
+function createServices(node: RunningNode) {
+  const { raft, store, trace } = node;
+  const kv = new KvService({ node: raft }, store, trace, raft.status.timing);
+  return {
+    kv,
+    batches: new BatchService({ node: raft }, kv),
+    leases: new LeaseService(kv, store),
+    locks: new LockService({ node: raft }, kv, store),
+    membership: new MembershipService({ node: raft }),
+    leadership: new LeadershipService({ node: raft }, () => node.status),
+  };
+}

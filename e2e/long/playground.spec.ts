@@ -6,6 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { build } from 'vite';
 import { pageTest as test } from '../support/page-test.js';
 import { ClusterPage, screens } from '../support/pages/cluster.js';
+import { stop } from '../support/pages/lessons.js';
 import { StaticServer } from '../support/static-server.js';
 
 const root = fileURLToPath(new URL('../../apps/playground', import.meta.url));
@@ -26,6 +27,12 @@ const leader = (page: Page) =>
 const button = (page: Page, name: string | RegExp) => new ClusterPage(page).button(name).first();
 const json = (path: string) =>
   JSON.parse(readFileSync(`${root}/${path}`, 'utf8')) as Record<string, string | number>;
+
+/** Saves a screenshot if PLAYGROUND_SHOTS names a folder. */
+async function shot(page: Page, name: string): Promise<void> {
+  const folder = process.env.PLAYGROUND_SHOTS;
+  if (folder) await page.screenshot({ path: `${folder}/${name}.png`, animations: 'disabled' });
+}
 
 async function stopTime(page: Page): Promise<void> {
   await button(page, 'Stop time').click();
@@ -60,7 +67,7 @@ test('the playground opens on the ring and offers lesson 1, within its budget of
   await stopTime(page);
   const sizes = [...files].map((file) => gzipSync(readFileSync(`${root}/dist/${file}`)).length);
   expect([...files].join()).toContain('worker');
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(310_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(293_000);
   await expectAccessible(page);
   await button(page, 'Start lesson 1').click();
   await expect(page.getByRole('heading', { name: /^1\. / })).toBeVisible();
@@ -113,6 +120,7 @@ test('a link replays a kill, an expired timer and a dropped message, and the run
   await expect(button(page, 'Run')).toBeEnabled();
   await expect(clock(page)).not.toHaveText('0.000 s');
   expect(await nextSteps()).toEqual(first);
+  await shot(page, 'copied link');
 });
 
 test('a visitor goes back to a moment and continues differently', async ({ page }) => {
@@ -136,23 +144,91 @@ test('a visitor goes back to a moment and continues differently', async ({ page 
   await expect(leader(page)).toBeVisible();
 });
 
-test('one button breaks Raft and stops at the damage, and another replays the run with the rule', async ({
+for (const rule of [
+  'Forget the vote at a restart',
+  'Stay leader in a later term',
+  'Vote for any log',
+  'Count refused votes',
+  'Commit without comparing logs',
+  'Commit an old term’s entry',
+]) {
+  test(`“${rule}” stops at the damage that its button names, and the replay with the rule has none`, async ({
+    page,
+  }) => {
+    await page.goto(server.url);
+    await stopTime(page);
+    await button(page, 'Break Raft').click();
+    const breaks = button(page, new RegExp(`^${rule}`));
+    const promised = await breaks.innerText();
+    await breaks.click();
+    await expect(stop(page, 1)).toBeVisible();
+    await expect(button(page, 'Run')).toBeVisible();
+    await expect(health(page)).toContainText('is violated');
+    expect(promised).toContain(/\w+ \w+(?= is violated)/.exec(await health(page).innerText())?.[0]);
+    await shot(page, `${rule}, damage`);
+    await button(page, 'Replay with the rule in place').click();
+    await expect(page.getByRole('heading', { name: 'The same run with the rule' })).toBeVisible();
+    await expect(stop(page, 1)).toBeVisible();
+    await expect(health(page)).not.toContainText('violated');
+    await shot(page, `${rule}, replay`);
+  });
+}
+
+test('Break Raft is accessible, and shows the damage in words and in the logs', async ({
   page,
 }) => {
-  await page.goto(server.url);
-  await stopTime(page);
-  await button(page, 'Break Raft').click();
+  await page.goto(`${server.url}?lesson=break-raft`);
   await expect(button(page, /^Forget the vote/)).toBeVisible();
   await expectAccessible(page);
   await button(page, /^Forget the vote/).click();
   await expect(page.getByText('Term 3 has two leaders')).toBeVisible();
-  await expect(button(page, 'Run')).toBeVisible();
-  await expect(health(page)).toContainText('Election Safety is violated');
   await expect(page.getByTestId('logs')).toContainText(/red[^]*blue/);
   await expectAccessible(page);
-  await button(page, 'Replay with the rule in place').click();
-  await expect(page.getByText('Term 3 has one leader')).toBeVisible();
-  await expect(health(page)).not.toContainText('violated');
+});
+
+test('clicks on the ring let a timer run out and drop a message', async ({ page }) => {
+  await page.goto(server.url);
+  await expect(button(page, 'Stop time')).toBeEnabled();
+  await expect(leader(page)).toBeVisible();
+  await stopTime(page);
+  await button(page, 'Kill n1').click();
+  await expect(leader(page)).toHaveCount(0);
+  const discOf = (id: string) =>
+    new ClusterPage(page).node(id).evaluate((disc) => {
+      const { x, y, width } = disc.getBoundingClientRect();
+      return { x: x + width / 2, y: y + width / 2, radius: width / 2 };
+    });
+  const [from, to] = [await discOf('n3'), await discOf('n2')];
+  const request = button(page, /^Drop: .* n3 → n2/);
+  await page.mouse.click(from.x, from.y + from.radius + 4);
+  await button(page, 'Messages').click();
+  await expect(request).toBeVisible();
+  await page.keyboard.press('Escape');
+  await shot(page, 'timer');
+  // A new message is drawn just outside the timer of its sender.
+  const share = (from.radius + 20) / Math.hypot(to.x - from.x, to.y - from.y);
+  await page.mouse.click(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share);
+  await button(page, 'Messages').click();
+  await expect(button(page, 'Let the timer of n2 run out')).toBeVisible();
+  await expect(request).toHaveCount(0);
+  await shot(page, 'dropped');
+});
+
+test('the cluster grows to seven nodes, and every page shows it', async ({ page }) => {
+  await page.goto(server.url);
+  await expect(button(page, 'Stop time')).toBeEnabled();
+  await bar(page).getByLabel('Speed').selectOption('1×');
+  await page.getByLabel('Key', { exact: true }).fill('colour');
+  await button(page, 'Write').click();
+  for (const id of ['n4', 'n5', 'n6', 'n7']) await new ClusterPage(page).addNode(id);
+  await stopTime(page);
+  for (const name of ['Nodes', 'Data', 'Timeline', 'Metrics', 'Cluster']) {
+    await page.getByRole('navigation').getByRole('link', { name }).click();
+    const main = page.locator(`main[data-page=${name.toLowerCase()}]`);
+    await expect(main).toContainText(name === 'Data' ? 'colour' : 'n7');
+    await shot(page, `seven nodes, ${name}`);
+  }
+  expect(await page.pageErrors()).toEqual([]);
 });
 
 test('a link that cannot be replayed exactly says why, and an old one offers its actions', async ({
@@ -171,6 +247,7 @@ test('a link that cannot be replayed exactly says why, and an old one offers its
   await expect(leader(page)).toHaveAccessibleName(/^n[23]/);
   await expect(page.getByTestId('logs')).toContainText('grün');
   await expect(button(page, 'Run')).toBeEnabled();
+  await shot(page, 'old link');
   await page.getByRole('link', { name: 'Data', exact: true }).click();
   await expect(page.getByRole('main')).toContainText('colour');
 });

@@ -125,6 +125,12 @@ test('a lesson continues after a look at other pages and after a reload, but not
   await expect(stop(page, 0)).toBeVisible();
 });
 
+test('a node that crashes before the first stop is shown with its last entry', async ({ page }) => {
+  await page.goto(`${server.url}?lesson=figure-8-other-ending`);
+  await expect(stop(page, 0)).toBeVisible();
+  await expect(page.getByTestId('logs').getByText('term 3', { exact: true })).toHaveCount(1);
+});
+
 test('the former address and an unknown lesson lead to the list', async ({ page }) => {
   await page.goto(`${server.url}#/overview?lessons=open`);
   await expect(panel(page).getByRole('link')).toHaveCount(lessonCount);

@@ -98,14 +98,18 @@ export class Server {
   /** Sends what is new to the page. */
   update(): void {
     for (const request of this.requests) if (request.isLost()) request.end(null);
+    // The last state of a node comes first: a page stops listening once it knows that the process has ended.
+    for (const { machine, node } of this.sockets.values()) {
+      if (node === null || machine?.node === node.node) continue;
+      node.renew();
+      node.update();
+    }
     const processes = this.run.machines.map((machine) => machine.describe());
     const now = JSON.stringify(processes);
     for (const [socket, { machine, node }] of this.sockets) {
       if (machine === null) {
         if (now !== this.told) this.tell(socket, 'processes', { processes });
       } else if (node === null || machine.node !== node.node) {
-        // Its last events, which a real page could miss.
-        node?.update();
         this.close(socket);
         this.tell(socket, 'disconnect', 'transport close');
       } else if (!machine.isPaused) node.update();

@@ -26,8 +26,12 @@ import { atMessage, atNode, atTimer, type Lesson, right, t } from '../lesson.js'
 
 const followers = ['n2', 'n3', 'n4', 'n5'];
 
-const timersDiffer: Condition = (cluster) =>
-  new Set(followers.map((id) => cluster.status(id)?.electionInMs)).size === followers.length;
+/** By enough to see it. */
+const timersDiffer: Condition = (cluster) => {
+  const left = followers.map((id) => cluster.status(id)?.electionInMs ?? 0);
+  const longest = Math.max(...left);
+  return new Set(left.map((ms) => Math.round((longest - ms) / 100))).size === followers.length;
+};
 
 export const electALeader: Lesson = {
   id: 'elect-a-leader',
@@ -45,7 +49,13 @@ export const electALeader: Lesson = {
     },
     {
       button: t('Let time pass', 'Zeit laufen lassen'),
-      moves: [wait(650, scriptSpeeds.fast), fastUntil(not(isQuiet)), halfway],
+      moves: [
+        fastUntil(not(isQuiet)),
+        until(isQuiet),
+        fastUntil(isQuiet, timersDiffer),
+        fastUntil(not(isQuiet)),
+        halfway,
+      ],
       goal: all(leads('n1', 2), timersDiffer),
       seen: t(
         'The leader sends *heartbeats* to show that it is alive. Each one restarts the timer of a follower, with a new *random* length between 500 and 1000 ms.',

@@ -61,3 +61,17 @@ test("configurations are marked, and the entry that begins a leader's term", () 
   const marks = [3, 4, 5, 6, 7].map((index) => markOf(log({}), index));
   expect(marks).toEqual([null, 'configuration', null, 'no-op', null]);
 });
+
+test('a write in a session is shown as a command, and not as the clock', () => {
+  const clock = {
+    index: 7,
+    term: 2,
+    type: 'session',
+    bytes: 9,
+    command: null,
+    text: null,
+  } as const;
+  const command = { operation: 'set', key: 'colour', preview: 'red' } as const;
+  const entries = [clock, { ...clock, command }, { ...clock, text: 'renew lease 3' }];
+  expect(entries.map((entry) => markOf(log({}), 7, entry))).toEqual(['session', null, null]);
+});

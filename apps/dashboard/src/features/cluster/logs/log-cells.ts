@@ -37,6 +37,8 @@ export type EntryMark = keyof typeof markSigns | null;
 export function markOf(log: NodeLog, index: number, content: LogEntry | null = null): EntryMark {
   const type = log.configurations.get(index) ?? content?.type;
   if (index > log.last || type === 'command') return null;
+  // A write in a session, or with an idempotency key, is a command too.
+  if (type === 'session' && (content?.command ?? content?.text)) return null;
   return type ?? (beginsTerm(log, index) ? 'no-op' : null);
 }
 
@@ -45,5 +47,6 @@ export function summaryOf({ type, command, text }: LogEntry): string {
   if (command) {
     return command.operation === 'set' ? (command.preview ?? command.key) : `−${command.key}`;
   }
-  return /transaction|release|lock|lease/.exec(text ?? '')?.[0] ?? type;
+  if (text?.startsWith('transaction')) return 'txn';
+  return /release|lock|lease/.exec(text ?? '')?.[0] ?? type;
 }

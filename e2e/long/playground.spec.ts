@@ -67,7 +67,7 @@ test('the playground opens on the ring and offers lesson 1, within its budget of
   await stopTime(page);
   const sizes = [...files].map((file) => gzipSync(readFileSync(`${root}/dist/${file}`)).length);
   expect([...files].join()).toContain('worker');
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(293_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(292_000);
   await expectAccessible(page);
   await button(page, 'Start lesson 1').click();
   await expect(page.getByRole('heading', { name: /^1\. / })).toBeVisible();
@@ -182,6 +182,7 @@ test('Break Raft is accessible, and shows the damage in words and in the logs', 
   await expectAccessible(page);
   await button(page, /^Forget the vote/).click();
   await expect(page.getByText('Term 3 has two leaders')).toBeVisible();
+  await expect(page.getByText('n1 was killed.')).toHaveCount(2);
   await expect(page.getByTestId('logs')).toContainText(/red[^]*blue/);
   await expectAccessible(page);
 });

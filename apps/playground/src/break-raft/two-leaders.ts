@@ -48,6 +48,7 @@ export const forgetsItsVote: BrokenRule = {
     moves: [
       founded,
       crash('n1'),
+      wait(60),
       restart('n1'),
       lose(({ from, to }) => from === 'n2' && to === 'n3'),
       timers({ n2: 520, n3: 990 }),

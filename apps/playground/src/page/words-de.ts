@@ -28,7 +28,7 @@ export const german: Words = {
   repeat: 'Aktionen wiederholen',
   welcome: {
     title: 'Sehen, wie Raft entscheidet',
-    text: 'In diesem Tab laufen drei echte Knoten in Zeitlupe. Stoppen Sie die Zeit: Ein Klick verwirft eine Nachricht oder lässt einen Timer ablaufen.',
+    text: 'In diesem Tab laufen echte Knoten. Stoppen Sie die Zeit: Ein Klick verwirft eine Nachricht oder lässt einen Timer ablaufen.',
     start: 'Lektion 1 beginnen',
     skip: 'Jetzt nicht',
   },

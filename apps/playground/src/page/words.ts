@@ -25,7 +25,7 @@ export const english = {
   repeat: 'Repeat its actions',
   welcome: {
     title: 'See Raft decide',
-    text: 'Three real nodes run in this tab, in slow motion. Stop time, then click a message to drop it, or a timer to let it run out.',
+    text: 'Real nodes run in this tab. Stop time, then click a message to drop it, or a timer to let it run out.',
     start: 'Start lesson 1',
     skip: 'Not now',
   },

@@ -53,12 +53,12 @@ test('a released lock goes to its waiter, and ends with the revoked lease', asyn
   await acquire('first');
   const granted = acquire('second');
   const row = page.getByRole('row', { name: 'jobs/report' });
-  await expect(row.locator('[data-field="waiters"]')).toHaveText('1');
+  await expect(row.locator('[data-field="waiters"]')).toContainText('second');
   await expect(row).toContainText('first');
 
   await confirm('Release');
   await granted;
-  await expect(row).toContainText('second');
+  await expect(row.locator('[data-field="holder"]')).toContainText('second');
   await expect(row.locator('[data-field="waiters"]')).toHaveText('0');
 
   await row.getByRole('link').click();

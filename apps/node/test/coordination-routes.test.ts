@@ -193,6 +193,18 @@ describe('a lock', () => {
     await failure(waiting, status, code);
   });
 
+  it('lists its first five waiters in order, and counts all', async () => {
+    const lease = await newLease(n1);
+    for (const request of [1, 2, 3, 4, 5, 6, 7]) {
+      const path = `/locks/listed?lease=${lease}&request=${request}&waitMs=1`;
+      await n1.fetch(path, { method: 'POST', body: `worker ${request}` });
+    }
+    expect(await success<Lock>(n2.fetch('/locks/listed'))).toMatchObject({
+      waiters: 6,
+      queue: [2, 3, 4, 5, 6].map((request) => ({ lease, request, value: `worker ${request}` })),
+    });
+  });
+
   it('sends its waiters away from a node that stops or has no leader', async () => {
     await using pair = await Cluster.start(HostedNode, 2, quickElections);
     const [stopping, left] = pair.nodes as [HostedNode, HostedNode];

@@ -27,8 +27,16 @@ export const LockHolder = z.object({
 });
 export type LockHolder = z.infer<typeof LockHolder>;
 
+/** A request that holds a lock or waits for it. */
+export const LockRequester = LockHolder.omit({ name: true, token: true });
+export type LockRequester = z.infer<typeof LockRequester>;
+
 /** `GET /locks/{name}` */
-export const Lock = LockHolder.extend({ waiters: z.int() });
+export const Lock = LockHolder.extend({
+  waiters: z.int(),
+  /** The first five waiters, in the order in which they get the lock. Older nodes leave it out. */
+  queue: z.array(LockRequester).optional(),
+});
 export type Lock = z.infer<typeof Lock>;
 
 /** `GET /locks`: the held locks, in the order of their names. */

@@ -21,6 +21,10 @@ import { refusalError } from '../requests/refusals.js';
 import { type KeyChanged, refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import type { HeldLock, LockRequest } from '../store/locks.js';
+import { toJson } from '../store/stored-bytes.js';
+
+/** An answer lists only the first waiters of a lock, because the values of all can have 4 MiB. */
+const LISTED_WAITERS = 5;
 
 /** At one node. Copies of a request share a place in the queue, so the limits of the store do not cover them. */
 const MAX_OPEN_CALLS = 10_000;
@@ -119,6 +123,7 @@ export class LockService {
         }
         items.push(lockAnswer(name, lock));
         bytes += name.length + lock.holder.value.length;
+        for (const { value } of lock.waiters.slice(0, LISTED_WAITERS)) bytes += value.length;
       }
       return { items, next: null };
     }, query);
@@ -173,7 +178,10 @@ export class LockService {
 }
 
 function lockAnswer(name: string, { holder, waiters }: HeldLock): Lock {
-  return { ...lockHolder(name, holder), waiters: waiters.length };
+  const queue = waiters
+    .slice(0, LISTED_WAITERS)
+    .map(({ lease, request, value }) => ({ lease, request, ...toJson(value) }));
+  return { ...lockHolder(name, holder), waiters: waiters.length, queue };
 }
 
 function stillWaiting(status: number, code: string, reason: string): HttpError {

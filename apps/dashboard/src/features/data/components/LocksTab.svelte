@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Lock, LockList } from '@quorate/contract';
+  import { type Lock, LockList, type LockRequester } from '@quorate/contract';
   import { action } from '../../../actions/action.js';
   import { problemOf } from '../../../api/failure.js';
   import { evictHolder } from '../../../api/node-api.js';
@@ -12,7 +12,7 @@
   import { useWhyNot } from '../state/why-not.js';
   import PagedTable from './PagedTable.svelte';
 
-  /** Characters of a holder's value that are shown. */
+  /** Characters of a request's value that are shown. */
   const previewLength = 80;
   const router = useRouter();
   const store = useLiveStore();
@@ -49,6 +49,15 @@
   }
 </script>
 
+{#snippet requester({ lease, value, encoding }: LockRequester)}
+  {#if encoding === 'utf8' && value !== ''}<span class="mono" title={value}>
+      {value.slice(0, previewLength)}
+    </span> ·{/if}
+  <a href={href('data', 'leases', { ...router.params, lease: String(lease) })}>
+    {t.lease(lease)}
+  </a>
+{/snippet}
+
 <div class="card pane">
   <label class="field">
     <input
@@ -75,18 +84,23 @@
         <tr>
           <th scope="row" class="mono">{lock.name}</th>
           <td data-field="holder">
-            {#if lock.encoding === 'utf8' && lock.value !== ''}<span
-                class="mono"
-                title={lock.value}
-              >
-                {lock.value.slice(0, previewLength)}
-              </span> ·{/if}
-            <a href={href('data', 'leases', { ...router.params, lease: String(lock.lease) })}>
-              {t.lease(lock.lease)}
-            </a>
+            {@render requester(lock)}
           </td>
           <td data-field="token">{lock.token}</td>
-          <td data-field="waiters">{integer(lock.waiters)}</td>
+          <td data-field="waiters">
+            {#if lock.queue?.length}
+              <ol>
+                {#each lock.queue as waiter (`${waiter.lease}:${waiter.request}`)}
+                  <li>{@render requester(waiter)}</li>
+                {/each}
+              </ol>
+              {#if lock.waiters > lock.queue.length}
+                <p class="note">{t.andMore(lock.waiters - lock.queue.length)}</p>
+              {/if}
+            {:else}
+              {integer(lock.waiters)}
+            {/if}
+          </td>
           <td class="action"><ActionButton action={release(lock)} /></td>
         </tr>
       {/snippet}
@@ -100,22 +114,40 @@
     max-width: 24rem;
   }
 
+  th,
+  td {
+    vertical-align: baseline;
+  }
+
+  ol {
+    margin: 0;
+    padding: 0;
+    line-height: 1.5rem;
+    list-style: decimal inside;
+  }
+
   a,
   .action {
     white-space: nowrap;
   }
 
-  /* The name gets a line of its own. */
+  /* The name and the waiters get lines of their own. */
   @media (max-width: 40rem) {
     .card :global(tr) {
       display: grid;
-      grid-template-columns: 1fr 3.75rem 3.75rem 4.75rem;
+      grid-template-columns: 1fr 4.5rem 5.75rem;
       align-items: center;
     }
 
     .card :global(th:first-child) {
       grid-column: 1 / -1;
       margin-bottom: -0.5rem;
+    }
+
+    .card :global(tr > :nth-child(4)) {
+      order: 1;
+      grid-column: 1 / -1;
+      margin-top: -0.5rem;
     }
   }
 </style>

@@ -19,7 +19,8 @@ const actions = [
   named('kill:n1', 'k'),
   named('other', 'k'),
   named('mouse only', null),
-  named('page', 'g o'),
+  named('page', 'g c'),
+  named('metrics', 'g m'),
   named('play', 'Space'),
   named('help', '?'),
 ];
@@ -73,10 +74,20 @@ test('a key pressed in the panel of a node acts on that node', () => {
   expect(nodeOf(document.body)).toBeNull();
 });
 
+test.each([
+  ['o', 'page'],
+  ['s', 'page'],
+  ['e', 'metrics'],
+])('the earlier shortcut g %s still works', (key, id) => {
+  const keyboard = new Keyboard();
+  keyboard.press(press('g'), actions, 0);
+  expect(keyboard.press(press(key), actions, 1)?.id).toBe(id);
+});
+
 test('two keys in quick succession are one shortcut', () => {
   const keyboard = new Keyboard();
   const at = (key: string, now: number) => keyboard.press(press(key), actions, now)?.id ?? null;
-  expect([at('g', 0), at('o', 1_000)]).toEqual([null, 'page']);
-  expect([at('g', 2_000), at('o', 4_000)]).toEqual([null, null]);
+  expect([at('g', 0), at('c', 1_000)]).toEqual([null, 'page']);
+  expect([at('g', 2_000), at('c', 4_000)]).toEqual([null, null]);
   expect([at('g', 5_000), at('k', 5_100), at('k', 5_200)]).toEqual([null, null, 'kill:n1']);
 });

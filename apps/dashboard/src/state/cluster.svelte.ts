@@ -39,6 +39,8 @@ export class Cluster {
   /** Replaced whenever the history has new records, so that components are updated. */
   #shown: { readonly history: History };
   #hasNewRecords = false;
+  /** Connections exist only between `start` and its end, because nothing else closes them. */
+  #isStarted = false;
 
   /**
    * @param page the address of this page
@@ -114,9 +116,11 @@ export class Cluster {
 
   /** Connects to the supervisor and all nodes. Call the returned function to disconnect. */
   start(): () => void {
+    this.#isStarted = true;
     this.#listener.start();
     const timer = setInterval(() => this.#refresh(), tickMs);
     return () => {
+      this.#isStarted = false;
       clearInterval(timer);
       this.#urgent.cancel();
       this.#listener.stop();
@@ -125,7 +129,7 @@ export class Cluster {
 
   /** Reconnects now instead of waiting for the next attempt. */
   readonly retry = (): void => {
-    if (this.#recording) return;
+    if (this.#recording || !this.#isStarted) return;
     this.#listener.stop();
     this.#listener.start();
   };
@@ -145,7 +149,7 @@ export class Cluster {
     this.#recording = null;
     this.#shown = { history: this.#listener.history };
     this.playhead.live();
-    this.#listener.start();
+    this.retry();
     this.#refresh();
   }
 

@@ -24,6 +24,7 @@ export const write = {
   write: 'Write',
   read: 'Read',
   node: 'Send to',
+  noNode: 'no node is up',
   leader: 'leader',
   consistency: 'Consistency',
   levels: {

@@ -9,7 +9,6 @@ import RecordingBanner from './RecordingBanner.svelte';
 afterEach(() => vi.unstubAllGlobals());
 
 test('the banner of a recording shows its cluster and date, and a button back to the live cluster', async () => {
-  vi.stubGlobal('fetch', () => Promise.reject(new Error('nobody')));
   const services = await servicesWithRecording();
   renderWith(services, RecordingBanner, {});
   expect(
@@ -20,6 +19,14 @@ test('the banner of a recording shows its cluster and date, and a button back to
   await fireEvent.click(screen.getByRole('button', { name: 'Back to the live cluster' }));
   expect(screen.queryByText(/This is a recording/)).toBeNull();
   expect([services.playhead.isLive, services.actions.whyNot('operator')]).toEqual([true, null]);
+});
+
+test('a page that was not started opens no connection when it closes a recording or retries', async () => {
+  vi.stubGlobal('fetch', vi.fn());
+  const { cluster } = await servicesWithRecording();
+  cluster.close();
+  cluster.retry();
+  expect(fetch).not.toHaveBeenCalled();
 });
 
 test('a file that is not a recording shows an error, and the page stays as it is', async () => {

@@ -21,7 +21,12 @@
 
 <label class="field">
   <span class:hidden-text={isCompact}>{label}</span>
-  <select value={node} title={label} onchange={({ currentTarget }) => onnode(currentTarget.value)}>
+  <select
+    value={node ?? ''}
+    title={label}
+    onchange={({ currentTarget }) => onnode(currentTarget.value)}
+  >
+    {#if node === undefined}<option value="" disabled>{t.noNode}</option>{/if}
     {#each cluster.present.nodes.filter(({ url }) => url !== null) as { id, leads, liveness } (id)}
       {@const remark = liveness === 'live' ? leads && t.leader : i18n.t.cluster.liveness[liveness]}
       <option value={id}>{remark ? `${id} (${remark})` : id}</option>

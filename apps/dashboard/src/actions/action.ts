@@ -26,7 +26,7 @@ export interface Action {
   readonly unavailable: string | null;
   /** Whether it is available while the page shows the past. It still changes the present cluster. */
   readonly inPast: boolean;
-  /** Whether it deletes data or removes a member. */
+  /** Whether it deletes data, removes a member, or cuts the links of the quorum. */
   readonly loses: boolean;
   readonly run: () => void;
 }

@@ -2,6 +2,5 @@
 export const elementIds = {
   key: 'key-name',
   prefix: 'key-prefix',
-  events: 'events',
   recording: 'recording-file',
 } as const;

@@ -2,7 +2,7 @@ import type { Impact } from './what-if/impact.js';
 import type { Availability } from '../history/cluster/availability.js';
 import { count } from '../i18n/phrases.js';
 
-/** What an act would leave of the cluster. */
+/** The effect of an action on the cluster. */
 export const impact = {
   ofNode(impact: Impact): string {
     const { act, node, leads, votes, whatIf } = impact;

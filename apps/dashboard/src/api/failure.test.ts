@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { de } from '../i18n/de.js';
 import { en } from '../i18n/en.js';
-import { type Asked, problemOf, RequestFailure } from './failure.js';
+import { type RequestKind, problemOf, RequestFailure } from './failure.js';
 
 test('an error says whether the change may have taken effect, and what to do', () => {
   const body = { code: 'no-leader', message: 'No leader', retryable: true, leader: null };
-  const said = (outcome: 'unknown' | 'not-applied', asked: Asked) =>
+  const said = (outcome: 'unknown' | 'not-applied', asked: RequestKind) =>
     en.failure.explain(problemOf(new RequestFailure(503, { ...body, outcome }), asked));
   expect(said('not-applied', 'change')).toBe('No leader. Nothing was changed. Try again.');
   expect(said('unknown', 'change')).toBe(

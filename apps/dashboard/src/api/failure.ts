@@ -20,22 +20,22 @@ export class RequestFailure extends Error {
 }
 
 /** An error before any request was sent. */
-function unasked(code: string, message: string): RequestFailure {
+function notSent(code: string, message: string): RequestFailure {
   const body = { code, message, outcome: 'not-applied', retryable: true, leader: null } as const;
   return new RequestFailure(null, body);
 }
 
-export const nobodyToAsk = (): RequestFailure => unasked('nobody-to-ask', 'No member is up.');
+export const noMemberUp = (): RequestFailure => notSent('no-member-up', 'No member is up.');
 
 export const noAddress = (node: string): RequestFailure =>
-  unasked('no-address', `This page does not know the address of ${node}.`);
+  notSent('no-address', `This page does not know the address of ${node}.`);
 
 /** The kind of request. The outcome is shown only for changes. */
-export type Asked = 'read' | 'change';
+export type RequestKind = 'read' | 'change';
 
 /** An error that the page shows. `t.failure.explain` describes it. */
 export interface Problem {
-  readonly asked: Asked;
+  readonly asked: RequestKind;
   /** The error code of the contract; `page` for an error of this page. */
   readonly code: string;
   /** The original message. */
@@ -49,7 +49,7 @@ export interface Problem {
   readonly unreached: string | null;
 }
 
-export function problemOf(error: unknown, asked: Asked): Problem {
+export function problemOf(error: unknown, asked: RequestKind): Problem {
   if (error instanceof RequestFailure || error instanceof QuorateError) {
     const { body, unreached } =
       error instanceof RequestFailure ? error : { body: error, unreached: null };

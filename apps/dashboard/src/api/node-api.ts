@@ -11,37 +11,45 @@ import type { Address } from './node-streams.js';
 import { request, requestJson } from './request.js';
 
 /** Longer than the node's own timeout. */
-const patienceMs = 30_000;
+const slowTimeoutMs = 30_000;
 
 const json = (value: unknown) => ({ type: 'application/json', body: JSON.stringify(value) });
+
+/**
+ * Entries of a node's own log.
+ * @throws {RequestFailure}
+ */
+export function readLog(node: Address, from: number, limit: number): Promise<LogPage> {
+  const url = `${node.url}/log?from=${from}&limit=${limit}`;
+  return requestJson({ serverName: node.id, method: 'GET', url }, LogPage);
+}
 
 /**
  * One entry of a node's own log; null when it holds none at this index.
  * @throws {RequestFailure}
  */
 export async function readEntry(node: Address, index: number): Promise<LogEntry | null> {
-  const url = `${node.url}/log?from=${index}&limit=1`;
-  const { entries } = await requestJson({ whom: node.id, method: 'GET', url }, LogPage);
+  const { entries } = await readLog(node, index, 1);
   return entries.find((entry) => entry.index === index) ?? null;
 }
 
 /**
- * Asks a member to change the membership; answers where the new one stands, once committed.
+ * Asks a member to change the membership; returns the position of its entry, once committed.
  * @throws {RequestFailure}
  */
 export async function changeMembers(member: Address, changes: MemberChanges): Promise<Written> {
   const url = `${member.url}/members/changes`;
-  const ask = { whom: member.id, method: 'POST', url, timeoutMs: patienceMs } as const;
-  return requestJson({ ...ask, ...json(changes) }, Written);
+  const call = { serverName: member.id, method: 'POST', url, timeoutMs: slowTimeoutMs } as const;
+  return requestJson({ ...call, ...json(changes) }, Written);
 }
 
 /**
- * Asks a node who answers its peers at an address, `host:port`. Nothing changes.
+ * Asks a node which node answers at a peer address, `host:port`. Nothing changes.
  * @throws {RequestFailure}
  */
 export async function probe(node: Address, address: string): Promise<Probed> {
   const url = `${node.url}/probe`;
-  return requestJson({ whom: node.id, method: 'POST', url, ...json({ address }) }, Probed);
+  return requestJson({ serverName: node.id, method: 'POST', url, ...json({ address }) }, Probed);
 }
 
 /**
@@ -49,24 +57,24 @@ export async function probe(node: Address, address: string): Promise<Probed> {
  * @throws {RequestFailure}
  */
 export async function bootstrap(node: Address): Promise<void> {
-  await request({ whom: node.id, method: 'POST', url: `${node.url}/bootstrap` });
+  await request({ serverName: node.id, method: 'POST', url: `${node.url}/bootstrap` });
 }
 
 /**
- * Asks a member to have leadership handed over; answers once another leads.
+ * Transfers leadership through any member. Resolves once another node leads.
  * @throws {RequestFailure}
  */
 export async function transferLeadership(member: Address, to: string): Promise<void> {
   const url = `${member.url}/leadership/transfer?${new URLSearchParams({ to }).toString()}`;
-  await request({ whom: member.id, method: 'POST', url, timeoutMs: patienceMs });
+  await request({ serverName: member.id, method: 'POST', url, timeoutMs: slowTimeoutMs });
 }
 
 /**
- * Makes a node stand for election now.
+ * Makes a node start an election now.
  * @throws {RequestFailure}
  */
 export async function forceElection(node: Address): Promise<void> {
-  await request({ whom: node.id, method: 'POST', url: `${node.url}/election` });
+  await request({ serverName: node.id, method: 'POST', url: `${node.url}/election` });
 }
 
 /**
@@ -75,7 +83,10 @@ export async function forceElection(node: Address): Promise<void> {
  */
 export async function takeSnapshot(node: Address): Promise<SnapshotTaken> {
   const url = `${node.url}/snapshot`;
-  return requestJson({ whom: node.id, method: 'POST', url, timeoutMs: patienceMs }, SnapshotTaken);
+  return requestJson(
+    { serverName: node.id, method: 'POST', url, timeoutMs: slowTimeoutMs },
+    SnapshotTaken,
+  );
 }
 
 /**
@@ -83,7 +94,7 @@ export async function takeSnapshot(node: Address): Promise<SnapshotTaken> {
  * @throws {RequestFailure}
  */
 export async function revokeLease(node: Address, lease: number): Promise<void> {
-  await request({ whom: node.id, method: 'DELETE', url: `${node.url}/leases/${lease}` });
+  await request({ serverName: node.id, method: 'DELETE', url: `${node.url}/leases/${lease}` });
 }
 
 /**
@@ -92,5 +103,5 @@ export async function revokeLease(node: Address, lease: number): Promise<void> {
  */
 export function evictHolder(node: Address, lock: string, token: number): Promise<Removed> {
   const url = `${node.url}/lock-holders/${encodeURIComponent(lock)}?token=${token}`;
-  return requestJson({ whom: node.id, method: 'DELETE', url }, Removed);
+  return requestJson({ serverName: node.id, method: 'DELETE', url }, Removed);
 }

@@ -17,9 +17,9 @@ export async function loadClient(): Promise<typeof ClientModule> {
   return loaded;
 }
 
-export interface Ask {
+export interface ApiCall {
   /** The server's name for error messages, for example `n1`. */
-  readonly whom: string;
+  readonly serverName: string;
   readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE';
   readonly url: string;
   readonly body?: string | Uint8Array<ArrayBuffer> | null;
@@ -40,8 +40,8 @@ export interface Answer {
  * Sends one request and settles in a bounded time.
  * @throws {RequestFailure} on every answer that is no success, and when none came
  */
-export function request(ask: Ask): Promise<Answer> {
-  return withClient(ask, async (client, sent) => {
+export function request(call: ApiCall): Promise<Answer> {
+  return withClient(call, async (client, sent) => {
     const { headers, body } = await client.download(sent);
     // `Response` would replace the stream's error by one of its own.
     const chunks: BlobPart[] = [];
@@ -56,8 +56,8 @@ export function request(ask: Ask): Promise<Answer> {
  * Sends one request and reads its answer.
  * @throws {RequestFailure} also when the answer is not of this shape
  */
-export function requestJson<T>(ask: Ask, schema: Schema<T>): Promise<T> {
-  return withClient(ask, (client, sent) => client.request(sent, schema));
+export function requestJson<T>(call: ApiCall, schema: Schema<T>): Promise<T> {
+  return withClient(call, (client, sent) => client.request(sent, schema));
 }
 
 /** The user's token and the page's backend, for a client of this address. */
@@ -78,16 +78,16 @@ export function clientOptions(url: string) {
 
 /** The page shows what one node does with one request, so its client neither retries nor moves to another node. */
 async function withClient<T>(
-  ask: Ask,
+  call: ApiCall,
   send: (client: Client, request: HttpRequest) => Promise<T>,
 ): Promise<T> {
-  const { method, body = null, type } = ask;
+  const { method, body = null, type } = call;
   const timeoutMs = backend().isSimulated
     ? simulatedTimeoutMs
-    : (ask.timeoutMs ?? defaultTimeoutMs);
-  const { origin, pathname, search } = new URL(ask.url, location.href);
+    : (call.timeoutMs ?? defaultTimeoutMs);
+  const { origin, pathname, search } = new URL(call.url, location.href);
   const token = nodeToken.value;
-  const headers = { ...ask.headers, ...(type !== undefined && { 'content-type': type }) };
+  const headers = { ...call.headers, ...(type !== undefined && { 'content-type': type }) };
   const { connectNode } = loaded ?? (await loadClient());
   try {
     const client = connectNode(origin, { ...clientOptions(origin + pathname), timeoutMs });
@@ -95,14 +95,14 @@ async function withClient<T>(
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     nodeToken.refused(token, error.code);
-    throw failureOf(error, ask, origin);
+    throw failureOf(error, call, origin);
   }
 }
 
 /** Gives the client's own errors the codes and names that the page's texts use. */
 function failureOf(
   cause: QuorateError,
-  { whom, timeoutMs = defaultTimeoutMs }: Ask,
+  { serverName, timeoutMs = defaultTimeoutMs }: ApiCall,
   origin: string,
 ): RequestFailure {
   const { status, outcome, retryable, leader } = cause;
@@ -113,17 +113,17 @@ function failureOf(
     case 'timeout':
       return failure(
         'no-answer',
-        `${whom} did not answer at ${origin} within ${timeoutMs / 1_000} s.`,
+        `${serverName} did not answer at ${origin} within ${timeoutMs / 1_000} s.`,
         origin,
       );
     case 'unreachable':
-      return failure('unreachable', `${whom} cannot be reached at ${origin}.`, origin);
+      return failure('unreachable', `${serverName} cannot be reached at ${origin}.`, origin);
     case 'not-a-node':
       return status !== null && status >= 300
-        ? failure(`http-${status}`, `${whom} answered with the status ${status}.`)
+        ? failure(`http-${status}`, `${serverName} answered with the status ${status}.`)
         : failure(
             'unreadable',
-            `${whom} sent an answer that this page cannot read. It may run another version.`,
+            `${serverName} sent an answer that this page cannot read. It may run another version.`,
           );
     default:
       return failure(cause.code, cause.message);

@@ -2,18 +2,18 @@ import { maxLogLines, NodeLog, NodeProcess, type ProcessAction } from '@quorate/
 import type { MachineCommand } from './backend.js';
 import { request, requestJson } from './request.js';
 
-const whom = 'The supervisor';
+const serverName = 'The supervisor';
 // The addresses are relative, so that the page works in any folder of a reverse proxy.
 /** The supervisor itself gives a node 30 s to start, and a few to stop before that. */
 const slowMs = 45_000;
 
 /**
- * Does something to the process or the machine of a node.
+ * Runs an action on the process or the machine of a node.
  * @throws {RequestFailure}
  */
 export async function actOn(id: string, action: ProcessAction | MachineCommand): Promise<void> {
   const url = `api/nodes/${encodeURIComponent(id)}/${action}`;
-  await request({ whom, method: 'POST', url, timeoutMs: slowMs });
+  await request({ serverName, method: 'POST', url, timeoutMs: slowMs });
 }
 
 /**
@@ -23,7 +23,7 @@ export async function actOn(id: string, action: ProcessAction | MachineCommand):
 export async function addNode(): Promise<NodeProcess> {
   const json = { type: 'application/json', body: '{}' };
   return requestJson(
-    { whom, method: 'POST', url: 'api/nodes', timeoutMs: slowMs, ...json },
+    { serverName, method: 'POST', url: 'api/nodes', timeoutMs: slowMs, ...json },
     NodeProcess,
   );
 }
@@ -34,7 +34,7 @@ export async function addNode(): Promise<NodeProcess> {
  */
 export async function forgetNode(id: string): Promise<void> {
   const url = `api/nodes/${encodeURIComponent(id)}`;
-  await request({ whom, method: 'DELETE', url, timeoutMs: slowMs });
+  await request({ serverName, method: 'DELETE', url, timeoutMs: slowMs });
 }
 
 /**
@@ -43,5 +43,5 @@ export async function forgetNode(id: string): Promise<void> {
  */
 export async function logOf(id: string): Promise<NodeLog> {
   const url = `api/nodes/${encodeURIComponent(id)}/log?lines=${maxLogLines}`;
-  return requestJson({ whom, method: 'GET', url }, NodeLog);
+  return requestJson({ serverName, method: 'GET', url }, NodeLog);
 }

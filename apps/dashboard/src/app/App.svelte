@@ -16,9 +16,9 @@
   import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
   import { useEmbedding } from '../embedding.js';
-  import { browserMemory } from '../state/preferences.svelte.js';
+  import { browserStorage } from '../state/preferences.svelte.js';
 
-  const services = createServices(window, browserMemory());
+  const services = createServices(window, browserStorage());
   provideServices(services);
   const { actions, announcer, appearance, cluster, confirmation, drafts, i18n } = services;
   const { overlay, playhead, preferences, router, timeInAddress } = services;
@@ -80,7 +80,7 @@
 
   $effect(() => {
     const root = document.documentElement;
-    root.lang = i18n.spoken;
+    root.lang = i18n.language;
     Object.assign(root.dataset, appearance.attributes);
   });
 

@@ -2,10 +2,10 @@ import { fireEvent, screen, within } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
 import { renderWith, servicesSeeing } from '../../test/services.js';
 import { observed } from '../../test/observed.js';
-import { Preferences, type Memory } from '../state/preferences.svelte.js';
+import { Preferences, type SettingsStorage } from '../state/preferences.svelte.js';
 import Settings from './Settings.svelte';
 
-function memory(kept: Record<string, string>): Memory {
+function storage(kept: Record<string, string>): SettingsStorage {
   const items = new Map(Object.entries(kept));
   return {
     getItem: (name) => items.get(name) ?? null,
@@ -23,7 +23,7 @@ test('settings take effect at once', async () => {
 });
 
 test('settings are restored at the next visit, and invalid ones are ignored', () => {
-  const kept = memory({ 'quorate.language': 'de', 'quorate.theme': 'pink' });
+  const kept = storage({ 'quorate.language': 'de', 'quorate.theme': 'pink' });
   const before = new Preferences(kept);
   expect(before.chosen).toMatchObject({ language: 'de', theme: 'system' });
   before.choose('density', 'compact');

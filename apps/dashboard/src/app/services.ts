@@ -20,7 +20,7 @@ import { NodeCommands } from '../state/node-commands.svelte.js';
 import { Notices } from '../state/notices.svelte.js';
 import { Overlay } from '../state/overlay.svelte.js';
 import { Playhead } from '../state/playhead.svelte.js';
-import { type Memory, Preferences } from '../state/preferences.svelte.js';
+import { type SettingsStorage, Preferences } from '../state/preferences.svelte.js';
 import { TimeRange } from '../state/time-range.svelte.js';
 import { Router } from '../state/router.svelte.js';
 import { Announcer } from '../state/announcer.svelte.js';
@@ -41,16 +41,16 @@ const actionProviders = [
 
 /**
  * Creates and connects the state that lives as long as the page. Only `App` and tests see all of it.
- * @param memory what the browser keeps between visits; null for nothing
+ * @param storage keeps the settings between visits; null if the browser forbids it
  */
 export function createServices(
   window: Pick<Window, 'location' | 'history'>,
-  memory: Memory | null,
+  storage: SettingsStorage | null,
 ) {
   const announcer = new Announcer();
   const i18n = new I18n();
   const notices = new Notices();
-  const preferences = new Preferences(memory);
+  const preferences = new Preferences(storage);
   const router = new Router(window);
   const playhead: Playhead = new Playhead(() => cluster.bounds);
   const range = new TimeRange(playhead);
@@ -72,7 +72,7 @@ export function createServices(
     access: new Access(cluster.retry),
     announcer,
     appearance: new Appearance(preferences),
-    injector: new FaultInjector(cluster, memory),
+    injector: new FaultInjector(cluster, storage),
     cluster,
     confirmation: new Confirmation(),
     drafts: new Drafts(),

@@ -13,7 +13,7 @@ import { timelineOf } from './timeline/timeline.js';
 import { withSharedParts } from './with-shared-parts.js';
 
 /** A node that the page can connect to. */
-export interface Listening {
+export interface NodeAddress {
   readonly id: string;
   readonly url: string;
 }
@@ -106,7 +106,7 @@ export class History {
   }
 
   /** Nodes with an address, except those whose process has ended. */
-  get listening(): Listening[] {
+  get addresses(): NodeAddress[] {
     const isCurrent = this.supervisor.last?.link === 'open';
     return this.#observationsAt(Infinity).flatMap(({ id, url, process }) => {
       const ended = isCurrent && process?.state === 'exited';

@@ -24,15 +24,6 @@ export function latency(ms: number): string {
   return ms < 10 ? `${ms.toFixed(1)} ms` : `${Math.round(ms)} ms`;
 }
 
-/** `512 B`, `4.2 kB`, `87 MB` */
-export function bytes(number: number): string {
-  const units = ['B', 'kB', 'MB', 'GB', 'TB'];
-  let at = 0;
-  let value = number;
-  for (; value >= 1_000 && at < units.length - 1; at += 1) value /= 1_000;
-  return `${at > 0 && value < 10 ? value.toFixed(1) : Math.round(value)} ${units[at] ?? ''}`;
-}
-
 /** `14:03:09.120`, the reader's own time zone. */
 export function clock(time: number): string {
   const date = new Date(time);

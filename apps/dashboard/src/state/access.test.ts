@@ -19,7 +19,7 @@ test('after a refusal, the page asks once for a token, and sends it from then on
       isValid ? new Response() : Response.json({ ...refusal, leader: null }, { status: 401 }),
     );
   });
-  const send = () => request({ whom: 'n1', method: 'GET', url: 'http://localhost/status' });
+  const send = () => request({ serverName: 'n1', method: 'GET', url: 'http://localhost/status' });
 
   await expect(send()).rejects.toMatchObject({ status: 401 });
   expect(access.isAsking).toBe(true);

@@ -72,7 +72,7 @@ export class ClusterListener {
 
   #followAddresses(): void {
     this.#streams.follow(
-      this.history.listening.map((node) => ({ id: node.id, url: this.routes.urlOf(node) })),
+      this.history.addresses.map((node) => ({ id: node.id, url: this.routes.urlOf(node) })),
     );
   }
 

@@ -8,12 +8,12 @@ let english = en as Catalogue;
 export class I18n {
   /** The language that was requested last. */
   #wanted: Language = 'en';
-  #spoken = $state<Language>('en');
+  #language = $state<Language>('en');
   #t = $state.raw(english);
 
   /** The language of the words that are on the page. */
-  get spoken(): Language {
-    return this.#spoken;
+  get language(): Language {
+    return this.#language;
   }
 
   get t(): Catalogue {
@@ -26,13 +26,13 @@ export class I18n {
     const words = language === 'en' ? english : (await import('../i18n/de.js')).de;
     if (this.#wanted !== language) return;
     this.#t = words;
-    this.#spoken = language;
+    this.#language = language;
   }
 
   /** Wait for this before you show another page than Cluster, or the inspector. */
   async loadPageWords(): Promise<void> {
     const { enPages } = await import('../i18n/en-pages.js');
     english = { ...en, ...enPages };
-    if (this.#spoken === 'en') this.#t = english;
+    if (this.#language === 'en') this.#t = english;
   }
 }

@@ -1,9 +1,9 @@
 import { languages, type Language } from '../i18n/catalogue.js';
 
-export const themes = ['system', 'light', 'dark', 'contrast'] as const;
-export const motions = ['system', 'reduced'] as const;
-export const densities = ['comfortable', 'compact'] as const;
-export const languageChoices = ['system', ...(Object.keys(languages) as Language[])] as const;
+const themes = ['system', 'light', 'dark', 'contrast'] as const;
+const motions = ['system', 'reduced'] as const;
+const densities = ['comfortable', 'compact'] as const;
+const languageChoices = ['system', ...(Object.keys(languages) as Language[])] as const;
 
 export interface Choices {
   readonly theme: (typeof themes)[number];
@@ -26,7 +26,7 @@ export const choices: { readonly [Name in keyof Choices]: readonly Choices[Name]
 };
 
 /** Storage for settings; null in a browser that forbids it. */
-export type Memory = Pick<Storage, 'getItem' | 'setItem'>;
+export type SettingsStorage = Pick<Storage, 'getItem' | 'setItem'>;
 
 /** Width of the inspector, px. */
 export const inspectorWidths = { least: 280, usual: 384, most: 720 } as const;
@@ -42,12 +42,12 @@ export class Preferences {
   });
   #inspectorWidth = $state<number>(inspectorWidths.usual);
 
-  constructor(private readonly memory: Memory | null) {
+  constructor(private readonly storage: SettingsStorage | null) {
     for (const name of Object.keys(choices) as (keyof Choices)[]) {
-      const kept = choices[name].find((choice) => choice === memory?.getItem(`quorate.${name}`));
+      const kept = choices[name].find((choice) => choice === storage?.getItem(`quorate.${name}`));
       if (kept !== undefined) this.#chosen = { ...this.#chosen, [name]: kept };
     }
-    const width = Number(memory?.getItem('quorate.inspector') ?? NaN);
+    const width = Number(storage?.getItem('quorate.inspector') ?? NaN);
     if (Number.isFinite(width)) this.#inspectorWidth = bounded(width);
   }
 
@@ -57,7 +57,7 @@ export class Preferences {
 
   choose<Name extends keyof Choices>(name: Name, choice: Choices[Name]): void {
     this.#chosen = { ...this.#chosen, [name]: choice };
-    this.memory?.setItem(`quorate.${name}`, choice);
+    this.storage?.setItem(`quorate.${name}`, choice);
   }
 
   get inspectorWidth(): number {
@@ -66,7 +66,7 @@ export class Preferences {
 
   set inspectorWidth(width: number) {
     this.#inspectorWidth = bounded(width);
-    this.memory?.setItem('quorate.inspector', String(this.#inspectorWidth));
+    this.storage?.setItem('quorate.inspector', String(this.#inspectorWidth));
   }
 }
 
@@ -75,7 +75,7 @@ function bounded(width: number): number {
 }
 
 /** Reading `localStorage` throws in browsers that forbid storage. */
-export function browserMemory(): Memory | null {
+export function browserStorage(): SettingsStorage | null {
   try {
     return window.localStorage;
   } catch {

@@ -45,11 +45,11 @@
 
   function paint(pen: Pen): void {
     const { context } = pen;
-    const sharpness = window.devicePixelRatio || 1;
-    const [across, down] = [Math.round(width * sharpness), Math.round(height * sharpness)];
+    const pixelRatio = window.devicePixelRatio || 1;
+    const [across, down] = [Math.round(width * pixelRatio), Math.round(height * pixelRatio)];
     if (context.canvas.width !== across) context.canvas.width = across;
     if (context.canvas.height !== down) context.canvas.height = down;
-    context.setTransform(sharpness, 0, 0, sharpness, 0, 0);
+    context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
     context.clearRect(0, 0, width, height);
     draw(pen);
   }

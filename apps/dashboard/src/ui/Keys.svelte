@@ -1,7 +1,7 @@
 <script lang="ts">
   import { useI18n } from '../state/context.js';
 
-  /** The keys of a shortcut, for example `k`, or `g` then `o`. */
+  /** The keys of a shortcut, for example `k`, or `g` then `c`. */
   const { keys }: { keys: string } = $props();
 
   const i18n = useI18n();

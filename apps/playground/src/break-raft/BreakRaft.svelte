@@ -29,7 +29,7 @@
   <p>{words.breakHint}</p>
   {#each brokenRules as { fault, title, violates } (fault)}
     <button type="button" class="button rule" onclick={() => (playground.lesson = fault)}>
-      <b>{title[i18n.spoken]}</b>
+      <b>{title[i18n.language]}</b>
       <span>{words.violates(violates)}</span>
     </button>
   {/each}
@@ -38,7 +38,7 @@
     <div class="menu-items">
       {#each brokenRules as { fault, title } (fault)}
         <button type="button" class="button" onclick={() => tryAlone(fault)}>
-          {title[i18n.spoken]}
+          {title[i18n.language]}
         </button>
       {/each}
     </div>

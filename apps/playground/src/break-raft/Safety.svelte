@@ -16,7 +16,7 @@
 
 <h2>{job ? words.simulator(job) : words.safety}</h2>
 {#if job}<p>{words.watchOnly}</p>{/if}
-{#if broken}<p>{words.faulty(broken.title[i18n.spoken])}</p>{/if}
+{#if broken}<p>{words.faulty(broken.title[i18n.language])}</p>{/if}
 <ul aria-label={words.safety}>
   {#each violations as { rule, at, detail } (rule)}
     <li class="broken">

@@ -9,7 +9,7 @@
 
   const playground = usePlayground();
   const i18n = useI18n();
-  const language = $derived(i18n.spoken);
+  const language = $derived(i18n.language);
   const words = $derived(panelWords[language]);
   const lesson = $derived(findLesson(playground.lesson));
   const number = $derived(lesson && numberOf(lesson));

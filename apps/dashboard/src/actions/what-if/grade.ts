@@ -3,8 +3,8 @@ import type { WhatIf } from './what-if.js';
 /**
  * The confirmation that an action needs:
  * - `click`: a second click; the quorum and the leader stay
- * - `dialog`: a look at what there will be afterwards; the leader goes, the voters change, or
- *   there is no quorum as it is
+ * - `dialog`: a preview of the effect; the leader or the voters change, or
+ *   the quorum is already lost
  * - `typed`: a typed word; the quorum or data is lost
  */
 export type Grade = 'click' | 'dialog' | 'typed';

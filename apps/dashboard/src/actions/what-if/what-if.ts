@@ -29,7 +29,7 @@ export function ifLinks(rules: readonly LinkRule[], view: ClusterView): WhatIf {
 }
 
 /** The effect of a leadership transfer. */
-export function ifLed(view: ClusterView, leader: string): WhatIf {
+export function ifTransferred(view: ClusterView, leader: string): WhatIf {
   return whatIf(view, (topology) => ({ ...topology, leader }));
 }
 

@@ -70,7 +70,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     flying: 'unterwegs',
     arrived: 'angekommen',
     lost: 'verloren',
-    unheard: 'Ankunft nicht gemeldet',
+    unreported: 'Ankunft nicht gemeldet',
   },
   log: {
     title: 'Logs',

@@ -21,7 +21,7 @@ const outcomes: Record<Outcome, string> = {
   flying: 'in flight',
   arrived: 'arrived',
   lost: 'lost',
-  unheard: 'arrival not reported',
+  unreported: 'arrival not reported',
 };
 
 const votes: Record<VoteState, string> = {

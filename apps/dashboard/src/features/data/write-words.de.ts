@@ -23,7 +23,7 @@ export const write: Catalogue['write'] = {
   write: 'Schreiben',
   read: 'Lesen',
   node: 'Senden an',
-  noNode: 'kein Knoten läuft',
+  noNode: 'keiner läuft',
   leader: 'Leader',
   consistency: 'Konsistenz',
   levels: {

@@ -24,7 +24,7 @@ export const write = {
   write: 'Write',
   read: 'Read',
   node: 'Send to',
-  noNode: 'no node is up',
+  noNode: 'none is up',
   leader: 'leader',
   consistency: 'Consistency',
   levels: {

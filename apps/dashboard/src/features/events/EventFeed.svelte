@@ -1,10 +1,8 @@
 <script lang="ts">
-  import { elementIds } from '../../actions/element-ids.js';
   import { useEmbedding } from '../../embedding.js';
   import { useCluster, useI18n } from '../../state/context.js';
-  import ScrollingList from '../../ui/ScrollingList.svelte';
   import FeedRow from './components/FeedRow.svelte';
-  import { causeOf, type FeedFilter, feedOf, mostLines } from './logic/feed.js';
+  import { causeOf, type FeedFilter, feedOf, maxLines } from './logic/feed.js';
 
   interface Props {
     /** Shows only the events of this node. */
@@ -21,9 +19,9 @@
   const words = $derived(i18n.t.events);
 
   let withDetails = $state(false);
-  let heldAt = $state<number | null>(null);
+  let pausedAt = $state<number | null>(null);
 
-  const span = $derived(filter?.span ?? { from: -Infinity, to: heldAt ?? cluster.view.at });
+  const span = $derived(filter?.span ?? { from: -Infinity, to: pausedAt ?? cluster.view.at });
   const nodes = $derived(of === undefined ? null : [of]);
   const lines = $derived(feedOf(cluster.history, { nodes, ...filter, span, withDetails }));
   const cause = $derived(causeOf(lines, cluster.view));
@@ -37,20 +35,22 @@
       <label>
         <input
           type="checkbox"
-          onchange={({ currentTarget }) => (heldAt = currentTarget.checked ? span.to : null)}
+          onchange={({ currentTarget }) => (pausedAt = currentTarget.checked ? span.to : null)}
         />
-        {words.hold}
+        {words.pause}
       </label>
     {/if}
   </header>
-  <ScrollingList id={elementIds.events} height="24rem" aria-labelledby="events-title">
+  <!-- Only an element that takes the focus can be scrolled by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <ol tabindex="0" aria-labelledby="events-title">
     {#each lines as line (line.key)}
       <FeedRow {line} isCause={line === cause} short={!filter} />
     {:else}
       <li class="eyebrow">{words.none}</li>
     {/each}
-    {#if lines.length >= mostLines}<li class="eyebrow">{words.limited}</li>{/if}
-  </ScrollingList>
+    {#if lines.length >= maxLines}<li class="eyebrow">{words.limited}</li>{/if}
+  </ol>
 </section>
 
 <style>
@@ -80,6 +80,15 @@
     min-height: 1.5rem;
     color: var(--ink-soft);
     font-size: var(--text-s);
+  }
+
+  ol {
+    flex: 1 1 24rem;
+    min-height: 8rem;
+    padding: var(--space-2) 0;
+    overflow-y: auto;
+    overscroll-behavior: contain;
+    outline-offset: -2px;
   }
 
   li {

@@ -114,7 +114,7 @@ export const events: Catalogue['events'] = {
   refusals,
   stepDowns,
   details: 'Details',
-  hold: 'Festhalten',
+  pause: 'Festhalten',
   repeats: (times, last) => `${integer(times)}-mal, zuletzt um ${last}`,
   goTo: (time) => `Den Cluster um ${time} zeigen`,
   none: 'Noch ist nichts geschehen.',

@@ -106,7 +106,7 @@ export const events = {
   refusals,
   stepDowns,
   details: 'Details',
-  hold: 'Pause feed',
+  pause: 'Pause feed',
   repeats: (times: number, last: string) => `${integer(times)} times, last at ${last}`,
   goTo: (time: string) => `Show the cluster at ${time}`,
   none: 'Nothing has happened yet.',

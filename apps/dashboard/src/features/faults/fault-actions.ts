@@ -100,6 +100,7 @@ function isolations(deps: Dependencies): Action[] {
     const id = `isolate:${node}`;
     const others = ends.filter((other) => other !== node);
     const rules = between([node], others, cut);
+    const confirm = confirmation(words.confirm(node), rules, deps);
     return action({
       id,
       group: 'fault',
@@ -107,7 +108,8 @@ function isolations(deps: Dependencies): Action[] {
       key: 'i',
       label: words.label,
       name: words.name(node),
-      confirm: confirmation(words.confirm(node), rules, deps),
+      confirm,
+      loses: confirm.whatIf?.after.electable.length === 0,
       busy: injector.isPending(id) ? words.busy(node) : null,
       unavailable: whyUnavailable(rules, deps),
       run: () => void injector.inject(id, rules),
@@ -124,6 +126,7 @@ function apply(draft: Draft, deps: Dependencies): Action {
     group: 'fault',
     label: words.apply,
     name: words.applyName(what),
+    loses: losesQuorum(draft.rules, deps),
     // The preview is enough as a confirmation, unless the quorum would be lost.
     confirm: losesQuorum(draft.rules, deps)
       ? confirmation(words.confirm(what), draft.rules, deps)

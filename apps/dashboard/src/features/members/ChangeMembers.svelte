@@ -5,7 +5,7 @@
   import ActionList from '../../ui/ActionList.svelte';
   import WhatIfTable from '../../ui/WhatIfTable.svelte';
   import { candidatesOf, configurationIndex } from './logic/candidates.js';
-  import { changesOf, isJoint, type Target } from './logic/draft.js';
+  import { changesOf, isJoint, type PlannedRole } from './logic/draft.js';
   import { memberConfirm, whyNoChange } from './member-actions.js';
   import { useMembership } from './membership.svelte.js';
 
@@ -17,7 +17,7 @@
   const i18n = useI18n();
   const membership = useMembership();
   const t = $derived(i18n.t.members.draft);
-  const draft = $state<Record<string, Target>>({});
+  const draft = $state<Record<string, PlannedRole>>({});
 
   const { present } = $derived(cluster);
   const { members } = $derived(present.configuration);
@@ -49,14 +49,14 @@
   });
 </script>
 
-{#snippet field(id: string, now: Target, choices: readonly Target[])}
+{#snippet field(id: string, now: PlannedRole, choices: readonly PlannedRole[])}
   <label class="field">
     <b class="mono">{id}</b>
     <select
       class={{ changed: (draft[id] ?? now) !== now }}
       aria-label={t.targetOf(id)}
       value={draft[id] ?? now}
-      onchange={({ currentTarget }) => (draft[id] = currentTarget.value as Target)}
+      onchange={({ currentTarget }) => (draft[id] = currentTarget.value as PlannedRole)}
     >
       {#each choices as choice (choice)}
         <option value={choice}>{t.targets[choice]}</option>

@@ -1,7 +1,7 @@
 import type { MemberChange } from '@quorate/contract';
 import { candidatesOf, configurationIndex, memberToAsk } from './logic/candidates.js';
 import { gradeOf } from '../../actions/what-if/grade.js';
-import { ifLed, ifMembers, type WhatIf } from '../../actions/what-if/what-if.js';
+import { ifTransferred, ifMembers, type WhatIf } from '../../actions/what-if/what-if.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
@@ -114,7 +114,7 @@ function handover(id: string, deps: Dependencies): Action[] {
       key: 'l',
       label: words.label,
       name: words.name(id),
-      confirm: memberConfirm(ifLed(present, id), words.confirm(id), id, deps.t),
+      confirm: memberConfirm(ifTransferred(present, id), words.confirm(id), id, deps.t),
       busy: deps.membership.isPending('transfer', id) ? words.busy(id) : null,
       unavailable: live
         ? whyNoChange(deps.cluster.present, deps.t)

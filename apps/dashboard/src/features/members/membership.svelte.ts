@@ -3,7 +3,7 @@ import type { MemberChange, Written } from '@quorate/contract';
 import { bootstrap, changeMembers, transferLeadership } from '../../api/node-api.js';
 import type { Address } from '../../api/node-streams.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
-import { nobodyToAsk, type Problem, problemOf } from '../../api/failure.js';
+import { noMemberUp, type Problem, problemOf } from '../../api/failure.js';
 import { configurationIndex, memberToAsk } from './logic/candidates.js';
 import {
   type SentRequest,
@@ -80,7 +80,7 @@ export class Membership {
     this.#requests = [open, ...this.#requests].slice(0, maxRequests);
     try {
       const member = receiver === null ? null : this.cluster.addressOf(receiver);
-      if (!member) throw nobodyToAsk();
+      if (!member) throw noMemberUp();
       this.#answer(key, { written: await ask(member) });
     } catch (error) {
       const problem = problemOf(error, 'change');

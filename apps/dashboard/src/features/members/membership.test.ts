@@ -51,7 +51,7 @@ test('a change fails without a request while no member is up', async () => {
   const membership = answering(() => Response.json({}), dead);
   await membership.transfer('n2');
   expect(asked).toEqual([]);
-  expect(membership.requests[0]?.problem?.code).toBe('nobody-to-ask');
+  expect(membership.requests[0]?.problem?.code).toBe('no-member-up');
 });
 
 test('the list keeps only the latest changes, and answered ones can be dismissed', async () => {

@@ -1,7 +1,7 @@
 import type { MemberChange } from '@quorate/contract';
 import type { Finding } from './logic/finding.js';
 import type { MembershipRequest, Progress } from './logic/request.js';
-import type { Target } from './logic/draft.js';
+import type { PlannedRole } from './logic/draft.js';
 import { integer } from '../../i18n/notation.js';
 import { count, list } from '../../i18n/phrases.js';
 import { failure } from '../../i18n/en/failure.js';
@@ -19,7 +19,7 @@ const findings: Record<Finding, (id: string) => string> = {
   foreign: (id) => `${id} belongs to another cluster. Empty its volume before it joins this one.`,
 };
 
-const targets: Record<Target, string> = {
+const targets: Record<PlannedRole, string> = {
   voter: 'voter',
   'voter-now': 'voter at once',
   learner: 'learner',

@@ -11,7 +11,7 @@
   import { timelineOf } from '../../history/timeline/timeline.js';
   import MetricChart from './components/MetricChart.svelte';
 
-  /** Small multiples over time, a line for each node. */
+  /** A chart for each metric, with a line for each node. */
   const cluster = useCluster();
   const i18n = useI18n();
   const range = useTimeRange();

@@ -81,7 +81,7 @@ test('a voter that the quorum needs is marked in words', () => {
 
 test('a learner shows how far it is, by the bytes of its snapshot', () => {
   show(learner);
-  expect(words(row('n4'))).toContain('snapshot 25 %, 1.5 kB to go');
+  expect(words(row('n4'))).toContain('snapshot 25 %, 1.5 KiB to go');
   expect(screen.getByRole('progressbar', { name: 'Replication progress of n4' })).toHaveProperty(
     'value',
     25,

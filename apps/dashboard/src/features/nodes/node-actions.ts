@@ -1,6 +1,6 @@
 import type { NodeView } from '../../history/cluster/cluster-view.js';
 import { gradeOf } from '../../actions/what-if/grade.js';
-import { ifLed } from '../../actions/what-if/what-if.js';
+import { ifTransferred } from '../../actions/what-if/what-if.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
@@ -30,7 +30,7 @@ function election({ id }: NodeView, deps: Dependencies): Action {
   const words = deps.t.actions.nodes.election;
   const { present } = deps.cluster;
   const confirm: Confirm = {
-    grade: gradeOf(ifLed(present, id)),
+    grade: gradeOf(ifTransferred(present, id)),
     name: words.confirm(id),
     impact: deps.t.impact.election(id, present.leadership.leader),
     whatIf: null,

@@ -105,7 +105,7 @@ export const nodes: Catalogue['nodes'] = {
   notConnected: (peer, error) =>
     `Keine Verbindung zu ${peer}${error === null ? '.' : `: ${error}`}`,
   details: 'Details',
-  onlyVaried: 'Nur Unterschiede',
+  onlyDifferences: 'Nur Unterschiede',
   nothingVaries: 'Keine Unterschiede zwischen den laufenden Knoten.',
   differs: 'weicht vom Leader ab',
   ahead: (by) => `${by} vor dem Leader`,

@@ -113,7 +113,7 @@ export const nodes = {
   notConnected: (peer: string, error: string | null) =>
     `No connection to ${peer}${error === null ? '.' : `: ${error}`}`,
   details: 'Details',
-  onlyVaried: 'Only differences',
+  onlyDifferences: 'Only differences',
   nothingVaries: 'No differences between the nodes that are up.',
   differs: 'differs from the leader',
   ahead: (by: string) => `${by} ahead of the leader`,

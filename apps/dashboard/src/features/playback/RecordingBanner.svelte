@@ -24,7 +24,7 @@
   }
 
   function day(time: number): string {
-    return new Intl.DateTimeFormat(i18n.spoken, {
+    return new Intl.DateTimeFormat(i18n.language, {
       dateStyle: 'medium',
       timeStyle: 'short',
     }).format(time);

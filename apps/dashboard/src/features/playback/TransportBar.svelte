@@ -28,11 +28,11 @@
   const playhead = usePlayhead();
   const range = useTimeRange();
   const router = useRouter();
-  const timely: readonly Page[] = ['cluster', 'timeline', 'metrics'];
+  const pagesWithTime: readonly Page[] = ['cluster', 'timeline', 'metrics'];
 
   const words = $derived(i18n.t.time);
   const actions = $derived(allActions.all.filter(({ group }) => group === 'time'));
-  const shown = $derived(timely.includes(router.page) || !playhead.isLive);
+  const shown = $derived(pagesWithTime.includes(router.page) || !playhead.isLive);
 </script>
 
 {#snippet control(name: 'back' | 'play' | 'pause' | 'step')}

@@ -45,7 +45,7 @@ export const time: Catalogue['time'] = {
     gap: (node) => `Ereignisse von ${node} fehlen`,
   },
   fault: (from, to, owner) => `Störung ${from}–${to}${owner === null ? '' : ` von ${owner}`}`,
-  unheard: 'keine Daten',
+  noData: 'keine Daten',
   recording: {
     banner: (of, at) => `Dies ist eine Aufzeichnung von ${of}, erstellt am ${at}.`,
     cluster: (id) => (id === null ? 'keinem Cluster' : `Cluster ${id.slice(0, 8)}`),

@@ -1,6 +1,6 @@
 import { clock, duration } from '../../i18n/notation.js';
 
-/** The transport bar, and recordings. */
+/** The time bar, and recordings. */
 export const time = {
   actions: {
     play: 'Play',
@@ -47,7 +47,7 @@ export const time = {
   /** @param owner null if it has no name */
   fault: (from: string, to: string, owner: string | null) =>
     `fault ${from}–${to}${owner === null ? '' : ` by ${owner}`}`,
-  unheard: 'no data',
+  noData: 'no data',
   recording: {
     banner: (of: string, at: string) => `This is a recording of ${of}, made ${at}.`,
     cluster: (id: string | null) => (id === null ? 'no cluster' : `cluster ${id.slice(0, 8)}`),

@@ -52,7 +52,7 @@ const won = (it: { winner: string; term: number; before: string | null }): strin
 
 const old = (it: { before: string | null }): string => it.before ?? 'the leader';
 
-/** What explains what was asked, each in a sentence. */
+/** A sentence for each cause. */
 export const causes: Sentences<Cause> = {
   // The verdict
   headline: ({ headline }) => say(verdict.headlines, headline),
@@ -108,8 +108,8 @@ export const causes: Sentences<Cause> = {
   conflict: ({ node, leader, next }) =>
     `The log of ${node} differs from that of ${leader}, which is looking for the last entry they share; it is at ${integer(next)} now.`,
   'disk-refuses': ({ node, fault }) => `The disk of ${node} ${disks[fault]}.`,
-  'disk-slow': ({ node, undurable, syncMs }) =>
-    `The disk of ${node} is slow: an fsync takes up to ${duration(syncMs)}, and ${entries(undurable)} wait for it.`,
+  'disk-slow': ({ node, unsynced, syncMs }) =>
+    `The disk of ${node} is slow: an fsync takes up to ${duration(syncMs)}, and ${entries(unsynced)} wait for it.`,
   stalls: ({ node, ms }) =>
     `The process of ${node} is blocked for up to ${duration(ms)} at a time.`,
   'just-started': ({ node, ms, missing: lacking }) =>

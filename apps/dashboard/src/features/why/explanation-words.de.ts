@@ -120,8 +120,8 @@ const causes: Catalogue['explanations']['causes'] = {
   conflict: ({ node, leader, next }) =>
     `Das Log von ${node} weicht von dem von ${leader} ab. ${leader} sucht den letzten gemeinsamen Eintrag und ist jetzt bei ${integer(next)}.`,
   'disk-refuses': ({ node, fault }) => `Der Datenträger von ${node} ${diskFaults[fault]}.`,
-  'disk-slow': ({ node, undurable, syncMs }) =>
-    `Der Datenträger von ${node} ist langsam: Ein fsync dauert bis zu ${duration(syncMs)}, und ${entryCount(undurable)} ${undurable === 1 ? 'wartet' : 'warten'} darauf.`,
+  'disk-slow': ({ node, unsynced, syncMs }) =>
+    `Der Datenträger von ${node} ist langsam: Ein fsync dauert bis zu ${duration(syncMs)}, und ${entryCount(unsynced)} ${unsynced === 1 ? 'wartet' : 'warten'} darauf.`,
   stalls: ({ node, ms }) =>
     `Der Prozess von ${node} ist immer wieder bis zu ${duration(ms)} blockiert.`,
   'just-started': ({ node, ms, missing: lacking }) =>

@@ -40,7 +40,7 @@ export function questionText(question: Question): string {
   }
 }
 
-/** @returns null for what nobody can ask */
+/** @returns null for an unknown question */
 export function questionOf(text: string): Question | null {
   const [kind, subject, node] = text.split(':');
   switch (kind) {

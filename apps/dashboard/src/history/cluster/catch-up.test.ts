@@ -21,6 +21,10 @@ test("a follower's progress is its match index compared with the commit index", 
   });
 });
 
+test('entries that a follower has committed are not missing, even if the leader does not know of them', () => {
+  expect(catchUpOf(progress({ match: 0 }), 100, 99)).toMatchObject({ share: 0.99, missing: 1 });
+});
+
 test('progress never exceeds 100 %', () => {
   expect(catchUpOf(progress({ match: 120 }), 100)).toMatchObject({ share: 1, missing: 0 });
   expect(catchUpOf(progress({}), 0)).toMatchObject({ share: 1, missing: 0 });

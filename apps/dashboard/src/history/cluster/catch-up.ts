@@ -10,13 +10,21 @@ export interface CatchUp {
   readonly missing: number;
 }
 
-/** @param commit of the leader whose progress this is */
-export function catchUpOf({ match, snapshot }: Progress, commit: number): CatchUp {
+/**
+ * @param commit the leader's commit index
+ * @param followerCommit the follower has at least these entries. A new leader does not know that until it gets an answer
+ */
+export function catchUpOf(
+  { match, snapshot }: Progress,
+  commit: number,
+  followerCommit = 0,
+): CatchUp {
   if (snapshot) {
     const { receivedBytes, bytes } = snapshot;
     return { by: 'snapshot', share: shareOf(receivedBytes, bytes), missing: bytes - receivedBytes };
   }
-  return { by: 'entries', share: shareOf(match, commit), missing: Math.max(0, commit - match) };
+  const stored = Math.max(match, followerCommit);
+  return { by: 'entries', share: shareOf(stored, commit), missing: Math.max(0, commit - stored) };
 }
 
 const shareOf = (part: number, whole: number): number =>

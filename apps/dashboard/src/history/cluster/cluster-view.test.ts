@@ -72,14 +72,14 @@ test('nodes are sorted by their numbers', () => {
 test('the page connects to a member that was started elsewhere at its own address', () => {
   const members = [...three, member('n9')];
   const history = observedHistory({ n1: { words: leading('n1', { members }) } });
-  expect(history.listening).toContainEqual({ id: 'n9', url: 'http://127.0.0.1:8008' });
+  expect(history.addresses).toContainEqual({ id: 'n9', url: 'http://127.0.0.1:8008' });
 });
 
 test('the page does not connect to a node whose process has ended, unless the supervisor is lost', () => {
   const history = observedHistory({ n2: { process: process('n2', killed) } });
-  expect(history.listening.map(({ id }) => id)).toEqual(['n1', 'n3']);
+  expect(history.addresses.map(({ id }) => id)).toEqual(['n1', 'n3']);
   history.take({ t: now, kind: 'supervisor', link: 'closed' });
-  expect(history.listening.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3']);
+  expect(history.addresses.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3']);
 });
 
 test('a node that neither the supervisor nor any member names is forgotten', () => {

@@ -18,7 +18,7 @@ import { verdictOf, type Verdict } from './verdict.js';
  * - `outsider`: belongs to a cluster, but is not in the current configuration
  * - `unknown`: no status yet
  */
-export type Membership = 'voter' | 'learner' | 'blank' | 'outsider' | 'unknown';
+export type MemberState = 'voter' | 'learner' | 'blank' | 'outsider' | 'unknown';
 
 /** Differences between a node's status and the leader's. */
 export interface Differences {
@@ -33,7 +33,7 @@ export interface Differences {
 
 export interface NodeView extends Observation {
   readonly liveness: Liveness;
-  readonly membership: Membership;
+  readonly membership: MemberState;
   /** Age of its latest status, ms; null without one. */
   readonly ageMs: number | null;
   /** Time since this page or another node last heard from it, ms; null if none has. */
@@ -96,7 +96,7 @@ export function viewOf(observed: Observed): ClusterView {
         membership: membershipOf(id, status, configuration),
         ageMs: heardAt === null ? null : at - heardAt,
         lastContactMs: lastContactMs(observation, observed),
-        isHeardByPeers: leadership.unheard.includes(id),
+        isHeardByPeers: leadership.heardByPeers.includes(id),
         leads: id === leadership.leader,
         differs: { ...differs, lagging: lags(status, differs.behind, observed, leadership.leader) },
       };
@@ -128,7 +128,7 @@ function membershipOf(
   id: string,
   status: NodeStatus | null,
   configuration: Configuration,
-): Membership {
+): MemberState {
   // In a joint configuration, a node that is being removed is still a member.
   const all = [...configuration.members, ...configuration.leaving];
   const member = all.find((candidate) => candidate.id === id);

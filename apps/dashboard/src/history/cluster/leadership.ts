@@ -12,7 +12,7 @@ export interface Leadership {
   /** Voters that follow this leader in this term, the leader among them. Just after an election, also those that it has not reached yet. */
   readonly agreeing: readonly string[];
   /** Members that do not report to this page, but work, as other nodes report. */
-  readonly unheard: readonly string[];
+  readonly heardByPeers: readonly string[];
   /** Whether the agreeing voters are a quorum. */
   readonly confirmed: boolean;
 }
@@ -43,7 +43,7 @@ export function leadershipOf(
   const leader = report?.role === 'leader' ? report.id : report?.leader?.id;
   if (!report || leader === undefined) {
     const term = statuses.length === 0 ? null : Math.max(...statuses.map((status) => status.term));
-    return { term, leader: null, agreeing: [], unheard: [], confirmed: false };
+    return { term, leader: null, agreeing: [], heardByPeers: [], confirmed: false };
   }
   const { term } = report;
   const before = earlier.get(leader);
@@ -54,18 +54,18 @@ export function leadershipOf(
     return hasJustWon && contactMs(report, status.id) === null;
   });
   // Followers exchange no messages, so one of them knows only whether another is connected.
-  const unheard = silent.filter((id) =>
+  const heardByPeers = silent.filter((id) =>
     report.id === leader ? hears(report, id) : isConnected(report, id),
   );
   const voters = allVoters(configuration);
-  const agreeing = [...following.map(({ id }) => id), ...unheard].filter((id) =>
+  const agreeing = [...following.map(({ id }) => id), ...heardByPeers].filter((id) =>
     voters.includes(id),
   );
   return {
     term,
     leader,
     agreeing,
-    unheard,
+    heardByPeers,
     confirmed: isQuorum(configuration.electorate, agreeing),
   };
 }

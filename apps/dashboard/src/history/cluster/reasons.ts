@@ -16,7 +16,7 @@ export type Risk =
       /** For example `SIGKILL`; null if unknown. */
       readonly how: string | null;
     }
-  | { readonly kind: 'unheard'; readonly node: string }
+  | { readonly kind: 'never-reported'; readonly node: string }
   | { readonly kind: 'emptied'; readonly node: string }
   | { readonly kind: 'rolled-back'; readonly node: string }
   | { readonly kind: 'disk'; readonly node: string }
@@ -50,7 +50,7 @@ export type Reason =
   | { readonly kind: 'learner'; readonly node: string }
   | { readonly kind: 'newcomer'; readonly node: string }
   /** Other nodes hear it, but this page does not. */
-  | { readonly kind: 'works-unheard'; readonly node: string; readonly connected: boolean };
+  | { readonly kind: 'heard-by-peers-only'; readonly node: string; readonly connected: boolean };
 
 /** The voters that cannot vote or store entries, each with its reason. */
 export function failedVoters({ nodes, configuration, topology }: Situation): Risk[] {
@@ -58,7 +58,7 @@ export function failedVoters({ nodes, configuration, topology }: Situation): Ris
     .filter((id) => !topology.servers.some((server) => server.id === id))
     .map((id): Risk => {
       const node = nodes.find((one) => one.id === id);
-      if (!node) return { kind: 'unheard', node: id };
+      if (!node) return { kind: 'never-reported', node: id };
       if (node.liveness !== 'live') return away(node);
       if (node.status?.storageFault) return { kind: 'disk', node: id };
       return { kind: node.status?.rolledBack.includes(id) ? 'rolled-back' : 'emptied', node: id };
@@ -110,8 +110,8 @@ export function campaigns({ nodes }: Situation): Reason[] {
 /** What is worth knowing about single nodes, although it is no risk. */
 export function notes({ nodes, leadership }: Situation): Reason[] {
   return nodes.flatMap(({ id, liveness, membership }): Reason[] => {
-    if (leadership.unheard.includes(id)) {
-      return [{ kind: 'works-unheard', node: id, connected: liveness !== 'unreachable' }];
+    if (leadership.heardByPeers.includes(id)) {
+      return [{ kind: 'heard-by-peers-only', node: id, connected: liveness !== 'unreachable' }];
     }
     if (liveness !== 'live') return [];
     if (membership === 'learner') return [{ kind: 'learner', node: id }];

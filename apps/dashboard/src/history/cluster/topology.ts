@@ -82,7 +82,7 @@ function isUsable(node: NodeView, { nodes, configuration, leadership }: Reports)
   }
   if (membership !== 'voter' && membership !== 'learner' && !node.leads) return false;
   if (liveness === 'live') return !status?.storageFault && !status?.rolledBack.includes(id);
-  if (leadership.confirmed) return leadership.unheard.includes(id);
+  if (leadership.confirmed) return leadership.heardByPeers.includes(id);
   // Reports are late on a busy machine. Peers close their connections to a node that has really stopped.
   return (
     mayBeRunning(liveness) &&

@@ -31,11 +31,11 @@ test('a message is where it is told to be at every time', () => {
   const recorded = new Recorded();
   recorded.message({ ...way, sent: 0, received: 5, message: heartbeat() });
   recorded.message({ ...way, sent: 10, received: null, message: heartbeat(1) });
-  const [heard, unheard] = flightsOf(recorded);
+  const [heard, unreported] = flightsOf(recorded);
   expect([4, 5].map((ms) => outcomeAt(heard!, recorded.t(ms)))).toEqual(['flying', 'arrived']);
-  expect([100, 3_000].map((ms) => outcomeAt(unheard!, recorded.t(ms)))).toEqual([
+  expect([100, 3_000].map((ms) => outcomeAt(unreported!, recorded.t(ms)))).toEqual([
     'flying',
-    'unheard',
+    'unreported',
   ]);
 });
 

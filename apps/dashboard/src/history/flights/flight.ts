@@ -27,17 +27,17 @@ export interface Loss {
   readonly reason: string;
 }
 
-/** `unheard`: its arrival was not reported in time, so it is probably lost. */
-export type Outcome = 'flying' | 'arrived' | 'lost' | 'unheard';
+/** `unreported`: its arrival was not reported in time, so it is probably lost. */
+export type Outcome = 'flying' | 'arrived' | 'lost' | 'unreported';
 
 /** After this time, a message without a reported arrival counts as lost, ms. */
-const unheardAfterMs = 2_000;
+const unreportedAfterMs = 2_000;
 
 export function outcomeAt(flight: Flight, t: number): Outcome {
   const { sentAt, receivedAt, loss } = flight;
   if (loss) return t < loss.at ? 'flying' : 'lost';
   if (receivedAt !== null) return t < receivedAt ? 'flying' : 'arrived';
-  return t - (sentAt ?? t) > unheardAfterMs ? 'unheard' : 'flying';
+  return t - (sentAt ?? t) > unreportedAfterMs ? 'unreported' : 'flying';
 }
 
 /** Time from sending to receiving, ms; null if unknown. */

@@ -1,7 +1,7 @@
 import { isEvent, type NodeStatus } from '@quorate/contract';
 import type { ClusterView } from '../cluster/cluster-view.js';
 import type { History } from '../history.js';
-import { afterWrite, cutBehind, type Run, runAt } from './runs.js';
+import { afterWrite, truncateAfter, type Run, runAt } from './runs.js';
 
 export type ConfigurationKind = 'configuration' | 'joint';
 
@@ -26,7 +26,7 @@ export function logsOf(history: History, { nodes, at }: ClusterView): NodeLog[] 
   return nodes.flatMap(({ id, status }): NodeLog | [] => {
     if (!status) return [];
     const last = status.lastIndex;
-    const traced = cutBehind(history.of(id).log.at(at) ?? [], last);
+    const traced = truncateAfter(history.of(id).log.at(at) ?? [], last);
     const isTraced = last === 0 || runAt(traced, last) !== null;
     return {
       id,

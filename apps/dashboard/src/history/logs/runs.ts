@@ -8,14 +8,14 @@ export type Run = readonly [from: number, to: number, term: number];
 export function afterWrite(runs: readonly Run[], written: readonly Run[]): readonly Run[] {
   const first = written[0];
   if (!first) return runs;
-  const kept = cutBehind(runs, first[0] - 1);
+  const kept = truncateAfter(runs, first[0] - 1);
   const last = kept.at(-1);
   if (last?.[2] !== first[2]) return [...kept, ...written];
   return [...kept.slice(0, -1), [last[0], first[1], last[2]], ...written.slice(1)];
 }
 
 /** The log up to and including an index. */
-export function cutBehind(runs: readonly Run[], index: number): readonly Run[] {
+export function truncateAfter(runs: readonly Run[], index: number): readonly Run[] {
   const last = runs.at(-1);
   if (!last || last[1] <= index) return runs;
   return runs

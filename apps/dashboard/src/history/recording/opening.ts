@@ -11,8 +11,8 @@ export function firstView(history: History): number | null {
 }
 
 /**
- * The part of time that a recording shows at first: all that was heard, and the events that led to
- * it, as long as they do not take more room than it.
+ * The range that a recording shows at first: the recorded time, and earlier events if they at most
+ * double its length.
  */
 export function openingSpan(history: History, heard: Span): Span {
   const earliest = heard.from - (heard.to - heard.from);

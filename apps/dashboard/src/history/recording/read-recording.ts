@@ -7,8 +7,8 @@ import { lines, type Line } from './lines.js';
 import { RecordingProblem } from './recording-problem.js';
 
 /** Largest file, and largest uncompressed text, bytes. */
-export const maxPackedBytes = 256 * 1024 * 1024;
-export const maxTextBytes = 1024 * 1024 * 1024;
+const maxPackedBytes = 256 * 1024 * 1024;
+const maxTextBytes = 1024 * 1024 * 1024;
 
 export interface Recording {
   readonly header: RecordingHeader;

@@ -105,9 +105,9 @@ test('the time bar shows the exit, the election and the writes, without gaps in 
   const tape = tapeOf(history, span, 200);
   expect(tape.marks.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['killed', 'won']));
   expect(tape.writes.some((count) => count > 0)).toBe(true);
-  expect(tape.unheard).toEqual([]);
+  expect(tape.noData).toEqual([]);
   const earlier = tapeOf(history, { from: span.from - 60_000, to: span.from - 30_000 }, 10);
-  expect(earlier.unheard).toEqual([{ from: span.from - 60_000, to: span.from - 30_000 }]);
+  expect(earlier.noData).toEqual([{ from: span.from - 60_000, to: span.from - 30_000 }]);
 });
 
 test('a leader whose events are gone is known from its followers', () => {

@@ -8,7 +8,7 @@ const failures: Readonly<Record<string, string>> = {
   'needs-writer': 'Ihr Token erlaubt nur das Lesen. Dafür brauchen Sie eines mit der Rolle writer.',
   'needs-operator': 'Ihr Token erlaubt das nicht. Dafür brauchen Sie eines mit der Rolle operator.',
   'no-leader': 'Es gibt zurzeit keinen Leader.',
-  'nobody-to-ask': 'Kein Mitglied läuft.',
+  'no-member-up': 'Kein Mitglied läuft.',
   'no-address': 'Diese Seite kennt die Adresse des Knotens nicht.',
   unreadable:
     'Diese Seite kann die Antwort nicht lesen. Vielleicht stammt sie von einer anderen Version.',

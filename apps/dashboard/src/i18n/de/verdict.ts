@@ -17,7 +17,7 @@ const nodeStates: Record<Liveness, string> = {
 const verdictReasons: Catalogue['verdict']['reasons'] = {
   away: ({ node, liveness: how, how: why }) =>
     `${node} ${nodeStates[how]}${why === null ? '' : ` (${why})`}.`,
-  unheard: ({ node }) => `${node} hat dieser Seite noch nie etwas gemeldet.`,
+  'never-reported': ({ node }) => `${node} hat dieser Seite noch nie etwas gemeldet.`,
   emptied: ({ node }) =>
     `${node} hat ein leeres Datenverzeichnis: Nehmen Sie den Knoten erneut auf.`,
   disk: ({ node }) => `${node} kann nicht auf seinen Datenträger schreiben.`,
@@ -55,7 +55,7 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
       : `${node} bittet in Term ${term} um Stimmen.`,
   behind: ({ node, entries }) => `${node} liegt ${count(entries, 'Eintrag', 'Einträge')} zurück.`,
   learner: ({ node }) => `${node} ist Learner und wird Voter, sobald er aufgeholt hat.`,
-  'works-unheard': ({ node, connected }) =>
+  'heard-by-peers-only': ({ node, connected }) =>
     connected
       ? `${node} arbeitet, aber seine Meldungen an diese Seite verspäten sich.`
       : `${node} arbeitet, nimmt aber keine Verbindung von dieser Seite an. Starten Sie ihn mit QUORATE_ALLOWED_ORIGINS und der Adresse dieser Seite.`,

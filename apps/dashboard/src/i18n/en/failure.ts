@@ -9,14 +9,14 @@ const messages: Readonly<Record<string, string>> = {
   'needs-operator': 'Your token does not allow this. You need one with the role operator.',
 };
 
-/** Failures of what was asked of nodes and of the supervisor. */
+/** Failed requests to nodes and to the supervisor. */
 export const failure = {
   /** What went wrong, whether it may have happened, and what to do. */
   explain({ asked, code, message, outcome, retryable, leader }: Problem): string {
     const parts = [messages[code] ?? (/[.!?]$/.test(message) ? message : `${message}.`)];
     // Many messages of the nodes already contain the outcome and the advice.
-    const told = /nothing was changed|did not start/i.test(message);
-    if (asked === 'change' && outcome !== null && !told) {
+    const statesOutcome = /nothing was changed|did not start/i.test(message);
+    if (asked === 'change' && outcome !== null && !statesOutcome) {
       parts.push(
         outcome === 'not-applied'
           ? 'Nothing was changed.'

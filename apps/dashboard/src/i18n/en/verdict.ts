@@ -30,7 +30,7 @@ const health: Record<Health | 'damaged', string> = {
 const reasons: Sentences<Reason> = {
   away: ({ node, liveness: how, how: why }) =>
     `${node} ${liveness[how]}${why === null ? '' : ` (${why})`}.`,
-  unheard: ({ node }) => `${node} has never reported to this page.`,
+  'never-reported': ({ node }) => `${node} has never reported to this page.`,
   emptied: ({ node }) => `${node} has an empty volume and must join again.`,
   disk: ({ node }) => `${node} cannot write to its disk.`,
   'not-following': ({ node, leader }) => `${node} does not follow ${leader}.`,
@@ -64,7 +64,7 @@ const reasons: Sentences<Reason> = {
       : `${node} asks for votes in term ${term}.`,
   behind: ({ node, entries }) => `${node} is ${count(entries, 'entry', 'entries')} behind.`,
   learner: ({ node }) => `${node} is a learner: it becomes a voter once caught up.`,
-  'works-unheard': ({ node, connected }) =>
+  'heard-by-peers-only': ({ node, connected }) =>
     connected
       ? `${node} works, but its reports to this page are late.`
       : `${node} works, but does not accept connections from this page. Start it with QUORATE_ALLOWED_ORIGINS set to the address of this page.`,

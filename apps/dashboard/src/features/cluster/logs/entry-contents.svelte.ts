@@ -1,6 +1,6 @@
-import { type LogEntry, LogPage } from '@quorate/contract';
+import type { LogEntry } from '@quorate/contract';
 import type { Address } from '../../../api/node-streams.js';
-import { requestJson } from '../../../api/request.js';
+import { readLog } from '../../../api/node-api.js';
 
 const capacity = 1_000;
 
@@ -14,10 +14,7 @@ export class EntryContents {
 
   /** Never rejects: without its content, an entry is drawn with its term alone. */
   async read(node: Address, from: number, limit: number): Promise<void> {
-    const url = `${node.url}/log?from=${from}&limit=${limit}`;
-    const page = await requestJson({ whom: node.id, method: 'GET', url }, LogPage).catch(
-      () => null,
-    );
+    const page = await readLog(node, from, limit).catch(() => null);
     if (page) this.#entries = [...this.#entries, ...page.entries].slice(-capacity);
   }
 }

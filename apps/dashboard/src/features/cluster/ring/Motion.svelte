@@ -132,15 +132,15 @@
 
   /** What a click at this point does; null if it hits no message or timer. */
   export function clickAt(point: Point): (() => void) | null {
-    const away = (other: Point) => distance(point, other);
-    if ([...layout.nodes.values()].some((node) => away(node) <= layout.radius)) return null;
+    const distanceTo = (other: Point) => distance(point, other);
+    if ([...layout.nodes.values()].some((node) => distanceTo(node) <= layout.radius)) return null;
     const id = sprites()
-      .filter((sprite) => away(sprite) < reach)
-      .sort((a, b) => away(a) - away(b))[0]?.id;
+      .filter((sprite) => distanceTo(sprite) < reach)
+      .sort((a, b) => distanceTo(a) - distanceTo(b))[0]?.id;
     if (typeof id === 'string') return () => router.set({ message: id });
     if (!simulation) return null;
     if (id !== undefined) return () => simulation.dropMessage(id);
-    const timer = timers().find((one) => away(one) < layout.radius + reach);
+    const timer = timers().find((one) => distanceTo(one) < layout.radius + reach);
     return timer ? () => simulation.expireTimer(timer.id) : null;
   }
 </script>

@@ -1,8 +1,9 @@
 <script lang="ts">
+  import { sizeText } from '@quorate/contract';
   import { SvelteMap, SvelteSet } from 'svelte/reactivity';
   import { untrack } from 'svelte';
   import { problemOf } from '../../../api/failure.js';
-  import { bytes, integer } from '../../../i18n/notation.js';
+  import { integer } from '../../../i18n/notation.js';
   import { useCluster, useI18n } from '../../../state/context.js';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
   import { compared, type Copy, referenceOf } from '../logic/copies.js';
@@ -66,7 +67,7 @@
     if (copy.found === null) return '–';
     const { value } = copy.found;
     const text = textOf(value);
-    if (text === null) return bytes(value.length);
+    if (text === null) return sizeText(value.length);
     return text.length > previewLength ? `${text.slice(0, previewLength)}…` : text;
   }
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { bytes } from '../../../i18n/notation.js';
+  import { sizeText } from '@quorate/contract';
   import { useI18n } from '../../../state/context.js';
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
@@ -29,7 +29,7 @@
 
   function describe(progress: number): string {
     if (job.state === 'stopped' || job.state === 'failed') return t.notSaved;
-    return t.received(kind === 'export' ? t.keyCount(progress) : bytes(progress));
+    return t.received(kind === 'export' ? t.keyCount(progress) : sizeText(progress));
   }
 </script>
 

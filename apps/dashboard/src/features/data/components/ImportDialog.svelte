@@ -1,7 +1,7 @@
 <script lang="ts">
+  import { sizeText } from '@quorate/contract';
   import { type CheckedImport, checkImport, itemsIn } from '@quorate/client/transfer';
   import { problemOf } from '../../../api/failure.js';
-  import { bytes } from '../../../i18n/notation.js';
   import { useI18n } from '../../../state/context.js';
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
@@ -12,7 +12,7 @@
   const { onclose }: { onclose: () => void } = $props();
 
   /** The page does not respond while it checks a file. */
-  const maxBytes = 20_000_000;
+  const maxBytes = 20 * 1024 ** 2;
   const sampleSize = 5;
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
@@ -31,7 +31,7 @@
 
   async function check(file: File | undefined): Promise<void> {
     input = null;
-    refusal = file && file.size > maxBytes ? t.importTooLarge(bytes(maxBytes)) : null;
+    refusal = file && file.size > maxBytes ? t.importTooLarge(sizeText(maxBytes)) : null;
     if (!file || refusal !== null) return;
     try {
       input = checkImport(new Uint8Array(await file.arrayBuffer()));

@@ -133,7 +133,14 @@
       {#if !edit.isGuarded}<span class="warning">{t.unguarded}</span>{/if}
     </label>
     {#if problem}
-      <p class="problem" role="alert" data-field="problem">{problem}</p>
+      <p
+        class="problem"
+        role="alert"
+        data-field="problem"
+        {@attach (element) => element.scrollIntoView({ block: 'nearest' })}
+      >
+        {problem}
+      </p>
     {/if}
     <div class="buttons">
       <button class="button primary" disabled={!possible}>
@@ -147,7 +154,7 @@
 <style>
   textarea {
     min-height: 8rem;
-    max-height: 60dvh;
+    max-height: 35dvh;
     resize: vertical;
     field-sizing: content;
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { bytes, integer } from '../../../i18n/notation.js';
+  import { sizeText } from '@quorate/contract';
+  import { integer } from '../../../i18n/notation.js';
   import { useI18n, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import type { Found } from '../logic/kv-request.js';
@@ -30,7 +31,7 @@
   </div>
   <div>
     <dt>{t.facts.size}</dt>
-    <dd title={t.bytes(found.value.length)}>{bytes(found.value.length)}</dd>
+    <dd title={t.bytes(found.value.length)}>{sizeText(found.value.length)}</dd>
   </div>
   <div>
     <dt>{t.expires}</dt>

@@ -56,6 +56,10 @@
     white-space: nowrap;
   }
 
+  select {
+    text-overflow: ellipsis;
+  }
+
   @media (max-width: 40rem) {
     .field {
       flex: auto;

@@ -1,10 +1,10 @@
 <script lang="ts" module>
-  /** px: a target of a good size, and many rows on a screen. */
+  /** Height of the row, px. */
   export const rowHeight = 28;
 </script>
 
 <script lang="ts">
-  import { bytes } from '../../../i18n/notation.js';
+  import { sizeText } from '@quorate/contract';
   import { useI18n } from '../../../state/context.js';
   import { maxItems } from '../logic/branch.js';
   import type { Row } from '../logic/tree-rows.js';
@@ -80,7 +80,7 @@
     {/if}
     <span class="facts">
       <span class="hidden-text">{words.bytes(row.bytes)}, {words.index(row.index)}</span>
-      <span aria-hidden="true">{bytes(row.bytes)}</span>
+      <span aria-hidden="true">{sizeText(row.bytes)}</span>
     </span>
     {#key freshAt}
       {#if freshAt !== undefined}<span class="fresh"></span>{/if}

@@ -1,6 +1,6 @@
 /** A row is highlighted at most once in this time, ms: more than three flashes a second can cause seizures. */
 const restMs = 1_000;
-/** Keys remembered: more than stand on a screen. */
+/** Keys remembered: more than fit on a screen. */
 const maxKeys = 500;
 
 /** When each key was last highlighted, oldest first. */

@@ -69,7 +69,7 @@ function placedIn(history: History, trace: string, { from, to }: Span): WritePro
   return null;
 }
 
-/** A later leader may replace what stands at an index: the leader of its own term never does. */
+/** A later leader may replace the entry at an index, but the leader of its term never does. */
 function isCommitted(history: History, { index, term }: Written, { from, to }: Span): boolean {
   return [...history.nodes.values()].some((node) =>
     node.frames
@@ -81,7 +81,7 @@ function isCommitted(history: History, { index, term }: Written, { from, to }: S
   );
 }
 
-/** When a node was first known to have come so far: by the marks of its trace, or by its frames. */
+/** When a node first reported this progress, in its trace or in a status. */
 function firstReaching(
   node: NodeHistory,
   what: 'commit' | 'applied',

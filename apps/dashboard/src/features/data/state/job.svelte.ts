@@ -1,4 +1,4 @@
-import { type Asked, type Problem, problemOf } from '../../../api/failure.js';
+import { type RequestKind, type Problem, problemOf } from '../../../api/failure.js';
 
 /** Work of many requests, which can be stopped between them. */
 export class Job {
@@ -11,7 +11,7 @@ export class Job {
     return this.state === 'running';
   }
 
-  async run(steps: AsyncIterable<number>, kind: Asked): Promise<void> {
+  async run(steps: AsyncIterable<number>, kind: RequestKind): Promise<void> {
     this.state = 'running';
     try {
       for await (const progress of steps) {

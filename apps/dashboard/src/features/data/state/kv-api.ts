@@ -10,7 +10,7 @@ import {
 import { backend } from '../../../api/backend.js';
 import { RequestFailure } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-streams.js';
-import { type Answer, type Ask, request, requestJson } from '../../../api/request.js';
+import { type Answer, type ApiCall, request, requestJson } from '../../../api/request.js';
 import { pageTime } from '../../../state/page-clock.js';
 import {
   type Found,
@@ -38,31 +38,35 @@ export function writeKey(
   operation: WriteOperation,
   trace: string,
 ): Promise<Written> {
-  const ask = askOf(node, operation);
-  return requestJson({ ...ask, headers: { ...ask.headers, 'quorate-trace': trace } }, Written);
+  const call = callOf(node, operation);
+  return requestJson({ ...call, headers: { ...call.headers, 'quorate-trace': trace } }, Written);
 }
 
 /** null if there is no such key. */
 export function readKey({ address, consistency }: Source, key: string): Promise<Found | null> {
-  return request(askOf(address, { verb: 'get', key, consistency })).then(found, noneIfMissing);
+  return request(callOf(address, { verb: 'get', key, consistency })).then(found, noneIfMissing);
 }
 
 export function listTree(node: Address, operation: PageOperation): Promise<KeyTree> {
-  return requestJson(askOf(node, operation), KeyTree);
+  return requestJson(callOf(node, operation), KeyTree);
 }
 
 export function searchKeys(node: Address, operation: PageOperation): Promise<KeySearch> {
-  return requestJson(askOf(node, operation), KeySearch);
+  return requestJson(callOf(node, operation), KeySearch);
 }
 
 export async function countKeys({ address, consistency }: Source, prefix: string): Promise<number> {
-  return (await requestJson(askOf(address, { verb: 'count', prefix, consistency }), KeyCount)).keys;
+  return (await requestJson(callOf(address, { verb: 'count', prefix, consistency }), KeyCount))
+    .keys;
 }
 
 /** Deletes the keys with a prefix in several requests. After each, yields how many are deleted. */
 export async function* removePrefix(node: Address, prefix: string): AsyncGenerator<number> {
   for (let removed = 0, more = true; more;) {
-    const answer = await requestJson(askOf(node, { verb: 'remove-prefix', prefix }), PrefixRemoved);
+    const answer = await requestJson(
+      callOf(node, { verb: 'remove-prefix', prefix }),
+      PrefixRemoved,
+    );
     more = answer.more;
     yield (removed += answer.removed);
   }
@@ -77,15 +81,15 @@ export function readJson<T>(
 ): Promise<T> {
   const given = Object.entries({ ...query, consistency }).filter(([, value]) => value.length > 0);
   const url = `${address.url}${path}?${new URLSearchParams(given).toString()}`;
-  return requestJson({ whom: address.id, method: 'GET', url }, schema);
+  return requestJson({ serverName: address.id, method: 'GET', url }, schema);
 }
 
-function askOf(
+function callOf(
   { id, url }: Address,
   operation: KeyOperation | PageOperation | PrefixOperation,
-): Ask {
-  const patience = backend().speed < 1 && { timeoutMs: slowMotionTimeoutMs };
-  return { whom: id, ...requestOf(url, operation), ...patience };
+): ApiCall {
+  const timeout = backend().speed < 1 && { timeoutMs: slowMotionTimeoutMs };
+  return { serverName: id, ...requestOf(url, operation), ...timeout };
 }
 
 function found({ headers, bytes }: Answer): Found {

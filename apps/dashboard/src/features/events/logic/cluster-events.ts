@@ -7,7 +7,7 @@ import { memberChanges } from '../../../history/timeline/memberships.js';
 import { isExit } from '../../../history/timeline/process-events.js';
 import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import { type Timeline, timelineOf } from '../../../history/timeline/timeline.js';
-import type { Content, FeedEvent } from './feed-event.js';
+import type { EventContent, FeedEvent } from './feed-event.js';
 
 /** Events that have their sentence from the timeline. */
 const inTimeline: ReadonlySet<string> = new Set<EventType>([
@@ -82,7 +82,7 @@ export function clusterEvents(history: History): readonly FeedEvent[] {
 function electionEvents(election: Election): FeedEvent[] {
   const { key, candidate, lastLeader: leader, cause, rounds, outcome, until, term } = election;
   const events: FeedEvent[] = [];
-  function add(t: number, content: Content, node = candidate): void {
+  function add(t: number, content: EventContent, node = candidate): void {
     events.push({ key: `${key}/${events.length}`, t, node, topic: 'election', content });
   }
   const preVote = rounds[0]?.preVote ?? false;
@@ -186,7 +186,9 @@ function connectionEvents(history: History, { processEvents: all }: Timeline): F
 
 function nodeEvent(entry: EventLogEntry): FeedEvent[] {
   const { key, t, node } = entry;
-  const as = (topic: FeedEvent['topic'], content: Content) => [{ key, t, node, topic, content }];
+  const as = (topic: FeedEvent['topic'], content: EventContent) => [
+    { key, t, node, topic, content },
+  ];
   if (entry.kind === 'gap') return as(null, { kind: 'gap', missing: entry.missing });
   const { event } = entry;
   const { type, text } = event;

@@ -11,7 +11,7 @@ export interface Entries {
 }
 
 /** What a node did, or what happened to it. The words have a sentence for each kind. */
-export type Content = Readonly<
+export type EventContent = Readonly<
   | { kind: 'process'; what: ProcessEvent['what']; how: string | null }
   | { kind: 'fault'; effect: FaultEffect; owner: string | null }
   | { kind: 'healed' }
@@ -45,7 +45,7 @@ export interface FeedEvent {
   readonly t: number;
   readonly node: string;
   readonly topic: Topic | null;
-  readonly content: Content;
+  readonly content: EventContent;
   /** The links that a fault affects. */
   readonly links?: readonly Way[];
   /** For a failure: when it was over; Infinity while it lasts. */

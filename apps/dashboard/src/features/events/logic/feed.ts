@@ -6,7 +6,7 @@ import { byId } from '../../../history/node-order.js';
 import type { Span } from '../../../history/recording/kept-record.js';
 import type { Topic } from '../topics.js';
 import { clusterEvents } from './cluster-events.js';
-import type { Content, FeedEvent } from './feed-event.js';
+import type { EventContent, FeedEvent } from './feed-event.js';
 import { type FeedLine, fold } from './fold.js';
 import { logEvents } from './log-events.js';
 
@@ -19,13 +19,13 @@ export interface FeedFilter {
 }
 
 /** What a sentence is made from. */
-export type Statement = Content & {
+export type Statement = EventContent & {
   readonly nodes: readonly string[];
   readonly links: readonly Way[];
 };
 
 /** Older lines are left out, unless they are about a failure that still lasts. */
-export const mostLines = 100;
+export const maxLines = 100;
 
 /** What happened in a span of time, newest first. */
 export function feedOf(history: History, filter: FeedFilter): FeedLine[] {
@@ -35,7 +35,7 @@ export function feedOf(history: History, filter: FeedFilter): FeedLine[] {
     .sort((one, other) => one.t - other.t || rankOf(one) - rankOf(other));
   return fold(events)
     .reverse()
-    .filter(({ lastsUntil }, at) => at < mostLines || lastsUntil > filter.span.to);
+    .filter(({ lastsUntil }, at) => at < maxLines || lastsUntil > filter.span.to);
 }
 
 /** The latest failure of a voter or a link that still lasts, while the cluster is not healthy. */
@@ -70,7 +70,7 @@ function matches(event: FeedEvent, { span, nodes, topics, withDetails }: FeedFil
  * The order of events at the same time, which is usual in a simulation. Kinds that are not listed come first. A commit
  * can cause an append, but an append needs time until its commit. A user acts after what the page has shown.
  */
-const lastKinds: readonly Content['kind'][] = [
+const lastKinds: readonly EventContent['kind'][] = [
   'committed',
   'stored',
   'caught-up',

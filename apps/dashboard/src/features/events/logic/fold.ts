@@ -1,11 +1,11 @@
 import type { Way } from '../../../history/faults/ways.js';
-import type { Content, FeedEvent } from './feed-event.js';
+import type { EventContent, FeedEvent } from './feed-event.js';
 
 /** One or several events that read the same. It keeps the place of the first, so that causes stay before effects. */
 export interface FeedLine {
   readonly key: string;
   readonly t: number;
-  content: Content;
+  content: EventContent;
   /** How often it happened on each node. */
   readonly counts: Map<string, number>;
   readonly links: Way[];
@@ -22,7 +22,7 @@ const sameTimeMs = 20;
 const longestBurst = 4;
 
 /** What happens after one of these is news, even if it has happened before. */
-export const turningPoints = new Set<Content['kind']>([
+export const turningPoints = new Set<EventContent['kind']>([
   'process',
   'fault',
   'healed',

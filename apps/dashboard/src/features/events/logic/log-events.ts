@@ -4,7 +4,7 @@ import type { NodeHistory } from '../../../history/node-history.js';
 import { Series } from '../../../history/series.js';
 import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
-import type { Content, Entries, FeedEvent } from './feed-event.js';
+import type { EventContent, Entries, FeedEvent } from './feed-event.js';
 
 /** Entries that a node has added to its log, or knows to be committed. */
 interface LogChange extends Entries {
@@ -69,7 +69,7 @@ export function logEvents(history: History, node: NodeHistory): FeedEvent[] {
   const own = tenures.filter((tenure) => tenure.node === node.id);
   const returns = returnsOf(history, node.id);
 
-  function contentOf({ t, kind, from, to }: LogChange): Content | null {
+  function contentOf({ t, kind, from, to }: LogChange): EventContent | null {
     const leads = own.some((tenure) => tenure.from <= t && t < (tenure.to ?? Infinity));
     if (kind === 'committed') {
       const joint = memberships.some((one) => one.joint && from <= one.index && one.index <= to);

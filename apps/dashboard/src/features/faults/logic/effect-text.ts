@@ -14,7 +14,7 @@ export function effectText(effect: FaultEffect): string {
   }
 }
 
-/** @returns null for what no node would take */
+/** @returns null for an invalid effect */
 export function effectOf(text: string): FaultEffect | null {
   const [type, first, second] = text.split(':');
   const read = FaultEffect.safeParse({

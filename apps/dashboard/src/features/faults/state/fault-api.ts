@@ -9,7 +9,10 @@ import { request, requestJson } from '../../../api/request.js';
  */
 export async function injectFault(node: Address, wanted: FaultRequest): Promise<Fault> {
   const json = { type: 'application/json', body: JSON.stringify(wanted) };
-  return requestJson({ whom: node.id, method: 'POST', url: `${node.url}/faults`, ...json }, Fault);
+  return requestJson(
+    { serverName: node.id, method: 'POST', url: `${node.url}/faults`, ...json },
+    Fault,
+  );
 }
 
 /**
@@ -19,7 +22,7 @@ export async function injectFault(node: Address, wanted: FaultRequest): Promise<
 export async function healFault(node: Address, id: string): Promise<void> {
   const url = `${node.url}/faults/${encodeURIComponent(id)}`;
   try {
-    await request({ whom: node.id, method: 'DELETE', url });
+    await request({ serverName: node.id, method: 'DELETE', url });
   } catch (error) {
     const over = error instanceof RequestFailure && error.body.code === 'fault-not-found';
     if (!over) throw error;
@@ -31,5 +34,5 @@ export async function healFault(node: Address, id: string): Promise<void> {
  * @throws {RequestFailure}
  */
 export async function healAllFaults(node: Address): Promise<void> {
-  await request({ whom: node.id, method: 'DELETE', url: `${node.url}/faults` });
+  await request({ serverName: node.id, method: 'DELETE', url: `${node.url}/faults` });
 }

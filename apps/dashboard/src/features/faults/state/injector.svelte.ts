@@ -8,7 +8,7 @@ import { type ActiveFault, activeFaults } from '../../../history/faults/active-f
 import { isSameWay, type LinkRule } from '../../../history/faults/ways.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { noAddress, type Problem, problemOf } from '../../../api/failure.js';
-import type { Memory } from '../../../state/preferences.svelte.js';
+import type { SettingsStorage } from '../../../state/preferences.svelte.js';
 
 /** Selectable times after which a fault heals automatically, seconds. */
 export const ttls = [10, 30, 60, 300, 900] as const;
@@ -34,10 +34,10 @@ export class FaultInjector {
 
   constructor(
     readonly cluster: ClusterAccess,
-    readonly memory: Memory | null,
+    readonly storage: SettingsStorage | null,
   ) {
-    this.#owner = memory?.getItem('quorate.owner') ?? '';
-    const ttl = Number(memory?.getItem('quorate.fault-ttl'));
+    this.#owner = storage?.getItem('quorate.owner') ?? '';
+    const ttl = Number(storage?.getItem('quorate.fault-ttl'));
     this.#ttl = ttls.find((one) => one === ttl) ?? defaultTtl;
   }
 
@@ -53,7 +53,7 @@ export class FaultInjector {
 
   set owner(name: string) {
     this.#owner = name.slice(0, maxOwner);
-    this.memory?.setItem('quorate.owner', this.#owner);
+    this.storage?.setItem('quorate.owner', this.#owner);
   }
 
   /** Seconds until faults of this page heal automatically. */
@@ -63,7 +63,7 @@ export class FaultInjector {
 
   set ttl(seconds: number) {
     this.#ttl = seconds;
-    this.memory?.setItem('quorate.fault-ttl', String(seconds));
+    this.storage?.setItem('quorate.fault-ttl', String(seconds));
   }
 
   /** Injects faults. A new fault replaces the earlier one of the same link. */

@@ -1,10 +1,10 @@
 import type { Member, MemberChange } from '@quorate/contract';
 
 /**
- * What a node is to be: `voter` for one that joins means as soon as it has caught up,
+ * The planned role of a node. With `voter`, a new node gets its vote when it has caught up; with
  * `voter-now` at once.
  */
-export type Target = 'voter' | 'voter-now' | 'learner' | 'out';
+export type PlannedRole = 'voter' | 'voter-now' | 'learner' | 'out';
 
 /** A node that is not a member and can join. */
 export interface Candidate {
@@ -14,7 +14,7 @@ export interface Candidate {
 }
 
 /** The planned roles. Nodes that are not listed keep theirs. */
-export type Draft = Readonly<Record<string, Target>>;
+export type Draft = Readonly<Record<string, PlannedRole>>;
 
 /** The changes that lead to the planned roles. */
 export function changesOf(
@@ -28,7 +28,7 @@ export function changesOf(
   ];
 }
 
-function coming(id: string, address: string, target: Target): MemberChange[] {
+function coming(id: string, address: string, target: PlannedRole): MemberChange[] {
   switch (target) {
     case 'out':
       return [];
@@ -44,7 +44,7 @@ function coming(id: string, address: string, target: Target): MemberChange[] {
   }
 }
 
-function staying(id: string, role: Member['role'], target: Target): MemberChange[] {
+function staying(id: string, role: Member['role'], target: PlannedRole): MemberChange[] {
   if (target === role) return [];
   if (target === 'out') return [{ type: 'remove', id }];
   return [{ type: target === 'learner' ? 'demote' : 'promote', id }];

@@ -8,7 +8,7 @@ import type { ClusterView } from '../../../history/cluster/cluster-view.js';
  * - `returning`: of this cluster, and no member now: it can join again
  * - `moved`: a member that answers elsewhere than its address says: joining changes the address
  * - `member`: a member already, at this address
- * - `duplicate-id`: blank, under the id of a member that lives elsewhere
+ * - `duplicate-id`: blank, under the id of a member that runs elsewhere
  * - `foreign`: of another cluster
  */
 export type Finding =
@@ -30,11 +30,11 @@ export function findingOf(probed: Probed, address: string, view: ClusterView): F
   const member = members.find(({ id }) => id === probed.id);
   if (!member) return probed.clusterId === null ? 'blank' : 'returning';
   if (probed.clusterId === null) {
-    const lives = view.nodes.some(
+    const isRunning = view.nodes.some(
       ({ id, liveness, membership }) =>
         id === probed.id && liveness === 'live' && membership !== 'blank',
     );
-    return lives ? 'duplicate-id' : 'emptied';
+    return isRunning ? 'duplicate-id' : 'emptied';
   }
   return member.address === address ? 'member' : 'moved';
 }

@@ -4,7 +4,7 @@ import { probe } from '../../../api/node-api.js';
 import type { Address } from '../../../api/node-streams.js';
 import { addNode } from '../../../api/supervisor-api.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
-import { nobodyToAsk, type Problem, problemOf } from '../../../api/failure.js';
+import { noMemberUp, type Problem, problemOf } from '../../../api/failure.js';
 import { pageTime } from '../../../state/page-clock.js';
 import { memberToAsk, peerAddress } from '../logic/candidates.js';
 import type { Membership } from '../membership.svelte.js';
@@ -88,7 +88,7 @@ export class JoinWizard {
     this.#update(attempt, { via });
     try {
       const member = via === null ? null : this.cluster.addressOf(via);
-      if (!member) throw nobodyToAsk();
+      if (!member) throw noMemberUp();
       this.#update(attempt, { probed: await probe(member, address) });
     } catch (error) {
       this.#update(attempt, { problem: problemOf(error, 'read') });

@@ -2,6 +2,7 @@
   import { type Curves, summariesOf } from '../logic/curves.js';
   import { definitions, type Measure } from '../logic/measures.js';
   import { useI18n } from '../../../state/context.js';
+  import ScrollArea from '../../../ui/ScrollArea.svelte';
   import { figureText } from './figures.js';
 
   /** The same as the charts, in figures. */
@@ -12,44 +13,44 @@
   const figures = ['last', 'lowest', 'median', 'highest'] as const;
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="card" role="region" tabindex="0" aria-label={words.table}>
-  <table>
-    <thead>
-      <tr>
-        <th scope="col">{i18n.t.shell.pages.metrics}</th>
-        <th scope="col">{words.node}</th>
-        <th scope="col">{words.now}</th>
-        <th scope="col">{words.lowest}</th>
-        <th scope="col">{words.median}</th>
-        <th scope="col">{words.highest}</th>
-      </tr>
-    </thead>
-    {#each [...all] as [measure, curves] (measure)}
-      {@const unit = definitions[measure].unit}
-      {@const rows = summariesOf(curves)}
-      <tbody>
-        {#each rows as row, at (row.node)}
-          <tr>
-            {#if at === 0}
-              <th scope="rowgroup" rowspan={rows.length}>
-                {words.names[measure]} <small>{words.units[unit]}</small>
-              </th>
-            {/if}
-            <th scope="row" class="mono">{row.node}</th>
-            {#each figures as figure (figure)}
-              <td class="mono">{figureText(row[figure], unit)}</td>
-            {/each}
-          </tr>
-        {/each}
-      </tbody>
-    {/each}
-  </table>
+<div class="card">
+  <ScrollArea name={words.table}>
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">{i18n.t.shell.pages.metrics}</th>
+          <th scope="col">{words.node}</th>
+          <th scope="col">{words.now}</th>
+          <th scope="col">{words.lowest}</th>
+          <th scope="col">{words.median}</th>
+          <th scope="col">{words.highest}</th>
+        </tr>
+      </thead>
+      {#each [...all] as [measure, curves] (measure)}
+        {@const unit = definitions[measure].unit}
+        {@const rows = summariesOf(curves)}
+        <tbody>
+          {#each rows as row, at (row.node)}
+            <tr>
+              {#if at === 0}
+                <th scope="rowgroup" rowspan={rows.length}>
+                  {words.names[measure]} <small>{words.units[unit]}</small>
+                </th>
+              {/if}
+              <th scope="row" class="mono">{row.node}</th>
+              {#each figures as figure (figure)}
+                <td class="mono">{figureText(row[figure], unit)}</td>
+              {/each}
+            </tr>
+          {/each}
+        </tbody>
+      {/each}
+    </table>
+  </ScrollArea>
 </div>
 
 <style>
   div {
-    overflow-x: auto;
     padding: var(--space-3) var(--space-4);
   }
 

@@ -10,7 +10,7 @@
   import { dashesOf } from './dashes.js';
   import Legend from './Legend.svelte';
 
-  /** One measure of all nodes over time, and in words for those who do not see it. */
+  /** One measure of all nodes over time, with a text for screen readers. */
   interface Props {
     measure: Measure;
     curves: Curves;

@@ -1,6 +1,6 @@
 <script lang="ts">
+  import { sizeText } from '@quorate/contract';
   import type { CatchUp } from '../../../history/cluster/catch-up.js';
-  import { bytes } from '../../../i18n/notation.js';
   import { useI18n } from '../../../state/context.js';
 
   /** A follower's replication progress as a bar and in words. */
@@ -13,7 +13,7 @@
     catchUp.missing === 0
       ? t.complete
       : catchUp.by === 'snapshot'
-        ? t.snapshot(percent, bytes(catchUp.missing))
+        ? t.snapshot(percent, sizeText(catchUp.missing))
         : t.entries(catchUp.missing),
   );
 </script>

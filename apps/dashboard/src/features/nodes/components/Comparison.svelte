@@ -6,7 +6,7 @@
   import CopyButton from '../../../ui/CopyButton.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
-  import { type Cell, compare, onlyVaried } from '../logic/compare.js';
+  import { type Cell, compare, onlyDifferences } from '../logic/compare.js';
   import { factsOf } from '../logic/node-facts.js';
   import { figureInWords } from './figure-words.js';
 
@@ -43,7 +43,7 @@
         checked={isFiltered}
         onchange={() => router.set({ only: isFiltered ? null : 'varied' })}
       />
-      {t.onlyVaried}
+      {t.onlyDifferences}
     </label>
     <CopyButton
       text={JSON.stringify({ at: view.at, nodes: facts }, null, 2)}
@@ -52,7 +52,7 @@
     />
   </header>
   <div class="sections">
-    {#each isFiltered ? onlyVaried(all) : all as section (section.id)}
+    {#each isFiltered ? onlyDifferences(all) : all as section (section.id)}
       <div class="card">
         <ScrollArea name={t.sections[section.id]}>
           <table>

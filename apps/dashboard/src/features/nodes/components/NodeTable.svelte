@@ -19,6 +19,11 @@
   const t = $derived(i18n.t.nodes);
   const { availability, configuration } = $derived(cluster.view);
   const leader = $derived(cluster.view.nodes.find(({ leads }) => leads)?.status);
+  /** From the same report as the match indexes. With a later one, all followers could seem to lack a committed entry. */
+  const reportedCommit = $derived(
+    leader &&
+      cluster.history.nodes.get(leader.id)?.frames.at(cluster.view.at)?.frame.status.commitIndex,
+  );
 </script>
 
 {#snippet row(node: NodeView)}
@@ -49,7 +54,10 @@
     <td class="number detail">{status ? integer(status.commitIndex) : t.none}</td>
     <td>
       {#if leader && progress}
-        <CatchUpBar catchUp={catchUpOf(progress, leader.commitIndex)} name={id} />
+        <CatchUpBar
+          catchUp={catchUpOf(progress, reportedCommit ?? leader.commitIndex, status?.commitIndex)}
+          name={id}
+        />
       {/if}
       {#if differs.lagging}<WhyLink question={{ kind: 'behind', node: id }} short />{/if}
     </td>

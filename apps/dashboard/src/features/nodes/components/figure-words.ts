@@ -1,8 +1,9 @@
+import { sizeText } from '@quorate/contract';
 import type { Figure } from '../logic/figure.js';
-import { bytes, duration, integer, latency } from '../../../i18n/notation.js';
+import { duration, integer, latency } from '../../../i18n/notation.js';
 import type { Catalogue } from '../../../i18n/catalogue.js';
 
-/** A value as it is said on the page. */
+/** Formats a value for the page. */
 export function figureInWords(figure: Figure | null, t: Catalogue['nodes']): string {
   switch (figure?.kind) {
     case undefined:
@@ -20,7 +21,7 @@ export function figureInWords(figure: Figure | null, t: Catalogue['nodes']): str
     case 'latency':
       return latency(figure.value);
     case 'bytes':
-      return bytes(figure.value);
+      return sizeText(figure.value);
     case 'share':
       return `${Math.round(figure.value * 100)} %`;
     case 'state':

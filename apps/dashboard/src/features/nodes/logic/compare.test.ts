@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { blank, frame, killed, leading, process, status } from '../../../../test/fixtures.js';
 import { now, observed, observedHistory, type Seen } from '../../../../test/observed.js';
-import { compare, onlyVaried, type ComparedRow } from './compare.js';
+import { compare, onlyDifferences, type ComparedRow } from './compare.js';
 import type { RowId } from './sections.js';
 import { factsOf } from './node-facts.js';
 
@@ -20,7 +20,7 @@ const marked = ({ cells }: ComparedRow) =>
   cells.filter((cell) => cell.isProblem).map(({ node }) => node);
 
 test('in a healthy cluster, no values are marked as different', () => {
-  expect(onlyVaried(compared())).toEqual([]);
+  expect(onlyDifferences(compared())).toEqual([]);
   expect(values(row('vote'))).toEqual(['n1', 'n1', 'n1']);
   expect(values(row('pid'))).toEqual([4000, 4001, 4002]);
   expect(values(row('voters'))).toEqual(Array(3).fill('n1, n2, n3'));
@@ -54,7 +54,7 @@ test('the last values of a silent node are shown, but not compared', () => {
 });
 
 test('a blank node has nothing to compare', () => {
-  expect(onlyVaried(compared({ n4: { words: blank('n4') } }))).toEqual([]);
+  expect(onlyDifferences(compared({ n4: { words: blank('n4') } }))).toEqual([]);
 });
 
 test('without a leader, a row shows that nodes differ, but marks no single value', () => {

@@ -5,7 +5,7 @@ import type { NodeFacts } from './node-facts.js';
 /** One value of one node, compared with the leader's. */
 export interface Cell {
   readonly node: string;
-  /** null where it is not known, or not there. */
+  /** null if it is unknown or does not apply. */
   readonly figure: Figure | null;
   /** Whether it differs from the leader's, in a row where this matters. */
   readonly differs: boolean;
@@ -81,7 +81,7 @@ function distance(figure: Figure, reference: Figure): number {
 }
 
 /** The rows in which nodes differ, without sections that have none. */
-export function onlyVaried(compared: readonly ComparedSection[]): ComparedSection[] {
+export function onlyDifferences(compared: readonly ComparedSection[]): ComparedSection[] {
   return withRows(compared, ({ varied }) => varied);
 }
 

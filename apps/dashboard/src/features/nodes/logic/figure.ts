@@ -1,12 +1,12 @@
 import type { NodeStatus, ProcessState, Progress, Role } from '@quorate/contract';
-import type { Membership } from '../../../history/cluster/cluster-view.js';
+import type { MemberState } from '../../../history/cluster/cluster-view.js';
 import type { Liveness } from '../../../history/cluster/observation.js';
 
 /** A state that has a name: its text is in the catalogue. */
 export type StateName =
   | Role
   | Liveness
-  | Membership
+  | MemberState
   | ProcessState
   | Progress['state']
   | NonNullable<NodeStatus['storageFault']>;

@@ -15,7 +15,7 @@ export interface Row<Id extends string = string, K extends Kind = Kind> {
   readonly id: Id;
   readonly kind: K;
   readonly expectation: Expectation;
-  /** Nothing where it is not known, or not there. */
+  /** Returns no value if it is unknown or does not apply. */
   readonly read: (facts: NodeFacts) => ValueOf<K> | null | undefined;
 }
 
@@ -91,10 +91,10 @@ export const sections = [
     id: 'timers',
     rows: [
       row('leaderContact', 'duration', 'own', ({ status }) => status?.leaderContactMs),
-      row('electionIn', 'duration', 'own', ({ status }) => status?.electionInMs),
-      row('electionMin', 'duration', 'agree', ({ status }) => status?.timing.electionMs[0]),
-      row('electionMax', 'duration', 'agree', ({ status }) => status?.timing.electionMs[1]),
-      row('heartbeat', 'duration', 'agree', ({ status }) => status?.timing.heartbeatMs),
+      row('electionIn', 'latency', 'own', ({ status }) => status?.electionInMs),
+      row('electionMin', 'latency', 'agree', ({ status }) => status?.timing.electionMs[0]),
+      row('electionMax', 'latency', 'agree', ({ status }) => status?.timing.electionMs[1]),
+      row('heartbeat', 'latency', 'agree', ({ status }) => status?.timing.heartbeatMs),
     ],
   },
   {

@@ -95,7 +95,7 @@
   <div class="picture"><Canvas {draw} /></div>
   <i class={['thumb', { live: playhead.isLive }]} style:left={place(at)}></i>
   {#if hovered !== null}
-    <p class="told" style:left={place(hovered)}>
+    <p class="tooltip" style:left={place(hovered)}>
       {#each describeMoment(tape, hovered, (5 * (to - from)) / width, words) as line, at (at)}
         <span>{line}</span>
       {/each}
@@ -135,7 +135,7 @@
     background: var(--ok);
   }
 
-  .told {
+  .tooltip {
     position: absolute;
     bottom: calc(100% + 6px);
     z-index: 3;

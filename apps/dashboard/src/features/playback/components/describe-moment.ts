@@ -13,10 +13,10 @@ export function describeMoment(
   words: Catalogue['time'],
 ): string[] {
   const period = tape.periods.find(({ from, to }) => from <= t && t <= to);
-  const unheard = tape.unheard.some(({ from, to }) => from <= t && t <= to);
+  const noData = tape.noData.some(({ from, to }) => from <= t && t <= to);
   const lines = [
     period ? words.moment(t, period.term, period.leader) : clock(t),
-    ...(unheard ? [words.unheard] : []),
+    ...(noData ? [words.noData] : []),
     ...tape.marks
       .filter((mark) => Math.abs(mark.t - t) <= reachMs)
       .map((mark) => markInWords(mark, words)),

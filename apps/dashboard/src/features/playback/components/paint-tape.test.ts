@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Mark } from '../logic/tape.js';
-import { legible } from './paint-tape.js';
+import { withoutOverlaps } from './paint-tape.js';
 
 const mark = (t: number, kind: Mark['kind']): Mark => ({ t, kind, node: 'n1', term: 3 });
 
@@ -11,7 +11,7 @@ test('of overlapping symbols, only the most important one is drawn', () => {
     mark(110, 'started'),
     mark(300, 'election'),
   ];
-  const drawn = legible(marks, (t) => t).map(({ t, kind }) => [t, kind]);
+  const drawn = withoutOverlaps(marks, (t) => t).map(({ t, kind }) => [t, kind]);
   expect(drawn).toEqual([
     [105, 'won'],
     [300, 'election'],
@@ -20,5 +20,5 @@ test('of overlapping symbols, only the most important one is drawn', () => {
 
 test('zooming in shows all symbols', () => {
   const marks = [mark(100, 'election'), mark(105, 'won')];
-  expect(legible(marks, (t) => t * 10)).toHaveLength(2);
+  expect(withoutOverlaps(marks, (t) => t * 10)).toHaveLength(2);
 });

@@ -30,7 +30,7 @@ const ranks: Readonly<Record<Mark['kind'], number>> = {
 };
 
 /** The symbols that do not overlap. */
-export function legible(marks: readonly Mark[], x: (t: number) => number): Mark[] {
+export function withoutOverlaps(marks: readonly Mark[], x: (t: number) => number): Mark[] {
   const drawn: Mark[] = [];
   for (const mark of marks.toSorted((one, other) => ranks[one.kind] - ranks[other.kind])) {
     if (drawn.every((one) => Math.abs(x(one.t) - x(mark.t)) >= apart)) drawn.push(mark);
@@ -60,7 +60,7 @@ export function paintTape(pen: Pen, tape: Tape): void {
   context.fillRect(0, 0, width, tapeHeight);
   context.lineWidth = 1.5;
   context.strokeStyle = palette.line;
-  for (const gap of tape.unheard) {
+  for (const gap of tape.noData) {
     const box = { left: x(gap.from), width: x(gap.to) - x(gap.from) };
     hatch(context, { ...box, top: 0, height: tapeHeight });
   }
@@ -127,7 +127,7 @@ function paintMarks(
   context.font = '700 11px system-ui, sans-serif';
   context.textAlign = 'center';
   context.textBaseline = 'middle';
-  for (const { t, kind } of legible(marks, x)) {
+  for (const { t, kind } of withoutOverlaps(marks, x)) {
     context.fillStyle = kind === 'killed' || kind === 'crashed' ? palette.crit : palette.ink;
     context.fillRect(Math.round(x(t)), writes.top, 1, writes.height);
     // Symbols have their own background, so that they are readable above bars and lines.

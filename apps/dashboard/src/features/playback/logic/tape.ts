@@ -25,10 +25,10 @@ export interface Tape {
   /** Entries committed in each of equal parts of the span. */
   readonly writes: readonly number[];
   /** Parts without data from any node. */
-  readonly unheard: readonly Span[];
+  readonly noData: readonly Span[];
 }
 
-/** Older frames are kept one in ten seconds, and no node is silent for less than two, ms. */
+/** A shorter time without a frame is no gap, because old frames are kept only every ten seconds, ms. */
 const keptEveryMs = 10_000;
 const silentAfterMs = 2_000;
 const thinnedAfterMs = 2 * 3_600_000;
@@ -47,7 +47,7 @@ export function tapeOf(history: History, span: Span, parts: number): Tape {
       ({ from, to }) => from <= span.to && (to ?? Infinity) >= span.from,
     ),
     writes: committedBetween(nodes, times),
-    unheard: joined(
+    noData: joined(
       times.slice(1).flatMap((to, at) => {
         const from = times[at] ?? to;
         return isHeard(nodes, from, to) ? [] : [{ from, to }];

@@ -115,7 +115,7 @@ test('a disk that refuses writes, and one that is slow', () => {
   const slow = sample();
   const log = { ...slow.log, sync: { p50: 90, p99: 400 } };
   const story = cluster(late({ lastIndex: 9 })).measures(500, 'n3', { ...slow, log });
-  expect(ask(story)[0]?.cause).toMatchObject({ kind: 'disk-slow', undurable: 3, syncMs: 400 });
+  expect(ask(story)[0]?.cause).toMatchObject({ kind: 'disk-slow', unsynced: 3, syncMs: 400 });
 });
 
 test('a stalled process and a recent start are causes', () => {

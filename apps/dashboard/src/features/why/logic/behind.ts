@@ -16,7 +16,7 @@ export type BehindCause = { node: string } & (
   | { kind: 'snapshot'; leader: string; transfer: SnapshotTransfer | null }
   | { kind: 'conflict'; leader: string; next: number }
   | { kind: 'disk-refuses'; fault: 'full' | 'failed' | 'stalled' }
-  | { kind: 'disk-slow'; undurable: number; syncMs: number }
+  | { kind: 'disk-slow'; unsynced: number; syncMs: number }
   | { kind: 'stalls'; ms: number }
   | { kind: 'just-started'; ms: number; missing: number }
   | { kind: 'applying'; unapplied: number }
@@ -82,8 +82,8 @@ function* onNode(evidence: Evidence, view: NodeView): Generator<Answer> {
     yield answer({ kind: 'disk-refuses', node, fault: status.storageFault }, { proofs });
   }
   const syncMs = evidence.history.metricsAt(node, evidence.t)?.log.sync.p99 ?? 0;
-  const undurable = Math.max(0, status.lastIndex - status.durableIndex);
-  if (syncMs >= slowMs) yield answer({ kind: 'disk-slow', node, undurable, syncMs });
+  const unsynced = Math.max(0, status.lastIndex - status.durableIndex);
+  if (syncMs >= slowMs) yield answer({ kind: 'disk-slow', node, unsynced, syncMs });
   const stallMs = evidence.loopDelayMs(node, recentMs);
   if (differs.behind > 0 && stallMs >= slowMs) yield answer({ kind: 'stalls', node, ms: stallMs });
   const ms = evidence.t - (process?.startedAt ?? -Infinity);

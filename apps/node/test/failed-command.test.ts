@@ -8,7 +8,7 @@ import { success } from './http-assertions.js';
 async function commitUnreadable({ id, raftPort, volumeDir }: NodeProcess): Promise<void> {
   const node = await RaftNode.open({
     id,
-    stateMachine: { apply: () => null, raftExtensions: { features: ['coordination'] } },
+    stateMachine: { apply: () => null, raftExtensions: { features: ['coordination', 'quota'] } },
     log: fileLog({ dir: volumeDir }),
     transport: tcpTransport({ listen: { host: '127.0.0.1', port: raftPort } }),
   });

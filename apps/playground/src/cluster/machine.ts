@@ -155,7 +155,7 @@ export class Machine implements WatchedMachine {
   }
 
   kill(): void {
-    if (this.lifetime !== null) this.ended('SIGKILL');
+    if (this.lifetime !== null) this.ended('killed');
   }
 
   /** Ends the process. Writes without a sync may be lost. */

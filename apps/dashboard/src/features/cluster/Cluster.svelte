@@ -154,7 +154,7 @@
     }
 
     .events {
-      flex: 1 0 9rem;
+      flex: 1 0 7.5rem;
       min-height: 0;
     }
   }

@@ -84,7 +84,6 @@
 
   ol {
     flex: 1 1 24rem;
-    min-height: 8rem;
     padding: var(--space-2) 0;
     overflow-y: auto;
     overscroll-behavior: contain;

@@ -1,5 +1,5 @@
 import type { MemberChange } from '@quorate/contract';
-import { candidatesOf, configurationIndex, memberToAsk } from './logic/candidates.js';
+import { candidatesOf, configurationIndex, memberStatus } from './logic/candidates.js';
 import { gradeOf } from '../../actions/what-if/grade.js';
 import { ifTransferred, ifMembers, type WhatIf } from '../../actions/what-if/what-if.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
@@ -105,7 +105,9 @@ function handover(id: string, deps: Dependencies): Action[] {
   const { leader } = present.leadership;
   if (leader === null || leader === id) return [];
   const words = deps.t.actions.members.transfer;
-  const live = present.nodes.some((node) => node.id === id && node.liveness === 'live');
+  const live = present.nodes.some(
+    (node) => node.id === id && (node.liveness === 'live' || node.isHeardByPeers),
+  );
   return [
     action({
       id: `transfer:${id}`,
@@ -138,8 +140,8 @@ export function memberConfirm(whatIf: WhatIf, name: string, word: string, t: Cat
 /** Why the membership cannot change now; null when it can. */
 export function whyNoChange(present: ClusterView, t: Catalogue): string | null {
   const words = t.actions.members;
-  if (memberToAsk(present) === null) return words.nobody;
-  const leader = present.nodes.find((node) => node.leads)?.status;
-  if (!leader || !present.leadership.confirmed) return words.noLeader;
-  return leader.configurationCommitted && leader.outgoing === null ? null : words.underWay;
+  const status = memberStatus(present);
+  if (status === null) return words.nobody;
+  if (!present.leadership.confirmed) return words.noLeader;
+  return status.configurationCommitted && status.outgoing === null ? null : words.underWay;
 }

@@ -58,7 +58,7 @@ function seenBySupervisor(history: History, events: readonly ReportedEvent[]): P
         node,
         t: Math.min(t, (effect ?? Infinity) - instantMs),
         what,
-        how: died ? how : null,
+        how: died && how !== what ? how : null,
       });
     }
   }
@@ -92,7 +92,8 @@ function changeBetween(before: NodeProcess, after: NodeProcess): ProcessEvent['w
   if (after.state === 'paused') return 'paused';
   if (before.state === 'paused' && after.state === 'running') return 'resumed';
   if (after.state !== 'exited') return null;
-  if (after.exitSignal === 'SIGKILL') return 'killed';
+  // A simulated node has no signals, and reports a word instead.
+  if (after.exitSignal === 'SIGKILL' || after.exitSignal === 'killed') return 'killed';
   return after.exitCode === 0 || after.exitSignal === 'SIGTERM' ? 'stopped' : 'crashed';
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { blank, killed, process, status } from '../../../../test/fixtures.js';
 import { observed } from '../../../../test/observed.js';
-import { candidatesOf, memberToAsk, peerAddress } from './candidates.js';
+import { candidatesOf, configurationIndex, memberToAsk, peerAddress } from './candidates.js';
 
 test('the leader is asked, without one any member that is up, and nobody while none is', () => {
   expect(memberToAsk(observed())).toBe('n1');
@@ -9,6 +9,11 @@ test('the leader is asked, without one any member that is up, and nobody while n
   expect(memberToAsk(observed({ n1: down }))).toBe('n2');
   const blanks = { n1: { words: blank('n1') }, n2: { words: blank('n2') } };
   expect(memberToAsk(observed({ ...blanks, n3: { words: blank('n3') } }))).toBeNull();
+});
+
+test("without a report of the leader, a change expects a follower's configuration", () => {
+  const n2 = { words: status('n2', { configurationIndex: 7 }) };
+  expect(configurationIndex(observed({ n1: { process: process('n1', killed) }, n2 }))).toBe(7);
 });
 
 test('blank, removed and emptied nodes that are up can join', () => {

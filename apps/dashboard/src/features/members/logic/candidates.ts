@@ -1,3 +1,4 @@
+import type { NodeStatus } from '@quorate/contract';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import type { Candidate } from './draft.js';
 
@@ -8,6 +9,12 @@ export function memberToAsk(view: ClusterView): string | null {
       node.liveness === 'live' && (node.membership === 'voter' || node.membership === 'learner'),
   );
   return (members.find((node) => node.leads) ?? members[0])?.id ?? null;
+}
+
+/** The status of `memberToAsk`. The leader may not report to this page. */
+export function memberStatus(view: ClusterView): NodeStatus | null {
+  const asked = memberToAsk(view);
+  return view.nodes.find(({ id }) => id === asked)?.status ?? null;
 }
 
 /**
@@ -31,7 +38,7 @@ export function peerAddress(raftPort: number, { configuration, nodes }: ClusterV
   return `${host}:${raftPort}`;
 }
 
-/** Index of the leader's configuration. A change is refused if another one was made since. */
-export function configurationIndex({ nodes }: ClusterView): number | undefined {
-  return nodes.find((node) => node.leads)?.status?.configurationIndex;
+/** Index of the present configuration. A change is refused if another one was made since. */
+export function configurationIndex(view: ClusterView): number | undefined {
+  return memberStatus(view)?.configurationIndex;
 }

@@ -33,7 +33,7 @@ export const sections = [
   {
     id: 'role',
     rows: [
-      row('liveness', 'state', 'own', ({ node }) => node.liveness),
+      row('liveness', 'state', 'own', ({ node }) => (node.isHeardByPeers ? 'live' : node.liveness)),
       row('role', 'state', 'own', ({ status }) => status?.role),
       row('membership', 'state', 'own', ({ node }) => node.membership),
       row('term', 'number', 'agree', ({ status }) => status?.term),

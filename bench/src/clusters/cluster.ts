@@ -15,6 +15,8 @@ export interface KvCluster {
   readonly name: System;
   /** HTTP origins of the running nodes. */
   readonly urls: readonly string[];
+  /** The directory of all volumes. */
+  readonly dir: string;
   readonly pids: readonly number[];
   /** HTTP origin of the leader. */
   leaderUrl(): Promise<string>;

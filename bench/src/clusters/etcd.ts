@@ -103,6 +103,8 @@ function launch(dir: string, { name, url, peerUrl }: Omit<Member, 'child'>, all:
     ['--initial-advertise-peer-urls', peerUrl],
     ['--initial-cluster', all],
     ['--log-level', 'error'],
+    // etcd keeps old revisions, so the part `large` would exceed its default of 2 GiB.
+    ['--quota-backend-bytes', String(8 * 2 ** 30)],
   ].flat();
   return Child.start(name, etcdProgram, args, {});
 }

@@ -1,15 +1,24 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 
-// All in bytes, and NaN on systems without /proc.
+// All in bytes, and NaN on systems that do not report it.
 
-export const rssOf = (pid: number): number => 1024 * field(pid, 'status', 'VmRSS');
-export const peakRssOf = (pid: number): number => 1024 * field(pid, 'status', 'VmHWM');
-export const writtenToDiskBy = (pid: number): number => field(pid, 'io', 'write_bytes');
+export const rssOf = (pid: number): number => memory(pid, 'VmRSS');
+export const peakRssOf = (pid: number): number => memory(pid, 'VmHWM');
 
-function field(pid: number, file: string, name: string): number {
+/** Counted at the device. The counter of a process is too high, because it adds a whole large page for a small write. */
+export function writtenToDiskOf(dir: string): number {
+  const { dev } = statSync(dir);
+  const device = `${(dev >> 8) & 0xfff}:${(dev & 0xff) | ((dev >> 12) & 0xfff00)}`;
+  return 512 * numberIn(`/sys/dev/block/${device}/stat`, /^\s*(?:\d+\s+){6}(\d+)/);
+}
+
+function memory(pid: number, field: string): number {
+  return 1024 * numberIn(`/proc/${pid}/status`, new RegExp(`${field}:\\s+(\\d+)`));
+}
+
+function numberIn(path: string, pattern: RegExp): number {
   try {
-    const text = readFileSync(`/proc/${pid}/${file}`, 'utf8');
-    return Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(text)?.[1]);
+    return Number(pattern.exec(readFileSync(path, 'utf8'))?.[1]);
   } catch {
     return NaN;
   }

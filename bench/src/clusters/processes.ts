@@ -13,7 +13,7 @@ export interface Process {
 export abstract class Processes<Member extends Process> {
   /** @param dir directory of all volumes; `stop` deletes it */
   protected constructor(
-    protected readonly dir: string,
+    readonly dir: string,
     protected readonly members: Member[],
   ) {}
 

@@ -1,6 +1,6 @@
 import { type KvCluster, type System, valueBytes } from '../clusters/cluster.js';
 import { etcdLoadProgram } from '../clusters/peer-programs.js';
-import { peakRssOf, rssOf, writtenToDiskBy } from '../clusters/process-usage.js';
+import { peakRssOf, rssOf, writtenToDiskOf } from '../clusters/process-usage.js';
 import { QuorateCluster } from '../clusters/quorate.js';
 import { fill } from '../load/fill.js';
 import { goClientLoad } from '../load/go-client.js';
@@ -61,7 +61,7 @@ async function overwrite(
   seconds: number,
 ): Promise<AtSize> {
   const { pids } = cluster;
-  const diskBytes = () => pids.reduce((sum, pid) => sum + writtenToDiskBy(pid), 0) / pids.length;
+  const diskBytes = () => writtenToDiskOf(cluster.dir) / pids.length;
   let dataBytes = 0;
   for (let at = 0; at < keys; at++) dataBytes += keyOf(at).length + valueBytes;
   const filledRssBytes = Math.max(...pids.map(rssOf));

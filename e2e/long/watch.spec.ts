@@ -6,8 +6,8 @@ test('the dashboard shows the three nodes, the leader, the failure tolerance and
 }) => {
   const leader = (await cluster.leader()) ?? '';
   await dashboard.expectHealthy(leader);
-  const events = dashboard.page.getByRole('list', { name: 'Events, newest first' });
-  await expect(events.locator('[data-type="election-won"]').first()).toBeVisible();
+  const events = dashboard.page.getByRole('list', { name: 'What happens' });
+  await expect(events.getByText(`${leader} wins with`).first()).toBeVisible();
   await expect(dashboard.main.locator('[data-field="tolerance"]')).toHaveAttribute(
     'data-value',
     '1',

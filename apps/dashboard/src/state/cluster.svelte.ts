@@ -1,6 +1,6 @@
 import type { Address } from '../api/node-streams.js';
 import type { SupervisorSkew } from '../api/supervisor-stream.js';
-import { announcements, type Announcement } from '../history/cluster/announcements.js';
+import { ChangeTracker, type Announcement } from '../history/cluster/announcements.js';
 import { type ClusterView, emptyView } from '../history/cluster/cluster-view.js';
 import type { History } from '../history/history.js';
 import type { Change } from '../history/record.js';
@@ -31,6 +31,7 @@ interface Callbacks {
  */
 export class Cluster {
   readonly #listener: ClusterListener;
+  readonly #changes = new ChangeTracker();
   readonly #urgent = new Throttle(urgentMs, () => this.#refresh());
   #view = $state.raw<ClusterView>(emptyView);
   #present = $state.raw<ClusterView>(emptyView);
@@ -168,14 +169,10 @@ export class Cluster {
       this.#present = emptyView;
       return;
     }
-    const before = this.#present;
     this.#present = history.viewAt(pageTime());
     this.#view = this.playhead.isLive ? this.#present : history.viewAt(this.playhead.time);
     if (this.#hasNewRecords) this.#shown = { history };
     this.#hasNewRecords = false;
-    // Do not announce the state that the page found when it was opened.
-    if (before.verdict.health !== 'connecting') {
-      this.callbacks.announce(announcements(before, this.#present));
-    }
+    this.callbacks.announce(this.#changes.next(this.#present));
   }
 }

@@ -3,8 +3,8 @@ import { fault, killed, leading, process, status } from '../../../test/fixtures.
 import { observed } from '../../../test/observed.js';
 import { en } from '../../i18n/en.js';
 import { say } from '../../i18n/phrases.js';
-import type { ClusterView } from './cluster-view.js';
-import { announcements } from './announcements.js';
+import { type ClusterView, emptyView } from './cluster-view.js';
+import { announcements, ChangeTracker } from './announcements.js';
 
 const said = (before: ClusterView, after: ClusterView) =>
   announcements(before, after).map((one) => say(en.cluster.announcements, one));
@@ -36,4 +36,13 @@ test('the begin and the end of faults are announced', () => {
   const cut = observed({ n1: { words: leading('n1', { faults: [fault()] }) } });
   expect(said(observed(), cut)).toContain('1 fault in force.');
   expect(said(cut, observed())).toContain('All faults are healed.');
+});
+
+test('a time without reports is not announced, but what has changed during it is', () => {
+  const tracker = new ChangeTracker();
+  expect([emptyView, observed(), emptyView].flatMap((view) => tracker.next(view))).toEqual([]);
+  expect(tracker.next(observed({ n3: { process: process('n3', killed) } }))).toMatchObject([
+    { kind: 'liveness', node: 'n3' },
+    { kind: 'verdict' },
+  ]);
 });

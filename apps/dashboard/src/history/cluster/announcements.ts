@@ -16,6 +16,18 @@ export type Announcement =
   /** The number of injected faults has changed. */
   | { readonly kind: 'faults'; readonly count: number };
 
+/** Announces neither the state that the page finds when it opens, nor a time without reports: only what changed meanwhile. */
+export class ChangeTracker {
+  #lastKnown: ClusterView | null = null;
+
+  next(view: ClusterView): Announcement[] {
+    if (view.verdict.health === 'connecting') return [];
+    const before = this.#lastKnown ?? view;
+    this.#lastKnown = view;
+    return announcements(before, view);
+  }
+}
+
 /** The changes between two views that should be announced. */
 export function announcements(before: ClusterView, after: ClusterView): Announcement[] {
   return [

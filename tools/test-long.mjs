@@ -11,10 +11,10 @@ const parts = {
   '@quorate/raft-sim': 25,
   '@quorate/raft': 2,
   '@quorate/kv': 1,
-  '@quorate/node': 2,
+  '@quorate/node': 12,
   '@quorate/dashboard': 1,
   '@quorate/cli': 5,
-  '@quorate/e2e': 15,
+  '@quorate/e2e': 22,
   // Last, because it fails without root and some programs: see deploy/README.md.
   '@quorate/deploy': 3,
 };

@@ -8,9 +8,8 @@ test('the dashboard shows the three nodes, the leader, the failure tolerance and
   await dashboard.expectHealthy(leader);
   const events = dashboard.page.getByRole('list', { name: 'What happens' });
   await expect(events.getByText(`${leader} wins with`).first()).toBeVisible();
-  await expect(dashboard.main.locator('[data-field="tolerance"]')).toHaveAttribute(
-    'data-value',
-    '1',
+  await expect(dashboard.main.locator('[data-field="tolerance"]')).toHaveText(
+    'Tolerates 1 failure.',
   );
   for (const id of ['n1', 'n2', 'n3']) {
     await dashboard.openNode(id);

@@ -87,6 +87,14 @@ describe('compacting a log', () => {
     });
   });
 
+  test('does not reuse a file with a damaged seal, which would look like a frame of the new segment', async () => {
+    await write(1, 9);
+    files.node('/v/log/00000001.log').damage(4 * 512 - 4, 0x40);
+    await reopen();
+    await log.compact(6);
+    expect(await free()).toEqual(['00000002.free']);
+  });
+
   test('reuses the removed files for new segments, without filling them with zeros', async () => {
     await write(1, 9);
     await log.compact(6);

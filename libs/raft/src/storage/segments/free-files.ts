@@ -5,6 +5,11 @@ import { attempt, isCode, storageFault } from '../storage-fault.js';
 import { segmentName } from './segment.js';
 import type { SegmentHeader } from './segment.js';
 
+export interface StoredSegment extends SegmentHeader {
+  /** Found when the log was read. Such a file is not reused. */
+  readonly hasRaisedSeal?: boolean;
+}
+
 /**
  * The files of removed segments, which new segments reuse. Filling new files with zeros would cost the disk as
  * much as writing the log.
@@ -26,11 +31,11 @@ export class FreeFiles {
    * resolves. After a rejection it can be repeated, even if the removal had succeeded.
    * @throws StorageError
    */
-  async add({ number, bytes }: SegmentHeader): Promise<void> {
+  async add({ number, bytes, hasRaisedSeal = false }: StoredSegment): Promise<void> {
     const { files, dir } = this;
     const path = join(dir, segmentName(number, 'log'));
     const free = join(dir, segmentName(number, 'free'));
-    const isReusable = bytes === this.segmentBytes;
+    const isReusable = bytes === this.segmentBytes && !hasRaisedSeal;
     try {
       const isKept = isReusable && (await this.renamed(path, free));
       if (!isKept) await removeIfThere(files, path);

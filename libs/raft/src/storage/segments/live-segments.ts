@@ -1,15 +1,14 @@
 import type { LogIndex } from '../../core/entry.js';
-import type { FreeFiles } from './free-files.js';
-import type { SegmentHeader } from './segment.js';
+import type { FreeFiles, StoredSegment } from './free-files.js';
 
 const minFreeFiles = 4;
 
 /** The segments that make up the log, from the first to the one that is being written. */
 export class LiveSegments {
   private readonly free: FreeFiles;
-  private segments: readonly SegmentHeader[];
+  private segments: readonly StoredSegment[];
 
-  constructor(segments: readonly SegmentHeader[], free: FreeFiles) {
+  constructor(segments: readonly StoredSegment[], free: FreeFiles) {
     this.segments = segments;
     this.free = free;
   }
@@ -20,7 +19,7 @@ export class LiveSegments {
   }
 
   /** Adds a new last segment. It replaces an abandoned one with the same number. */
-  add(segment: SegmentHeader): void {
+  add(segment: StoredSegment): void {
     const before = this.segments.filter(({ number }) => number < segment.number);
     this.segments = [...before, segment];
   }

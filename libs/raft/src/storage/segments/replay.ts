@@ -2,7 +2,9 @@ import { LogImage } from '../log-image.js';
 import { corrupt, storageFault } from '../storage-fault.js';
 import { readFrame } from './frame.js';
 import type { Frame } from './frame.js';
+import type { StoredSegment } from './free-files.js';
 import { readRecords } from './records.js';
+import { hasRaisedSeal } from './seal.js';
 import type { SegmentList } from './segment-list.js';
 import { decodeSegmentHeader, headerBytes } from './segment.js';
 import type { SegmentHeader } from './segment.js';
@@ -11,7 +13,7 @@ import type { VolumeFiles } from '../files/volume-files.js';
 
 export interface Replayed {
   readonly image: LogImage;
-  readonly headers: readonly SegmentHeader[];
+  readonly headers: readonly StoredSegment[];
   readonly end: LogEnd;
 }
 
@@ -46,14 +48,18 @@ export async function replay(
 ): Promise<Replayed> {
   let segment = await readSegment(files, list, list.first, mark);
   const image = new LogImage(segment.header.before);
-  const headers = [segment.header];
+  const headers = [asStored(segment)];
   while (segment.header.number < list.last) {
     const next = await readSegment(files, list, segment.header.number + 1, mark);
     new FrameReader(segment, image).readUntil(next.header.firstSequence);
-    headers.push(next.header);
+    headers.push(asStored(next));
     segment = next;
   }
   return { image, headers, end: new FrameReader(segment, image).readToEnd() };
+}
+
+function asStored({ header, bytes }: Segment): StoredSegment {
+  return { ...header, hasRaisedSeal: hasRaisedSeal(bytes, headerBytes, header.number) };
 }
 
 async function readSegment(

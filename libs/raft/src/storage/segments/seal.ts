@@ -58,6 +58,14 @@ export function isSealed(bytes: Buffer, sector: number, segment: number): boolea
   return bytes.readUInt32LE(sealOffset(sector)) >= segment;
 }
 
+/** Whether damage has raised a seal from this offset on. A later segment in the file would take that sector for its own. */
+export function hasRaisedSeal(bytes: Buffer, offset: number, segment: number): boolean {
+  for (let at = offset; at + sectorBytes <= bytes.length; at += sectorBytes) {
+    if (isSealed(bytes, at, segment + 1)) return true;
+  }
+  return false;
+}
+
 function sealOffset(sector: number): number {
   return sector + sectorBytes - sealBytes;
 }

@@ -108,7 +108,7 @@ describe('SessionTable', () => {
       const one = new TestReplica(rules);
       for (const each of entries) one.take(each);
       const before = one.list.words.length;
-      const kind = Buffer.of([0, 7, 255][at % 3] ?? 0);
+      const kind = Buffer.of([0, 8, 255][at % 3] ?? 0);
       expect(one.take(Buffer.concat([kind, bytes]))).toBe('malformed');
       expect(one.list.words.length).toBe(before);
     },

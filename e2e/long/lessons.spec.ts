@@ -88,7 +88,7 @@ for (let number = 1; number <= lessonCount; number++) {
   });
 }
 
-test('a visitor who does something else is told nothing about the lesson, and can go back to it', async ({
+test('a visitor who changes the cluster interrupts the lesson, and can go back to it', async ({
   page,
 }) => {
   await page.goto(`${server.url}?lesson=why-nothing-is-lost&step=3`);

@@ -35,7 +35,7 @@ export interface MessageInFlight {
 
 /** What only a simulation knows and can do. The page reads it for each frame that it draws. */
 export interface Simulation {
-  /** Whether its time stands still. */
+  /** Whether its time is stopped. */
   readonly isStopped: boolean;
   readonly messages: readonly MessageInFlight[];
   /** When the node's election timer runs out, by `Backend.now`; null if none runs. */

@@ -59,7 +59,7 @@ export const actions: Catalogue['actions'] = {
       confirm: (node) => `Führung wirklich übergeben an ${node}`,
       busy: (node) => `Führung wird an ${node} übergeben …`,
     },
-    nobody: 'Kein Mitglied läuft.',
+    noMemberUp: 'Kein Mitglied läuft.',
     noLeader: 'Es gibt keinen Leader: Die Mitglieder lassen sich nicht ändern.',
     underWay: 'Eine frühere Änderung der Mitglieder ist noch nicht committet.',
     notUp: (node) => `${node} läuft nicht.`,

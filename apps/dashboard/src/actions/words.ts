@@ -67,7 +67,7 @@ export const actions = {
       confirm: (node: string) => `Hand over to ${node}`,
       busy: (node: string) => `Handing over to ${node}…`,
     },
-    nobody: 'No member is up.',
+    noMemberUp: 'No member is up.',
     noLeader: 'There is no leader: the membership cannot change.',
     underWay: 'An earlier change of the membership is not committed yet.',
     notUp: (node: string) => `${node} is not up.`,

@@ -16,7 +16,7 @@ test('a partition cuts all links between its sides, in both directions', () => {
   expect(draft?.rules).toHaveLength(4);
 });
 
-test.each(['n9', 'n1,n2,n3', ''])('a side of %j parts nobody', (side) => {
+test.each(['n9', 'n1,n2,n3', ''])('a side of %j separates no nodes', (side) => {
   expect(draftOf({ side }, view)).toBeNull();
 });
 

@@ -141,7 +141,7 @@ export function memberConfirm(whatIf: WhatIf, name: string, word: string, t: Cat
 export function whyNoChange(present: ClusterView, t: Catalogue): string | null {
   const words = t.actions.members;
   const status = memberStatus(present);
-  if (status === null) return words.nobody;
+  if (status === null) return words.noMemberUp;
   if (!present.leadership.confirmed) return words.noLeader;
   return status.configurationCommitted && status.outgoing === null ? null : words.underWay;
 }

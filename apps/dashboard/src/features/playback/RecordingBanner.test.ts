@@ -40,13 +40,13 @@ test('a file that is not a recording shows an error, and the page stays as it is
 });
 
 test('where no cluster answers, a recording is offered', () => {
-  const nobody = viewOf({
+  const disconnected = viewOf({
     supervisor: 'closed',
     observations: [],
     earlier: new Map(),
     at: 0,
   });
-  renderWith(servicesSeeing(nobody), RecordingBanner, {});
+  renderWith(servicesSeeing(disconnected), RecordingBanner, {});
   expect(screen.getByText(/No cluster answers/)).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Open a recording' })).toBeTruthy();
 });

@@ -30,7 +30,7 @@
     <p class="eyebrow">{words.seen(clock(cluster.view.at))}</p>
   {/if}
 {:else}
-  <p>{words.nobodyAsked(subject)}</p>
+  <p>{words.noExplanation(subject)}</p>
 {/if}
 
 <style>

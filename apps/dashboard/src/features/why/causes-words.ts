@@ -95,7 +95,7 @@ export const causes: Sentences<Cause> = {
   'not-behind': ({ node }) => `${node} is not behind: it has applied every committed entry.`,
   'not-a-member': ({ node }) =>
     `${node} is not a member of this cluster, so it receives no entries.`,
-  'nobody-leads': ({ node }) => `There is no leader to send entries to ${node}.`,
+  'leader-missing': ({ node }) => `There is no leader to send entries to ${node}.`,
   'link-faults': ({ node, leader, faults }) =>
     `${count(faults.length, 'injected fault')} between ${leader} and ${node}: ${list(faults.map(({ effect, ways }) => `${waysInWords(ways)} ${effectInWords(effect)}`))}.`,
   'not-connected': ({ node, leader, error }) =>

@@ -107,7 +107,7 @@ const causes: Catalogue['explanations']['causes'] = {
     `${node} liegt nicht zurück: Er hat jeden committeten Eintrag angewendet.`,
   'not-a-member': ({ node }) =>
     `${node} ist kein Mitglied dieses Clusters und erhält deshalb keine Einträge.`,
-  'nobody-leads': ({ node }) => `Es gibt keinen Leader, der ${node} Einträge senden könnte.`,
+  'leader-missing': ({ node }) => `Es gibt keinen Leader, der ${node} Einträge senden könnte.`,
   'link-faults': ({ node, leader, faults: those }) =>
     `${count(those.length, 'erzeugte Störung', 'erzeugte Störungen')} zwischen ${leader} und ${node}: ${list(those.map(({ effect, ways }) => `${waysInWords(ways)} ${effectInWords(effect)}`))}.`,
   'not-connected': ({ node, leader, error }) =>
@@ -179,7 +179,7 @@ export const explanations: Catalogue['explanations'] = {
   causes,
   proofs,
   unknown: 'Im Verlauf dieser Seite fand sich keine Erklärung.',
-  nobodyAsked: (subject) => `Für „${subject}“ gibt es keine Erklärung.`,
+  noExplanation: (subject) => `Für „${subject}“ gibt es keine Erklärung.`,
   evidence: 'Belege',
   more: (number) => `${number} weitere`,
   remedies: 'Empfohlene Aktionen',

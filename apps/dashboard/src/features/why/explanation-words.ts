@@ -22,7 +22,7 @@ export const explanations = {
   causes,
   proofs,
   unknown: 'No explanation was found in the history of this page.',
-  nobodyAsked: (subject: string) => `There is no explanation for “${subject}”.`,
+  noExplanation: (subject: string) => `There is no explanation for “${subject}”.`,
   evidence: 'Evidence',
   more: (number: number) => `${number} more`,
   remedies: 'Suggested actions',

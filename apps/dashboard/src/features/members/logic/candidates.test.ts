@@ -3,7 +3,7 @@ import { blank, killed, process, status } from '../../../../test/fixtures.js';
 import { observed } from '../../../../test/observed.js';
 import { candidatesOf, configurationIndex, memberToAsk, peerAddress } from './candidates.js';
 
-test('the leader is asked, without one any member that is up, and nobody while none is', () => {
+test('the leader is asked, without one any member that is up, and no node while none is', () => {
   expect(memberToAsk(observed())).toBe('n1');
   const down = { process: process('n1', killed) };
   expect(memberToAsk(observed({ n1: down }))).toBe('n2');

@@ -56,7 +56,7 @@ test('without a leader, the answer links to the question why there is none', () 
   const leaderless = { leader: null };
   const story = new Story(status('n1', leaderless), status('n2', leaderless), late(leaderless));
   expect(ask(story)).toMatchObject([
-    { cause: { kind: 'nobody-leads' }, next: { kind: 'no-leader' } },
+    { cause: { kind: 'leader-missing' }, next: { kind: 'no-leader' } },
   ]);
 });
 

@@ -10,7 +10,7 @@ export type BehindCause = { node: string } & (
   | { kind: 'unknown-node' }
   | { kind: 'not-behind' }
   | { kind: 'not-a-member' }
-  | { kind: 'nobody-leads' }
+  | { kind: 'leader-missing' }
   | { kind: 'link-faults'; leader: string; faults: readonly ActiveFault[] }
   | { kind: 'not-connected'; leader: string; error: string }
   | { kind: 'snapshot'; leader: string; transfer: SnapshotTransfer | null }
@@ -38,7 +38,7 @@ export function whyBehind(evidence: Evidence, node: string): Answer[] {
     return [answer({ kind: 'not-a-member', node }, { remedies: [`join:${node}`] })];
   }
   const { leader } = evidence;
-  if (!leader) return [answer({ kind: 'nobody-leads', node }, { next: { kind: 'no-leader' } })];
+  if (!leader) return [answer({ kind: 'leader-missing', node }, { next: { kind: 'no-leader' } })];
   const found = [...inReplication(evidence, leader, node), ...onNode(evidence, view)];
   if (found.length > 0) return found;
   const missing = view.differs.behind;

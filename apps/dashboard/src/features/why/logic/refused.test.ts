@@ -6,7 +6,7 @@ import { explainWhy } from './explain.js';
 const ask = (story: Story, code: string, node: string | null = null) =>
   explainWhy({ kind: 'refused', code, node }, story.history, story.view);
 
-test('a refusal that nobody knows is not explained', () => {
+test('an unknown refusal is not explained', () => {
   expect(ask(new Story(), 'http-500')).toEqual([]);
 });
 
@@ -30,7 +30,7 @@ test('once the change before it is committed the refusal is only told', () => {
   });
 });
 
-test('a node that nobody reaches is started; without a leader the question goes on', () => {
+test('the advice for an unreachable node is to start it, and a missing leader is the next question', () => {
   expect(ask(new Story(), 'peer-unreachable', 'n4')[0]?.remedies).toEqual(['start:n4']);
   expect(ask(new Story(), 'no-leader')[0]?.next).toEqual({ kind: 'no-leader' });
 });

@@ -50,7 +50,7 @@ export function passOn(
 export function refuse(
   response: ServerResponse,
   status: number,
-  code: string,
+  code: Parameters<typeof errorBody>[0],
   message = 'Refused.',
 ): void {
   response.writeHead(status).end(JSON.stringify(errorBody(code, message)));

@@ -1,12 +1,23 @@
-import type { ErrorBody, Leader } from '@quorate/contract';
+import {
+  type ErrorBody,
+  type ErrorCode,
+  type ErrorScope,
+  type Leader,
+  scopeOf,
+} from '@quorate/contract';
 
 type Details = Partial<
-  Pick<QuorateError, 'outcome' | 'retryable' | 'leader' | 'status' | 'url' | 'index' | 'cause'>
+  Pick<
+    QuorateError,
+    'about' | 'outcome' | 'retryable' | 'leader' | 'status' | 'url' | 'index' | 'cause'
+  >
 >;
 
 /** The error of every failed call. */
 export class QuorateError extends Error {
   override readonly name = 'QuorateError';
+  /** Only an error about the `call` ends a watch, a lease or a campaign. Another `node` or `moment` may be better. */
+  readonly about: ErrorScope;
   /** `not-applied`: the call has changed nothing, and never will. `unknown`: it may have, or still may. */
   readonly outcome: ErrorBody['outcome'];
   /** Whether the same call may succeed later. */
@@ -19,7 +30,7 @@ export class QuorateError extends Error {
   /** For `condition-failed`: the index of the entry that last wrote the key; null if there is no such key. */
   readonly index: number | null | undefined;
 
-  /** @param code that of the node's answer, or one of the client's own (docs/client.md) */
+  /** @param code one of docs/errors.md, or a code of a newer node */
   constructor(
     readonly code: string,
     message: string,
@@ -32,6 +43,7 @@ export class QuorateError extends Error {
     this.status = details.status ?? null;
     this.url = details.url ?? null;
     this.index = details.index;
+    this.about = details.about ?? scopeOf(this);
   }
 }
 
@@ -44,7 +56,12 @@ export function closedError(): QuorateError {
   return new QuorateError('closed', 'The client is closed. Connect again.');
 }
 
-export function hasCode(error: unknown, code: string): boolean {
+/** Whether a watch, a lease or a campaign continues after this error, because it is about a node or a moment. */
+export function isPassing(error: unknown): boolean {
+  return error instanceof QuorateError && error.about !== 'call';
+}
+
+export function hasCode(error: unknown, code: ErrorCode): boolean {
   return error instanceof QuorateError && error.code === code;
 }
 

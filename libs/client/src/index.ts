@@ -1,5 +1,7 @@
 export type {
   Consistency,
+  ErrorCode,
+  ErrorScope,
   Fence,
   Leader,
   Lock,

@@ -11,6 +11,7 @@ export type Leader = z.infer<typeof Leader>;
 
 /** The body of every error response. */
 export const ErrorBody = z.object({
+  /** An `ErrorCode`, or a code of a newer node. */
   code: z.string(),
   message: z.string(),
   /** `not-applied` guarantees that nothing was changed; `unknown`: the write may have been applied. */

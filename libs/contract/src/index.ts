@@ -1,6 +1,7 @@
 export * from './answer-keys.js';
 export * from './batch.js';
 export * from './error.js';
+export * from './error-codes.js';
 export * from './events.js';
 export * from './faults.js';
 export * from './key-order.js';

@@ -1,9 +1,9 @@
-import type { ErrorBody } from '@quorate/contract';
+import type { ErrorBody, ErrorCode } from '@quorate/contract';
 
 type Details = Partial<Pick<ErrorBody, 'outcome' | 'retryable' | 'leader'>>;
 
 /** The body of an error response. By default, nothing was applied and a retry does not help. */
-export function errorBody(code: string, message: string, details: Details = {}): ErrorBody {
+export function errorBody(code: ErrorCode, message: string, details: Details = {}): ErrorBody {
   return { code, message, outcome: 'not-applied', retryable: false, leader: null, ...details };
 }
 

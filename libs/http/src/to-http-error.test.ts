@@ -3,7 +3,7 @@ import { errorBody, HttpError } from './http-error.js';
 import { toHttpError } from './to-http-error.js';
 
 it('toHttpError returns an HttpError unchanged', () => {
-  const error = new HttpError(409, errorBody('taken', 'It is taken.'));
+  const error = new HttpError(409, errorBody('conflict', 'It is taken.'));
   expect(toHttpError(error)).toBe(error);
 });
 

@@ -9,7 +9,8 @@ export function toHttpError(error: unknown): HttpError {
   if (error instanceof HttpError) return error;
   const status = statusOf(error);
   if (status !== null && error instanceof Error) {
-    return new HttpError(status, errorBody(codeOf(status), error.message), { cause: error });
+    const body = { ...errorBody('bad-request', error.message), code: codeOf(status) };
+    return new HttpError(status, body, { cause: error });
   }
   const message =
     'The server failed unexpectedly. The change may have been applied: check before you repeat it. ' +

@@ -23,7 +23,7 @@ export function includes(role: Role, needed: Role): boolean {
  * @throws HttpError 403 if the role of the token is too low
  */
 export function checkRole(token: { readonly role: Role } | undefined, needed: Role): void {
-  if (token === undefined || includes(token.role, needed)) return;
+  if (token === undefined || needed === 'reader' || includes(token.role, needed)) return;
   const message = `This request needs a token with the role ${needed}. Your token has the role ${token.role}. Nothing was changed.`;
   throw new HttpError(403, errorBody(`needs-${needed}`, message));
 }

@@ -1,19 +1,11 @@
+import { errorKinds, isErrorCode } from '@quorate/contract';
 import { errorBody, HttpError, toHttpError } from '@quorate/http';
-import { SupervisorError, type SupervisorErrorCode } from '../errors.js';
-
-const statusOf: Partial<Record<SupervisorErrorCode, number>> = {
-  'invalid-argument': 400,
-  'not-found': 404,
-  conflict: 409,
-  'limit-reached': 409,
-  'shutting-down': 503,
-  'node-exited': 502,
-  'node-timeout': 504,
-};
+import { SupervisorError } from '../errors.js';
 
 /** Converts any error to the format that all HTTP errors have. */
 export function asHttpError(error: unknown): HttpError {
   if (!(error instanceof SupervisorError)) return toHttpError(error);
-  const { code, message, details } = error;
-  return new HttpError(statusOf[code] ?? 500, errorBody(code, message, details));
+  // The other codes are those of the supervisor's start.
+  const code = isErrorCode(error.code) ? error.code : 'internal';
+  return new HttpError(errorKinds[code].status, errorBody(code, error.message, error.details));
 }

@@ -1,17 +1,9 @@
+import { isKeptResult } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import { onAbort } from './on-abort.js';
 
 /** The longest delay of a timer. */
 export const maxTimeoutMs = 2 ** 31 - 1;
-
-/** Refusals by the store itself. A session keeps them as the result of a write. */
-const keptRefusals = new Set([
-  'condition-failed',
-  'lock-lost',
-  'lease-not-found',
-  'not-a-number',
-  'quota-exceeded',
-]);
 
 export interface CallTerms {
   readonly timeoutMs: number;
@@ -69,7 +61,7 @@ export class Call<T = unknown> {
   attemptFailed(error: QuorateError): void {
     this.isInDoubt ||= this.#isWriting && error.outcome === 'unknown';
     // A session returns the result of the first attempt, so no attempt has changed anything.
-    if (keptRefusals.has(error.code)) this.isInDoubt = false;
+    if (isKeptResult(error.code)) this.isInDoubt = false;
     this.#isWriting = false;
     this.failure = error;
   }
@@ -87,9 +79,9 @@ export class Call<T = unknown> {
   /** Rejects with the outcome of all attempts together. */
   reject(error: QuorateError): void {
     if (!this.#close()) return;
-    const { code, retryable, leader, status, url, index, cause } = error;
+    const { code, about, retryable, leader, status, url, index, cause } = error;
     const outcome = this.#mayBeApplied ? 'unknown' : 'not-applied';
-    const details = { outcome, retryable, leader, status, url, index, cause } as const;
+    const details = { about, outcome, retryable, leader, status, url, index, cause } as const;
     this.#settle.reject(new QuorateError(code, messageOf(error, outcome), details));
   }
 

@@ -18,8 +18,6 @@ const maxPauseMs = 200;
 
 /** No node has handled the request at this URL. */
 const unreached = new Set(['unreachable', 'tls', 'not-a-node']);
-/** Other answers are about the request itself, and would be the same at each node. */
-const temporaryStatuses = new Set([408, 421, 429, 503, 504]);
 
 /** Sends calls to the best node, and again for as long as that is safe and may help. */
 export class ClusterRouter implements Router {
@@ -107,10 +105,9 @@ export class ClusterRouter implements Router {
     for (const call of calls) {
       const { failure } = call;
       if (failure === null) continue;
-      const mayHelp = failure.retryable || hasBetter;
       if (!call.isRepeatable) call.reject(failure);
       else if (isMisdirected && isUnreached(call)) call.reject(this.#noNodeAnswers(failure));
-      else if (!isTemporary(failure) || !mayHelp) call.reject(failure);
+      else if (!mayHelp(failure, hasBetter)) call.reject(failure);
     }
   }
 
@@ -138,12 +135,11 @@ export class ClusterRouter implements Router {
   }
 }
 
-function isTemporary({ code, status }: QuorateError): boolean {
-  // An upgrade takes longer than a call. But a newer node can name the members that need one.
-  if (code === 'older-member') return status === null;
-  // The result of a transaction fits into the answer of a smaller batch.
-  if (code === 'answer-too-large') return true;
-  return unreached.has(code) || temporaryStatuses.has(status ?? 0);
+/** Whether another attempt may succeed within the time of a call. */
+function mayHelp({ about, code, retryable }: QuorateError, hasBetter: boolean): boolean {
+  if (about === 'call') return false;
+  // An upgrade takes longer than a call.
+  return (retryable && code !== 'older-member') || (about === 'node' && hasBetter);
 }
 
 function isOpen(call: Call): boolean {

@@ -61,7 +61,7 @@ function eventParser(node: Endpoint, receive: (received: Received) => void) {
     onError({ type }) {
       if (type !== 'max-buffer-size-exceeded') return;
       const message = 'The watched keys take more than 256 MiB of JSON. Watch longer prefixes.';
-      throw new QuorateError('answer-too-large', message, { url: node.url });
+      throw new QuorateError('answer-too-large', message, { about: 'call', url: node.url });
     },
   });
 }

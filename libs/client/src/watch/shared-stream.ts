@@ -1,5 +1,5 @@
 import { type Cursor, cursorText } from '@quorate/contract';
-import type { QuorateError } from '../error.js';
+import { isPassing, type QuorateError } from '../error.js';
 import { callAlone, type Router } from '../routing/router.js';
 import { readEvents, type Received } from './read-events.js';
 import { unionOf } from './selections.js';
@@ -93,11 +93,9 @@ export class SharedStream {
   }
 
   #lost(error: QuorateError): void {
-    // A watch also outlasts what needs an operator, such as the restore of a cluster.
-    const isTemporary = error.retryable || error.status === 503;
     for (const subscription of this.subscriptions) {
       // Without any answer so far, the URLs may be wrong. Waiting would only hide that.
-      if (isTemporary && subscription.wasConnected) subscription.disconnected(error);
+      if (isPassing(error) && subscription.wasConnected) subscription.disconnected(error);
       else {
         subscription.fail(error);
         this.remove(subscription);

@@ -162,14 +162,29 @@ it('a signal and close() end their loops without an error, and leave no stream o
   ]);
 });
 
-it.each([
-  [textOf({ type: 'end', error: errorBody('unauthorized') }), 'unauthorized'],
-  ['event: change\ndata: {\n\n', 'not-a-node'],
-])('a loop gets the earlier events, and then throws at %j', async (text, code) => {
+it('a loop gets the earlier events, and then throws an error that is about its call', async () => {
   const { db, last } = setUp();
   const { seen, ended } = await collect(db.watch(''));
-  await last().send(`event: newer\ndata: ?\n\n${reset(1)}${text}`);
-  expect([seen.length, await ended]).toMatchObject([1, { code }]);
+  const end = textOf({ type: 'end', error: errorBody('unauthorized') });
+  await last().send(`event: newer\ndata: ?\n\n${reset(1)}${end}`);
+  expect([seen.length, await ended]).toMatchObject([1, { code: 'unauthorized' }]);
+});
+
+it('a watch resumes after an event that is damaged', async () => {
+  const { db, last, open } = setUp();
+  const { ended } = await collect(db.watch(''));
+  await last().send(`${reset(1)}event: change\ndata: {\n\n`);
+  expect([await after(1000, ended), open().length]).toEqual(['open', 1]);
+  expect(last().query.get('after')).toBe('ours:1');
+});
+
+it.each([200, 302, 401, 404, 500])("a watch outlasts a proxy's own answer %i", async (status) => {
+  const { db, last, open, refusals } = setUp();
+  const { ended } = await collect(db.watch(''));
+  await last().send(reset(1));
+  refusals.push(...Array.from({ length: 5 }, () => new Response('<html>', { status })));
+  await last().cut();
+  expect([await after(10_000, ended), open().length]).toEqual(['open', 1]);
 });
 
 it.each([

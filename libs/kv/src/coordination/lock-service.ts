@@ -184,7 +184,11 @@ function lockAnswer(name: string, { holder, waiters }: HeldLock): Lock {
   return { ...lockHolder(name, holder), waiters: waiters.length, queue };
 }
 
-function stillWaiting(status: number, code: string, reason: string): HttpError {
+function stillWaiting(
+  status: number,
+  code: 'lock-waiting' | 'stopped' | 'no-leader',
+  reason: string,
+): HttpError {
   const message = `${reason}. The request keeps its place and may get the lock at any time. Send it again to any node, or cancel it with DELETE.`;
   return new HttpError(status, errorBody(code, message, { outcome: 'unknown', retryable: true }));
 }

@@ -1,4 +1,6 @@
 import {
+  type ErrorCode,
+  errorKinds,
   maxLeaseKeys,
   maxLeaseLocks,
   maxLeases,
@@ -12,43 +14,39 @@ import type { Refusal } from '../store/kv-result.js';
 
 /** The HTTP response for a command that the store has refused. */
 export function refusalError({ refused, subject, quota }: Refusal): HttpError {
-  const error = (status: number, reason: string, advice: string, code: string = refused) =>
-    new HttpError(status, errorBody(code, `${reason}. Nothing was changed. ${advice}.`));
-  const limit = (reason: string, advice: string) =>
-    error(409, `${reason}, which is the limit`, advice, 'limit-reached');
   switch (refused) {
     case 'lease-not-found':
-      return error(404, `The lease ${subject} has ended, or never existed`, 'Get a new one');
+      return error(refused, `The lease ${subject} has ended, or never existed`, 'Get a new one');
     case 'lock-lost':
       return error(
-        409,
+        refused,
         `The lock '${subject}' is not held with this token`,
         'Stop the work that needs it',
       );
     case 'lock-held':
-      return error(409, `The lock '${subject}' has another holder`, 'To wait, omit waitMs=0');
+      return error(refused, `The lock '${subject}' has another holder`, 'To wait, omit waitMs=0');
     case 'request-ended':
       return error(
-        409,
+        refused,
         `This request for the lock '${subject}', or a later one of its lease, has ended`,
         'To try again, use a higher request number',
       );
     case 'not-a-number':
       return error(
-        409,
+        refused,
         `The value of '${subject}', or the sum, is not a whole number within ±${Number.MAX_SAFE_INTEGER}`,
         'Set the key to such a number',
       );
     case 'read-too-large':
       return error(
-        413,
+        refused,
         `The transaction reads more than ${maxTxnReadBytes} bytes`,
         'Read the keys before it, and make their indexes its conditions',
       );
     case 'quota-exceeded': {
       const { used = 0, limit: allowed = 0, added = 0 } = quota ?? {};
       return error(
-        507,
+        refused,
         `The store is full: it uses ${sizeText(used)} of ${sizeText(allowed)}, and this write needs ${sizeText(added)} more`,
         'Remove keys, or give every member more memory or a higher QUORATE_QUOTA. Then send the write again, with a new idempotency key if it had one',
       );
@@ -64,4 +62,17 @@ export function refusalError({ refused, subject, quota }: Refusal): HttpError {
     case 'too-many-lock-requests':
       return limit(`The locks have ${maxLockRequests} holders and waiters`, 'Release some');
   }
+}
+
+function error(
+  code: ErrorCode & (Refusal['refused'] | 'limit-reached'),
+  reason: string,
+  advice: string,
+): HttpError {
+  const body = errorBody(code, `${reason}. Nothing was changed. ${advice}.`);
+  return new HttpError(errorKinds[code].status, body);
+}
+
+function limit(reason: string, advice: string): HttpError {
+  return error('limit-reached', `${reason}, which is the limit`, advice);
 }

@@ -10,6 +10,9 @@ import {
   type Removed,
   Written,
 } from '@quorate/contract';
+import { checkOptions, warnOfUnknownFields } from './arguments/check-options.js';
+import { checkRequest } from './arguments/check-request.js';
+import type { CallName } from './arguments/known-options.js';
 import type { Lease } from './coordination/lease.js';
 import { defaultLeaseTtlMs, Leases } from './coordination/leases.js';
 import { lockPath, type LockWork } from './coordination/lock-request.js';
@@ -35,11 +38,14 @@ import { checkKey, checkValue, encodeValue, jsonOf } from './keys/values.js';
 import { type MemberStatus, memberStatuses, statusOf } from './member-statuses.js';
 import type {
   CallOptions,
-  FencedOptions,
+  CampaignOptions,
+  ChangeMembersOptions,
   IncrementOptions,
   LeaseOptions,
   LockOptions,
+  OnceOptions,
   ReadOptions,
+  RemovePrefixOptions,
   SetOptions,
   WriteOptions,
 } from './options.js';
@@ -88,47 +94,38 @@ export class Client {
 
   /** The value as text; null if there is no such key. */
   async get(key: string, options?: ReadOptions): Promise<string | null> {
-    return (await this.getEntry(key, options))?.text() ?? null;
+    return (await this.#read('get', key, options))?.text() ?? null;
   }
 
   /** The parsed value; undefined if there is no such key, because null is a value of JSON. */
   async getJson(key: string, options?: ReadOptions): Promise<unknown> {
-    return (await this.getEntry(key, options))?.json();
+    return (await this.#read('getJson', key, options))?.json();
   }
 
   /** null if there is no such key. */
   async getBytes(key: string, options?: ReadOptions): Promise<Uint8Array<ArrayBuffer> | null> {
-    return (await this.getEntry(key, options))?.bytes() ?? null;
+    return (await this.#read('getBytes', key, options))?.bytes() ?? null;
   }
 
   /** The value with its index and version; null if there is no such key. */
-  async getEntry(key: string, options: ReadOptions = {}): Promise<Entry | null> {
-    const found = await this.#perform({ type: 'get', key }, options, readQuery(options));
-    return found && new Entry(key, found);
+  getEntry(key: string, options?: ReadOptions): Promise<Entry | null> {
+    return this.#read('getEntry', key, options);
   }
 
   /** Resolves when the write is committed. */
   async set(key: string, value: string | Uint8Array, options: SetOptions = {}): Promise<Written> {
-    checkValue(value);
-    return this.#perform(
-      {
-        type: 'set',
-        key,
-        ...encodeValue(value),
-        ...conditionOf(options),
-        ...fenceOf(options),
-        ...lifetimeOf(options),
-      },
-      options,
-    );
+    checkOptions('set', options);
+    return this.#set(key, value, options);
   }
 
-  async setJson(key: string, value: unknown, options?: SetOptions): Promise<Written> {
-    return this.set(key, jsonOf(value), options);
+  async setJson(key: string, value: unknown, options: SetOptions = {}): Promise<Written> {
+    checkOptions('setJson', options);
+    return this.#set(key, jsonOf(value), options);
   }
 
   /** Succeeds even if there is no such key. */
   async remove(key: string, options: WriteOptions = {}): Promise<Removed> {
+    checkOptions('remove', options);
     return this.#perform(
       { type: 'remove', key, ...conditionOf(options), ...fenceOf(options) },
       options,
@@ -137,27 +134,30 @@ export class Client {
 
   /** The keys with a prefix, in the order of their bytes. Each page is a read of its own, with its own time limit. */
   async *list(prefix = '', options: ReadOptions = {}): AsyncGenerator<Entry, void> {
+    checkOptions('list', options);
     checkKey(prefix, 'prefix');
     let after: string | undefined;
     do {
       const query = { prefix, after, limit: 1000, ...readQuery(options) };
-      const { items, next } = await this.request({ path: '/kv', query }, KeyList, options);
+      const { items, next } = await this.#json({ path: '/kv', query }, KeyList, options);
       for (const item of items) yield new Entry(item.key, item);
       after = next ?? undefined;
     } while (after !== undefined);
   }
 
   async count(prefix = '', options: ReadOptions = {}): Promise<number> {
+    checkOptions('count', options);
     checkKey(prefix, 'prefix');
     const query = { prefix, count: true, ...readQuery(options) };
-    return (await this.request({ path: '/kv', query }, KeyCount, options)).keys;
+    return (await this.#json({ path: '/kv', query }, KeyCount, options)).keys;
   }
 
   /** Removes the keys with a prefix, 1000 at a time. The empty prefix needs `all`, because it is often a mistake. */
   async removePrefix(
     prefix: string,
-    options: FencedOptions & { readonly all?: boolean | undefined } = {},
+    options: RemovePrefixOptions = {},
   ): Promise<{ removed: number }> {
+    checkOptions('removePrefix', options);
     checkKey(prefix, 'prefix');
     must(
       prefix !== '' || options.all === true,
@@ -167,7 +167,7 @@ export class Client {
     let removed = 0;
     try {
       for (;;) {
-        const step = await this.request(
+        const step = await this.#json(
           { method: 'DELETE', path: '/kv', query },
           PrefixRemoved,
           options,
@@ -185,20 +185,17 @@ export class Client {
 
   /** Checks the conditions and runs one branch, all at one index. A false condition is no error. */
   async txn(transaction: Transaction, options: CallOptions = {}): Promise<TransactionResult> {
-    must(
-      !('fence' in options),
-      'The fence of a transaction is one of its conditions: { if: [fence] }.',
-    );
-    const request = encodeTransaction(transaction);
-    return resultOf(request, await this.#perform({ type: 'txn', ...request }, options));
+    checkOptions('txn', options);
+    return this.#txn(transaction, options);
   }
 
   /** Adds to a decimal number, and returns the sum. A missing key counts as 0. */
   async increment(key: string, options: IncrementOptions = {}): Promise<number> {
     must(typeof options === 'object', 'Pass the amount as an option: increment(key, { by: 5 }).');
-    const { by, ttlMs, lease, fence, ...callOptions } = options;
+    checkOptions('increment', options);
+    const { by, ttlMs, lease, fence } = options;
     const then = [{ type: 'increment', key, by, ttlMs, lease }] as const;
-    const [result] = (await this.txn({ if: fence && [fence], then }, callOptions)).results;
+    const [result] = (await this.#txn({ if: fence && [fence], then }, options)).results;
     if (result?.value !== undefined) return result.value;
     throw new QuorateError(
       'lock-lost',
@@ -207,14 +204,12 @@ export class Client {
   }
 
   /** True for at most one of all calls with this key, for `ttlMs` (default one day). The claim is the key `once/KEY`. */
-  async once(
-    key: string,
-    options: CallOptions & { readonly ttlMs?: number | undefined } = {},
-  ): Promise<boolean> {
+  async once(key: string, options: OnceOptions = {}): Promise<boolean> {
+    checkOptions('once', options);
     checkKey(key);
     const { ttlMs = defaultClaimTtlMs } = options;
     try {
-      await this.set(`once/${key}`, '', { ...options, ttlMs, ifAbsent: true });
+      await this.#set(`once/${key}`, '', { ...options, ttlMs, ifAbsent: true });
       return true;
     } catch (error) {
       if (hasCode(error, 'condition-failed')) return false;
@@ -224,6 +219,7 @@ export class Client {
 
   /** A lease that renews itself. Keys and locks that are bound to it end with it. */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
+    checkOptions('lease', options);
     return this.#leases.grant(options.ttlMs ?? defaultLeaseTtlMs, this.#terms(options));
   }
 
@@ -232,23 +228,22 @@ export class Client {
    * lock was lost meanwhile: then the code is `lock-lost`. A lock is not reentrant.
    */
   async lock<T>(name: string, work: LockWork<T>, options: LockOptions = {}): Promise<T> {
+    checkOptions('lock', options);
     return this.#locks.lock(name, work, options, this.#terms(options));
   }
 
   /** Takes part in an election: like `lock`, but queues again after each loss, through outages of any length. */
-  async campaign<T>(
-    name: string,
-    work: LockWork<T>,
-    options: Omit<LockOptions, 'lease' | 'waitMs'> = {},
-  ): Promise<T> {
+  async campaign<T>(name: string, work: LockWork<T>, options: CampaignOptions = {}): Promise<T> {
+    checkOptions('campaign', options);
     const { value, ttlMs } = options;
     return this.#locks.campaign(name, work, { value, ttlMs }, this.#terms(options));
   }
 
   /** The grant that holds a lock, with its value; null if the lock is free. */
   async holder(name: string, options: ReadOptions = {}): Promise<Lock | null> {
+    checkOptions('holder', options);
     try {
-      return await this.request(
+      return await this.#json(
         { path: lockPath(name), query: { ...readQuery(options) } },
         Lock,
         options,
@@ -261,6 +256,10 @@ export class Client {
 
   /** The present state, and then every change once and in order. After a failure it resumes, at any node. */
   async *watch(watched: Watched, options: WatchOptions = {}): AsyncGenerator<WatchEvent, void> {
+    checkOptions('watch', options);
+    if (typeof watched === 'object') {
+      warnOfUnknownFields('The first argument of watch', { ...watched }, ['prefix', 'key', 'lock']);
+    }
     for await (const events of this.#watches.follow(watched, options)) {
       for (const event of events) {
         if (this.#isClosed || options.signal?.aborted === true) return;
@@ -272,46 +271,54 @@ export class Client {
   /** All keys with a prefix, now and after each change. A slow loop skips states, but never sees half of a transaction. */
   mirror(
     prefix: string,
-    { signal, onDisconnect }: FollowOptions = {},
+    options: FollowOptions = {},
   ): AsyncGenerator<ReadonlyMap<string, Entry>, void> {
+    checkOptions('mirror', options);
+    const { signal, onDisconnect } = options;
     return keyStates(this.#watches.follow({ prefix }, { signal, onDisconnect }));
   }
 
   /** The holder of a lock with its value, now and after each change; null while it is free. A slow loop skips states. */
-  watchHolder(
-    lock: string,
-    { signal, onDisconnect }: FollowOptions = {},
-  ): AsyncGenerator<LockHolder | null, void> {
+  watchHolder(lock: string, options: FollowOptions = {}): AsyncGenerator<LockHolder | null, void> {
+    checkOptions('watchHolder', options);
+    const { signal, onDisconnect } = options;
     return holderStates(this.#watches.follow({ lock }, { signal, onDisconnect }));
   }
 
   /** What the first given node that answers knows about itself. */
   async status(options: CallOptions = {}): Promise<NodeStatus> {
+    checkOptions('status', options);
     return statusOf(this.router, 'first', this.#terms(options));
   }
 
-  members(options?: CallOptions): Promise<MemberList> {
-    return this.request({ path: '/members' }, MemberList, options);
+  async members(options: CallOptions = {}): Promise<MemberList> {
+    checkOptions('members', options);
+    return this.#json({ path: '/members' }, MemberList, options);
   }
 
   /** What each member knows about itself. */
   async memberStatuses(options: CallOptions = {}): Promise<MemberStatus[]> {
+    checkOptions('memberStatuses', options);
     return memberStatuses(this.nodes, this.router, this.#terms(options));
   }
 
   /** Makes all changes or none. With `expectedIndex`, only if that is still the `configurationIndex`. */
-  changeMembers(
+  async changeMembers(
     changes: readonly MemberChange[],
-    options: CallOptions & { readonly expectedIndex?: number | undefined } = {},
+    options: ChangeMembersOptions = {},
   ): Promise<Written> {
+    checkOptions('changeMembers', options);
+    must(Array.isArray(changes), 'The changes must be a list.');
     const json = { changes, expectedIndex: options.expectedIndex };
-    return this.request({ method: 'POST', path: '/members/changes', json }, Written, options);
+    return this.#json({ method: 'POST', path: '/members/changes', json }, Written, options);
   }
 
   /** Without `to`, the voter with the most up-to-date log becomes the leader. Returns the old leader's status. */
-  transferLeadership(to?: string, options?: CallOptions): Promise<NodeStatus> {
+  async transferLeadership(to?: string, options: CallOptions = {}): Promise<NodeStatus> {
+    checkOptions('transferLeadership', options);
+    must(typeof (to ?? '') === 'string', 'The new leader must be named by its id.');
     const request = { method: 'POST', path: '/leadership/transfer', query: { to } } as const;
-    return this.request(request, NodeStatus, options);
+    return this.#json(request, NodeStatus, options);
   }
 
   /**
@@ -321,6 +328,7 @@ export class Client {
   async backup(
     options: CallOptions & { readonly consistency?: 'linearizable' | 'local' | undefined } = {},
   ): Promise<Backup> {
+    checkOptions('backup', options);
     // A proxy that compresses the file would drop its length.
     const headers = { 'accept-encoding': 'identity' };
     const request = { path: '/backup', query: { ...readQuery(options) }, headers };
@@ -333,13 +341,19 @@ export class Client {
 
   /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
-    return this.#call(request, this.#terms(options), (node, signal) =>
-      node.json(request, schema, signal),
+    checkOptions('request', options);
+    checkRequest(request);
+    must(
+      typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
+      'The second argument must be the schema of the answer, such as a zod schema.',
     );
+    return this.#json(request, schema, options);
   }
 
   /** Like `request`, for an answer of any kind and size. `timeoutMs` limits only silence. */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
+    checkOptions('download', options);
+    checkRequest(request);
     return this.#download(request, options, ({ headers }) => ({ headers }));
   }
 
@@ -349,6 +363,38 @@ export class Client {
     this.#watches.close();
     await this.keys.close();
     await this.#locks.close();
+  }
+
+  async #read(call: CallName, key: string, options: ReadOptions = {}): Promise<Entry | null> {
+    checkOptions(call, options);
+    const found = await this.#perform({ type: 'get', key }, options, readQuery(options));
+    return found && new Entry(key, found);
+  }
+
+  #set(key: string, value: string | Uint8Array, options: SetOptions): Promise<Written> {
+    checkValue(value);
+    return this.#perform(
+      {
+        type: 'set',
+        key,
+        ...encodeValue(value),
+        ...conditionOf(options),
+        ...fenceOf(options),
+        ...lifetimeOf(options),
+      },
+      options,
+    );
+  }
+
+  async #txn(transaction: Transaction, options: CallOptions): Promise<TransactionResult> {
+    const request = encodeTransaction(transaction);
+    return resultOf(request, await this.#perform({ type: 'txn', ...request }, options));
+  }
+
+  #json<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions): Promise<T> {
+    return this.#call(request, this.#terms(options), (node, signal) =>
+      node.json(request, schema, signal),
+    );
   }
 
   #perform<Operation extends KeyOperation>(
@@ -386,7 +432,6 @@ export class Client {
     terms: CallTerms,
     send: (node: Endpoint, signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
-    must(request.path.startsWith('/'), 'The path must begin with a slash.');
     const way = { target: targetOf(request.query), effect: effectOf(request) };
     return callAlone(this.router, way, terms, send);
   }

@@ -1,3 +1,4 @@
+import { checkOptions } from './arguments/check-options.js';
 import { Batcher } from './batching/batcher.js';
 import { SessionPool } from './batching/session-pool.js';
 import { Client } from './client.js';
@@ -15,6 +16,7 @@ import { Nodes } from './routing/nodes.js';
  * @throws QuorateError `invalid-argument`
  */
 export function connect(urls: string | readonly string[], options: ConnectOptions = {}): Client {
+  checkOptions('connect', options);
   const nodes = nodesAt(urls, options);
   const router = new ClusterRouter(nodes);
   return new Client(nodes, router, new Batcher(router, new SessionPool(nodes)), options.timeoutMs);
@@ -25,6 +27,7 @@ export function connect(urls: string | readonly string[], options: ConnectOption
  * @throws QuorateError `invalid-argument`
  */
 export function connectNode(url: string, options: NodeOptions = {}): Client {
+  checkOptions('connectNode', options);
   const nodes = nodesAt(url, options);
   must(nodes.given.length === 1, 'connectNode takes one URL. Use connect for several.');
   const router = nodeRouter(nodes.best('first'));

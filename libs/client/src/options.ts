@@ -38,10 +38,28 @@ export interface FencedOptions extends CallOptions {
 
 /** If a condition is false, nothing is changed, and the error has the code `condition-failed`. */
 export interface WriteOptions extends FencedOptions {
-  /** The key must have been last written by the entry with this index. */
-  readonly ifIndex?: number | undefined;
+  /**
+   * The key must have been last written by the entry with this index. With null, it must not exist. undefined is no
+   * condition, so write `ifIndex: entry?.index ?? null`.
+   */
+  readonly ifIndex?: number | null | undefined;
   /** The key must not exist. */
   readonly ifAbsent?: boolean | undefined;
+}
+
+export interface RemovePrefixOptions extends FencedOptions {
+  /** Allows the empty prefix, which matches all keys. */
+  readonly all?: boolean | undefined;
+}
+
+export interface OnceOptions extends FencedOptions {
+  /** How long the claim lasts. Default one day. */
+  readonly ttlMs?: number | undefined;
+}
+
+export interface ChangeMembersOptions extends CallOptions {
+  /** The changes are made only if this is still the `configurationIndex`. */
+  readonly expectedIndex?: number | undefined;
 }
 
 /** When a key ends. Give at most one of the two. */
@@ -74,3 +92,5 @@ export interface LockOptions extends LeaseOptions {
   /** Others can read and watch it while the lock is held. */
   readonly value?: string | undefined;
 }
+
+export type CampaignOptions = Omit<LockOptions, 'lease' | 'waitMs'>;

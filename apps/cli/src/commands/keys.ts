@@ -25,19 +25,19 @@ export async function set(
   context: Context,
   key: string,
   value: string | undefined,
-  options: SetOptions & { ttl?: number },
+  { ttl, ...options }: SetOptions & { ttl?: number },
 ): Promise<void> {
   const body = value ?? (await readAll(context.input(), maxValueBytes, 'Store a smaller value.'));
-  const answer = await context.client.set(key, body, { ...options, ttlMs: options.ttl });
+  const answer = await context.client.set(key, body, { ...options, ttlMs: ttl });
   await showChange(context, answer, `written by entry ${answer.index}`);
 }
 
 export async function remove(
   context: Context,
   key: string,
-  options: FencedOptions & { prefix?: true },
+  { prefix, ...options }: FencedOptions & { prefix?: true },
 ): Promise<void> {
-  if (options.prefix) return removePrefix(context, key, options);
+  if (prefix) return removePrefix(context, key, options);
   const answer = await context.client.remove(key, options);
   await showChange(context, answer, answer.existed ? 'removed' : 'the key did not exist');
 }

@@ -10,9 +10,9 @@ import { entryLine } from './keys.js';
 export async function increment(
   context: Context,
   key: string,
-  options: IncrementOptions & { ttl?: number },
+  { ttl, ...options }: IncrementOptions & { ttl?: number },
 ): Promise<void> {
-  const value = await context.client.increment(key, { ...options, ttlMs: options.ttl });
+  const value = await context.client.increment(key, { ...options, ttlMs: ttl });
   await showChange(context, { value }, String(value));
 }
 

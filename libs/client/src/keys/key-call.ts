@@ -9,6 +9,7 @@ import {
   type TxnAnswer,
   type Written,
 } from '@quorate/contract';
+import { warnOnce } from '../arguments/warn-once.js';
 import { isWholeNumber, must } from '../error.js';
 import type { Query } from '../http/urls.js';
 import type { FencedOptions, Lifetime, ReadOptions, WriteOptions } from '../options.js';
@@ -64,6 +65,9 @@ export function readQuery({ consistency, maxStaleMs, minIndex }: ReadOptions): Q
     level === undefined || Consistency.options.includes(level),
     `consistency must be one of ${Consistency.options.join(', ')}.`,
   );
+  if (maxStaleMs !== undefined && level !== 'bounded') {
+    warnOnce("A read ignores maxStaleMs unless it has consistency: 'bounded'.");
+  }
   return { consistency: level, maxStaleMs, minIndex };
 }
 
@@ -71,13 +75,24 @@ export function targetOf(query: Query | undefined): Target {
   return query?.consistency === 'local' ? 'first' : 'leader';
 }
 
-export function conditionOf({
-  ifIndex,
-  ifAbsent = false,
-}: WriteOptions): Pick<BatchOperation, 'ifMatch' | 'ifNoneMatch'> {
-  if (ifIndex === undefined) return ifAbsent ? { ifNoneMatch: '*' } : {};
-  must(isWholeNumber(ifIndex, 1), 'ifIndex must be the index of a write: a whole number from 1.');
-  must(!ifAbsent, 'ifIndex and ifAbsent can never both hold. Use one of them.');
+export function conditionOf(
+  options: WriteOptions,
+): Pick<BatchOperation, 'ifMatch' | 'ifNoneMatch'> {
+  const { ifIndex, ifAbsent } = options;
+  if (ifIndex === null || (ifIndex === undefined && ifAbsent === true)) return { ifNoneMatch: '*' };
+  if (ifIndex === undefined) {
+    if ('ifIndex' in options) {
+      warnOnce(
+        'A write with ifIndex: undefined has no condition. For a key that may be missing, pass ifIndex: entry?.index ?? null.',
+      );
+    }
+    return {};
+  }
+  must(
+    isWholeNumber(ifIndex, 1),
+    'ifIndex must be the index of a write, a whole number from 1, or null for a missing key.',
+  );
+  must(ifAbsent !== true, 'ifIndex and ifAbsent can never both hold. Use one of them.');
   return { ifMatch: ifIndex };
 }
 

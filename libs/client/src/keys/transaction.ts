@@ -5,6 +5,7 @@ import {
   TxnRequest,
   type Written,
 } from '@quorate/contract';
+import { habitOf } from '../arguments/habits.js';
 import { must, QuorateError } from '../error.js';
 import { Entry } from './entry.js';
 import { lifetimeOf, sizeOf } from './key-call.js';
@@ -15,9 +16,16 @@ type Value =
   | { readonly value: string | Uint8Array }
   | { readonly value: string; readonly encoding: 'utf8' | 'base64' };
 
-/** With `index`, the key must have been last written by that entry. A fence is true while its grant holds the lock. */
+/**
+ * With `index`, the key must have been last written by that entry, or with null not exist. A fence is true while its
+ * grant holds the lock.
+ */
 export type Condition =
-  | ({ readonly key: string } & ({ readonly index: number } | { readonly exists: boolean } | Value))
+  | ({ readonly key: string } & (
+      | { readonly index: number | null }
+      | { readonly exists: boolean }
+      | Value
+    ))
   | Fence;
 
 export type Operation = { readonly key: string } & (
@@ -65,7 +73,17 @@ export function encodeTransaction(transaction: unknown): TxnRequest {
   const problems = error.issues
     .slice(0, 3)
     .map(({ path, message }) => (path.length === 0 ? message : `${path.join('.')}: ${message}`));
-  throw new QuorateError('invalid-argument', `The transaction is invalid. ${problems.join('; ')}.`);
+  const unknown = error.issues.flatMap((issue) => ('keys' in issue ? issue.keys : []));
+  const message = `The transaction is invalid. ${problems.join('; ')}.${adviceOn(unknown)}`;
+  throw new QuorateError('invalid-argument', message);
+}
+
+function adviceOn(unknownFields: readonly string[]): string {
+  const habit = unknownFields.map(habitOf).find((one) => one !== undefined);
+  if (habit === undefined) return '';
+  return habit.option === 'ttlMs' || habit.option === 'lease'
+    ? ` A set or an increment takes ${habit.usage}.`
+    : ' The list if takes {key, index}, {key, exists}, {key, value} and fences.';
 }
 
 /** The node checks the exact size, but may close the connection on a request that is far too large. */
@@ -79,6 +97,9 @@ function checkedSize(request: TxnRequest): TxnRequest {
 
 function encodePart(part: unknown): unknown {
   if (!isObject(part)) return part;
+  if (part.index === null && Object.keys(part).length === 2) {
+    return { key: part.key, exists: false };
+  }
   const encoded = { ...part, ...lifetimeOf(part) };
   if (!(part.value instanceof Uint8Array)) return encoded;
   checkValue(part.value);

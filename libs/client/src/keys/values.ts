@@ -1,4 +1,5 @@
 import { type KeyValue, maxKeyBytes, maxValueBytes } from '@quorate/contract';
+import { tagOf } from '../arguments/check-options.js';
 import { must, QuorateError } from '../error.js';
 
 export type EncodedValue = Pick<KeyValue, 'value' | 'encoding'>;
@@ -28,13 +29,15 @@ export function decodeValue(value: string, encoding = 'utf8'): Uint8Array<ArrayB
 export function jsonOf(value: unknown): string {
   try {
     const json = JSON.stringify(value) as string | undefined;
-    if (json !== undefined) return json;
+    // JSON drops the content of these.
+    const isLost = json === '{}' && /^(Map|Promise|Set)$/.test(tagOf(value));
+    if (json !== undefined && !isLost) return json;
   } catch (cause) {
     throw new QuorateError('invalid-argument', `The value has no JSON: ${String(cause)}`, {
       cause,
     });
   }
-  throw new QuorateError('invalid-argument', `A value of the type ${typeof value} has no JSON.`);
+  throw new QuorateError('invalid-argument', `A value of the type ${tagOf(value)} has no JSON.`);
 }
 
 // A node checks keys and values, too. These checks keep one wrong call from failing a whole batch.

@@ -129,7 +129,9 @@ export class FakeCluster {
     if (route !== 'POST /batch') return Response.json(written);
     const found = { encoding: 'utf8', index: 1, createdIndex: 1, version: 1 };
     const results = operations.map((one) =>
-      one.type === 'get' ? { ...found, value: one.key } : written,
+      one.type === 'get'
+        ? { ...found, value: one.key }
+        : { ...written, succeeded: true, results: [] },
     );
     return Response.json({ results });
   }

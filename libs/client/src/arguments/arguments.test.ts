@@ -1,0 +1,172 @@
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { Client } from '../client.js';
+import { connect, connectNode } from '../connect.js';
+import { after, FakeCluster } from '../test/fake-cluster.js';
+import { type CallName, knownOptions } from './known-options.js';
+
+const anything = { safeParse: (data: unknown) => ({ success: true, data }) as const };
+const work = () => undefined;
+const fence = { lock: 'a', token: 7 };
+
+/** Each call, with valid arguments before its options. */
+const calls: Record<CallName, (db: Client, options: never) => unknown> = {
+  connect: (_, options) => connect('http://n1', options),
+  connectNode: (_, options) => connectNode('http://n1', options),
+  get: (db, options) => db.get('a', options),
+  getJson: (db, options) => db.getJson('1', options),
+  getBytes: (db, options) => db.getBytes('a', options),
+  getEntry: (db, options) => db.getEntry('a', options),
+  list: (db, options) => db.list('a', options).next(),
+  count: (db, options) => db.count('a', options),
+  holder: (db, options) => db.holder('a', options),
+  backup: (db, options) => db.backup(options),
+  set: (db, options) => db.set('a', '1', options),
+  setJson: (db, options) => db.setJson('a', 1, options),
+  remove: (db, options) => db.remove('a', options),
+  removePrefix: (db, options) => db.removePrefix('a', options),
+  txn: (db, options) => db.txn({}, options),
+  increment: (db, options) => db.increment('a', options),
+  once: (db, options) => db.once('a', options),
+  lease: (db, options) => db.lease(options),
+  lock: (db, options) => db.lock('a', work, options),
+  campaign: (db, options) => db.campaign('a', work, options),
+  watch: (db, options) => db.watch('a', options).next(),
+  mirror: (db, options) => db.mirror('a', options).next(),
+  watchHolder: (db, options) => db.watchHolder('a', options).next(),
+  status: (db, options) => db.status(options),
+  members: (db, options) => db.members(options),
+  memberStatuses: (db, options) => db.memberStatuses(options),
+  changeMembers: (db, options) => db.changeMembers([], options),
+  transferLeadership: (db, options) => db.transferLeadership('n1', options),
+  request: (db, options) => db.request({ path: '/status' }, anything, options),
+  download: (db, options) => db.download({ path: '/status' }, options),
+};
+
+function setUp() {
+  const cluster = new FakeCluster();
+  const db = cluster.connect();
+  const warnings: unknown[] = [];
+  const spy = vi.spyOn(process, 'emitWarning').mockImplementation((text) => warnings.push(text));
+  onTestFinished(() => spy.mockRestore());
+  const run = (call: () => unknown) => after(0, Promise.resolve().then(call));
+  return {
+    cluster,
+    db,
+    warnings,
+    run,
+    call: (name: CallName, options: unknown) => run(() => calls[name](db, options as never)),
+  };
+}
+
+function refused(text: string) {
+  const message: unknown = expect.stringContaining(text);
+  return { code: 'invalid-argument', outcome: 'not-applied', message };
+}
+
+it('each method of the client has a list of its options', () => {
+  const methods = Object.getOwnPropertyNames(Object.getPrototypeOf(connect('http://n1')));
+  expect(methods.filter((name) => !Object.hasOwn(knownOptions, name))).toEqual([
+    'constructor',
+    'close',
+  ]);
+});
+
+describe.each(Object.keys(calls) as CallName[])('%s', (name) => {
+  it('refuses a foreign expiry or condition, and options of the wrong type, before it sends anything', async () => {
+    const { cluster, call } = setUp();
+    expect(await call(name, { ttl: 60 })).toMatchObject(refused('ttlMs'));
+    expect(await call(name, { ifMatch: 7 })).toMatchObject(
+      refused(`${name} has no option ifMatch`),
+    );
+    for (const options of [60, 'NX', null, [], work, new AbortController().signal]) {
+      expect(await call(name, options)).toMatchObject({ code: 'invalid-argument' });
+    }
+    expect(cluster.received).toEqual([]);
+  });
+
+  it('warns once of another unknown option, and continues', async () => {
+    const { db, call, warnings } = setUp();
+    expect(await call(name, { colour: 'red' })).not.toMatchObject({ code: 'invalid-argument' });
+    await call(name, { colour: 'red', ttl: undefined });
+    expect(warnings).toEqual([expect.stringContaining(`${name} has no option colour`)]);
+    await after(0, db.close());
+  });
+});
+
+it.each([
+  [
+    'ttlMs',
+    'ttl TTL ttlSeconds ttl_ms EX px EXAT PXAT KEEPTTL expiration expireIn expiresAt maxAge',
+  ],
+  ['lease', 'leaseId ignoreLease'],
+  ['ifAbsent', 'NX nx ifNoneMatch If-None-Match ifNotExists onlyIfAbsent overwrite'],
+  ['ifIndex', 'ifMatch if-match etag cas versionstamp version index mod_revision prevIndex'],
+  ['fence', 'lock fencingToken'],
+  ['txn', 'XX IFEQ condition if ifExists ifValue prevValue check compare expected'],
+])('set names %s as the right spelling of %s', async (ours, theirs) => {
+  const { call } = setUp();
+  for (const name of theirs.split(' ')) {
+    expect(await call('set', { [name]: 1 }), name).toMatchObject(refused(ours));
+  }
+});
+
+it.each<[CallName, object, string]>([
+  ['increment', { ifIndex: 7 }, 'txn({ if, then })'],
+  ['removePrefix', { ifAbsent: true }, 'txn({ if, then })'],
+  ['once', { ifIndex: 7 }, 'txn({ if, then })'],
+  ['remove', { ttlMs: 1000 }, 'set or increment'],
+  ['txn', { ttlMs: 1000 }, 'each operation'],
+  ['txn', { fence }, 'if: [fence]'],
+  ['campaign', { lease: 1 }, 'ttlMs'],
+  ['changeMembers', { ifIndex: 7 }, 'expectedIndex'],
+  ['connect', { ttlMs: 1000 }, 'set or increment'],
+  ['set', { headers: { 'If-Match': '"7"' } }, 'ifIndex'],
+  ['set', { ifAbsent: 'false' }, 'boolean'],
+  ['get', { timeoutMs: '5s' }, 'number'],
+  ['get', { signal: new AbortController() }, 'AbortSignal'],
+  ['watch', { onDisconnect: true }, 'function'],
+  ['connect', { discover: 'false' }, 'boolean'],
+])('%s refuses %j, and says %j', async (name, options, advice) => {
+  expect(await setUp().call(name, options)).toMatchObject(refused(advice));
+});
+
+it.each<[string, (db: Client) => unknown]>([
+  ['Promise', (db) => db.setJson('a', Promise.resolve(1))],
+  ['Map', (db) => db.setJson('a', new Map([['b', 1]]))],
+  ['list', (db) => db.changeMembers({ type: 'remove', id: 'n1' } as never)],
+  ['id', (db) => db.transferLeadership({ to: 'n1' } as never)],
+  ['path', (db) => db.download('/status' as never)],
+  ['json', (db) => db.download({ method: 'POST', path: '/txn', body: {} as never })],
+  ['schema', (db) => db.request({ method: 'POST', path: '/election' }, undefined as never)],
+  ['ttlMs', (db) => db.txn({ then: [{ type: 'set', key: 'a', value: '', ttl: 1 } as never] })],
+  ['{key, index}', (db) => db.txn({ then: [{ type: 'remove', key: 'a', ifIndex: 1 } as never] })],
+])('a wrong argument is refused with a message that says %j', async (advice, call) => {
+  const { cluster, db, run } = setUp();
+  expect(await run(() => call(db))).toMatchObject(refused(advice));
+  expect(cluster.received).toEqual([]);
+});
+
+it.each<[string, (db: Client) => unknown]>([
+  ['no option fence', (db) => db.get('a', { fence } as never)],
+  ['no option version', () => connect('http://n1', { version: 2 } as never)],
+  ['maxStaleMs', (db) => db.get('a', { consistency: 'local', maxStaleMs: 10 })],
+  ['no field after', (db) => db.watch({ key: 'a', after: 7 } as never).next()],
+  ['no field data', (db) => db.request({ path: '/status', data: {} } as never, anything)],
+  ['entry?.index ?? null', (db) => db.set('a', '1', { ifIndex: undefined })],
+])('a harmless or doubtful option gets a warning that says %j', async (text, call) => {
+  const { db, run, warnings } = setUp();
+  expect(await run(() => call(db))).not.toMatchObject({ code: 'invalid-argument' });
+  expect(warnings).toEqual([expect.stringContaining(text)]);
+  await after(0, db.close());
+});
+
+it('the index null is the condition that the key does not exist', async () => {
+  const { cluster, db, run, warnings } = setUp();
+  await run(() => db.set('a', '1', { ifIndex: null }));
+  await run(() => db.txn({ if: [{ key: 'a', index: null }] }));
+  expect(cluster.to('POST /batch').flatMap(({ operations }) => operations)).toMatchObject([
+    { ifNoneMatch: '*' },
+    { if: [{ key: 'a', exists: false }] },
+  ]);
+  expect(warnings).toEqual([]);
+});

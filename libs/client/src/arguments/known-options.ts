@@ -1,0 +1,91 @@
+import type {
+  CallOptions,
+  CampaignOptions,
+  ChangeMembersOptions,
+  ConnectOptions,
+  FencedOptions,
+  IncrementOptions,
+  LeaseOptions,
+  LockOptions,
+  NodeOptions,
+  OnceOptions,
+  ReadOptions,
+  RemovePrefixOptions,
+  SetOptions,
+  WriteOptions,
+} from '../options.js';
+import type { FollowOptions, WatchOptions } from '../watch/events.js';
+
+/** `other`: the code that uses the option checks its value. */
+export type OptionType = 'boolean' | 'number' | 'function' | 'AbortSignal' | 'other';
+
+export interface KnownOptions {
+  readonly kind: 'read' | 'write' | 'connect';
+  readonly types: ReadonlyMap<string, OptionType>;
+}
+
+/** The compiler checks that such a list is complete. */
+type Types<Options> = Readonly<Record<keyof Options, OptionType>>;
+
+const node: Types<NodeOptions> = { token: 'other', timeoutMs: 'number', fetch: 'function' };
+const call: Types<CallOptions> = { signal: 'AbortSignal', timeoutMs: 'number' };
+const fenced: Types<FencedOptions> = { fence: 'other', ...call };
+const write: Types<WriteOptions> = { ifIndex: 'number', ifAbsent: 'boolean', ...fenced };
+const lease: Types<LeaseOptions> = { ttlMs: 'number', ...call };
+const campaign: Types<CampaignOptions> = { value: 'other', ...lease };
+const follow: Types<FollowOptions> = { signal: 'AbortSignal', onDisconnect: 'function' };
+
+function known<Options>(kind: KnownOptions['kind'], types: Types<Options>): KnownOptions {
+  return { kind, types: new Map(Object.entries(types)) };
+}
+
+const read = known<ReadOptions>('read', {
+  consistency: 'other',
+  maxStaleMs: 'number',
+  minIndex: 'number',
+  ...call,
+});
+const set = known<SetOptions>('write', { ttlMs: 'number', lease: 'other', ...write });
+const plainRead = known<CallOptions>('read', call);
+const plainWrite = known<CallOptions>('write', call);
+
+/** The options that each call honours. */
+export const knownOptions = {
+  connect: known<ConnectOptions>('connect', { ...node, discover: 'boolean' }),
+  connectNode: known<NodeOptions>('connect', node),
+  get: read,
+  getJson: read,
+  getBytes: read,
+  getEntry: read,
+  list: read,
+  count: read,
+  holder: read,
+  backup: read,
+  set,
+  setJson: set,
+  remove: known<WriteOptions>('write', write),
+  removePrefix: known<RemovePrefixOptions>('write', { all: 'boolean', ...fenced }),
+  txn: plainWrite,
+  increment: known<IncrementOptions>('write', {
+    by: 'number',
+    ttlMs: 'number',
+    lease: 'other',
+    ...fenced,
+  }),
+  once: known<OnceOptions>('write', { ttlMs: 'number', ...fenced }),
+  lease: known<LeaseOptions>('write', lease),
+  lock: known<LockOptions>('write', { lease: 'other', waitMs: 'number', ...campaign }),
+  campaign: known<CampaignOptions>('write', campaign),
+  watch: known<WatchOptions>('read', { after: 'other', progress: 'boolean', ...follow }),
+  mirror: known<FollowOptions>('read', follow),
+  watchHolder: known<FollowOptions>('read', follow),
+  status: plainRead,
+  members: plainRead,
+  memberStatuses: plainRead,
+  changeMembers: known<ChangeMembersOptions>('write', { expectedIndex: 'number', ...call }),
+  transferLeadership: plainWrite,
+  request: plainWrite,
+  download: plainWrite,
+};
+
+export type CallName = keyof typeof knownOptions;

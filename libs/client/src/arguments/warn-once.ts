@@ -1,0 +1,12 @@
+const maxWarnings = 100;
+const warned = new Set<string>();
+
+/** Names a likely mistake, once in a process. The call continues. */
+export function warnOnce(message: string): void {
+  if (warned.has(message) || warned.size >= maxWarnings) return;
+  warned.add(message);
+  // A browser has no process, and a bundler may add one without this method.
+  if (typeof process === 'object' && typeof process.emitWarning === 'function') {
+    process.emitWarning(message, 'QuorateWarning');
+  } else console.warn(`QuorateWarning: ${message}`);
+}

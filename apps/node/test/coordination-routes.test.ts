@@ -53,7 +53,7 @@ describe('a transaction', () => {
       ],
     };
     const all = Array.from({ length: 70 }, (_, i) => ({ ...txn, idempotencyKey: `kept ${i}` }));
-    await batch(n1, all);
+    for (const one of all) await batch(n1, [one]);
     const [oldest, latest] = await batch(n2, [all[0]!, all[69]!]);
     expect(oldest).toMatchObject({ status: 422, error: { code: 'command-failed' } });
     expect(latest).toHaveProperty('results.0.value', 70);
@@ -76,7 +76,7 @@ describe('a transaction', () => {
     expect(await success(send(n1, 'POST /txn', txn))).toMatchObject({ succeeded: false });
   });
 
-  it('whose values do not fit into the answer of a batch can be sent again, and is applied once', async () => {
+  it('whose values do not fit into the answer of a batch does not run, and can be sent again', async () => {
     await success(send(n1, 'PUT /kv/large', '\u0001'.repeat(maxValueBytes)));
     const { id } = await success<SessionOpened>(send(n1, 'POST /sessions'));
     const txn = (sequence: number) => ({
@@ -88,7 +88,8 @@ describe('a transaction', () => {
       session: { id, sequence },
     });
     const [, second] = await batch(n1, [txn(1), txn(2)]);
-    expect(second).toMatchObject({ error: { code: 'answer-too-large', outcome: 'unknown' } });
+    expect(second).toMatchObject({ error: { code: 'answer-too-large', outcome: 'not-applied' } });
+    expect(await (await n1.fetch('/kv/count')).text()).toBe('1');
     expect(await batch(n2, [txn(2)])).toHaveProperty('0.results.0.value', 2);
   });
 

@@ -1,4 +1,4 @@
-export { batchAnswer, leftOut, type Outcome, valueBytesOf } from './batch/batch-answer.js';
+export { batchAnswer, type Outcome, valueBytesOf } from './batch/batch-answer.js';
 export { BatchService } from './batch/batch-service.js';
 export { LeaseService } from './coordination/lease-service.js';
 export { LockService } from './coordination/lock-service.js';

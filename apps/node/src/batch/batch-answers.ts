@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
+import { maxBatchBytes } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
-import { batchAnswer, leftOut, type Outcome, valueBytesOf } from '@quorate/kv';
+import { batchAnswer, type Outcome, valueBytesOf } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { LargeAnswers, SMALL_ANSWER_BYTES } from '../http/large-answers.js';
 
@@ -8,6 +9,11 @@ import { LargeAnswers, SMALL_ANSWER_BYTES } from '../http/large-answers.js';
 @Injectable()
 export class BatchAnswers {
   constructor(private readonly large: LargeAnswers) {}
+
+  /** What the values of an answer may take now. */
+  get roomBytes(): number {
+    return this.large.isFull ? SMALL_ANSWER_BYTES : maxBatchBytes;
+  }
 
   async send(reply: FastifyReply, outcomes: readonly Outcome[]): Promise<void> {
     if (valueBytesOf(outcomes) <= SMALL_ANSWER_BYTES) {
@@ -20,7 +26,7 @@ export class BatchAnswers {
       if (!(error instanceof HttpError)) throw error;
       // The writes are already applied, so only the reads may be refused.
       const refusal = { status: error.status, error: error.body };
-      void reply.send(batchAnswer(outcomes.map((one) => leftOut(one, refusal))));
+      void reply.send(batchAnswer(outcomes, SMALL_ANSWER_BYTES, refusal));
     }
   }
 }

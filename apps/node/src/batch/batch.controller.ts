@@ -40,7 +40,8 @@ export class BatchController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    const outcomes = await this.batches.run(operations, query, this.audit.writerCheck(request));
+    const checkWriter = this.audit.writerCheck(request);
+    const outcomes = await this.batches.run(operations, query, checkWriter, this.answers.roomBytes);
     this.audit.recordRemovals(request, operations, outcomes);
     await this.answers.send(reply, outcomes);
   }

@@ -19,13 +19,18 @@ export class LargeAnswers {
   /** @param maxUnreadBytes of all answers that clients have not read yet */
   constructor(private readonly maxUnreadBytes: number) {}
 
+  /** Whether clients have too much unread data. */
+  get isFull(): boolean {
+    return this.#unreadBytes > this.maxUnreadBytes;
+  }
+
   /** @throws HttpError 429 while clients have too much unread data */
   async sendJson(reply: FastifyReply, encode: () => Buffer): Promise<void> {
     // Another call can end its wait first and start a new pause.
     while (this.#pause !== null) await this.#pause;
     // The client has closed the connection.
     if (reply.raw.destroyed) return;
-    if (this.#unreadBytes > this.maxUnreadBytes) throw overloaded();
+    if (this.isFull) throw overloaded();
     const start = performance.now();
     const json = encode();
     this.#pause = this.#rest(PAUSE_FACTOR * (performance.now() - start));

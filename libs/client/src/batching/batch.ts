@@ -9,7 +9,7 @@ import {
 import type { QuorateError } from '../error.js';
 import type { Endpoint, Schema } from '../http/endpoint.js';
 import type { Query } from '../http/urls.js';
-import type { KeyCall } from '../keys/key-call.js';
+import { isRead, type KeyCall } from '../keys/key-call.js';
 import { sendSingly } from '../keys/single-requests.js';
 import type { Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
@@ -69,6 +69,7 @@ export class Batch {
     let numbered = 0;
     for (const { operation, isOpen } of calls) {
       if (!isOpen || operation.type === 'get' || operation.session !== undefined) continue;
+      if (isRead(operation)) continue;
       if (numbered++ % maxSessionWrites === 0) session = await this.#takeSession(node, signal);
       if (session === null) return;
       operation.session = { id: session.id, sequence: session.nextSequence++ };
@@ -94,7 +95,11 @@ export class Batch {
     const request = { method: 'POST', path: '/batch', query: this.query, json } as const;
     for (const call of calls) call.sending(effectOf(call));
     const results = await node.json(request, resultList(calls.length), signal);
-    return calls.filter((call, i) => this.#settle(node, call, results[i]) === 'again');
+    const renumbered = calls.filter((call, i) => this.#settle(node, call, results[i]) === 'again');
+    // The next answer has the room of the calls that have ended. If none has, the router pauses first. It also sends
+    // all together if one has another failure, because a batch without that write would end its number.
+    const open = calls.filter(({ isOpen }) => isOpen);
+    return open.length < calls.length && open.every(hadNoRoom) ? open : renumbered;
   }
 
   #settle(node: Endpoint, call: KeyCall, result: unknown): 'again' | 'done' {
@@ -104,7 +109,6 @@ export class Batch {
     if (data === undefined) call.attemptFailed(node.notANode(200));
     else if (!('error' in data)) call.resolve(data);
     else if (data.error.code === 'key-not-found') call.resolve(null);
-    else if (data.error.code === 'answer-too-large' && operation.type === 'get') return 'again';
     else return this.#fail(call, node.refusal(data));
     return 'done';
   }
@@ -123,8 +127,12 @@ export class Batch {
   }
 }
 
+function hadNoRoom({ isRepeatable, failure }: KeyCall): boolean {
+  return isRepeatable && failure?.code === 'answer-too-large';
+}
+
 function effectOf({ operation }: KeyCall): Effect {
-  if (operation.type === 'get') return 'read';
+  if (operation.type === 'get' || isRead(operation)) return 'read';
   return operation.session === undefined ? 'write' : 'idempotent-write';
 }
 

@@ -60,6 +60,47 @@ describe('calls at the same time', () => {
     ]);
   });
 
+  it('are sent again at once if the answer had no room for them, and after a pause if it had none for any', async () => {
+    const cluster = new FakeCluster();
+    const noRoom = { status: 413, error: errorBody('answer-too-large', { retryable: true }) };
+    const done = { ...written, succeeded: true, results: [] };
+    cluster.answer(
+      'POST /batch',
+      Response.json({ results: [done, noRoom, noRoom] }),
+      Response.json({ results: [noRoom, noRoom] }),
+    );
+    const db = cluster.connect();
+    const calls = times(3, () => db.txn({ then: [{ type: 'remove', key: 'a' }] }));
+    expect(await after(0, calls)).toBe('open');
+    expect(sizes(cluster)).toEqual([3, 2]);
+    expect(await after(1000, calls)).toEqual([done, done, done]);
+  });
+
+  it('are sent again together if one had no room and an earlier one is in doubt', async () => {
+    const cluster = new FakeCluster();
+    const results = [
+      written,
+      { status: 504, error: errorBody('deadline', { outcome: 'unknown', retryable: true }) },
+      { status: 413, error: errorBody('answer-too-large', { retryable: true }) },
+    ];
+    cluster.answer('POST /batch', Response.json({ results }));
+    const db = cluster.connect();
+    const remove = { type: 'remove', key: 'a' } as const;
+    await after(
+      1000,
+      Promise.all([db.set('a', '1'), db.set('b', '1'), db.txn({ then: [remove] })]),
+    );
+    expect(sizes(cluster)).toEqual([3, 2]);
+  });
+
+  it('need no session and are sent again if they are transactions that only read', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('POST /batch', lost);
+    const call = cluster.connect().txn({ then: [{ type: 'get', key: 'a' }] });
+    expect(await after(1000, call)).toMatchObject({ succeeded: true });
+    expect(numbers(cluster)).toEqual([null, null]);
+  });
+
   it('put one listener on a signal that they share, and remove it', async () => {
     const db = new FakeCluster().connect();
     const { signal } = new AbortController();
@@ -95,6 +136,22 @@ describe('a write', () => {
     cluster.answer('POST /batch', lost, failed(status, code));
     expect(await after(100, cluster.connect().set('a', '1'))).toMatchObject({ code, outcome });
     expect(sizes(cluster)).toEqual([1, 1]);
+  });
+
+  it('succeeds after the process was blocked for longer than its session and its connection last', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(0, db.set('a', '1'));
+    // Unlike `after`, this runs no timer.
+    vi.setSystemTime(Date.now() + 90_000);
+    const answers = [lost];
+    cluster.intercept = ({ operations: [write] }) => {
+      if (write?.type !== 'set') return undefined;
+      const isExpired = write.session?.id === 1;
+      return answers.pop() ?? (isExpired ? failed(409, 'session-expired') : undefined);
+    };
+    expect(await after(1000, db.set('a', '2'))).toEqual(written);
+    expect(numbers(cluster).slice(1)).toEqual(Array(2).fill({ id: 2, sequence: 1 }));
   });
 
   it('still has a session after a proxy has refused the size of another', async () => {

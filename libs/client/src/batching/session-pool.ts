@@ -4,6 +4,8 @@ import type { Nodes } from '../routing/nodes.js';
 
 /** A session that is not used for this time is closed. So none needs keep-alives, and an idle client holds none. */
 const idleMs = 5000;
+/** Timers do not run while a process is blocked or suspended. After this time, a session may expire in the next call. */
+const staleMs = 2 * idleMs;
 /** A session that cannot be closed in this time expires instead. */
 const closeTimeoutMs = 1000;
 
@@ -11,6 +13,8 @@ const closeTimeoutMs = 1000;
 export interface Session {
   readonly id: number;
   nextSequence: number;
+  /** When a batch last took it. By the wall clock, which also counts while the machine is suspended. */
+  takenAt: number;
 }
 
 /** The open sessions that no batch is using. */
@@ -20,15 +24,21 @@ export class SessionPool {
 
   constructor(private readonly nodes: Nodes) {}
 
-  /** Takes the session that was used last, so that those that are no longer needed stay idle. */
+  /**
+   * Takes the session that was used last, so that those that are no longer needed stay idle. A stale one is left to its
+   * timer: if it had expired and the first attempt got no answer, the write could not be sent again.
+   */
   async take(node: Endpoint, signal: AbortSignal): Promise<Session> {
-    const idle = this.#idle.pop();
-    if (idle !== undefined) {
+    const takenAt = Date.now();
+    const idle = this.#idle.at(-1);
+    if (idle !== undefined && Math.abs(takenAt - idle.session.takenAt) < staleMs) {
+      this.#idle.pop();
       clearTimeout(idle.timer);
+      idle.session.takenAt = takenAt;
       return idle.session;
     }
     const { id } = await node.json({ method: 'POST', path: '/sessions' }, SessionOpened, signal);
-    return { id, nextSequence: 1 };
+    return { id, nextSequence: 1, takenAt };
   }
 
   release(session: Session): void {

@@ -46,6 +46,12 @@ export interface KeySender {
   close(): Promise<void>;
 }
 
+/** Whether the operation can change nothing. It then needs no session, and can always be sent again. */
+export function isRead(operation: KeyOperation): boolean {
+  if (operation.type !== 'txn') return operation.type === 'get';
+  return [...(operation.then ?? []), ...(operation.else ?? [])].every(({ type }) => type === 'get');
+}
+
 /** What an operation adds to a batch. A transaction counts with each of its conditions and operations. */
 export function sizeOf(operation: KeyOperation): { parts: number; characters: number } {
   if (operation.type !== 'txn') return { parts: 1, characters: charactersOf(operation) };

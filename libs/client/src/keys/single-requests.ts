@@ -3,7 +3,7 @@ import type { QuorateError } from '../error.js';
 import type { Endpoint, HttpRequest } from '../http/endpoint.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
-import { type KeyCall, type KeySender, targetOf } from './key-call.js';
+import { isRead, type KeyCall, type KeySender, targetOf } from './key-call.js';
 import { decodeValue, encodeValue } from './values.js';
 
 /** Each request in flight needs a connection. */
@@ -36,7 +36,7 @@ export async function sendSingly(
 async function sendOne(node: KnownNode, call: KeyCall, signal: AbortSignal): Promise<void> {
   const { type } = call.operation;
   const request = requestOf(call);
-  call.sending(type === 'get' ? 'read' : 'write');
+  call.sending(isRead(call.operation) ? 'read' : 'write');
   try {
     if (type === 'get') call.resolve(await foundIn(node, await node.send(request, signal)));
     else if (type === 'txn') {

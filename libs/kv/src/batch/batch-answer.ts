@@ -1,6 +1,7 @@
 import {
   type BatchAnswer,
   type BatchFailure,
+  type BatchResult,
   maxBatchBytes,
   type Removed,
   type Written,
@@ -14,13 +15,13 @@ import type { StoredValue } from '../store/stored-keys.js';
 export type Outcome = StoredValue | Written | Removed | (Written & TxnDone) | BatchFailure;
 
 /** A control character takes this many bytes of JSON. */
-const MAX_ESCAPED_BYTES = 6;
+export const MAX_ESCAPED_BYTES = 6;
 
-const noRoom: BatchFailure = {
+export const noRoom: BatchFailure = {
   status: 413,
   error: errorBody(
     'answer-too-large',
-    `The values of one answer may take ${maxBatchBytes} bytes. Read this key in another request.`,
+    'The answer has no room for the values of this operation. Nothing was changed. Send it in another request.',
     { retryable: true },
   ),
 };
@@ -34,27 +35,39 @@ function readBytesOf(outcome: Outcome): number {
   return 'bytes' in outcome ? outcome.bytes : 0;
 }
 
-/** Replaces an outcome that has values by the failure. Other outcomes are small, and stay. */
-export function leftOut(outcome: Outcome, failure: BatchFailure): Written | BatchFailure {
-  if ('value' in outcome) return failure;
-  if (!('results' in outcome)) return outcome;
-  if (!outcome.results.some(({ type }) => type === 'get')) return txnAnswer(outcome);
-  const message = `The transaction ran at index ${outcome.index}, but the answer has no room for its values. To get them, send it again with the same sequence number or idempotency key.`;
-  return { status: failure.status, error: { ...failure.error, message, outcome: 'unknown' } };
-}
-
-/** Encodes the values up to the limit. The first one always fits, so a client that asks again makes progress. */
-export function batchAnswer(outcomes: readonly Outcome[]): BatchAnswer {
-  const fitsSurely = valueBytesOf(outcomes) * MAX_ESCAPED_BYTES <= maxBatchBytes;
-  let room = maxBatchBytes;
-  const results = outcomes.map((outcome) => {
+/**
+ * Encodes the values that fit into `roomBytes`, and replaces the others by the failure. With the default, at least one
+ * fits, so a client that asks again makes progress.
+ */
+export function batchAnswer(
+  outcomes: readonly Outcome[],
+  roomBytes = maxBatchBytes,
+  failure = noRoom,
+): BatchAnswer {
+  const fitsSurely = valueBytesOf(outcomes) * MAX_ESCAPED_BYTES <= roomBytes;
+  let room = roomBytes;
+  const encode = (outcome: Outcome): BatchResult => {
     if (!('value' in outcome || 'results' in outcome)) return outcome;
-    if (readBytesOf(outcome) > room) return leftOut(outcome, noRoom);
+    if (readBytesOf(outcome) > room) return leftOut(outcome, failure);
     const found = 'value' in outcome ? foundValue(outcome) : txnAnswer(outcome);
     if (!fitsSurely) {
       room -= Buffer.byteLength(JSON.stringify('value' in found ? found.value : found.results));
     }
-    return room < 0 ? leftOut(outcome, noRoom) : found;
-  });
-  return { results };
+    return room < 0 ? leftOut(outcome, failure) : found;
+  };
+  // Transactions that have written come first, because the other values can be read again.
+  const first = outcomes.map((outcome) => (hasWritten(outcome) ? encode(outcome) : null));
+  return { results: outcomes.map((outcome, i) => first[i] ?? encode(outcome)) };
+}
+
+function hasWritten(outcome: Outcome): outcome is Written & TxnDone {
+  return 'results' in outcome && outcome.results.some(({ type }) => type !== 'get');
+}
+
+/** A transaction without values is small, and stays. */
+function leftOut(outcome: Outcome, failure: BatchFailure): BatchResult {
+  if (!hasWritten(outcome)) return failure;
+  if (!outcome.results.some(({ type }) => type === 'get')) return txnAnswer(outcome);
+  const message = `The transaction ran at index ${outcome.index}, but the answer has no room for its values. To get them, send it again with the same sequence number or idempotency key.`;
+  return { status: failure.status, error: { ...failure.error, message, outcome: 'unknown' } };
 }

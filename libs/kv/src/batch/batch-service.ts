@@ -1,4 +1,10 @@
-import type { BatchFailure, BatchOperation, BatchTxn, SessionOpened } from '@quorate/contract';
+import {
+  type BatchFailure,
+  type BatchOperation,
+  type BatchTxn,
+  maxBatchBytes,
+  type SessionOpened,
+} from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftError, type RaftNode } from '@quorate/raft';
 import { checkKey, valueOf, wellFormed } from '../requests/checks.js';
@@ -8,7 +14,8 @@ import { writeOptions } from '../requests/kv-options.js';
 import type { KvService, ReadOptions, RequestOptions } from '../requests/kv-service.js';
 import { raftHttpError } from '../requests/raft-http-error.js';
 import type { StoredValue } from '../store/stored-keys.js';
-import type { Outcome } from './batch-answer.js';
+import { withoutRoom } from './answer-room.js';
+import { noRoom, type Outcome } from './batch-answer.js';
 
 /** Short, because a client that ends without closing its session occupies one of the cluster's 10,000 that long. */
 const SESSION_TTL_MS = 30_000;
@@ -26,17 +33,19 @@ export class BatchService {
   /**
    * Resolves when all operations have ended, with their outcomes in the same order.
    * @param checkWriter throws an HttpError if the sender may not write
+   * @param roomBytes what the values in the answer may take
    */
   async run(
     operations: readonly (Get | Write)[],
     options: ReadOptions,
     checkWriter: () => void,
+    roomBytes = maxBatchBytes,
   ): Promise<Outcome[]> {
     const gets = operations.filter((operation) => operation.type === 'get');
     const writes = operations.filter((operation) => operation.type !== 'get');
     const [read, written] = await Promise.all([
       this.readAll(gets, options),
-      this.writeAll(writes, options, checkWriter),
+      this.writeAll(writes, options, checkWriter, roomBytes),
     ]);
     read.reverse();
     written.reverse();
@@ -75,8 +84,10 @@ export class BatchService {
     writes: readonly Write[],
     { forward }: RequestOptions,
     checkWriter: () => void,
+    roomBytes: number,
   ): Promise<Outcome[]> {
     const lowest = lowestSequences(writes);
+    const refused = withoutRoom(writes, roomBytes, (key) => this.kv.localValueBytes(key));
     return Promise.all(
       writes.map(async (write) => {
         try {
@@ -86,6 +97,7 @@ export class BatchService {
             acknowledgedBelow: lowest.get(write.session.id) ?? 1,
           };
           if (write.type === 'txn') {
+            if (refused.has(write)) return noRoom;
             const { key } = writeOptions({ forward }, { 'idempotency-key': write.idempotencyKey });
             return await this.kv.transact(write, { forward, key, session }, checkWriter);
           }

@@ -181,6 +181,11 @@ export class KvService {
     return this.read(() => keys.map((key) => this.machine.store.get(key)), options);
   }
 
+  /** The size of a value at this node, which may be behind the leader. 0 if there is no such key. */
+  localValueBytes(key: string): number {
+    return this.machine.store.get(key)?.value.length ?? 0;
+  }
+
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
   find(query: KeysQuery): Promise<Listing> {
     const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter, contains } = query;

@@ -17,4 +17,4 @@ export { type Lane, LinkConditions } from './world/link-conditions.js';
 export { Network } from './world/network.js';
 export { NetworkTransport } from './world/network-transport.js';
 export type { Process } from './world/process.js';
-export type { ProcessWatch, Spectator } from './world/spectator.js';
+export type { Spectator } from './world/spectator.js';

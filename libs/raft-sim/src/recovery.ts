@@ -14,7 +14,7 @@ const retryMs = 50;
 
 /**
  * Checks liveness at the end of a run, when all faults are healed (paper §5.6). Every node must be a voter
- * again, serve a write and a read, and have applied the same log. Each step returns null, or what is missing
+ * again, serve a write and a read, have its features switched on, and have applied the same log. Each step returns null, or what is missing
  * after its time limit.
  */
 export class Recovery {
@@ -25,7 +25,9 @@ export class Recovery {
   ) {}
 
   async run(): Promise<string | null> {
-    return (await this.form()) ?? (await this.serve()) ?? (await this.agree());
+    return (
+      (await this.form()) ?? (await this.serve()) ?? (await this.switchOn()) ?? (await this.agree())
+    );
   }
 
   private async form(): Promise<string | null> {
@@ -71,18 +73,26 @@ export class Recovery {
     return `after ${serveMs} ms, these calls have not succeeded: ${[...missing].join(', ')}`;
   }
 
+  private async switchOn(): Promise<string | null> {
+    const waiting = () =>
+      this.cluster.running().flatMap(({ raft }) => raft.features.status.waiting);
+    if (await this.within(formMs, () => waiting().length === 0)) return null;
+    const names = new Set(waiting().map(({ feature }) => feature));
+    return `after ${formMs} ms, these features are still off: ${[...names].join(', ')}`;
+  }
+
   private async agree(): Promise<string | null> {
     const { cluster } = this;
     const isEqual = () => {
       const last = cluster.leader()?.core.lastIndex;
-      return cluster.running().every(({ appliedIndex, core }) => {
-        return appliedIndex === last && core.commitIndex === last && core.lastIndex === last;
+      return cluster.running().every(({ raft, core }) => {
+        return raft.marks.applied === last && core.commitIndex === last && core.lastIndex === last;
       });
     };
     if (await this.within(agreeMs, isEqual)) return null;
     const states = cluster
       .running()
-      .map(({ id, core, appliedIndex }) => `${id} at ${appliedIndex} of ${core.lastIndex}`);
+      .map(({ id, core, raft }) => `${id} at ${raft.marks.applied} of ${core.lastIndex}`);
     return `after ${agreeMs} ms, the leader is ${this.leaderInWords()}, and the nodes have applied: ${states.join(', ')}`;
   }
 

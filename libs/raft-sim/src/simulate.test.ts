@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import type { Tap } from '@quorate/raft';
 import { type Effects, type Input, RaftCore } from '@quorate/raft/internals';
 import { addCounts, noCounts } from './counts.js';
 import { faultKinds, formatReport, simulate } from './index.js';
 import { rules } from './oracles/rules.js';
 import { Timeline } from './time/timeline.js';
-import type { ProcessWatch } from './world/spectator.js';
+import type { Process } from './world/process.js';
 
 /** Enough seeds that each kind of fault occurs. */
-const seeds = [3, 7, 9, 12, 34, 36, 44, 53, 59, 64, 66, 67];
+const seeds = [1, 9, 12, 32, 34, 38, 47, 48, 51, 52, 63, 70];
 const sizes = [3, 5, 4, 3, 5, 2, 1];
 /** Half as long as in `test:long`. */
 const durationMs = 10_000;
@@ -82,8 +83,8 @@ test('a violation is reported with its seed, its rule and the latest events, one
 test('a run is the same whether it is watched or not', async () => {
   const options = { seed: 11, nodes: 5, durationMs: 5000, storyLines: 100_000 };
   let received = 0;
-  const watch: ProcessWatch = {
-    told: () => undefined,
+  const tap: Tap = {
+    lost: () => undefined,
     sent: () => 1,
     received: ({ traceId }) => (received += traceId ?? 0),
     changed: () => undefined,
@@ -91,7 +92,7 @@ test('a run is the same whether it is watched or not', async () => {
   const spectator = {
     timeline: new Timeline(),
     clusterCreated: () => undefined,
-    processStarted: () => watch,
+    processStarted: ({ raft }: Process) => raft.tap(tap),
   };
   const watched = await simulate({ ...options, spectator });
   expect(received).toBeGreaterThan(100);

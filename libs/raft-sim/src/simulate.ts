@@ -92,6 +92,7 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   );
   const context = { cluster, administrator, caller, random: random.fork() };
   const faults = new Faults(context, weather.faults);
+  oracles.features.watch(cluster.nodes);
   const isBroken = () => journal.violation !== null;
   spectator?.clusterCreated(cluster);
 

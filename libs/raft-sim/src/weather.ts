@@ -18,6 +18,8 @@ export interface Weather {
   readonly elections: readonly [Elections, ...Elections[]];
   readonly limits: Limits;
   readonly leaseReads: boolean;
+  /** Whether a leader removes nodes that have been silent for a short time. */
+  readonly hasAutopilot: boolean;
   readonly diskMs: Span;
   readonly segmentBytes: number;
   readonly largeBytes: number;
@@ -73,6 +75,7 @@ export function drawWeather(random: Random): Weather {
     },
     faultsFromMs: random.pick([0, 1500, 3000]),
     elections: isNarrow(timing) ? [defaultElections] : elections(random),
+    hasAutopilot: random.chance(0.25),
   };
   return random.chance(copiesChance) ? withCopies(weather) : weather;
 }

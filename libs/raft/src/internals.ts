@@ -4,7 +4,6 @@
  * @module
  */
 export { MalformedMessageError } from './codec/malformed.js';
-export { readMessage } from './codec/message.js';
 export {
   decodeConfiguration,
   encodeConfiguration,
@@ -26,55 +25,18 @@ export {
 export { isQuorum, majority, reachedByMajority } from './core/quorum.js';
 export { RaftCore } from './core/raft-core.js';
 export type { RaftState } from './core/raft-state.js';
-export type { CoreStatus } from './core/status.js';
-export {
-  type Call,
-  type CallTerms,
-  type Order,
-  type Placed,
-  Proposal,
-  Read,
-  type ReadNeeds,
-  Single,
-} from './node/calls/call.js';
+export type { ReadNeeds } from './node/calls/call.js';
 export { AddressBook } from './node/cluster/address-book.js';
-export { AddressRecorder } from './node/cluster/address-recorder.js';
-export { Admission } from './node/cluster/admission.js';
-export { ClusterIdentity } from './node/cluster/cluster-identity.js';
-export type { CheckedAddress, DialerVerdict } from './node/cluster/member-address.js';
-export { Notes } from './node/cluster/notes.js';
-export { RollbackWatch } from './node/cluster/rollback-watch.js';
-export { PeerAddresses } from './node/cluster/peer-addresses.js';
-export { type Core, Driver, type DriverParts } from './node/driver.js';
-export { LogIo } from './node/effects/log-io.js';
 export { setElectionDeadline } from './node/election-deadline.js';
-export type { Ending } from './node/ending.js';
 export type { Applied } from './node/sessions/applied.js';
+export type { NodeParts } from './node/node-parts.js';
 export { LogView } from './node/log-view.js';
 export type { SimulatedNodeOptions } from './node/options.js';
 export { applyWith } from './node/sessions/command-failure.js';
 export { Replica } from './node/sessions/replica.js';
-export {
-  decodeSessionEntry,
-  encodeSessionEntry,
-  type SessionEntry,
-} from './node/sessions/session-entry.js';
-export type { SessionImage } from './node/sessions/session-image.js';
-export { type OpenedVolume, openVolume } from './node/snapshots/open-volume.js';
-export { Claims } from './node/founding/claims.js';
-export { Founder, type FounderPorts, type Founding } from './node/founding/founder.js';
-export { Readmission, type ReadmissionPorts } from './node/founding/readmission.js';
-export {
-  decideFounding,
-  type EmptyNode,
-  type FoundingDecision,
-  type FoundingView,
-  quietMs,
-  type Reply,
-} from './node/founding/rule.js';
-export { SnapshotIo, type SnapshotMachine } from './node/snapshots/snapshot-io.js';
-export { EventRing } from './node/watching/event-ring.js';
-export { Tapping } from './node/watching/tap.js';
+export { decodeSessionEntry, encodeSessionEntry } from './node/sessions/session-entry.js';
+export type { FounderPorts } from './node/founding/founder.js';
+export type { Reply } from './node/founding/rule.js';
 export { FileLog } from './storage/file-log.js';
 export {
   type Fault as FileFault,

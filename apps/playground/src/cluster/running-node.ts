@@ -1,13 +1,7 @@
 import { FaultsService } from '@quorate/admin';
 import { type KvResult, KvStateMachine, WatchHub } from '@quorate/kv';
 import { nodeStatus, TraceService } from '@quorate/observe';
-import {
-  type Clock,
-  faultyTransport,
-  type InitialMember,
-  RaftNode,
-  type Transport,
-} from '@quorate/raft';
+import { faultyTransport, type InitialMember, RaftNode, type Transport } from '@quorate/raft';
 import {
   type CoreOptions,
   FileLog,
@@ -78,7 +72,7 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     },
     { historyBytes },
   );
-  const transport = new NetworkTransport(address, network, lifetime, timeline);
+  const transport = new NetworkTransport(address, network, lifetime);
   const log = new FileLog({
     dir,
     files,
@@ -99,7 +93,7 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     initialMembers: parts.initialMembers,
     // The visitor should see the first election at once.
     foundingWaitMs: 0,
-    clock: clockOf(parts),
+    clock: lifetime.clock(startTime),
     random: () => random.next(),
     createCore: (coreOptions) =>
       safety.core(id, parts.createCore(withFixedTimeouts(coreOptions, parts))),
@@ -147,21 +141,6 @@ function withFixedTimeouts(options: CoreOptions, { electionTimeoutMs }: NodePart
     return fixed === null ? options.random() : (fixed - min) / (max - min);
   };
   return { ...options, random };
-}
-
-/** The clock of the process: it stops while the process is paused. */
-function clockOf({ lifetime, timeline }: NodeParts): Clock {
-  const setTimer: Clock['setTimer'] = (delayMs, fire) =>
-    lifetime.setTimer(delayMs, () => {
-      timeline.expectPromises();
-      fire();
-    });
-  return {
-    now: () => lifetime.now,
-    wall: () => startTime + lifetime.wall,
-    setTimer,
-    soon: (fire) => void setTimer(0, fire),
-  };
 }
 
 /** Also the id of the cluster, if this node founds one. */

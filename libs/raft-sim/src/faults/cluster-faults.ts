@@ -1,15 +1,16 @@
 import type { Fault } from './fault.js';
 import { victim } from './node-faults.js';
 
+const options = { timeoutMs: 1500 };
+
 /** Transfers leadership. This is no failure, but other faults may happen at the same time. */
 export const transfer: Fault = {
   lastsMs: [0, 0],
   inject({ cluster, caller, random }) {
     const leader = cluster.leader();
     if (leader === undefined) return null;
-    const to = random.chance(0.5) ? null : random.pick(cluster.nodes).id;
-    const order = { type: 'transfer-leadership', to } as const;
-    caller.order(leader, { timeoutMs: 1500, forward: false }, order, () => undefined);
+    const to = random.chance(0.5) ? undefined : random.pick(cluster.nodes).id;
+    caller.order(leader, 'transfer', options, () => leader.raft.transferLeadership(to, options));
     return () => undefined;
   },
 };
@@ -20,8 +21,8 @@ export const election: Fault = {
   inject({ cluster, caller, random }) {
     const running = cluster.running();
     if (running.length === 0) return null;
-    const options = { timeoutMs: 1500, forward: false };
-    caller.order(random.pick(running), options, { type: 'campaign' }, () => undefined);
+    const process = random.pick(running);
+    caller.order(process, 'campaign', options, () => process.raft.campaign(options));
     return () => undefined;
   },
 };

@@ -51,6 +51,8 @@ export const faultKinds = [
   'copied-volume',
   'rollback',
   'interrupted-readmission',
+  'shutdown',
+  'upgrade',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];

@@ -1,5 +1,6 @@
 import type { Span } from '../time/random.js';
 import { demotion, election, removal, transfer } from './cluster-faults.js';
+import { shutdown, upgrade } from './deployment-faults.js';
 import {
   damage,
   diskFailure,
@@ -66,6 +67,8 @@ const faults: Readonly<Record<FaultKind, Fault>> = {
   'copied-volume': copiedVolume,
   rollback,
   'interrupted-readmission': interruptedReadmission,
+  shutdown,
+  upgrade,
 };
 
 export interface FaultsOptions {

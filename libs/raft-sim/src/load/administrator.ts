@@ -1,4 +1,4 @@
-import type { Member, MembershipChange, NodeId } from '@quorate/raft';
+import type { Member, MembershipChanges, NodeId } from '@quorate/raft';
 import { findMember, isQuorum } from '@quorate/raft/internals';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
@@ -14,6 +14,11 @@ const checkEveryMs: Span = [50, 1500];
 const timeoutMs = 2000;
 const togetherChance = 0.5;
 const expectingChance = 0.3;
+
+interface Change {
+  readonly type: keyof MembershipChanges;
+  readonly node: SimNode;
+}
 
 /**
  * Bootstraps the cluster, unless its nodes do that themselves. Then restores the membership again and again:
@@ -79,17 +84,24 @@ export class Administrator {
     }
     const changes = this.wantedChanges();
     if (changes.length === 0) return;
-    const expectedIndex = this.random.chance(expectingChance) ? committed.index : null;
+    const expectation = this.random.chance(expectingChance) && { expectedIndex: committed.index };
+    const options = { timeoutMs, ...expectation };
     const process = this.memberToAsk();
     if (process === null) return;
     this.busy = true;
     this.withTimeout((ended) => {
-      const change = { changes, expectedIndex };
-      const order = { type: 'change-membership', change, forward: true } as const;
-      this.caller.order(process, { timeoutMs, forward: true }, order, (succeeded) => {
-        if (succeeded) this.asked.clear();
-        ended();
-      });
+      const wanted = together(changes);
+      const change = () => process.raft.membership.change(wanted, options);
+      this.caller.order(
+        process,
+        `change ${JSON.stringify(wanted)}`,
+        options,
+        change,
+        (succeeded) => {
+          if (succeeded) this.asked.clear();
+          ended();
+        },
+      );
     });
   }
 
@@ -106,50 +118,42 @@ export class Administrator {
 
   /** Bootstraps the first node. Repeated if the node crashed before its first entry was durable. */
   private bootstrap(): void {
-    const [node] = this.cluster.nodes;
-    const founder = node?.process;
-    if (node === undefined || !founder || founder.core.lastIndex > 0) return;
+    const founder = this.cluster.nodes[0]?.process;
+    if (!founder || founder.core.lastIndex > 0) return;
     this.busy = true;
-    this.withTimeout((ended) =>
-      founder.found(() => {
-        const member: Member = {
-          ...described(node, founder.incarnation),
-          role: 'voter',
-          promote: false,
-        };
-        const order = { type: 'bootstrap', member } as const;
-        this.caller.order(founder, { timeoutMs, forward: true }, order, ended);
-      }),
-    );
+    const options = { timeoutMs };
+    const found = () => founder.raft.bootstrap(options);
+    this.withTimeout((ended) => this.caller.order(founder, 'bootstrap', options, found, ended));
   }
 
   /**
    * One of the wanted changes, or all of them at once. If a member has lost its data, only changes that add
    * it again: no other change can succeed before.
    */
-  private wantedChanges(): readonly MembershipChange[] {
+  private wantedChanges(): readonly Change[] {
     const { nodes, committed } = this.cluster;
     const changes = this.random.shuffled(nodes).flatMap((node) => this.wantedFor(node) ?? []);
     const lost = committed.members.find((member) => !this.cluster.isIntact(member));
     const possible =
       lost === undefined
         ? changes
-        : changes.filter((change) => change.type === 'add' && change.member.id === lost.id);
+        : changes.filter((change) => change.type === 'add' && change.node.id === lost.id);
     return this.random.chance(togetherChance) ? possible : possible.slice(0, 1);
   }
 
-  private wantedFor(node: SimNode): MembershipChange | undefined {
+  private wantedFor(node: SimNode): Change | undefined {
     const { id, volume } = node;
     if (volume === null) return undefined;
     const { incarnation } = volume;
     const member = findMember(this.cluster.committed, id);
     if (member?.incarnation !== incarnation) {
       if (member === undefined ? this.away.has(id) : this.isReadmitted) return undefined;
-      return { type: 'add', member: { ...described(node, incarnation), promote: true } };
+      return { type: 'add', node };
     }
-    if (this.away.has(id)) return { type: 'remove', id };
-    if (this.learning.has(id)) return member.role === 'voter' ? { type: 'demote', id } : undefined;
-    return member.role === 'learner' && !member.promote ? { type: 'promote', id } : undefined;
+    if (this.away.has(id)) return { type: 'remove', node };
+    if (this.learning.has(id))
+      return member.role === 'voter' ? { type: 'demote', node } : undefined;
+    return member.role === 'learner' && !member.promote ? { type: 'promote', node } : undefined;
   }
 
   /**
@@ -176,6 +180,14 @@ export class Administrator {
   }
 }
 
-function described({ id, address }: SimNode, incarnation: string) {
-  return { id, incarnation, address, attributes: {} };
+function together(changes: readonly Change[]): MembershipChanges {
+  const nodes = (wanted: Change['type']) =>
+    changes.flatMap(({ type, node }) => (type === wanted ? node : []));
+  const ids = (wanted: Change['type']) => nodes(wanted).map(({ id }) => id);
+  return {
+    add: nodes('add').map(({ id, address }) => ({ id, address })),
+    promote: ids('promote'),
+    demote: ids('demote'),
+    remove: ids('remove'),
+  };
 }

@@ -1,16 +1,5 @@
 import { type LogIndex, type Proposed, RaftError } from '@quorate/raft';
-import {
-  type Call,
-  type CallTerms,
-  encodeSessionEntry,
-  type Order,
-  type Placed,
-  Proposal,
-  Read,
-  type ReadNeeds,
-  type SessionEntry,
-  Single,
-} from '@quorate/raft/internals';
+import type { ReadNeeds } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import { describeAction, describeValue } from '../linearizability/operation.js';
 import type { History, WriteRequest } from '../oracles/history.js';
@@ -36,7 +25,7 @@ export interface ReadRequest {
 }
 
 /** Functions for the end of a call. `describe` formats its result for the story. */
-interface Ends<T> {
+export interface Ends<T> {
   readonly describe: (value: T) => string;
   readonly resolve: (value: T) => void;
   readonly reject: (error: RaftError) => void;
@@ -46,7 +35,7 @@ interface Ends<T> {
 type Ended = (succeeded: boolean) => void;
 
 /**
- * Submits calls to a process and reports their results to the history. If a process is alive and a call does
+ * Calls the node of a process, and reports their results to the history. If a process is alive and a call does
  * not end in time, a rule is broken.
  */
 export class Caller {
@@ -65,7 +54,8 @@ export class Caller {
   ): void {
     const write = this.history.beginWrite(wanted);
     const name = `write ${write.id} (key ${write.key}: ${describeAction(write.action)})`;
-    const settle = this.settle<Proposed<Observation>>(process, name, options, {
+    const start = () => process.raft.propose(write.data, options);
+    this.call<Proposed<Observation>>(process, name, options, start, {
       describe: ({ index, result }) => `done at ${index}, ${describeObservation(result)}`,
       resolve: ({ index, result }) => {
         this.history.acknowledged(write, index, result);
@@ -77,33 +67,16 @@ export class Caller {
         ended(false);
       },
     });
-    const command = { type: 'command', data: write.data } as const;
-    const make = (terms: CallTerms) => new Proposal(command, terms, settle(terms));
-    this.submit(process, name, options, make);
-  }
-
-  /** Submits one attempt of a command that is applied once. The client decides how to continue. */
-  propose(
-    process: Process,
-    name: string,
-    options: CallerOptions,
-    entry: SessionEntry,
-    ends: Ends<Proposed<Observation>>,
-  ): void {
-    const command = { type: 'session', data: encodeSessionEntry(entry) } as const;
-    const settle = this.settle(process, name, options, ends);
-    const repeatable = true;
-    const make = (terms: CallTerms) => new Proposal(command, terms, settle(terms), { repeatable });
-    this.submit(process, name, options, make);
   }
 
   read(process: Process, options: CallerOptions, { key, needs }: ReadRequest, ended: Ended): void {
     const read = this.history.beginRead(key, needs);
     const name = `${needs.consistency} read of key ${key}`;
-    const settle = this.settle<unknown>(process, name, options, {
-      describe: (observation) => describeObservation(observation as Observation),
+    const start = () => process.raft.read(() => process.ledger.read(key), { ...options, ...needs });
+    this.call(process, name, options, start, {
+      describe: describeObservation,
       resolve: (observation) => {
-        this.history.answered(read, process.id, observation as Observation);
+        this.history.answered(read, process.id, observation);
         ended(true);
       },
       reject: () => {
@@ -111,62 +84,57 @@ export class Caller {
         ended(false);
       },
     });
-    const make = (terms: CallTerms) =>
-      new Read(() => process.ledger.read(key), needs, terms, settle(terms));
-    this.submit(process, name, options, make);
   }
 
-  order(process: Process, options: CallerOptions, order: Order, ended: Ended): void {
-    const settle = this.settle<Placed | null>(process, order.type, options, {
+  /** Makes a call whose result does not matter. */
+  order(
+    process: Process,
+    name: string,
+    options: Pick<CallerOptions, 'timeoutMs'>,
+    start: () => Promise<unknown>,
+    ended: Ended = () => undefined,
+  ): void {
+    this.call(process, name, options, start, {
       describe: () => 'done',
       resolve: () => ended(true),
       reject: () => ended(false),
     });
-    const make = (terms: CallTerms) => new Single(order, terms, settle(terms));
-    this.submit(process, order.type, options, make);
   }
 
-  private submit(
+  /** Starts a call when the process is awake, and checks that it ends in time. */
+  call<T>(
     process: Process,
     name: string,
-    { timeoutMs, forward }: CallerOptions,
-    make: (terms: CallTerms) => Call<Observation>,
+    { timeoutMs }: Pick<CallerOptions, 'timeoutMs'>,
+    start: () => Promise<T>,
+    ends: Ends<T>,
   ): void {
-    this.journal.log('client', () => `${name} at ${process.id}, ${timeoutMs.toFixed(0)} ms`);
-    process.submit(timeoutMs, forward, make);
-  }
-
-  /** Checks that a call ends once and in time. */
-  private settle<T>(process: Process, name: string, { timeoutMs }: CallerOptions, ends: Ends<T>) {
-    return ({ deadline }: CallTerms) => {
-      let settled = false;
-      const settling = (how: string) => {
-        this.journal.log('client', () => `${name} at ${process.id}: ${how}`);
-        if (settled) {
-          this.journal.violate(rules.everyCallEnds, `${name} at ${process.id} has ended twice`);
-        }
-        settled = true;
-      };
-      this.checkAt(process, deadline, () => {
-        if (settled) return;
-        const detail = `${name} at ${process.id} has not ended after ${timeoutMs.toFixed(0)} ms`;
-        this.journal.violate(rules.everyCallEnds, detail);
-      });
-      return {
-        resolve: (value: T) => {
-          settling(ends.describe(value));
-          ends.resolve(value);
-        },
-        reject: (error: unknown) => {
-          if (error instanceof RaftError) {
-            settling(`${error.code}, ${error.outcome}`);
-            ends.reject(error);
-          } else {
-            this.journal.violate(rules.everyCallEnds, `${name} threw ${String(error)}`);
-          }
-        },
-      };
+    const { journal } = this;
+    const { id, lifetime } = process;
+    journal.log('client', () => `${name} at ${id}, ${timeoutMs.toFixed(0)} ms`);
+    let hasEnded = false;
+    const end = (how: string) => {
+      journal.log('client', () => `${name} at ${id}: ${how}`);
+      hasEnded = true;
     };
+    const resolve = (value: T) => {
+      end(ends.describe(value));
+      ends.resolve(value);
+    };
+    const reject = (error: unknown) => {
+      if (error instanceof RaftError) {
+        end(`${error.code}, ${error.outcome}`);
+        ends.reject(error);
+      } else journal.violate(rules.everyCallEnds, `${name} threw ${String(error)}`);
+    };
+    lifetime.enter(() => {
+      this.checkAt(process, lifetime.now + timeoutMs, () => {
+        if (hasEnded) return;
+        const detail = `${name} at ${id} has not ended after ${timeoutMs.toFixed(0)} ms`;
+        journal.violate(rules.everyCallEnds, detail);
+      });
+      start().then(resolve, reject);
+    });
   }
 
   /**

@@ -1,5 +1,4 @@
-import type { Proposed, RaftError } from '@quorate/raft';
-import type { SessionEntry } from '@quorate/raft/internals';
+import type { CallOptions, ProposeOptions, RaftError, RaftNode } from '@quorate/raft';
 import type { BegunWrite, History } from '../oracles/history.js';
 import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
@@ -27,8 +26,8 @@ export interface SessionClientsOptions {
   readonly thinkMs: Span;
 }
 
-type Answer = Proposed<Observation> | Pick<RaftError, 'code' | 'outcome'>;
-type Answered = (answer: Answer) => void;
+type Failure = Pick<RaftError, 'code' | 'outcome'>;
+type Attempt<T> = (raft: RaftNode<Observation>, options: CallOptions) => Promise<T>;
 
 interface OpenSession {
   readonly id: number;
@@ -103,7 +102,13 @@ class SessionClient {
 
   private register(): void {
     const { ttlMs } = this.options;
-    this.send('register', { type: 'register', ttlMs }, (answer) => {
+    const open: Attempt<{ index: number }> = async (raft, options) => {
+      const session = await raft.openSession({ ...options, ttlMs });
+      // This client numbers its own commands, and sends no keep-alives.
+      session.stop();
+      return { index: session.id };
+    };
+    this.send('register', open, (answer) => {
       if ('index' in answer) {
         this.session = { id: answer.index, next: 1, unanswered: new Set() };
         this.cluster.world.journal.counts.sessionsOpened++;
@@ -118,7 +123,9 @@ class SessionClient {
     const write = history.beginWrite(
       drawWrite(random, { keys: options.keys, maxBytes: maxCommandBytes }),
     );
-    const { entry, forget } = this.entryFor(session, write);
+    const { once, forget } = this.numbered(session, write);
+    const propose = (raft: RaftNode<Observation>, call: CallOptions) =>
+      raft.propose(write.data, { ...call, ...once });
     let tries = 0;
     let inDoubt = false;
     const end = () => {
@@ -135,7 +142,7 @@ class SessionClient {
         return;
       }
       if (tries > 1) journal.counts.writesRepeated++;
-      this.send(`write ${write.id}, try ${tries}`, entry, (answer) => {
+      this.send(`write ${write.id}, try ${tries}`, propose, (answer) => {
         if ('index' in answer) {
           history.acknowledged(write, answer.index, answer.result);
           end();
@@ -154,20 +161,20 @@ class SessionClient {
     attempt();
   }
 
-  private entryFor(
+  /** The options with which a write is applied once. */
+  private numbered(
     session: OpenSession,
-    { id: write, data }: BegunWrite,
-  ): { entry: SessionEntry; forget: () => void } {
+    { id: write }: BegunWrite,
+  ): { once: ProposeOptions; forget: () => void } {
     if (this.random.chance(keyedChance)) {
-      const entry = { type: 'keyed', key: `write ${write}`, data } as const;
-      return { entry, forget: () => undefined };
+      return { once: { key: `write ${write}` }, forget: () => undefined };
     }
     const { id, unanswered } = session;
     const sequence = session.next++;
     unanswered.add(sequence);
     const acknowledgedBelow = Math.min(...unanswered);
     return {
-      entry: { type: 'command', session: id, sequence, acknowledgedBelow, data },
+      once: { session: { id, sequence, acknowledgedBelow } },
       forget: () => unanswered.delete(sequence),
     };
   }
@@ -176,7 +183,11 @@ class SessionClient {
    * Sends one attempt to any node. If the process does not answer in time, the command may have been applied,
    * or may still be.
    */
-  private send(name: string, entry: SessionEntry, answered: Answered): void {
+  private send<T extends { readonly index: number }>(
+    name: string,
+    attempt: Attempt<T>,
+    answered: (answer: T | Failure) => void,
+  ): void {
     const { random, caller, cluster } = this;
     const running = cluster.running();
     if (running.length === 0) {
@@ -185,7 +196,7 @@ class SessionClient {
     }
     const options = { timeoutMs: random.between(timeoutMs), forward: true };
     let open = true;
-    const once: Answered = (answer) => {
+    const once = (answer: T | Failure) => {
       if (!open) return;
       open = false;
       cancel();
@@ -193,9 +204,10 @@ class SessionClient {
     };
     const gone = () => once({ code: 'deadline', outcome: 'unknown' });
     const cancel = cluster.world.timeline.after(options.timeoutMs + patienceMs, gone);
-    const describe = ({ index }: Proposed<Observation>) => `done at ${index}`;
+    const describe = ({ index }: T) => `done at ${index}`;
     const ends = { describe, resolve: once, reject: once };
-    caller.propose(random.pick(running), name, options, entry, ends);
+    const process = random.pick(running);
+    caller.call(process, name, options, () => attempt(process.raft, options), ends);
   }
 
   private after(span: Span, act: () => void): void {

@@ -85,7 +85,7 @@ export class History {
   // --- the cluster's side --------------------------------------------------------------------------
 
   committed(entries: readonly Entry[]): void {
-    for (const entry of entries) this.replica.apply(entry);
+    for (const entry of entries) if (entry.type !== 'configuration') this.replica.apply(entry);
     this.workload?.committed(entries);
   }
 

@@ -6,6 +6,7 @@ import type { Volume } from '../world/volume.js';
 import { Commits } from './commits.js';
 import { Configurations } from './configurations.js';
 import { Elections } from './elections.js';
+import { Features } from './features.js';
 import { Founding } from './founding.js';
 import { History } from './history.js';
 import { Logs } from './logs.js';
@@ -19,6 +20,7 @@ export class Oracles {
   readonly commits: Commits;
   readonly history: History;
   readonly founding: Founding;
+  readonly features: Features;
   private readonly elections: Elections;
   private readonly logs: Logs;
   private readonly configurations: Configurations;
@@ -27,6 +29,7 @@ export class Oracles {
     this.commits = new Commits(journal);
     this.history = new History(journal, workload);
     this.founding = new Founding(journal);
+    this.features = new Features(journal);
     this.elections = new Elections(journal);
     this.logs = new Logs(journal);
     this.configurations = new Configurations(journal);
@@ -46,6 +49,7 @@ export class Oracles {
     this.elections.stepped(step);
     this.logs.stepped(step);
     this.configurations.stepped(step);
+    this.features.stepped(step);
     this.history.committed(this.commits.stepped(step));
   }
 

@@ -43,6 +43,10 @@ export const rules = {
     'joint consensus contains the old and the new configuration unchanged',
     'thesis §4.3',
   ),
+  featuresOfAll: rule(
+    'a feature is only switched on when all members have it',
+    'node/features/features.ts',
+  ),
   appliedInOrder: rule('every node applies the same entries, in order, without gaps', 'paper §2'),
   appliedOnce: rule('a command is applied once, however often it is sent', 'paper §8, thesis §6.3'),
   firstResult: rule('a command that is sent again gets its first result', 'thesis §6.3'),

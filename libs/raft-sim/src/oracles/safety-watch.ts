@@ -8,7 +8,7 @@ import { Commits } from './commits.js';
 import { Elections } from './elections.js';
 import { Logs } from './logs.js';
 import { type Rule, rules } from './rules.js';
-import type { Subject } from './subject.js';
+import { watchSteps } from './watch-steps.js';
 
 /** The first violation of a rule. */
 export interface FirstViolation {
@@ -66,17 +66,11 @@ export class SafetyWatch {
   core(id: NodeId, core: RaftCore): RaftCore {
     const volume = this.volumes.get(id);
     if (volume === undefined) throw new Error(`the log of ${id} is not watched`);
-    const subject: Subject = { id, core, volume };
-    const step = core.step.bind(core);
-    core.step = (now, input, wall) => {
-      const { role, term, commitIndex, lastIndex } = core;
-      const effects = step(now, input, wall);
-      const done = { subject, before: { role, term, commitIndex, lastIndex }, input, effects };
-      this.elections.stepped(done);
-      this.logs.stepped(done);
-      this.commits.stepped(done);
-      return effects;
-    };
+    watchSteps({ id, core, volume }, (step) => {
+      this.elections.stepped(step);
+      this.logs.stepped(step);
+      this.commits.stepped(step);
+    });
     return core;
   }
 

@@ -1,5 +1,6 @@
 import { addressFaults } from './addresses.js';
 import { commitFaults } from './committing.js';
+import { featureFaults } from './features.js';
 import { foundingFaults } from './founding.js';
 import { membershipFaults } from './membership.js';
 import type { Planted } from './planted.js';
@@ -19,6 +20,7 @@ export const allPlanted: readonly Planted[] = [
   ...commitFaults,
   ...replicationFaults,
   ...foundingFaults,
+  ...featureFaults,
   ...returningFaults,
   ...addressFaults,
   ...membershipFaults,

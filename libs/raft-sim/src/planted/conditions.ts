@@ -131,3 +131,9 @@ export const wrongLists: TargetedWeather = {
 export const movingNodes: TargetedWeather = {
   faults: { kinds: ['new-address'], everyMs: [0, 3000] },
 };
+
+/** Nodes get a new feature, while the leader changes often. */
+export const upgrades: TargetedWeather = {
+  faults: { kinds: ['upgrade', 'transfer'], everyMs: [0, 300] },
+  faultsFromMs: 3000,
+};

@@ -1,6 +1,7 @@
 import type { FoundingClaim } from '@quorate/raft';
-import { Founder, type FounderPorts, type Reply } from '@quorate/raft/internals';
+import type { FounderPorts, Reply } from '@quorate/raft/internals';
 import type { Product } from '../product.js';
+import { withNode } from './broken-node.js';
 import type { Planted } from './planted.js';
 import { wrongLists } from './conditions.js';
 
@@ -8,16 +9,16 @@ type Claimed = (reply: Reply, blank: FoundingClaim, id: string) => Reply;
 
 /** The product with a founder that gets changed answers from the other nodes. */
 function withAnswers(claimed: Claimed, changed: Partial<FounderPorts> = {}): Partial<Product> {
-  return {
-    founder: (id, initialMembers, ports) => {
-      const blank = { initialMembers, contactedBy: null };
-      const probe: FounderPorts['probe'] = (address, done) => {
-        const asked = initialMembers.find((each) => each.address === address)?.id ?? '';
-        ports.probe(address, (reply) => done(claimed(reply, blank, asked)));
-      };
-      return new Founder(id, initialMembers, { ...ports, ...changed, probe });
-    },
-  };
+  return withNode(({ formation }) => {
+    const { list: initialMembers, ports } = formation.founder;
+    const blank = { initialMembers, contactedBy: null };
+    const ask = ports.probe.bind(ports);
+    const probe: FounderPorts['probe'] = (address, done) => {
+      const asked = initialMembers.find((each) => each.address === address)?.id ?? '';
+      ask(address, (reply) => done(claimed(reply, blank, asked)));
+    };
+    Object.assign(ports, changed, { probe });
+  });
 }
 
 /** Faults in forming a cluster (node/founding/rule.ts). */

@@ -1,22 +1,13 @@
-import type { Entry, Message, NodeId } from '@quorate/raft';
-import type { Applied, DriverParts } from '@quorate/raft/internals';
-import type { Observation } from '../world/ledger.js';
-import { withDriver, withParts } from './broken-driver.js';
+import type { Applied } from '@quorate/raft/internals';
+import { withApply, withDriver, withNode } from './broken-node.js';
 import type { Planted } from './planted.js';
-
-type Replica = DriverParts<Observation>['replica'];
-
-function withApply(replica: Replica, apply: Replica['apply']): { replica: Replica } {
-  const { sessions, deadlines } = replica;
-  return { replica: { apply, sessions, deadlines, restored: replica.restored.bind(replica) } };
-}
 
 /** Faults in the driver, which carries out the effects of the core. */
 export const runnerFaults: readonly Planted[] = [
   {
     name: 'sends-what-waits-for-the-disk',
     what: 'sends messages without waiting for the disk write that they depend on',
-    product: withDriver(({ outbox }, { peers }) => {
+    product: withNode(({ driver: { outbox }, peers }) => {
       outbox.hold = ({ to, message }) => peers.send(to, message);
     }),
     breaks: ['durableFirst'],
@@ -36,25 +27,21 @@ export const runnerFaults: readonly Planted[] = [
   {
     name: 'skips-an-entry',
     what: 'sometimes skips a command',
-    product: withParts(({ replica }) => {
-      let last: Applied<Observation> | null = null;
-      const apply = (entry: Entry) => {
-        if (last === null || entry.index % 50 < 49) last = replica.apply(entry);
+    product: withApply((apply) => {
+      let last: Applied<unknown> | null = null;
+      return (entry) => {
+        if (last === null || entry.index % 50 < 49) last = apply(entry);
         return last;
       };
-      return withApply(replica, apply);
     }),
     breaks: ['appliedInOrder', 'acknowledged', 'linearizable', 'liveness'],
   },
   {
     name: 'applies-twice',
     what: 'sometimes applies a command twice',
-    product: withParts(({ replica }) => {
-      const apply = (entry: Entry) => {
-        if (entry.index % 50 === 49) replica.apply(entry);
-        return replica.apply(entry);
-      };
-      return withApply(replica, apply);
+    product: withApply((apply) => (entry) => {
+      if (entry.index % 50 === 49) apply(entry);
+      return apply(entry);
     }),
     breaks: ['appliedInOrder'],
   },
@@ -79,12 +66,12 @@ export const runnerFaults: readonly Planted[] = [
   {
     name: 'sends-proposals-twice',
     what: 'sends every forwarded command twice',
-    product: withParts(({ peers }) => {
-      const send = (to: NodeId, message: Message) => {
-        peers.send(to, message);
-        if (message.type === 'propose-request') peers.send(to, message);
+    product: withNode(({ peers }) => {
+      const send = peers.send.bind(peers);
+      peers.send = (to, message) => {
+        send(to, message);
+        if (message.type === 'propose-request') send(to, message);
       };
-      return { peers: { send, isConnected: (peer) => peers.isConnected(peer) } };
     }),
     breaks: ['appliedOnce'],
   },

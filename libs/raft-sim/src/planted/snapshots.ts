@@ -1,7 +1,7 @@
 import type { LogIndex, SnapshotMeta } from '@quorate/raft';
-import type { CoreOptions, Effects, Input, SnapshotIo } from '@quorate/raft/internals';
+import type { CoreOptions, Effects, Input } from '@quorate/raft/internals';
 import { BrokenCore, withCore } from './broken-core.js';
-import { withDriver, withParts } from './broken-driver.js';
+import { withDriver, withNode } from './broken-node.js';
 import type { Planted } from './planted.js';
 import { snapshotsOnFailingDisks, startsFromSnapshots } from './conditions.js';
 
@@ -73,11 +73,11 @@ export const snapshotFaults: readonly Planted[] = [
   {
     name: 'saves-before-the-log',
     what: 'saves a snapshot before the log is durable up to its index, so a node cannot detect at its start that its log is too old',
-    product: withDriver(({ writer }, { log, clock }) => {
+    product: withNode(({ driver: { writer }, logIo: log, clock }) => {
       writer.whenDurable = (act) => act();
       // Simulates a slower disk for the log. Otherwise the log is nearly always durable first.
       const write = log.write.bind(log);
-      log.write = (...args) => void clock.setTimer(100, () => write(...args));
+      log.write = (...args) => clock.setTimer(100, () => write(...args));
     }),
     breaks: ['recovery'],
     weather: snapshotsOnFailingDisks,
@@ -85,7 +85,14 @@ export const snapshotFaults: readonly Planted[] = [
   {
     name: 'takes-the-state-later-than-its-index',
     what: 'a snapshot contains commands that were applied while it was written',
-    product: withParts(({ snapshots }) => ({ snapshots: snapshots && withLateImage(snapshots) })),
+    product: withNode(({ snapshotIo }) => {
+      const image = snapshotIo.image.bind(snapshotIo);
+      // Reads the state when the second chunk is needed, not when the snapshot begins.
+      snapshotIo.image = function* () {
+        yield* [...image()].slice(0, 1);
+        yield* [...image()].slice(1);
+      };
+    }),
     breaks: ['appliedInOrder'],
   },
   {
@@ -99,13 +106,3 @@ export const snapshotFaults: readonly Planted[] = [
     weather: startsFromSnapshots,
   },
 ];
-
-/** Reads the state when the second chunk is needed, not when the snapshot begins. */
-function withLateImage<Io extends Pick<SnapshotIo, 'image'>>(io: Io): Io {
-  const late = Object.create(io) as Io;
-  late.image = function* () {
-    yield* [...io.image()].slice(0, 1);
-    yield* [...io.image()].slice(1);
-  };
-  return late;
-}

@@ -48,12 +48,12 @@ export class ExpiryTimes {
     const leader = this.cluster.leader();
     if (leader === undefined) return;
     const { previous } = this;
-    const { core, lifetime, appliedIndex } = leader;
+    const { core, lifetime, raft } = leader;
     const { term, lastIndex } = core;
     const isTransferring = core.status(lifetime.now).transferTo !== null;
     const wasAwake =
       lifetime.isAwake && this.cluster.world.timeline.now - lifetime.awakeSince >= sampleMs;
-    const hasCommitted = appliedIndex >= previous.lastIndex && !previous.isTransferring;
+    const hasCommitted = raft.marks.applied >= previous.lastIndex && !previous.isTransferring;
     if (term !== previous.term) this.stableMs -= lateMs;
     else if (wasAwake && hasCommitted) this.stableMs += sampleMs * (1 - drift);
     this.previous = { term, lastIndex, isTransferring };

@@ -13,7 +13,7 @@ export class SimStore extends KvStateMachine {
     {
       now: () => this.process?.lifetime.now ?? 0,
       soon: (task) => void this.process?.lifetime.setTimer(0, task),
-      appliedIndex: () => this.process?.appliedIndex ?? 0,
+      appliedIndex: () => this.process?.raft.marks.applied ?? 0,
     },
     { historyBytes },
   );

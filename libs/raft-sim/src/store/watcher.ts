@@ -7,7 +7,6 @@ import {
   type WatchEvent,
 } from '@quorate/contract';
 import type { Watch } from '@quorate/kv';
-import { Read } from '@quorate/raft/internals';
 import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import { WorkloadLedger } from '../workload/workload-ledger.js';
@@ -29,7 +28,6 @@ const pauseMs: Span = [0, 2000];
 const openTimeoutMs = 1000;
 const cutChance = 0.05;
 const fullChance = 0.1;
-const linearizable = { consistency: 'linearizable', maxStaleMs: 1000, minIndex: 0 } as const;
 
 interface Connection {
   readonly process: Process;
@@ -69,17 +67,15 @@ export class Watcher {
     const connection = { process, text: '' };
     this.connection = connection;
     const leave = () => this.leave(connection);
-    const settle = { resolve: () => undefined, reject: leave };
-    process.submit(
-      openTimeoutMs,
-      true,
-      (terms) => new Read(() => this.open(connection), linearizable, terms, settle),
-    );
+    process.lifetime.enter(() => {
+      process.raft.read(() => this.open(connection), { timeoutMs: openTimeoutMs }).catch(leave);
+    });
     this.cluster.world.timeline.after(this.random.early(connectedMs), leave);
   }
 
   private open(connection: Connection): void {
-    const { ledger, clusterId } = connection.process;
+    const { ledger, raft } = connection.process;
+    const { clusterId } = raft.status;
     const store = ledger instanceof WorkloadLedger ? ledger.machine : null;
     if (connection !== this.connection || clusterId === null || !(store instanceof SimStore)) {
       return;

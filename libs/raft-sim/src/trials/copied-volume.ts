@@ -16,7 +16,7 @@ export async function tryCopiedVolume(cluster: Cluster, random: Random): Promise
   const isBroken = () => journal.violation !== null;
   node.start();
   const others = cluster.nodes.filter((each) => each !== node);
-  const isBack = () => others.every(({ process }) => process?.reaches(node.id));
+  const isBack = () => others.every(({ process }) => process?.transport.reaches(node.id));
   await timeline.runUntil(timeline.now + returnMs, () => isBack() || isBroken());
   if (!isBack()) return;
   copy.start();

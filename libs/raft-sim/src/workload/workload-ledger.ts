@@ -33,6 +33,7 @@ export class WorkloadLedger extends Ledger {
     this.perform = applyWith(machine, run.workload);
     const extensions = machine.raftExtensions ?? {};
     this.hooks = {
+      features: extensions.features ?? [],
       ...(extensions.deadlines && { deadlines: extensions.deadlines }),
       expired: (names, at) => run.withOwnGlobals(() => extensions.expired?.(names, at)),
       sessionEnded: (id, at) => run.withOwnGlobals(() => extensions.sessionEnded?.(id, at)),

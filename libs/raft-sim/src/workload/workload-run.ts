@@ -1,11 +1,12 @@
 import type { Configuration, Entry, Limits, LogIndex } from '@quorate/raft';
-import { decodeConfiguration, noConfiguration } from '@quorate/raft/internals';
+import { decodeConfiguration, noConfiguration, Replica } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import { type Rule, rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
 import { decodeCommand, payloadOf } from '../world/command.js';
-import { SimReplica } from '../world/sim-replica.js';
+import type { Observation } from '../world/ledger.js';
+import { nextFeature } from '../world/next-version.js';
 import type { Inspector, Workload } from './workload.js';
 import { WorkloadLedger } from './workload-ledger.js';
 
@@ -14,6 +15,18 @@ const restoreEvery = 32;
 /** The entries that are applied while that snapshot is read. */
 const entriesWhileReading = 4;
 const dateStepMs: Span = [1, 86_400_000];
+
+const never = Number.MAX_SAFE_INTEGER;
+
+/** A replica without a node. It has every feature that a node of the run can have. */
+class SimReplica extends Replica<Observation> {
+  constructor(readonly ledger: WorkloadLedger) {
+    const { features = [], ...hooks } = ledger.hooks;
+    const raftExtensions = { ...hooks, features: [...features, nextFeature] };
+    const stateMachine = { raftExtensions, apply: ledger.apply.bind(ledger) };
+    super({ stateMachine, tell: () => undefined });
+  }
+}
 
 /** Runs a workload: draws its commands, and applies the committed log to replicas with which all nodes must agree. */
 export class WorkloadRun {
@@ -51,7 +64,7 @@ export class WorkloadRun {
   get limits(): Partial<Limits> {
     return this.hasSnapshots
       ? {}
-      : { snapshotEntries: Infinity, snapshotBytes: Infinity, snapshotPercent: 0 };
+      : { snapshotEntries: never, snapshotBytes: never, snapshotPercent: 0 };
   }
 
   newLedger(): WorkloadLedger {
@@ -104,7 +117,7 @@ export class WorkloadRun {
   }
 
   private newReplica(ledger = this.newLedger()): SimReplica {
-    return new SimReplica(() => undefined, ledger);
+    return new SimReplica(ledger);
   }
 
   private report(index: LogIndex): void {

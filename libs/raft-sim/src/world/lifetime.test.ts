@@ -53,3 +53,15 @@ describe('the lifetime of a process', () => {
     expect(lifetime.now).toBeCloseTo(30.02, 5);
   });
 });
+
+test('a timer fires at its time on the clock of the process, also if that clock changes its speed', async () => {
+  const timeline = new Timeline();
+  const lifetime = new Lifetime(timeline);
+  let firedAt = 0;
+  lifetime.drift(0.5);
+  lifetime.setTimer(100, () => (firedAt = lifetime.now));
+  timeline.after(20, () => lifetime.drift(0));
+  timeline.after(500, () => lifetime.drift(1));
+  await timeline.runUntil(1000, () => false);
+  expect(firedAt).toBeCloseTo(100, 1);
+});

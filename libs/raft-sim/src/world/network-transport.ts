@@ -4,33 +4,36 @@ import type {
   Message,
   NodeId,
   PeerAddress,
+  ProtocolRange,
   Received,
   Transport,
   TransportHandler,
 } from '@quorate/raft';
 import { notSent, type PeerDirectory, PROTOCOLS, unreachable } from '@quorate/raft/internals';
-import type { Timeline } from '../time/timeline.js';
 import type { Host, Port } from './connection.js';
 import type { Lifetime } from './lifetime.js';
 import type { Network } from './network.js';
 
 /** The transport of a `RaftNode` on the simulated network. It ends with the process that it belongs to. */
 export class NetworkTransport implements Transport, Host {
-  readonly protocols = PROTOCOLS;
-  readonly isCopy = false;
+  /** Both are known when it listens. */
+  id: NodeId = '';
+  incarnation = '';
   private opened: { readonly port: Port; readonly handler: TransportHandler } | null = null;
 
   constructor(
     readonly address: string,
     private readonly network: Network,
     private readonly lifetime: Lifetime,
-    private readonly timeline: Timeline,
+    readonly protocols: ProtocolRange = PROTOCOLS,
+    readonly isCopy = false,
   ) {}
 
   // --- for the node --------------------------------------------------------------------------------
 
   listen(handler: TransportHandler): Promise<string> {
-    // The network asks for the identity while it opens the port.
+    if (!this.lifetime.isAlive) return Promise.reject(new Error('the process has ended'));
+    ({ nodeId: this.id, incarnation: this.incarnation } = handler.identity());
     const port = this.network.open(this);
     this.opened = { port, handler };
     return Promise.resolve(this.address);
@@ -49,7 +52,7 @@ export class NetworkTransport implements Transport, Host {
   probe(address: string): Promise<LocalIdentity> {
     return new Promise((resolve, reject) => {
       this.network.probe(this.port, address, (reply) =>
-        this.enter(() => {
+        this.lifetime.enter(() => {
           if ('identity' in reply) resolve(reply.identity);
           else reject(unreachable(`${address}: ${reply.error}`));
         }),
@@ -62,15 +65,12 @@ export class NetworkTransport implements Transport, Host {
     return Promise.resolve();
   }
 
+  /** Whether it is connected to a running process of the peer. */
+  reaches(peer: NodeId): boolean {
+    return this.network.reaches(this.port, peer);
+  }
+
   // --- for the network -----------------------------------------------------------------------------
-
-  get id(): NodeId {
-    return this.identity.nodeId;
-  }
-
-  get incarnation(): string {
-    return this.identity.incarnation;
-  }
 
   get clusterId(): string | null {
     return this.identity.clusterId;
@@ -101,22 +101,22 @@ export class NetworkTransport implements Transport, Host {
   }
 
   greeted(from: LocalIdentity, to: HelloTarget | null): void {
-    this.enter(() => this.handler.greeted?.(from, to));
+    this.lifetime.enter(() => this.handler.greeted?.(from, to));
   }
 
   received(received: Received): void {
-    this.enter(() => this.handler.received(received));
+    this.lifetime.enter(() => this.handler.received(received));
   }
 
   disconnected(peer: NodeId): void {
-    this.enter(() => this.handler.disconnected(peer, 'the connection was closed'));
+    this.lifetime.enter(() => this.handler.disconnected(peer, 'the connection was closed'));
   }
 
   connectionChanged(peer: NodeId, connected: boolean): void {
     const state = connected
       ? { connected, error: null, protocol: this.protocols.newest }
       : { connected, error: 'the connection was closed', protocol: null };
-    this.enter(() => this.handler.peerState(peer, state));
+    this.lifetime.enter(() => this.handler.peerState(peer, state));
   }
 
   private get port(): Port {
@@ -130,13 +130,5 @@ export class NetworkTransport implements Transport, Host {
   private get open(): { readonly port: Port; readonly handler: TransportHandler } {
     if (this.opened === null) throw new Error('the transport does not listen yet');
     return this.opened;
-  }
-
-  /** Calls the node when it is awake. It may settle promises. */
-  private enter(act: () => void): void {
-    this.lifetime.enter(() => {
-      this.timeline.expectPromises();
-      act();
-    });
   }
 }

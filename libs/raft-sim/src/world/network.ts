@@ -77,15 +77,10 @@ export class Network {
     }
   }
 
-  isConnected(port: Port, peer: NodeId): boolean {
-    return port.dialled.get(peer)?.connection?.dialler.isOpen === true;
-  }
-
-  /** Whether the process that accepted the connection also still runs, which the dialler cannot know yet. */
+  /** Whether it is connected to the peer, and that process still runs, which the dialler cannot know yet. */
   reaches(port: Port, peer: NodeId): boolean {
-    return (
-      this.isConnected(port, peer) && port.dialled.get(peer)?.connection?.listener.isOpen === true
-    );
+    const connection = port.dialled.get(peer)?.connection;
+    return connection?.dialler.isOpen === true && connection.listener.isOpen;
   }
 
   /** Asks which node answers at an address. Calls `done` once, later. */

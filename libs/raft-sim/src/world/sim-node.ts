@@ -1,23 +1,29 @@
 import {
+  type AutopilotOptions,
   type Elections,
   type InitialMember,
   type NodeId,
   type ProtocolRange,
-  type SnapshotStore,
+  RaftNode,
   StorageError,
   type StoredState,
 } from '@quorate/raft';
-import { openVolume, SnapshotIo, type VolumeLock } from '@quorate/raft/internals';
+import type { RaftCore, SimulatedNodeOptions, VolumeLock } from '@quorate/raft/internals';
 import { Journal } from '../journal.js';
 import { Oracles } from '../oracles/oracles.js';
 import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import { damage } from './damage.js';
 import { Disk, type Ending } from './disk.js';
+import { Ledger, type Observation } from './ledger.js';
 import { Lifetime } from './lifetime.js';
-import { Process, type ProcessOptions } from './process.js';
-import { allProtocols } from './protocols.js';
+import { NetworkTransport } from './network-transport.js';
+import { allProtocols, nextFeature } from './next-version.js';
+import type { Process } from './process.js';
+import { withSmallPieces } from './small-pieces.js';
 import { Volume } from './volume.js';
+import { watchNode } from './watch-node.js';
+import { watchedLedger } from './watched-ledger.js';
 import { WatchedLog } from './watched-log.js';
 import type { World } from './world.js';
 
@@ -27,12 +33,6 @@ const restartMs: Span = [100, 500];
 /** Delay before the administrator notices a damaged volume and empties it. */
 const noticeMs: Span = [50, 1500];
 const namesPlace = /\/volume\/\S+ (is damaged at byte \d+|is missing): /;
-
-/** The options of a process that do not come from its machine. */
-type Start = Pick<
-  ProcessOptions,
-  'id' | 'elections' | 'lifetime' | 'log' | 'snapshots' | 'opened' | 'replica'
->;
 
 /** One machine of the cluster. Its disk stays, and its process may end and start again. */
 export class SimNode {
@@ -48,6 +48,8 @@ export class SimNode {
    * the product.
    */
   protocols: ProtocolRange = allProtocols;
+  /** Whether processes that start from now on have `nextFeature`. */
+  isUpgraded = false;
   /** The list of initial members for the next start; empty if the administrator bootstraps the cluster. */
   initialMembers: readonly InitialMember[] = [];
   /** The address for the next start. */
@@ -56,6 +58,7 @@ export class SimNode {
   isCopy = false;
   /** The volume refused to open because of damage, and has not been emptied yet. */
   private isKnownDamaged = false;
+  private transport: NetworkTransport | null = null;
   private volumes = 0;
   private readonly random: Random;
 
@@ -74,31 +77,30 @@ export class SimNode {
   /** Starts a process. It runs when it has read its log. */
   start(): void {
     if (this.lifetime !== null || this.isKnownDamaged) return;
-    const { elections } = this;
-    const { timeline, journal } = this.world;
+    const { timeline, journal, network } = this.world;
     journal.log(this.id, () => 'starts');
     const lifetime = new Lifetime(timeline);
+    const { address, protocols, isCopy } = this;
     this.lifetime = lifetime;
-    const log = new WatchedLog(
-      this.world.product.log({
-        dir,
-        files: this.disk.filesFor(lifetime),
-        segmentBytes: this.world.segmentBytes,
-        largeBytes: this.world.largeBytes,
-        newIncarnation: () => `${this.id}.${++this.volumes}`,
-        lock: noLock,
-      }),
-      (stored) => this.recovered(stored),
-    );
-    const place = { dir: `${dir}/snapshots`, files: this.disk.filesFor(lifetime), retain: 2 };
-    const snapshots = this.world.product.snapshots(place);
-    this.open(log, snapshots).then(
-      (start) =>
-        lifetime.enter(() =>
-          this.opened({ id: this.id, elections, lifetime, log, snapshots, ...start }),
-        ),
+    this.transport = new NetworkTransport(address, network, lifetime, protocols, isCopy);
+    timeline.expectPromises();
+    this.open(lifetime, this.transport).then(
+      (process) => lifetime.enter(() => this.opened(process)),
       (error: unknown) => lifetime.enter(() => this.refused(error)),
     );
+  }
+
+  /** Closes the node in order, and then ends the process. A process that still reads its log ends at once. */
+  shutDown(): void {
+    if (this.process === null) return this.crash('kill');
+    const { raft, lifetime } = this.process;
+    const exit = () =>
+      lifetime.enter(() => {
+        this.world.journal.log(this.id, () => 'exits');
+        this.stop('kill');
+      });
+    // A node cannot close a disk that fails or hangs.
+    lifetime.enter(() => void raft.close().then(exit, exit));
   }
 
   /** Ends the process at once. */
@@ -167,6 +169,7 @@ export class SimNode {
     copy.disk.copyFrom(this.disk);
     copy.address = `${this.id}-copy:9000`;
     copy.initialMembers = this.initialMembers;
+    copy.isUpgraded = this.isUpgraded;
     copy.isCopy = true;
     return copy;
   }
@@ -178,7 +181,7 @@ export class SimNode {
 
   private stop(ending: Ending): void {
     this.lifetime?.end();
-    this.process?.leave();
+    void this.transport?.close();
     this.lifetime = null;
     this.process = null;
     this.disk.loseProcess(ending);
@@ -195,39 +198,68 @@ export class SimNode {
     return this.volume;
   }
 
-  /** Reads the log, and restores the state from the latest snapshot. */
-  private async open(log: WatchedLog, snapshots: SnapshotStore) {
-    const opened = await openVolume(this.id, log, snapshots);
-    const { product, oracles, workload } = this.world;
-    const replica = product.replica(
-      (checkpoint) => oracles.applied(this, checkpoint),
-      workload?.newLedger(),
-    );
-    const { snapshot } = opened;
-    const machine = replica.snapshots(replica.ledger);
-    if (snapshot !== null) await new SnapshotIo(machine, snapshots, log).restore(snapshot);
-    return { opened, replica };
+  /** Opens a node of the product on this machine. */
+  private async open(lifetime: Lifetime, transport: NetworkTransport): Promise<Process> {
+    const { id, world } = this;
+    const { product, oracles, journal, timing, limits, leaseReads } = world;
+    const random = world.random.fork();
+    const ledger = world.workload?.newLedger() ?? new Ledger();
+    const { features = [] } = ledger.hooks;
+    if (this.isUpgraded) ledger.hooks = { ...ledger.hooks, features: [...features, nextFeature] };
+    let core!: RaftCore;
+    const options: SimulatedNodeOptions<Observation> = {
+      id,
+      ...this.stores(lifetime),
+      transport,
+      timing,
+      limits,
+      leaseReads,
+      elections: this.elections,
+      initialMembers: this.initialMembers,
+      ...(world.hasAutopilot && { autopilot: quickAutopilot(world) }),
+      clock: lifetime.clock(),
+      random: () => random.next(),
+      stateMachine: watchedLedger(ledger, (by) => {
+        if (by === 'snapshot' && this.process !== null) journal.counts.snapshotsRestored++;
+        oracles.applied(this, ledger.checkpoint);
+      }),
+      createCore: (coreOptions) => (core = product.core(coreOptions)),
+      beforeStart: (parts) => {
+        const { volume } = this;
+        if (volume === null) throw new Error(`${id} has not opened its log`);
+        watchNode(parts, { id, core, volume }, lifetime, world);
+        // The event `failed` reports the same error, and earlier.
+        parts.closed.catch(() => undefined);
+        product.change(parts);
+      },
+    };
+    const raft = await RaftNode.open(options);
+    return { id, lifetime, raft, core, ledger, transport };
   }
 
-  private opened(start: Start): void {
-    if (this.volume === null) return;
-    const { id, volume, protocols, initialMembers, address, isCopy, world } = this;
-    const { counts } = world.journal;
-    counts.starts++;
-    if (start.opened.stored.cut !== undefined) counts.tornWritesCut++;
+  private stores(lifetime: Lifetime) {
+    const { product, segmentBytes, largeBytes } = this.world;
+    const files = this.disk.filesFor(lifetime);
+    const newIncarnation = () => `${this.id}.${++this.volumes}`;
+    const log = product.log({ dir, files, segmentBytes, largeBytes, newIncarnation, lock: noLock });
+    return {
+      log: new WatchedLog(log, (stored) => this.recovered(stored)),
+      snapshots: withSmallPieces(product.snapshots({ dir: `${dir}/snapshots`, files, retain: 2 })),
+    };
+  }
+
+  private opened(process: Process): void {
+    const { journal, spectator } = this.world;
+    const { raft, core } = process;
+    const { lastIndex } = core;
+    journal.counts.starts++;
+    const { events } = raft.eventsAfter(0);
+    if (events.some(({ type }) => type === 'torn-write-cut')) journal.counts.tornWritesCut++;
     // Log and snapshots were read without an error.
-    volume.isDamaged = false;
-    const { lastIndex } = volume.image;
-    world.journal.log(id, () => `is running with a log up to index ${lastIndex}`);
-    this.process = new Process({
-      ...start,
-      volume,
-      protocols,
-      initialMembers,
-      address,
-      isCopy,
-      world,
-    });
+    if (this.volume !== null) this.volume.isDamaged = false;
+    journal.log(this.id, () => `is running with a log up to index ${lastIndex}`);
+    this.process = process;
+    spectator?.processStarted(process);
   }
 
   private refused(error: unknown): void {
@@ -248,6 +280,11 @@ export class SimNode {
       timeline.after(random.between(restartMs), () => this.start());
     } else journal.violate(rules.recovery, `${this.id} cannot start: ${String(error)}`);
   }
+}
+
+/** Acts within the time that a fault lasts. */
+function quickAutopilot({ timing }: World): AutopilotOptions {
+  return { removeDeadAfterMs: timing.electionMs[1], stabilizationMs: 500, intervalMs: 200 };
 }
 
 /** A SimNode never runs two processes, so it needs no lock. */

@@ -114,11 +114,7 @@ function inTime(lifetime: Lifetime, timeline: Timeline, turn: Turn): Run {
         if (!lifetime.isAlive) return;
         timeline.expectPromises();
         const work = act();
-        const ended = () =>
-          lifetime.enter(() => {
-            timeline.expectPromises();
-            resolve(work);
-          });
+        const ended = () => lifetime.enter(() => resolve(work));
         work.then(ended, ended);
       });
     });

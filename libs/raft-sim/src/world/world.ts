@@ -22,6 +22,7 @@ export interface World {
   readonly elections: Weather['elections'];
   readonly limits: Limits;
   readonly leaseReads: boolean;
+  readonly hasAutopilot: boolean;
   readonly checksIncarnation: boolean;
   readonly hasInitialMembers: boolean;
   readonly diskMs: Span;

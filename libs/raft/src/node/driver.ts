@@ -77,7 +77,7 @@ export interface DriverParts<Result> {
 
 /**
  * Runs one core: passes it time, messages and requests, and performs the effects that it returns. Synchronous and
- * without promises, so that the simulator can run the same code with virtual time.
+ * without promises, so that nothing happens between a step and its effects.
  */
 export class Driver<Result> {
   readonly meters = new Meters();

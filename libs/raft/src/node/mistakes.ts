@@ -42,6 +42,7 @@ export const nodeOptions: Names<SimulatedNodeOptions<unknown>> = {
   clock: true,
   random: true,
   createCore: true,
+  beforeStart: true,
 };
 
 /** A copy of a node's options that can be spread. Spreading an instance of a class would lose its getters and methods. */

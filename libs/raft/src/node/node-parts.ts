@@ -82,7 +82,7 @@ export class NodeParts<Result> {
   private shuttingDown: Promise<void> | null = null;
   private settleClosed!: () => void;
 
-  static async open<Result>(options: RaftNodeOptions<Result>): Promise<NodeParts<Result>> {
+  static async open<Result>(options: SimulatedNodeOptions<Result>): Promise<NodeParts<Result>> {
     const { id, log, snapshots, transport } = options;
     const settings = checkedSettings(options);
     let volume = await openVolume(id, log, snapshots);
@@ -91,6 +91,7 @@ export class NodeParts<Result> {
         volume = await skipIndexes(volume, options, snapshots, settings.machine);
       }
       const node = new NodeParts(options, settings, volume);
+      options.beforeStart?.(node);
       await node.start(volume);
       return node;
     } catch (error) {

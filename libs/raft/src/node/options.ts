@@ -7,6 +7,7 @@ import type { SnapshotStore } from '../storage/snapshot-store.js';
 import type { ResultCodec } from './sessions/kept-result.js';
 import type { InitialMember, Transport } from '../transport/transport.js';
 import type { AutopilotOptions } from './autopilot/options.js';
+import type { NodeParts } from './node-parts.js';
 import type { StateMachine } from './state-machine.js';
 
 /** A monotonic clock with timers. */
@@ -102,6 +103,8 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
 export interface SimulatedNodeOptions<Result> extends RaftNodeOptions<Result> {
   /** Returns a core that is watched, or has a fault. */
   readonly createCore?: (options: CoreOptions) => RaftCore;
+  /** Called when the parts are connected, and before any of them runs. It may watch them, or plant a fault. */
+  readonly beforeStart?: (parts: NodeParts<Result>) => void;
 }
 
 /** How long a call may take, and whether another node may serve it. */

@@ -32,11 +32,10 @@ export class SimulatedMachine implements WatchedMachine {
   }
 
   /** A process of this machine starts. */
-  watch(process: Process): ProcessView {
+  watch(process: Process): void {
     this.starts++;
     this.startedAt = startTime + this.now();
-    this.latest = new ProcessView(process, `${this.id}.${this.starts}`, this.now);
-    return this.latest;
+    this.latest = new ProcessView(process, `${this.id}.${this.starts}`);
   }
 
   describe(): NodeProcess {

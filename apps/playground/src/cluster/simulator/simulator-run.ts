@@ -2,13 +2,7 @@ import { LogQuery } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { logPage } from '@quorate/observe';
 import { type Job, runJob } from '@quorate/raft-sim/job';
-import {
-  type Cluster,
-  type Process,
-  type ProcessWatch,
-  safetyRules,
-  type Spectator,
-} from '@quorate/raft-sim/parts';
+import { type Cluster, type Process, safetyRules, type Spectator } from '@quorate/raft-sim/parts';
 import { type ClusterAnswer, type ClusterRequest, type SafetyViolation } from '../../protocol.js';
 import { json, queryIn } from '../messages.js';
 import type { Run } from '../run.js';
@@ -83,10 +77,10 @@ export class SimulatorRun implements Run, Spectator {
     });
   }
 
-  processStarted(process: Process): ProcessWatch {
+  processStarted(process: Process): void {
     const machine = this.machines.find(({ id }) => id === process.id);
     if (machine === undefined) throw new Error(`there is no machine ${process.id}`);
-    return machine.watch(process);
+    machine.watch(process);
   }
 
   private get violation() {

@@ -8,6 +8,7 @@ import type { LocalIdentity } from '../../transport/transport.js';
 export class ClusterIdentity {
   readonly id: NodeId;
   readonly incarnation: string;
+  private readonly run: string = randomUUID();
   private current: string | null;
   private storing: Promise<void> | null = null;
   /** The address at which peers reach this node; empty until it listens. */
@@ -19,7 +20,6 @@ export class ClusterIdentity {
     stored: VolumeIdentity,
     readonly attributes: Readonly<Record<string, string>>,
     private readonly log: Pick<LogStore, 'adopt'>,
-    private readonly run = randomUUID() as string,
   ) {
     this.id = stored.nodeId;
     this.incarnation = stored.incarnation;

@@ -38,7 +38,7 @@ export interface FounderPorts extends Pick<Clock, 'now' | 'setTimer'> {
 
 /**
  * While this node's log is empty, probes the other members in its list, and founds the cluster when `decideFounding`
- * says so. It uses no promises and no I/O of its own, so that the simulator can run it.
+ * says so.
  */
 export class Founder {
   private readonly replies = new Map<NodeId, Reply>();

@@ -94,7 +94,7 @@ export class SnapshotIo {
     await Promise.allSettled(this.underWay);
   }
 
-  protected run<T>(work: Promise<T>, ending: Ending<T>): void {
+  private run<T>(work: Promise<T>, ending: Ending<T>): void {
     const ended = work
       .finally(() => this.underWay.delete(ended))
       .then(

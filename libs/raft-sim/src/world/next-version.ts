@@ -9,3 +9,6 @@ export const allProtocols: ProtocolRange = {
   oldest: PROTOCOLS.oldest,
   newest: PROTOCOLS.newest + 1,
 };
+
+/** An imagined feature that a node has after the fault `upgrade`. */
+export const nextFeature = 'next-version';

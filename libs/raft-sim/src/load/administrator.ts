@@ -151,8 +151,9 @@ export class Administrator {
       return { type: 'add', node };
     }
     if (this.away.has(id)) return { type: 'remove', node };
-    if (this.learning.has(id))
+    if (this.learning.has(id)) {
       return member.role === 'voter' ? { type: 'demote', node } : undefined;
+    }
     return member.role === 'learner' && !member.promote ? { type: 'promote', node } : undefined;
   }
 

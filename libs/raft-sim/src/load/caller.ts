@@ -133,7 +133,7 @@ export class Caller {
         const detail = `${name} at ${id} has not ended after ${timeoutMs.toFixed(0)} ms`;
         journal.violate(rules.everyCallEnds, detail);
       });
-      start().then(resolve, reject);
+      start().then(resolve).catch(reject);
     });
   }
 

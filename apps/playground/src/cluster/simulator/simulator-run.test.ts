@@ -35,7 +35,10 @@ test('the page sees the run of the simulator until its violation, which comes at
 });
 
 test('the page can read the logs of the nodes, but a change is refused with the reason', async () => {
-  const run = new SimulatorRun({ type: 'seed', run: { seed: 1 } });
+  const run = new SimulatorRun({
+    type: 'seed',
+    run: { seed: 1, weather: { faultsFromMs: 9_000 } },
+  });
   await run.begin();
   await run.runUntil(8_000);
   const node = run.machines.find((machine) => machine.node !== null)?.id ?? '';

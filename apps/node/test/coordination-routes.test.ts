@@ -2,11 +2,12 @@ import { readFile, writeFile } from 'node:fs/promises';
 import {
   type Lock,
   type LockHolder,
+  maxTtlMs,
   maxValueBytes,
   type SessionOpened,
   TxnAnswer,
 } from '@quorate/contract';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readConfig } from '../src/config/config.js';
 import { Log } from '../src/log/log.js';
 import { offlineCommand } from '../src/offline/command.js';
@@ -119,6 +120,23 @@ it('a short TTL after a long one ends on an idle cluster, and not early', async 
   expect(await (await n2.fetch('/metrics')).text()).toContain('\nquorate_expired_keys_total 1\n');
 });
 
+it('the time of day does not end a TTL', async () => {
+  await success(send(n1, 'PUT /kv/timeless?ttlMs=600000'));
+  vi.setSystemTime(Date.now() + 3_600_000);
+  onTestFinished(() => void vi.useRealTimers());
+  await success(send(n1, 'PUT /kv/tick?ttlMs=1'));
+  await gone(n1, '/kv/tick');
+  expect((await n1.fetch('/kv/timeless')).status).toBe(200);
+});
+
+it.each([
+  `PUT /kv/a?ttlMs=${maxTtlMs + 1}`,
+  `POST /leases?ttlMs=${maxTtlMs + 1}`,
+  'POST /leases?ttlMs=999',
+])('the TTL of %s is refused', async (line) => {
+  expect((await failure(send(n1, line, {}), 400)).message).toContain('ttlMs');
+});
+
 it('reads name the lease of a key, and revoking it removes its keys for good', async () => {
   const [lease] = [await newLease(n2), await newLease(n2)];
   await success(send(n2, `PUT /kv/bound/a?lease=${lease}`));
@@ -139,6 +157,19 @@ it('reads name the lease of a key, and revoking it removes its keys for good', a
   expect(await success(send(n2, `DELETE /leases/${lease}`))).toMatchObject({ existed: true });
   expect(await success(n1.fetch('/kv?prefix=bound/'))).toMatchObject({ items: [] });
   await failure(renew(), 404, 'lease-not-found');
+});
+
+it('one request renews several leases, names their requests for locks, and leaves out those that have ended', async () => {
+  const ids = [await newLease(n1), await newLease(n1), await newLease(n1)];
+  await success(send(n1, `POST /locks?name=renewed&lease=${ids[0]}&request=4`));
+  await failure(send(n1, `POST /locks/renewed?lease=${ids[0]}&request=5&waitMs=1`), 409);
+  await success(send(n1, `DELETE /leases/${ids[1]}`));
+  expect(await success(send(n2, 'POST /leases/renew', { ids }))).toMatchObject({
+    items: [
+      { id: ids[0], requests: [4, 5] },
+      { id: ids[2], requests: [] },
+    ],
+  });
 });
 
 describe('a lock', () => {

@@ -1,3 +1,4 @@
+import { KvStateMachine } from '@quorate/kv';
 import { fileLog, RaftNode, tcpTransport } from '@quorate/raft';
 import { expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
@@ -8,7 +9,10 @@ import { success } from './http-assertions.js';
 async function commitUnreadable({ id, raftPort, volumeDir }: NodeProcess): Promise<void> {
   const node = await RaftNode.open({
     id,
-    stateMachine: { apply: () => null, raftExtensions: { features: ['coordination', 'quota'] } },
+    stateMachine: {
+      apply: () => null,
+      raftExtensions: { features: new KvStateMachine().features },
+    },
     log: fileLog({ dir: volumeDir }),
     transport: tcpTransport({ listen: { host: '127.0.0.1', port: raftPort } }),
   });

@@ -17,7 +17,7 @@ const hasLimit = (node: HostedNode, bytes: number) =>
   );
 const isRefused = (answer: Promise<Response>) => failure(answer, 507, 'quota-exceeded');
 
-it('a full store refuses every way to add data, serves everything else, and accepts writes after a removal', async () => {
+it('a full store refuses every way to add keys, serves everything else, and accepts writes after a removal', async () => {
   await using cluster = await Cluster.start(HostedNode, 2, { QUORATE_QUOTA: '16KiB' });
   const node = cluster.nodes[1]!;
   const client = connect(node.url);
@@ -33,9 +33,6 @@ it('a full store refuses every way to add data, serves everything else, and acce
   await isRefused(send(node, 'PUT /kv?key=b', '', { 'if-none-match': '*' }));
   await isRefused(node.fetch('/set?key=b&value=1'));
   await isRefused(send(node, 'POST /txn', { then: [set] }));
-  await isRefused(send(node, 'POST /leases?ttlMs=60000', {}));
-  await isRefused(send(node, `POST /locks/other?lease=${lease}`));
-  await isRefused(send(node, `PUT /locks/job?token=${token}`, 'longer'));
   expect(await batch(node, [set, { type: 'remove', key: 'b' }])).toMatchObject([
     { status: 507 },
     { existed: false },
@@ -47,14 +44,15 @@ it('a full store refuses every way to add data, serves everything else, and acce
     retryable: false,
   });
   expect(await (await node.fetch('/metrics')).text()).toMatch(
-    /quota_used_bytes 16384\n[^]*quota_limit_bytes 16384\n[^]*quota_refusals_total 9\n/,
+    /quota_used_bytes 16384\n[^]*quota_limit_bytes 16384\n[^]*quota_refusals_total 6\n/,
   );
 
   await client.set('a', 'y'.repeat(room - 49));
   expect(await client.get('a')).toMatch(/^y+$/);
   await success(send(node, `POST /leases/${lease}/renew`));
   await success(send(node, 'DELETE /kv/b', null, { 'idempotency-key': 'once' }));
-  await client.remove('a');
+  await success(send(node, `PUT /locks?name=job&token=${token}`, 'longer'));
+  await client.lock('cleanup', ({ fence }) => client.remove('a', { fence }));
   await client.set('b', '');
 });
 

@@ -10,6 +10,8 @@ export const minLeaseTtlMs = 1000;
 export const maxLeases = 100_000;
 /** One log entry removes all keys of a lease, and must not block a node for long. */
 export const maxLeaseKeys = 1000;
+/** Of one request. This many leases can hold all locks of a cluster. */
+export const maxRenewals = 100;
 
 /** When a written key ends. Give at most one of the two. */
 export const Lifetime = z.object({
@@ -19,8 +21,28 @@ export const Lifetime = z.object({
 export type Lifetime = z.infer<typeof Lifetime>;
 
 /** Answer of `POST /leases` and of a renewal. The lease lasts at least `ttlMs` from when the request was sent. */
-export const LeaseGranted = Written.extend({ id: Counter, ttlMs: z.int() });
+export const LeaseGranted = Written.extend({
+  id: Counter,
+  ttlMs: z.int(),
+  /** 0 for a new lease whose releases will have this field. Absent in a renewal, and while a member is older. */
+  lastEviction: z.int().optional(),
+});
 export type LeaseGranted = z.infer<typeof LeaseGranted>;
+
+/** `POST /leases/renew` */
+export const RenewalRequest = z.strictObject({ ids: z.array(Counter).min(1).max(maxRenewals) });
+export type RenewalRequest = z.infer<typeof RenewalRequest>;
+
+/** The leases that were renewed. The others have ended. */
+export const RenewalList = z.object({
+  items: z.array(
+    LeaseGranted.omit({ lastEviction: true }).extend({
+      /** The numbers of its requests that hold a lock or wait for one, at the renewal or later. */
+      requests: z.array(z.int()),
+    }),
+  ),
+});
+export type RenewalList = z.infer<typeof RenewalList>;
 
 export const LeaseSummary = z.object({
   id: Counter,

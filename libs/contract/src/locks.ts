@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { KeyValue } from './kv.js';
+import { KeyValue, Removed } from './kv.js';
 import { Counter } from './numbers.js';
 
 export const maxLockValueBytes = 4096;
@@ -26,6 +26,16 @@ export const LockHolder = z.object({
   encoding: KeyValue.shape.encoding,
 });
 export type LockHolder = z.infer<typeof LockHolder>;
+
+/** Answer of `DELETE /locks/{name}`. */
+export const LockReleased = Removed.extend({
+  /**
+   * The index of the entry that last took a lock from this lease; 0 if none has. Absent if the lease has ended, and
+   * while a member is older.
+   */
+  lastEviction: z.int().optional(),
+});
+export type LockReleased = z.infer<typeof LockReleased>;
 
 /** A request that holds a lock or waits for it. */
 export const LockRequester = LockHolder.omit({ name: true, token: true });

@@ -173,6 +173,24 @@ export const EvictQuery = parameters({
 });
 export type EvictQuery = z.infer<typeof EvictQuery>;
 
+const lockName = { name: text().describe(`The lock: 1 to ${maxKeyBytes} bytes of UTF-8.`) };
+
+/** `POST /locks` */
+export const NamedAcquireQuery = parameters({ ...lockName, ...AcquireQuery.shape });
+export type NamedAcquireQuery = z.infer<typeof NamedAcquireQuery>;
+
+/** `DELETE /locks` */
+export const NamedReleaseQuery = parameters({ ...lockName, ...ReleaseQuery.shape });
+export type NamedReleaseQuery = z.infer<typeof NamedReleaseQuery>;
+
+/** `PUT /locks` */
+export const NamedLockValueQuery = parameters({ ...lockName, ...LockValueQuery.shape });
+export type NamedLockValueQuery = z.infer<typeof NamedLockValueQuery>;
+
+/** `DELETE /lock-holders` */
+export const NamedEvictQuery = parameters({ ...lockName, ...EvictQuery.shape });
+export type NamedEvictQuery = z.infer<typeof NamedEvictQuery>;
+
 /** `GET /locks` */
 export const LocksQuery = parameters({
   prefix: text().exactOptional().describe('Selects the names that begin with this text.'),

@@ -3,7 +3,7 @@ import type { RawQuery } from '@quorate/http';
 import type { FastifyRequest } from 'fastify';
 
 /** What a request is aimed at. The other parameters of a refused one are unchecked: values, secrets or padding. */
-const targets = ['key', 'prefix', 'all', 'to', 'nodeId'];
+const targets = ['key', 'name', 'prefix', 'all', 'to', 'nodeId'];
 const MAX_INVALID_BYTES = 1000;
 const MAX_LISTED_KEYS = 10;
 

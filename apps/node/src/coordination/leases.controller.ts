@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import {
   GrantLeaseQuery,
@@ -9,11 +9,14 @@ import {
   LeasesQuery,
   ReadQuery,
   Removed,
+  RenewalList,
+  RenewalRequest,
   WriteQuery,
 } from '@quorate/contract';
 import { LeaseService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import { clusterErrors } from '../http/api-errors.js';
 import { formBody } from '../http/bodies/form-body.js';
+import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
 import { ApiRepeatable } from '../kv/descriptions.js';
 
@@ -70,6 +73,21 @@ export class LeasesController {
     @Query({ schema: WriteQuery }) query: WriteQuery,
   ): Promise<LeaseGranted> {
     return this.leases.renew(id, query);
+  }
+
+  @Post('renew')
+  @Endpoint({
+    summary: 'Renew several leases, and list their requests for locks',
+    role: 'writer',
+    body: jsonBody(),
+    answer: RenewalList,
+    errors: clusterErrors,
+  })
+  renewLeases(
+    @Body({ schema: RenewalRequest }) { ids }: RenewalRequest,
+    @Query({ schema: WriteQuery }) query: WriteQuery,
+  ): Promise<RenewalList> {
+    return this.leases.renewAll(ids, query);
   }
 
   @Delete(':id')

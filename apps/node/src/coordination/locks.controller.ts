@@ -16,8 +16,13 @@ import {
   Lock,
   LockHolder,
   LockList,
+  LockReleased,
   LocksQuery,
   LockValueQuery,
+  NamedAcquireQuery,
+  NamedEvictQuery,
+  NamedLockValueQuery,
+  NamedReleaseQuery,
   ReadQuery,
   ReleaseQuery,
   Removed,
@@ -35,6 +40,7 @@ const ApiName = () =>
 const body = valueBodyUpTo('4 KiB');
 const errors = [413, ...clusterErrors] as const;
 
+/** Each change also takes the name in the query, because a proxy may alter a path with `//` or `..`. */
 @ApiTags('locks')
 @Controller()
 export class LocksController implements OnModuleDestroy {
@@ -94,12 +100,17 @@ export class LocksController implements OnModuleDestroy {
   }
 
   @Delete('locks/*')
-  @Endpoint({ summary: 'Release a lock, or stop waiting', role: 'writer', answer: Removed, errors })
+  @Endpoint({
+    summary: 'Release a lock, or stop waiting',
+    role: 'writer',
+    answer: LockReleased,
+    errors,
+  })
   @ApiName()
   releaseLock(
     @Param('*') name: string,
     @Query({ schema: ReleaseQuery }) query: ReleaseQuery,
-  ): Promise<Removed> {
+  ): Promise<LockReleased> {
     return this.locks.release(name, query);
   }
 
@@ -111,5 +122,60 @@ export class LocksController implements OnModuleDestroy {
     @Query({ schema: EvictQuery }) query: EvictQuery,
   ): Promise<Removed> {
     return this.locks.evict(name, query);
+  }
+
+  @Post('locks')
+  @Endpoint({
+    summary: 'Wait for the lock in the query',
+    role: 'writer',
+    body,
+    answer: LockHolder,
+    errors: [404, 507, ...errors],
+  })
+  acquireNamedLock(
+    @Value() value: Uint8Array,
+    @Query({ schema: NamedAcquireQuery }) query: NamedAcquireQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<LockHolder> {
+    return this.acquireLock(query.name, value, query, request);
+  }
+
+  @Put('locks')
+  @Endpoint({
+    summary: 'Change the value of the lock in the query',
+    role: 'writer',
+    body,
+    answer: Written,
+    errors: [507, ...errors],
+  })
+  setNamedLockValue(
+    @Value() value: Uint8Array,
+    @Query({ schema: NamedLockValueQuery }) query: NamedLockValueQuery,
+  ): Promise<Written> {
+    return this.setLockValue(query.name, value, query);
+  }
+
+  @Delete('locks')
+  @Endpoint({
+    summary: 'Release the lock in the query',
+    role: 'writer',
+    answer: LockReleased,
+    errors,
+  })
+  releaseNamedLock(
+    @Query({ schema: NamedReleaseQuery }) query: NamedReleaseQuery,
+  ): Promise<LockReleased> {
+    return this.releaseLock(query.name, query);
+  }
+
+  @Delete('lock-holders')
+  @Endpoint({
+    summary: 'Take the lock in the query from its holder',
+    role: 'operator',
+    answer: Removed,
+    errors,
+  })
+  evictNamedHolder(@Query({ schema: NamedEvictQuery }) query: NamedEvictQuery): Promise<Removed> {
+    return this.evictHolder(query.name, query);
   }
 }

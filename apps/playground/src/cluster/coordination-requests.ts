@@ -6,8 +6,13 @@ import {
   LeasesQuery,
   LocksQuery,
   LockValueQuery,
+  NamedAcquireQuery,
+  NamedEvictQuery,
+  NamedLockValueQuery,
+  NamedReleaseQuery,
   ReadQuery,
   ReleaseQuery,
+  RenewalRequest,
   TxnRequest,
   WriteQuery,
 } from '@quorate/contract';
@@ -18,7 +23,7 @@ import { bytesIn, checked, jsonIn, queryIn } from './messages.js';
 import type { NodeServices } from './node-services.js';
 
 /** The id of a lease or the name of a lock in a path. */
-const nameInPath = /(?<=^\/leases\/)[^/]+|(?<=^\/(?:locks|lock-holders)\/).*/;
+const nameInPath = /(?<=^\/leases\/)(?!renew$)[^/]+|(?<=^\/(?:locks|lock-holders)\/).*/;
 
 /**
  * The routes for transactions, leases and locks. Resolves with the JSON of the answer.
@@ -47,6 +52,8 @@ export async function answerCoordination(
       return leases.get(leaseId(), queryIn(request, ReadQuery));
     case 'POST /leases/*/renew':
       return leases.renew(leaseId(), queryIn(request, WriteQuery));
+    case 'POST /leases/renew':
+      return leases.renewAll(jsonIn(request, RenewalRequest).ids, queryIn(request, WriteQuery));
     case 'DELETE /leases/*':
       return leases.revoke(leaseId(), queryIn(request, WriteQuery));
     case 'GET /locks':
@@ -62,6 +69,22 @@ export async function answerCoordination(
       return locks.release(name, queryIn(request, ReleaseQuery));
     case 'DELETE /lock-holders/*':
       return locks.evict(name, queryIn(request, EvictQuery));
+    case 'POST /locks': {
+      const query = queryIn(request, NamedAcquireQuery);
+      return locks.acquire(query.name, bytesIn(request), query, () => false);
+    }
+    case 'PUT /locks': {
+      const query = queryIn(request, NamedLockValueQuery);
+      return locks.setValue(query.name, bytesIn(request), query);
+    }
+    case 'DELETE /locks': {
+      const query = queryIn(request, NamedReleaseQuery);
+      return locks.release(query.name, query);
+    }
+    case 'DELETE /lock-holders': {
+      const query = queryIn(request, NamedEvictQuery);
+      return locks.evict(query.name, query);
+    }
     default:
       throw new HttpError(404, errorBody('not-found', `${method} ${path} does not exist.`));
   }

@@ -45,6 +45,8 @@ test('a lock passes on when its lease expires, and the old token can no longer w
   };
   expect((await ask('POST', '/txn', txn)).text).toContain('"succeeded":true');
   expect((await ask('POST', `/leases/${long.id}/renew`)).status).toBe(200);
+  expect((await ask('POST', '/leases/renew', { ids: [long.id] })).text).toContain('"requests":[0]');
+  expect((await ask('DELETE', '/lock-holders?name=a/b')).text).toContain('"existed":true');
 });
 
 test.each([

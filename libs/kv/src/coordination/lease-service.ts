@@ -5,7 +5,9 @@ import type {
   LeasesQuery,
   LeaseSummary,
   Removed,
+  RenewalList,
 } from '@quorate/contract';
+import { HttpError } from '@quorate/http';
 import {
   DEFAULT_PAGE,
   type KvService,
@@ -32,6 +34,21 @@ export class LeaseService {
   /** Takes no idempotency key: a stored answer would report a renewal that did not happen now. */
   renew(lease: number, { forward }: RequestOptions): Promise<LeaseGranted> {
     return this.kv.write<LeaseExtended>({ type: 'renew-lease', lease }, { forward });
+  }
+
+  /** Also names the open requests for locks, so that one request keeps all locks of a client and checks them. */
+  async renewAll(ids: readonly number[], { forward }: RequestOptions): Promise<RenewalList> {
+    const renewals = await Promise.all(
+      ids.map((id) => this.renew(id, { forward }).catch(unlessEnded)),
+    );
+    const renewed = renewals.filter((renewal) => renewal !== null);
+    const minIndex = Math.max(0, ...renewed.map(({ index }) => index));
+    const withRequests = (renewal: LeaseGranted) => ({
+      ...renewal,
+      requests: this.machine.store.locks.requestsOf(renewal.id).map(({ request }) => request),
+    });
+    const options = { forward, consistency: 'local', minIndex } as const;
+    return this.kv.read(() => ({ items: renewed.map(withRequests) }), options);
   }
 
   /** Succeeds even if the lease has ended. */
@@ -64,4 +81,9 @@ export class LeaseService {
   private summary({ id, ttlMs }: Lease): LeaseSummary {
     return { id, ttlMs, remainingMs: this.machine.store.leases.remainingMs(id) };
   }
+}
+
+function unlessEnded(error: unknown): null {
+  if (error instanceof HttpError && error.body.code === 'lease-not-found') return null;
+  throw error;
 }

@@ -5,6 +5,7 @@ import {
   type Lock,
   type LockHolder,
   type LockList,
+  type LockReleased,
   type LocksQuery,
   type LockValueQuery,
   maxLockValueBytes,
@@ -78,7 +79,7 @@ export class LockService {
   }
 
   /** Releases the lock or leaves its queue. Succeeds even if the request has ended. */
-  async release(name: string, { lease, request, forward }: ReleaseQuery): Promise<Removed> {
+  async release(name: string, { lease, request, forward }: ReleaseQuery): Promise<LockReleased> {
     checkLockName(name);
     return this.kv.write<KeyChanged>({ type: 'release', name, lease, request }, { forward });
   }

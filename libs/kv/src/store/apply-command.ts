@@ -17,7 +17,7 @@ export function applyCommand(store: Store, command: KvCommand, index: number): K
     case 'txn':
       return transact(store, command, index);
     case 'grant-lease':
-      return store.refusalOfGrowth(LEASE_COST) ?? store.leases.grant(index, command.ttlMs);
+      return store.refusalOfCoordination(LEASE_COST) ?? store.leases.grant(index, command.ttlMs);
     case 'renew-lease':
       return store.leases.renew(command.lease);
     case 'revoke-lease': {

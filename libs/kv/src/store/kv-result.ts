@@ -7,6 +7,7 @@ export type KvResult =
   | PrefixCleared
   | TxnDone
   | LeaseExtended
+  | LockReleased
   | Refusal;
 
 export interface KeyChanged {
@@ -33,7 +34,15 @@ export interface TxnDone {
   readonly bytes: number;
 }
 
-export interface LeaseExtended {
+/** The part of a result that only a live lease has, and only with the feature `evictions`. */
+export interface Evictions {
+  /** The index of the entry that last took a lock from the lease; 0 if none has. */
+  readonly lastEviction?: number;
+}
+
+export type LockReleased = KeyChanged & Evictions;
+
+export interface LeaseExtended extends Evictions {
   readonly id: number;
   readonly ttlMs: number;
 }

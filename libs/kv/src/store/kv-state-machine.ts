@@ -13,8 +13,9 @@ import { ownerOfDeadline } from './deadline-names.js';
 import { coordination, decodeCommand } from './kv-command.js';
 import type { KvResult } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
+import { evictionsFeature } from './leases.js';
 import { LockWaits } from './lock-waits.js';
-import { limitOf, Quota, quotaFeature } from './quota.js';
+import { limitOf, Quota, quotaFeature, reserveFeature } from './quota.js';
 import { Store } from './store.js';
 import type { KeysView, StoredKeys } from './stored-keys.js';
 import { Watchers } from './watchers.js';
@@ -25,7 +26,7 @@ const MAX_EXPIRY_CHANGES = 1000;
 /** The replicated key-value store. Nodes that have applied the same entries have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
   readonly raftExtensions = this;
-  readonly features = [coordination, quotaFeature];
+  readonly features = [coordination, quotaFeature, reserveFeature, evictionsFeature];
   readonly deadlines = new Deadlines();
   /** A copy would encode every value that a transaction has read, on every node. */
   readonly hasImmutableResults = true;
@@ -39,6 +40,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     quotaRefusals: 0,
   };
   readonly #quota = new Quota();
+  #enabledFeatures: readonly string[] = [];
   /** The store into which a snapshot is being loaded. */
   #loading: Store | null = null;
   #store = this.#emptyStore();
@@ -109,6 +111,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
 
   configurationApplied(configuration: Configuration): void {
     this.#quota.limitBytes = limitOf(configuration);
+    this.#enabledFeatures = configuration.features ?? [];
   }
 
   keptResultsCounted(bytes: number): void {
@@ -155,6 +158,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
         decided: (request) => this.lockWaits.wake(request),
       },
       this.#quota,
+      (name) => this.#enabledFeatures.includes(name),
     );
   }
 

@@ -45,6 +45,19 @@ it('a snapshot of version 3 keeps its bytes', () => {
   expect([...loaded(version3()).snapshot()]).toEqual(version3());
 });
 
+it('a snapshot of version 3 gets the field of an eviction only after its feature is on', () => {
+  const store = new TimedStore();
+  store.acquire(store.lease());
+  const leaseAfterEviction = () => {
+    store.acquire(1, 0);
+    store.apply({ type: 'evict', name: 'job' });
+    return String([...loaded([...store.machine.snapshot()]).snapshot()].at(-1));
+  };
+  expect(leaseAfterEviction()).toContain('{"type":"lease","id":1,"ttlMs":60000,"endedRequest":1}');
+  store.limitTo(1_000_000);
+  expect(leaseAfterEviction()).toContain('"endedRequest":1,"lastEviction":7}');
+});
+
 it.each([
   ['2 records of leases instead of 3', records.slice(0, 2)],
   ['the lease 1 of a key is missing', records.slice(1)],

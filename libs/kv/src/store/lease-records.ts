@@ -3,7 +3,13 @@ import { Base64 } from './json-command.js';
 
 /** What a snapshot has beside the keys. A lease comes before all records that name it. */
 export const LeaseRecord = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('lease'), id: z.int(), ttlMs: z.int(), endedRequest: z.int() }),
+  z.strictObject({
+    type: z.literal('lease'),
+    id: z.int(),
+    ttlMs: z.int(),
+    endedRequest: z.int(),
+    lastEviction: z.int().optional(),
+  }),
   z.strictObject({ type: z.literal('key'), lease: z.int(), key: z.string() }),
   // The first record of a name is the holder, and the waiters follow in order. `token` is always the holder's.
   z.strictObject({

@@ -3,14 +3,19 @@ import type { Deadlines } from '@quorate/raft';
 import sortedBTree from 'sorted-btree';
 import { LEASE_COST, lifetimeCost } from './costs.js';
 import { leaseDeadline } from './deadline-names.js';
-import { type LeaseExtended, type Refusal, refusal } from './kv-result.js';
+import { type Evictions, type LeaseExtended, type Refusal, refusal } from './kv-result.js';
 import type { LeaseRecord } from './lease-records.js';
+
+/** The feature with which a lease records that an operator has taken one of its locks. */
+export const evictionsFeature = 'evictions';
 
 export interface Lease {
   readonly id: number;
   readonly ttlMs: number;
   /** The highest number of its requests for locks that has ended. */
   readonly endedRequest: number;
+  /** The index of the entry that last took one of its locks away. */
+  readonly lastEviction?: number | undefined;
 }
 
 /** The leases, and which keys are bound to them. */
@@ -22,7 +27,10 @@ export class Leases {
   #keyLength = 0;
   #deadlineNameLength = 0;
 
-  constructor(private readonly deadlines: Deadlines) {}
+  constructor(
+    private readonly deadlines: Deadlines,
+    private readonly recordsEvictions: () => boolean,
+  ) {}
 
   get size(): number {
     return this.#byId.size;
@@ -70,11 +78,11 @@ export class Leases {
     if (this.size >= maxLeases) return refusal('too-many-leases');
     this.add({ id, ttlMs, endedRequest: 0 });
     this.deadlines.set(leaseDeadline(id), ttlMs);
-    return { id, ttlMs };
+    return { id, ttlMs, ...this.evictionsOf(id) };
   }
 
-  add({ id, ttlMs, endedRequest }: Lease): void {
-    const isNew = this.#byId.set(id, { id, ttlMs, endedRequest });
+  add({ id, ttlMs, endedRequest, lastEviction }: Lease): void {
+    const isNew = this.#byId.set(id, { id, ttlMs, endedRequest, lastEviction });
     if (isNew) this.#deadlineNameLength += leaseDeadline(id).length;
   }
 
@@ -88,6 +96,17 @@ export class Leases {
   endRequest(id: number, request: number): void {
     const lease = this.#byId.get(id);
     if (lease && request > lease.endedRequest) this.add({ ...lease, endedRequest: request });
+  }
+
+  recordEviction(id: number, index: number): void {
+    const lease = this.#byId.get(id);
+    if (lease && this.recordsEvictions()) this.add({ ...lease, lastEviction: index });
+  }
+
+  /** A repeated release finds its grant ended. This lets its client tell its own release from an eviction. */
+  evictionsOf(id: number): Evictions {
+    const lease = this.alive(id);
+    return lease && this.recordsEvictions() ? { lastEviction: lease.lastEviction ?? 0 } : {};
   }
 
   /** The caller removes its keys and its requests for locks. */

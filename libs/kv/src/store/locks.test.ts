@@ -77,6 +77,20 @@ it('a holder that was paused beyond its TTL can change nothing with its token', 
   expect([store.keys, holder()?.lease]).toEqual([['a'], 2]);
 });
 
+it('a repeated release shows whether an operator has ended the grant, also in a restored store', () => {
+  const { store } = queue(9000, 9000);
+  store.limitTo(1_000_000);
+  store.release(1);
+  store.apply({ type: 'evict', name: 'job' });
+  const lastEviction = store.index;
+  for (const each of [store.restored(), store]) {
+    expect(each.release(1)).toEqual({ existed: false, lastEviction: 0 });
+    expect(each.release(2)).toEqual({ existed: false, lastEviction });
+    each.apply({ type: 'revoke-lease', lease: 1 });
+    expect(each.release(1)).toEqual({ existed: false });
+  }
+});
+
 it('the requests of a lease, of a lock and of all locks are limited', () => {
   const store = new TimedStore();
   const [first, second] = [store.lease(), store.lease()];

@@ -9,7 +9,7 @@ import sortedBTree from 'sorted-btree';
 import type { Change, Holder } from './changes.js';
 import { lockRequestCost } from './costs.js';
 import type { CommandOf } from './kv-command.js';
-import { type KeyChanged, type Refusal, refusal } from './kv-result.js';
+import { type KeyChanged, type LockReleased, type Refusal, refusal } from './kv-result.js';
 import type { LeaseRecord } from './lease-records.js';
 import type { Leases } from './leases.js';
 import { bytesOf, toStored } from './stored-bytes.js';
@@ -38,8 +38,8 @@ export interface StoreEffects {
 /** The held locks and their queues. The entry that ends a grant also grants the lock to the next waiter. */
 export class Locks {
   readonly #byName = new sortedBTree.default<string, HeldLock>(undefined, compareKeys);
-  /** A name is listed once for each request. The order differs on a node that has loaded a snapshot. */
-  readonly #namesOfLease = new Map<number, string[]>();
+  /** The order differs on a node that has loaded a snapshot. */
+  readonly #requestsOfLease = new Map<number, LockRequest[]>();
   #requests = 0;
   #bytes = 0;
 
@@ -71,8 +71,13 @@ export class Locks {
     return this.#byName.entries(name);
   }
 
+  /** Those that hold a lock or wait for one, in no particular order. */
+  requestsOf(lease: number): readonly LockRequest[] {
+    return this.#requestsOfLease.get(lease) ?? [];
+  }
+
   namesOf(lease: number): string[] {
-    return [...new Set(this.#namesOfLease.get(lease))].sort(compareKeys);
+    return [...new Set(this.requestsOf(lease).map(({ name }) => name))].sort(compareKeys);
   }
 
   holds({ lock, token }: Fence): boolean {
@@ -115,25 +120,27 @@ export class Locks {
         ? { holder: { token, ...waiter }, waiters: [] }
         : { holder: lock.holder, waiters: [...lock.waiters, waiter] },
     );
-    const names = this.#namesOfLease.get(lease) ?? [];
-    names.push(name);
-    this.#namesOfLease.set(lease, names);
+    const requests = this.#requestsOfLease.get(lease) ?? [];
+    requests.push({ name, lease, request });
+    this.#requestsOfLease.set(lease, requests);
     this.#requests++;
     this.#bytes += lockRequestCost(name, value);
   }
 
   /** Also ends a request that has not arrived yet. */
-  release(request: LockRequest, index: number): KeyChanged {
+  release(request: LockRequest, index: number): LockReleased {
     const existed = this.placeOf(request) !== null;
     this.leases.endRequest(request.lease, request.request);
     if (existed) this.#remove(request.name, (other) => isSame(other, request), index);
-    return { existed };
+    return { existed, ...this.leases.evictionsOf(request.lease) };
   }
 
   evict({ name, token }: CommandOf<'evict'>, index: number): KeyChanged {
     const holder = this.get(name)?.holder;
     if (holder === undefined || (token ?? holder.token) !== holder.token) return { existed: false };
-    return this.release({ name, ...holder }, index);
+    this.leases.recordEviction(holder.lease, index);
+    this.release({ name, ...holder }, index);
+    return { existed: true };
   }
 
   setValue({ name, token, value }: CommandOf<'set-lock-value'>): KeyChanged | Refusal {
@@ -163,7 +170,7 @@ export class Locks {
     const lock = this.get(name);
     if (lock !== undefined && !waits) return refusal('lock-held', name);
     if ((lock?.waiters.length ?? 0) >= maxLockWaiters) return refusal('too-many-waiters', name);
-    if ((this.#namesOfLease.get(lease)?.length ?? 0) >= maxLeaseLocks) {
+    if (this.requestsOf(lease).length >= maxLeaseLocks) {
       return refusal('too-many-lease-locks', lease);
     }
     if (this.#requests >= maxLockRequests) return refusal('too-many-lock-requests');
@@ -190,9 +197,10 @@ export class Locks {
   }
 
   #forget(name: string, { lease, request, value }: Waiter): void {
-    const names = this.#namesOfLease.get(lease) ?? [];
-    names.splice(names.indexOf(name), 1);
-    if (names.length === 0) this.#namesOfLease.delete(lease);
+    const requests = this.#requestsOfLease.get(lease) ?? [];
+    const place = requests.findIndex((other) => other.request === request && other.name === name);
+    requests.splice(place, 1);
+    if (requests.length === 0) this.#requestsOfLease.delete(lease);
     this.#requests--;
     this.#bytes -= lockRequestCost(name, value);
     this.effects.decided({ name, lease, request });

@@ -4,6 +4,7 @@ import { text } from './test/machine.js';
 import { TimedStore } from './test/timed-store.js';
 
 const full = { refused: 'quota-exceeded' };
+const withoutReserve = ['coordination', 'quota'];
 const used = (store: TimedStore) => store.machine.quota.usedBytes;
 
 test.each<[string, number, (store: TimedStore, lease: number) => unknown]>([
@@ -25,10 +26,10 @@ test.each<[string, number, (store: TimedStore, lease: number) => unknown]>([
     const lease = store.lease();
     store.set('old');
     const before = used(store);
-    store.limitTo(before + bytes - 1);
+    store.limitTo(before + bytes - 1, withoutReserve);
     expect(add(store, lease)).toMatchObject({ ...full, quota: { used: before, added: bytes } });
     expect(store.changes).toEqual([]);
-    store.limitTo(before + bytes);
+    store.limitTo(before + bytes, withoutReserve);
     expect(add(store, lease)).not.toMatchObject(full);
     for (const each of [store.restored(), store]) {
       expect(each.machine.quota).toEqual({ usedBytes: before + bytes, limitBytes: before + bytes });
@@ -55,6 +56,51 @@ test('a store above its limit applies what adds nothing, and hands locks to thei
   expect(store.acquire(waiter)).toEqual({ existed: true });
   store.release(holder);
   expect(store.machine.holderOf('job')?.lease).toBe(waiter);
+});
+
+const grant = (store: TimedStore) => store.apply({ type: 'grant-lease', ttlMs: 60_000 });
+
+/** Grants leases until one is refused. Returns their bytes. */
+function fillWithLeases(store: TimedStore): number {
+  const before = used(store);
+  while (used(store) - before < 1_000_000 && !('refused' in grant(store)));
+  return used(store) - before;
+}
+
+test.each([
+  [200_000, 64 * 1024],
+  [6_553_600, 102_400],
+])(
+  'a store that is full at %i bytes has a reserve of %i for leases and locks, but not for keys',
+  (limit, reserve) => {
+    const store = new TimedStore();
+    store.limitTo(limit);
+    for (let i = 0; i < 150; i++) grant(store);
+    store.set('a', {}, 'x'.repeat(limit - used(store) - 49));
+    for (const each of [store.restored(), store]) {
+      const lease = each.lease();
+      expect(each.acquire(lease)).toEqual({ existed: false });
+      expect(each.set('b', { lease })).toMatchObject(full);
+      each.apply({ type: 'revoke-lease', lease });
+      expect(fillWithLeases(each)).toBe(reserve);
+      expect(each.acquire(2)).toMatchObject(full);
+    }
+  },
+);
+
+test('leases and locks have their reserve even if the keys are far above the limit', () => {
+  const store = new TimedStore();
+  store.set('a', {}, 'x'.repeat(500_000));
+  store.limitTo(1000);
+  expect(fillWithLeases(store)).toBe(64 * 1024);
+});
+
+test('the reserve begins with the entry that switches it on, so an older log has the same results', () => {
+  const store = new TimedStore();
+  store.limitTo(1, withoutReserve);
+  expect([grant(store), grant(store.restored())]).toMatchObject([full, full]);
+  store.limitTo(1);
+  expect(grant(store)).toMatchObject({ id: store.index });
 });
 
 test('no write is refused before all members have the feature', () => {

@@ -3,7 +3,11 @@ import type { Configuration } from '@quorate/raft';
 /** The feature of the cluster with which writes can be refused. Older programs would apply them. */
 export const quotaFeature = 'quota';
 
-const MIB = 1024 * 1024;
+/** The feature with which leases and locks may exceed the quota. Older programs would refuse them. */
+export const reserveFeature = 'lock-reserve';
+
+const KIB = 1024;
+const MIB = 1024 * KIB;
 
 /** The attributes with which a member publishes how much it can hold. */
 export function quotaAttributes(bytes: number): Record<string, string> {
@@ -23,6 +27,11 @@ export function limitOf({ members, outgoing, features }: Configuration): number 
 export class Quota {
   limitBytes = Infinity;
   keptResultBytes = 0;
+
+  /** The room for leases and locks in a full store, so that a clean-up job can take its lock. */
+  get reserveBytes(): number {
+    return Math.max(Math.floor(this.limitBytes / 64), 64 * KIB);
+  }
 
   /** Users cannot remove kept results, so these must never fill the store. */
   get countedResultBytes(): number {

@@ -1,13 +1,13 @@
 import type { Lifetime } from '@quorate/contract';
 import type { Deadlines } from '@quorate/raft';
-import { KEY_OVERHEAD, keyCost, lifetimeCost } from './costs.js';
+import { KEY_OVERHEAD, keyCost, LEASE_COST, lifetimeCost } from './costs.js';
 import { keyDeadline } from './deadline-names.js';
 import type { CommandOf } from './kv-command.js';
 import type { Refusal } from './kv-result.js';
 import type { LeaseRecord } from './lease-records.js';
-import { Leases } from './leases.js';
+import { evictionsFeature, Leases } from './leases.js';
 import { Locks, type StoreEffects } from './locks.js';
-import type { Quota } from './quota.js';
+import { type Quota, reserveFeature } from './quota.js';
 import type { StoredBytes } from './stored-bytes.js';
 import { StoredKeys, type StoredValue } from './stored-keys.js';
 
@@ -24,9 +24,11 @@ export class Store {
     private readonly deadlines: Deadlines,
     private readonly effects: StoreEffects,
     private readonly quota: Quota,
+    /** Whether the entries so far have switched a feature on. */
+    private readonly hasFeature: (name: string) => boolean,
   ) {
-    this.leases = new Leases(deadlines);
-    this.locks = new Locks(this.leases, effects, (added) => this.refusalOfGrowth(added));
+    this.leases = new Leases(deadlines, () => hasFeature(evictionsFeature));
+    this.locks = new Locks(this.leases, effects, (added) => this.refusalOfCoordination(added));
   }
 
   /** What counts towards the quota. */
@@ -45,6 +47,15 @@ export class Store {
     const limit = this.quota.limitBytes;
     if (added <= 0 || used + added <= limit) return null;
     return { refused: 'quota-exceeded', subject: '', quota: { used, limit, added } };
+  }
+
+  /** Like `refusalOfGrowth`, for a lease or a lock. They have their reserve even if keys are far above the limit. */
+  refusalOfCoordination(added: number): Refusal | null {
+    const refused = this.refusalOfGrowth(added);
+    if (refused === null || !this.hasFeature(reserveFeature)) return refused;
+    const ownBytes = LEASE_COST * this.leases.size + this.locks.bytes;
+    const reserveUsed = Math.min(ownBytes, this.usedBytes - this.quota.limitBytes);
+    return reserveUsed + added <= this.quota.reserveBytes ? null : refused;
   }
 
   /** Looks up the old value only if the new one would not fit beside it. */

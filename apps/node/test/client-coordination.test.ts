@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { type Client, connect, connectNode, type ConnectOptions } from '@quorate/client';
 import { maxTxnOperations, maxValueBytes } from '@quorate/contract';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -19,13 +20,13 @@ function open(options?: ConnectOptions): Client {
   return db;
 }
 
-/** A client that loses the first answer to a POST with this path. */
-function losingAnswer(path: string, onLoss?: () => void): Client {
+/** A client that loses the first answer to a request with this path. */
+function losingAnswer(path: string, onLoss?: () => void, method = 'POST'): Client {
   let losses = 1;
   return open({
     fetch: async (url, init) => {
       const response = await fetch(url, init);
-      if (init.method !== 'POST' || !url.includes(path) || losses-- <= 0) return response;
+      if (init.method !== method || !url.includes(path) || losses-- <= 0) return response;
       onLoss?.();
       throw new TypeError('fetch failed');
     },
@@ -140,6 +141,13 @@ it('`once` is true for exactly one caller although all answers are lost', async 
   expect(claims.sort()).toEqual([false, false, true]);
 });
 
+it('the claim of `once` is a key that lasts one day, or its `ttlMs`', async () => {
+  const db = open();
+  await Promise.all([db.once('daily'), db.once('hourly', { ttlMs: 3_600_000 })]);
+  const hours = async (key: string) => Math.round((await db.getEntry(key))!.ttlMs! / 3_600_000);
+  expect([await hours('once/daily'), await hours('once/hourly')]).toEqual([24, 1]);
+});
+
 describe('a lock', () => {
   it('serves its waiters in order, without those that gave up', async () => {
     const db = open();
@@ -161,16 +169,64 @@ describe('a lock', () => {
     expect(order).toEqual([1, 2, 3]);
   });
 
-  it('excludes callers that share a lease', async () => {
+  it.each(['given', 'own'])(
+    'excludes the calls of one client, which share its %s lease',
+    async (name) => {
+      const db = open();
+      await using lease = name === 'given' ? await db.lease() : undefined;
+      const addOne = async () => db.setJson(name, Number(await db.get(name)) + 1);
+      await times(16, () => db.lock(name, addOne, { lease }));
+      expect(await db.get(name)).toBe('16');
+    },
+  );
+
+  it('is not reentrant, and is not mistaken for a lock with a longer name', async () => {
     const db = open();
-    await using lease = await db.lease();
-    const addOne = async () => db.setJson('shared', Number(await db.get('shared')) + 1);
-    await times(16, () => db.lock('shared', addOne, { lease }));
-    expect(await db.get('shared')).toBe('16');
+    await db.lock('outer/a', async () => {
+      expect(await db.holder('outer/')).toBeNull();
+      await expect(db.lock('outer/a', vi.fn(), { waitMs: 0 })).rejects.toMatchObject({
+        code: 'lock-held',
+      });
+    });
+  });
+
+  it('succeeds although the answer of its release is lost', async () => {
+    const db = losingAnswer('/locks', undefined, 'DELETE');
+    expect(await db.lock('repeated', () => 'done')).toBe('done');
+  });
+
+  it.each([
+    ['arrives', () => open()],
+    ['is lost', () => losingAnswer('/locks', undefined, 'DELETE')],
+  ])(
+    'is reported as lost after an unlock, if the answer of its release %s',
+    async (_fate, client) => {
+      const call = client().lock('taken//', ({ token }) =>
+        open().unlock('taken//', { ifToken: token }),
+      );
+      await expect(call).rejects.toMatchObject({ code: 'lock-lost', outcome: 'unknown' });
+    },
+  );
+
+  it('that is taken from a client aborts its work, and leaves the other locks of that client alone', async () => {
+    const db = open();
+    await db.lock(
+      'kept',
+      async (kept) => {
+        const taken = db.lock(
+          'evicted',
+          ({ signal }) => Promise.all([once(signal, 'abort'), db.unlock('evicted')]),
+          { ttlMs: 4000 },
+        );
+        await expect(taken).rejects.toMatchObject({ code: 'lock-lost' });
+        expect(kept.signal.aborted).toBe(false);
+      },
+      { ttlMs: 4000 },
+    );
   });
 
   it('is free after a lost answer and a work that throws', async () => {
-    const db = losingAnswer('/locks/');
+    const db = losingAnswer('/locks');
     const error = new Error('of the work');
     await expect(db.lock('thrown', () => Promise.reject(error))).rejects.toBe(error);
     expect(await db.holder('thrown')).toBeNull();
@@ -178,7 +234,7 @@ describe('a lock', () => {
 
   it('is free after a call that was aborted during the grant', async () => {
     const control = new AbortController();
-    const db = losingAnswer('/locks/', () => control.abort());
+    const db = losingAnswer('/locks', () => control.abort());
     await using lease = await db.lease();
     await expect(
       db.lock('aborted', vi.fn(), { lease, signal: control.signal }),

@@ -1,8 +1,9 @@
 import {
   KeyCount,
   KeyList,
-  Lock,
+  type Lock,
   type LockHolder,
+  LockList,
   type MemberChange,
   MemberList,
   NodeStatus,
@@ -15,7 +16,8 @@ import { checkRequest } from './arguments/check-request.js';
 import type { CallName } from './arguments/known-options.js';
 import type { Lease } from './coordination/lease.js';
 import { defaultLeaseTtlMs, Leases } from './coordination/leases.js';
-import { lockPath, type LockWork } from './coordination/lock-request.js';
+import { checkLockName, holderRequest, lockIn } from './coordination/lock-names.js';
+import type { LockWork } from './coordination/lock-request.js';
 import { Locks } from './coordination/locks.js';
 import { Requests } from './coordination/requests.js';
 import { closedError, hasCode, must, QuorateError } from './error.js';
@@ -47,6 +49,7 @@ import type {
   ReadOptions,
   RemovePrefixOptions,
   SetOptions,
+  UnlockOptions,
   WriteOptions,
 } from './options.js';
 import { type CallTerms, type Effect, maxTimeoutMs } from './routing/call.js';
@@ -86,7 +89,7 @@ export class Client {
     private readonly keys: KeySender,
     private readonly timeoutMs = 15_000,
   ) {
-    const requests = new Requests(router, timeoutMs);
+    const requests = new Requests(nodes, router, timeoutMs);
     this.#leases = new Leases(requests);
     this.#locks = new Locks(requests, this.#leases);
     this.#watches = new Watches(router, Math.min(timeoutMs, maxTimeoutMs));
@@ -225,7 +228,7 @@ export class Client {
 
   /**
    * Waits for the lock, runs the work, and releases the lock. Passes the result or the error of the work on, unless the
-   * lock was lost meanwhile: then the code is `lock-lost`. A lock is not reentrant.
+   * lock was lost meanwhile, or may have been: then the code is `lock-lost`. A lock is not reentrant.
    */
   async lock<T>(name: string, work: LockWork<T>, options: LockOptions = {}): Promise<T> {
     checkOptions('lock', options);
@@ -242,16 +245,16 @@ export class Client {
   /** The grant that holds a lock, with its value; null if the lock is free. */
   async holder(name: string, options: ReadOptions = {}): Promise<Lock | null> {
     checkOptions('holder', options);
-    try {
-      return await this.#json(
-        { path: lockPath(name), query: { ...readQuery(options) } },
-        Lock,
-        options,
-      );
-    } catch (error) {
-      if (hasCode(error, 'lock-not-held')) return null;
-      throw error;
-    }
+    checkLockName(name);
+    const { path, query } = holderRequest(name);
+    const request = { path, query: { ...query, ...readQuery(options) } };
+    return lockIn(await this.#json(request, LockList, options), name);
+  }
+
+  /** Takes a lock from its holder, which may still be working. It needs the role `operator`. */
+  async unlock(name: string, options: UnlockOptions = {}): Promise<Removed> {
+    checkOptions('unlock', options);
+    return this.#locks.unlock(name, options.ifToken, this.#terms(options));
   }
 
   /** The present state, and then every change once and in order. After a failure it resumes, at any node. */

@@ -85,12 +85,17 @@ export interface LeaseOptions extends CallOptions {
 
 /** `timeoutMs` limits single requests, and neither the wait nor the work. */
 export interface LockOptions extends LeaseOptions {
-  /** Instead of a lease of the lock's own, with `ttlMs`. */
+  /** Instead of the lease that the client's locks with this `ttlMs` share. */
   readonly lease?: Lease | undefined;
   /** After this time in the queue, the call fails with `lock-held`. 0 takes only a free lock. Default: no limit. */
   readonly waitMs?: number | undefined;
   /** Others can read and watch it while the lock is held. */
   readonly value?: string | undefined;
+}
+
+export interface UnlockOptions extends CallOptions {
+  /** Ends only the grant with this fencing token. */
+  readonly ifToken?: number | undefined;
 }
 
 export type CampaignOptions = Omit<LockOptions, 'lease' | 'waitMs'>;

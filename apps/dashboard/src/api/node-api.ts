@@ -3,12 +3,12 @@ import {
   LogPage,
   type MemberChanges,
   Probed,
-  Removed,
+  type Removed,
   SnapshotTaken,
   Written,
 } from '@quorate/contract';
 import type { Address } from './node-streams.js';
-import { request, requestJson } from './request.js';
+import { request, requestJson, withNode } from './request.js';
 
 /** Longer than the node's own timeout. */
 const slowTimeoutMs = 30_000;
@@ -102,6 +102,5 @@ export async function revokeLease(node: Address, lease: number): Promise<void> {
  * @throws {RequestFailure}
  */
 export function evictHolder(node: Address, lock: string, token: number): Promise<Removed> {
-  const url = `${node.url}/lock-holders/${encodeURIComponent(lock)}?token=${token}`;
-  return requestJson({ serverName: node.id, method: 'DELETE', url }, Removed);
+  return withNode(node, (client) => client.unlock(lock, { ifToken: token }));
 }

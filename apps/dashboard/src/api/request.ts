@@ -60,6 +60,17 @@ export function requestJson<T>(call: ApiCall, schema: Schema<T>): Promise<T> {
   return withClient(call, (client, sent) => client.request(sent, schema));
 }
 
+/**
+ * Makes a call of the client at one node.
+ * @throws {RequestFailure}
+ */
+export function withNode<T>(
+  { id, url }: { readonly id: string; readonly url: string },
+  call: (client: Client) => Promise<T>,
+): Promise<T> {
+  return withClient({ serverName: id, method: 'GET', url }, call, new URL(url, location.href).href);
+}
+
 /** The user's token and the page's backend, for a client of this address. */
 export function clientOptions(url: string) {
   const token = nodeToken.value;
@@ -76,10 +87,14 @@ export function clientOptions(url: string) {
   };
 }
 
-/** The page shows what one node does with one request, so its client neither retries nor moves to another node. */
+/**
+ * The page shows what one node does with one request, so its client neither retries nor moves to another node.
+ * @param base the URL of the client. Default: the origin of the call.
+ */
 async function withClient<T>(
   call: ApiCall,
   send: (client: Client, request: HttpRequest) => Promise<T>,
+  base?: string,
 ): Promise<T> {
   const { method, body = null, type } = call;
   const timeoutMs = backend().isSimulated
@@ -90,7 +105,7 @@ async function withClient<T>(
   const headers = { ...call.headers, ...(type !== undefined && { 'content-type': type }) };
   const { connectNode } = loaded ?? (await loadClient());
   try {
-    const client = connectNode(origin, { ...clientOptions(origin + pathname), timeoutMs });
+    const client = connectNode(base ?? origin, { ...clientOptions(origin + pathname), timeoutMs });
     return await send(client, { method, path: pathname + search, headers, body });
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;

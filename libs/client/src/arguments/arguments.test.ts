@@ -30,6 +30,7 @@ const calls: Record<CallName, (db: Client, options: never) => unknown> = {
   lease: (db, options) => db.lease(options),
   lock: (db, options) => db.lock('a', work, options),
   campaign: (db, options) => db.campaign('a', work, options),
+  unlock: (db, options) => db.unlock('a', options),
   watch: (db, options) => db.watch('a', options).next(),
   mirror: (db, options) => db.mirror('a', options).next(),
   watchHolder: (db, options) => db.watchHolder('a', options).next(),

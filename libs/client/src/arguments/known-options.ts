@@ -12,6 +12,7 @@ import type {
   ReadOptions,
   RemovePrefixOptions,
   SetOptions,
+  UnlockOptions,
   WriteOptions,
 } from '../options.js';
 import type { FollowOptions, WatchOptions } from '../watch/events.js';
@@ -76,6 +77,7 @@ export const knownOptions = {
   lease: known<LeaseOptions>('write', lease),
   lock: known<LockOptions>('write', { lease: 'other', waitMs: 'number', ...campaign }),
   campaign: known<CampaignOptions>('write', campaign),
+  unlock: known<UnlockOptions>('write', { ifToken: 'number', ...call }),
   watch: known<WatchOptions>('read', { after: 'other', progress: 'boolean', ...follow }),
   mirror: known<FollowOptions>('read', follow),
   watchHolder: known<FollowOptions>('read', follow),

@@ -1,11 +1,14 @@
-import { LeaseGranted, Removed } from '@quorate/contract';
+import { type LeaseGranted, Removed } from '@quorate/contract';
 import { hasCode, QuorateError } from '../error.js';
 import { maxTimeoutMs } from '../routing/call.js';
+import { type Instant, msSince } from './instant.js';
+import type { LockRequest } from './lock-request.js';
 import type { Requests } from './requests.js';
 
 /** The share of the TTL that the client relies on. The rest covers clock drift and the time that work needs to stop. */
 const trustedShare = 0.9;
-const renewalsPerTtl = 4;
+/** Timers stand still while the machine is suspended, so the wall clock is read this often. */
+const clockCheckMs = 250;
 /** A lease that is not revoked in this time expires instead. */
 const disposeTimeoutMs = 2000;
 
@@ -19,43 +22,49 @@ export interface Lease extends AsyncDisposable {
   revoke(): Promise<void>;
 }
 
+/** Knows how long the client can rely on a lease. `Renewals` extends that time. */
 export class RenewedLease implements Lease {
   readonly id: number;
   readonly ttlMs: number;
   readonly #control = new AbortController();
   readonly signal: AbortSignal = this.#control.signal;
-  /** The number of the latest request for a lock. */
-  lockRequests = 0;
+  /** Whether the cluster has recorded each eviction since the start of this lease. Older ones record none. */
+  readonly knowsEvictions: boolean;
+  /** Those that may hold a lock or wait for one. */
+  readonly lockRequests = new Set<LockRequest>();
+  lastRequestNumber = 0;
+  /** Of the latest renewal, unless one has succeeded since. */
+  lastFailure: QuorateError | undefined;
   readonly #requests: Requests;
-  readonly #trustedMs: number;
-  #trustedUntil = -Infinity;
-  #lastFailure: QuorateError | undefined;
+  #renewedAt: Instant;
   #isRevoked = false;
-  #renewal: ReturnType<typeof setTimeout>;
-  #deadline: ReturnType<typeof setTimeout> | undefined;
+  #clockCheck: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(requests: Requests, { id, ttlMs }: LeaseGranted, sentAt: number) {
+  constructor(requests: Requests, { id, ttlMs, lastEviction }: LeaseGranted, sentAt: Instant) {
     this.id = id;
     this.ttlMs = ttlMs;
+    this.knowsEvictions = lastEviction !== undefined;
     this.#requests = requests;
-    this.#trustedMs = Math.min(ttlMs, maxTimeoutMs) * trustedShare;
-    this.#trustFrom(sentAt);
-    this.#renewal = at(sentAt + this.renewalMs, () => void this.#renew());
+    this.#renewedAt = sentAt;
+    this.#watchClock();
   }
 
-  get renewalMs(): number {
-    return Math.min(this.ttlMs, maxTimeoutMs) / renewalsPerTtl;
+  /** The cluster counts the TTL from some moment after the request was sent. Its answer may be much later. */
+  renewed(sentAt: Instant): void {
+    this.lastFailure = undefined;
+    if (sentAt.steady > this.#renewedAt.steady) this.#renewedAt = sentAt;
   }
 
   /** Aborts the signal if it is due. After a pause of the process, other code may run before the timer does. */
   checkClock(): void {
-    if (performance.now() >= this.#trustedUntil) this.#expire();
+    if (this.#trustedMs > 0) return;
+    const reason = this.lastFailure ? ` (${this.lastFailure.code})` : '';
+    this.end(`could not be renewed in time${reason}.`, this.lastFailure);
   }
 
   /** Aborts the signal and stops renewing. The message continues "The lease". */
   end(what: string, cause?: unknown): void {
-    clearTimeout(this.#renewal);
-    clearTimeout(this.#deadline);
+    clearTimeout(this.#clockCheck);
     this.#control.abort(
       new QuorateError('lease-lost', `The lease ${this.id} ${what}`, { retryable: true, cause }),
     );
@@ -76,35 +85,15 @@ export class RenewedLease implements Lease {
     await this.revoke({ timeoutMs: disposeTimeoutMs }).catch(() => undefined);
   }
 
-  /** A renewal does not wait for the one before it, whose connection may be lost. */
-  async #renew(): Promise<void> {
-    this.#renewal = setTimeout(() => void this.#renew(), this.renewalMs);
+  /** How much longer the client can rely on the lease. */
+  get #trustedMs(): number {
+    return Math.min(this.ttlMs, maxTimeoutMs) * trustedShare - msSince(this.#renewedAt);
+  }
+
+  #watchClock(): void {
     this.checkClock();
-    const request = { method: 'POST', path: `/leases/${this.id}/renew` } as const;
-    const terms = { signal: this.signal, timeoutMs: 2 * this.renewalMs };
-    try {
-      this.#trustFrom((await this.#requests.send(request, LeaseGranted, terms)).sentAt);
-    } catch (error) {
-      this.#lastFailure = error as QuorateError;
-      if (hasCode(error, 'lease-not-found')) this.end('has ended in the cluster.', error);
-    }
-  }
-
-  /** The cluster counts the TTL from some moment after the request was sent. Its answer may be much later. */
-  #trustFrom(sentAt: number): void {
     if (this.signal.aborted) return;
-    this.#lastFailure = undefined;
-    this.#trustedUntil = Math.max(this.#trustedUntil, sentAt + this.#trustedMs);
-    clearTimeout(this.#deadline);
-    this.#deadline = at(this.#trustedUntil, () => this.#expire());
+    const ms = Math.min(this.#trustedMs, clockCheckMs);
+    this.#clockCheck = setTimeout(() => this.#watchClock(), ms);
   }
-
-  #expire(): void {
-    const reason = this.#lastFailure ? ` (${this.#lastFailure.code})` : '';
-    this.end(`could not be renewed in time${reason}.`, this.#lastFailure);
-  }
-}
-
-function at(time: number, run: () => void): ReturnType<typeof setTimeout> {
-  return setTimeout(run, Math.max(time - performance.now(), 0));
 }

@@ -1,69 +1,56 @@
 import { LeaseGranted, maxTtlMs, minLeaseTtlMs } from '@quorate/contract';
 import { closedError, isWholeNumber, must } from '../error.js';
 import type { CallTerms } from '../routing/call.js';
+import { keepTrying } from './keep-trying.js';
 import { RenewedLease } from './lease.js';
+import { Renewals } from './renewals.js';
 import type { Requests } from './requests.js';
 
 export const defaultLeaseTtlMs = 10_000;
-/** How long the lease of a released lock waits for the next one. It keeps Node.js running meanwhile. */
-const spareMs = 100;
 
 /** The live leases of a client. */
 export class Leases {
-  readonly #live = new Set<RenewedLease>();
-  readonly #spare = new Map<RenewedLease, ReturnType<typeof setTimeout>>();
-  #isClosed = false;
+  readonly #byTtl = new Map<number, Renewals>();
 
   constructor(private readonly requests: Requests) {}
 
   /** An attempt whose answer is lost leaves an empty lease, which expires. */
-  async grant(ttlMs: number, terms: CallTerms): Promise<RenewedLease> {
+  async grant(ttlMs: number, { timeoutMs, signal: given }: CallTerms): Promise<RenewedLease> {
     must(
       isWholeNumber(ttlMs, minLeaseTtlMs, maxTtlMs),
       `The TTL of a lease must be a whole number of milliseconds, from ${minLeaseTtlMs} to one year.`,
     );
+    const { requests } = this;
     const request = { method: 'POST', path: '/leases', query: { ttlMs } } as const;
-    const { answer, sentAt } = await this.requests.send(request, LeaseGranted, terms);
-    const lease = new RenewedLease(this.requests, answer, sentAt);
-    if (this.#isClosed) {
+    const send = (terms: CallTerms) => requests.send(request, LeaseGranted, terms);
+    const { answer, sentAt } = await requests.untilClosed(given, (signal) =>
+      keepTrying({ timeoutMs, signal }, send, requests.isWorthWaiting),
+    );
+    const lease = new RenewedLease(requests, answer, sentAt);
+    if (requests.isClosed) {
       await lease[Symbol.asyncDispose]();
       throw closedError();
     }
-    lease.checkClock();
     lease.signal.throwIfAborted();
-    this.#live.add(lease);
-    lease.signal.addEventListener('abort', () => this.#live.delete(lease));
+    const renewals =
+      this.#byTtl.get(ttlMs) ?? new Renewals(requests, ttlMs, () => this.#byTtl.delete(ttlMs));
+    this.#byTtl.set(ttlMs, renewals);
+    renewals.add(lease, sentAt);
     return lease;
   }
 
-  /** A lease for one lock. Reusing it saves two of four requests. */
-  async borrow(ttlMs: number, terms: CallTerms): Promise<RenewedLease> {
-    for (const lease of this.#spare.keys()) {
-      lease.checkClock();
-      if (lease.ttlMs === ttlMs && !lease.signal.aborted) return this.#takeSpare(lease);
-    }
-    return this.grant(ttlMs, terms);
-  }
-
-  giveBack(lease: RenewedLease): void {
-    this.#spare.set(
-      lease,
-      setTimeout(() => void this.#takeSpare(lease)[Symbol.asyncDispose](), spareMs),
+  /** Ends all leases. One under whose locks work has yet to stop is not revoked. */
+  async close(): Promise<void> {
+    const live = [...this.#byTtl.values()].flatMap(({ leases }) => [...leases]);
+    await Promise.all(
+      live.map(async (lease) => {
+        const locks = [...lease.lockRequests];
+        lease.end('has ended, because the client was closed.');
+        if (locks.some(({ isWorking }) => isWorking)) return;
+        // A release that came after the revocation would find its grant ended.
+        for (const { hasWorked, releasing } of locks) if (hasWorked) await releasing;
+        await lease[Symbol.asyncDispose]();
+      }),
     );
-  }
-
-  /** Ends all leases. Those in `busy` are not revoked, because work under their locks has yet to stop. */
-  async close(busy: ReadonlySet<RenewedLease>): Promise<void> {
-    this.#isClosed = true;
-    for (const lease of this.#spare.keys()) this.#takeSpare(lease);
-    const idle = [...this.#live].filter((lease) => !busy.has(lease));
-    for (const lease of this.#live) lease.end('has ended, because the client was closed.');
-    await Promise.all(idle.map((lease) => lease[Symbol.asyncDispose]()));
-  }
-
-  #takeSpare(lease: RenewedLease): RenewedLease {
-    clearTimeout(this.#spare.get(lease));
-    this.#spare.delete(lease);
-    return lease;
   }
 }

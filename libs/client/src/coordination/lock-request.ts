@@ -1,9 +1,10 @@
-import { type Fence, Lock, LockHolder, Removed } from '@quorate/contract';
-import { hasCode, must, QuorateError } from '../error.js';
-import { checkKey } from '../keys/values.js';
-import { type CallTerms, maxTimeoutMs } from '../routing/call.js';
+import { type Fence, isKeptResult, LockHolder, LockList, LockReleased } from '@quorate/contract';
+import { hasCode, isPassing, QuorateError } from '../error.js';
+import type { CallTerms } from '../routing/call.js';
 import { onAbort } from '../routing/on-abort.js';
+import { keepTrying } from './keep-trying.js';
 import type { RenewedLease } from './lease.js';
+import { holderRequest, lockIn, sendNamed } from './lock-names.js';
 import type { Requests } from './requests.js';
 
 /** A waiter asks again after this time and keeps its place. So no proxy times out, and a lost connection is noticed. */
@@ -20,110 +21,131 @@ export interface HeldLock {
 
 export type LockWork<T> = (lock: HeldLock) => T | Promise<T>;
 
-export function lockPath(name: string): string {
-  checkKey(name, 'name of a lock');
-  // `fetch` resolves these in a path.
-  must(!/^\.{0,2}$/.test(name), "The name of a lock cannot be empty, '.' or '..'.");
-  return `/locks/${encodeURIComponent(name)}`;
-}
-
-/** One turn at a lock: `acquire`, `hold`, and in every case `release`. */
+/** One turn at a lock: the wait, the work and the release. */
 export class LockRequest {
+  /** Identifies the request among those of its lease. */
+  number = 0;
+  hasWorked = false;
   isWorking = false;
-  /** Why the lock or the place in its queue was lost; null if it was not. */
+  /** Why the lock or the place in its queue was lost, or may have been; null if it was not. */
   loss: QuorateError | null = null;
-  readonly #path: string;
+  /** The release while the call waits for it. Never rejects. */
+  releasing: Promise<unknown> | null = null;
   readonly #control = new AbortController();
   readonly #stopListening: (() => void)[] = [];
-  #number: number;
+  #token = 0;
+  /** The grant still held after the entry with this index. */
+  #heldAt = 0;
+  #attempts = { acquire: 0, release: 0 };
 
   constructor(
     private readonly requests: Requests,
-    private readonly name: string,
+    readonly name: string,
     readonly lease: RenewedLease,
     private readonly terms: CallTerms,
+    /** How long to ask a store that has no room for the request. Such a caller is in no queue. */
+    private readonly fullStoreMs = terms.timeoutMs,
   ) {
-    this.#path = lockPath(name);
-    this.#number = ++lease.lockRequests;
+    lease.lockRequests.add(this);
     this.#follow(lease.signal, (reason) => this.#lose(reason as QuorateError));
     if (terms.signal) this.#follow(terms.signal, (reason) => this.#control.abort(reason));
   }
 
-  /** Waits for the lock, and returns the fencing token. */
-  async acquire(value: string, waitMs: number): Promise<number> {
-    const end = performance.now() + waitMs;
-    for (;;) {
-      try {
-        // A wait of 0 takes no place in the queue.
-        return await this.#ask(value, waitMs && Math.max(Math.ceil(end - performance.now()), 1));
-      } catch (error) {
-        // A later request of the same lease has ended before this one arrived.
-        if (hasCode(error, 'request-ended')) this.#number = ++this.lease.lockRequests;
-        else if (!hasCode(error, 'lock-waiting') || performance.now() >= end) {
-          throw this.#notAcquired(error as QuorateError);
-        }
-      }
-    }
+  /** Whether the cluster has surely ended the request. */
+  get isReleased(): boolean {
+    return !this.lease.lockRequests.has(this);
   }
 
-  /** Runs the work. If the lock was lost meanwhile, rejects with `lock-lost` when the work has ended. */
-  async hold<T>(token: number, work: LockWork<T>): Promise<T> {
-    // The grant may have waited in a buffer while this process was paused.
-    this.lease.checkClock();
-    if (this.loss) throw this.loss;
-    const checks = setInterval(() => void this.#checkHolder(token), this.lease.renewalMs);
-    const lock = { signal: this.#control.signal, token, fence: { lock: this.name, token } };
-    this.isWorking = true;
-    const [ending] = await Promise.allSettled([(async () => work(lock))()]);
-    this.isWorking = false;
-    clearInterval(checks);
+  /** Resolves only if the grant held until its release. If it was lost, rejects with `lock-lost` after the work. */
+  async run<T>(work: LockWork<T>, value: string, waitMs: number): Promise<T> {
+    const [ending] = await Promise.allSettled([this.#waitAndWork(work, value, waitMs)]);
+    const doubt = await (this.releasing = this.#release());
+    this.releasing = null;
+    if (ending.status === 'fulfilled') this.loss ??= doubt;
     const error: unknown = ending.status === 'rejected' ? ending.reason : undefined;
-    this.lease.checkClock();
-    if (hasCode(error, 'lock-lost')) await this.#checkHolder(token);
-    this.#throwIfLost(error);
+    if (this.hasWorked && this.loss !== null) throw this.#lostError(this.loss, error);
     if (ending.status === 'rejected') throw error;
     return ending.value;
   }
 
-  /**
-   * Frees the lock or the place, also if the request for it is still under way. Resolves with whether that is confirmed.
-   * If not, it goes on trying, because a live lease would hold the lock for ever.
-   */
-  async release(): Promise<boolean> {
-    for (const stop of this.#stopListening) stop();
-    this.#control.abort(new QuorateError('lock-lost', 'The lock was released.'));
-    const { lease } = this;
-    const request = {
-      method: 'DELETE',
-      path: this.#path,
-      query: { lease: lease.id, request: this.#number },
-    } as const;
-    const send = (timeoutMs: number) =>
-      this.requests.send(request, Removed, { signal: lease.signal, timeoutMs });
+  /** Takes the result of a check that began during the work, and has seen the entry at `index`. */
+  checked(isHeld: boolean, index = 0): void {
+    // The release ends the grant as well.
+    if (!this.isWorking) return;
+    if (isHeld) this.#heldAt = Math.max(this.#heldAt, index);
+    else this.#lose(grantEnded());
+  }
+
+  async isHolder(terms: CallTerms): Promise<boolean> {
+    const { answer } = await this.requests.send(holderRequest(this.name), LockList, terms);
+    return lockIn(answer, this.name)?.token === this.#token;
+  }
+
+  async #waitAndWork<T>(work: LockWork<T>, value: string, waitMs: number): Promise<T> {
+    const token = await this.#acquire(value, waitMs);
+    this.#token = this.#heldAt = token;
+    // The grant may have waited in a buffer while this process was paused.
+    this.lease.checkClock();
+    if (this.loss) throw this.loss;
+    this.hasWorked = this.isWorking = true;
     try {
-      await send(this.terms.timeoutMs);
-      return true;
-    } catch {
-      send(maxTimeoutMs).catch((cause: unknown) =>
-        lease.end(`was given up, because the lock '${this.name}' could not be released.`, cause),
-      );
-      return false;
+      return await work({ signal: this.#control.signal, token, fence: { lock: this.name, token } });
+    } finally {
+      this.isWorking = false;
+      this.lease.checkClock();
     }
   }
 
-  async #ask(body: string, leftMs: number): Promise<number> {
+  /** Waits for the lock, and returns the fencing token. */
+  async #acquire(value: string, waitMs: number): Promise<number> {
+    const end = performance.now() + waitMs;
+    let needsNumber = true;
+    let refusedAt: number | null = null;
+    const ask = (terms: CallTerms) => {
+      if (needsNumber) this.number = ++this.lease.lastRequestNumber;
+      // A wait of 0 takes no place in the queue.
+      return this.#ask(value, waitMs && Math.max(Math.ceil(end - performance.now()), 1), terms);
+    };
+    const mayRepeat = (error: unknown) => {
+      const now = performance.now();
+      // A full store ends the request that it refuses.
+      const isRefused = isKeptResult((error as QuorateError).code);
+      refusedAt = isRefused ? (refusedAt ?? now) : null;
+      // A later request of the same lease has ended before this one arrived.
+      const isOvertaken = hasCode(error, 'request-ended');
+      needsNumber = isRefused || isOvertaken;
+      if (isOvertaken) return true;
+      if (now >= Math.min(end, (refusedAt ?? Infinity) + this.fullStoreMs)) return false;
+      return isPassing(error) || hasCode(error, 'lock-waiting');
+    };
+    const terms = { timeoutMs: waitMs + this.terms.timeoutMs, signal: this.#control.signal };
+    try {
+      return await this.requests.acquisitions.run(
+        () => keepTrying(terms, ask, mayRepeat),
+        terms.signal,
+      );
+    } catch (error) {
+      throw this.#notAcquired(error as QuorateError);
+    }
+  }
+
+  async #ask(value: string, leftMs: number, terms: CallTerms): Promise<number> {
     const waitMs = Math.min(leftMs, pollMs);
-    const query = { lease: this.lease.id, request: this.#number, waitMs };
-    const timeoutMs = leftMs + this.terms.timeoutMs;
-    const request = { method: 'POST', path: this.#path, query, body: body || null } as const;
-    const terms = { signal: this.#control.signal, timeoutMs, waitMs };
-    return (await this.requests.send(request, LockHolder, terms)).answer.token;
+    const query = { lease: this.lease.id, request: this.number, waitMs };
+    const request = { method: 'POST', path: '/locks', query, body: value || null } as const;
+    const { answer } = await this.requests.call('read', { ...terms, waitMs }, (node, signal) => {
+      this.#attempts.acquire++;
+      return sendNamed(node, this.name, request, LockHolder, signal);
+    });
+    return answer.token;
   }
 
   #notAcquired(error: QuorateError): QuorateError {
-    if (error.code === 'lease-not-found') this.lease.end('has ended in the cluster.', error);
-    if (this.loss) return this.loss;
     const { code, status, url } = error;
+    if (code === 'lease-not-found') this.lease.end('has ended in the cluster.', error);
+    // The name cannot be sent to this node, neither for the lock nor for its release.
+    if (code === 'older-member') this.#attempts.acquire--;
+    if (this.loss) return this.loss;
     if (code === 'lock-waiting' || code === 'lock-held') {
       const message = `The lock '${this.name}' is held. Nothing was changed. Wait longer, or try again later.`;
       return new QuorateError('lock-held', message, { retryable: true, status, url });
@@ -131,14 +153,54 @@ export class LockRequest {
     return error;
   }
 
-  /** An operator can end a grant while its lease lives on. */
-  async #checkHolder(token: number): Promise<void> {
-    const terms = { signal: this.#control.signal, timeoutMs: this.lease.renewalMs };
-    const isLost = await this.requests.send({ path: this.#path }, Lock, terms).then(
-      ({ answer }) => answer.token !== token,
-      (error: unknown) => hasCode(error, 'lock-not-held'),
-    );
-    if (isLost) this.#lose(new QuorateError('lock-lost', 'The grant has ended in the cluster.'));
+  /**
+   * Frees the lock or the place, also if the request for it is still under way. After the time limit it goes on trying,
+   * because a live lease would hold the lock for ever.
+   * @returns why it is not known whether the grant held until now; null if it is known
+   */
+  async #release(): Promise<QuorateError | null> {
+    for (const stop of this.#stopListening) stop();
+    this.#control.abort(new QuorateError('lock-lost', 'The lock was released.'));
+    const { lease } = this;
+    if (this.#attempts.acquire === 0) lease.lockRequests.delete(this);
+    if (this.isReleased || lease.signal.aborted) return this.loss;
+    try {
+      return await this.requests.releases.run(() => this.#releaseAndJudge());
+    } catch (cause) {
+      const terms = { timeoutMs: Infinity, signal: lease.signal };
+      keepTrying(terms, (each) => this.#sendRelease(each)).catch((error: unknown) =>
+        lease.end(`was given up, because the lock '${this.name}' could not be released.`, error),
+      );
+      return unconfirmed(`Its release has failed (${(cause as QuorateError).code}).`, cause);
+    }
+  }
+
+  async #releaseAndJudge(): Promise<QuorateError | null> {
+    const { knowsEvictions } = this.lease;
+    const isInQuestion = () => this.hasWorked && this.loss === null;
+    const terms = { timeoutMs: this.terms.timeoutMs, signal: undefined };
+    // An older cluster cannot say afterwards whether an operator or an earlier attempt has ended the grant.
+    let isChecked = knowsEvictions || !isInQuestion();
+    const { existed, lastEviction = Infinity } = await keepTrying(terms, async (each) => {
+      if (!isChecked && !(await this.isHolder(each))) this.loss = grantEnded();
+      isChecked = true;
+      return this.#sendRelease(each);
+    });
+    if (existed || !isInQuestion()) return null;
+    if (this.#attempts.release === 1) return (this.loss = grantEnded());
+    if (!knowsEvictions || lastEviction <= this.#heldAt) return null;
+    return unconfirmed('An operator or the end of its lease may have come before its release.');
+  }
+
+  async #sendRelease(terms: CallTerms): Promise<LockReleased> {
+    const query = { lease: this.lease.id, request: this.number };
+    const request = { method: 'DELETE', path: '/locks', query } as const;
+    const { answer } = await this.requests.call('idempotent-write', terms, (node, signal) => {
+      this.#attempts.release++;
+      return sendNamed(node, this.name, request, LockReleased, signal);
+    });
+    this.lease.lockRequests.delete(this);
+    return answer;
   }
 
   #lose(reason: QuorateError): void {
@@ -146,18 +208,23 @@ export class LockRequest {
     this.#control.abort(reason);
   }
 
-  #throwIfLost(cause: unknown): void {
-    if (this.loss === null) return;
-    const message = `The lock '${this.name}' was lost. ${this.loss.message} A part of the work may have been done: check before you repeat it.`;
-    throw new QuorateError('lock-lost', message, {
-      outcome: 'unknown',
-      retryable: true,
-      cause: cause ?? this.loss,
-    });
+  #lostError(loss: QuorateError, errorOfWork: unknown): QuorateError {
+    const what = loss.outcome === 'unknown' ? 'may have been lost' : 'was lost';
+    const message = `The lock '${this.name}' ${what}. ${loss.message} The work, or a part of it, may have been done: check before you repeat it.`;
+    const cause = errorOfWork ?? loss;
+    return new QuorateError('lock-lost', message, { outcome: 'unknown', retryable: true, cause });
   }
 
   #follow(signal: AbortSignal, listener: (reason: unknown) => void): void {
     if (signal.aborted) listener(signal.reason);
     else this.#stopListening.push(onAbort(signal, () => listener(signal.reason)));
   }
+}
+
+function grantEnded(): QuorateError {
+  return new QuorateError('lock-lost', 'The grant has ended in the cluster.');
+}
+
+function unconfirmed(reason: string, cause?: unknown): QuorateError {
+  return new QuorateError('lock-lost', reason, { outcome: 'unknown', cause });
 }

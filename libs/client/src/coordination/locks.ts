@@ -1,24 +1,29 @@
-import { maxLockValueBytes } from '@quorate/contract';
-import { closedError, must, type QuorateError } from '../error.js';
+import { maxLockValueBytes, Removed } from '@quorate/contract';
+import { closedError, isPassing, must } from '../error.js';
 import { checkContent } from '../keys/values.js';
 import type { LockOptions } from '../options.js';
 import type { CallTerms } from '../routing/call.js';
+import { keepTrying } from './keep-trying.js';
 import { RenewedLease } from './lease.js';
 import { defaultLeaseTtlMs, type Leases } from './leases.js';
-import { lockPath, LockRequest, type LockWork } from './lock-request.js';
+import { checkLockName, sendNamed } from './lock-names.js';
+import { LockRequest, type LockWork } from './lock-request.js';
 import type { Requests } from './requests.js';
+import { SharedLeases } from './shared-leases.js';
 
-const campaignPauseMs = 200;
+/** Of each call for a further lease of a campaign. Short calls would start the router's back-off again and again. */
+const outageTimeoutMs = 30_000;
 
 /** Runs work under locks. */
 export class Locks {
-  readonly #open = new Set<LockRequest>();
-  #isClosed = false;
+  readonly #shared: SharedLeases;
 
   constructor(
     private readonly requests: Requests,
     private readonly leases: Leases,
-  ) {}
+  ) {
+    this.#shared = new SharedLeases(leases);
+  }
 
   async lock<T>(
     name: string,
@@ -27,7 +32,8 @@ export class Locks {
     terms: CallTerms,
   ): Promise<T> {
     checkArguments(name, work, options);
-    return this.#run(await this.#request(name, options, terms), work, options);
+    const lease = await this.#leaseFor(options, terms);
+    return this.#run(new LockRequest(this.requests, name, lease, terms), work, options);
   }
 
   /** Queues again after each loss. Only the first lease has a time limit, so that wrong settings are reported. */
@@ -38,53 +44,53 @@ export class Locks {
     terms: CallTerms,
   ): Promise<T> {
     checkArguments(name, work, options);
-    let request = await this.#request(name, options, terms);
-    for (;;) {
-      try {
-        return await this.#run(request, work, options);
-      } catch (error) {
-        if (request.loss === null) throw error;
-      }
-      request = await this.#requestAgain(name, options, terms);
-    }
+    let firstLease: RenewedLease | null = await this.#leaseFor(options, terms);
+    let request: LockRequest | null = null;
+    const takeTurn = async ({ signal }: CallTerms) => {
+      request = null;
+      const lease =
+        firstLease ?? (await this.#leaseFor(options, { timeoutMs: outageTimeoutMs, signal }));
+      firstLease = null;
+      request = new LockRequest(this.requests, name, lease, terms, Infinity);
+      return this.#run(request, work, options);
+    };
+    // An error of the work ends the campaign, whatever it is about.
+    const mayRepeat = (error: unknown) =>
+      request?.hasWorked === true ? request.loss !== null : isPassing(error);
+    return this.requests.untilClosed(terms.signal, (signal) =>
+      keepTrying({ timeoutMs: Infinity, signal }, takeTurn, mayRepeat),
+    );
+  }
+
+  async unlock(name: string, token: number | undefined, terms: CallTerms): Promise<Removed> {
+    checkLockName(name);
+    const request = { method: 'DELETE', path: '/lock-holders', query: { token } } as const;
+    const { answer } = await this.requests.call('write', terms, (node, signal) =>
+      sendNamed(node, name, request, Removed, signal),
+    );
+    return answer;
   }
 
   /** Aborts all work and ends all leases. */
   close(): Promise<void> {
-    this.#isClosed = true;
-    const working = [...this.#open].filter(({ isWorking }) => isWorking);
-    return this.leases.close(new Set(working.map(({ lease }) => lease)));
+    this.requests.close();
+    this.#shared.close();
+    return this.leases.close();
   }
 
-  async #request(name: string, options: LockOptions, terms: CallTerms): Promise<LockRequest> {
-    if (this.#isClosed) throw closedError();
-    const lease =
-      options.lease ?? (await this.leases.borrow(options.ttlMs ?? defaultLeaseTtlMs, terms));
+  async #leaseFor({ lease, ttlMs }: LockOptions, terms: CallTerms): Promise<RenewedLease> {
+    if (this.requests.isClosed) throw closedError();
+    if (lease === undefined) return this.#shared.borrow(ttlMs ?? defaultLeaseTtlMs, terms);
     must(lease instanceof RenewedLease, 'The lease of a lock must be the result of lease().');
-    return new LockRequest(this.requests, name, lease, terms);
-  }
-
-  async #requestAgain(name: string, options: LockOptions, terms: CallTerms): Promise<LockRequest> {
-    for (;;) {
-      try {
-        return await this.#request(name, options, terms);
-      } catch (error) {
-        if (!(error as QuorateError).retryable) throw error;
-      }
-      await new Promise((resolve) => setTimeout(resolve, campaignPauseMs));
-    }
+    return lease;
   }
 
   async #run<T>(request: LockRequest, work: LockWork<T>, options: LockOptions): Promise<T> {
     const { value = '', waitMs = Infinity, lease: given } = options;
-    this.#open.add(request);
     try {
-      return await request.hold(await request.acquire(value, waitMs), work);
+      return await request.run(work, value, waitMs);
     } finally {
-      this.#open.delete(request);
-      const isReleased = await request.release();
-      if (!given && isReleased) this.leases.giveBack(request.lease);
-      else if (!given) await request.lease[Symbol.asyncDispose]();
+      if (!given) await this.#shared.giveBack(request.lease, request.isReleased);
     }
   }
 }
@@ -94,7 +100,7 @@ function checkArguments(
   work: unknown,
   { value = '', waitMs = 0, lease, ttlMs }: LockOptions,
 ): void {
-  lockPath(name);
+  checkLockName(name);
   must(typeof work === 'function', 'Pass the work as a function. The lock is held while it runs.');
   must(typeof value === 'string', 'The value of a lock must be a string.');
   checkContent('value of a lock', value, maxLockValueBytes);

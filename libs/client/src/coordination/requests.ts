@@ -1,26 +1,81 @@
+import { closedError, hasCode, isPassing } from '../error.js';
 import type { HttpRequest, Schema } from '../http/endpoint.js';
-import type { CallTerms } from '../routing/call.js';
+import type { CallTerms, Effect } from '../routing/call.js';
+import type { KnownNode } from '../routing/known-node.js';
+import type { Nodes } from '../routing/nodes.js';
+import { onAbort } from '../routing/on-abort.js';
 import { callAlone, type Router } from '../routing/router.js';
+import { type Instant, now } from './instant.js';
+import { Pacer } from './pacer.js';
 
-/** Sends the requests of leases and locks. None of them does harm if it arrives twice, so they need no session. */
+/** Sends the requests of leases and locks. They need no session, because a second copy changes nothing. */
 export class Requests {
+  readonly acquisitions = new Pacer();
+  /** They have their own queue, so that no waiter delays the release that it waits for. */
+  readonly releases = new Pacer();
+  readonly #closed = new AbortController();
+
   constructor(
+    private readonly nodes: Nodes,
     private readonly router: Router,
     private readonly timeoutMs: number,
   ) {}
 
-  /** `sentAt` is the time of `performance.now()` at which the answered attempt began. */
+  /** `sentAt` is the time at which the answered attempt began. */
+  call<T>(
+    effect: Effect,
+    terms: Partial<CallTerms>,
+    attempt: (node: KnownNode, signal: AbortSignal) => Promise<T>,
+  ): Promise<{ answer: T; sentAt: Instant }> {
+    const allTerms = { timeoutMs: this.timeoutMs, signal: undefined, ...terms };
+    return callAlone(this.router, { target: 'leader', effect }, allTerms, async (node, signal) => {
+      const sentAt = now();
+      return { answer: await node.ifUpgraded(attempt(node, signal)), sentAt };
+    });
+  }
+
   send<T>(
     request: HttpRequest,
     schema: Schema<T>,
-    terms: Partial<CallTerms> = {},
-  ): Promise<{ answer: T; sentAt: number }> {
+    terms: Partial<CallTerms>,
+  ): Promise<{ answer: T; sentAt: Instant }> {
     // A lease or a grant that the caller never learns of ends without any effect, so it leaves no outcome in doubt.
     const effect = request.method === 'DELETE' ? 'idempotent-write' : 'read';
-    const allTerms = { timeoutMs: this.timeoutMs, signal: undefined, ...terms };
-    return callAlone(this.router, { target: 'leader', effect }, allTerms, async (node, signal) => {
-      const sentAt = performance.now();
-      return { answer: await node.ifUpgraded(node.json(request, schema, signal)), sentAt };
-    });
+    return this.call(effect, terms, (node, signal) => node.json(request, schema, signal));
+  }
+
+  /** Whether to wait for the end of this error. Waiting would only hide wrong URLs, or the need for an upgrade. */
+  readonly isWorthWaiting = (error: unknown): boolean =>
+    isPassing(error) &&
+    !hasCode(error, 'older-member') &&
+    this.nodes.given.some(({ report }) => report !== null);
+
+  /** Runs a task whose signal also aborts when the client closes. Its error is then `closed`. */
+  async untilClosed<T>(
+    given: AbortSignal | undefined,
+    task: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T> {
+    const closed = this.#closed.signal;
+    if (closed.aborted) throw closedError();
+    const control = new AbortController();
+    const abort = () => control.abort(given?.reason);
+    const stops = [onAbort(closed, abort), given && onAbort(given, abort)];
+    if (given?.aborted === true) abort();
+    try {
+      return await task(control.signal);
+    } catch (error) {
+      throw hasCode(error, 'aborted') && this.isClosed ? closedError() : error;
+    } finally {
+      for (const stop of stops) stop?.();
+    }
+  }
+
+  get isClosed(): boolean {
+    return this.#closed.signal.aborted;
+  }
+
+  /** Releases and revocations can still be sent afterwards. */
+  close(): void {
+    this.#closed.abort();
   }
 }

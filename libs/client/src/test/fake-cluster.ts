@@ -3,6 +3,7 @@ import { onTestFinished, vi } from 'vitest';
 import { connect } from '../connect.js';
 import type { ConnectOptions } from '../options.js';
 import { onAbort } from '../routing/on-abort.js';
+import { FakeLocks } from './fake-locks.js';
 
 export interface Received {
   /** The URL without the route. */
@@ -29,27 +30,15 @@ export function refusal(status: number, code: string, more?: Partial<ErrorBody>)
   return Response.json(errorBody(code, more), { status });
 }
 
-export function grant(token = 7): Response {
-  return Response.json({
-    name: 'a',
-    token,
-    lease: 1,
-    request: 1,
-    value: '',
-    encoding: 'utf8',
-    waiters: 0,
-  });
-}
-
-/** Three nodes behind a `fetch`, in fake time. They store nothing: each write succeeds, and each value is its key. */
+/** Three nodes behind a `fetch`, in fake time. They store no keys: each write succeeds, and each value is its key. */
 export class FakeCluster {
   readonly received: Received[] = [];
+  readonly locks = new FakeLocks();
   leader = 'n2';
   term = 1;
   published = (id: string) => `http://${id}`;
   intercept: (request: Received) => Answer = () => undefined;
   #sessions = 0;
-  #leases = 0;
 
   constructor() {
     vi.useFakeTimers();
@@ -109,15 +98,17 @@ export class FakeCluster {
     });
   };
 
-  #usualAnswer({ node, route, query, operations }: Received): Response {
+  #usualAnswer(request: Received): Response {
+    const { node, route, query, operations } = request;
     const written = { index: 1, term: this.term, existed: true };
     if (route === 'GET /status') return this.status(node);
     if (route === 'POST /sessions') return Response.json({ id: ++this.#sessions, ttlMs: 30_000 });
-    if (route.startsWith('POST /leases')) {
-      if (route === 'POST /leases') this.#leases++;
-      return Response.json({ ...written, id: this.#leases, ttlMs: 10_000 });
+    if (/ \/(leases|locks)/.test(route)) {
+      const outcome = this.locks.answer(request);
+      return Array.isArray(outcome)
+        ? refusal(...(outcome as [number, string]))
+        : Response.json(outcome);
     }
-    if (/^(POST|GET) \/locks/.test(route)) return grant();
     if (route === 'GET /kv') {
       const headers = {
         'quorate-index': '1',

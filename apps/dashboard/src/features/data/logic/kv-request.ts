@@ -136,13 +136,13 @@ function bodyOption(body: KvRequest['body']): string[] {
 
 const get = (url: string): KvRequest => ({ method: 'GET', url, headers: {}, body: null });
 
-/** Browsers and curl resolve `.` and `..` in a path, even if they are escaped. */
+/** Browsers, curl and proxies resolve `.` and `..` in a path, even if they are escaped. Proxies also merge slashes. */
 function keyUrl(
   base: string,
   key: string,
   parameters: Readonly<Record<string, string>> = {},
 ): string {
-  return key === '.' || key === '..'
+  return /(^|\/)(\/|\.\.?(\/|$))/.test(key)
     ? `${base}/kv${query({ key, ...parameters })}`
     : `${base}/kv/${encodeURIComponent(key)}${query(parameters)}`;
 }

@@ -17,6 +17,15 @@ test.each(['.', '..'])('the key %s is a parameter, since no browser sends it in 
   );
 });
 
+test.each(['https://a', '/a', 'a/../b', 'a/.'])(
+  'the key %s is a parameter, since a proxy may alter it in a path',
+  (key) => {
+    expect(requestOf(base, { verb: 'remove', key }).url).toBe(
+      `${base}/kv?key=${encodeURIComponent(key)}`,
+    );
+  },
+);
+
 test('a read request contains the consistency only if it is not the default', () => {
   const url = (consistency: 'local' | 'linearizable') =>
     requestOf(base, { verb: 'get', key: 'k', consistency }).url;

@@ -1,0 +1,95 @@
+import { describe, expect, it, vi } from 'vitest';
+import { QuorateError } from '../error.js';
+import { pass, untilAborted } from '../test/coordination-helpers.js';
+import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
+
+const down = () => systemError('ECONNREFUSED');
+
+async function leading(options = {}) {
+  const cluster = new FakeCluster();
+  const db = cluster.connect();
+  const work = vi.fn(untilAborted);
+  const call = db.campaign('a', work, options);
+  await after(2400, call);
+  const aborted = () => work.mock.calls.map(([{ signal }]) => signal.aborted);
+  return { cluster, db, call, aborted };
+}
+
+describe('a campaign', () => {
+  it.each([
+    [0.5, [false]],
+    [3, [true, false]],
+    [20, [true, false]],
+  ])('has one running work after an outage of %d TTLs', async (ttls, expected) => {
+    const { cluster, db, call, aborted } = await leading();
+    cluster.intercept = down;
+    await pass(ttls * 10_000);
+    expect(aborted()).toEqual([expected[0]]);
+    cluster.intercept = () => undefined;
+    expect(await after(20_000, call)).toBe('open');
+    expect(aborted()).toEqual(expected);
+    void db.close();
+    expect(await after(100, call)).toMatchObject({ code: 'closed' });
+  });
+
+  it.each([
+    ['the 404 of a proxy', /./, () => new Response('', { status: 404 })],
+    ['the 500 of a proxy', /./, () => new Response('', { status: 500 })],
+    ['removed members', /\/l/, () => refusal(503, 'removed')],
+    ['a store without room for its lease', /POST \/leases$/, () => refusal(507, 'quota-exceeded')],
+    ['a store without room for its lock', /POST \/locks/, () => refusal(507, 'quota-exceeded')],
+  ])(
+    'leads again after two minutes of %s, and asks each node about once a second',
+    async (_what, routes, answer) => {
+      const { cluster, call, aborted } = await leading({ timeoutMs: 500 });
+      cluster.locks.leases.clear();
+      cluster.intercept = ({ route }) => (routes.test(route) ? answer() : undefined);
+      await pass(20_000);
+      cluster.received.length = 0;
+      await pass(100_000);
+      expect(cluster.received.filter(({ route }) => route !== 'GET /status').length).toBeLessThan(
+        450,
+      );
+      cluster.intercept = () => undefined;
+      expect(await after(5000, call)).toBe('open');
+      expect(aborted()).toEqual([true, false]);
+    },
+  );
+
+  it('queues again after an operator has taken its lock', async () => {
+    const { cluster, aborted } = await leading();
+    cluster.locks.evict('a');
+    await pass(200);
+    expect(aborted()).toEqual([true, false]);
+  });
+
+  it('ends with an error about the call', async () => {
+    const { cluster, call } = await leading();
+    cluster.intercept = () => refusal(403, 'needs-writer');
+    expect(await after(20_000, call)).toMatchObject({ code: 'needs-writer' });
+  });
+
+  it('ends with any error of its work', async () => {
+    const error = new QuorateError('no-leader', 'of the work');
+    const call = new FakeCluster().connect().campaign('a', () => Promise.reject(error));
+    expect(await after(0, call)).toBe(error);
+  });
+
+  it('ends at once if no node has ever answered', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = down;
+    expect(await after(500, cluster.connect().campaign('a', vi.fn()))).toMatchObject({
+      code: 'unreachable',
+    });
+  });
+
+  it.each(['aborted', 'closed'])('ends at once in an outage when it is %s', async (code) => {
+    const control = new AbortController();
+    const { cluster, db, call } = await leading({ signal: control.signal });
+    cluster.intercept = down;
+    await pass(20_000);
+    if (code === 'aborted') control.abort();
+    else void db.close();
+    expect(await after(0, call)).toMatchObject({ code });
+  });
+});

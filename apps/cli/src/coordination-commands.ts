@@ -14,9 +14,9 @@ The input is JSON. If a condition is false, "else" runs and the exit code is 4.
    "else": [{"type":"get","key":"owner"}]}`;
 
 const lockHelp = `
-The exit code is that of the command, or 4 if --wait has passed. If the lock is lost, the command and its child processes
-get SIGTERM and soon SIGKILL, and the exit code is 5. The command receives QUORATE_FENCING_TOKEN, and QUORATE_FENCE
-for the option --fence of writes.`;
+The lock is held until the command and its child processes have ended. The exit code is that of the command, or 4 if
+--wait has passed. If the lock is lost, these processes get SIGTERM and soon SIGKILL, and the exit code is 5. The command
+receives QUORATE_FENCING_TOKEN, and QUORATE_FENCE for the option --fence of writes.`;
 
 /** Adds the commands for transactions, leases and locks. */
 export function addCoordinationCommands(program: Command, withClient: WithClient): void {

@@ -10,6 +10,7 @@ import { addCoordinationCommands } from './coordination-commands.js';
 import { exitCodeOf, exitCodes, messageOf } from './errors.js';
 import { addInitCommand } from './init/init-command.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
+import { checkSeparator } from './lock/check-separator.js';
 import { millisecondsIn, urlsIn } from './option-values.js';
 
 /** Everything that the commands need from the process. Tests replace it. */
@@ -68,6 +69,7 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   });
   addCompletionCommand(program, (text) => io.print(text));
 
+  checkSeparator(program, args, (text) => io.printError(text));
   try {
     await program.parseAsync(args, { from: 'user' });
   } catch (error) {

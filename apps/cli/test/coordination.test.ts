@@ -1,7 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { text } from 'node:stream/consumers';
 import { connectNode } from '@quorate/client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { Cluster } from '../../node/test/cluster.js';
@@ -35,10 +34,13 @@ function locking(args: string, commands: string) {
     commands,
   ]);
   onTestFinished(() => void child.kill('SIGKILL'));
+  let errors = '';
+  child.stderr.on('data', (piece) => (errors += String(piece)));
   return {
     child,
+    errors: () => errors,
     firstOutput: once(child.stdout, 'data').then((chunks) => String(chunks).trim()),
-    ended: Promise.all([text(child.stderr), once(child, 'exit')]).then(([errors]) => ({
+    ended: Promise.all([once(child.stderr, 'end'), once(child, 'exit')]).then(() => ({
       code: child.exitCode,
       errors,
     })),
@@ -80,6 +82,11 @@ it.each([
   [2, 'txn', 'than', '{"than":[]}'],
   [2, 'set a 1 --ttl soon', 'such as 30s', ''],
   [2, 'lock a --ttl 10ms -- true', 'TTL of a lease', ''],
+  [2, 'lock a true up --wait 5', 'Put -- before the command', ''],
+  [2, 'lock a true --json', 'Put -- before the command', ''],
+  [2, '--timeout 5s lock a true --help', 'Put -- before the command', ''],
+  [2, 'lock a true -x -- b', 'Put -- before the command', ''],
+  [0, 'lock a true -- -x', "'true' does not get the argument --", ''],
   [3, 'leases renew 999999', 'lease', ''],
   [4, 'remove a --fence a:1', 'lock', ''],
   [127, 'lock a -- no-such-program', 'cannot be started', ''],
@@ -90,6 +97,64 @@ it.each([
 it('`lock` leaves all options after `--` to the command, and passes its exit code on', async () => {
   const args = ['lock', 'a', '--', 'sh', '-c', 'exit $((40 + $#))', 'sh', '--json', '--help', '--'];
   expect(await quorateAt(node.url, args)).toMatchObject({ code: 43, errors: '' });
+});
+
+it.each([
+  'lock a test -5 = -5',
+  'lock --wait 5s a --value -v --ttl=5s true up',
+  'lock -- a true -x',
+])('`%s` leaves no doubt about its options, and runs', async (line) => {
+  expect(await quorate(line)).toMatchObject({ code: 0, errors: '' });
+});
+
+const worker = `sh -c 'trap "echo stopping; read line <&3; exit" TERM; echo started; while :; do sleep 0.05; done'`;
+
+it.each([
+  ['its script', `exec 3<&0; ${worker}; true`],
+  ...(process.platform === 'linux'
+    ? [['a script that gives it a group of its own', `exec 3<&0; timeout 600 ${worker}; true`]]
+    : []),
+])(
+  'after SIGTERM, `lock` is held until a worker that outlives %s has ended',
+  async (_how, commands) => {
+    const holder = locking('outlived', commands);
+    await holder.firstOutput;
+    holder.child.kill('SIGTERM');
+    await until('it reports the wait', () => holder.errors().includes('other processes') || null);
+    expect(await quorate('lock outlived --wait 0 -- true')).toMatchObject({ code: 4 });
+    holder.child.stdin.end();
+    expect(await holder.ended).toMatchObject({ code: 143 });
+    expect(await connectNode(node.url).holder('outlived')).toBeNull();
+  },
+);
+
+it('`lock` is held while a background process of its command runs, and passes signals on to it', async () => {
+  const holder = locking('background', 'sleep 600 & exit 7');
+  await until('it reports the wait', () => holder.errors().includes('other processes') || null);
+  expect(await connectNode(node.url).holder('background')).not.toBeNull();
+  holder.child.kill('SIGTERM');
+  expect(await holder.ended).toMatchObject({ code: 7 });
+});
+
+it('`lock` does not exit with 0 if the lock was taken just before the command ended', async () => {
+  const unlock = [process.execPath, script, '--url', node.url, 'unlock', 'late'];
+  expect(
+    await quorateAt(node.url, [
+      'lock',
+      'late',
+      '--ttl',
+      '1h',
+      '--',
+      'sh',
+      '-c',
+      '"$@" >/dev/null',
+      'sh',
+      ...unlock,
+    ]),
+  ).toMatchObject({
+    code: 5,
+    errors: containing("'late' was lost"),
+  });
 });
 
 it('`lock` frees its place or its lock at a signal', async () => {

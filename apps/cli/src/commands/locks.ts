@@ -1,10 +1,10 @@
 import type { HeldLock } from '@quorate/client';
 import { printable } from '@quorate/client/transfer';
-import { LockList, Removed } from '@quorate/contract';
+import { LockList } from '@quorate/contract';
 import { allPages } from '../all-pages.js';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError } from '../errors.js';
-import { exitCodeOfSignal, ProcessGroup } from '../lock/process-group.js';
+import { exitCodeOfSignal, ProcessSession } from '../lock/process-session.js';
 import { table } from '../output/table.js';
 
 /** The client aborts when a tenth of the TTL is left. The command may use half of that to stop. */
@@ -19,19 +19,23 @@ export async function lock(
   { ttl, wait, value }: { ttl: number; wait?: number; value?: string },
 ): Promise<void> {
   const waiting = new AbortController();
-  let group: ProcessGroup | undefined;
+  let session: ProcessSession | undefined;
   const onSignal = (signal: NodeJS.Signals) => {
     // Ctrl-Z would stop the renewals, while the command runs on.
     if (signal === 'SIGTSTP') return;
-    if (group) group.signal(signal);
+    if (session) session.signal(signal);
     else waiting.abort(new CommandError(exitCodeOfSignal(signal), 'The command was not started.'));
   };
   const work = ({ signal, token }: HeldLock) => {
-    group = new ProcessGroup(command, {
+    session = new ProcessSession(command, {
       QUORATE_FENCE: `${name}:${token}`,
       QUORATE_FENCING_TOKEN: String(token),
     });
-    return group.run(signal, ttl * graceShare);
+    return session.run(signal, ttl * graceShare, () =>
+      context.printError(
+        `quorate: The command has ended. The lock '${name}' is held until its other processes have ended.\n`,
+      ),
+    );
   };
 
   for (const signal of handledSignals) process.on(signal, onSignal);
@@ -62,10 +66,6 @@ export async function unlock(
   name: string,
   { ifToken }: { ifToken?: number },
 ): Promise<void> {
-  const path = `/lock-holders/${encodeURIComponent(name)}`;
-  const answer = await context.client.request(
-    { method: 'DELETE', path, query: { token: ifToken } },
-    Removed,
-  );
+  const answer = await context.client.unlock(name, { ifToken });
   await showChange(context, answer, answer.existed ? 'unlocked' : 'there was no such holder');
 }

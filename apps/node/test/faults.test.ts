@@ -104,6 +104,21 @@ describe('faults over REST', () => {
     expect(faults[0]!.text).toContain('of ann started: for 60 s, messages to and from');
   });
 
+  it('that cut off a node keep it from answering a read-only transaction', async () => {
+    const cutOff = await cluster.settled();
+    const others = cluster.nodes.filter((node) => node !== cutOff);
+    for (const { id } of others) await success(inject(cutOff, { peer: id }));
+    await until('the others give up their leader', async () => {
+      return (await others[0]!.status()).leader?.id === cutOff.id ? null : true;
+    });
+    await until('the others accept a write', () => success(send(others[0]!, 'PUT', '/kv/newer')));
+    const read = { if: [{ key: 'newer', exists: true }] };
+    expect((await send(cutOff, 'POST', '/txn', read)).status).toBeOneOf([503, 504]);
+    await success(send(cutOff, 'DELETE', '/faults'));
+    await cluster.settled();
+    expect(await success(send(cutOff, 'POST', '/txn', read))).toMatchObject({ succeeded: true });
+  });
+
   it('are reported when they expire', async () => {
     using reported = eventsOf(follower);
     await success(inject(follower, { effect: { type: 'loss', chance: 0.001 }, ttlMs: 50 }));

@@ -1,15 +1,29 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inMemory, replicate } from '@quorate/raft';
+import { inMemory, replicate, Replicated } from '@quorate/raft';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { jobs, Stock, use } from './stock.js';
+import { jobs, Stock, use, Warehouse } from './stock.js';
 
 test('the example for typed state runs as a single node', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'quorate-stock-'));
   vi.stubEnv('RAFT_VOLUME_DIR', dir);
   onTestFinished(() => (vi.unstubAllEnvs(), rm(dir, { recursive: true })));
   expect(await use()).toBe(3);
+});
+
+test('the example for migrations keeps the counts of its first release', async () => {
+  const volume = inMemory();
+  const first = new (Replicated({ counts: { x: 5 } }, { add: ({ counts }) => ++counts.x }))();
+  const before = await replicate(first, volume);
+  await first.add();
+  await before.close();
+
+  const warehouse = new Warehouse();
+  const node = await replicate(warehouse, { ...volume, transport: inMemory().transport });
+  onTestFinished(() => node.close());
+  expect(await warehouse.reserve('x')).toBe(1);
+  expect(await warehouse.read((all) => all)).toEqual({ items: { x: { count: 6, reserved: 1 } } });
 });
 
 test('the example for jobs runs both of them', async () => {

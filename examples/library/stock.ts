@@ -25,6 +25,30 @@ export async function use() {
   return left;
 }
 
+// #region migrations
+const noItems: Record<string, { count: number; reserved: number }> = {};
+
+export class Warehouse extends Replicated(
+  { items: noItems },
+  { reserve: ({ items }, sku: string) => items[sku] && ++items[sku].reserved },
+  {
+    migrations: {
+      // The first release stored { counts: { x: 5 } }, and cannot work without it.
+      1: {
+        stopsOlderPrograms: true,
+        migrate(state: { items: object; counts?: Record<string, number> }) {
+          for (const [sku, count] of Object.entries(state.counts ?? {})) {
+            Object.assign(state.items, { [sku]: { count } });
+          }
+          delete state.counts;
+        },
+      },
+      2: ({ items }) => Object.values(items).forEach((item) => (item.reserved = 0)),
+    },
+  },
+) {}
+// #endregion
+
 export async function jobs(
   node: RaftNode<unknown>,
   sendInvoices: () => Promise<void>,

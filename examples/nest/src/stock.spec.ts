@@ -4,7 +4,8 @@ import { formatReport, simulate, workloadOf } from 'quorate/raft/simulation';
 import { Stock } from './stock';
 import { StockController } from './stock.controller';
 
-test('only what is in stock can be taken', async () => {
+test('only what is in stock can be taken, also under fake timers', async () => {
+  jest.useFakeTimers();
   const module = await Test.createTestingModule({
     imports: [RaftModule.forTest({ state: Stock })],
     controllers: [StockController],
@@ -15,6 +16,7 @@ test('only what is in stock can be taken', async () => {
   await expect(controller.take('x')).rejects.toThrow('Too few of x');
   expect(await module.get(Stock).read((state) => state)).toStrictEqual({ x: 0 });
   await module.close();
+  jest.useRealTimers();
 });
 
 test('replicas agree, and no count is negative, under faults', async () => {

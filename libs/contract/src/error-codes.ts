@@ -74,6 +74,8 @@ export const errorKinds = {
   'storage-fault': { about: 'node', status: 503 },
   'older-member': { about: 'node', status: 503 },
   'older-program': { about: 'node', status: 503 },
+  'migration-failed': { about: 'node', status: 500 },
+  'state-differs': { about: 'node', status: 503 },
   'history-missing': { about: 'node' },
   internal: { about: 'node', status: 500 },
   'shutting-down': { about: 'node', status: 503 },

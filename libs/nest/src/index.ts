@@ -1,4 +1,5 @@
 export { Replicated } from '@quorate/raft';
+export { httpExceptionOf } from './http-exceptions.js';
 export { OncePerCluster } from './jobs/once-per-cluster.js';
 export {
   type ApplicationOptions,
@@ -6,6 +7,5 @@ export {
   type StateClass,
   type StateOptions,
 } from './options.js';
-export { httpExceptionOf } from './raft-error.filter.js';
 export { RaftModule, type RaftModuleOptions } from './raft.module.js';
 export { RaftService } from './raft.service.js';

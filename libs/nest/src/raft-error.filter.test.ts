@@ -1,6 +1,15 @@
-import { type ArgumentsHost, Catch, Controller, Get, GoneException, Inject } from '@nestjs/common';
+import {
+  type ArgumentsHost,
+  Catch,
+  ConflictException,
+  Controller,
+  Get,
+  GoneException,
+  Inject,
+} from '@nestjs/common';
 import { APP_FILTER, BaseExceptionFilter } from '@nestjs/core';
-import { expect, test } from 'vitest';
+import { RaftError } from '@quorate/raft';
+import { expect, test, vi } from 'vitest';
 import { RaftModule } from './index.js';
 import { Counter, members, start } from './test/application.js';
 
@@ -11,6 +20,16 @@ class Refusing {
   @Get()
   get() {
     return this.counter.refuse();
+  }
+
+  @Get('keyed')
+  keyed() {
+    return this.counter.withKey('k').refuse();
+  }
+
+  @Get('broken')
+  broken() {
+    return this.counter.withKey('k').crash();
   }
 }
 
@@ -43,4 +62,36 @@ test("the application's own filter comes first", async () => {
     providers: [{ provide: APP_FILTER, useClass: Own }],
   });
   expect((await fetch(url)).status).toBe(410);
+});
+
+test('an HttpException of an action keeps its status under a filter that catches everything, also when its key is repeated', async () => {
+  const imports = [RaftModule.forTest({ state: Counter })];
+  const providers = [{ provide: APP_FILTER, useClass: BaseExceptionFilter }];
+  const { url } = await start({ imports, controllers, providers });
+  for (const path of ['', '/keyed', '/keyed']) {
+    const answer = await fetch(url + path);
+    expect([answer.status, await answer.json()]).toMatchObject([409, { message: 'sold out' }]);
+  }
+});
+
+test('an HttpException of an action is still the cause of a RaftError', async () => {
+  const { app } = await start({ imports: [RaftModule.forTest({ state: Counter })] });
+  const error = await app
+    .get(Counter)
+    .refuse()
+    .catch((failure: unknown) => failure);
+  expect(error).toBeInstanceOf(RaftError);
+  expect(error).toMatchObject({ code: 'command-failed', outcome: 'not-applied' });
+  expect((error as RaftError).cause).toBeInstanceOf(ConflictException);
+});
+
+test('a programming error in an action gives 500, with its stack in the log and without its message in the answer', async () => {
+  const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  const imports = [RaftModule.forTest({ state: Counter })];
+  const { url } = await start({ imports, controllers }, logger);
+  for (const answer of [await fetch(`${url}/broken`), await fetch(`${url}/broken`)]) {
+    expect(answer.status).toBe(500);
+    expect(await answer.text()).not.toContain('secret');
+  }
+  expect(logger.error.mock.calls[0]).toContainEqual(expect.stringMatching(/secret[^]*application/));
 });

@@ -2,8 +2,9 @@ import 'reflect-metadata';
 import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { memoryLog, memoryNetwork, RaftError, type RaftNodeOptions } from '@quorate/raft';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { RaftModule, RaftService } from './index.js';
+import { Counter, start } from './test/application.js';
 
 /** Options of a node whose state is the sum of all commands. */
 function adder(id: string): RaftNodeOptions<number> {
@@ -73,4 +74,12 @@ test.each([
   await raft.bootstrapIfBlank();
   expect(await raft.node.propose(Uint8Array.of(3))).toMatchObject({ result: 3 });
   await app.close();
+});
+
+test('forTest works under fake timers', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { app, close } = await start({ imports: [RaftModule.forTest({ state: Counter })] });
+  expect(await app.get(Counter).next()).toBe(1);
+  await close();
 });

@@ -43,6 +43,7 @@ function describeInput(input: Input): string {
     case 'tick':
     case 'disk-stalled':
     case 'evict-entries':
+    case 'drop-entries':
     case 'reconfigure':
     case 'retire':
       return input.type;

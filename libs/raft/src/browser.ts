@@ -166,6 +166,7 @@ export type {
 } from './transport/transport.js';
 export type { Leading } from './node/while-leading.js';
 export { inMemory, type Placement } from './placement/in-memory.js';
+export type { Migration, MigrationDetails, ReplicatedOptions } from './typed/definition.js';
 export {
   type ActionArguments,
   type ActionMethods,

@@ -37,6 +37,12 @@ export type RaftErrorCode =
   | 'key-reused'
   /** The program of a member, or of a node that is to be added, lacks a feature. */
   | 'older-member'
+  /** A migration of typed state has stopped programs that lack it, such as this one. */
+  | 'older-program'
+  /** A migration of this program threw. The `cause` is its error. */
+  | 'migration-failed'
+  /** At the upgrade from version 0.1, this replica's typed state differed from that of the others. */
+  | 'state-differs'
   | 'deadline'
   | 'stale'
   | 'aborted'
@@ -63,6 +69,9 @@ export interface FailedEntry {
   readonly term: Term;
 }
 
+/** An error can have only one class. So an error of a framework counts as a RaftError too if it has this property. */
+export const alsoRaftError = Symbol('RaftError');
+
 /** The error of every failed call on a node. `outcome` says whether a write may have been applied. */
 export class RaftError extends Error {
   readonly code: RaftErrorCode;
@@ -71,6 +80,12 @@ export class RaftError extends Error {
   readonly leader: LeaderHint | null;
   /** The command that the state machine could not apply. null for all other errors. */
   readonly entry: FailedEntry | null;
+
+  /** @internal */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    if (Function.prototype[Symbol.hasInstance].call(this, value)) return true;
+    return this === RaftError && value instanceof Object && alsoRaftError in value;
+  }
 
   constructor(code: RaftErrorCode, message: string, details: RaftErrorDetails) {
     super(message, details.cause === undefined ? {} : { cause: details.cause });

@@ -17,6 +17,8 @@ export function warn(message: string): void {
   console.warn(`QuorateWarning: ${message}`);
 }
 
+export const realTime = { performance, setTimeout, clearTimeout, soon };
+
 const waiting: (() => void)[] = [];
 let channel: InstanceType<typeof MessageChannel> | null = null;
 

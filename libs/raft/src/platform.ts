@@ -1,5 +1,7 @@
 /** The functions of Node.js that the library also needs in a browser. There, platform.browser.ts replaces this file. */
 import * as crypto from 'node:crypto';
+import { performance } from 'node:perf_hooks';
+import { clearTimeout, setImmediate as realImmediate, setTimeout } from 'node:timers';
 import * as zlib from 'node:zlib';
 
 export { basename, dirname, join } from 'node:path';
@@ -15,6 +17,9 @@ if (!('crc32' in zlib)) {
 
 /** The checksum of everything on disk and on the wire. */
 export const { crc32 } = zlib;
+
+/** The fake timers of test runners replace the global functions, and later also those of `node:timers`, but not these. */
+export const realTime = { performance, setTimeout, clearTimeout, soon: realImmediate };
 
 /** Calls `fire` after the input that already waits for this process. */
 export function soon(fire: () => void): void {

@@ -6,8 +6,9 @@ import {
   Replicated,
   type ReplicateOptions,
 } from '@quorate/raft';
-import { plainOptions } from '@quorate/raft/internals';
+import { mapFailures, plainOptions } from '@quorate/raft/internals';
 import { logEvents } from '../event-log.js';
+import { rethrowWithStatus } from '../http-exceptions.js';
 import type { Options, StateClass, StateOptions } from '../options.js';
 
 /** Opens and closes the node of an application. */
@@ -33,6 +34,7 @@ export class NodeHost {
         'Pass state to RaftModule without a stateMachine, and beside useFactory, not in its result.',
       );
     }
+    if (state !== undefined) mapFailures(state, rethrowWithStatus);
     this.drainMs = drainMs;
     this.#logsEvents = logEvents;
     this.#options = options;

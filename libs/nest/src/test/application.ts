@@ -13,6 +13,9 @@ export class Counter extends Replicated(
     refuse: () => {
       throw new ConflictException('sold out');
     },
+    crash: () => {
+      throw new TypeError('secret is not a function');
+    },
   },
 ) {}
 

@@ -39,6 +39,8 @@ export type Input =
   | { readonly type: 'snapshot-taken'; readonly snapshot: SnapshotInfo }
   /** Frees the memory of older entries. The state machine has applied those up to `appliedIndex`. */
   | { readonly type: 'evict-entries'; readonly appliedIndex: LogIndex }
+  /** A stored snapshot covers the entries up to this index, and no follower may get them in its place. */
+  | { readonly type: 'drop-entries'; readonly upTo: LogIndex }
   /** A chunk of a snapshot for a follower; `data` is null when it cannot be read. */
   | {
       readonly type: 'snapshot-read';

@@ -237,6 +237,8 @@ export class RaftCore {
         return snapshotTaken(raft, input.snapshot);
       case 'evict-entries':
         return evictEntries(raft, input.appliedIndex);
+      case 'drop-entries':
+        return raft.log.compact(Math.min(input.upTo, raft.disk.durableIndex));
       case 'snapshot-read':
         return snapshotRead(raft, input);
       case 'snapshot-stored':

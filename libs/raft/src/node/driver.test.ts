@@ -69,6 +69,7 @@ function setup(random = 0) {
     },
     snapshots: null,
     replica: {
+      extensions: {},
       restored: () => undefined,
       apply: ({ index, term }) => ({ index, term, result: machine.apply() }),
       sessions,

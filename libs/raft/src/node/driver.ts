@@ -69,7 +69,10 @@ export interface DriverParts<Result> {
   readonly log: Pick<LogIo, 'write' | 'takesBeside'>;
   /** null on a node without a snapshot store, which keeps its whole log. */
   readonly snapshots: Omit<SnapshotIo, 'restore' | 'idle'> | null;
-  readonly replica: Pick<Replica<Result>, 'apply' | 'restored' | 'sessions' | 'deadlines'>;
+  readonly replica: Pick<
+    Replica<Result>,
+    'apply' | 'restored' | 'sessions' | 'deadlines' | 'extensions'
+  >;
   readonly peers: Pick<Peers, 'send' | 'isConnected'>;
   readonly events: Pick<EventRing, 'push'>;
   readonly node: DriverOwner;
@@ -299,6 +302,11 @@ export class Driver<Result> {
     const { members } = this.parts.core.configuration;
     const place = members.findIndex(({ id }) => id === this.parts.id);
     return place < 0 ? 0 : place / members.length;
+  }
+
+  /** See `RaftExtensions.neverReplayUpTo`. */
+  get neverReplayUpTo(): LogIndex {
+    return this.parts.replica.extensions.neverReplayUpTo ?? 0;
   }
 
   /** The state is about to be replaced. No entries are applied until `stateRestored`. */

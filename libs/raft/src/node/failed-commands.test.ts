@@ -17,6 +17,7 @@ class PickyWords extends Words {
     const text = new TextDecoder().decode(command.data);
     if (text === 'half') this.list.push('half of it');
     if (text === 'half' || text === 'bad') throw new TypeError(`no such word: ${text}`);
+    if (text === 'memory-card') throw new RangeError(`too few of ${text}`);
     if (text in machineErrors) throw machineErrors[text]!;
     return super.apply(command);
   }
@@ -24,8 +25,6 @@ class PickyWords extends Words {
 
 const machineErrors: Readonly<Record<string, Error>> = {
   disk: Object.assign(new Error('no space left'), { code: 'ENOSPC', errno: -28, syscall: 'write' }),
-  memory: new RangeError('Array buffer allocation failed'),
-  stack: new RangeError('Maximum call stack size exceeded'),
   version: new CannotApplyError('a command of version 9'),
   wrapped: new Error('cannot apply', { cause: new CannotApplyError('a command of version 9') }),
 };
@@ -66,6 +65,12 @@ describe('a command at which the state machine throws, with `failedCommands: rej
     await until(n2, hasApplied(next.index));
     expect(n1.words.list).toEqual(['a', 'half of it', 'b']);
     expect(n2.words.list).toEqual(n1.words.list);
+  });
+
+  it('the words in the message of an error do not stop the node', async () => {
+    const [n1] = await formPicky({ failedCommands: 'reject' });
+    await expect(n1.node.propose(word('memory-card'))).rejects.toMatchObject(failed);
+    expect((await n1.node.propose(word('a'))).result).toBe(1);
   });
 
   it('a failed command fails in the same way when it is repeated with the same session or key', async () => {

@@ -69,7 +69,7 @@ export class NodeParts<Result> {
   readonly formation: Formation;
   private readonly notes: Notes;
   private readonly rollbacks: RollbackWatch;
-  private readonly peers: Peers;
+  readonly peers: Peers;
   private readonly addresses: PeerAddresses;
   private readonly recorder: AddressRecorder;
   readonly featureSwitch: FeatureSwitch;
@@ -260,7 +260,8 @@ export class NodeParts<Result> {
     const { core, driver, status } = this;
     if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
     const facts = { committed: core.committedConfiguration, stalenessMs: driver.staleness() };
-    return this.formation.claims.conflict ?? unreadinessOf(status, facts);
+    const { unreadiness = null } = this.replica.extensions;
+    return this.formation.claims.conflict ?? unreadinessOf(status, facts) ?? unreadiness;
   }
 
   reconfigure(changes: Reconfiguration): Tuning {

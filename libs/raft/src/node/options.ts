@@ -36,8 +36,7 @@ export interface FailureOptions {
    *   `command-failed`. Changes that `apply` made before it threw are kept, so it must throw at the same point on all
    *   members. Deprecated, because an error of one machine makes the states differ: throw `RefusedCommandError`.
    *
-   * Errors that only one machine may have always stop its node: system errors, a lack of memory or stack, and a
-   * `CannotApplyError`. Default `stop`.
+   * A system error, which has `errno` or `syscall`, and a `CannotApplyError` always stop the node. Default `stop`.
    */
   readonly failedCommands?: 'stop' | 'reject';
   /**

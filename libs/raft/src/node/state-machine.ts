@@ -1,5 +1,6 @@
 import type { Configuration } from '../core/configuration.js';
 import type { LogIndex, Term } from '../core/entry.js';
+import type { KeyStore } from './sessions/keyed-results.js';
 import type { Deadlines } from './time/deadlines.js';
 
 /** A committed command, in the order of the log. */
@@ -8,7 +9,7 @@ export interface Command {
   readonly term: Term;
   /** Part of a larger buffer with other commands. Copy bytes that you keep, or the whole buffer stays in memory. */
   readonly data: Uint8Array;
-  /** The id of the `ClientSession` that it came through; undefined for a command without one. */
+  /** The id of the `Session` that it came through; undefined for a command without one. */
   readonly session?: number;
   /**
    * The time of the cluster. It is the same on every node and never goes back. It can be a minute old, and stops while
@@ -107,6 +108,24 @@ export interface RaftExtensions<Result = unknown> {
 
   /** Reports the members, attributes and features that hold for the commands that follow. */
   configurationApplied?(configuration: Configuration): void;
+
+  /**
+   * Hands over the node's idempotency keys, for a state machine whose commands hold several calls.
+   * @internal
+   */
+  useKeys?(keys: KeyStore<Result>): void;
+
+  /**
+   * A reason of the state machine for `RaftNode.unreadiness`.
+   * @internal
+   */
+  readonly unreadiness?: string | null;
+
+  /**
+   * The entries up to this index must not be applied again. The node takes a snapshot, and sends that in their place.
+   * @internal
+   */
+  readonly neverReplayUpTo?: LogIndex;
 }
 
 /** Receives the chunks of a snapshot in their order. If it throws, the node stops. */

@@ -1,4 +1,5 @@
-import type { RaftNodeOptions } from '../node/options.js';
+import type { Clock, RaftNodeOptions } from '../node/options.js';
+import { realTime } from '../platform.js';
 import { memoryLog } from '../storage/memory-log.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import { memoryNetwork } from '../transport/memory-transport.js';
@@ -11,8 +12,20 @@ export type Placement = Required<
   >
 >;
 
-/** The options of a single node without files and ports, for tests. It leads at once. */
-export function inMemory(): Placement {
+const { performance, setTimeout, clearTimeout, soon } = realTime;
+
+const realClock: Clock = {
+  now: () => performance.now(),
+  wall: () => performance.timeOrigin + performance.now(),
+  setTimer(delayMs, fire) {
+    const timer = setTimeout(fire, Math.ceil(delayMs));
+    return () => clearTimeout(timer);
+  },
+  soon: (fire) => void soon(fire),
+};
+
+/** The options of a single node without files and ports, for tests. It leads at once, and ignores fake timers. */
+export function inMemory(): Placement & Pick<RaftNodeOptions<unknown>, 'clock'> {
   const [id, address] = ['n1', '127.0.0.1:9000'];
   return {
     id,
@@ -21,5 +34,6 @@ export function inMemory(): Placement {
     transport: memoryNetwork().transport(address),
     initialMembers: [{ id, address }],
     foundingWaitMs: 0,
+    clock: realClock,
   };
 }

@@ -1,4 +1,4 @@
-import { soon } from '../platform.js';
+import { realTime } from '../platform.js';
 import type { MemoryTransport } from './memory-transport.js';
 
 /** The most messages in flight in the whole network. Further ones are lost. */
@@ -50,7 +50,7 @@ export class MemoryWire {
   /** Runs `task` in a later iteration of the event loop, after everything that is already in flight. */
   later(task: () => void): void {
     if (this.inFlight.push(task) > 1) return;
-    soon(() => {
+    realTime.soon(() => {
       const arrived = this.inFlight;
       this.inFlight = [];
       for (const arrive of arrived) arrive();

@@ -1,7 +1,7 @@
 import { messageOf } from '../any-error.js';
 import type { LogIndex } from '../core/entry.js';
 import { warn } from '../platform.js';
-import { type Answer, argumentsOf, type Call, resultOf } from './commands.js';
+import { type Answer, argumentsOf, type Call, resultOf } from './calls.js';
 
 export type Listener = (change: object) => unknown;
 
@@ -9,13 +9,16 @@ export type Listener = (change: object) => unknown;
 export class Listeners {
   private readonly all = new Set<Listener>();
 
+  get isEmpty(): boolean {
+    return this.all.size === 0;
+  }
+
   add(listener: Listener): () => void {
     this.all.add(listener);
     return () => this.all.delete(listener);
   }
 
   changed(call: Call, answer: Answer, index: LogIndex): void {
-    if (this.all.size === 0) return;
     const [action] = call;
     this.report(() => ({
       action,

@@ -1,38 +1,20 @@
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
-import { failoverElections, listOf } from '../node/test/cluster.js';
+import { messageOf } from '../any-error.js';
+import { CannotApplyError, RaftError } from '../errors.js';
+import { Session } from '../node/sessions/session.js';
 import { inMemory } from '../placement/in-memory.js';
 import { eventually } from '../testing/eventually.js';
-import { memoryNetwork } from '../transport/memory-transport.js';
-import { replicate, Replicated, type ReplicateOptions } from './replicated.js';
+import { Replicated } from './replicated.js';
+import { Cluster, open } from './test/cluster.js';
 
 const push = (list: unknown[], item: unknown) => list.push(item);
 const fail = () => {
   throw Object.assign(new RangeError('too few'), { missing: 2n, retry: push });
 };
 class List extends Replicated([] as unknown[], { push, fail }) {}
-class NewerList extends Replicated([] as unknown[], { push, fail, pop: (list) => list.pop() }) {}
-
-async function open<T extends Pick<List, 'read'>>(list: T, options: ReplicateOptions = inMemory()) {
-  const node = await replicate(list, options);
-  onTestFinished(() => node.close());
-  return { list, node, options };
-}
-
-function cluster(...ids: string[]) {
-  const network = memoryNetwork();
-  const member = (id: string, volume: ReplicateOptions = inMemory()) => ({
-    ...volume,
-    id,
-    transport: network.transport(`${id}:1`),
-    initialMembers: listOf(...ids),
-    timing: failoverElections,
-    timeoutMs: 30_000,
-  });
-  return { network, member };
-}
 
 test('actions are typed, and arguments and results are copies', async () => {
-  const { list } = await open(new List());
+  const { state: list } = await open(new List());
   expectTypeOf(list.push).toEqualTypeOf<(item: unknown) => Promise<number>>();
   const item = new Set([1n]);
   const pushed = list.push(item);
@@ -43,7 +25,7 @@ test('actions are typed, and arguments and results are copies', async () => {
 });
 
 test('an action that throws, or cannot be stored, rejects only its own caller', async () => {
-  const { list } = await open(new List());
+  const { state: list } = await open(new List());
   const calls = [list.push(1), list.fail(), list.push({ push }), list.push(2)];
   expect(await Promise.allSettled(calls)).toMatchObject([
     { value: 1 },
@@ -60,45 +42,115 @@ test('an action that throws, or cannot be stored, rejects only its own caller', 
   await expect(calls[2]).rejects.toThrow('push: arguments[0].push is a function');
 });
 
+const overflow = (depth: number): number => overflow(depth + 1) + 1;
+
+test.each<[string, () => unknown]>([
+  ['a RangeError about memory', () => new RangeError('too few of memory-card')],
+  ['a system error', () => Object.assign(new Error('full'), { errno: -28, syscall: 'write' })],
+  ['a CannotApplyError', () => new CannotApplyError('no')],
+  ['a stack overflow', () => overflow(0)],
+  ['an object without a prototype', () => Object.create(null) as unknown],
+  ['undefined', () => undefined],
+])('%s in an action fails only that call, and is its cause', async (_name, make) => {
+  let thrown: unknown;
+  const act = (list: unknown[]) => {
+    list.push('half');
+    try {
+      thrown = make();
+    } catch (error) {
+      thrown = error;
+    }
+    throw thrown;
+  };
+  const { state } = await open(new (Replicated([] as unknown[], { act, push }))());
+  for (const methods of [state, state.withKey('k')]) {
+    const error = (await methods.act().catch((failure: unknown) => failure)) as RaftError;
+    expect(error).toMatchObject({ code: 'command-failed', outcome: 'not-applied' });
+    expect(error.cause).toBe(thrown);
+  }
+  await expect(state.withKey('k').act()).rejects.toMatchObject({ code: 'command-failed' });
+  expect(await state.push('x')).toBe(1);
+});
+
+test('a key returns the first result or error at any replica, also an id that the action has made', async () => {
+  const create = (list: unknown[], name: string) => {
+    const id = `${name} ${Math.random()}`;
+    if (name === '') throw new Error(id);
+    list.push(id);
+    return id;
+  };
+  const all = await new Cluster('a', 'b', 'c').startAll(Replicated([] as unknown[], { create }));
+  const everywhereTwice = (key: string, name: string) =>
+    Promise.all(
+      [...all, ...all].map(({ state }) => state.withKey(key).create(name).catch(messageOf)),
+    );
+  const ids = new Set(await everywhereTwice('k', 'order'));
+  expect(await all[0]!.state.read((list) => list)).toEqual([...ids]);
+  expect(new Set(await everywhereTwice('refused', '')).size).toBe(1);
+  await expect(all[1]!.state.withKey('k').create('other')).rejects.toMatchObject({
+    code: 'key-reused',
+  });
+});
+
+test('onChange reports each call that has changed the state, and no other', async () => {
+  const size = (list: unknown[]) => list.length;
+  const { state } = await open(new (Replicated([] as unknown[], { push, fail, size }))());
+  const listener = vi.fn();
+  state.onChange(listener);
+  const calls = [state.push(1n), state.size(), state.fail(), state.withKey('k').push([2])];
+  await Promise.allSettled([...calls, state.withKey('k').push([2])]);
+  const index = expect.any(Number) as number;
+  expect(listener.mock.calls).toEqual([
+    [{ action: 'push', args: [1n], result: 1, index }],
+    [{ action: 'push', args: [[2]], result: 2, index }],
+  ]);
+});
+
+test.each(['before', 'after'])(
+  'a node in memory works under fake timers that are installed %s it opens',
+  async (moment) => {
+    onTestFinished(() => void vi.useRealTimers());
+    if (moment === 'before') vi.useFakeTimers({ now: 5000 });
+    const now = (list: unknown[]) => list.push(Date.now());
+    const { state, node } = await open(new (Replicated([] as unknown[], { now }))());
+    if (moment === 'after') vi.useFakeTimers({ now: 5000 });
+    await state.now();
+    vi.advanceTimersByTime(1000);
+    vi.runAllTimers();
+    await state.withKey('k').now();
+    expect(await state.read((list) => list)).toEqual([5000, 6000]);
+    await node.snapshot();
+    await node.close();
+  },
+);
+
 test('actions are applied once and in order when the leader is lost, and every replica reports them', async () => {
-  const { network, member } = cluster('a', 'b', 'c');
-  const all = await Promise.all(['a', 'b', 'c'].map((id) => open(new List(), member(id))));
-  await Promise.all(all.map(({ list }) => list.read(() => 0)));
+  const cluster = new Cluster('a', 'b', 'c');
+  const { network } = cluster;
+  const all = await cluster.startAll(List);
   const leader = all.find(({ node }) => node.status.role === 'leader')!;
   const [caller, other] = all.filter((one) => one !== leader);
   const seen: unknown[] = [];
-  other!.list.onChange((change) => change.action === 'push' && seen.push(change.args[0]));
-  const end = leader.list.onChange(() => {
+  other!.state.onChange((change) => change.action === 'push' && seen.push(change.args[0]));
+  const end = leader.state.onChange(() => {
     end();
     for (const one of [caller, other]) {
       network.cut(leader.node.status.address, one!.node.status.address);
     }
   });
   const numbers = Array.from({ length: 3000 }, (_, n) => n + 1);
-  expect(await Promise.all(numbers.map((n) => caller!.list.push(n)))).toEqual(numbers);
+  expect(await Promise.all(numbers.map((n) => caller!.state.push(n)))).toEqual(numbers);
   await eventually(() => expect(seen).toEqual(numbers));
   network.heal();
 });
 
-test('an action that an older replica lacks is refused until all have it', async () => {
-  const { member } = cluster('a', 'b');
-  const { list } = await open(new NewerList(), member('a'));
-  const older = await open(new List(), member('b'));
-  await list.push('x');
-  await expect(list.pop()).rejects.toThrow('Upgrade b');
-  await expect(list.withKey('k').pop()).rejects.toThrow('Upgrade b');
-  await older.node.close();
-  await open(new NewerList(), member('b', older.options));
-  expect(await list.pop()).toBe('x');
-});
-
 test('state, idempotency keys and claims survive a snapshot and a restart', async () => {
   const first = await open(new List());
-  await first.list.withKey('k').push('x');
+  await first.state.withKey('k').push('x');
   expect(await first.node.once('k')).toBe(true);
   await first.node.snapshot();
   await first.node.close();
-  await expect(first.list.push('y')).rejects.toMatchObject({
+  await expect(first.state.push('y')).rejects.toMatchObject({
     code: 'stopped',
     outcome: 'not-applied',
   });
@@ -115,15 +167,32 @@ test('state, idempotency keys and claims survive a snapshot and a restart', asyn
 });
 
 test('a replica whose session has ended opens another one', async () => {
-  const { list, node } = await open(new List());
+  const { state: list, node } = await open(new List());
   await list.push(1);
   const { session } = node.eventsAfter(0).events.find((event) => event.type === 'session-opened')!;
   await node.session({ id: session, nextSequence: 9 }).close();
   expect(await list.push(2)).toBe(2);
 });
 
+test('an action that may have been applied is not sent again in a new session', async () => {
+  const { state: list, node } = await open(new List());
+  await list.push(1);
+  const propose = vi.spyOn(Session.prototype, 'propose');
+  onTestFinished(() => propose.mockRestore());
+  propose.mockImplementationOnce(async function (this: Session<unknown>, ...args) {
+    await this.propose(...args);
+    await node.session({ id: this.id, nextSequence: 9 }).close();
+    throw new RaftError('session-expired', 'expired', { outcome: 'unknown', retryable: false });
+  });
+  await expect(list.push(2)).rejects.toMatchObject({ outcome: 'unknown' });
+  expect(await list.read((all) => all)).toEqual([1, 2]);
+});
+
 test('without a cluster, all waiting actions fail as not applied', async () => {
-  const { list } = await open(new List(), { ...cluster('a', 'b').member('a'), timeoutMs: 50 });
+  const { state: list } = await open(new List(), {
+    ...new Cluster('a', 'b').optionsOf('a'),
+    timeoutMs: 50,
+  });
   const ends = await Promise.allSettled(Array.from({ length: 1100 }, () => list.push(1)));
   for (const end of [ends[0], ends.at(-1)]) {
     expect(end).toMatchObject({ reason: { outcome: 'not-applied' } });
@@ -139,10 +208,10 @@ test('mistakes in the definition and its use are named', async () => {
   await expect(new List().push(1)).rejects.toThrow('Pass it to replicate()');
 });
 
-test.each(['x', '{"calls":[', '{"calls":[["unknown"]]}', '{"initial":[1]}'])(
+test.each(['x', '{"calls":[', '{"calls":[["unknown"]]}', '{"initial":[1]}', '{"from":"n1"}\n'])(
   'the bytes %s are refused before and after the first action, and the node continues',
   async (text) => {
-    const { list, node } = await open(new List());
+    const { state: list, node } = await open(new List());
     const [bytes, session] = [Buffer.from(text), await node.openSession()];
     for (const length of [1, 2]) {
       await expect(node.propose(bytes)).rejects.toThrow('takes no bytes');

@@ -6,14 +6,12 @@ import { plainOptions } from '../node/mistakes.js';
 import type { RaftNodeOptions, ReadOptions } from '../node/options.js';
 import { RaftNode } from '../node/raft-node.js';
 import { checkTimeout, must } from '../node/settings.js';
-import { copy } from '../values/copy.js';
-import { isScalar } from '../values/kinds.js';
-import { ActionSender } from './action-sender.js';
-import { initialCommand } from './commands.js';
+import { type Action, definitionOf, type ReplicatedOptions } from './definition.js';
 import type { Listener } from './listeners.js';
-import { type Action, type Definition, TypedMachine } from './typed-machine.js';
+import { TypedMachine } from './typed-machine.js';
+import { TypedReplica } from './typed-replica.js';
 
-/** Functions that change the state in place. They are synchronous, and use only the state and their arguments. */
+/** Functions that change the state in place. They are synchronous, and have no effect outside the state, because they may run more than once. */
 export type Actions<State> = Record<string, (state: State, ...args: never[]) => unknown>;
 
 /** The arguments of an action after the state. */
@@ -26,13 +24,16 @@ export type ActionResult<A> = A extends (...args: never[]) => infer Result ? Res
 
 /**
  * One method for each action. It resolves with a copy of the result when this replica has applied the action. It rejects
- * with a RaftError: `command-failed` if the action threw, `older-member` if a member lacks it.
+ * with a RaftError: `command-failed` if the action threw, with its error as the `cause`.
  */
 export type ActionMethods<A> = {
   readonly [Name in keyof A]: (...args: ActionArguments<A[Name]>) => Promise<ActionResult<A[Name]>>;
 };
 
-/** An action that has changed the state. `action` is null when a snapshot has replaced the whole state. */
+/**
+ * An action that has changed the state. It can be one that only another release has. `action` is null after a migration, and
+ * when a snapshot has replaced the whole state.
+ */
 export type StateChange<A> =
   | { readonly action: null }
   | {
@@ -67,12 +68,10 @@ export interface ReplicateOptions extends Omit<
   readonly timeoutMs?: number;
 }
 
-/** A method `then` would make the state look like a promise. */
-const reservedNames = ['read', 'onChange', 'withKey', 'then', 'constructor'];
-
 // Outside of the instances, so that actions and subclasses can use all other names.
 const machines = new WeakMap<object, TypedMachine>();
-const senders = new WeakMap<object, ActionSender | 'opening'>();
+const replicas = new WeakMap<object, TypedReplica | 'opening'>();
+const failureMappers = new WeakMap<object, (error: unknown) => never>();
 
 /**
  * Returns a class for replicated state, with one async method for each action. Pass an instance to `replicate`.
@@ -81,19 +80,18 @@ const senders = new WeakMap<object, ActionSender | 'opening'>();
 export function Replicated<State extends object, A extends Actions<State>>(
   initial: State,
   actions: A,
+  options: ReplicatedOptions<NoInfer<State>> = {},
 ): ReplicatedClass<State, A> {
-  const definition = definitionOf(initial, actions);
-  const names = [...definition.actions.keys()];
+  const definition = definitionOf(initial, actions, options);
+  const named = [...definition.actions];
 
   class TypedState {
     constructor() {
       machines.set(this, new TypedMachine(definition));
     }
 
-    read(query: (state: unknown) => unknown, options?: ReadOptions) {
-      return withSender(this, ({ node, timeoutMs }) =>
-        node.read(() => machineOf(this).query(query), { timeoutMs, ...options }),
-      );
+    read(query: (state: unknown) => unknown, readOptions?: ReadOptions) {
+      return withReplica(this, (replica) => replica.read(query, readOptions));
     }
 
     onChange(listener: Listener) {
@@ -103,16 +101,16 @@ export function Replicated<State extends object, A extends Actions<State>>(
     withKey(key: string | undefined) {
       if (key === undefined) return this;
       const method =
-        (name: string) =>
+        (name: string, act: Action) =>
         (...args: unknown[]) =>
-          withSender(this, (sender) => sender.sendWithKey(key, name, args));
-      return Object.fromEntries(names.map((name) => [name, method(name)]));
+          withReplica(this, (replica) => replica.actions.send(name, act, args, key));
+      return Object.fromEntries(named.map(([name, act]) => [name, method(name, act)]));
     }
   }
 
-  for (const name of names) {
+  for (const [name, act] of named) {
     Reflect.set(TypedState.prototype, name, function (this: object, ...args: unknown[]) {
-      return withSender(this, (sender) => sender.send(name, args));
+      return withReplica(this, (replica) => replica.actions.send(name, act, args));
     });
   }
   return TypedState as ReplicatedClass<State, A>;
@@ -129,11 +127,11 @@ export async function replicate(
   const { timeoutMs = defaultTimeoutMs, ...options } = plainOptions(given);
   const stateMachine = machineOf(state);
   checkTimeout(timeoutMs);
-  must(!senders.has(state), 'state', 'a new instance for each call of replicate');
-  senders.set(state, 'opening');
+  must(!replicas.has(state), 'state', 'a new instance for each call of replicate');
+  replicas.set(state, 'opening');
   const node = await RaftNode.open({ ...options, stateMachine });
   const clock = schedulerOf(options.clock ?? systemClock);
-  senders.set(state, new ActionSender(node, stateMachine, clock, timeoutMs));
+  replicas.set(state, new TypedReplica(node, stateMachine, clock, timeoutMs));
   return node as RaftNode<unknown>;
 }
 
@@ -143,32 +141,20 @@ export function machineOf(state: object): TypedMachine {
   throw new TypeError('The state must be an instance of a class that extends Replicated().');
 }
 
-function withSender<T>(state: object, use: (sender: ActionSender) => Promise<T>): Promise<T> {
-  const sender = senders.get(state);
-  if (sender instanceof ActionSender) return use(sender);
+/** Lets a framework replace the errors of this state's calls. `map` throws the replacement. */
+export function mapFailures(state: object, map: (error: unknown) => never): void {
+  failureMappers.set(state, map);
+}
+
+function withReplica<T>(state: object, use: (replica: TypedReplica) => Promise<T>): Promise<T> {
+  const replica = replicas.get(state);
+  if (replica instanceof TypedReplica) {
+    const map = failureMappers.get(state);
+    return map === undefined ? use(replica) : use(replica).catch(map);
+  }
   const message =
     'this state has no node. Nothing was changed. Pass it to replicate() first. In NestJS, name its class only in ' +
     'RaftModule, not in providers, and use it from onModuleInit on.';
   const details = { outcome: 'not-applied', retryable: false } as const;
   return Promise.reject(new RaftError('not-bootstrapped', message, details));
-}
-
-function definitionOf(initial: object, actions: Readonly<Record<string, unknown>>): Definition {
-  must(!isScalar(initial), 'the initial state', 'an object, such as { count: 0 }');
-  const checked = new Map<string, Action>();
-  for (const [name, action] of Object.entries(actions)) {
-    const isPlain = Object.prototype.toString.call(action) === '[object Function]';
-    must(
-      isPlain,
-      `the action ${name}`,
-      'a function that is not async. Await before or after the call',
-    );
-    must(!reservedNames.includes(name), `the action ${name}`, 'renamed: this name is reserved');
-    checked.set(name, (action as Action).bind(actions));
-  }
-  return {
-    initialCommand: initialCommand(initial),
-    initial: copy(initial, 'state'),
-    actions: checked,
-  };
 }

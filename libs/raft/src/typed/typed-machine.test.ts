@@ -1,13 +1,48 @@
 import { expect, it } from 'vitest';
 import { fc, test } from '../../../../vitest.properties.js';
+import type { Command } from '../node/state-machine.js';
 import { encode } from '../values/tokens.js';
-import { callsCommand, encodeCall, resultOf } from './commands.js';
+import { encodeCall, resultOf } from './calls.js';
+import { splitIntoParts } from './changes/parts.js';
+import { encodeCommand } from './commands.js';
 import { machineOf, Replicated } from './replicated.js';
+import { type BatchParts, runBatch } from './sending/batch.js';
+import type { Ending, Waiting } from './sending/waiting-calls.js';
 import type { TypedMachine } from './typed-machine.js';
+import { nextStep } from './upgrades/next-step.js';
+
+let lastIndex = 0;
+
+function commandsOf(machine: TypedMachine, change: Uint8Array, from = 'a'): Command[] {
+  const { version } = machine.history;
+  return splitIntoParts(change).map(({ part, bytes }) => ({
+    index: ++lastIndex,
+    term: 1,
+    data: encodeCommand({ from, type: 'change', version, needMs: 0, ...(part && { part }) }, bytes),
+  }));
+}
+
+/** Runs the calls as one batch, and applies nothing. */
+function runCalls(machine: TypedMachine, ...calls: [action: string, ...args: unknown[]][]) {
+  const waiting = calls.map(([action, ...args]) => ({
+    action,
+    act: machine.definition.actions.get(action),
+    call: encodeCall(action, args),
+  }));
+  const parts = { machine, clock: { now: () => 0 } } as BatchParts;
+  const { endings, change } = runBatch(waiting as Waiting[], parts);
+  return { endings: endings.map(([, ending]) => ending), commands: commandsOf(machine, change) };
+}
+
+function outcomeOf(ending: Ending): unknown {
+  if ('error' in ending) throw ending.error;
+  return resultOf('', ending.answer);
+}
 
 function apply(machine: TypedMachine, action: string, ...args: unknown[]): unknown {
-  const data = callsCommand([encodeCall(action, args)]);
-  return resultOf(action, machine.apply({ index: 1, term: 1, data })[0]);
+  const { endings, commands } = runCalls(machine, [action, ...args]);
+  for (const command of commands) machine.apply(command);
+  return outcomeOf(endings[0]!);
 }
 
 function restore(machine: TypedMachine, chunks: Iterable<Uint8Array>): TypedMachine {
@@ -30,6 +65,7 @@ const initial = () => ({
     [2, { n: 2 }],
   ]),
   set: new Set<unknown>([1, 2]),
+  lists: {} as Record<number, Item[]>,
   date: new Date(0),
   bytes: new Uint8Array(4),
 });
@@ -57,6 +93,10 @@ const steps: ((state: State, n: number) => unknown)[] = [
   (s, n) => s.set.add(n).add(itemOf(s, n)),
   (s, n) => [s.set.delete(n), s.set.has(itemOf(s, n)), s.set.size],
   (s) => s.set.clear(),
+  (s) => [...s.map.keys(), ...s.set].forEach((key) => typeof key === 'object' && (key as Item).n++),
+  (s, n) => s.map.set([undefined, NaN, 5n, '1'][n], { n }).size,
+  (s, n) => (s.lists[n] = s.lists[3 - n] ?? []).push(itemOf(s, n)),
+  (s, n) => s.lists[n]?.shift(),
   (s, n) => s.date.setTime(n),
   (s, n) => s.bytes.fill(n, n),
 ];
@@ -76,15 +116,27 @@ function expectSame(actual: unknown, expected: unknown): void {
   expect(encode(actual, '')).toEqual(encode(expected, ''));
 }
 
-test.prop([fc.array(fc.tuple(scripts, fc.boolean()))])(
-  'an action works as on plain objects, and a failed action or a query changes nothing',
-  (actions) => {
+const batches = fc.array(fc.array(fc.tuple(scripts, fc.boolean()), { minLength: 1, maxLength: 5 }));
+
+test.prop([batches])(
+  'a batch of actions works as on plain objects, also at a replica without the actions, and a failed action or a query changes nothing',
+  (all) => {
     const [machine, model] = [machineOf(new Scripted()), initial()];
-    for (const [script, fails] of actions) {
-      machine.query((state) => run(state as State, script));
-      if (fails) expect(() => apply(machine, 'run', script, true)).toThrow('on purpose');
-      else expectSame(apply(machine, 'run', script), run(model, script));
+    let other = machineOf(new (Replicated(initial(), {}))());
+    for (const batch of all) {
+      machine.query((state) => run(state as State, batch[0]![0]));
+      const calls = batch.map((args): [string, ...unknown[]] => ['run', ...args]);
+      const { endings, commands } = runCalls(machine, ...calls);
       expectSame(stateOf(machine), model);
+      for (const [position, [script, fails]] of batch.entries()) {
+        if (fails) expect(() => outcomeOf(endings[position]!)).toThrow('on purpose');
+        else expectSame(outcomeOf(endings[position]!), run(model, script));
+      }
+      other = restore(machineOf(new (Replicated({}, {}))()), other.snapshot());
+      for (const replica of [machine, other]) {
+        for (const command of commands) replica.apply(command);
+        expectSame(stateOf(replica), model);
+      }
     }
   },
 );
@@ -135,17 +187,81 @@ it.each(['__proto__', 'constructor', 'toString'])('%s is a key like any other', 
 it('a program with another initial state adds only its new fields, after a replay as after a snapshot', () => {
   const old = machineOf(new (Replicated({ a: 1 }, {}))());
   const Newer = Replicated({ a: 2, b: 3 }, {});
-  const initialOf = ({ definition }: TypedMachine) => ({
-    index: 1,
-    term: 1,
-    data: definition.initialCommand,
-  });
+  const [first] = commandsOf(old, nextStep(old));
   const replayed = machineOf(new Newer());
-  for (const machine of [old, replayed]) machine.apply(initialOf(old));
+  for (const machine of [old, replayed]) machine.apply(first!);
   const restored = restore(machineOf(new Newer()), old.snapshot());
   expect([restored.needsInitial, stateOf(restored)]).toEqual([true, { a: 1, b: 3 }]);
+  const [second] = commandsOf(replayed, nextStep(replayed));
   for (const machine of [old, replayed, restored]) {
-    machine.apply(initialOf(replayed));
+    machine.apply(second!);
     expect([machine.needsInitial, stateOf(machine)]).toEqual([false, { a: 1, b: 3 }]);
   }
+});
+
+const Text = Replicated(
+  { text: '' },
+  {
+    fill: (state, letter: string, n: number) => void (state.text = letter.repeat(n)),
+    look: () => 1,
+  },
+);
+const lengthOf = (machine: TypedMachine) => (stateOf(machine) as { text: string }).text.length;
+
+it('a change or a result from an earlier version of the state is refused', () => {
+  const machine = machineOf(new Text());
+  const late = [runCalls(machine, ['fill', 'x', 2]), runCalls(machine, ['look'])];
+  apply(machine, 'fill', 'y', 1);
+  expect(late.map(({ commands }) => machine.apply(commands[0]!))).toEqual([false, false]);
+  expect(stateOf(machine)).toEqual({ text: 'y' });
+});
+
+it('a large change takes effect with its last part, also after a snapshot between the parts', () => {
+  const machine = machineOf(new Text());
+  const [first, second, third] = runCalls(machine, ['fill', 'x', 3e6]).commands;
+  machine.apply(first!);
+  const chunks = machine.snapshot();
+  const firstChunk = chunks.next().value as Uint8Array;
+  machine.apply(second!);
+  const restored = restore(machineOf(new Text()), [firstChunk, ...chunks]);
+  expect([restored.apply(third!), restored.apply(second!), lengthOf(restored)]).toEqual([
+    false,
+    true,
+    0,
+  ]);
+  expect([restored.apply(third!), lengthOf(restored)]).toEqual([true, 3e6]);
+});
+
+it('the parts of different changes are not mixed, and the next change removes them', () => {
+  const machine = machineOf(new Text());
+  const [one, other] = ['x', 'y'].map(
+    (letter) => runCalls(machine, ['fill', letter, 2e6]).commands,
+  );
+  expect([machine.apply(one![0]!), machine.apply(other![1]!)]).toEqual([true, false]);
+  apply(machine, 'fill', 'z', 1);
+  expect([machine.history.parts.size, machine.apply(one![1]!)]).toEqual([0, false]);
+});
+
+it('a change beyond the limit fails its own call, and names the limit', () => {
+  const machine = machineOf(new Text());
+  const huge: [string, ...unknown[]] = ['fill', 'x', 129 * 2 ** 20];
+  expect(runCalls(machine, ['look'], huge).endings).toEqual([{ answer: 1 }]);
+  expect(() => apply(machine, ...huge)).toThrow('more than 128 MiB');
+});
+
+it('an object at the end of a very long path can be changed', () => {
+  type Link = { next?: Link; n?: number };
+  const lastOf = (state: Link) => {
+    let link = state;
+    while (link.next !== undefined) link = link.next;
+    return link;
+  };
+  const grow = (state: Link) => {
+    for (let link = state, n = 0; n < 20_000; n++) link = link.next = {};
+  };
+  const mark = (state: Link) => (lastOf(state).n = 7);
+  const machine = machineOf(new (Replicated({}, { grow, mark }))());
+  apply(machine, 'grow');
+  apply(machine, 'mark');
+  expect(machine.query((state) => lastOf(state as Link))).toEqual({ n: 7 });
 });

@@ -1,162 +1,192 @@
+import type { Configuration } from '../core/configuration.js';
 import type { LogIndex } from '../core/entry.js';
 import { CannotApplyError, RefusedCommandError } from '../errors.js';
+import { actionFeature, changesFeature } from '../node/features/support.js';
 import { onceFeature } from '../node/sessions/claims.js';
-import { isFromThisMachine } from '../node/sessions/command-failure.js';
+import type { KeyStore } from '../node/sessions/keyed-results.js';
 import type { Command, Restoration, StateMachine } from '../node/state-machine.js';
 import { copy } from '../values/copy.js';
-import { type Fields, kindOf, setField } from '../values/kinds.js';
-import { decode, Decoder, Encoder, type Token } from '../values/tokens.js';
-import {
-  type Answer,
-  type Answers,
-  argumentsOf,
-  type Call,
-  decodeCommand,
-  errorAnswer,
-  featureOf,
-  mustBeOwn,
-  resultAnswer,
-} from './commands.js';
-import { Transaction } from './drafts/transaction.js';
+import { decode } from '../values/tokens.js';
+import { decodeChange, reportsOf } from './changes/change.js';
+import { noParts, partsUpTo } from './changes/parts.js';
+import { applyPatch } from './changes/patch.js';
+import { decodeCommand, type Header, mustBeOwn, type TypedResult } from './commands.js';
+import type { Definition } from './definition.js';
+import { synchronous, Transaction } from './drafts/transaction.js';
 import { Listeners } from './listeners.js';
+import { OldCalls } from './old-calls/interpreter.js';
+import { noHistory, StoredState } from './stored-state.js';
 
-const chunkBytes = 64 * 1024;
-const snapshotVersion = 1;
+type ChangeHeader = Extract<Header, { type: 'change' }>;
 
-export type Action = (state: unknown, ...args: unknown[]) => unknown;
-
-export interface Definition {
-  readonly initial: object;
-  readonly initialCommand: Uint8Array;
-  readonly actions: ReadonlyMap<string, Action>;
+/** The replica that a machine belongs to. Its methods are called while entries are applied, and must not throw. */
+export interface MachineOwner {
+  readonly unreadiness: string | null;
+  applied(header: Header, isAccepted: boolean): void;
+  /** The state may need a migration now, or the switch from old calls. */
+  changed(): void;
 }
 
-/**
- * The state machine of typed state. The initial state reaches it through the log. Otherwise a program with another initial
- * state would get one result from the log, and another from a snapshot.
- */
-export class TypedMachine implements StateMachine<Answers> {
+/** The state machine of typed state. The log holds what actions have changed, so it runs no code of the application. */
+export class TypedMachine implements StateMachine<TypedResult> {
   readonly raftExtensions = this;
+  readonly hasImmutableResults = true;
   readonly features: readonly string[];
   readonly checkProposal = mustBeOwn;
   readonly listeners = new Listeners();
-  private state: object;
-  /** The names of the fields of all initial states in the log. null before the first one. */
-  private initialized: Set<string> | null = null;
-  private hasOwnInitial = false;
-  private readonly snapshots = new Set<Encoder>();
+  readonly stored: StoredState;
+  readonly oldCalls: OldCalls;
+  /** The node sets this. */
+  keys?: KeyStore<TypedResult>;
+  owner?: MachineOwner;
+  /** A value of `stored.fields` that has all fields of this program. */
+  private completeFields?: ReadonlySet<string> | null;
 
   constructor(readonly definition: Definition) {
-    this.features = [onceFeature, ...Array.from(definition.actions.keys(), featureOf)];
-    this.state = copy(definition.initial, 'state');
+    const actions = Array.from(definition.actions.keys(), actionFeature);
+    this.features = [onceFeature, changesFeature, ...actions];
+    this.stored = new StoredState(definition.initial);
+    this.oldCalls = new OldCalls(definition, this.stored, this.listeners);
+  }
+
+  get history() {
+    return this.stored.history ?? noHistory;
   }
 
   /** Whether the log lacks this program's initial state, or a field of it. */
   get needsInitial(): boolean {
-    this.hasOwnInitial ||=
-      this.initialized !== null && this.newFields(this.definition.initial).length === 0;
-    return !this.hasOwnInitial;
+    const { stored, definition } = this;
+    if (stored.fields === this.completeFields) return false;
+    if (stored.fields === null || stored.newFields(definition.initial).length > 0) return true;
+    this.completeFields = stored.fields;
+    return false;
   }
 
-  apply({ index, data }: Command): Answers {
-    const command = decodeCommand(data);
-    if (command === null) {
-      throw this.initialized === null
-        ? new CannotApplyError('the log is that of another state machine. Use another directory')
-        : new RefusedCommandError('typed state takes no bytes. Call one of its actions');
-    }
-    if ('calls' in command) return command.calls.map((call) => this.perform(call, index));
-    this.initialize(decode(command.initial) as object);
-    return [];
+  /** Whether the state lacks a migration of this program. */
+  get needsMigration(): boolean {
+    const { done } = this.history.migration;
+    return this.stored.fields !== null && done < this.definition.lastMigration;
+  }
+
+  get unreadiness(): string | null {
+    return this.owner?.unreadiness ?? null;
+  }
+
+  get neverReplayUpTo(): LogIndex {
+    return this.history.switchedAt;
+  }
+
+  useKeys(keys: KeyStore<TypedResult>): void {
+    this.keys = keys;
+  }
+
+  configurationApplied({ features = [] }: Configuration): void {
+    this.oldCalls.areOver = features.includes(changesFeature);
+    this.owner?.changed();
+  }
+
+  apply(command: Command): TypedResult {
+    const decoded = decodeCommand(command.data);
+    if (decoded === null) return this.applyOldCommand(command);
+    const isAccepted = this.oldCalls.difference === null && this.accept(decoded, command);
+    this.owner?.applied(decoded.header, isAccepted);
+    return isAccepted;
   }
 
   /** Returns a copy of the query's result, and discards its changes. */
   query<T>(query: (state: unknown) => T): T {
-    const view = new Transaction().viewOf(this.state) as Fields;
-    if (this.initialized !== null && this.needsInitial) {
-      this.addFields(view, this.definition.initial);
+    const view = new Transaction().viewOf(this.stored.root);
+    if (this.stored.fields !== null && this.needsInitial) {
+      this.stored.addNewFields(view, this.definition.initial);
     }
     return copy(synchronous(query(view)), 'result');
   }
 
-  resultBytes(answers: Answers): number {
-    return answers.reduce<number>(
-      (sum, one) => sum + (typeof one === 'string' ? one.length : 8),
-      0,
-    );
+  resultBytes(result: TypedResult): number {
+    if (typeof result === 'boolean') return 0;
+    return result.reduce<number>((sum, one) => sum + (typeof one === 'string' ? one.length : 8), 0);
   }
 
-  *snapshot(): Generator<Uint8Array> {
-    const encoder = new Encoder([snapshotVersion, this.initialized, this.state], 'state');
-    this.snapshots.add(encoder);
-    try {
-      for (let part = encoder.take(chunkBytes); part.length > 0; part = encoder.take(chunkBytes)) {
-        yield Buffer.from(JSON.stringify(part));
-      }
-    } finally {
-      this.snapshots.delete(encoder);
-    }
+  snapshot(): Generator<Uint8Array> {
+    // A snapshot could replace the right state of another member.
+    if (this.oldCalls.difference !== null) throw new Error('the state of this replica differs');
+    return this.stored.snapshot();
   }
 
   restore(): Restoration {
-    const decoder = new Decoder();
-    return {
-      write: (chunk) => decoder.write(JSON.parse(new TextDecoder().decode(chunk)) as Token[]),
-      finish: () => {
-        const [version, ...content] = decoder.finish() as [number, Set<string> | null, object];
-        if (version !== snapshotVersion) {
-          throw new CannotApplyError(`the snapshot has the unknown version ${version}`);
-        }
-        [this.initialized, this.state] = content;
-        this.listeners.replaced();
-      },
-    };
+    return this.stored.restore(() => {
+      this.oldCalls.difference = null;
+      this.listeners.replaced();
+    });
   }
 
-  private perform(call: Call, index: LogIndex): Answer {
-    const action = this.definition.actions.get(call[0]);
-    if (action === undefined) throw new CannotApplyError(`this program has no action ${call[0]}`);
-    const transaction = new Transaction();
-    try {
-      const result = action(transaction.viewOf(this.state), ...argumentsOf(call));
-      const answer = resultAnswer(synchronous(result));
-      if (transaction.commit(this.preserve)) this.listeners.changed(call, answer, index);
-      return answer;
-    } catch (error) {
-      if (isFromThisMachine(error)) throw error;
-      return errorAnswer(error);
+  private applyOldCommand(command: Command): TypedResult {
+    const result = this.oldCalls.apply(command);
+    if (result === null) {
+      throw this.stored.fields === null
+        ? new CannotApplyError('the log is that of another state machine. Use another directory')
+        : new RefusedCommandError('typed state takes no bytes. Call one of its actions');
+    }
+    this.owner?.changed();
+    return result;
+  }
+
+  private accept({ header, body }: { header: Header; body: Uint8Array }, at: Command): boolean {
+    switch (header.type) {
+      case 'change':
+        return this.receive(header, body, at);
+      case 'digest':
+      case 'switch':
+        this.oldCalls.compare(header, at.index);
+        this.owner?.changed();
+        return true;
+      case 'ask':
+      case 'pass':
+        return true;
     }
   }
 
-  private initialize(initial: object): void {
-    if (this.initialized === null) this.state = initial;
+  /** A change takes effect with its last part, if the state is still the one that it was made from. */
+  private receive({ from, version, part }: ChangeHeader, body: Uint8Array, at: Command): boolean {
+    const { history } = this;
+    if (version !== history.version || this.oldCalls.awaitsSwitch) return false;
+    if (part === undefined) {
+      if (body.length > 0) this.change(body, at);
+      return true;
+    }
+    const bytes = partsUpTo(history.parts, from, part, body);
+    if (bytes === null) return false;
+    if (bytes.length === part.count) this.change(Buffer.concat(bytes), at);
     else {
-      this.preserve(this.state);
-      this.addFields(this.state as Fields, initial);
+      const parts = new Map(history.parts).set(from, { of: part.of, bytes });
+      this.stored.history = { ...history, parts };
     }
-    const names = this.newFields(initial).map(([name]) => name);
-    this.initialized = new Set([...(this.initialized ?? []), ...names]);
+    return true;
   }
 
-  private addFields(state: Fields, initial: object): void {
-    for (const [name, value] of this.newFields(initial)) {
-      if (!Object.hasOwn(state, name)) setField(state, name, copy(value, name));
+  private change(bytes: Uint8Array, { index, term }: Command): void {
+    const { stored, history, listeners } = this;
+    const {
+      initial,
+      patch,
+      fields,
+      migration = history.migration,
+      keys = [],
+    } = decodeChange(bytes);
+    if (initial !== undefined) stored.root = decode(initial) as object;
+    if (patch !== undefined) applyPatch(stored.root, patch, stored.preserve);
+    if (fields !== undefined) stored.noteFields(fields);
+    for (const [key, fingerprint, answer] of keys) {
+      this.keys?.keep(key, fingerprint, { index, term, result: [answer] });
     }
+    // Unfinished changes were made from the version that ends here.
+    stored.history = { ...history, version: index, migration, parts: noParts };
+
+    if (migration !== history.migration) {
+      if (initial === undefined) listeners.replaced();
+      this.owner?.changed();
+    }
+    if (listeners.isEmpty) return;
+    for (const [call, answer] of reportsOf(bytes)) listeners.changed(call, answer, index);
   }
-
-  private newFields(initial: object): [string, unknown][] {
-    if (kindOf(initial) !== 'Object' || kindOf(this.state) !== 'Object') return [];
-    return Object.entries(initial).filter(([name]) => !this.initialized?.has(name));
-  }
-
-  private readonly preserve = (object: object): void => {
-    for (const snapshot of this.snapshots) snapshot.preserve(object);
-  };
-}
-
-function synchronous<T>(result: T): T {
-  if (!(result instanceof Promise)) return result;
-  // Its rejection would end the process at every replica.
-  result.catch(() => undefined);
-  throw new TypeError('an action or a query cannot be async. Await before or after the call');
 }

@@ -3,7 +3,8 @@
  * the objects first occur. A content is the number of its items, and their tokens. So the list can be cut anywhere, and
  * an object that occurs twice stays one object.
  *
- * `{ a: [1n] }` is `["Object"], 2, "a", ["Array"], 1, ["bigint", "1"]`.
+ * `{ a: [1n] }` is `["Object"], 2, "a", ["Array"], 1, ["bigint", "1"]`. The token `["at", n]` refers to an object
+ * outside of the value, which both sides know by this number.
  */
 import { byteLengthOf, isKindName, type Kind, kindOf, kinds } from './kinds.js';
 import { UnstorableError } from './unstorable.js';
@@ -11,14 +12,17 @@ import { UnstorableError } from './unstorable.js';
 export type Literal = string | number | boolean | null;
 export type Token = Literal | readonly [tag: string, detail?: string | number];
 
+/** The number of an object that the decoder has already. undefined for an object that has to be encoded. */
+export type NumberOf = (object: object) => number | undefined;
+
 /** @param name of the value in an error @throws UnstorableError */
-export function encode(value: unknown, name: string): Token[] {
-  return new Encoder(value, name).take(Infinity);
+export function encode(value: unknown, name: string, numberOf?: NumberOf): Token[] {
+  return new Encoder(value, name, numberOf).take(Infinity);
 }
 
 /** @throws Error if the tokens are not those of a value */
-export function decode(tokens: readonly Token[]): unknown {
-  const decoder = new Decoder();
+export function decode(tokens: readonly Token[], known?: readonly object[]): unknown {
+  const decoder = new Decoder(known);
   decoder.write(tokens);
   return decoder.finish();
 }
@@ -42,6 +46,7 @@ export class Encoder {
   constructor(
     private readonly value: unknown,
     private readonly name: string,
+    private readonly numberOf?: NumberOf,
   ) {
     this.items = [value];
   }
@@ -83,6 +88,8 @@ export class Encoder {
     if (typeof part === 'bigint') return ['bigint', String(part)];
     const id = this.ids.get(part);
     if (id !== undefined) return ['same', id];
+    const known = this.numberOf?.(part);
+    if (known !== undefined) return ['at', known];
     const kind = kindOf(part);
     if (kind === null) throw new UnstorableError(part, this.value, this.name);
     this.ids.set(part, this.objects.length);
@@ -103,6 +110,8 @@ export class Decoder {
   private count = 1;
   private position = 0;
   private previous: unknown;
+
+  constructor(private readonly known: readonly object[] = []) {}
 
   write(tokens: readonly Token[]): void {
     for (const token of tokens) {
@@ -140,9 +149,9 @@ export class Decoder {
     if (tag === 'undefined') return undefined;
     if (tag === 'number') return Number(detail);
     if (tag === 'bigint') return BigInt(detail);
-    const earlier = this.objects[Number(detail)];
-    if (tag !== 'same' || earlier === undefined) throw malformed();
-    return earlier[1];
+    const earlier = tag === 'at' ? this.known[Number(detail)] : this.objects[Number(detail)]?.[1];
+    if ((tag !== 'same' && tag !== 'at') || earlier === undefined) throw malformed();
+    return earlier;
   }
 }
 

@@ -4,9 +4,22 @@ import { CannotApplyError } from '../../errors.js';
 /** A program, or a configuration. */
 export type WithFeatures = Pick<Configuration, 'features'>;
 
-/** The features that `wanted` has, and `given` lacks. */
-export function lacking(wanted: WithFeatures, given: WithFeatures): readonly string[] {
-  return (wanted.features ?? []).filter((name) => given.features?.includes(name) !== true);
+/** Typed state logs what its actions have changed. */
+export const changesFeature = 'typed-changes';
+
+/** Version 0.1 of typed state logged calls, so every member needed every action. */
+export function actionFeature(action: string): string {
+  return `action:${action}`;
+}
+
+/** The features that `wanted` has, and `given` lacks. `changesFeature` replaces those of actions, so that actions can go. */
+export function lacking(
+  { features: wanted = [] }: WithFeatures,
+  { features: given = [] }: WithFeatures,
+): readonly string[] {
+  const isReplaced = (name: string) =>
+    name.startsWith(actionFeature('')) && given.includes(changesFeature);
+  return wanted.filter((name) => !given.includes(name) && !isReplaced(name));
 }
 
 /** The features that all of these programs have. */

@@ -61,17 +61,15 @@ export function applyWith<Result>(
 
 /**
  * Whether the error may be caused by this machine, so that other members can apply the command. Storing it as
- * a result would then make the members' states differ. These are system errors, lack of memory or stack, and
+ * a result would then make the members' states differ. These are system errors, and
  * errors that the state machine marks with `CannotApplyError`.
  */
-export function isFromThisMachine(error: unknown): boolean {
+function isFromThisMachine(error: unknown): boolean {
   if (!isError(error)) return false;
   return (
     error instanceof CannotApplyError ||
     'syscall' in error ||
     'errno' in error ||
-    (error.name === 'RangeError' &&
-      /memory|allocation|call stack|string length/i.test(error.message)) ||
     isFromThisMachine(error.cause)
   );
 }

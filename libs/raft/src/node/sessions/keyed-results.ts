@@ -1,5 +1,6 @@
 import { fingerprintOf, type KeptResult, withResult } from './kept-result.js';
 import type { Proposed } from '../calls/call.js';
+import type { CommandFailure } from './command-failure.js';
 import type { LargeResults } from './large-results.js';
 import type { SessionRules } from './session-rules.js';
 
@@ -11,6 +12,13 @@ export interface KeyedResult<Result> extends KeptResult<Result> {
   readonly key: string;
   /** Cluster time in milliseconds when the command was applied. */
   readonly since: number;
+}
+
+/** The idempotency keys of a node, for its state machine. */
+export interface KeyStore<Result> {
+  find(key: string): KeptResult<Result | CommandFailure> | undefined;
+  /** Call this only while a command is applied. It replaces an earlier result of the key. */
+  keep(key: string, fingerprint: number, answer: Proposed<Result>): void;
 }
 
 /** The results of commands with an idempotency key, oldest first. */
@@ -34,9 +42,15 @@ export class KeyedResults<Result> {
     return earlier.fingerprint === fingerprintOf(command) ? earlier.answer : 'key-reused';
   }
 
-  keep(key: string, command: Uint8Array, answer: Proposed<Result>, since: number): void {
-    this.byKey.set(key, { key, since, fingerprint: fingerprintOf(command), answer });
-    this.bytes += keyOverheadBytes + key.length;
+  find(key: string): KeyedResult<Result> | undefined {
+    return this.byKey.get(key);
+  }
+
+  keep(result: KeyedResult<Result>, large: LargeResults): void {
+    const earlier = this.byKey.get(result.key);
+    if (earlier !== undefined) this.remove(earlier, large);
+    this.byKey.set(result.key, result);
+    this.bytes += keyOverheadBytes + result.key.length;
   }
 
   replaceResult(key: string, result: Result): void {
@@ -48,13 +62,17 @@ export class KeyedResults<Result> {
   forget(clusterTime: number, { maxKeys, keyTtlMs }: SessionRules, large: LargeResults): void {
     for (const kept of this.byKey.values()) {
       if (this.byKey.size <= maxKeys && clusterTime - kept.since < keyTtlMs) return;
-      this.byKey.delete(kept.key);
-      this.bytes -= keyOverheadBytes + kept.key.length;
-      large.release(kept);
+      this.remove(kept, large);
     }
   }
 
   all(): readonly KeyedResult<Result>[] {
     return [...this.byKey.values()];
+  }
+
+  private remove({ key }: KeyedResult<Result>, large: LargeResults): void {
+    this.byKey.delete(key);
+    this.bytes -= keyOverheadBytes + key.length;
+    large.release(key);
   }
 }

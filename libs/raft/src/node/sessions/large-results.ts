@@ -1,5 +1,4 @@
 import type { LogIndex } from '../../core/entry.js';
-import type { KeptResult } from './kept-result.js';
 
 /** A kept result that counts towards the limit of bytes. */
 export interface LargeResult {
@@ -9,33 +8,33 @@ export interface LargeResult {
   readonly owner: number | string;
 }
 
+/** The idempotency key of a result, because one entry can have several. For a result in a session, its index. */
+type ResultId = string | LogIndex;
+
 /** Counts the bytes of kept results, and names the oldest ones when there are too many. */
 export class LargeResults {
-  private readonly byIndex = new Map<LogIndex, LargeResult>();
+  private readonly byId = new Map<ResultId, LargeResult>();
   bytes = 0;
 
   /** Call this in the order of the log. */
   add(result: LargeResult): void {
-    this.byIndex.set(result.index, result);
+    this.byId.set(typeof result.owner === 'string' ? result.owner : result.index, result);
     this.bytes += result.bytes;
   }
 
   /** The result is no longer kept. */
-  release({ answer }: KeptResult<unknown>): void {
-    if (this.bytes > 0) this.remove(answer.index);
+  release(id: ResultId): void {
+    if (this.bytes === 0) return;
+    this.bytes -= this.byId.get(id)?.bytes ?? 0;
+    this.byId.delete(id);
   }
 
   /** Removes and yields the oldest results, until the others fit. */
   *takeBeyond(maxBytes: number): Generator<LargeResult> {
-    for (const result of this.byIndex.values()) {
+    for (const [id, result] of this.byId) {
       if (this.bytes <= maxBytes) return;
-      this.remove(result.index);
+      this.release(id);
       yield result;
     }
-  }
-
-  private remove(index: LogIndex): void {
-    this.bytes -= this.byIndex.get(index)?.bytes ?? 0;
-    this.byIndex.delete(index);
   }
 }

@@ -30,7 +30,7 @@ export interface ReplicaOptions<Result> extends FailureOptions {
 export class Replica<Result> {
   readonly sessions: SessionTable<Result | CommandFailure>;
   readonly deadlines: Deadlines;
-  private readonly extensions: RaftExtensions<Result>;
+  readonly extensions: RaftExtensions<Result>;
   private readonly perform: (command: Command) => Result | CommandFailure;
   private readonly results: ResultCodec<Result>;
 
@@ -57,6 +57,10 @@ export class Replica<Result> {
       droppedResult,
     };
     this.sessions = new SessionTable(ports, rules);
+    extensions.useKeys?.({
+      find: (key) => this.sessions.findKey(key),
+      keep: (key, fingerprint, answer) => this.sessions.keepKey(key, fingerprint, answer),
+    });
   }
 
   /** Throws what the state machine throws, and if it lacks a feature. That stops the node. */

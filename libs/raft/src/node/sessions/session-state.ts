@@ -41,7 +41,9 @@ export function renew(
   session.idleSince = null;
   if (acknowledgedBelow <= session.acknowledgedBelow) return;
   session.acknowledgedBelow = acknowledgedBelow;
-  for (const kept of session.kept) if (kept.sequence < acknowledgedBelow) large.release(kept);
+  for (const { sequence, answer } of session.kept) {
+    if (sequence < acknowledgedBelow) large.release(answer.index);
+  }
   session.kept = session.kept.filter(({ sequence }) => sequence >= acknowledgedBelow);
 }
 

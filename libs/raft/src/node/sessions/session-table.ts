@@ -3,7 +3,7 @@ import type { Command, LogPlace } from '../state-machine.js';
 import type { Proposed } from '../calls/call.js';
 import type { Applied } from './applied.js';
 import { Claims } from './claims.js';
-import { withResult } from './kept-result.js';
+import { fingerprintOf, type KeptResult, withResult } from './kept-result.js';
 import { KeyedResults } from './keyed-results.js';
 import { type LargeResult, LargeResults } from './large-results.js';
 import { decodeSessionEntry, type SessionEntry } from './session-entry.js';
@@ -101,6 +101,16 @@ export class SessionTable<Result> {
     return shortest === Infinity ? null : shortest;
   }
 
+  findKey(key: string): KeptResult<Result> | undefined {
+    return this.keys.find(key);
+  }
+
+  keepKey(key: string, fingerprint: number, answer: Proposed<Result>): void {
+    this.keys.keep({ key, since: this.clusterTime, fingerprint, answer }, this.large);
+    if (this.countBytes(key, answer)) this.dropOldest();
+    this.keys.forget(this.clusterTime, this.rules, this.large);
+  }
+
   /** The present content, for a snapshot. */
   image(): SessionImage<Result> {
     const { clusterTime, sessions, keys } = this;
@@ -154,9 +164,7 @@ export class SessionTable<Result> {
     const earlier = this.keys.earlierResult(key, data);
     if (earlier !== null) return earlier;
     const answer = this.perform(place, data);
-    this.keys.keep(key, data, answer, this.clusterTime);
-    if (this.countBytes(key, answer)) this.dropOldest();
-    this.keys.forget(this.clusterTime, this.rules, this.large);
+    this.keepKey(key, fingerprintOf(data), answer);
     return answer;
   }
 
@@ -209,7 +217,7 @@ export class SessionTable<Result> {
     if (session === undefined) return false;
     this.sessions.delete(id);
     this.sessionTtlMs = null;
-    for (const kept of session.kept) this.large.release(kept);
+    for (const { answer } of session.kept) this.large.release(answer.index);
     this.ports.sessionEnded(id, { ...place, clusterTimeMs: this.clusterTime });
     return true;
   }

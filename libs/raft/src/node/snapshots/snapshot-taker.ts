@@ -1,4 +1,4 @@
-import type { Entry } from '../../core/entry.js';
+import type { Entry, LogIndex } from '../../core/entry.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import type { Driver } from '../driver.js';
 import type { Ending } from '../ending.js';
@@ -33,6 +33,11 @@ export class SnapshotTaker {
   /** Whether there is a snapshot, and no attempt has failed since the last one was taken. */
   get isHealthy(): boolean {
     return this.latest !== null && this.retryMs === firstRetryMs;
+  }
+
+  /** 0 without a snapshot. */
+  get latestIndex(): LogIndex {
+    return this.latest?.index ?? 0;
   }
 
   applied(entry: Entry): void {
@@ -95,7 +100,7 @@ export class SnapshotTaker {
     if (this.stopped) return;
     this.saving = null;
     this.retryMs = firstRetryMs;
-    if (snapshot.index > (this.latest?.index ?? 0)) this.latest = snapshot;
+    if (snapshot.index > this.latestIndex) this.latest = snapshot;
     this.snapshots.taken(snapshot);
     for (const ending of askers) ending.done(snapshot);
     this.look();

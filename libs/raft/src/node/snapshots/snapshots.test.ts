@@ -57,6 +57,7 @@ function setup() {
   const driver: ConstructorParameters<typeof Snapshots>[1] = {
     tuning: { timing: defaultTiming, limits: defaultLimits },
     snapshotTurn: 0,
+    neverReplayUpTo: 0,
     snapshotMeta: () => ({ ...snapshot, index: 5 }),
     step: (input) => void inputs.push(input),
     tell: (event) => {

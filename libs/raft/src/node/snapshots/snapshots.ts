@@ -20,6 +20,7 @@ type SnapshotsDriver = Pick<
   | 'tell'
   | 'snapshotMeta'
   | 'snapshotTurn'
+  | 'neverReplayUpTo'
   | 'holdState'
   | 'stateRestored'
   | 'fail'
@@ -41,6 +42,7 @@ export class Snapshots {
   private compactTo: LogIndex = 0;
   private isCompacting = false;
   private sinceEviction = new LogGrowth();
+  private droppedUpTo: LogIndex = 0;
   private stopped = false;
 
   constructor(
@@ -79,6 +81,7 @@ export class Snapshots {
   /** Call this after entries were applied. */
   advanced(): void {
     this.taker.look();
+    this.dropUnrepeatableEntries();
     // While snapshots fail, a follower can only catch up from the entries in memory.
     if (this.taker.isHealthy) this.evict();
   }
@@ -92,6 +95,7 @@ export class Snapshots {
   restored(snapshot: SnapshotInfo): void {
     this.driver.stateRestored(snapshot);
     this.taker.restored(snapshot);
+    this.dropUnrepeatableEntries();
   }
 
   /** The state cannot be restored, so the node has to stop. */
@@ -145,6 +149,7 @@ export class Snapshots {
 
   taken(snapshot: SnapshotInfo): void {
     this.driver.step({ type: 'snapshot-taken', snapshot });
+    this.dropUnrepeatableEntries();
   }
 
   /** Throws after the current chunk when the node stops, so that closing it does not wait for a long snapshot. */
@@ -196,6 +201,15 @@ export class Snapshots {
     this.sinceEviction = new LogGrowth();
     // Later, because the driver may still be performing the effects of a step.
     this.clock.soon(() => this.driver.step({ type: 'evict-entries', appliedIndex }));
+  }
+
+  /** The disk can keep these entries for long, because it removes only whole files. So this is repeated after each start. */
+  private dropUnrepeatableEntries(): void {
+    const upTo = this.driver.neverReplayUpTo;
+    if (upTo <= this.droppedUpTo) return;
+    if (this.taker.latestIndex < upTo) return this.taker.takeEarly();
+    this.droppedUpTo = upTo;
+    this.clock.soon(() => this.driver.step({ type: 'drop-entries', upTo }));
   }
 
   /** Entries that remain after a failure are removed with the next snapshot. */

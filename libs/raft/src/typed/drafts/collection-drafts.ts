@@ -1,10 +1,11 @@
+import type { Keyed } from './content.js';
 import type { Draft, Views } from './draft.js';
-import { type Keyed, KeyedChanges } from './keyed-changes.js';
+import { KeyedChanges } from './keyed-changes.js';
 
 type Method = (...args: unknown[]) => unknown;
 
-export function mapDraft(base: Map<unknown, unknown>, views: Views): Draft {
-  const changes = new KeyedChanges(base, views);
+export function mapDraft(base: object, content: Keyed, views: Views): Draft {
+  const changes = new KeyedChanges(content, views);
   const getOrInsertComputed = (key: unknown, compute: Method) => {
     if (!changes.has(key)) changes.set(key, compute(key));
     return changes.get(key);
@@ -22,15 +23,8 @@ export function mapDraft(base: Map<unknown, unknown>, views: Views): Draft {
   return draft;
 }
 
-export function setDraft(base: Set<unknown>, views: Views): Draft {
-  const asMap: Keyed = {
-    has: (key) => base.has(key),
-    get: (key) => key,
-    keys: () => base.keys(),
-    set: (key) => base.add(key),
-    delete: (key) => base.delete(key),
-  };
-  const changes = new KeyedChanges(asMap, views);
+export function setDraft(base: object, content: Keyed, views: Views): Draft {
+  const changes = new KeyedChanges(content, views);
   const draft = draftOf(base, changes, {
     add(key: unknown): object {
       changes.set(key, key);
@@ -42,11 +36,11 @@ export function setDraft(base: Set<unknown>, views: Views): Draft {
 }
 
 /** @param own the methods in which a Map and a Set differ */
-function draftOf(base: { readonly size: number }, changes: KeyedChanges, own: object): Draft {
+function draftOf(base: object, changes: KeyedChanges, own: object): Draft {
   const memberOf = (name: string | symbol): unknown => {
     switch (name) {
       case 'size':
-        return base.size + changes.growth;
+        return changes.size;
       case 'has':
       case 'delete':
       case 'keys':
@@ -79,7 +73,7 @@ function draftOf(base: { readonly size: number }, changes: KeyedChanges, own: ob
     defineProperty: refuse,
     setPrototypeOf: refuse,
   });
-  return { base, view, prepare: () => changes.prepare() };
+  return { base, view, edit: () => changes.edit() };
 }
 
 function* entriesOf(changes: KeyedChanges): Generator<[unknown, unknown]> {

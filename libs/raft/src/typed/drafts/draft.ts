@@ -1,13 +1,15 @@
+import type { Edit } from './content.js';
+
 /** Collects the changes to one object of the state, its base, and leaves that object as it is. */
 export interface Draft {
   readonly base: object;
   /** What an action gets instead of the base. It behaves like the base with the changes. */
   readonly view: object;
   /**
-   * Checks and copies the new values. Returns a function that changes the base and cannot fail, or null without changes.
+   * Checks and copies the new values. Returns null without changes.
    * @throws TypeError if something cannot be stored
    */
-  prepare(): (() => void) | null;
+  edit(): Edit | null;
 }
 
 /** Translates between the values of the state and those that an action sees. */

@@ -1,18 +1,10 @@
+import type { Edit, Keyed, WritableKeyed } from './content.js';
 import type { Views } from './draft.js';
 
-/** An object, a Map or a Set of the state. */
-export interface Keyed {
-  has(key: unknown): boolean;
-  get(key: unknown): unknown;
-  keys(): Iterable<unknown>;
-  set(key: unknown, value: unknown): unknown;
-  delete(key: unknown): unknown;
-}
-
 /** Changes on top of a collection, with the order of keys that the collection itself would have. */
-export class KeyedChanges implements Keyed {
+export class KeyedChanges implements WritableKeyed {
   /** By how many keys the collection has grown. */
-  growth = 0;
+  private growth = 0;
   private written: Map<unknown, unknown> | undefined;
   private removed: Set<unknown> | undefined;
 
@@ -20,6 +12,10 @@ export class KeyedChanges implements Keyed {
     private readonly base: Keyed,
     private readonly views: Views,
   ) {}
+
+  get size(): number {
+    return this.base.size + this.growth;
+  }
 
   get isEmpty(): boolean {
     return this.written === undefined && this.removed === undefined;
@@ -44,7 +40,7 @@ export class KeyedChanges implements Keyed {
     if (!this.has(key)) return false;
     this.growth--;
     this.written?.delete(key);
-    (this.removed ??= new Set()).add(key);
+    if (this.keepsPlace(key)) (this.removed ??= new Set()).add(key);
     return true;
   }
 
@@ -56,19 +52,14 @@ export class KeyedChanges implements Keyed {
     for (const key of this.written?.keys() ?? []) if (!this.keepsPlace(key)) yield key;
   }
 
-  /** See `Draft.prepare`. */
-  prepare(): (() => void) | null {
-    const { base, views, written, removed } = this;
+  /** See `Draft.edit`. */
+  edit(): Edit | null {
+    const { views, written, removed } = this;
     if (this.isEmpty) return null;
-    const entries: [unknown, unknown][] = [];
-    written?.forEach((value, key) =>
-      entries.push([views.toStore(key, key), views.toStore(value, key)]),
-    );
-    const keys = removed === undefined ? [] : Array.from(removed, (key) => views.baseOf(key));
-    return () => {
-      for (const key of keys) base.delete(key);
-      for (const [key, value] of entries) base.set(key, value);
-    };
+    const edit: unknown[] = [removed?.size ?? 0];
+    removed?.forEach((key) => edit.push(views.baseOf(key)));
+    written?.forEach((value, key) => edit.push(views.toStore(key, key), views.toStore(value, key)));
+    return edit;
   }
 
   private keepsPlace(key: unknown): boolean {

@@ -1,6 +1,7 @@
 import { fieldOf, type Fields, setField } from '../../values/kinds.js';
+import type { Edit, Keyed } from './content.js';
 import { type Draft, GuardedHandler, type Views } from './draft.js';
-import { type Keyed, KeyedChanges } from './keyed-changes.js';
+import { KeyedChanges } from './keyed-changes.js';
 
 /** The view inherits nothing, so that `constructor` and `__proto__` from a user are names like any other. */
 export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<Fields> {
@@ -9,15 +10,16 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
 
   constructor(
     readonly base: Fields,
+    private readonly content: Keyed,
     views: Views,
   ) {
     super();
-    this.changes = new KeyedChanges(new OwnFields(base), views);
+    this.changes = new KeyedChanges(content, views);
     this.view = new Proxy(base, this);
   }
 
-  prepare(): (() => void) | null {
-    return this.changes.prepare();
+  edit(): Edit | null {
+    return this.changes.edit();
   }
 
   get(_base: object, name: string | symbol): unknown {
@@ -39,7 +41,8 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
   }
 
   ownKeys(): string[] {
-    if (this.changes.isEmpty) return Object.keys(this.base);
+    const { content } = this;
+    if (this.changes.isEmpty && !(content instanceof KeyedChanges)) return Object.keys(this.base);
     // An object lists names that are whole numbers first.
     const ordered: Fields = {};
     for (const name of this.changes.keys()) setField(ordered, String(name), null);
@@ -48,29 +51,5 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
 
   getOwnPropertyDescriptor(_base: object, name: string | symbol): PropertyDescriptor | undefined {
     return this.changes.has(name) ? fieldOf(this.changes.get(name)) : undefined;
-  }
-}
-
-class OwnFields implements Keyed {
-  constructor(private readonly fields: Fields) {}
-
-  has(name: string): boolean {
-    return Object.hasOwn(this.fields, name);
-  }
-
-  get(name: string): unknown {
-    return this.has(name) ? this.fields[name] : undefined;
-  }
-
-  keys(): string[] {
-    return Object.keys(this.fields);
-  }
-
-  set(name: string, value: unknown): void {
-    setField(this.fields, name, value);
-  }
-
-  delete(name: string): void {
-    Reflect.deleteProperty(this.fields, name);
   }
 }

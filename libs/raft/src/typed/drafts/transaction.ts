@@ -2,23 +2,26 @@ import { copy } from '../../values/copy.js';
 import { type Fields, isScalar, kindOf } from '../../values/kinds.js';
 import { ArrayDraft } from './array-draft.js';
 import { mapDraft, setDraft } from './collection-drafts.js';
+import { type Contents, type Edit, type Leaf, ownContents } from './content.js';
 import type { Draft, Views } from './draft.js';
 import { ObjectDraft } from './object-draft.js';
 
 /**
- * One action's or query's access to the state. Only `commit` changes the state, and no object of the state ever reaches
+ * One action's or query's access to the state. It never changes the state, and no object of the state ever reaches
  * the application. The cost depends on the objects that are used, not on the size of the state.
  */
 export class Transaction implements Views {
   private readonly drafts = new Map<unknown, Draft>();
-  /** The base of each view. During a commit, also the copy of each new object. */
+  /** The base of each view. In `edits`, also the copy of each new object. */
   private readonly bases = new Map<unknown, object>();
+
+  constructor(private readonly contents: Contents = ownContents) {}
 
   viewOf(stored: unknown): unknown {
     if (typeof stored !== 'object' || stored === null) return stored;
     let draft = this.drafts.get(stored);
     if (draft === undefined) {
-      draft = draftOf(stored, this);
+      draft = draftOf(stored, this.contents, this);
       this.drafts.set(stored, draft);
       this.bases.set(draft.view, stored);
     }
@@ -35,49 +38,48 @@ export class Transaction implements Views {
   }
 
   /**
-   * Makes all changes, or none. Returns whether there were any.
+   * The objects that were changed, each with its edit.
    * @throws TypeError if something cannot be stored
    */
-  commit(beforeChange: (base: object) => void): boolean {
-    const writes = [];
+  edits(): [object, Edit][] {
+    const edits: [object, Edit][] = [];
     for (const draft of this.drafts.values()) {
-      const write = draft.prepare();
-      if (write === null) continue;
-      beforeChange(draft.base);
-      writes.push(write);
+      const edit = draft.edit();
+      if (edit !== null) edits.push([draft.base, edit]);
     }
-    for (const write of writes) write();
-    return writes.length > 0;
+    return edits;
   }
 }
 
-function draftOf(base: object, views: Views): Draft {
+function draftOf(base: object, contents: Contents, views: Views): Draft {
   switch (kindOf(base)) {
     case 'Object':
-      return new ObjectDraft(base as Fields, views);
+      return new ObjectDraft(base as Fields, contents.keyed(base), views);
     case 'Array':
-      return new ArrayDraft(base as unknown[], views);
+      return new ArrayDraft(base as unknown[], contents.list(base), views);
     case 'Map':
-      return mapDraft(base as Map<unknown, unknown>, views);
+      return mapDraft(base, contents.keyed(base), views);
     case 'Set':
-      return setDraft(base as Set<unknown>, views);
-    case 'Date':
-      return dateDraft(base as Date);
+      return setDraft(base, contents.keyed(base), views);
     default:
-      return bytesDraft(base as Uint8Array);
+      return leafDraft(base, contents.leaf(base));
   }
 }
 
-// Built-in functions refuse a proxy in the place of a date or of bytes, so these views are copies.
-
-function dateDraft(base: Date): Draft {
-  const view = new Date(base);
-  const write = () => base.setTime(view.getTime());
-  return { base, view, prepare: () => (Object.is(base.getTime(), view.getTime()) ? null : write) };
+/** Built-in functions refuse a proxy in the place of a date or of bytes, so this view is a copy. */
+function leafDraft(base: object, { value }: Leaf): Draft {
+  const view = copy(value, 'state');
+  const isUnchanged = () =>
+    ArrayBuffer.isView(value)
+      ? Buffer.compare(value, view as Uint8Array) === 0
+      : Object.is(value.getTime(), (view as Date).getTime());
+  return { base, view, edit: () => (isUnchanged() ? null : [copy(view, 'state')]) };
 }
 
-function bytesDraft(base: Uint8Array): Draft {
-  const view = copy(base, 'bytes');
-  const write = () => base.set(view);
-  return { base, view, prepare: () => (Buffer.compare(base, view) === 0 ? null : write) };
+/** Returns the result of an action or a query. @throws TypeError if it is a promise */
+export function synchronous<T>(result: T): T {
+  if (!(result instanceof Promise)) return result;
+  // Its rejection would end the process.
+  result.catch(() => undefined);
+  throw new TypeError('an action or a query cannot be async. Await before or after the call');
 }

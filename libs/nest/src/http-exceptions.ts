@@ -1,0 +1,65 @@
+import { HttpException } from '@nestjs/common';
+import { RaftError, type RaftErrorCode } from '@quorate/raft';
+import { alsoRaftError } from '@quorate/raft/internals';
+
+const statuses: Partial<Record<RaftErrorCode, number>> = {
+  'invalid-argument': 400,
+  'command-failed': 422,
+  'key-reused': 422,
+  overloaded: 429,
+  'not-bootstrapped': 503,
+  removed: 503,
+  deadline: 504,
+};
+
+/** A client can repeat the request at another replica. */
+const aboutThisReplica: readonly RaftErrorCode[] = ['stopped', 'older-program', 'state-differs'];
+
+/** By name, because an idempotency key keeps the name of an error, and not its class. */
+const programmingErrors: readonly unknown[] = [
+  'TypeError',
+  'ReferenceError',
+  'SyntaxError',
+  'AssertionError',
+];
+
+/** The answer for a RaftError, for your own filters. An HttpException that an action threw keeps its status and body. */
+export function httpExceptionOf(error: RaftError): HttpException {
+  const { code, outcome } = error;
+  const thrown = thrownAnswerOf(error);
+  if (thrown !== null) return new HttpException(thrown.response, thrown.status, { cause: error });
+  const retryable = error.retryable || aboutThisReplica.includes(code);
+  const [statusCode, message] = isProgrammingError(error)
+    ? [500, 'Internal server error']
+    : [statuses[code] ?? (retryable ? 503 : 409), error.message];
+  return new HttpException({ statusCode, code, message, outcome, retryable }, statusCode, {
+    cause: error,
+  });
+}
+
+/** Whether the error shows a fault in the application's code. Its message is not meant for clients. */
+export function isProgrammingError({ code, cause }: RaftError): boolean {
+  if (code === 'migration-failed') return true;
+  const { name } = (cause ?? {}) as { name?: unknown };
+  return code === 'command-failed' && programmingErrors.includes(name);
+}
+
+/**
+ * Throws the error of a call. If its action threw an HttpException, the error is one too, so that a filter that catches
+ * everything finds the status. It also stays a RaftError, for the code that expects one.
+ */
+export function rethrowWithStatus(error: unknown): never {
+  if (!(error instanceof RaftError)) throw error;
+  const thrown = thrownAnswerOf(error);
+  if (thrown === null) throw error;
+  const { name, code, outcome, retryable, leader, entry, cause } = error;
+  const fields = { name, code, outcome, retryable, leader, entry, cause, [alsoRaftError]: true };
+  throw Object.assign(new HttpException(thrown.response, thrown.status), fields);
+}
+
+/** By its fields, because an idempotency key keeps only those. */
+function thrownAnswerOf({ code, cause }: RaftError): { status: number; response: object } | null {
+  const { status, response } = (cause ?? {}) as { status?: unknown; response?: object };
+  const isHttp = code === 'command-failed' && typeof status === 'number' && response !== undefined;
+  return isHttp ? { status, response } : null;
+}

@@ -1,0 +1,102 @@
+import { encode } from '../../values/tokens.js';
+import {
+  applyEdit,
+  type Contents,
+  type Edit,
+  type Keyed,
+  type Leaf,
+  type List,
+  ownContents,
+  type WritableContents,
+} from '../drafts/content.js';
+import type { Views } from '../drafts/draft.js';
+import { KeyedChanges } from '../drafts/keyed-changes.js';
+import { ListChanges } from '../drafts/list-changes.js';
+import { Transaction } from '../drafts/transaction.js';
+import type { Patch } from './patch.js';
+import { Paths } from './paths.js';
+import { TracedKeyed, TracedList } from './traced-contents.js';
+
+/** The values in a workspace were checked and copied by the transaction that wrote them. */
+const asStored: Views = {
+  viewOf: (value) => value,
+  baseOf: (value) => value,
+  toStore: (value) => value,
+};
+
+/**
+ * The state with the changes of several actions on top of it. The state itself changes only when the log has accepted
+ * them. It must not change while the workspace is used, so use it without `await`.
+ */
+export class Workspace implements Contents {
+  private readonly paths: Paths;
+  private readonly keyedChanges = new Map<object, KeyedChanges>();
+  private readonly listChanges = new Map<object, ListChanges>();
+  private readonly leaves = new Map<object, Leaf>();
+
+  private readonly changes: WritableContents = {
+    keyed: (object) =>
+      getOrAdd(this.keyedChanges, object, () => new KeyedChanges(this.keyed(object), asStored)),
+    list: (array) =>
+      getOrAdd(this.listChanges, array, () => new ListChanges(this.list(array), asStored)),
+    leaf: (object) => getOrAdd(this.leaves, object, () => ({ value: this.leaf(object).value })),
+  };
+
+  constructor(private readonly root: object) {
+    this.paths = new Paths(root);
+  }
+
+  /**
+   * Calls `work` with a view of the state, and keeps its changes. If it throws, none of them is kept.
+   * @throws what `work` throws; TypeError if it has written something that cannot be stored
+   */
+  run<T>(work: (state: unknown) => T): { readonly result: T; readonly hasChanged: boolean } {
+    const transaction = new Transaction(this);
+    const result = work(transaction.viewOf(this.root));
+    const edits = transaction.edits();
+    for (const [object, edit] of edits) {
+      // An object that an earlier action has made belongs to this workspace alone.
+      applyEdit(this.paths.has(object) ? this.changes : ownContents, object, edit);
+    }
+    return { result, hasChanged: edits.length > 0 };
+  }
+
+  /** What the kept changes amount to. */
+  patch(): Patch {
+    const edits: unknown[] = [];
+    const add = (object: object, edit: Edit | null) => {
+      if (edit === null) return;
+      edits.push(this.paths.numberOf(object), edit.length);
+      for (const item of edit) edits.push(item);
+    };
+    this.keyedChanges.forEach((changes, object) => add(object, changes.edit()));
+    this.listChanges.forEach((changes, array) => add(array, changes.edit()));
+    this.leaves.forEach(({ value }, object) => add(object, [value]));
+    const tokens = encode(edits, 'state', this.paths.numberOf);
+    return { paths: this.paths.table, edits: tokens };
+  }
+
+  keyed(object: object): Keyed {
+    const changed = this.keyedChanges.get(object);
+    if (changed !== undefined) return changed;
+    return this.paths.has(object) ? new TracedKeyed(object, this.paths) : ownContents.keyed(object);
+  }
+
+  list(array: object): List {
+    const changed = this.listChanges.get(array);
+    if (changed !== undefined) return changed;
+    return this.paths.has(array)
+      ? new TracedList(array as unknown[], this.paths)
+      : ownContents.list(array);
+  }
+
+  leaf(object: object): Readonly<Leaf> {
+    return this.leaves.get(object) ?? ownContents.leaf(object);
+  }
+}
+
+function getOrAdd<T>(map: Map<object, T>, key: object, create: () => T): T {
+  let value = map.get(key);
+  if (value === undefined) map.set(key, (value = create()));
+  return value;
+}

@@ -1,0 +1,100 @@
+import { warnOfUnknown } from '../node/mistakes.js';
+import { must } from '../node/settings.js';
+import { copy } from '../values/copy.js';
+import { isScalar } from '../values/kinds.js';
+import { encode } from '../values/tokens.js';
+import { checkedJson, isObject } from './calls.js';
+
+export type Action = (state: unknown, ...args: unknown[]) => unknown;
+
+/** A migration with its options. */
+export interface MigrationDetails<State> {
+  /** Changes the state in place. It gets the state as earlier releases have left it, so it may declare a wider type. */
+  migrate(state: State): unknown;
+  /** From then on, programs without this migration fail their calls and reads with `older-program`. Default false. */
+  readonly stopsOlderPrograms?: boolean;
+}
+
+/** A function that changes the stored state once, before the calls of the release that brings it. */
+export type Migration<State> = MigrationDetails<State>['migrate'] | MigrationDetails<State>;
+
+/** What a class for replicated state has beside its initial state and its actions. */
+export interface ReplicatedOptions<State> {
+  /**
+   * Numbered 1, 2, 3 and so on. Each runs once in the cluster, in order. A new cluster starts from the initial state,
+   * and runs none of them.
+   */
+  readonly migrations?: Readonly<Record<number, Migration<State>>>;
+}
+
+/** One release of an application's typed state. */
+export interface Definition {
+  readonly initial: object;
+  readonly actions: ReadonlyMap<string, Action>;
+  readonly migrations: ReadonlyMap<number, MigrationDetails<unknown>>;
+  /** 0 without migrations. */
+  readonly lastMigration: number;
+}
+
+/** A method `then` would make the state look like a promise. */
+const reservedNames = ['read', 'onChange', 'withKey', 'then', 'constructor'];
+
+/** @throws RaftError `invalid-argument` */
+export function definitionOf(
+  initial: object,
+  actions: Readonly<Record<string, unknown>>,
+  options: ReplicatedOptions<never>,
+): Definition {
+  must(!isScalar(initial), 'the initial state', 'an object, such as { count: 0 }');
+  checkedJson('the initial state', () => encode(initial, 'state'));
+  const migrations = migrationsOf(options);
+  return {
+    initial: copy(initial, 'state'),
+    actions: actionsOf(actions),
+    migrations,
+    lastMigration: Math.max(0, ...migrations.keys()),
+  };
+}
+
+function actionsOf(actions: Readonly<Record<string, unknown>>): Definition['actions'] {
+  const checked = new Map<string, Action>();
+  for (const [name, action] of Object.entries(actions)) {
+    must(
+      isPlainFunction(action),
+      `the action ${name}`,
+      'a function that is not async. Await before or after the call',
+    );
+    must(!reservedNames.includes(name), `the action ${name}`, 'renamed: this name is reserved');
+    checked.set(name, (action as Action).bind(actions));
+  }
+  return checked;
+}
+
+function migrationsOf(options: ReplicatedOptions<never>): Definition['migrations'] {
+  const example = '{ migrations: { 1: (state) => { … }, 2: … } }';
+  // A migration that is ignored would let the actions run on data of another shape.
+  const { migrations = {}, ...others } = { ...options };
+  const isRight = isObject(options) && isObject(migrations) && Object.keys(others).length === 0;
+  must(isRight, 'the options of Replicated', example);
+  const checked = new Map<number, MigrationDetails<unknown>>();
+  for (const [name, given] of Object.entries<unknown>(migrations)) {
+    const number = Number(name);
+    const isNext = checked.size === 0 || checked.has(number - 1);
+    must(/^[1-9]\d{0,8}$/.test(name) && isNext, 'migrations', `numbered without gaps: ${example}`);
+    const details = (
+      isPlainFunction(given) ? { migrate: given } : { ...(given as object) }
+    ) as MigrationDetails<unknown>;
+    must(
+      isPlainFunction(Reflect.get(details, 'migrate')),
+      `migration ${number}`,
+      'a function that is not async, or { migrate, stopsOlderPrograms }',
+    );
+    warnOfUnknown(`Migration ${number}`, details, { migrate: true, stopsOlderPrograms: true });
+    checked.set(number, details);
+  }
+  return checked;
+}
+
+function isPlainFunction(value: unknown): boolean {
+  return Object.prototype.toString.call(value) === '[object Function]';
+}

@@ -1,0 +1,112 @@
+import { partsOf } from '../../node/raft-node.js';
+import { checkKey } from '../../node/settings.js';
+import { encodeCall } from '../calls.js';
+import type { Action } from '../definition.js';
+import { sendOldCalls } from '../old-calls/sender.js';
+import type { TypedMachine } from '../typed-machine.js';
+import type { Upgrader } from '../upgrades/upgrader.js';
+import { runBatch } from './batch.js';
+import type { ChangeSender } from './change-sender.js';
+import type { Proposer } from './proposer.js';
+import { settle, type Waiting, WaitingCalls } from './waiting-calls.js';
+
+export interface ActionSenderParts {
+  readonly machine: TypedMachine;
+  readonly proposer: Proposer;
+  readonly changes: ChangeSender;
+  readonly upgrader: Upgrader;
+}
+
+/**
+ * Runs the actions of one replica and sends their changes. One batch is in flight at a time, which keeps the order of the
+ * calls. If the log refuses it because another replica has changed the state first, its actions run again.
+ */
+export class ActionSender {
+  private readonly waiting = new WaitingCalls();
+  private isSending = false;
+
+  constructor(private readonly parts: ActionSenderParts) {}
+
+  get isBusy(): boolean {
+    return this.isSending;
+  }
+
+  send(action: string, act: Action, args: readonly unknown[], key?: string): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      if (key !== undefined) checkKey(key);
+      const call = encodeCall(action, args);
+      const deadline = this.parts.proposer.deadline();
+      this.waiting.add({ action, act, call, key, deadline, hasRun: false, resolve, reject });
+      this.sendSoon();
+    });
+  }
+
+  private sendSoon(): void {
+    if (this.isSending || this.waiting.isEmpty) return;
+    this.isSending = true;
+    this.parts.proposer.clock.soon(() => void this.sendBatch());
+  }
+
+  private async sendBatch(): Promise<void> {
+    const { machine, proposer, changes, upgrader } = this.parts;
+    const batch = this.waiting.batch();
+    try {
+      const deadline = latestDeadline(batch);
+      await proposer.openSession(deadline);
+      await upgrader.prepareForCalls(deadline);
+      if (machine.oldCalls.areOver) {
+        await changes.awaitTurn(deadline);
+        // The state may have changed during the wait.
+        if (upgrader.isPrepared()) await this.runAndSend();
+      } else this.sendAgain(batch, await sendOldCalls(proposer, batch, deadline));
+    } catch (error) {
+      this.fail(batch, error);
+    }
+    this.isSending = false;
+    this.sendSoon();
+  }
+
+  /** Also takes the calls that came while this replica waited for its turn. */
+  private async runAndSend(): Promise<void> {
+    const { machine, proposer, changes } = this.parts;
+    const { clock, node } = proposer;
+    const { failures } = partsOf(node).driver;
+    const begun = clock.now();
+    const { endings, change } = runBatch(this.waiting.batch(), { machine, clock, failures });
+    const runMs = clock.now() - begun;
+    const batch = endings.map(([waiting]) => waiting);
+    for (const waiting of batch) allowForRuns(waiting, runMs);
+    try {
+      if (await changes.send(change, runMs, latestDeadline(batch))) {
+        this.waiting.remove(batch.length);
+        for (const [waiting, ending] of endings) settle(waiting, ending);
+      } else this.sendAgain(batch, batch);
+    } catch (error) {
+      this.fail(batch, error);
+    }
+  }
+
+  private fail(batch: readonly Waiting[], error: unknown): void {
+    this.waiting.remove(batch.length);
+    for (const waiting of batch) waiting.reject(error);
+  }
+
+  /** @param refused the calls of the batch that were not applied. The others have ended. */
+  private sendAgain(batch: readonly Waiting[], refused: readonly Waiting[]): void {
+    const { proposer } = this.parts;
+    const now = proposer.clock.now();
+    for (const waiting of refused) if (waiting.deadline <= now) waiting.reject(proposer.tooLate());
+    const again = refused.filter(({ deadline }) => deadline > now);
+    this.waiting.remove(batch.length, again);
+  }
+}
+
+function latestDeadline(calls: readonly Waiting[]): number {
+  return calls.reduce((latest, { deadline }) => Math.max(latest, deadline), 0);
+}
+
+/** A slow action loses its first run to faster replicas, and wins the second. These two do not count towards its timeout. */
+function allowForRuns(waiting: Waiting, runMs: number): void {
+  if (!waiting.hasRun) waiting.deadline += 2 * runMs;
+  waiting.hasRun = true;
+}

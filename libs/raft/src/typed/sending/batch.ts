@@ -1,0 +1,110 @@
+import type { Failures } from '../../node/calls/failures.js';
+import type { SteadyClock } from '../../node/options.js';
+import { CommandFailure } from '../../node/sessions/command-failure.js';
+import { fingerprintOf } from '../../node/sessions/kept-result.js';
+import {
+  actionFailed,
+  argumentsOf,
+  type Call,
+  callsText,
+  errorAnswer,
+  resultAnswer,
+} from '../calls.js';
+import { emptyChange, encodeChange, type KeptAnswer, tooLarge } from '../changes/change.js';
+import { Workspace } from '../changes/workspace.js';
+import { synchronous } from '../drafts/transaction.js';
+import type { TypedMachine } from '../typed-machine.js';
+import { type Ending, endingAt, type Waiting } from './waiting-calls.js';
+
+/** A batch takes no further calls after this time, so that it fits into a turn, or with this many characters of results. */
+const limit = { runMs: 100, characters: 1024 * 1024 };
+
+/** One run of the first waiting calls. Their endings hold only if the log accepts the change. */
+export interface BatchRun {
+  /** The calls that have run, in their order. */
+  readonly endings: readonly (readonly [Waiting, Ending])[];
+  readonly change: Uint8Array;
+}
+
+export interface BatchParts {
+  readonly machine: TypedMachine;
+  readonly clock: Pick<SteadyClock, 'now'>;
+  readonly failures: Pick<Failures, 'commandFailed' | 'refusedBySessions'>;
+}
+
+/** Runs at least the first of the calls on the applied state, which it leaves as it is. */
+export function runBatch(calls: readonly Waiting[], parts: BatchParts): BatchRun {
+  const batch = new Batch(parts);
+  const end = parts.clock.now() + limit.runMs;
+  const endings: [Waiting, Ending][] = [];
+  for (const call of calls) {
+    endings.push([call, call.key === undefined ? batch.run(call) : batch.runOnce(call, call.key)]);
+    if (batch.characters >= limit.characters || parts.clock.now() >= end) break;
+  }
+  const change = batch.change();
+  if (change !== null) return { endings, change };
+  if (endings.length > 1) return runBatch(calls.slice(0, endings.length >> 1), parts);
+  return {
+    endings: endings.map(([call]) => [call, { error: actionFailed(call.action, tooLarge()) }]),
+    change: emptyChange,
+  };
+}
+
+class Batch {
+  characters = 0;
+  private readonly workspace: Workspace;
+  private readonly reports: string[] = [];
+  private readonly keys = new Map<string, KeptAnswer>();
+
+  constructor(private readonly parts: BatchParts) {
+    this.workspace = new Workspace(parts.machine.stored.root);
+  }
+
+  run({ action, act, call }: Waiting): Ending {
+    try {
+      const args = argumentsOf(JSON.parse(call) as Call);
+      const { result: answer, hasChanged } = this.workspace.run((state) =>
+        resultAnswer(synchronous(act(state, ...args))),
+      );
+      if (typeof answer === 'string') this.characters += answer.length;
+      if (hasChanged) this.reports.push(call, JSON.stringify(answer));
+      return { answer };
+    } catch (error) {
+      return { error: actionFailed(action, error) };
+    }
+  }
+
+  runOnce(waiting: Waiting, key: string): Ending {
+    const fingerprint = fingerprintOf(Buffer.from(callsText([waiting.call])));
+    const earlier = this.earlierEnding(key);
+    if (earlier !== null) {
+      if (earlier.fingerprint === fingerprint) return earlier.ending;
+      return { error: this.parts.failures.refusedBySessions('key-reused', false) };
+    }
+    const ending = this.run(waiting);
+    const answer = 'error' in ending ? errorAnswer(ending.error.cause) : ending.answer;
+    this.keys.set(key, [key, fingerprint, answer]);
+    return ending;
+  }
+
+  /** null if it is too large. */
+  change(): Uint8Array | null {
+    const { reports, keys, workspace } = this;
+    if (reports.length === 0 && keys.size === 0) return emptyChange;
+    const patch = workspace.patch();
+    return encodeChange(keys.size === 0 ? { patch } : { patch, keys: [...keys.values()] }, reports);
+  }
+
+  private earlierEnding(key: string): { fingerprint: number; ending: Ending } | null {
+    const own = this.keys.get(key);
+    if (own !== undefined) return { fingerprint: own[1], ending: { answer: own[2] } };
+    const kept = this.parts.machine.keys?.find(key);
+    if (kept === undefined) return null;
+    const { fingerprint, answer } = kept;
+    const { result } = answer;
+    // An old call that came after the switch was refused, and has not used its key.
+    if (typeof result === 'boolean') return null;
+    if (!(result instanceof CommandFailure)) return { fingerprint, ending: endingAt(result, 0) };
+    return { fingerprint, ending: { error: this.parts.failures.commandFailed(answer, result) } };
+  }
+}

@@ -1,0 +1,97 @@
+import { partsOf } from '../../node/raft-node.js';
+import { splitIntoParts } from '../changes/parts.js';
+import { encodeCommand, type Header } from '../commands.js';
+import type { TypedMachine } from '../typed-machine.js';
+import type { Proposer } from './proposer.js';
+import { Turns } from './turns.js';
+
+/** How often a replica in the queue checks whether the present turn has run out. */
+const pollMs = 25;
+/** A round trip that took longer says more about an election or a pause than about the next one. */
+const maxTripMs = 1000;
+
+/** Sends the changes of one replica, each in its turn. One change is in flight at a time. */
+export class ChangeSender {
+  private readonly turns: Turns;
+  private hasTimer = false;
+  private wake: (() => void) | null = null;
+  /** The round trip of the last change if it was refused, else 0. */
+  private refusedTripMs = 0;
+
+  /** @param isBusy whether this replica has something to send */
+  constructor(
+    private readonly proposer: Proposer,
+    private readonly machine: TypedMachine,
+    private readonly isBusy: () => boolean,
+  ) {
+    const { node, clock, id: self } = proposer;
+    this.turns = new Turns(clock, (id) => id === self || partsOf(node).peers.isConnected(id));
+  }
+
+  applied(header: Header, isAccepted: boolean): void {
+    this.turns.applied(header, isAccepted);
+    this.look();
+  }
+
+  /** Resolves when no other replica has the turn. @throws RaftError with the outcome `not-applied` */
+  async awaitTurn(deadline: number): Promise<void> {
+    const { turns, proposer } = this;
+    const { id: from } = proposer;
+    while ((turns.holder() ?? from) !== from) {
+      if (proposer.clock.now() >= deadline) throw proposer.tooLate();
+      if (turns.has(from)) await proposer.pause(pollMs, (wake) => (this.wake = wake));
+      else await proposer.prepare(encodeCommand({ from, type: 'ask' }), deadline);
+      this.wake = null;
+    }
+  }
+
+  /**
+   * Resolves with false if another change came first. Then this one was not applied, and never will be.
+   * @param change was made from the present state, with no `await` since
+   * @param runMs the time that it took to make it
+   */
+  async send(change: Uint8Array, runMs: number, deadline: number): Promise<boolean> {
+    const { proposer } = this;
+    const { id: from, clock } = proposer;
+    const { version } = this.machine.history;
+    const needMs = Math.ceil(runMs + this.refusedTripMs);
+    for (const { part, bytes } of splitIntoParts(change)) {
+      const sentAt = clock.now();
+      const header = { from, type: 'change', version, needMs, ...(part && { part }) } as const;
+      const command = encodeCommand(header, bytes);
+      const end = part === undefined ? deadline : proposer.deadline();
+      const isLast = part === undefined || part.position === part.count - 1;
+      const sent = isLast ? proposer.propose(command, end) : proposer.prepare(command, end);
+      if ((await sent) === true) continue;
+      this.refusedTripMs = Math.min(clock.now() - sentAt, maxTripMs);
+      return false;
+    }
+    this.refusedTripMs = 0;
+    return true;
+  }
+
+  /** Uses this replica's turn or passes it on, also if it comes because another replica's turn has run out. */
+  private look(): void {
+    const { turns } = this;
+    const { id, clock } = this.proposer;
+    const holder = turns.holder();
+    if (holder === null || holder === id) this.wake?.();
+    if (holder === id && !this.isBusy()) clock.soon(() => this.passUnusedTurn());
+    if (this.hasTimer || !turns.has(id)) return;
+    this.hasTimer = true;
+    clock.setTimer(pollMs, () => {
+      this.hasTimer = false;
+      this.look();
+    });
+  }
+
+  private passUnusedTurn(): void {
+    const { turns, proposer } = this;
+    const { id: from } = proposer;
+    // Without a session, the turn comes from entries before the start of this process.
+    if (turns.holder() !== from || this.isBusy() || !proposer.hasSession) return;
+    turns.leave(from);
+    // If this fails, the turn runs out.
+    proposer.prepare(encodeCommand({ from, type: 'pass' })).catch(() => undefined);
+  }
+}

@@ -1,0 +1,63 @@
+import type { NodeId } from '../../core/entry.js';
+import type { SteadyClock } from '../../node/options.js';
+import type { Header } from '../commands.js';
+
+/** A replica that sends nothing for this time loses its turn, unless it has said that it needs longer. */
+export const turnMs = 400;
+
+/**
+ * The order in which replicas send while their changes collide. Without it the leader would always be first. Each replica
+ * derives the order from the log and its own clock. If two disagree, a change is refused and made again: nothing worse.
+ */
+export class Turns {
+  /** The replicas in their order, each with the length of its turn. Empty while one replica writes alone. */
+  private readonly queue = new Map<NodeId, number>();
+  /** When the first replica in the queue has got its turn, or has last used it. */
+  private since = 0;
+
+  constructor(
+    private readonly clock: Pick<SteadyClock, 'now'>,
+    private readonly isRunning: (id: NodeId) => boolean,
+  ) {}
+
+  /** The replica that may send. null if any may. */
+  holder(): NodeId | null {
+    for (const [id, announcedMs] of this.queue) {
+      const lengthMs = announcedMs > turnMs && this.isRunning(id) ? announcedMs : turnMs;
+      if (this.clock.now() < this.since + lengthMs) return id;
+      this.queue.delete(id);
+      // A long turn can end early, and the next replica still gets a whole one.
+      this.since = Math.min(this.since + announcedMs, this.clock.now());
+    }
+    return null;
+  }
+
+  has(id: NodeId): boolean {
+    return this.queue.has(id);
+  }
+
+  applied(header: Header, isAccepted: boolean): void {
+    const { from } = header;
+    if (header.type === 'ask') this.enter(from, turnMs);
+    else if (header.type === 'pass') this.leave(from);
+    else if (header.type === 'change') {
+      const { part, needMs } = header;
+      const isDone = isAccepted && (part === undefined || part.position === part.count - 1);
+      if (!isDone) return this.enter(from, Math.max(turnMs, 2 * needMs));
+      this.leave(from);
+      // Its callers are likely to call again, and asking for each turn would double the entries.
+      if (this.queue.size > 0) this.enter(from, turnMs);
+    }
+  }
+
+  leave(id: NodeId): void {
+    if (this.holder() === id) this.since = this.clock.now();
+    this.queue.delete(id);
+  }
+
+  /** A replica that is in the queue keeps its place. */
+  private enter(id: NodeId, lengthMs: number): void {
+    if ((this.holder() ?? id) === id) this.since = this.clock.now();
+    this.queue.set(id, lengthMs);
+  }
+}

@@ -1,0 +1,75 @@
+import { RaftError } from '../../errors.js';
+import type { Settle } from '../../node/calls/call.js';
+import { type Answer, resultOf } from '../calls.js';
+import type { TypedResult } from '../commands.js';
+import type { Action } from '../definition.js';
+import { tryAgain } from './proposer.js';
+
+const batchLimit = { calls: 1024, characters: 256 * 1024 };
+const waitingLimit = { calls: 262_144, characters: 64 * 1024 * 1024 };
+
+/** A call that has not ended. */
+export interface Waiting extends Settle<unknown> {
+  readonly action: string;
+  readonly act: Action;
+  /** The JSON of a `Call`. Each run decodes it anew, because an action may change its arguments. */
+  readonly call: string;
+  readonly key: string | undefined;
+  deadline: number;
+  hasRun: boolean;
+}
+
+export type Ending = { readonly answer: Answer } | { readonly error: RaftError };
+
+/** The ending of a call from the result of its command, or of its idempotency key. */
+export function endingAt(result: TypedResult, position: number): Ending {
+  const answer = typeof result === 'boolean' ? undefined : result[position];
+  if (answer === undefined) throw new Error('the result of a command lacks the answer to a call');
+  return { answer };
+}
+
+export function settle(waiting: Waiting, ending: Ending): void {
+  if ('error' in ending) return waiting.reject(ending.error);
+  try {
+    waiting.resolve(resultOf(waiting.action, ending.answer));
+  } catch (error) {
+    waiting.reject(error);
+  }
+}
+
+/** The calls of one replica in their order. */
+export class WaitingCalls {
+  private readonly calls: Waiting[] = [];
+  private characters = 0;
+
+  get isEmpty(): boolean {
+    return this.calls.length === 0;
+  }
+
+  /** @throws RaftError `overloaded` */
+  add(waiting: Waiting): void {
+    const { calls } = this;
+    if (calls.length >= waitingLimit.calls || this.characters >= waitingLimit.characters) {
+      const message = `${calls.length} actions wait already. Nothing was changed. Try again later.`;
+      throw new RaftError('overloaded', message, tryAgain);
+    }
+    calls.push(waiting);
+    this.characters += waiting.call.length;
+  }
+
+  /** The first calls, as many as can share a command. They stay in the list. */
+  batch(): Waiting[] {
+    let [count, characters] = [0, 0];
+    for (const { call } of this.calls) {
+      characters += call.length;
+      if (++count === batchLimit.calls || characters >= batchLimit.characters) break;
+    }
+    return this.calls.slice(0, count);
+  }
+
+  /** Removes the first calls, except those that have to be sent again. */
+  remove(count: number, again: readonly Waiting[] = []): void {
+    for (const { call } of this.calls.splice(0, count, ...again)) this.characters -= call.length;
+    for (const { call } of again) this.characters += call.length;
+  }
+}

@@ -1,0 +1,68 @@
+import type { Scheduler } from '../node/clock.js';
+import type { ReadOptions } from '../node/options.js';
+import type { RaftNode } from '../node/raft-node.js';
+import type { Header, TypedResult } from './commands.js';
+import { ActionSender } from './sending/action-sender.js';
+import { ChangeSender } from './sending/change-sender.js';
+import { Proposer } from './sending/proposer.js';
+import type { MachineOwner, TypedMachine } from './typed-machine.js';
+import { Upgrader } from './upgrades/upgrader.js';
+
+const notMigrated = Symbol('not migrated');
+
+/** Typed state on an open node: connects its machine with the parts that send, and serves its reads. */
+export class TypedReplica implements MachineOwner {
+  readonly actions: ActionSender;
+  private readonly proposer: Proposer;
+  private readonly changes: ChangeSender;
+  private readonly upgrader: Upgrader;
+
+  constructor(
+    node: RaftNode<TypedResult>,
+    private readonly machine: TypedMachine,
+    clock: Scheduler,
+    timeoutMs: number,
+  ) {
+    const proposer = new Proposer(node, clock, timeoutMs);
+    const isBusy = () => this.actions.isBusy || this.upgrader.isBusy;
+    const changes = new ChangeSender(proposer, machine, isBusy);
+    const upgrader = new Upgrader(machine, proposer, changes);
+    this.proposer = proposer;
+    this.changes = changes;
+    this.upgrader = upgrader;
+    this.actions = new ActionSender({ machine, proposer, changes, upgrader });
+    machine.owner = this;
+    upgrader.look();
+  }
+
+  get unreadiness(): string | null {
+    return this.upgrader.unreadiness;
+  }
+
+  applied(header: Header, isAccepted: boolean): void {
+    this.changes.applied(header, isAccepted);
+  }
+
+  changed(): void {
+    this.upgrader.look();
+  }
+
+  /** A query never sees a state that lacks a migration of its program. */
+  async read<T>(query: (state: unknown) => T, given?: ReadOptions): Promise<T> {
+    const { machine, upgrader, proposer } = this;
+    const { node, clock } = proposer;
+    const { timeoutMs = proposer.timeoutMs, signal } = given ?? {};
+    const deadline = clock.now() + timeoutMs;
+    const serve = () => {
+      upgrader.mustServe();
+      return machine.needsMigration ? notMigrated : machine.query(query);
+    };
+    let result: T | typeof notMigrated = await node.read(serve, { ...given, timeoutMs });
+    while (result === notMigrated) {
+      await upgrader.awaitWork(deadline, signal);
+      // The state is now at least as recent as the one that the read has asked for.
+      result = serve();
+    }
+    return result;
+  }
+}

@@ -1,0 +1,72 @@
+import { RaftError } from '../../errors.js';
+import { encode } from '../../values/tokens.js';
+import { final, reasonOf } from '../calls.js';
+import { type Change, encodeChange, tooLarge } from '../changes/change.js';
+import { Workspace } from '../changes/workspace.js';
+import type { MigrationDetails } from '../definition.js';
+import { synchronous } from '../drafts/transaction.js';
+import type { TypedMachine } from '../typed-machine.js';
+
+/**
+ * The next change that brings the state closer to this program: its initial state, its new fields, or a migration.
+ * @throws RaftError `migration-failed`
+ */
+export function nextStep(machine: TypedMachine): Uint8Array {
+  if (machine.needsMigration) return migrationStep(machine);
+  const change = machine.stored.fields === null ? initialStep(machine) : fieldsStep(machine);
+  return bytesOf(change);
+}
+
+/** The initial state has the shape that all migrations of its program lead to. */
+function initialStep({ definition, stored }: TypedMachine): Change {
+  const { initial, migrations, lastMigration } = definition;
+  const stopping = [...migrations].filter(([, { stopsOlderPrograms }]) => stopsOlderPrograms);
+  return {
+    initial: encode(initial, 'state'),
+    fields: stored.newFields(initial),
+    migration: { done: lastMigration, required: stopping.at(-1)?.[0] ?? 0 },
+  };
+}
+
+function fieldsStep(
+  { definition: { initial }, stored }: TypedMachine,
+  then?: (workspace: Workspace) => void,
+): Change {
+  const workspace = new Workspace(stored.root);
+  workspace.run((state) => stored.addNewFields(state, initial));
+  then?.(workspace);
+  return { patch: workspace.patch(), fields: stored.newFields(initial) };
+}
+
+/** The new fields are in the same change, so that a migration can use them, and changes nothing if it throws. */
+function migrationStep(machine: TypedMachine): Uint8Array {
+  const before = machine.history.migration;
+  const done = before.done + 1;
+  try {
+    const details = machine.definition.migrations.get(done);
+    if (details === undefined) throw new Error('the state needs it, and this program lacks it');
+    const change = fieldsStep(machine, (workspace) => migrate(workspace, details));
+    const migration = { done, required: details.stopsOlderPrograms ? done : before.required };
+    return bytesOf({ ...change, migration });
+  } catch (cause) {
+    const message = `migration ${done} failed, and nothing was changed: ${reasonOf(cause)}. Correct it, or start the earlier release.`;
+    throw new RaftError('migration-failed', message, { ...final, cause });
+  }
+}
+
+function migrate(workspace: Workspace, migration: MigrationDetails<unknown>): void {
+  const { result: returnsOther, hasChanged } = workspace.run((state) => {
+    const result = synchronous(migration.migrate(state));
+    return typeof result === 'object' && result !== null && result !== state;
+  });
+  // Migrations in the style of Redux return a new state. This one would count as done without any effect.
+  if (returnsOther && !hasChanged) {
+    throw new TypeError('it has returned an object and changed nothing. Change the state in place');
+  }
+}
+
+function bytesOf(change: Change): Uint8Array {
+  const bytes = encodeChange(change);
+  if (bytes === null) throw tooLarge();
+  return bytes;
+}

@@ -1,0 +1,179 @@
+import { isError } from '../../any-error.js';
+import type { LogIndex } from '../../core/entry.js';
+import { RaftError } from '../../errors.js';
+import { bounded } from '../../node/calls/bounded.js';
+import { changesFeature } from '../../node/features/support.js';
+import { partsOf } from '../../node/raft-node.js';
+import { warn } from '../../platform.js';
+import { final } from '../calls.js';
+import { oldInitialCommand } from '../old-calls/sender.js';
+import { stateDiffers, switchToChanges } from '../old-calls/switch.js';
+import type { ChangeSender } from '../sending/change-sender.js';
+import { type Proposer, tryAgain, unsent } from '../sending/proposer.js';
+import type { TypedMachine } from '../typed-machine.js';
+import { nextStep } from './next-step.js';
+
+const retryMs = 1000;
+/** A migration that has failed runs again after this time, if the state has changed: its cause may be in the data. */
+const failedRetryMs = 10_000;
+
+/**
+ * Brings the state to the shape that this program needs: the initial state, new fields, migrations, and the switch from old
+ * calls. The last two start without a call, so that a release shows at once whether it works.
+ */
+export class Upgrader {
+  private work: Promise<void> | null = null;
+  private failure: { error: RaftError; version: LogIndex; at: number } | null = null;
+  private cancelTimer: (() => void) | null = null;
+  private reported: string | null = null;
+
+  constructor(
+    private readonly machine: TypedMachine,
+    private readonly proposer: Proposer,
+    private readonly changes: ChangeSender,
+  ) {
+    this.closing.addEventListener('abort', () => this.cancelTimer?.());
+  }
+
+  get isBusy(): boolean {
+    return this.work !== null;
+  }
+
+  /** A program that a migration has stopped stays ready, so that a rolling release can replace it. */
+  get unreadiness(): string | null {
+    const { machine, proposer } = this;
+    const reason = this.fault()?.message;
+    if (reason !== undefined || !machine.needsMigration) return reason ?? null;
+    const waits = `${proposer.id} waits for migration ${machine.history.migration.done + 1}.`;
+    return machine.oldCalls.areOver
+      ? waits
+      : `${waits} Migrations need Quorate 0.2 on all members: upgrade it in a release without them.`;
+  }
+
+  /** @throws RaftError if this replica can serve neither calls nor reads */
+  mustServe(): void {
+    const fault = this.fault();
+    if (fault !== null) throw fault;
+    const { required } = this.machine.history.migration;
+    if (required <= this.machine.definition.lastMigration) return;
+    const { id } = this.proposer;
+    const message = `the state has had migration ${required}, which stops older programs, and the program of ${id} lacks it. Nothing was changed. Use another replica, and start ${id} with a newer release.`;
+    throw new RaftError('older-program', message, final);
+  }
+
+  /** Whether actions can run on the present state. @throws see `mustServe` */
+  isPrepared(): boolean {
+    this.mustServe();
+    return !this.isDue && !this.machine.needsInitial;
+  }
+
+  async prepareForCalls(deadline: number): Promise<void> {
+    while (!this.isPrepared()) await this.awaitWork(deadline);
+  }
+
+  /** Waits for one attempt to do all that is due. @throws RaftError with the outcome `not-applied` */
+  awaitWork(deadline: number, signal?: AbortSignal): Promise<void> {
+    const { clock, id, node } = this.proposer;
+    const { failures } = partsOf(node).driver;
+    const timeoutMs = deadline - clock.now();
+    const message = `${id} could not initialize or migrate its state in time. Nothing was changed. Try again.`;
+    return bounded(this.start(), {
+      clock,
+      timeoutMs,
+      signal,
+      timedOut: () => new RaftError('deadline', message, tryAgain),
+      aborted: (reason) => failures.aborted({ timeoutMs, outcome: 'not-applied' }, reason),
+    });
+  }
+
+  /** Call this when something may have become due. */
+  look(delayMs = 0): void {
+    if (this.cancelTimer !== null || this.closing.aborted) return;
+    if (!this.isDue && this.fault() === null) return;
+    this.cancelTimer = this.proposer.clock.setTimer(delayMs, () => void this.workAlone());
+  }
+
+  private get closing(): AbortSignal {
+    return partsOf(this.proposer.node).closing.signal;
+  }
+
+  private get isDue(): boolean {
+    return this.machine.oldCalls.awaitsSwitch || this.machine.needsMigration;
+  }
+
+  /** What an operator has to repair. */
+  private fault(): RaftError | null {
+    const { difference } = this.machine.oldCalls;
+    if (difference !== null) return stateDiffers(this.proposer.id, difference.from);
+    return this.machine.needsMigration ? (this.failure?.error ?? null) : null;
+  }
+
+  private async workAlone(): Promise<void> {
+    const { machine, failure } = this;
+    const { node, clock } = this.proposer;
+    const { difference } = machine.oldCalls;
+    const mayTry =
+      failure === null ||
+      (failure.version !== machine.history.version && clock.now() >= failure.at + failedRetryMs);
+    try {
+      if (difference !== null) {
+        // A leader with another state has no snapshot for a member that is being repaired.
+        if (node.status.role === 'leader') await node.transferLeadership(difference.from);
+      } else if (this.isDue && mayTry) await this.start();
+    } catch {
+      // It is tried again below, and calls report why it has failed.
+    }
+    this.report();
+    this.cancelTimer = null;
+    this.look(this.machine.oldCalls.difference === difference ? retryMs : 0);
+  }
+
+  private report(): void {
+    const fault = this.fault();
+    if (fault === null || fault.message === this.reported) return;
+    this.reported = fault.message;
+    warn(isError(fault.cause) ? `${fault.message}\n${fault.cause.stack}` : fault.message);
+  }
+
+  private start(): Promise<void> {
+    this.work ??= this.doAll().finally(() => (this.work = null));
+    return this.work;
+  }
+
+  private async doAll(): Promise<void> {
+    const { machine, proposer } = this;
+    const { oldCalls, definition } = machine;
+    await proposer.openSession();
+    while (oldCalls.difference === null && (this.isDue || machine.needsInitial)) {
+      if (oldCalls.awaitsSwitch) await switchToChanges(oldCalls, proposer);
+      else if (oldCalls.areOver) await this.sendStep();
+      else if (definition.lastMigration > 0) await this.awaitFeature();
+      else await proposer.prepare(oldInitialCommand(definition.initial));
+    }
+  }
+
+  private async awaitFeature(): Promise<void> {
+    const { node, timeoutMs } = this.proposer;
+    await node.features.require(changesFeature, { timeoutMs });
+    await node.barrier({ timeoutMs });
+  }
+
+  private async sendStep(): Promise<void> {
+    const { machine, proposer, changes } = this;
+    const { clock } = proposer;
+    await changes.awaitTurn(proposer.deadline());
+    if (!machine.needsMigration) this.mustServe();
+    if (!machine.needsMigration && !machine.needsInitial) return;
+    const begun = clock.now();
+    let step;
+    try {
+      step = nextStep(machine);
+    } catch (error) {
+      const { version } = machine.history;
+      this.failure = { error: error as RaftError, version, at: clock.now() };
+      throw error;
+    }
+    this.failure = null;
+    await changes.send(step, clock.now() - begun, proposer.deadline()).catch(unsent);
+  }
+}

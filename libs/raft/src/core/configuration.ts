@@ -32,6 +32,8 @@ export interface Configuration {
   readonly features?: readonly string[];
   /** The first entry of a cluster that was restored or recovered. Missing if an older version did that. */
   readonly replacedAt?: LogIndex;
+  /** The cluster in which the data began. Snapshots record it, and a restore or recovery passes it on. */
+  readonly firstClusterId?: string;
   /** Present if the cluster began with the data of a backup. */
   readonly restored?: {
     /** The id of the snapshot in the backup. */
@@ -100,6 +102,15 @@ export function voters({ members }: Pick<Configuration, 'members'>): readonly Me
 export function isVoter({ members, outgoing }: Configuration, id: NodeId): boolean {
   const isWanted = (member: Member) => member.id === id && member.role === 'voter';
   return members.some(isWanted) || outgoing?.some(isWanted) === true;
+}
+
+/** The cluster in which the data of this one began. null if it was restored from a backup that does not name it. */
+export function firstClusterOf(
+  { firstClusterId, recovery, restored }: Configuration,
+  clusterId: string | null,
+): string | null {
+  if (firstClusterId !== undefined && firstClusterId !== clusterId) return firstClusterId;
+  return recovery?.from ?? (restored === undefined ? clusterId : null);
 }
 
 /** Adds features to a configuration. Returns the same object if it has all of them. */

@@ -1,4 +1,4 @@
-import { findMember } from '../core/configuration.js';
+import { findMember, firstClusterOf } from '../core/configuration.js';
 import type { CoreEvent } from '../core/event.js';
 import type { CoreOptions, Tuning } from '../core/options.js';
 import { RaftCore } from '../core/raft-core.js';
@@ -145,7 +145,7 @@ export class NodeParts<Result> {
     this.snapshotIo =
       machine === null || snapshots === undefined
         ? null
-        : new SnapshotIo(this.replica.snapshots(machine), snapshots, log);
+        : new SnapshotIo(this.replica.snapshots(machine), snapshots, log, this.identity);
 
     const book = new AddressBook(id, initialMembers);
     const peers = new Peers(id, transport, book, this.tapping);
@@ -246,6 +246,7 @@ export class NodeParts<Result> {
       ...this.core.status(this.clock.now()),
       incarnation,
       clusterId,
+      firstClusterId: firstClusterOf(this.core.configuration, clusterId),
       address,
       leader: this.driver.failures.leaderHint(),
       appliedIndex: this.driver.appliedIndex,

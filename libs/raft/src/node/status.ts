@@ -15,6 +15,8 @@ export interface RaftStatus extends Omit<CoreStatus, 'leader'> {
   readonly incarnation: string;
   /** null while the node belongs to no cluster. */
   readonly clusterId: string | null;
+  /** The cluster in which the data began: this one, unless it was restored or recovered. null if that is not known. */
+  readonly firstClusterId?: string | null;
   /**
    * Why a node with a list of initial members is in no cluster yet, and what to do about it. null when it is in one, or
    * has no list.

@@ -53,8 +53,13 @@ export async function restoreVolume(options: RestoreOptions): Promise<RestoredVo
     const address = ownAddressOf(id, options, backup.configuration.members);
     if (address === null) throw invalid(`address is missing: the snapshot records none for ${id}.`);
     const base = { index: indexAfterGap(backup.index, Date.now()), term: backup.term };
+    const { firstClusterId } = backup.configuration;
     const configuration = withFeatures(
-      { ...noConfiguration, restored: { backup: backup.id, address } },
+      {
+        ...noConfiguration,
+        ...(firstClusterId !== undefined && { firstClusterId }),
+        restored: { backup: backup.id, address },
+      },
       backup.configuration.features,
     );
     await snapshots.save({ ...base, configuration }, chunks);

@@ -1,3 +1,4 @@
+import { firstClusterOf } from '../../core/configuration.js';
 import type { LogIndex } from '../../core/entry.js';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import type { LogStore } from '../../storage/log-store.js';
@@ -32,6 +33,7 @@ export class SnapshotIo {
     private readonly machine: SnapshotMachine,
     private readonly snapshots: SnapshotStore,
     private readonly log: Pick<LogStore, 'compact'>,
+    private readonly identity?: { readonly clusterId: string | null },
   ) {}
 
   /** The chunks of the present state. */
@@ -45,7 +47,14 @@ export class SnapshotIo {
   }
 
   save(meta: SnapshotMeta, chunks: Iterable<Uint8Array>, ending: Ending<SnapshotInfo>): void {
-    this.run(this.snapshots.save(meta, chunks), ending);
+    const clusterId = this.identity?.clusterId ?? null;
+    // A snapshot may become a backup, from which a restored cluster learns whose data it continues.
+    const firstClusterId = firstClusterOf(meta.configuration, clusterId) ?? clusterId;
+    const configuration = {
+      ...meta.configuration,
+      ...(firstClusterId !== null && { firstClusterId }),
+    };
+    this.run(this.snapshots.save({ ...meta, configuration }, chunks), ending);
   }
 
   load(snapshot: SnapshotInfo): ChunkSource {

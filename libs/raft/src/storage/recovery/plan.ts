@@ -1,4 +1,4 @@
-import { decodeConfiguration, everyMember } from '../../core/configuration.js';
+import { decodeConfiguration, everyMember, firstClusterOf } from '../../core/configuration.js';
 import type { Configuration, Member } from '../../core/configuration.js';
 import type { LogIndex, Term } from '../../core/entry.js';
 import { EntryList } from '../../core/entry-list.js';
@@ -9,6 +9,8 @@ import type { StoredState } from '../log-store.js';
 /** The state from which a recovery starts. */
 export interface RecoveryPlan {
   readonly clusterId: string;
+  /** The cluster in which the data began. Missing unless that is an earlier one than `clusterId`. */
+  readonly firstClusterId?: string;
   /** The members of the last configuration in this node's log. To return, they must be emptied and joined again. */
   readonly members: readonly Member[];
   /** The features that are switched on in that configuration. Missing if there are none. */
@@ -39,8 +41,10 @@ export function planOf(
   }
   const members = everyMember(configuration);
   const { index, term } = entries.at(entries.length - 1) ?? base;
+  const firstClusterId = firstClusterOf(configuration, identity.clusterId) ?? identity.clusterId;
   return {
     clusterId: identity.clusterId,
+    ...(firstClusterId !== identity.clusterId && { firstClusterId }),
     members,
     ...(configuration.features && { features: configuration.features }),
     role: members.find(({ id }) => id === identity.nodeId)?.role ?? null,

@@ -40,11 +40,17 @@ export async function appendRecord(
 /** The configuration entry of a recovery. Later configurations keep its note about the recovery. */
 export function encodeRecovered(
   member: Member,
-  { at, reason, clusterId, last, features }: RecoveryRecord,
+  { at, reason, clusterId, firstClusterId, last, features }: RecoveryRecord,
 ): Uint8Array {
   const continuesAfter = indexAfterGap(last.index, Date.parse(at));
   const recovery = { at, reason, from: clusterId, continuesAfter };
-  const configuration = { members: [member], outgoing: null, recovery, replacedAt: last.index + 1 };
+  const configuration = {
+    members: [member],
+    outgoing: null,
+    recovery,
+    replacedAt: last.index + 1,
+    ...(firstClusterId !== undefined && { firstClusterId }),
+  };
   return encodeConfiguration(withFeatures(configuration, features));
 }
 

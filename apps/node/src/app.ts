@@ -2,10 +2,12 @@ import { StandardSchemaValidationPipe } from '@nestjs/common';
 import { NestFactory, Reflector } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { invalidRequest, OriginGuard } from '@quorate/http';
+import { RaftService } from '@quorate/nest';
 import { AccessGuard } from './access/access.guard.js';
 import { Audit } from './access/audit.js';
 import { Tokens } from './access/tokens.js';
 import { AppModule } from './app.module.js';
+import { ClusterGuard } from './cluster/cluster.guard.js';
 import type { Config } from './config/config.js';
 import { GuardedIoAdapter } from './gateway/guarded-io-adapter.js';
 import { createAdapter } from './http/adapter.js';
@@ -17,7 +19,7 @@ import { ApiDocument } from './openapi/api-document.js';
 import { Certificates } from './tls/certificates.js';
 
 /**
- * Creates the application of a node, with the guard, pipe and filter that every request passes.
+ * Creates the application of a node, with the guards, pipe and filter that every request passes.
  * @param ended stops following the files with tokens and certificates
  */
 export async function createApp(
@@ -41,6 +43,7 @@ export async function createApp(
   );
   app.useGlobalGuards(
     new AccessGuard(app.get(Reflector), origins, tokens, app.get(AllowedMethods), app.get(Audit)),
+    new ClusterGuard(app.get(RaftService)),
   );
   app.useGlobalPipes(new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }));
   app.useGlobalFilters(new ErrorFilter(log));

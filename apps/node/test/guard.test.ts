@@ -73,7 +73,7 @@ describe('the dashboard', () => {
     const answer = await send('/kv/mine', headers, 'OPTIONS');
     expect(answer.status).toBe(204);
     expect(answer.headers.get('access-control-allow-methods')).toContain('PUT');
-    for (const name of ['idempotency-key', 'if-match', 'if-none-match']) {
+    for (const name of ['idempotency-key', 'if-match', 'if-none-match', 'quorate-cluster']) {
       expect(answer.headers.get('access-control-allow-headers')).toContain(name);
     }
   });

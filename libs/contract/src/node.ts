@@ -124,8 +124,16 @@ export const NodeStatus = z.object({
   isPeerPortOpen: z.boolean().optional(),
   /** Missing likewise. */
   quota: QuotaStatus.optional(),
+  /**
+   * The cluster in which the data began: this one, unless it was restored or recovered. null if that is not known.
+   * Missing in the status of an older node, which does not check the header `Quorate-Cluster`.
+   */
+  firstClusterId: z.string().nullable().optional(),
 });
 export type NodeStatus = z.infer<typeof NodeStatus>;
+
+/** A request with this header is served only by a node of the cluster that it names. */
+export const clusterHeader = 'quorate-cluster';
 
 /** Answer of `GET /members`: the latest configuration in this node's log. */
 export const MemberList = NodeStatus.pick({

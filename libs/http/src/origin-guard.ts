@@ -104,7 +104,7 @@ export class OriginGuard {
       ...this.corsHeaders(request),
       'access-control-allow-methods': 'GET, PUT, POST, DELETE',
       'access-control-allow-headers':
-        'authorization, content-type, idempotency-key, if-match, if-none-match, last-event-id, quorate-trace',
+        'authorization, content-type, idempotency-key, if-match, if-none-match, last-event-id, quorate-cluster, quorate-trace',
       'access-control-max-age': '600',
     };
   }

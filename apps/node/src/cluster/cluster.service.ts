@@ -21,8 +21,10 @@ export class ClusterService {
   get status(): NodeStatus {
     const faults = this.peers.faults?.list() ?? null;
     const { isUnprotected, isPeerPortOpen } = this.config;
+    const { status } = this.raft.node;
     return {
-      ...nodeStatus(this.raft.node.status, this.machine.size, faults),
+      ...nodeStatus(status, this.machine.size, faults),
+      firstClusterId: status.firstClusterId ?? null,
       isUnprotected,
       isPeerPortOpen,
       quota: this.machine.quota,

@@ -12,7 +12,7 @@ const descriptions = {
   412: 'The condition `If-Match` or `If-None-Match` does not hold.',
   413: 'A key, value or body is too large.',
   415: 'The route does not take this content type.',
-  421: 'This node is not the leader, and has not passed the request on.',
+  421: 'This node is not the leader, and has not passed the request on. Or the request names another cluster.',
   422: 'The node to add cannot be reached, or the idempotency key belongs to another write.',
   429: 'The node is overloaded. See `Retry-After`.',
   431: 'The URL or the headers are too long.',

@@ -3,6 +3,7 @@ import { Batcher } from './batching/batcher.js';
 import { SessionPool } from './batching/session-pool.js';
 import { Client } from './client.js';
 import { must } from './error.js';
+import { Tokens } from './http/tokens.js';
 import { isEncrypted, parseUrls } from './http/urls.js';
 import { singleRequests } from './keys/single-requests.js';
 import type { ConnectOptions, NodeOptions } from './options.js';
@@ -36,13 +37,8 @@ export function connectNode(url: string, options: NodeOptions = {}): Client {
 
 function nodesAt(given: string | readonly string[], options: ConnectOptions): Nodes {
   const urls = parseUrls(given);
-  // A token from a file often has a line break or a byte order mark.
-  const token = options.token?.trim() ?? '';
-  must(
-    /^[\x21-\x7e]*$/.test(token),
-    'The token may have only visible ASCII characters, and no spaces.',
-  );
+  const tokens = new Tokens(options.token);
   // The token is never sent over http once a URL has https.
-  const isProtected = token !== '' && urls.some(isEncrypted);
-  return new Nodes(isProtected ? urls.filter(isEncrypted) : urls, { ...options, token });
+  const isProtected = tokens.current !== '' && urls.some(isEncrypted);
+  return new Nodes(isProtected ? urls.filter(isEncrypted) : urls, { ...options, tokens });
 }

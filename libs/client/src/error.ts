@@ -56,6 +56,14 @@ export function closedError(): QuorateError {
   return new QuorateError('closed', 'The client is closed. Connect again.');
 }
 
+/** Anything else than a `QuorateError` is a mistake in a program, such as a `fetch` or a schema that throws. */
+export function asQuorateError(cause: unknown, url: string | null): QuorateError {
+  if (cause instanceof QuorateError) return cause;
+  const what = cause instanceof Error ? `${cause.name}: ${cause.message}` : 'see its cause';
+  const message = `The call has failed unexpectedly (${what}).`;
+  return new QuorateError('unexpected', message, { outcome: 'unknown', url, cause });
+}
+
 /** Whether a watch, a lease or a campaign continues after this error, because it is about a node or a moment. */
 export function isPassing(error: unknown): boolean {
   return error instanceof QuorateError && error.about !== 'call';

@@ -17,7 +17,7 @@ export type MemberStatus = { readonly member: Member } & (
 
 export function statusOf(
   router: Router,
-  target: 'leader' | 'first',
+  target: 'freshest' | 'first',
   terms: CallTerms,
 ): Promise<NodeStatus> {
   return callAlone(router, { target, effect: 'read' }, terms, (node, signal) =>
@@ -31,7 +31,7 @@ export async function memberStatuses(
   router: Router,
   terms: CallTerms,
 ): Promise<MemberStatus[]> {
-  const { members, clusterId } = await statusOf(router, 'leader', terms);
+  const { members, clusterId } = await statusOf(router, 'freshest', terms);
   const shortTerms = { ...terms, timeoutMs: Math.min(terms.timeoutMs, maxTimeoutMs) };
   const ask = (node: KnownNode) =>
     statusOf(nodeRouter(node), 'first', shortTerms).catch(

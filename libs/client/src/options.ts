@@ -1,9 +1,11 @@
 import type { Consistency, Fence } from '@quorate/contract';
 import type { Lease } from './coordination/lease.js';
 
+type Token = string | null | undefined;
+
 export interface NodeOptions {
-  /** Sent with each request, for nodes that have tokens. */
-  readonly token?: string | null | undefined;
+  /** For nodes that have tokens. A function is asked before the first request, and again after each refusal. */
+  readonly token?: Token | (() => Token | Promise<Token>);
   /** Time limit of each call, with all its attempts. Default 15,000. */
   readonly timeoutMs?: number | undefined;
   /** Replaces the global `fetch`, for example to use a proxy. */

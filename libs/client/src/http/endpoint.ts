@@ -2,6 +2,7 @@ import { BatchFailure } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import type { NodeOptions } from '../options.js';
 import { networkError } from './network-error.js';
+import type { Tokens } from './tokens.js';
 import { type Query, queryText } from './urls.js';
 
 export interface HttpRequest {
@@ -21,21 +22,33 @@ export interface Schema<T> {
   safeParse(value: unknown): { success: true; data: T } | { success: false };
 }
 
-/** Sends requests to one URL, each of them once. All methods reject only with a `QuorateError`. */
+/** What all endpoints of a client share. */
+export interface Connection {
+  readonly tokens: Tokens;
+  readonly fetch?: NodeOptions['fetch'];
+}
+
+/** A proxy refuses a request with these because of its size, so it would refuse it again. */
+const sizeStatuses = new Set([413, 414, 431]);
+/** A proxy answers with these, and with those from 500, while it has no node to pass the request to. */
+const passingStatuses = new Set([404, 408, 429]);
+
+/** Sends requests to one URL, each of them once. */
 export class Endpoint {
-  readonly #options: NodeOptions;
+  readonly #connection: Connection;
 
   constructor(
     readonly url: string,
-    options: NodeOptions,
+    connection: Connection,
   ) {
-    this.#options = options;
+    this.#connection = connection;
   }
 
   /** Resolves with a successful response, whose body the caller must read. */
   async send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
     const { method = 'GET', path, query, json, body = null } = request;
-    const { token, fetch: send = fetch } = this.#options;
+    const { tokens, fetch: send = fetch } = this.#connection;
+    const token = tokens.current ?? (await tokens.ask(signal));
     const headers = { ...request.headers };
     if (token) headers.authorization = `Bearer ${token}`;
     if (json !== undefined) headers['content-type'] = 'application/json';
@@ -50,9 +63,12 @@ export class Endpoint {
         redirect: 'manual',
       }),
     );
-    if (response.ok) return response;
-    const error = await this.#read(response, BatchFailure.shape.error);
-    throw this.refusal({ status: response.status, error });
+    if (!response.ok) {
+      const error = await this.#read(response, BatchFailure.shape.error);
+      throw this.refusal({ status: response.status, error });
+    }
+    tokens.accepted();
+    return response;
   }
 
   async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
@@ -68,7 +84,9 @@ export class Endpoint {
 
   /** The error that this node has answered with. */
   refusal({ status, error }: BatchFailure): QuorateError {
-    return new QuorateError(error.code, error.message, { ...error, status, url: this.url });
+    const rotation = error.code === 'unauthorized' && this.#connection.tokens.refused();
+    const details = { ...error, ...rotation, status, url: this.url };
+    return new QuorateError(error.code, error.message, details);
   }
 
   /** The error for an answer that no node sends: that of another server, or of a proxy in front of a node. */
@@ -77,8 +95,13 @@ export class Endpoint {
     const isRedirect = status >= 300 && status < 400;
     const advice = isRedirect ? ' It is a redirect: use the URL that it leads to.' : '';
     const message = `The answer from ${url} (status ${status}) is not from a node.${advice}`;
-    const retryable = status === 429 || status >= 502;
-    return new QuorateError('not-a-node', message, { outcome: 'unknown', retryable, status, url });
+    return new QuorateError('not-a-node', message, {
+      about: sizeStatuses.has(status) ? 'call' : 'node',
+      outcome: 'unknown',
+      retryable: passingStatuses.has(status) || status >= 500,
+      status,
+      url,
+    });
   }
 
   /** Reads a header that each node sends with this kind of answer. */

@@ -1,5 +1,5 @@
 import { isKeptResult } from '@quorate/contract';
-import { QuorateError } from '../error.js';
+import { asQuorateError, QuorateError } from '../error.js';
 import { onAbort } from './on-abort.js';
 
 /** The longest delay of a timer. */
@@ -20,6 +20,7 @@ export class Call<T = unknown> {
   readonly result: Promise<T>;
   readonly waitMs: number;
   isOpen = true;
+  isResolved = false;
   /** A failed attempt may have been applied, or still may be. */
   isInDoubt = false;
   /** Why the latest attempt has failed. */
@@ -58,7 +59,8 @@ export class Call<T = unknown> {
   }
 
   /** Records the end of an attempt. The call stays open. */
-  attemptFailed(error: QuorateError): void {
+  attemptFailed(thrown: unknown): void {
+    const error = asQuorateError(thrown, this.url);
     this.isInDoubt ||= this.#isWriting && error.outcome === 'unknown';
     // A session returns the result of the first attempt, so no attempt has changed anything.
     if (isKeptResult(error.code)) this.isInDoubt = false;
@@ -73,7 +75,9 @@ export class Call<T = unknown> {
   }
 
   resolve(value: T): void {
-    if (this.#close()) this.#settle.resolve(value);
+    if (!this.#close()) return;
+    this.isResolved = true;
+    this.#settle.resolve(value);
   }
 
   /** Rejects with the outcome of all attempts together. */

@@ -2,6 +2,7 @@ import { QuorateError } from '../error.js';
 import type { Call } from './call.js';
 import type { KnownNode } from './known-node.js';
 import type { Nodes, Target } from './nodes.js';
+import { Outage } from './outage.js';
 import type { Attempt, Router } from './router.js';
 
 /** How old the knowledge of the nodes may be while calls succeed. */
@@ -19,13 +20,25 @@ const maxPauseMs = 200;
 /** No node has handled the request at this URL. */
 const unreached = new Set(['unreachable', 'tls', 'not-a-node']);
 
+/** Calls that travel together, through all their attempts. */
+interface Delivery {
+  readonly calls: readonly Call[];
+  readonly target: Target;
+  /** The nodes that have answered with an error about themselves. Each other node gets its attempt first. */
+  readonly avoided: Set<KnownNode>;
+  /** How long a node may be silent after its answer is due. */
+  limitMs: number;
+}
+
 /** Sends calls to the best node, and again for as long as that is safe and may help. */
 export class ClusterRouter implements Router {
-  /** Calls that are being delivered. */
-  readonly #deliveries = new Set<readonly Call[]>();
+  readonly #deliveries = new Set<Delivery>();
+  readonly #outage: Outage;
   #probeWatch: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(private readonly nodes: Nodes) {}
+  constructor(private readonly nodes: Nodes) {
+    this.#outage = new Outage(nodes);
+  }
 
   async deliver<C extends Call>(
     calls: readonly C[],
@@ -33,39 +46,43 @@ export class ClusterRouter implements Router {
     attempt: Attempt<C>,
   ): Promise<void> {
     const { nodes } = this;
-    this.#deliveries.add(calls);
+    const delivery = { calls, target, avoided: new Set<KnownNode>(), limitMs: lostMs };
+    this.#deliveries.add(delivery);
     const survey = this.#survey(surveyMs);
     // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
-    if (target === 'leader' && nodes.given.length > 1 && !this.#hasReport) await survey;
-    let limitMs = lostMs;
+    if (target !== 'first' && nodes.given.length > 1 && !this.#hasReport) await survey;
     for (let failures = 0; calls.some(isOpen); failures++) {
-      const node = nodes.best(target);
-      const silentMs = await this.#try(node, calls.filter(isOpen), target, attempt, limitMs);
-      if (silentMs >= limitMs) limitMs *= 2;
-      if (!calls.some(isOpen)) break;
-      this.#endHopeless(calls.filter(isOpen), node, target);
-      if (!calls.some(isOpen) || nodes.hasBetter(node, target)) continue;
+      // The outage may be that of other calls only, so a new call waits only if the nodes confirm it.
+      if (this.#outage.isLong && (failures > 0 || !nodes.canServe(target))) {
+        await this.#outage.turn(calls, target);
+        if (!calls.some(isOpen)) break;
+      }
+      const node = nodes.best(target, delivery.avoided);
+      const open = calls.filter(isOpen);
+      await this.#try(node, open, delivery, attempt);
+      this.#learnFrom(node, open, delivery);
+      const hasBetter = calls.some(isOpen) && nodes.hasBetter(node, target, delivery.avoided);
+      this.#endHopeless(calls.filter(isOpen), node, hasBetter);
+      if (!calls.some(isOpen) || hasBetter) continue;
+      delivery.avoided.clear();
       void this.#survey(urgentSurveyMs);
       await pause(failures);
     }
-    this.#deliveries.delete(calls);
+    this.#deliveries.delete(delivery);
   }
 
   get #hasReport(): boolean {
     return this.nodes.given.some(({ report }) => report !== null);
   }
 
-  /**
-   * Makes one attempt. If it is late, looks for a better node, and gives the attempt up once there is one.
-   * @returns how long the node was silent after its answer was due
-   */
+  /** Makes one attempt. If it is late, looks for a better node, and gives the attempt up once there is one. */
   async #try<C extends Call>(
     node: KnownNode,
     calls: readonly C[],
-    target: Target,
+    delivery: Delivery,
     attempt: Attempt<C>,
-    limitMs: number,
-  ): Promise<number> {
+  ): Promise<void> {
+    const { target, avoided, limitMs } = delivery;
     const dueMs = calls[0]?.waitMs ?? 0;
     const control = new AbortController();
     let waitedMs = 0;
@@ -74,8 +91,9 @@ export class ClusterRouter implements Router {
       const open = calls.filter(isOpen);
       if (open.length === 0) return control.abort('no call waits for it');
       if (waitedMs < lateMs) return;
+      if (waitedMs >= dueMs + lateMs && !this.nodes.canServe(target)) this.#metOutage(null);
       void this.#survey(waitedMs < dueMs ? surveyMs : Math.min(waitedMs / 20, surveyMs));
-      const hasBetter = this.nodes.hasBetter(node, target);
+      const hasBetter = this.nodes.hasBetter(node, target, avoided);
       const isOver = open.every(({ isRepeatable }) => isRepeatable)
         ? hasBetter || waitedMs >= dueMs + limitMs
         : hasBetter && node.failure !== null;
@@ -83,31 +101,49 @@ export class ClusterRouter implements Router {
     }, checkMs);
     for (const call of calls) call.url = node.url;
     try {
-      await attempt(node, control.signal, calls);
+      if (node.mayServeOtherCluster) await this.nodes.confirm(node, control.signal);
+      if (calls.some(isOpen)) await attempt(node, control.signal, calls);
     } catch (error) {
-      for (const call of calls) call.attemptFailed(error as QuorateError);
+      for (const call of calls) call.attemptFailed(error);
       // The answer may have a body that nothing reads.
       control.abort();
     } finally {
       clearInterval(check);
     }
-    return waitedMs - dueMs;
+    if (waitedMs >= dueMs + limitMs) delivery.limitMs *= 2;
+  }
+
+  /** Records what an attempt has shown about its node and the cluster. */
+  #learnFrom(node: KnownNode, calls: readonly Call[], { target, avoided }: Delivery): void {
+    for (const call of calls) {
+      const { failure } = call;
+      if (call.isResolved || (call.isOpen && failure !== null && isVerdict(failure))) {
+        if (target !== 'leader') continue;
+        this.nodes.cluster.choose(node.report);
+        this.#outage.end();
+      } else if (call.isOpen && failure !== null) {
+        this.#metOutage(failure);
+        if (isUnreached(failure, node)) node.failure = failure;
+        else if (failure.about === 'node') avoided.add(node);
+      }
+    }
+  }
+
+  #metOutage(failure: QuorateError | null): void {
+    if (this.#hasReport) this.#outage.met(failure);
   }
 
   /** Rejects the calls for which another attempt is not safe, or would not help. */
-  #endHopeless(calls: readonly Call[], node: KnownNode, target: Target): void {
-    const isUnreached = ({ failure }: Call) =>
-      failure?.url === node.url && unreached.has(failure.code);
-    node.failure = calls.find(isUnreached)?.failure ?? node.failure;
-    const hasBetter = this.nodes.hasBetter(node, target);
+  #endHopeless(calls: readonly Call[], node: KnownNode, hasBetter: boolean): void {
     // If no node has ever answered, the URLs are probably wrong. Waiting would only hide that.
     const isMisdirected = !this.#hasReport && !hasBetter;
     for (const call of calls) {
       const { failure } = call;
       if (failure === null) continue;
       if (!call.isRepeatable) call.reject(failure);
-      else if (isMisdirected && isUnreached(call)) call.reject(this.#noNodeAnswers(failure));
-      else if (!mayHelp(failure, hasBetter)) call.reject(failure);
+      else if (isMisdirected && isUnreached(failure, node)) {
+        call.reject(this.#noNodeAnswers(failure));
+      } else if (!mayHelp(failure, hasBetter)) call.reject(failure);
     }
   }
 
@@ -118,21 +154,33 @@ export class ClusterRouter implements Router {
     return new QuorateError(main.code, failures.map(({ message }) => message).join(' '), main);
   }
 
-  #survey(maxAgeMs: number): Promise<void> {
-    const survey = this.nodes.survey(maxAgeMs);
+  async #survey(maxAgeMs: number): Promise<void> {
+    let survey: Promise<void> | undefined;
+    if (this.#outage.isLong) this.#outage.advance();
+    else survey = this.nodes.survey(maxAgeMs);
     this.#watchProbes();
-    return survey;
+    await survey;
   }
 
   /** Cancels the probes once no call is open, so that a silent node does not keep the process alive. */
   #watchProbes(): void {
-    if (this.#probeWatch !== null || !this.nodes.all.some(({ isProbed }) => isProbed)) return;
+    if (this.#probeWatch !== null) return;
+    if (!this.#outage.isLong && !this.nodes.all.some(({ isProbed }) => isProbed)) return;
     this.#probeWatch = setTimeout(() => {
       this.#probeWatch = null;
-      if ([...this.#deliveries].some((calls) => calls.some(isOpen))) this.#watchProbes();
+      if ([...this.#deliveries].some(({ calls }) => calls.some(isOpen))) this.#watchProbes();
       else for (const node of this.nodes.all) node.cancelProbe();
     }, checkMs);
   }
+}
+
+/** Whether the cluster has judged the request, and so is in service. */
+function isVerdict({ about, retryable }: QuorateError): boolean {
+  return about === 'call' || (about === 'moment' && !retryable);
+}
+
+function isUnreached({ url, code, about }: QuorateError, node: KnownNode): boolean {
+  return url === node.url && about === 'node' && unreached.has(code);
 }
 
 /** Whether another attempt may succeed within the time of a call. */

@@ -1,31 +1,58 @@
-import { NodeStatus } from '@quorate/contract';
-import { hasCode, QuorateError } from '../error.js';
-import { Endpoint } from '../http/endpoint.js';
+import { clusterHeader, NodeStatus } from '@quorate/contract';
+import { asQuorateError, hasCode, QuorateError } from '../error.js';
+import { type Connection, Endpoint, type HttpRequest } from '../http/endpoint.js';
+import type { OwnCluster } from './own-cluster.js';
 
 /** A node that does not report its status in this time counts as unreachable. */
 const probeTimeoutMs = 2000;
 /** After this time, a node without `/batch` may have been upgraded. */
 const upgradeMs = 5000;
+/** Older nodes refuse these on routes that they have. */
+const newerParameters = ['ttlMs', 'lease', 'lock'];
 
 const Report = NodeStatus.pick({
   id: true,
   clusterId: true,
+  firstClusterId: true,
+  commitIndex: true,
   role: true,
   term: true,
   leader: true,
   members: true,
 });
-type Report = Pick<NodeStatus, keyof typeof Report.shape>;
+export type Report = Pick<NodeStatus, keyof typeof Report.shape>;
 
 /** A URL of the cluster, and what the client has last seen there. */
 export class KnownNode extends Endpoint {
   report: Report | null = null;
+  /** When the last probe was answered; null if it has failed. */
+  reportedAt: number | null = null;
   /** The cluster that this node has last named. It stays known while the node returns with an empty volume. */
   clusterId: string | null = null;
   /** Why no node could be reached here; null if one has answered since. */
   failure: QuorateError | null = null;
   #lacksBatchUntil = -Infinity;
   #probe: { readonly ended: Promise<void>; readonly control: AbortController } | null = null;
+
+  /** @param isGiven false for a URL that a member publishes */
+  constructor(
+    url: string,
+    connection: Connection,
+    private readonly cluster: OwnCluster,
+    private readonly isGiven: boolean,
+  ) {
+    super(url, connection);
+  }
+
+  get isOfOtherCluster(): boolean {
+    return this.cluster.isOther(this.report);
+  }
+
+  /** Whether the client has to check the cluster before it sends a request here. */
+  get mayServeOtherCluster(): boolean {
+    const { cluster, report } = this;
+    return cluster.id !== null && (cluster.isOther(report) || !cluster.isCheckedBy(report));
+  }
 
   get isProbed(): boolean {
     return this.#probe !== null;
@@ -44,6 +71,16 @@ export class KnownNode extends Endpoint {
     this.#lacksBatchUntil = performance.now() + upgradeMs;
   }
 
+  override async send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
+    try {
+      return await super.send(this.#namingCluster(request), signal);
+    } catch (error) {
+      const isNewer = newerParameters.some((name) => request.query?.[name] !== undefined);
+      if (isNewer && hasCode(error, 'bad-request')) await this.#refuseIfOlder(signal);
+      throw error;
+    }
+  }
+
   /** Waits for the answer of a route that older nodes lack. */
   async ifUpgraded<T>(answer: Promise<T>): Promise<T> {
     try {
@@ -51,8 +88,8 @@ export class KnownNode extends Endpoint {
     } catch (cause) {
       if (!hasCode(cause, 'not-found')) throw cause;
       this.foundNoBatch();
-      const message = `${this.url} has no transactions, leases, locks or watches. Check the URL, and upgrade all members.`;
-      throw new QuorateError('older-member', message, { url: this.url, cause });
+      const message = `${this.url} has no transactions, expiry, leases, locks or watches. Check the URL, and upgrade all members.`;
+      throw new QuorateError('older-member', message, { about: 'node', url: this.url, cause });
     }
   }
 
@@ -69,6 +106,26 @@ export class KnownNode extends Endpoint {
     this.#probe?.control.abort('cancelled');
   }
 
+  /** The status shows the cluster of any node. A browser cannot send the header to an older node, which does not allow it. */
+  #namingCluster(request: HttpRequest): HttpRequest {
+    const { id } = this.cluster;
+    const isNamed =
+      id !== null && request.path !== '/status' && this.cluster.isCheckedBy(this.report);
+    return isNamed ? { ...request, headers: { ...request.headers, [clusterHeader]: id } } : request;
+  }
+
+  /** A route that came with the newer parameters shows whether the node or the request is at fault. */
+  async #refuseIfOlder(signal: AbortSignal): Promise<void> {
+    try {
+      const leases = await this.ifUpgraded(
+        this.send({ path: '/leases', query: { limit: 1 } }, signal),
+      );
+      await leases.body?.cancel();
+    } catch (error) {
+      if (hasCode(error, 'older-member')) throw error;
+    }
+  }
+
   async #askStatus(control: AbortController): Promise<void> {
     const timer = setTimeout(
       () => control.abort(`silent for ${probeTimeoutMs} ms`),
@@ -77,9 +134,13 @@ export class KnownNode extends Endpoint {
     try {
       this.report = await this.json({ path: '/status' }, Report, control.signal);
       this.clusterId = this.report.clusterId ?? this.clusterId;
+      this.reportedAt = performance.now();
       this.failure = null;
+      this.cluster.learn(this.report, this.isGiven);
     } catch (error) {
-      if (control.signal.reason !== 'cancelled') this.failure = error as QuorateError;
+      if (control.signal.reason === 'cancelled') return;
+      this.reportedAt = null;
+      this.failure = asQuorateError(error, this.url);
     } finally {
       clearTimeout(timer);
       this.#probe = null;

@@ -1,4 +1,3 @@
-import type { QuorateError } from '../error.js';
 import type { KnownNode } from './known-node.js';
 import type { Router } from './router.js';
 
@@ -14,7 +13,7 @@ export function nodeRouter(node: KnownNode): Router {
       try {
         await attempt(node, control.signal, open);
       } catch (error) {
-        for (const call of open) call.attemptFailed(error as QuorateError);
+        for (const call of open) call.attemptFailed(error);
       }
       for (const call of open) if (call.failure !== null) call.reject(call.failure);
     },

@@ -1,21 +1,35 @@
+import { QuorateError } from '../error.js';
+import type { Connection } from '../http/endpoint.js';
 import { baseUrl, isEncrypted, isLoopback } from '../http/urls.js';
 import type { ConnectOptions } from '../options.js';
 import { KnownNode } from './known-node.js';
+import { onAbort } from './on-abort.js';
+import { OwnCluster } from './own-cluster.js';
 
-/** Where a request should go: to the leader or a node that can reach it, or to the first given node that answers. */
-export type Target = 'leader' | 'first';
+/**
+ * Where a request should go. `leader`: to the leader, or a node that can reach it. `freshest`: to the same node, but
+ * the request needs no leader. `first`: to the first given node that answers.
+ */
+export type Target = 'leader' | 'freshest' | 'first';
+
+type Settings = Connection & Pick<ConnectOptions, 'discover'>;
+
+/** How long a report is proof of the cluster of its node. A client in use asks more often. */
+const confirmedMs = 3000;
+const noNodes: ReadonlySet<KnownNode> = new Set();
 
 /** Knows the nodes of a cluster from their status, and chooses one for each attempt. */
 export class Nodes {
+  readonly cluster = new OwnCluster();
   readonly given: readonly KnownNode[];
   /** The members that no given URL leads to, at the URLs that they publish. */
   #published: readonly KnownNode[] = [];
   #surveyedAt = -Infinity;
   #survey: Promise<void> = Promise.resolve();
-  readonly #options: ConnectOptions;
+  readonly #options: Settings;
 
-  constructor(urls: readonly string[], options: ConnectOptions) {
-    this.given = urls.map((url) => new KnownNode(url, options));
+  constructor(urls: readonly string[], options: Settings) {
+    this.given = urls.map((url) => new KnownNode(url, options, this.cluster, true));
     this.#options = options;
   }
 
@@ -23,25 +37,59 @@ export class Nodes {
     return [...this.given, ...this.#published];
   }
 
-  /** Among equally good nodes, the earlier one is chosen. So given URLs come before published ones. */
-  best(target: Target): KnownNode {
-    return this.#usable().reduce((best, node) => (isBetter(node, best, target) ? node : best));
+  /** For each node of the cluster that knows a leader, its URL and the term. */
+  get reportedLeaders(): string[] {
+    const following = this.#reporting().filter(({ leaderTerm }) => leaderTerm > 0);
+    return following.map(({ url, leaderTerm }) => `${url} ${leaderTerm}`);
   }
 
-  hasBetter(present: KnownNode, target: Target): boolean {
-    return isBetter(this.best(target), present, target);
+  /** Whether the last reports show a node that can serve such a request. */
+  canServe(target: Target): boolean {
+    return this.#reporting().some(({ leaderTerm }) => target !== 'leader' || leaderTerm > 0);
+  }
+
+  /** Among equally good nodes, the earlier one is chosen. So given URLs come before published ones. */
+  best(target: Target, avoided = noNodes): KnownNode {
+    return this.#usable().reduce((best, node) =>
+      isBetter(node, best, target, avoided) ? node : best,
+    );
+  }
+
+  hasBetter(present: KnownNode, target: Target, avoided: ReadonlySet<KnownNode>): boolean {
+    const best = this.best(target, avoided);
+    return !(avoided.has(best) && avoided.has(present)) && isBetter(best, present, target, avoided);
+  }
+
+  /** Rejects unless a recent report shows that the node does not belong to another cluster. */
+  async confirm(node: KnownNode, signal: AbortSignal): Promise<void> {
+    const isRecent = () => performance.now() - (node.reportedAt ?? -Infinity) < confirmedMs;
+    if (!isRecent()) {
+      await new Promise<void>((resolve) => {
+        const stopListening = onAbort(signal, resolve);
+        void node.probe().then(stopListening).then(resolve);
+      });
+    }
+    const { url } = node;
+    if (!isRecent()) {
+      throw (
+        node.failure ??
+        new QuorateError('unreachable', `No answer from ${url}.`, { retryable: true, url })
+      );
+    }
+    if (node.isOfOtherCluster) throw this.#wrongCluster(node);
   }
 
   /**
    * Asks all nodes for their status, unless the last survey is younger than `maxAgeMs`. Resolves when a node reports a
    * leader, or when none does. The first survey knows only the given URLs, so a short-lived client uses no others.
    */
-  survey(maxAgeMs: number): Promise<void> {
+  survey(maxAgeMs: number, except?: KnownNode): Promise<void> {
     if (performance.now() - this.#surveyedAt < maxAgeMs) return this.#survey;
     this.#surveyedAt = performance.now();
     this.#followMembers();
     this.#survey = new Promise((resolve) => {
-      const probes = this.all.map(async (node) => {
+      const asked = this.all.filter((node) => node !== except);
+      const probes = asked.map(async (node) => {
         await node.probe();
         if (node.failure === null && node.leaderTerm > 0) resolve();
       });
@@ -57,34 +105,64 @@ export class Nodes {
     if (!isEncrypted(url) && this.given.some((node) => isEncrypted(node.url))) return null;
     // That would be a program on the client's machine, which must not get the token.
     if (isLoopback(url) && !this.given.some((node) => isLoopback(node.url))) return null;
-    return this.all.find((node) => node.url === url) ?? new KnownNode(url, this.#options);
+    return (
+      this.all.find((node) => node.url === url) ??
+      new KnownNode(url, this.#options, this.cluster, false)
+    );
   }
 
   /** From here, a published URL such as localhost:8000 may lead to another cluster. Its node has to name this one. */
   #usable(): readonly KnownNode[] {
+    const { id } = this.cluster;
     const isOwn = ({ clusterId }: KnownNode) =>
-      clusterId !== null && this.given.some((node) => node.clusterId === clusterId);
+      clusterId !== null &&
+      (id === null ? this.given.some((node) => node.clusterId === clusterId) : id === clusterId);
     return [...this.given, ...this.#published.filter(isOwn)];
   }
 
+  #reporting(): KnownNode[] {
+    return this.#usable().filter((node) => node.reportedAt !== null && !node.isOfOtherCluster);
+  }
+
+  /** When every URL leads to a cluster with other data, waiting does not help. */
+  #wrongCluster({ url, report }: KnownNode): QuorateError {
+    const { cluster } = this;
+    const isFinal =
+      this.#reporting().length === 0 &&
+      this.given.every((node) => node.reportedAt !== null && cluster.isUnrelated(node.report));
+    const message = `${url} belongs to the cluster ${report?.clusterId}, which does not continue this client's cluster ${cluster.id}. To use that cluster, connect again or restart the program.`;
+    const about = isFinal ? 'call' : 'node';
+    return new QuorateError('wrong-cluster', message, { about, retryable: !isFinal, url });
+  }
+
   #followMembers(): void {
-    const members = this.best('leader').report?.members;
-    if (members === undefined || members.length === 0) return;
+    const best = this.best('leader');
+    const members = best.report?.members ?? [];
+    if (members.length === 0 || best.isOfOtherCluster) return;
     this.#published = members.flatMap(({ id, url }) => {
       const published = this.publishedAt(url);
       const leadsThere = (node: KnownNode) =>
-        node === published || (node.report?.id === id && node.failure === null);
+        node === published ||
+        (node.report?.id === id && node.failure === null && !node.isOfOtherCluster);
       return published === null || this.given.some(leadsThere) ? [] : published;
     });
   }
 }
 
-function isBetter(one: KnownNode, other: KnownNode, target: Target): boolean {
+function isBetter(
+  one: KnownNode,
+  other: KnownNode,
+  target: Target,
+  avoided: ReadonlySet<KnownNode>,
+): boolean {
   const lead = (merit: (node: KnownNode) => number | boolean) =>
     Number(merit(one)) - Number(merit(other));
-  // A refusal, for example of the token, is more useful than no answer.
+  // A refusal, for example of the token or by another cluster, is more useful than no answer.
   const inReach =
-    lead((node) => node.failure === null) || lead((node) => node.failure?.status !== null);
+    lead((node) => node.failure === null) ||
+    lead((node) => node.failure?.status !== null) ||
+    lead((node) => !node.isOfOtherCluster) ||
+    lead((node) => !avoided.has(node));
   if (inReach !== 0 || target === 'first') return inReach > 0;
   // A paused or cut-off leader still claims to lead, but the other nodes report a later term.
   const inQuality =

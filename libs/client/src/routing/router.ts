@@ -3,8 +3,7 @@ import type { KnownNode } from './known-node.js';
 import type { Target } from './nodes.js';
 
 /**
- * Sends open calls to a node, and resolves each or records its failure. A rejection, always with a `QuorateError`,
- * is the failure of all of them.
+ * Sends open calls to a node, and resolves each or records its failure. A rejection is the failure of all of them.
  */
 export type Attempt<C> = (
   node: KnownNode,

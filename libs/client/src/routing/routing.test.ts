@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import type { Client } from '../client.js';
 import { connect, connectNode } from '../connect.js';
 import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 
@@ -77,6 +78,62 @@ describe('the client', () => {
     expect(cluster.to('POST /sessions').length).toBeLessThan(160);
   });
 
+  it('waits for an election when its first URL leads to a removed member', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ node, route }) => {
+      if (route === 'GET /status') return cluster.status(node, { role: 'follower', leader: null });
+      return node === 'n1'
+        ? refusal(503, 'removed')
+        : refusal(503, 'no-leader', { retryable: true });
+    };
+    const call = cluster.connect().set('a', '1');
+    expect(await after(2000, call)).toBe('open');
+    cluster.intercept = ({ node, route }) =>
+      node === 'n1' && route !== 'GET /status' ? refusal(503, 'removed') : undefined;
+    expect(await after(300, call)).toMatchObject({ index: 1 });
+  });
+
+  it('fails after one attempt at each node if no node will ever serve the call', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ route }) => (route === 'GET /kv' ? refusal(503, 'removed') : undefined);
+    expect(await after(0, cluster.connect().get('a'))).toMatchObject({ code: 'removed' });
+    expect(cluster.to('GET /kv').map(({ node }) => node)).toEqual(['n2', 'n1', 'n3']);
+  });
+
+  it.each([404, 500])("repeats a write after a proxy's own %i", async (status) => {
+    const cluster = new FakeCluster();
+    const db = await inUse(cluster, 'http://n1', { discover: false });
+    cluster.answer('POST /batch', new Response('<html>', { status }));
+    expect(await after(100, db.set('a', '1'))).toMatchObject({ index: 1 });
+  });
+
+  it('does not repeat a request that is too long for a proxy', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('GET /kv', new Response('<html>', { status: 414 }));
+    expect(await after(0, cluster.connect().get('a'))).toMatchObject({
+      about: 'call',
+      status: 414,
+    });
+  });
+
+  it.each([connect, connectNode])(
+    'keeps an unexpected exception as the cause (%#)',
+    async (open) => {
+      const cluster = new FakeCluster();
+      const cause = new RangeError('A bug.');
+      const safeParse = () => {
+        throw cause;
+      };
+      const db = open('http://n1', { fetch: cluster.fetch });
+      const error = await after(
+        0,
+        db.request({ method: 'POST', path: '/snapshot' }, { safeParse }),
+      );
+      expect(error).toMatchObject({ code: 'unexpected', outcome: 'unknown', cause });
+      expect(String(error)).toContain('RangeError: A bug.');
+    },
+  );
+
   it('does not repeat a removal of a prefix that may have been applied', async () => {
     const cluster = new FakeCluster();
     cluster.answer('DELETE /kv', refusal(504, 'deadline', { retryable: true, outcome: 'unknown' }));
@@ -109,6 +166,38 @@ describe('the client', () => {
     const node = connectNode('http://n1', { fetch: cluster.fetch });
     expect(await after(1000, node.set('a', '1'))).toMatchObject({ code: 'no-leader', status: 503 });
     expect(cluster.received).toHaveLength(1);
+  });
+});
+
+describe('a parameter that a node refuses', () => {
+  const fence = { lock: 'a', token: 1 };
+  const calls: [string, (db: Client) => Promise<unknown>][] = [
+    ['ttlMs', (db) => db.set('a', '1', { ttlMs: 1000 })],
+    ['once()', (db) => db.once('a')],
+    ['lease', (db) => db.set('a', '1', { lease: 1 })],
+    ['the fence of a removal', (db) => db.remove('a', { fence })],
+    ['the fence of a prefix', (db) => db.removePrefix('a', { fence })],
+  ];
+
+  it.each(calls)('gives older-member for %s if the node is older', async (_, call) => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ route }) => {
+      if (route === 'GET /status') return undefined;
+      return route.endsWith(' /kv') ? refusal(400, 'bad-request') : refusal(404, 'not-found');
+    };
+    for (const db of [cluster.connect(), connectNode('http://n1', { fetch: cluster.fetch })]) {
+      expect(await after(100, call(db))).toMatchObject({
+        code: 'older-member',
+        outcome: 'not-applied',
+      });
+    }
+  });
+
+  it('stays a bad request if the node has leases', async () => {
+    const cluster = new FakeCluster();
+    cluster.answer('DELETE /kv', refusal(400, 'bad-request'));
+    const call = cluster.connect().removePrefix('a', { fence });
+    expect(await after(100, call)).toMatchObject({ code: 'bad-request' });
   });
 });
 

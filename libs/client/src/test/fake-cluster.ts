@@ -68,6 +68,8 @@ export class FakeCluster {
     return Response.json({
       id,
       clusterId: 'ours',
+      firstClusterId: 'ours',
+      commitIndex: 1,
       role: id === this.leader ? 'leader' : 'follower',
       term: this.term,
       leader: member(this.leader),

@@ -1,5 +1,5 @@
 import { type Cursor, cursorText } from '@quorate/contract';
-import { isPassing, type QuorateError } from '../error.js';
+import { asQuorateError, isPassing, type QuorateError } from '../error.js';
 import { callAlone, type Router } from '../routing/router.js';
 import { readEvents, type Received } from './read-events.js';
 import { unionOf } from './selections.js';
@@ -48,7 +48,7 @@ export class SharedStream {
   async #run(): Promise<void> {
     const { signal } = this.#closed;
     while (!signal.aborted) {
-      await this.#follow(signal).catch((error: unknown) => this.#lost(error as QuorateError));
+      await this.#follow(signal).catch((error: unknown) => this.#lost(asQuorateError(error, null)));
       if (this.subscriptions.size > 0) await pause(this.#failures++);
     }
   }
@@ -110,6 +110,6 @@ function lower(one: Cursor | null, other: Cursor | null): Cursor | null {
 
 /** The random part keeps many clients from returning at the same moment. */
 function pause(failures: number): Promise<void> {
-  const ms = Math.min(50 * 2 ** failures, maxPauseMs) * Math.random();
+  const ms = Math.min(32 * 2 ** failures, maxPauseMs) * (0.5 + Math.random() / 2);
   return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -1,11 +1,6 @@
-import type { WatchEvent as SentEvent } from '@quorate/contract';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { after, errorBody, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
-
-const textOf = (event: SentEvent) =>
-  `event: ${event.type}\ndata: ${JSON.stringify(event)}\n${'index' in event ? `id: ours:${event.index}\n` : ''}\n`;
-const reset = (index: number) =>
-  textOf({ type: 'reset', index, reason: 'start', items: [], locks: [] });
+import { collect, reset, Stream, textOf } from '../test/fake-stream.js';
 
 function change(index: number, keys: string[], value = 'ü'): string {
   const found = { value, encoding: 'utf8', index, createdIndex: 1, version: 1 } as const;
@@ -14,32 +9,6 @@ function change(index: number, keys: string[], value = 'ü'): string {
     index,
     changes: keys.map((key) => ({ type: 'set', key, ...found })),
   });
-}
-
-/** The node's end of a stream. */
-class Stream {
-  isOpen = true;
-  #control!: ReadableStreamDefaultController<Uint8Array>;
-  readonly response = new Response(
-    new ReadableStream<Uint8Array>({
-      start: (control) => void (this.#control = control),
-      cancel: () => void (this.isOpen = false),
-    }),
-    { headers: { 'content-type': 'text/event-stream' } },
-  );
-
-  constructor(readonly query: URLSearchParams) {}
-
-  async send(text: string | Uint8Array): Promise<void> {
-    this.#control.enqueue(Buffer.from(text));
-    await vi.advanceTimersByTimeAsync(10);
-  }
-
-  async cut(): Promise<void> {
-    this.isOpen = false;
-    this.#control.close();
-    await vi.advanceTimersByTimeAsync(1000);
-  }
 }
 
 function setUp() {
@@ -55,15 +24,6 @@ function setUp() {
   const last = () => streams.at(-1)!;
   const open = () => streams.filter(({ isOpen }) => isOpen);
   return { cluster, db: cluster.connect(), refusals, last, open };
-}
-
-async function collect<T>(loop: AsyncIterable<T>) {
-  const seen: T[] = [];
-  const ended = (async () => {
-    for await (const one of loop) seen.push(one);
-  })().catch((error: unknown) => error);
-  await vi.advanceTimersByTimeAsync(10);
-  return { seen, ended };
 }
 
 it('a stream that is cut at any byte resumes with the whole entry, once', async () => {

@@ -1,0 +1,132 @@
+import { describe, expect, it, vi } from 'vitest';
+import { after, FakeCluster, type Received, refusal, systemError } from '../test/fake-cluster.js';
+import { collect, Stream } from '../test/fake-stream.js';
+
+const noLeader = () => refusal(503, 'no-leader', { retryable: true });
+const leaderless = (cluster: FakeCluster, node: string) =>
+  cluster.status(node, { role: 'follower', leader: null });
+const later = (ms: number, answer: Response) =>
+  new Promise<Response>((resolve) => setTimeout(() => resolve(answer), ms));
+
+type Fault = (cluster: FakeCluster, request: Received) => ReturnType<FakeCluster['intercept']>;
+const faults: Record<string, Fault> = {
+  'all nodes are down': () => systemError('ECONNREFUSED'),
+  'all nodes are silent': () => 'silence',
+  'a proxy answers 404': () => new Response('<html>', { status: 404 }),
+  'there is no leader': (cluster, { node, route }) =>
+    route === 'GET /status' ? leaderless(cluster, node) : noLeader(),
+  'the nodes wait for a leader': (cluster, { node, route }) =>
+    route === 'GET /status' ? leaderless(cluster, node) : later(5000, noLeader()),
+};
+
+/** A client with ten watches, and five loops that write. */
+async function busyClient(cluster: FakeCluster, urls?: string) {
+  const db = cluster.connect(urls, { discover: false });
+  const streams: Stream[] = [];
+  const healthy = ({ route }: Received) =>
+    route === 'GET /watch'
+      ? streams[streams.push(new Stream(new URLSearchParams())) - 1]?.response
+      : undefined;
+  cluster.intercept = healthy;
+  for (let i = 0; i < 10; i++) await collect(db.watch(`${i}/`));
+  const writes = { done: 0 };
+  const write = (): void =>
+    void db
+      .set('a', '1')
+      .then(() => writes.done++, String)
+      .then(() => setTimeout(write, 100));
+  for (let i = 0; i < 5; i++) setTimeout(write, i * 20);
+  await vi.advanceTimersByTimeAsync(100);
+  return { streams, healthy, writes };
+}
+
+describe.each(Object.entries(faults))('when %s for long', (_, fault) => {
+  it.each([
+    ['http://n1,http://n2,http://n3', 3],
+    ['http://n1', 1],
+  ])(
+    'a client of %s sends each node about one request a second, and then returns',
+    async (urls, nodes) => {
+      const cluster = new FakeCluster();
+      const { streams, healthy, writes } = await busyClient(cluster, urls);
+      cluster.intercept = (request) => fault(cluster, request);
+      for (const stream of streams) void stream.cut();
+      await vi.advanceTimersByTimeAsync(20_000);
+      cluster.received.length = 0;
+      await vi.advanceTimersByTimeAsync(40_000);
+      expect(cluster.received.length / 40 / nodes).toBeLessThan(1.2);
+      expect(cluster.received.length / 40 / nodes).toBeGreaterThan(0.3);
+
+      writes.done = 0;
+      cluster.intercept = healthy;
+      await vi.advanceTimersByTimeAsync(3500);
+      expect(writes.done).toBeGreaterThan(0);
+      await vi.advanceTimersByTimeAsync(6000);
+      expect(streams.filter(({ isOpen }) => isOpen)).toHaveLength(10);
+    },
+  );
+});
+
+describe('in a long outage', () => {
+  async function longOutage(fault: string) {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(0, db.get('a'));
+    cluster.intercept = (request) => faults[fault]!(cluster, request);
+    const waiting = db.get('a', { timeoutMs: 60_000 });
+    await after(10_000, waiting);
+    return { cluster, db, waiting };
+  }
+
+  it('the pauses differ, so that clients do not return together', async () => {
+    const { cluster } = await longOutage('all nodes are down');
+    const times: number[] = [];
+    cluster.intercept = ({ node }) => {
+      if (node === 'n3') times.push(performance.now());
+      return systemError('ECONNREFUSED');
+    };
+    await vi.advanceTimersByTimeAsync(30_000);
+    expect(new Set(times.slice(1).map((time, i) => time - times[i]!)).size).toBeGreaterThan(2);
+  });
+
+  it('a call that never gets its turn reports the cause, and has changed nothing', async () => {
+    const { db } = await longOutage('there is no leader');
+    const error = await after(200, db.set('a', '1', { timeoutMs: 100 }));
+    expect(error).toMatchObject({ code: 'no-leader', outcome: 'not-applied' });
+  });
+
+  it('calls that need no leader do not wait', async () => {
+    const { cluster, db } = await longOutage('there is no leader');
+    const { intercept } = cluster;
+    cluster.intercept = (request) =>
+      request.query.includes('local') ? undefined : intercept(request);
+    for (let i = 0; i < 3; i++)
+      expect(await after(0, db.get('a', { consistency: 'local' }))).toBe('a');
+  });
+
+  it('all calls continue within a round of its end, and the next failover is fast again', async () => {
+    const { cluster, db, waiting } = await longOutage('all nodes are down');
+    cluster.intercept = () => undefined;
+    expect(await after(1400, Promise.all([waiting, db.get('b')]))).toEqual(['a', 'b']);
+    cluster.answer('GET /kv', noLeader(), noLeader());
+    expect(await after(50, db.get('a'))).toBe('a');
+  });
+
+  it('no timer is left when the last call has ended', async () => {
+    const { waiting } = await longOutage('all nodes are down');
+    expect(await after(50_200, waiting)).toMatchObject({ code: 'unreachable' });
+    expect(vi.getTimerCount()).toBe(0);
+  });
+});
+
+it('a call that the nodes refuse for long is repeated slowly, and does not delay other calls', async () => {
+  const cluster = new FakeCluster();
+  cluster.intercept = ({ query }) =>
+    query.includes('refused') ? refusal(429, 'overloaded', { retryable: true }) : undefined;
+  const db = cluster.connect();
+  await after(10_000, db.get('refused', { timeoutMs: 60_000 }));
+  cluster.received.length = 0;
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(cluster.received.length / 20 / 3).toBeLessThan(1.3);
+  expect(await after(0, db.get('a'))).toBe('a');
+});

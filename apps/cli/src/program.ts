@@ -1,5 +1,4 @@
 import { connect } from '@quorate/client';
-import { clientToken } from '@quorate/http';
 import { Command, CommanderError, Option } from 'commander';
 import manifest from '../package.json' with { type: 'json' };
 import { addClientCommands, type WithClient } from './client-commands.js';
@@ -12,6 +11,7 @@ import { addInitCommand } from './init/init-command.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
 import { checkSeparator } from './lock/check-separator.js';
 import { millisecondsIn, urlsIn } from './option-values.js';
+import { tokenIn } from './token.js';
 
 /** Everything that the commands need from the process. Tests replace it. */
 export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
@@ -116,7 +116,7 @@ function withClientOf(program: Command, io: ProcessIo): WithClient {
         timeout = defaultTimeoutMs,
         json = false,
       } = program.opts<GlobalOptions>();
-      const client = connect(url, { token: clientToken(tokenFile), timeoutMs: timeout });
+      const client = connect(url, { token: tokenIn(tokenFile), timeoutMs: timeout });
       try {
         await command({ ...io, client, json }, ...args);
       } finally {

@@ -1,6 +1,6 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
@@ -114,6 +114,19 @@ it('an answer of another server is an error, and never a value', async () => {
   const file = 'backup-of-another-server';
   expect(await quorate(['snapshot', join(dir, file)], { urls })).toMatchObject({ code: 1, errors });
   expect(await readdir(dir)).not.toContain(file);
+});
+
+it('reads --token-file again after a refusal, so a command outlasts a rotation', async () => {
+  const file = join(emptyFolder(), 'token');
+  await writeFile(file, 'old\n');
+  let valid = 'old';
+  const urls = await serving((request, response) => {
+    if (request.url === '/batch' && valid === 'old') writeFileSync(file, (valid = 'new'));
+    if (request.headers.authorization === `Bearer ${valid}`) passOn(request, response, url);
+    else refuse(response, 401, 'unauthorized');
+  });
+  const set = await quorate(['set', 'rotated', '1', '--token-file', file], { urls });
+  expect([set.code, valid]).toEqual([0, 'new']);
 });
 
 it('sends the token in --token-file, and a refusal says how to send one', async () => {

@@ -100,8 +100,9 @@ describe('in a long outage', () => {
     const { intercept } = cluster;
     cluster.intercept = (request) =>
       request.query.includes('local') ? undefined : intercept(request);
-    for (let i = 0; i < 3; i++)
+    for (let i = 0; i < 3; i++) {
       expect(await after(0, db.get('a', { consistency: 'local' }))).toBe('a');
+    }
   });
 
   it('all calls continue within a round of its end, and the next failover is fast again', async () => {

@@ -8,7 +8,7 @@ export class Report {
   constructor(private readonly stock: Stock) {}
 
   @Cron(process.env.REPORT_CRON ?? '0 * * * *')
-  @OncePerCluster()
+  @OncePerCluster('report')
   async print() {
     console.log('In stock:', await this.stock.read((state) => state));
   }

@@ -164,6 +164,7 @@ export type {
   Transport,
   TransportHandler,
 } from './transport/transport.js';
+export type { Period } from './node/once-per-period.js';
 export type { Leading } from './node/while-leading.js';
 export { inMemory, type Placement } from './placement/in-memory.js';
 export type { Migration, MigrationDetails, ReplicatedOptions } from './typed/definition.js';

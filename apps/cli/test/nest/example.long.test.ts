@@ -1,45 +1,16 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../../tools/lib/free-ports.mjs';
 import { run } from '../installation.js';
+import { exampleInstaller } from './install-example.js';
 import { Replica } from './replica.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const until = (holds: () => unknown) => vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
-let dir: string;
-let packed: string;
-
-beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-nest-'));
-  packed = join(dir, run('npm', ['pack', '--silent', '--pack-destination', dir], root).trim());
-});
-afterAll(() => rmSync(dir, { recursive: true }));
-
-/** Installs the example with the packed package and this version of Nest, and builds it. */
-function install(nest: number, schedule: number): string {
-  const project = join(dir, `nest-${nest}`);
-  cpSync(join(root, 'examples/nest'), project, { recursive: true });
-  const replace = (name: string, pattern: RegExp, text: string) =>
-    writeFileSync(
-      join(project, name),
-      readFileSync(join(project, name), 'utf8').replace(pattern, text),
-    );
-  replace(
-    'package.json',
-    /(?<=nestjs\/(common|core|platform-express|testing)": ")[^"]+/g,
-    `${nest}`,
-  );
-  replace('package.json', /(?<=nestjs\/schedule": ")[^"]+/, `${schedule}`);
-  // As in the projects that version 10 makes.
-  if (nest === 10) replace('tsconfig.json', /nodenext/, 'commonjs');
-  run('npm', ['install', '--loglevel=error', '--prefer-offline', '--no-audit', packed], project);
-  run('npm', ['run', 'build'], project);
-  return project;
-}
+const install = exampleInstaller();
 
 describe.each([
   { nest: 10, schedule: 4 },

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 
 /** Sets the clock ahead, and marks what a job prints with the second in which its timer fired. */
-const program = `
+export const program = `
   const now = Date.now;
   Date.now = () => now() + Number(process.env.CLOCK_AHEAD_MS);
   const second = new (require('node:async_hooks').AsyncLocalStorage)();
@@ -27,13 +27,15 @@ export class Replica {
   constructor(
     private readonly cwd: string,
     private readonly env: { PORT: string; RAFT_NODE_ID?: string } & Record<string, string>,
+    /** For Node.js. They must run `program`. */
+    private readonly args = ['-e', program],
   ) {
     this.start();
   }
 
   start(): void {
     const env = { CLOCK_AHEAD_MS: '0', REPORT_CRON: '* * * * * *', ...this.env };
-    const child = spawn(process.execPath, ['-e', program], {
+    const child = spawn(process.execPath, this.args, {
       cwd: this.cwd,
       env,
       stdio: ['ignore', 'pipe', 'inherit'],

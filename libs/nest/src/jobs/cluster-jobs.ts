@@ -1,6 +1,8 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
+import type { Period } from '@quorate/raft';
 import { NodeHost } from '../lifecycle/node-host.js';
+import { jobName } from './job-name.js';
 import { type Guard, markedMethodsOf } from './once-per-cluster.js';
 import { isRegistry, periodOf } from './schedule.js';
 
@@ -25,15 +27,13 @@ export class ClusterJobs implements OnModuleInit {
     const byName = new Map<string, unknown>();
     for (const instance of instances) {
       for (const marked of markedMethodsOf(instance)) {
-        const { constructor } = instance;
-        const { key, guards, name = `${constructor.name}.${String(key)}` } = marked;
+        const name = jobName(instance, marked);
         if ((byName.get(name) ?? marked) !== marked) {
           throw new Error(`Two jobs are named ${name}. Pass another name to @OncePerCluster.`);
         }
         byName.set(name, marked);
-        const period = periodOf(name, Reflect.get(instance, key) as object, registries);
-        // Without a scheduler, as in a unit test, there are only direct calls.
-        guards.set(instance, registries.length === 0 ? (run) => run() : this.#guard(name, period));
+        const period = periodOf(name, Reflect.get(instance, marked.key) as object, registries);
+        marked.guards.set(instance, this.#guard(period, registries.length > 0));
       }
     }
   }
@@ -43,16 +43,26 @@ export class ClusterJobs implements OnModuleInit {
     await Promise.allSettled(this.#running);
   }
 
-  #guard(name: string, period: () => number): Guard {
-    return (run) => {
+  #guard(period: () => Period, hasScheduler: boolean): Guard {
+    return async (run) => {
+      // As in a unit test: there are only direct calls, and no other replica can make one.
+      if (!hasScheduler && (await this.#isAlone())) return run();
       // Leaves the run to a replica that can finish it.
       if (this.host.isStopping) return undefined;
       const running: Promise<unknown> = this.host.node
-        .once(`${name} until ${period()}`, { timeoutMs: claimTimeoutMs })
-        .then((isFirst) => (isFirst ? run() : undefined))
+        .oncePerPeriod(period(), run, { timeoutMs: claimTimeoutMs })
         .finally(() => this.#running.delete(running));
       this.#running.add(running);
       return running;
     };
+  }
+
+  async #isAlone(): Promise<boolean> {
+    const { node } = this.host;
+    // A node knows no members until its cluster is founded.
+    if (node.status.configuration.members.length === 0) {
+      await node.barrier({ timeoutMs: claimTimeoutMs });
+    }
+    return node.status.configuration.members.length === 1;
   }
 }

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Cron, Interval, ScheduleModule } from '@nestjs/schedule';
+import type { LoggerService, Type } from '@nestjs/common';
+import { Cron, Interval, ScheduleModule, SchedulerRegistry } from '@nestjs/schedule';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { OncePerCluster, RaftModule } from '../index.js';
+import { OncePerCluster, RaftModule, RaftService } from '../index.js';
 import { members, start } from '../test/application.js';
 
 class Jobs {
@@ -29,22 +30,45 @@ class Jobs {
   }
 }
 
+/** One replica of a cluster for each class. */
+async function replicasOf<T extends object>(classes: readonly Type<T>[], hasScheduler = true) {
+  const all = members(...classes.map((_, i) => `n${i}`));
+  const replicas = [];
+  for (const [i, jobs] of classes.entries()) {
+    const { app, close } = await start({
+      imports: [...(hasScheduler ? [ScheduleModule.forRoot()] : []), RaftModule.forRoot(all[i])],
+      providers: [jobs],
+    });
+    replicas.push({ jobs: app.get<T>(jobs), node: app.get(RaftService).node, close });
+  }
+  return replicas;
+}
+
+/** Calls a job as its timer would. A time without a date is on the first day of 2030. */
+function at<T>(time: string, call: () => T): T {
+  onTestFinished(() => void vi.useRealTimers());
+  vi.setSystemTime(time.includes('T') ? `${time}Z` : `2030-01-01T${time}Z`);
+  return call();
+}
+
+/** A class with the job `job`. Its timer does not run. */
+function withCron(cronTime: string, options = {}, work = (): unknown => 'ran') {
+  class Scheduled {
+    @Cron(cronTime, { disabled: true, timeZone: 'UTC', ...options })
+    @OncePerCluster('job')
+    run() {
+      return Promise.resolve(work());
+    }
+  }
+  return Scheduled;
+}
+
 test.each(['above', 'below', 'interval'] as const)(
   'one replica runs each period, however late the other fires: %s',
   async (method) => {
-    const replicas: Jobs[] = [];
-    for (const options of members('a', 'b')) {
-      const { app } = await start({
-        imports: [ScheduleModule.forRoot(), RaftModule.forRoot(options)],
-        providers: [Jobs],
-      });
-      replicas.push(app.get(Jobs));
-    }
-    onTestFinished(() => void vi.useRealTimers());
-    const fire = (replica: number, time: string) => {
-      vi.setSystemTime(`2030-01-01T${time}Z`);
-      return replicas[replica]![method]();
-    };
+    const replicas = await replicasOf([Jobs, Jobs]);
+    const fire = (replica: number, time: string) =>
+      at(time, () => replicas[replica]!.jobs[method]());
     expect(await fire(0, '10:00:00')).toBe('ran');
     expect(await fire(1, '10:00:07')).toBeUndefined();
     expect(await fire(1, '11:00:00')).toBe('ran');
@@ -52,6 +76,98 @@ test.each(['above', 'below', 'interval'] as const)(
     expect(await fire(0, '11:00:01')).toBeUndefined();
   },
 );
+
+test('while a release changes a schedule, each scheduled time runs once', async () => {
+  const [older, newer] = await replicasOf([withCron('0 * * * *'), withCron('*/30 * * * *')]);
+  expect(await at('10:00:00', () => older!.jobs.run())).toBe('ran');
+  expect(await at('10:00:00', () => newer!.jobs.run())).toBeUndefined();
+  expect(await at('10:30:00', () => newer!.jobs.run())).toBe('ran');
+  expect(await at('11:00:00', () => newer!.jobs.run())).toBe('ran');
+  expect(await at('11:00:00', () => older!.jobs.run())).toBeUndefined();
+});
+
+test.each([
+  ['* * * * * *', {}, '10:00:05.999', '2030-01-01T10:00:05'],
+  ['* * 9 * * *', {}, '23:00:00', '2030-01-01T09:59:59'],
+  ['0 0 29 2 *', {}, '10:00:00', '2028-02-29T00:00:00'],
+  ['0 9 * * *', { timeZone: 'Asia/Kolkata' }, '03:30:02', '2030-01-01T03:30:00'],
+  ['0 9 * * *', { timeZone: undefined, utcOffset: 120 }, '06:00:00', '2029-12-31T07:00:00'],
+  ['0 * * * *', { timeZone: 'Europe/Berlin' }, '2030-03-31T01:00:09', '2030-03-31T01:00:00'],
+  ['0 * * * *', { timeZone: 'Europe/Berlin' }, '2030-10-27T00:00:09', '2030-10-27T00:00:00'],
+  ['0 * * * *', { timeZone: 'Europe/Berlin' }, '2030-10-27T01:00:09', '2030-10-27T01:00:00'],
+])('the schedule %s with %j, called at %s, claims the run of %s', async (cron, zone, now, due) => {
+  const [replica] = await replicasOf([withCron(cron, zone)]);
+  const claim = vi.spyOn(replica!.node, 'oncePerPeriod').mockResolvedValue(undefined);
+  await at(now, () => replica!.jobs.run());
+  expect(claim.mock.calls[0]?.[0].start).toBe(Date.parse(`${due}Z`));
+});
+
+test('with waitForCompletion, no replica begins a run while another one is in its run', async () => {
+  const ends: ((result: string) => void)[] = [];
+  const options = { waitForCompletion: true };
+  const slow = withCron('0 * * * *', options, () => new Promise((end) => ends.push(end)));
+  const [one, other] = await replicasOf([slow, withCron('0 * * * *', options)]);
+  await one!.node.barrier({ timeoutMs: 30_000 });
+  const first = at('10:00:00', () => one!.jobs.run());
+  await vi.waitUntil(() => ends.length > 0, 30_000);
+  expect(await at('11:00:00', () => other!.jobs.run())).toBeUndefined();
+  ends[0]!('ended');
+  expect(await first).toBe('ended');
+  expect(await at('12:00:00', () => other!.jobs.run())).toBe('ran');
+});
+
+test('a replica that is stopping leaves a run to the others', async () => {
+  const results: unknown[] = [];
+  class Stopping extends withCron('0 * * * *') {
+    async beforeApplicationShutdown() {
+      results.push(await at('10:00:00', () => this.run()));
+      results.push(await at('10:00:00', () => other!.jobs.run()));
+    }
+  }
+  const [stopping, other] = await replicasOf([Stopping, withCron('0 * * * *')]);
+  await stopping!.close();
+  expect(results).toEqual([undefined, 'ran']);
+});
+
+test('without a scheduler, a single node runs each call, and a cluster runs no period twice', async () => {
+  const [alone] = await replicasOf([Jobs], false);
+  expect([await alone!.jobs.above(), await alone!.jobs.above()]).toEqual(['ran', 'ran']);
+  const [one, other] = await replicasOf([Jobs, Jobs], false);
+  await expect(one!.jobs.above()).rejects.toThrow('Import ScheduleModule');
+  expect(await at('10:00:00', () => one!.jobs.interval())).toBe('ran');
+  expect(await at('10:00:00', () => other!.jobs.interval())).toBeUndefined();
+});
+
+test('the scheduler is found after a bundler has renamed its class', async () => {
+  const { name } = SchedulerRegistry;
+  Object.defineProperty(SchedulerRegistry, 'name', { value: 'e' });
+  onTestFinished(() => void Object.defineProperty(SchedulerRegistry, 'name', { value: name }));
+  const [replica] = await replicasOf([Jobs]);
+  expect(await at('10:00:00', () => replica!.jobs.above())).toBe('ran');
+  expect(await at('10:00:00', () => replica!.jobs.above())).toBeUndefined();
+});
+
+test('a job that is named after a minified class gets a warning', async () => {
+  class T {
+    @Interval(3_600_000)
+    @OncePerCluster()
+    unnamed() {
+      return 'ran';
+    }
+
+    @Interval(3_600_000)
+    @OncePerCluster('named')
+    named() {
+      return 'ran';
+    }
+  }
+  const warn = vi.fn<LoggerService['warn']>();
+  const logger = { log: vi.fn(), error: vi.fn(), warn };
+  await start({ imports: [RaftModule.forTest()], providers: [T, Jobs] }, logger);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining("@OncePerCluster('unnamed')"), 'Raft'],
+  ]);
+});
 
 test('a shutdown waits for a run that the scheduler has started', async () => {
   const steps: string[] = [];

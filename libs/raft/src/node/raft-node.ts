@@ -9,6 +9,7 @@ import type { Features } from './features/features.js';
 import { LogView } from './log-view.js';
 import { plainOptions, readOptions, warnOfUnknown } from './mistakes.js';
 import { NodeParts } from './node-parts.js';
+import { oncePerPeriod, type Period } from './once-per-period.js';
 import type {
   BootstrapOptions,
   CallOptions,
@@ -161,6 +162,20 @@ export class RaftNode<Result> implements AsyncDisposable {
    */
   once(key: string, options: CallOptions = {}): Promise<boolean> {
     return this.parts.sessions.claim(key, options, this.features);
+  }
+
+  /**
+   * Runs `work` for at most one of all calls with this job and start, at any node, however long the period is. Resolves
+   * with its result, or with undefined if it does not run here. `raftExtensions.features` must list `once` and
+   * `once-per-period`, as it does for typed state. `options` apply to each step of the claim, and not to the work.
+   * @throws what `work` throws, or RaftError. With the outcome `unknown`, the run may be lost.
+   */
+  oncePerPeriod<T>(
+    period: Period,
+    work: () => T | Promise<T>,
+    options: CallOptions = {},
+  ): Promise<T | undefined> {
+    return oncePerPeriod(this, this.parts, period, work, options);
   }
 
   /**

@@ -3,6 +3,7 @@ import type { LogIndex } from '../core/entry.js';
 import { CannotApplyError, RefusedCommandError } from '../errors.js';
 import { actionFeature, changesFeature } from '../node/features/support.js';
 import { onceFeature } from '../node/sessions/claims.js';
+import { oncePerPeriodFeature } from '../node/sessions/jobs.js';
 import type { KeyStore } from '../node/sessions/keyed-results.js';
 import type { Command, Restoration, StateMachine } from '../node/state-machine.js';
 import { copy } from '../values/copy.js';
@@ -44,7 +45,7 @@ export class TypedMachine implements StateMachine<TypedResult> {
 
   constructor(readonly definition: Definition) {
     const actions = Array.from(definition.actions.keys(), actionFeature);
-    this.features = [onceFeature, changesFeature, ...actions];
+    this.features = [onceFeature, oncePerPeriodFeature, changesFeature, ...actions];
     this.stored = new StoredState(definition.initial);
     this.oldCalls = new OldCalls(definition, this.stored, this.listeners);
   }

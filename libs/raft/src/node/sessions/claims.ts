@@ -1,3 +1,5 @@
+import { randomUUID } from '../../platform.js';
+import { fingerprintOf } from './kept-result.js';
 import type { SessionRules } from './session-rules.js';
 
 /** Older programs would skip a claim, so claims wait for this feature. */
@@ -11,7 +13,11 @@ export interface Claim {
   readonly since: number;
 }
 
-/** The keys of `RaftNode.once`, oldest first. They are apart from idempotency keys, which could push them out. */
+export function newClaimant(): number {
+  return fingerprintOf(Buffer.from(randomUUID()));
+}
+
+/** The keys of `once` and of runs, oldest first. They are apart from idempotency keys, which could push them out. */
 export class Claims {
   private readonly byKey: Map<string, Claim>;
 
@@ -23,10 +29,15 @@ export class Claims {
     return this.byKey.size;
   }
 
+  /** undefined if the key is free. */
+  claimantOf(key: string): number | undefined {
+    return this.byKey.get(key)?.claimant;
+  }
+
   /** Returns whether the key belongs to this claimant. */
   add(claim: Claim): boolean {
     if (!this.byKey.has(claim.key)) this.byKey.set(claim.key, claim);
-    return this.byKey.get(claim.key)?.claimant === claim.claimant;
+    return this.claimantOf(claim.key) === claim.claimant;
   }
 
   forget(clusterTime: number, { maxKeys, keyTtlMs }: SessionRules): void {

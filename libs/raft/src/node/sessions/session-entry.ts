@@ -1,6 +1,7 @@
 import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
 import type { Entry } from '../../core/entry.js';
+import { runKey } from './jobs.js';
 import { pack, packKey, viewOf } from './packing.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from './session-rules.js';
 
@@ -23,6 +24,17 @@ export type SessionEntry =
   | { readonly type: 'time'; readonly elapsedMs: number }
   /** A call of `RaftNode.once`. */
   | { readonly type: 'claim'; readonly key: string; readonly claimant: number }
+  /** A call of `RaftNode.oncePerPeriod`. */
+  | {
+      readonly type: 'run';
+      readonly job: string;
+      readonly start: number;
+      /** The key with which the run was claimed if that happened before such entries were switched on. */
+      readonly olderKey: string;
+      readonly claimant: number;
+      /** Is open while the run is going on. 0 if the run may overlap others. */
+      readonly session: number;
+    }
   /** A command with an idempotency key instead of a session. It is applied once for each key. */
   | { readonly type: 'keyed'; readonly key: string; readonly data: Uint8Array };
 
@@ -34,6 +46,7 @@ const tags = {
   time: 5,
   keyed: 6,
   claim: 7,
+  run: 8,
 } as const;
 
 /** Format: kind u8, then the fields. Numbers are u48, a key has a length u8 and UTF-8, a command fills the rest. */
@@ -53,6 +66,10 @@ export function encodeSessionEntry(entry: SessionEntry): Buffer {
       return pack(tag, [entry.elapsedMs]);
     case 'claim':
       return pack(tag, [entry.claimant], packKey(entry.key));
+    case 'run': {
+      const { job, start, olderKey, claimant, session } = entry;
+      return pack(tag, [start, claimant, session], packKey(job), packKey(olderKey));
+    }
     case 'keyed':
       return pack(tag, [], packKey(entry.key), entry.data);
   }
@@ -92,6 +109,13 @@ function read(reader: Reader): SessionEntry | null {
       const claimant = reader.u48();
       const key = reader.bytes(reader.u8()).toString();
       return isKey(key) ? { type: 'claim', key, claimant } : null;
+    }
+    case tags.run: {
+      const [start, claimant, session] = [reader.u48(), reader.u48(), reader.u48()];
+      const job = reader.bytes(reader.u8()).toString();
+      const olderKey = reader.bytes(reader.u8()).toString();
+      if (!isKey(runKey(job, start))) return null;
+      return { type: 'run', job, start, olderKey, claimant, session };
     }
     case tags.keyed: {
       const key = reader.bytes(reader.u8()).toString();

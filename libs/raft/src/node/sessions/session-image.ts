@@ -5,6 +5,7 @@ import type { Proposed } from '../calls/call.js';
 import type { Deadline } from '../time/deadline-heap.js';
 import type { Claim } from './claims.js';
 import { CommandFailure } from './command-failure.js';
+import type { Job } from './jobs.js';
 import type { KeyedResult } from './keyed-results.js';
 import type { KeptResult, ResultCodec } from './kept-result.js';
 import { pack, packKey, viewOf } from './packing.js';
@@ -16,16 +17,23 @@ export interface SessionImage<Result> {
   readonly sessions: readonly SessionState<Result>[];
   readonly keys: readonly KeyedResult<Result>[];
   readonly claims?: readonly Claim[];
+  readonly jobs?: readonly Job[];
   /** Those of the state machine. */
   readonly deadlines?: readonly Deadline[];
 }
 
 /** Each version adds to the previous one. The oldest that can hold an image is written, so that older members can read it. */
-const versions = { plain: 1, withFailures: 2, withDeadlines: 3, withClaims: 4 } as const;
+const versions = {
+  plain: 1,
+  withFailures: 2,
+  withDeadlines: 3,
+  withClaims: 4,
+  withJobs: 5,
+} as const;
 const chunkBytes = 64 * 1024;
 const moreFollow = Buffer.of(1);
 const noneFollow = Buffer.of(0);
-const kinds = { head: 1, session: 2, result: 3, keyed: 4, deadline: 5, claim: 6 } as const;
+const kinds = { head: 1, session: 2, result: 3, keyed: 4, deadline: 5, claim: 6, job: 7 } as const;
 
 /**
  * Encodes the image as chunks. Each one starts with a u8 that says whether more follow, then has items of a
@@ -51,12 +59,12 @@ export function* encodeImage<Result>(
   yield Buffer.concat([noneFollow, ...items]);
 }
 
-/** The header, then each session followed by its results, then the keys, the claims, then the deadlines. */
+/** The header, then each session followed by its results, then the keys, the claims, the jobs, then the deadlines. */
 function* itemsOf<Result>(
   image: SessionImage<Result | CommandFailure>,
   codec: ResultCodec<Result>,
 ): Generator<Buffer> {
-  const { clusterTime, sessions, keys, claims = [], deadlines = [] } = image;
+  const { clusterTime, sessions, keys, claims = [], jobs = [], deadlines = [] } = image;
   const version = versionOf(image);
   const results = codecOf(version, codec);
   yield pack(kinds.head, [version, clusterTime]);
@@ -81,13 +89,18 @@ function* itemsOf<Result>(
   for (const { key, claimant, since } of claims) {
     yield pack(kinds.claim, [claimant, since], packKey(key));
   }
+  for (const { name, starts, session } of jobs) {
+    yield pack(kinds.job, [session, starts.length, ...starts], packKey(name));
+  }
   for (const { name, afterMs, at } of deadlines) {
     // UTF-16 keeps every string as it is, also one with half of a surrogate pair.
     yield pack(kinds.deadline, [afterMs, at === Infinity ? 0 : at], Buffer.from(name, 'utf16le'));
   }
 }
 
-function versionOf({ sessions, keys, claims = [], deadlines = [] }: SessionImage<unknown>): number {
+function versionOf(image: SessionImage<unknown>): number {
+  const { sessions, keys, claims = [], jobs = [], deadlines = [] } = image;
+  if (jobs.length > 0) return versions.withJobs;
   if (claims.length > 0) return versions.withClaims;
   if (deadlines.length > 0) return versions.withDeadlines;
   const isFailure = ({ answer }: KeptResult<unknown>) => answer.result instanceof CommandFailure;
@@ -131,6 +144,7 @@ export class ImageReader<Result> {
   private readonly sessions: SessionState<Result | CommandFailure>[] = [];
   private readonly keys: KeyedResult<Result | CommandFailure>[] = [];
   private readonly claims: Claim[] = [];
+  private readonly jobs: Job[] = [];
   private readonly deadlines: Deadline[] = [];
   private more = true;
 
@@ -157,11 +171,11 @@ export class ImageReader<Result> {
 
   /** @throws StorageError `corrupt` when chunks are missing */
   finish(): Required<SessionImage<Result | CommandFailure>> {
-    const { clusterTime, sessions, keys, claims, deadlines } = this;
+    const { clusterTime, sessions, keys, claims, jobs, deadlines } = this;
     if (this.more || clusterTime === null) {
       throw new StorageError('corrupt', 'sessions in a snapshot: cut short');
     }
-    return { clusterTime, sessions, keys, claims, deadlines };
+    return { clusterTime, sessions, keys, claims, jobs, deadlines };
   }
 
   private take(item: Reader): void {
@@ -196,6 +210,9 @@ export class ImageReader<Result> {
         this.claims.push({ key: item.bytes(item.u8()).toString(), claimant, since });
         return;
       }
+      case kinds.job:
+        this.jobs.push(this.job(item));
+        return;
       case kinds.deadline: {
         const [afterMs, at] = [item.u48(), item.u48()];
         const name = item.rest().toString('utf16le');
@@ -209,8 +226,8 @@ export class ImageReader<Result> {
 
   private head(item: Reader): number {
     const written = item.u48();
-    if (written < versions.plain || written > versions.withClaims) {
-      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withClaims}`;
+    if (written < versions.plain || written > versions.withJobs) {
+      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withJobs}`;
       throw new MalformedMessageError(reason);
     }
     this.codec = codecOf(written, this.results);
@@ -220,6 +237,13 @@ export class ImageReader<Result> {
   private session(item: Reader) {
     const [id, ttlMs, idle, acknowledgedBelow] = [item.u48(), item.u48(), item.u48(), item.u48()];
     return { id, ttlMs, idleSince: idle === 0 ? null : idle - 1, acknowledgedBelow, kept: [] };
+  }
+
+  private job(item: Reader): Job {
+    const session = item.u48();
+    const starts: number[] = [];
+    for (let left = item.u48(); left > 0; left--) starts.push(item.u48());
+    return { name: item.bytes(item.u8()).toString(), starts, session };
   }
 
   private kept(

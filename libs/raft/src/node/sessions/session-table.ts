@@ -3,6 +3,7 @@ import type { Command, LogPlace } from '../state-machine.js';
 import type { Proposed } from '../calls/call.js';
 import type { Applied } from './applied.js';
 import { Claims } from './claims.js';
+import { Jobs, runKey } from './jobs.js';
 import { fingerprintOf, type KeptResult, withResult } from './kept-result.js';
 import { KeyedResults } from './keyed-results.js';
 import { type LargeResult, LargeResults } from './large-results.js';
@@ -48,6 +49,7 @@ export class SessionTable<Result> {
   private sessions = new Map<number, SessionState<Result>>();
   private keys = new KeyedResults<Result>();
   private claims = new Claims();
+  private jobs = new Jobs();
   private large = new LargeResults();
   /** The shortest TTL of all sessions. null if it has to be found again. */
   private sessionTtlMs: number | null = null;
@@ -74,6 +76,8 @@ export class SessionTable<Result> {
         return this.advance(place, entry);
       case 'claim':
         return this.claim(place, entry);
+      case 'run':
+        return this.run(place, entry);
       case 'keyed':
         return this.keyed(place, entry);
     }
@@ -119,14 +123,16 @@ export class SessionTable<Result> {
       sessions: Array.from(sessions.values(), copyOf),
       keys: keys.all(),
       claims: this.claims.all(),
+      jobs: this.jobs.all(),
     };
   }
 
-  replaceBy({ clusterTime, sessions, keys, claims }: SessionImage<Result>): void {
+  replaceBy({ clusterTime, sessions, keys, claims, jobs }: SessionImage<Result>): void {
     this.clusterTime = clusterTime;
     this.sessions = new Map(sessions.map((session) => [session.id, copyOf(session)]));
     this.keys = new KeyedResults(keys);
     this.claims = new Claims(claims);
+    this.jobs = new Jobs(jobs);
     this.sessionTtlMs = null;
     this.large = new LargeResults();
     const results = [
@@ -168,10 +174,25 @@ export class SessionTable<Result> {
     return answer;
   }
 
-  private claim(place: Place, { key, claimant }: EntryOf<'claim'>): Applied<Result> {
+  private claim(place: Place, { key, claimant }: Omit<EntryOf<'claim'>, 'type'>): Applied<Result> {
     const isFirst = this.claims.add({ key, claimant, since: this.clusterTime });
     this.claims.forget(this.clusterTime, this.rules);
     return isFirst ? done(place) : 'key-reused';
+  }
+
+  /** A run that is refused because another is going on leaves its period free. */
+  private run(place: Place, entry: EntryOf<'run'>): Applied<Result> {
+    const { job, start, olderKey, claimant, session } = entry;
+    const key = runKey(job, start);
+    const first = this.claims.claimantOf(key);
+    if (first !== undefined) return first === claimant ? done(place) : 'key-reused';
+    const before = this.jobs.get(job);
+    const hasOlderClaim = (this.claims.claimantOf(olderKey) ?? claimant) !== claimant;
+    if (hasOlderClaim || before.starts.includes(start)) return 'key-reused';
+    if (session !== 0 && this.sessions.has(before.session)) return 'key-reused';
+    if (session !== 0 && !this.sessions.has(session)) return 'session-expired';
+    this.jobs.addRun(job, start, session, this.rules);
+    return this.claim(place, { key, claimant });
   }
 
   private keepAlive(place: Place, entry: EntryOf<'keep-alive'>): Applied<Result> {

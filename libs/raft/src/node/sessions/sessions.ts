@@ -1,13 +1,13 @@
 import { RaftError } from '../../errors.js';
-import { randomUUID } from '../../platform.js';
+import type { CallTerms } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
 import type { Features } from '../features/features.js';
 import { callOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock } from '../options.js';
 import { checkCounter, checkKey, checkTtl } from '../settings.js';
-import { onceFeature } from './claims.js';
-import { fingerprintOf } from './kept-result.js';
+import { newClaimant, onceFeature } from './claims.js';
 import { Session, type SessionOptions, type SessionPlace } from './session.js';
+import type { SessionEntry } from './session-entry.js';
 import { defaultTtlMs } from './session-rules.js';
 
 /** The sessions that clients use through this node. */
@@ -47,9 +47,16 @@ export class Sessions<Result> {
     warnOfUnknown('once', options, callOptions);
     const terms = this.caller.begin(options);
     await features.require(onceFeature, options);
-    const claimant = fingerprintOf(Buffer.from(randomUUID()));
+    return this.wins({ type: 'claim', key, claimant: newClaimant() }, terms);
+  }
+
+  /** Appends a claim, and returns whether it has succeeded. */
+  async wins(
+    claim: Extract<SessionEntry, { type: 'claim' | 'run' }>,
+    terms: CallTerms,
+  ): Promise<boolean> {
     try {
-      await this.caller.appendOnce({ type: 'claim', key, claimant }, terms);
+      await this.caller.appendOnce(claim, terms);
       return true;
     } catch (error) {
       if (error instanceof RaftError && error.code === 'key-reused') return false;

@@ -1,0 +1,51 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build, type OutputOptions } from 'rolldown';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { exampleInstaller } from './install-example.js';
+import { program, Replica } from './replica.js';
+
+const until = (holds: () => unknown) => vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
+const install = exampleInstaller();
+
+/** Nest loads these only if an application uses them. */
+const optional = /^(@nestjs\/(microservices|websockets)|class-(validator|transformer))/;
+
+/** Each gives the classes other names, like the bundles of three releases. */
+const minifiers: NonNullable<OutputOptions['minify']>[] = [true, { compress: false }, false];
+
+it('as bundles that are minified in different ways, replicas of the example share their stock and double no run', async () => {
+  const project = install(11, 6);
+  const input = join(project, 'program.js');
+  writeFileSync(input, program);
+  const port = await freePorts(6);
+  const members = minifiers.map((_, n) => `n${n}=127.0.0.1:${port + 3 + n}`);
+  const replicas: Replica[] = [];
+  for (const [n, minify] of minifiers.entries()) {
+    // Outside of the project, so that a bundle cannot load the installed packages.
+    const dir = join(project, '..', `n${n}`);
+    mkdirSync(dir);
+    const file = join(dir, 'bundle.cjs');
+    const output = { file, format: 'cjs', minify, codeSplitting: false } as const;
+    await build({ input, platform: 'node', external: optional, logLevel: 'silent', output });
+    const env = {
+      PORT: `${port + n}`,
+      RAFT_NODE_ID: `n${n}`,
+      RAFT_INITIAL_MEMBERS: members.join(),
+    };
+    const replica = new Replica(dir, env, [file]);
+    onTestFinished(() => replica.end('SIGKILL'));
+    replicas.push(replica);
+  }
+
+  for (const replica of replicas) await until(async () => (await replica.request('x')) !== null);
+  for (const [n, replica] of replicas.entries()) {
+    expect(await replica.request('x', { method: 'POST' })).toBe(n + 1);
+  }
+  const runs = () => replicas.flatMap((replica) => replica.runs);
+  const before = runs().length;
+  await until(() => runs().length >= before + 10);
+  await Promise.all(replicas.map((replica) => replica.end('SIGTERM')));
+  expect(runs()).toEqual([...new Set(runs())]);
+});

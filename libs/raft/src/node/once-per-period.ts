@@ -1,0 +1,90 @@
+import type { Caller } from './calls/caller.js';
+import { callOptions, warnOfUnknown, warnOnce } from './mistakes.js';
+import type { CallOptions } from './options.js';
+import type { RaftNode } from './raft-node.js';
+import { newClaimant, onceFeature } from './sessions/claims.js';
+import { oncePerPeriodFeature, runKey } from './sessions/jobs.js';
+import { isKey } from './sessions/session-entry.js';
+import { sessionRules } from './sessions/session-rules.js';
+import type { Sessions } from './sessions/sessions.js';
+import { must } from './settings.js';
+
+/** A node from which the cluster has heard nothing for this time no longer holds back the next runs of its job. */
+const runTtlMs = 30_000;
+/** The largest number in an entry. */
+const maxTime = 2 ** 47 - 1;
+
+/** One period of a job's schedule. Times are in milliseconds since 1970, and must be the same at all nodes. */
+export interface Period {
+  /** The name of the job, of at most 200 bytes. */
+  readonly job: string;
+  /** The scheduled time of this run. It identifies the run, also if the schedule changes. */
+  readonly start: number;
+  /** The scheduled time of the next run. It identifies the run while the feature `once-per-period` is off. */
+  readonly end: number;
+  /** Skips the run while an earlier one with this option is going on at any node. Default false. */
+  readonly waitForCompletion?: boolean | undefined;
+}
+
+interface Parts<Result> {
+  readonly caller: Pick<Caller<Result>, 'begin'>;
+  readonly sessions: Pick<Sessions<Result>, 'open' | 'wins'>;
+}
+
+/** See `RaftNode.oncePerPeriod`. */
+export async function oncePerPeriod<Result, T>(
+  node: Pick<RaftNode<unknown>, 'features' | 'barrier'>,
+  { caller, sessions }: Parts<Result>,
+  period: Period,
+  work: () => T | Promise<T>,
+  options: CallOptions,
+): Promise<T | undefined> {
+  const { job, start, end, waitForCompletion = false } = period;
+  // Older programs claim a run with `once` and this key.
+  const olderKey = `${job} until ${end}`;
+  must(
+    isKey(job) && isKey(olderKey) && isKey(runKey(job, start)),
+    'job',
+    '1 to 200 bytes of UTF-8',
+  );
+  must(Number.isInteger(start) && start >= 0 && start <= maxTime, 'start', 'a whole number of ms');
+  must(end >= start, 'end', 'a time from start on');
+  must(typeof work === 'function', 'work', 'a function');
+  warnOfUnknown('oncePerPeriod', options, callOptions);
+
+  const claimant = newClaimant();
+  const isOn = () => node.features.has(oncePerPeriodFeature);
+  // A node that has just started may not know yet that the feature is on.
+  if (!isOn()) await node.barrier(options);
+  if (!isOn()) {
+    warnOfMissingFeature(node, period);
+    await node.features.require(onceFeature, options);
+    const claim = { type: 'claim', key: olderKey, claimant } as const;
+    if (!(await sessions.wins(claim, caller.begin(options)))) return undefined;
+    // If the feature was switched on before this claim, another node may have claimed the run in the newer way.
+    if (!isOn()) return work();
+  }
+
+  const session = waitForCompletion ? await sessions.open({ ...options, ttlMs: runTtlMs }) : null;
+  try {
+    const run = { type: 'run', job, start, olderKey, claimant, session: session?.id ?? 0 } as const;
+    return (await sessions.wins(run, caller.begin(options))) ? await work() : undefined;
+  } finally {
+    // A session that cannot be closed expires.
+    await session?.close().catch(() => undefined);
+  }
+}
+
+function warnOfMissingFeature(
+  { features }: Pick<RaftNode<unknown>, 'features'>,
+  { job, start, end, waitForCompletion }: Period,
+): void {
+  const isListed = features.status.waiting.some(({ feature }) => feature === oncePerPeriodFeature);
+  if (isListed && waitForCompletion !== true && end - start <= sessionRules.keyTtlMs) return;
+  const advice = isListed
+    ? 'Upgrade and start all members.'
+    : 'Add it to raftExtensions.features of the state machine.';
+  warnOnce(
+    `The feature ${oncePerPeriodFeature} is off, so the job ${job} may run twice if its period is longer than a day or its schedule changes, and waitForCompletion does not hold between nodes. ${advice}`,
+  );
+}

@@ -6,4 +6,4 @@ export { formatReport, type SimulationReport, type Verdict } from './report.js';
 export { simulate, type SimulationOptions } from './simulate.js';
 export type { Random } from './time/random.js';
 export type { Workload } from './workload/workload.js';
-export { type ActionCall, type TypedWorkload, workloadOf } from './workload/typed-workload.js';
+export { type ActionCall, type TypedWorkload, workloadOf } from './programs/typed-workload.js';

@@ -1,6 +1,5 @@
 import type { Administrator } from './load/administrator.js';
-import type { Caller } from './load/caller.js';
-import type { WriteRequest } from './oracles/history.js';
+import type { Load } from './load/load.js';
 import type { Cluster } from './world/cluster.js';
 
 /**
@@ -21,7 +20,7 @@ export class Recovery {
   constructor(
     private readonly cluster: Cluster,
     private readonly administrator: Administrator,
-    private readonly caller: Caller,
+    private readonly load: Load,
   ) {}
 
   async run(): Promise<string | null> {
@@ -47,8 +46,7 @@ export class Recovery {
   }
 
   private async serve(): Promise<string | null> {
-    const { cluster, caller } = this;
-    const options = { timeoutMs: 2500, forward: true };
+    const { cluster, load } = this;
     const missing = new Set<string>();
     // Earlier calls may still use up the limits, so a refused call is repeated.
     const repeatUntilDone = (name: string, call: (ended: (succeeded: boolean) => void) => void) => {
@@ -58,16 +56,9 @@ export class Recovery {
         else cluster.world.timeline.after(retryMs, () => repeatUntilDone(name, call));
       });
     };
-    const wantedWrite: WriteRequest = { key: 1, type: 'set', bytes: 0 };
-    const needs = { consistency: 'linearizable', maxStaleMs: 1000, minIndex: 0 } as const;
-    const wantedRead = { key: wantedWrite.key, needs };
     for (const process of cluster.running()) {
-      repeatUntilDone(`write at ${process.id}`, (ended) =>
-        caller.write(process, options, wantedWrite, ended),
-      );
-      repeatUntilDone(`read at ${process.id}`, (ended) =>
-        caller.read(process, options, wantedRead, ended),
-      );
+      repeatUntilDone(`write at ${process.id}`, (ended) => load.write(process, ended));
+      repeatUntilDone(`read at ${process.id}`, (ended) => load.read(process, ended));
     }
     if (await this.within(serveMs, () => missing.size === 0)) return null;
     return `after ${serveMs} ms, these calls have not succeeded: ${[...missing].join(', ')}`;

@@ -7,11 +7,13 @@ import { tryToFoundAgain } from './trials/second-founding.js';
 import { Journal } from './journal.js';
 import { Administrator } from './load/administrator.js';
 import { Caller } from './load/caller.js';
-import { Clients } from './load/clients.js';
-import { SessionClients } from './load/session-clients.js';
+import { KeyLoad } from './load/key-load.js';
 import { Oracles } from './oracles/oracles.js';
 import { rules } from './oracles/rules.js';
 import { type Product, product } from './product.js';
+import { ActionClients } from './programs/action-clients.js';
+import { ProgramRun } from './programs/program-run.js';
+import { Releases } from './programs/releases.js';
 import { Recovery } from './recovery.js';
 import type { SimulationReport } from './report.js';
 import { Random, type Span } from './time/random.js';
@@ -32,8 +34,11 @@ const startMs: Span = [0, 2000];
 export interface SimulationOptions<Machine extends StateMachine<unknown> = StateMachine<unknown>> {
   /** Determines the whole run. */
   readonly seed: number;
-  /** A state machine that all nodes run. Without one, the run tests only the library. */
-  readonly workload?: Workload<Machine> | undefined;
+  /**
+   * A state machine that all nodes run. Without one, the run tests only the library. A list holds releases of one
+   * application with typed state, the oldest first. The nodes change between them one at a time, forwards and back.
+   */
+  readonly workload?: Workload<Machine> | readonly Workload[] | undefined;
   /** Default 3. */
   readonly nodes?: number;
   /** Virtual milliseconds with load and faults, before all faults are healed. Default 20,000. */
@@ -64,8 +69,10 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   const weather = { ...drawWeather(random.fork()), ...options.weather };
   const timeline = spectator?.timeline ?? new Timeline();
   const journal = new Journal(timeline, storyLines);
-  const workload = options.workload && new WorkloadRun(options.workload, journal, random.fork());
-  const oracles = new Oracles(journal, workload);
+  const programs = ProgramRun.of(options.workload, journal);
+  const [machine] = programs ? [] : [options.workload].flat();
+  const workload = machine && new WorkloadRun(machine, journal, random.fork());
+  const oracles = new Oracles(journal, workload, programs === undefined);
   const links = new LinkConditions(weather.conditions, timeline, random.fork());
   const network = new Network({
     links,
@@ -77,19 +84,14 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   const parts = { ...product, ...options.product };
   const shared = { timeline, random, journal, links, network, oracles };
   const limits = { ...weather.limits, ...workload?.limits };
-  const world = { ...weather, ...shared, limits, workload, product: parts, spectator };
+  const world = { ...weather, ...shared, limits, workload, programs, product: parts, spectator };
   const cluster = new Cluster(nodes, world);
   const caller = new Caller(timeline, journal, oracles.history);
   const administrator = new Administrator(cluster, caller, random.fork());
-  const clients = new Clients(cluster, caller, random.fork(), weather.clients);
-  const { history } = oracles;
-  const sessionClients = new SessionClients(
-    cluster,
-    caller,
-    history,
-    random.fork(),
-    weather.sessionClients,
-  );
+  const load = programs
+    ? new ActionClients(cluster, caller, programs, random.fork(), weather.clients)
+    : new KeyLoad(cluster, caller, random, weather);
+  const releases = programs && new Releases(cluster, programs.releases.length - 1, random.fork());
   const context = { cluster, administrator, caller, random: random.fork() };
   const faults = new Faults(context, weather.faults);
   oracles.features.watch(cluster.nodes);
@@ -102,32 +104,34 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   }
   administrator.start();
   workload?.start(cluster);
-  clients.start();
-  sessionClients.start();
+  load.start();
+  releases?.start();
   timeline.after(weather.faultsFromMs, () => faults.start());
   await timeline.runUntil(durationMs, () => isBroken() || journal.counts.steps >= steps);
   const loadMs = timeline.now;
 
+  releases?.stop();
   faults.heal();
   links.heal();
   for (const node of cluster.nodes) {
     node.disk.latencyMs = healedDiskMs(weather);
     node.start();
   }
-  clients.stop();
-  sessionClients.stop();
+  load.stop();
   const foundedMs = Math.min(loadMs, oracles.founding.foundedAt);
   const idle = whyIdle(journal.counts.writesAcknowledged, loadMs, loadMs - foundedMs);
-  const recovery = new Recovery(cluster, administrator, caller);
+  const recovery = new Recovery(cluster, administrator, load);
   const missing = isBroken() ? null : await recovery.run();
   const lost = missing !== null && hasLostMajority(cluster);
   if (missing !== null && !lost) journal.violate(rules.liveness, missing);
-  if (!isBroken() && missing === null) {
-    // The trials are about the library alone, so a run with a workload saves their time.
-    await (workload?.finish() ?? new RollbackTrial(cluster, caller, recovery, random).run());
-  }
-  if (!isBroken()) history.judge();
-  if (!isBroken() && missing === null && workload === undefined) {
+  const isWell = () => !isBroken() && missing === null;
+  // The trials are about the library alone, so a run with a workload saves their time.
+  const hasTrials = options.workload === undefined;
+  if (isWell()) programs?.finish(cluster);
+  if (isWell()) await workload?.finish();
+  if (isWell() && hasTrials) await new RollbackTrial(cluster, caller, recovery, random).run();
+  if (!isBroken()) oracles.history.judge();
+  if (isWell() && hasTrials) {
     await tryCopiedVolume(cluster, random);
     if (weather.hasInitialMembers && !isBroken()) await tryToFoundAgain(cluster, random);
   }

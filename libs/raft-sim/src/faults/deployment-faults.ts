@@ -52,7 +52,7 @@ function deploy(
 }
 
 /** @returns a function that kills the process if it still runs, and starts the next one */
-function shutDown(node: SimNode): () => void {
+export function shutDown(node: SimNode): () => void {
   const { lifetime } = node;
   node.shutDown();
   return () => {

@@ -25,14 +25,14 @@ export interface ReadRequest {
 }
 
 /** Functions for the end of a call. `describe` formats its result for the story. */
-export interface Ends<T> {
+interface Ends<T> {
   readonly describe: (value: T) => string;
   readonly resolve: (value: T) => void;
   readonly reject: (error: RaftError) => void;
 }
 
 /** Called at the end of a call. */
-type Ended = (succeeded: boolean) => void;
+export type Ended = (succeeded: boolean) => void;
 
 /**
  * Calls the node of a process, and reports their results to the history. If a process is alive and a call does

@@ -25,7 +25,12 @@ export class Oracles {
   private readonly logs: Logs;
   private readonly configurations: Configurations;
 
-  constructor(journal: Journal, workload?: WorkloadRun) {
+  /** @param hasLedger false if the commands in the log are those of typed state */
+  constructor(
+    journal: Journal,
+    workload?: WorkloadRun,
+    private readonly hasLedger = true,
+  ) {
     this.commits = new Commits(journal);
     this.history = new History(journal, workload);
     this.founding = new Founding(journal);
@@ -50,7 +55,8 @@ export class Oracles {
     this.logs.stepped(step);
     this.configurations.stepped(step);
     this.features.stepped(step);
-    this.history.committed(this.commits.stepped(step));
+    const committed = this.commits.stepped(step);
+    if (this.hasLedger) this.history.committed(committed);
   }
 
   sent(subject: Subject, to: NodeId, message: Message): void {

@@ -2,6 +2,7 @@ import type { Configuration, Entry, Limits, LogIndex } from '@quorate/raft';
 import { decodeConfiguration, noConfiguration, Replica } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import { type Rule, rules } from '../oracles/rules.js';
+import { type Globals, startDate, withGlobals } from '../time/globals.js';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
 import { decodeCommand, payloadOf } from '../world/command.js';
@@ -32,8 +33,7 @@ class SimReplica extends Replica<Observation> {
 export class WorkloadRun {
   /** What each command has led to, as text. */
   readonly outcomes = new Map<LogIndex, string>();
-  private readonly globals: Random;
-  private date = Date.UTC(2030, 0);
+  private readonly globals: Globals;
   private readonly ledger: WorkloadLedger;
   private readonly reference: SimReplica;
   /** Never restored, so a difference from the reference is not the fault of a snapshot. */
@@ -54,7 +54,7 @@ export class WorkloadRun {
     readonly journal: Journal,
     private readonly random: Random,
   ) {
-    this.globals = random.fork();
+    this.globals = jumpingGlobals(random.fork());
     this.ledger = this.newLedger();
     this.reference = this.newReplica(this.ledger);
     this.twin = this.newReplica();
@@ -100,16 +100,9 @@ export class WorkloadRun {
     }
   }
 
-  /** During `act`, `Date.now` and `Math.random` differ at each call, and are the same in each run of this seed. */
+  /** During `act`, clocks and random numbers differ at each call, and are the same in each run of this seed. */
   withOwnGlobals<T>(act: () => T): T {
-    const [now, random] = [Date.now, Math.random];
-    Date.now = () => (this.date += this.globals.integer(dateStepMs));
-    Math.random = () => this.globals.next();
-    try {
-      return act();
-    } finally {
-      [Date.now, Math.random] = [now, random];
-    }
+    return withGlobals(this.globals, act);
   }
 
   private get hasSnapshots(): boolean {
@@ -162,4 +155,10 @@ export class WorkloadRun {
       this.journal.violate(rule, `at entry ${index}: ${String(error)}`);
     }
   }
+}
+
+function jumpingGlobals(random: Random): Globals {
+  let elapsedMs = 0;
+  const elapsed = () => (elapsedMs += random.integer(dateStepMs));
+  return { date: () => startDate + elapsed(), elapsed, random };
 }

@@ -1,4 +1,5 @@
 import type { FailureOptions, LogIndex, StateMachine } from '@quorate/raft';
+import type { Program } from '../programs/typed-workload.js';
 import type { Random } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
 
@@ -22,6 +23,11 @@ export interface Workload<
    * @internal
    */
   inspect?(cluster: Cluster, machine: Machine): Inspector;
+  /**
+   * Present for typed state, whose clients call actions instead of `command`.
+   * @internal
+   */
+  readonly program?: Program;
 }
 
 export interface AppliedCommand {

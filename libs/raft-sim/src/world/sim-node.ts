@@ -8,7 +8,7 @@ import {
   StorageError,
   type StoredState,
 } from '@quorate/raft';
-import type { RaftCore, SimulatedNodeOptions, VolumeLock } from '@quorate/raft/internals';
+import type { RaftCore, VolumeLock } from '@quorate/raft/internals';
 import { Journal } from '../journal.js';
 import { Oracles } from '../oracles/oracles.js';
 import { rules } from '../oracles/rules.js';
@@ -19,7 +19,7 @@ import { Ledger, type Observation } from './ledger.js';
 import { Lifetime } from './lifetime.js';
 import { NetworkTransport } from './network-transport.js';
 import { allProtocols, nextFeature } from './next-version.js';
-import type { Process } from './process.js';
+import type { NodeOptions, Process } from './process.js';
 import { withSmallPieces } from './small-pieces.js';
 import { Volume } from './volume.js';
 import { watchNode } from './watch-node.js';
@@ -50,6 +50,8 @@ export class SimNode {
   protocols: ProtocolRange = allProtocols;
   /** Whether processes that start from now on have `nextFeature`. */
   isUpgraded = false;
+  /** The position of the program for the next start, in a run with several. */
+  release = 0;
   /** The list of initial members for the next start; empty if the administrator bootstraps the cluster. */
   initialMembers: readonly InitialMember[] = [];
   /** The address for the next start. */
@@ -164,12 +166,18 @@ export class SimNode {
    */
   copy(): SimNode {
     const journal = new Journal(this.world.timeline, 1);
-    const world = { ...this.world, journal, oracles: new Oracles(journal), spectator: null };
+    const world = {
+      ...this.world,
+      journal,
+      oracles: new Oracles(journal, undefined, false),
+      spectator: null,
+    };
     const copy = new SimNode(this.id, this.elections, world);
     copy.disk.copyFrom(this.disk);
     copy.address = `${this.id}-copy:9000`;
     copy.initialMembers = this.initialMembers;
     copy.isUpgraded = this.isUpgraded;
+    copy.release = this.release;
     copy.isCopy = true;
     return copy;
   }
@@ -201,13 +209,11 @@ export class SimNode {
   /** Opens a node of the product on this machine. */
   private async open(lifetime: Lifetime, transport: NetworkTransport): Promise<Process> {
     const { id, world } = this;
-    const { product, oracles, journal, timing, limits, leaseReads } = world;
+    const { product, programs, timing, limits, leaseReads } = world;
     const random = world.random.fork();
     const ledger = world.workload?.newLedger() ?? new Ledger();
-    const { features = [] } = ledger.hooks;
-    if (this.isUpgraded) ledger.hooks = { ...ledger.hooks, features: [...features, nextFeature] };
     let core!: RaftCore;
-    const options: SimulatedNodeOptions<Observation> = {
+    const options: NodeOptions = {
       id,
       ...this.stores(lifetime),
       transport,
@@ -219,10 +225,6 @@ export class SimNode {
       ...(world.hasAutopilot && { autopilot: quickAutopilot(world) }),
       clock: lifetime.clock(),
       random: () => random.next(),
-      stateMachine: watchedLedger(ledger, (by) => {
-        if (by === 'snapshot' && this.process !== null) journal.counts.snapshotsRestored++;
-        oracles.applied(this, ledger.checkpoint);
-      }),
       createCore: (coreOptions) => (core = product.core(coreOptions)),
       beforeStart: (parts) => {
         const { volume } = this;
@@ -233,8 +235,18 @@ export class SimNode {
         product.change(parts);
       },
     };
-    const raft = await RaftNode.open(options);
+    const opening =
+      programs?.open(this, lifetime, random.fork(), options) ?? this.openLedger(ledger, options);
+    const raft = (await opening) as RaftNode<Observation>;
     return { id, lifetime, raft, core, ledger, transport };
+  }
+
+  private openLedger(ledger: Ledger, options: NodeOptions): Promise<RaftNode<unknown>> {
+    const { oracles } = this.world;
+    const { features = [] } = ledger.hooks;
+    if (this.isUpgraded) ledger.hooks = { ...ledger.hooks, features: [...features, nextFeature] };
+    const stateMachine = watchedLedger(ledger, () => oracles.applied(this, ledger.checkpoint));
+    return RaftNode.open<unknown>({ ...options, stateMachine });
   }
 
   private stores(lifetime: Lifetime) {

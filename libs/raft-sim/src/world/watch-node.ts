@@ -23,6 +23,8 @@ export function watchNode(parts: Parts, subject: Subject, lifetime: Lifetime, wo
   watchSteps(subject, (step) => {
     journal.counts.steps++;
     journal.log(subject.id, describeStep(core, step.input, step.effects));
+    const restores = step.effects.snapshots.some(({ type }) => type === 'restore');
+    if (restores) journal.counts.snapshotsRestored++;
     oracles.stepped(step);
   });
 

@@ -4,13 +4,13 @@ import type { Ledger, Observation } from './ledger.js';
 /** A ledger as the state machine of a node. Calls `changed` after each command and each restored snapshot. */
 export function watchedLedger(
   ledger: Ledger,
-  changed: (by: 'command' | 'snapshot') => void,
+  changed: () => void,
 ): Required<Omit<StateMachine<Observation>, 'hasImmutableResults'>> {
   return {
     raftExtensions: ledger.hooks,
     apply: (command) => {
       const observation = ledger.apply(command);
-      changed('command');
+      changed();
       return observation;
     },
     snapshot: () => ledger.snapshot(),
@@ -20,7 +20,7 @@ export function watchedLedger(
         write: (chunk) => state.write(chunk),
         finish: () => {
           state.finish();
-          changed('snapshot');
+          changed();
         },
       };
     },

@@ -2,6 +2,7 @@ import type { Limits, Timing } from '@quorate/raft';
 import type { Journal } from '../journal.js';
 import type { Oracles } from '../oracles/oracles.js';
 import type { Product } from '../product.js';
+import type { ProgramRun } from '../programs/program-run.js';
 import type { Random, Span } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
 import type { Weather } from '../weather.js';
@@ -32,5 +33,7 @@ export interface World {
   readonly largeBytes: number;
   readonly product: Product;
   readonly workload?: WorkloadRun | undefined;
+  /** Instead of a workload, for typed state. */
+  readonly programs?: ProgramRun | undefined;
   readonly spectator: Spectator | null;
 }

@@ -57,7 +57,7 @@ export class NodeParts<Result> {
   private readonly clock: Clock;
   private readonly identity: ClusterIdentity;
   readonly core: RaftCore;
-  private readonly replica: Replica<Result>;
+  readonly replica: Replica<Result>;
   private readonly logIo: LogIo;
   /** null on a node that keeps its whole log. */
   private readonly snapshotIo: SnapshotIo | null;

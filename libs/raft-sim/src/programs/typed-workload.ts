@@ -1,7 +1,7 @@
 import type { ActionArguments, ReplicatedState } from '@quorate/raft';
-import { callsCommand, encodeCall, machineOf, type TypedMachine } from '@quorate/raft/internals';
+import { machineOf, type TypedMachine } from '@quorate/raft/internals';
 import type { Random } from '../time/random.js';
-import type { Workload } from './workload.js';
+import type { Workload } from '../workload/workload.js';
 
 /** The name of an action, followed by its arguments. */
 export type ActionCall<A> = {
@@ -9,10 +9,19 @@ export type ActionCall<A> = {
 }[keyof A & string];
 
 export interface TypedWorkload<State, A> {
-  /** Returns the next call of a client. Use only `random` for choices, so that the seed repeats the run. */
+  /**
+   * Returns the next call of a client. Use only `random` for choices, so that the seed repeats the run.
+   * @param state that of the replica that gets the call
+   */
   readonly command: (random: Random, state: State) => ActionCall<A>;
-  /** Called after each committed entry. It fails if it throws or returns false. */
+  /** Called after each entry that a replica with this class applies. It fails if it throws or returns false. */
   readonly invariant?: (state: State) => unknown;
+}
+
+/** One release of an application, and the calls for it. */
+export interface Program {
+  readonly Class: new () => ReplicatedState;
+  readonly call: (random: Random, state: unknown) => readonly [action: string, ...args: unknown[]];
 }
 
 /** The workload for a class that extends `Replicated()`. */
@@ -21,10 +30,10 @@ export function workloadOf<State, A>(
   { command, invariant }: TypedWorkload<State, A>,
 ): Workload {
   const workload: Workload<TypedMachine> = {
+    program: { Class, call: command } as Program,
     create: () => machineOf(new Class()),
-    command(random, machine) {
-      const [action, ...args] = machine.query((state) => command(random, state as State));
-      return callsCommand([encodeCall(action, args)]);
+    command() {
+      throw new TypeError('Typed state takes no bytes. Pass this workload to simulate().');
     },
     invariant: (machine) => machine.query((state) => invariant?.(state as State) !== false),
     state: (machine) =>

@@ -1,0 +1,149 @@
+import { type LogIndex, type RaftNode, replicate, type ReplicatedState } from '@quorate/raft';
+import { machineOf, type TypedMachine } from '@quorate/raft/internals';
+import type { Journal } from '../journal.js';
+import { rules } from '../oracles/rules.js';
+import { type Globals, startDate, withGlobals } from '../time/globals.js';
+import type { Random } from '../time/random.js';
+import { difference, textOf } from '../workload/text-of.js';
+import type { Workload } from '../workload/workload.js';
+import type { Cluster } from '../world/cluster.js';
+import type { Lifetime } from '../world/lifetime.js';
+import type { NodeOptions } from '../world/process.js';
+import type { SimNode } from '../world/sim-node.js';
+import { giveGlobals } from './give-globals.js';
+import type { Program } from './typed-workload.js';
+
+/** The `timeoutMs` of each replica. */
+export const actionTimeoutMs = 2000;
+/** Whole states take long to compare. */
+const stateEvery = 4;
+const restoreEvery = 32;
+
+type Release = Workload & { readonly program: Program };
+
+/** The typed state of one process. */
+export interface RunningProgram {
+  readonly release: Release;
+  readonly state: ReplicatedState;
+  readonly globals: Globals;
+}
+
+/** Runs releases of an application with typed state on the nodes, and checks the state of each replica. */
+export class ProgramRun {
+  private readonly running = new WeakMap<RaftNode<unknown>, RunningProgram>();
+  /** The state after an entry, as text. The first replica that applies the entry decides what is expected. */
+  private readonly states = new Map<LogIndex, string>();
+  /** The last entry after which the invariant of each release was checked. */
+  private readonly checkedUpTo = new Map<Release, LogIndex>();
+
+  /**
+   * @returns undefined unless the workload is typed state
+   * @throws TypeError
+   */
+  static of(given: Workload | readonly Workload[] | undefined, journal: Journal) {
+    const workloads = [given ?? []].flat();
+    const releases = workloads.filter((each): each is Release => each.program !== undefined);
+    if (releases.length > 0 && releases.length === workloads.length) {
+      return new ProgramRun(releases, journal);
+    }
+    if (!Array.isArray(given)) return undefined;
+    throw new TypeError('A list of workloads needs at least one, and each from workloadOf().');
+  }
+
+  private constructor(
+    /** The oldest first. */
+    readonly releases: readonly Release[],
+    private readonly journal: Journal,
+  ) {}
+
+  /** Opens the node of a process, with the release that its machine has now. */
+  async open(
+    { id, release: position, isCopy }: SimNode,
+    lifetime: Lifetime,
+    random: Random,
+    options: NodeOptions,
+  ): Promise<RaftNode<unknown>> {
+    const release = this.releases[position];
+    if (release === undefined) throw new RangeError(`there is no release ${position + 1}`);
+    const date = () => Math.floor(startDate + lifetime.wall);
+    const globals = { date, elapsed: () => lifetime.now, random };
+    const state = withGlobals(globals, () => new release.program.Class());
+    const running = { release, state, globals };
+    const beforeStart: NodeOptions['beforeStart'] = (parts) => {
+      options.beforeStart?.(parts);
+      // A copy of a single member commits entries of its own.
+      if (isCopy) return;
+      const { replica } = parts;
+      const apply = replica.apply.bind(replica);
+      replica.apply = (entry) => {
+        const applied = apply(entry);
+        this.applied(id, running, entry.index);
+        return applied;
+      };
+    };
+    const all = { ...options, beforeStart, timeoutMs: actionTimeoutMs };
+    const raft = await replicate(state, all);
+    giveGlobals(machineOf(state), globals);
+    this.running.set(raft, running);
+    return raft;
+  }
+
+  programOf(raft: RaftNode<unknown>): RunningProgram {
+    const running = this.running.get(raft);
+    if (running === undefined) throw new Error('this node has no typed state');
+    return running;
+  }
+
+  /** Compares the last states, on a cluster that has recovered from all faults. */
+  finish(cluster: Cluster): void {
+    for (const { id, raft } of cluster.running()) {
+      this.compare(id, this.programOf(raft), raft.marks.applied);
+    }
+  }
+
+  private compare(id: string, { release, state }: RunningProgram, index: LogIndex): void {
+    const machine = machineOf(state);
+    // Until the log brings an initial state, each release shows its own.
+    if (machine.stored.fields === null) return;
+    const text = textOf(release.state?.(machine));
+    const expected = this.states.get(index);
+    if (expected === undefined) {
+      this.states.set(index, text);
+      if (index % restoreEvery === 0) this.checkSnapshot(release, machine, text, index);
+    } else if (text !== expected) {
+      const detail = `after entry ${index}, ${id} has ${difference(text, expected)}`;
+      this.journal.violate(rules.sameState, detail);
+    }
+  }
+
+  private applied(id: string, running: RunningProgram, index: LogIndex): void {
+    if (index % stateEvery === 0) this.compare(id, running, index);
+    const { release, state, globals } = running;
+    const machine = machineOf(state);
+    if (index <= (this.checkedUpTo.get(release) ?? 0) || !fitsProgram(machine)) return;
+    this.checkedUpTo.set(release, index);
+    const place = `entry ${index} at ${id}`;
+    try {
+      if (withGlobals(globals, () => release.invariant?.(machine)) !== false) return;
+      this.journal.violate(rules.invariant, `it is false after ${place}`);
+    } catch (error) {
+      this.journal.violate(rules.invariant, `after ${place}: ${String(error)}`);
+    }
+  }
+
+  private checkSnapshot(release: Release, from: TypedMachine, text: string, index: LogIndex): void {
+    const machine = release.create();
+    const restoration = machine.restore?.();
+    for (const chunk of from.snapshot()) restoration?.write(chunk);
+    restoration?.finish();
+    const restored = textOf(release.state?.(machine));
+    if (restored === text) return;
+    const detail = `the snapshot after entry ${index} restores ${difference(restored, text)}`;
+    this.journal.violate(rules.snapshotRestores, detail);
+  }
+}
+
+/** Whether the state has all migrations of this program, and none that stops it. */
+function fitsProgram({ needsMigration, history, definition }: TypedMachine): boolean {
+  return !needsMigration && history.migration.required <= definition.lastMigration;
+}

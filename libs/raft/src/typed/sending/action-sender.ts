@@ -49,7 +49,7 @@ export class ActionSender {
 
   private async sendBatch(): Promise<void> {
     const { machine, proposer, changes, upgrader } = this.parts;
-    const batch = this.waiting.batch();
+    const batch = this.waiting.batch(proposer.timeoutMs);
     try {
       const deadline = latestDeadline(batch);
       await proposer.openSession(deadline);
@@ -72,7 +72,11 @@ export class ActionSender {
     const { clock, node } = proposer;
     const { failures } = partsOf(node).driver;
     const begun = clock.now();
-    const { endings, change } = runBatch(this.waiting.batch(), { machine, clock, failures });
+    const { endings, change } = runBatch(this.waiting.batch(proposer.timeoutMs), {
+      machine,
+      clock,
+      failures,
+    });
     const runMs = clock.now() - begun;
     const batch = endings.map(([waiting]) => waiting);
     for (const waiting of batch) allowForRuns(waiting, runMs);

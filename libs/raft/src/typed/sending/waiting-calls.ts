@@ -57,10 +57,15 @@ export class WaitingCalls {
     this.characters += waiting.call.length;
   }
 
-  /** The first calls, as many as can share a command. They stay in the list. */
-  batch(): Waiting[] {
+  /**
+   * The first calls, as many as can share a command. They stay in the list. A command is tried until the latest deadline of
+   * its calls, so their deadlines differ by at most `timeoutMs`.
+   */
+  batch(timeoutMs: number): Waiting[] {
+    const latest = (this.calls[0]?.deadline ?? 0) + timeoutMs;
     let [count, characters] = [0, 0];
-    for (const { call } of this.calls) {
+    for (const { call, deadline } of this.calls) {
+      if (deadline > latest) break;
       characters += call.length;
       if (++count === batchLimit.calls || characters >= batchLimit.characters) break;
     }

@@ -51,6 +51,6 @@ export async function sendOldCalls(
   return calls.filter((waiting) => !ended.has(waiting));
 }
 
-export function callsCommand(calls: readonly string[]): Uint8Array {
+function callsCommand(calls: readonly string[]): Uint8Array {
   return own(Buffer.from(callsText(calls)));
 }

@@ -1,5 +1,6 @@
 import { type FoundValue, Removed, TxnAnswer, Written } from '@quorate/contract';
 import type { QuorateError } from '../error.js';
+import { noticeClosedConnections } from '../http/closed-connections.js';
 import type { Endpoint, HttpRequest } from '../http/endpoint.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
@@ -23,6 +24,7 @@ export async function sendSingly(
   signal: AbortSignal,
   calls: readonly KeyCall[],
 ): Promise<void> {
+  if (!calls.every(({ operation }) => isRead(operation))) await noticeClosedConnections();
   const waiting = calls.values();
   const work = async () => {
     for (const call of waiting) {

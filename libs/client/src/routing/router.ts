@@ -1,3 +1,4 @@
+import { noticeClosedConnections } from '../http/closed-connections.js';
 import { Call, type CallTerms, type Effect } from './call.js';
 import type { KnownNode } from './known-node.js';
 import type { Target } from './nodes.js';
@@ -26,6 +27,8 @@ export function callAlone<T>(
 ): Promise<T> {
   const call = new Call<T>(terms);
   void router.deliver([call], target, async (node, signal) => {
+    if (effect === 'write') await noticeClosedConnections();
+    if (!call.isOpen) return;
     call.sending(effect);
     call.resolve(await send(node, signal));
   });

@@ -126,7 +126,7 @@ describe('the client', () => {
       };
       const db = open('http://n1', { fetch: cluster.fetch });
       const error = await after(
-        0,
+        10,
         db.request({ method: 'POST', path: '/snapshot' }, { safeParse }),
       );
       expect(error).toMatchObject({ code: 'unexpected', outcome: 'unknown', cause });
@@ -147,7 +147,7 @@ describe('the client', () => {
     const cluster = new FakeCluster();
     const part = Response.json({ index: 1, term: 1, removed: 1000, more: true });
     cluster.answer('DELETE /kv', part, refusal(401, 'unauthorized'));
-    expect(await after(0, cluster.connect().removePrefix('a'))).toMatchObject({
+    expect(await after(10, cluster.connect().removePrefix('a'))).toMatchObject({
       outcome: 'unknown',
     });
   });

@@ -129,7 +129,7 @@ it.each([
 );
 
 it('`lock` is held while a background process of its command runs, and passes signals on to it', async () => {
-  const holder = locking('background', 'sleep 600 & exit 7');
+  const holder = locking('background', 'sleep 120 & exit 7');
   await until('it reports the wait', () => holder.errors().includes('other processes') || null);
   expect(await connectNode(node.url).holder('background')).not.toBeNull();
   holder.child.kill('SIGTERM');

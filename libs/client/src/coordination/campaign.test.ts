@@ -47,9 +47,7 @@ describe('a campaign', () => {
       await pass(20_000);
       cluster.received.length = 0;
       await pass(100_000);
-      expect(cluster.received.filter(({ route }) => route !== 'GET /status').length).toBeLessThan(
-        450,
-      );
+      expect(cluster.received.length).toBeLessThan(3 * 150);
       cluster.intercept = () => undefined;
       expect(await after(5000, call)).toBe('open');
       expect(aborted()).toEqual([true, false]);

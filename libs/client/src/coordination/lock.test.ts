@@ -78,6 +78,31 @@ describe('a lock', () => {
     },
   );
 
+  it('is acquired, held and released through a rotation of the token', async () => {
+    const cluster = new FakeCluster();
+    let [accepted, known] = ['t', 't'];
+    cluster.intercept = ({ init }) =>
+      new Headers(init.headers).get('authorization') === `Bearer ${accepted}`
+        ? undefined
+        : refusal(401, 'unauthorized');
+    /** The client learns of the new token three seconds after the nodes. */
+    const rotate = () => {
+      accepted += 't';
+      setTimeout(() => (known = accepted), 3000);
+    };
+    const db = cluster.connect(undefined, { token: () => known });
+    await after(0, db.lock('first', done));
+    rotate();
+    const call = db.lock('a', async () => {
+      await later(5000, null);
+      rotate();
+      await later(15_000, null);
+      rotate();
+      return 'done';
+    });
+    expect(await after(40_000, call)).toBe('done');
+  });
+
   it('takes a new number if the cluster has already ended its own', async () => {
     const { cluster, db } = connected();
     cluster.answer('POST /locks', refusal(409, 'request-ended'));

@@ -29,6 +29,8 @@ export interface Options {
   readonly dir: string;
   /** Output file for all results in JSON. */
   readonly json: string | null;
+  /** A built checkout of another version, with which the part `typed` compares. */
+  readonly beside: string | null;
   readonly only: readonly Part[];
   /** How often each load of the part `http`, and each failover, is measured. null: as usual. */
   readonly rounds: number | null;
@@ -41,6 +43,7 @@ export const help = `Measures Quorate on this machine. Compares it with etcd and
   npm run bench -- --only http,failover     the comparison with the other systems; about 10 minutes
   npm run bench -- --rounds 10  each load of the part http, and each failover, ten times
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
+  npm run bench -- --only typed --beside ../old     typed state beside that of another built checkout
   npm run bench -- --json figures.json
 
 Parts: ${parts.join(', ')}.
@@ -60,6 +63,7 @@ export function readOptions(args: readonly string[]): Options {
       quick: { type: 'boolean' },
       dir: { type: 'string' },
       json: { type: 'string' },
+      beside: { type: 'string' },
       only: { type: 'string' },
       rounds: { type: 'string' },
     },
@@ -80,6 +84,7 @@ export function readOptions(args: readonly string[]): Options {
     quick,
     dir: values.dir ?? tmpdir(),
     json: values.json ?? null,
+    beside: values.beside ?? null,
     only: selected ?? (quick ? quickParts : parts),
     rounds: values.rounds === undefined ? null : Number(values.rounds),
   };

@@ -89,7 +89,7 @@ export class Run {
     const rates = [];
     for (const items of [1000, 100_000]) {
       this.printProgress(`typed state with ${items} items, beside propose`);
-      rates.push(...(await typedRates(this.options.dir, items, this.plan)));
+      rates.push(...(await typedRates(this.options, items, this.plan)));
     }
     return rates;
   }

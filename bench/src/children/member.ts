@@ -1,14 +1,11 @@
 import { join } from 'node:path';
-import {
-  fileLog,
-  fileSnapshots,
-  RaftNode,
-  replicate,
-  Replicated,
-  tcpTransport,
-} from '@quorate/raft';
+import type * as Library from '@quorate/raft';
 import { ProposalLoad } from './proposal-load.js';
 import type { MemberRequest, MemberResponse } from './protocol.js';
+
+const { fileLog, fileSnapshots, RaftNode, replicate, Replicated, tcpTransport } = (await import(
+  process.env.MEMBER_LIBRARY ?? '@quorate/raft'
+)) as typeof Library;
 
 const empty: Record<string, number> = {};
 

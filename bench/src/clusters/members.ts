@@ -1,11 +1,18 @@
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { MemberRequest, MemberResponse } from '../children/protocol.js';
 import { Child } from './child.js';
 
 const script = fileURLToPath(new URL('../children/member.js', import.meta.url));
+
+/** Makes members run typed state. */
+export interface TypedSetup {
+  readonly items: number;
+  /** A built checkout whose library they use. Default: this one. */
+  readonly checkout?: string;
+}
 
 /** A process that runs one member with the library, without HTTP. */
 export class Member {
@@ -13,11 +20,15 @@ export class Member {
 
   private constructor(private readonly child: Child) {}
 
-  static async start(id: string, dir: string, items = 0): Promise<Member> {
+  static async start(id: string, dir: string, typed?: TypedSetup): Promise<Member> {
+    const { items = 0, checkout } = typed ?? {};
     const env = {
       MEMBER_ID: id,
       MEMBER_DIR: join(dir, id),
       MEMBER_ITEMS: String(items),
+      ...(checkout !== undefined && {
+        MEMBER_LIBRARY: pathToFileURL(join(checkout, 'libs/raft/dist/index.js')).href,
+      }),
       NODE_ENV: 'production',
     };
     const member = new Member(Child.start(id, process.execPath, [script], env, true));
@@ -59,11 +70,11 @@ export class Member {
   }
 }
 
-/** Starts a cluster of such processes. The first member is the leader. With `items`, they run typed state. */
-export async function startMembers(parent: string, count: number, items = 0) {
+/** Starts a cluster of such processes. The first member is the leader. */
+export async function startMembers(parent: string, count: number, typed?: TypedSetup) {
   const dir = await mkdtemp(join(parent, 'members-'));
   const ids = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].slice(0, count);
-  const members = await Promise.all(ids.map((id) => Member.start(id, dir, items)));
+  const members = await Promise.all(ids.map((id) => Member.start(id, dir, typed)));
   const [leader, ...others] = members;
   if (leader === undefined) throw new Error('a cluster needs a member');
   await leader.request({ type: 'bootstrap' }, 'done');
@@ -72,6 +83,7 @@ export async function startMembers(parent: string, count: number, items = 0) {
   }
   return {
     leader,
+    members,
     dir,
     async stop(): Promise<void> {
       await Promise.all(members.map((member) => member.end()));

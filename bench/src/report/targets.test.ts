@@ -86,3 +86,18 @@ test('hand-overs are compared with the faster way of etcd3, and not at all witho
   expect(passed({ locks: [ours(199), ...theirs] })).toEqual([false]);
   expect(passed({ locks: [ours(200)] })).toEqual([]);
 });
+
+test.each([
+  [1, 90, [1], [true]],
+  [1, 89, [1], [false]],
+  [3, 60, [1, 2, 3], [true, true]],
+  [3, 59, [1, 2, 3.1], [false, false]],
+])(
+  'typed actions at %d replicas, with %d percent of the other version and the p99s %j, pass: %j',
+  (replicas, rate, p99s, expected) => {
+    const rounds = { typed: [{ rate, p99s }], beside: [{ rate: 100, p99s }], propose: [] };
+    expect(passed({ typed: [{ items: 1, outstanding: 1, replicas, ...rounds }] })).toEqual(
+      expected,
+    );
+  },
+);

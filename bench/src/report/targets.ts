@@ -6,6 +6,7 @@ import { logBatch } from '../plan.js';
 import { median, ratio, uncertainty } from '../stats.js';
 import { coordinationTargets } from './coordination.js';
 import { largeStoreTargets } from './large-store.js';
+import { typedTargets } from './typed.js';
 import type { Target } from './target.js';
 
 interface Comparison {
@@ -54,7 +55,7 @@ export function checkTargets(figures: Figures): Target[] {
   return [
     ...comparedToPeers(figures),
     ...library(figures),
-    ...typed(figures),
+    ...typedTargets(figures),
     ...log(figures),
     ...failover(figures),
     ...outage(figures),
@@ -154,18 +155,6 @@ function library({ library: loads = [] }: Figures): Target[] {
         passed: rate >= minCommandsPerSecond,
       };
     });
-}
-
-function typed({ typed: all = [] }: Figures): Target[] {
-  return all.map(({ items, outstanding, typed: rates, propose }) => {
-    const share = ratio(rates, propose);
-    return {
-      what: `typed actions, ${items} items, ${outstanding} outstanding`,
-      target: '50 % of propose',
-      measured: `${Math.round(share * 100)} %, ${Math.round(median(rates))} actions/s`,
-      passed: share >= 0.5,
-    };
-  });
 }
 
 function log({ log: measured }: Figures): Target[] {

@@ -1,12 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type OutputOptions } from 'rolldown';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../../tools/lib/free-ports.mjs';
 import { exampleInstaller } from './install-example.js';
-import { program, Replica } from './replica.js';
+import { program, Replica, until } from './replica.js';
 
-const until = (holds: () => unknown) => vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
 const install = exampleInstaller();
 
 /** Nest loads these only if an application uses them. */

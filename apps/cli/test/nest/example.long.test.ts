@@ -1,15 +1,13 @@
 import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../../tools/lib/free-ports.mjs';
 import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
-import { Replica } from './replica.js';
+import { addWithKeys, Replica, until } from './replica.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
-const until = (holds: () => unknown) => vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
 const install = exampleInstaller();
 
 describe.each([
@@ -111,17 +109,4 @@ async function startThree(project: string): Promise<Replica[]> {
     onTestFinished(() => replica.end('SIGKILL'));
     return replica;
   });
-}
-
-/** Sends each request to all replicas at once, and returns the number of requests. */
-async function addWithKeys(replicas: readonly Replica[], signal: AbortSignal): Promise<number> {
-  let count = 0;
-  while (!signal.aborted) {
-    const init = { method: 'POST', headers: { 'idempotency-key': `add ${++count}` } };
-    await until(async () =>
-      (await Promise.all(replicas.map((replica) => replica.request('keyed', init)))).some(Boolean),
-    );
-    await sleep(20);
-  }
-  return count;
 }

@@ -1,6 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { vi } from 'vitest';
+
+export const until = (holds: () => unknown) =>
+  vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
 
 /** Sets the clock ahead, and marks what a job prints with the second in which its timer fired. */
 export const program = `
@@ -68,4 +73,20 @@ export class Replica {
       return null;
     }
   }
+}
+
+/** Sends each request to all replicas at once, and returns the number of requests. */
+export async function addWithKeys(
+  replicas: readonly Replica[],
+  signal: AbortSignal,
+): Promise<number> {
+  let count = 0;
+  while (!signal.aborted) {
+    const init = { method: 'POST', headers: { 'idempotency-key': `add ${++count}` } };
+    await until(async () =>
+      (await Promise.all(replicas.map((replica) => replica.request('keyed', init)))).some(Boolean),
+    );
+    await sleep(20);
+  }
+  return count;
 }

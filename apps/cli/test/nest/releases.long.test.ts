@@ -1,0 +1,126 @@
+import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { cloneInto, run } from '../installation.js';
+import { exampleInstaller } from './install-example.js';
+import { addWithKeys, Replica, until } from './replica.js';
+
+/** The last release that logged the calls of actions. */
+const olderCommit = '8e45652d';
+
+const install = exampleInstaller();
+
+/** On the logged calls of earlier releases, this `add` would give another stock. */
+const changedStock = (options: string) => `
+  import { Replicated } from 'quorate/nest';
+  export class Stock extends Replicated({} as Record<string, number>, {
+    add(state, sku: string, n: number) {
+      state.changedAt = Date.now();
+      return (state[sku] = (state[sku] ?? 0) + (sku === 'pair' ? 2 * n : n));
+    },
+    take: (state, sku: string, n: number) => (state[sku] -= n),
+  }, ${options}) {}`;
+const migration = '{ migrations: { 1: (state) => (state.pair *= 100) } }';
+
+let dir: string;
+let older: string, upgraded: string, changed: string, migrating: string;
+
+beforeAll(() => {
+  dir = mkdtempSync(join(tmpdir(), 'quorate-releases-'));
+  older = installOlderExample();
+  return () => rmSync(dir, { recursive: true });
+});
+
+beforeAll(() => {
+  upgraded = install(11, 6);
+  changed = releaseWith(upgraded, join(dir, 'changed'), changedStock('{}'));
+  migrating = releaseWith(upgraded, join(dir, 'migrating'), changedStock(migration));
+});
+
+it('the stock stays exact under load through an upgrade of Quorate, a changed action, a migration and a rollback', async () => {
+  const port = await freePorts(6);
+  const members = [0, 1, 2].map((n) => `n${n}=127.0.0.1:${port + 3 + n}`).join();
+  const start = (project: string, n: number) => {
+    const replica = new Replica(project, {
+      PORT: `${port + n}`,
+      RAFT_NODE_ID: `n${n}`,
+      RAFT_INITIAL_MEMBERS: members,
+      RAFT_VOLUME_DIR: join(dir, `n${n}`),
+    });
+    onTestFinished(() => replica.end('SIGKILL'));
+    return replica;
+  };
+  const replicas = [0, 1, 2].map((n) => start(older, n));
+  const everywhere = (sku: string) => Promise.all(replicas.map((one) => one.request(sku)));
+  const addPair = (key: string) =>
+    until(() =>
+      replicas[0]!.request('pair', { method: 'POST', headers: { 'idempotency-key': key } }),
+    );
+  expect(await addPair('first')).toBe(1);
+
+  const load = new AbortController();
+  onTestFinished(() => load.abort());
+  const keyed = addWithKeys(replicas, load.signal);
+  const answered = [0, 0, 0];
+  const unkeyed = answered.map(async (_, n) => {
+    while (!load.signal.aborted) {
+      await until(async () => load.signal.aborted || (await addUnkeyed(n)));
+    }
+  });
+  async function addUnkeyed(n: number): Promise<boolean> {
+    const isAdded = (await replicas[n]!.request('unkeyed', { method: 'POST' })) !== null;
+    if (isAdded) answered[n]!++;
+    return isAdded;
+  }
+
+  async function release(project: string): Promise<void> {
+    for (const n of [0, 1, 2]) {
+      const before = [...answered];
+      await until(() => answered.every((count, at) => count >= before[at]! + 20));
+      await replicas[n]!.end('SIGTERM');
+      replicas[n] = start(project, n);
+      await until(() => replicas[n]!.request('pair'));
+    }
+  }
+
+  await release(upgraded);
+  expect([await addPair('first'), await addPair('upgraded')]).toEqual([1, 2]);
+  await release(changed);
+  expect(await addPair('changed')).toBe(4);
+  await release(migrating);
+  expect(await everywhere('pair')).toEqual([400, 400, 400]);
+  await release(upgraded);
+  expect([await addPair('first'), await addPair('rolled back')]).toEqual([1, 401]);
+
+  load.abort();
+  await Promise.all(unkeyed);
+  const exact = { keyed: await keyed, unkeyed: answered.reduce((a, b) => a + b), pair: 401 };
+  for (const [sku, count] of Object.entries(exact)) {
+    expect(await everywhere(sku)).toEqual([count, count, count]);
+  }
+});
+
+function installOlderExample(): string {
+  const checkout = cloneInto(dir);
+  run('git', ['checkout', '--quiet', olderCommit], checkout);
+  const packed = run('npm', ['pack', '--silent', '--pack-destination', dir], checkout).trim();
+  const project = join(dir, 'older');
+  cpSync(join(checkout, 'examples/nest'), project, { recursive: true });
+  const flags = ['--loglevel=error', '--prefer-offline', '--no-audit'];
+  run('npm', ['install', ...flags, join(dir, packed)], project);
+  run('npm', ['run', 'build'], project);
+  return project;
+}
+
+/** Builds the installed example again, with another stock.ts. */
+function releaseWith(installed: string, project: string, stock: string): string {
+  for (const name of ['src', 'package.json', 'tsconfig.json']) {
+    cpSync(join(installed, name), join(project, name), { recursive: true });
+  }
+  symlinkSync(join(installed, 'node_modules'), join(project, 'node_modules'));
+  writeFileSync(join(project, 'src/stock.ts'), stock);
+  run('npm', ['run', 'build'], project);
+  return project;
+}

@@ -64,7 +64,7 @@ export type { HelloRefusal } from './transport/handshake.js';
 export type { PeerDirectory } from './transport/peer-directory.js';
 export { agreedProtocol, PROTOCOLS } from './transport/protocol.js';
 export { alsoRaftError } from './errors.js';
-export { machineOf, mapFailures } from './typed/replicated.js';
+export { machineOf, mapFailures, refusalOf } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';
 export { plainOptions } from './node/mistakes.js';

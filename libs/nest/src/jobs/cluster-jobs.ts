@@ -49,6 +49,7 @@ export class ClusterJobs implements OnModuleInit {
       if (!hasScheduler && (await this.#isAlone())) return run();
       // Leaves the run to a replica that can finish it.
       if (this.host.isStopping) return undefined;
+      this.host.mustServeState();
       const running: Promise<unknown> = this.host.node
         .oncePerPeriod(period(), run, { timeoutMs: claimTimeoutMs })
         .finally(() => this.#running.delete(running));

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { LoggerService, Type } from '@nestjs/common';
+import type { INestApplication, LoggerService, Type } from '@nestjs/common';
 import { Cron, Interval, ScheduleModule, SchedulerRegistry } from '@nestjs/schedule';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { OncePerCluster, RaftModule, RaftService } from '../index.js';
-import { members, start } from '../test/application.js';
+import { OncePerCluster, RaftModule, RaftService, Replicated } from '../index.js';
+import { Counter, members, start } from '../test/application.js';
 
 class Jobs {
   @Cron('0 * * * *', { disabled: true, timeZone: 'Asia/Kolkata' })
@@ -127,6 +127,23 @@ test('a replica that is stopping leaves a run to the others', async () => {
   const [stopping, other] = await replicasOf([Stopping, withCron('0 * * * *')]);
   await stopping!.close();
   expect(results).toEqual([undefined, 'ran']);
+});
+
+test('a replica whose program a migration has stopped leaves a run to the others', async () => {
+  const migrations = { 1: { migrate: () => undefined, stopsOlderPrograms: true } };
+  const Newer = Replicated({ n: 0 }, { next: (state) => ++state.n }, { migrations });
+  const [Job, all] = [withCron('0 * * * *'), members('a', 'b')];
+  const [older, newer] = await Promise.all(
+    [Counter, Newer].map((state, i) => {
+      const imports = [ScheduleModule.forRoot(), RaftModule.forRoot({ state, ...all[i] })];
+      return start({ imports, providers: [Job] });
+    }),
+  );
+  await newer!.app.get(Newer).next();
+  await older!.app.get(RaftService).node.barrier();
+  const runAt = ({ app }: { app: INestApplication }) => at('10:00:00', () => app.get(Job).run());
+  await expect(runAt(older!)).rejects.toMatchObject({ code: 'older-program' });
+  expect(await runAt(newer!)).toBe('ran');
 });
 
 test('without a scheduler, a single node runs each call, and a cluster runs no period twice', async () => {

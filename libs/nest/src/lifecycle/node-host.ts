@@ -6,7 +6,7 @@ import {
   Replicated,
   type ReplicateOptions,
 } from '@quorate/raft';
-import { mapFailures, plainOptions } from '@quorate/raft/internals';
+import { mapFailures, plainOptions, refusalOf } from '@quorate/raft/internals';
 import { logEvents } from '../event-log.js';
 import { rethrowWithStatus } from '../http-exceptions.js';
 import type { Options, StateClass, StateOptions } from '../options.js';
@@ -45,6 +45,12 @@ export class NodeHost {
       throw new Error('The Raft node is not open yet. Use it from onApplicationBootstrap on.');
     }
     return this.#node;
+  }
+
+  /** @throws RaftError if this replica's program cannot use the state, for example after a migration */
+  mustServeState(): void {
+    const refusal = this.state === undefined ? null : refusalOf(this.state);
+    if (refusal !== null) throw refusal;
   }
 
   /** Does nothing if the node was opened before. */

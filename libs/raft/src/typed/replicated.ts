@@ -141,6 +141,12 @@ export function machineOf(state: object): TypedMachine {
   throw new TypeError('The state must be an instance of a class that extends Replicated().');
 }
 
+/** Why this state serves neither calls nor reads, although its node runs. null if it does. */
+export function refusalOf(state: object): RaftError | null {
+  const replica = replicas.get(state);
+  return replica instanceof TypedReplica ? replica.upgrader.refusal() : null;
+}
+
 /** Lets a framework replace the errors of this state's calls. `map` throws the replacement. */
 export function mapFailures(state: object, map: (error: unknown) => never): void {
   failureMappers.set(state, map);

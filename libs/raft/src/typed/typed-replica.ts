@@ -15,7 +15,7 @@ export class TypedReplica implements MachineOwner {
   readonly actions: ActionSender;
   private readonly proposer: Proposer;
   private readonly changes: ChangeSender;
-  private readonly upgrader: Upgrader;
+  readonly upgrader: Upgrader;
 
   constructor(
     node: RaftNode<TypedResult>,

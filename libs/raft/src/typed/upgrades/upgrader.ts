@@ -50,15 +50,19 @@ export class Upgrader {
       : `${waits} Migrations need Quorate 0.2 on all members: upgrade it in a release without them.`;
   }
 
-  /** @throws RaftError if this replica can serve neither calls nor reads */
-  mustServe(): void {
-    const fault = this.fault();
-    if (fault !== null) throw fault;
+  /** Why this replica serves neither calls nor reads. null if it does. */
+  refusal(): RaftError | null {
     const { required } = this.machine.history.migration;
-    if (required <= this.machine.definition.lastMigration) return;
+    if (required <= this.machine.definition.lastMigration) return this.fault();
     const { id } = this.proposer;
     const message = `the state has had migration ${required}, which stops older programs, and the program of ${id} lacks it. Nothing was changed. Use another replica, and start ${id} with a newer release.`;
-    throw new RaftError('older-program', message, final);
+    return new RaftError('older-program', message, final);
+  }
+
+  /** @throws RaftError: see `refusal` */
+  mustServe(): void {
+    const refusal = this.refusal();
+    if (refusal !== null) throw refusal;
   }
 
   /** Whether actions can run on the present state. @throws see `mustServe` */

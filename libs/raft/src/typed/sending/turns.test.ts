@@ -41,13 +41,21 @@ test('a silent replica loses its turn within half a second', () => {
   expect([turnMs - 1, 450, 2 * turnMs].map(holderAt)).toEqual(['b', 'c', null]);
 });
 
-test('a slow replica gets a longer turn, but not after its connection has closed', () => {
+test('a slow replica gets a longer turn, which ends when it dies', () => {
   const { world, change, holderAt } = setUp();
   change('b', false, 3000);
   change('c', false);
+  expect(holderAt(2000)).toBe('b');
+  world.dead.add('b');
+  expect([2001, 2001 + turnMs].map(holderAt)).toEqual(['c', null]);
+});
+
+test('a slow replica keeps its turn if its connection closes because it has been silent for long', () => {
+  const { world, change, holderAt } = setUp();
+  change('b', false, 10_000);
   expect(holderAt(4000)).toBe('b');
   world.dead.add('b');
-  expect([4001, 4001 + turnMs].map(holderAt)).toEqual(['c', null]);
+  expect([15_000, 20_000].map(holderAt)).toEqual(['b', null]);
 });
 
 const Counter = Replicated({ n: 0 }, { next: (state) => ++state.n });

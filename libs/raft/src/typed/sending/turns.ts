@@ -4,6 +4,8 @@ import type { Header } from '../commands.js';
 
 /** A replica that sends nothing for this time loses its turn, unless it has said that it needs longer. */
 export const turnMs = 400;
+/** A connection also closes when an action has blocked its process for longer than this. That replica still runs. */
+const silenceMs = 3000;
 
 /**
  * The order in which replicas send while their changes collide. Without it the leader would always be first. Each replica
@@ -17,17 +19,18 @@ export class Turns {
 
   constructor(
     private readonly clock: Pick<SteadyClock, 'now'>,
-    private readonly isRunning: (id: NodeId) => boolean,
+    private readonly isConnected: (id: NodeId) => boolean,
   ) {}
 
   /** The replica that may send. null if any may. */
   holder(): NodeId | null {
     for (const [id, announcedMs] of this.queue) {
-      const lengthMs = announcedMs > turnMs && this.isRunning(id) ? announcedMs : turnMs;
-      if (this.clock.now() < this.since + lengthMs) return id;
+      const usedMs = this.clock.now() - this.since;
+      const hasDied = usedMs >= turnMs && usedMs < silenceMs && !this.isConnected(id);
+      if (usedMs < announcedMs && !hasDied) return id;
       this.queue.delete(id);
       // A long turn can end early, and the next replica still gets a whole one.
-      this.since = Math.min(this.since + announcedMs, this.clock.now());
+      this.since += Math.min(announcedMs, usedMs);
     }
     return null;
   }

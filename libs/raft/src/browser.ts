@@ -167,7 +167,7 @@ export type {
 export type { Period } from './node/once-per-period.js';
 export type { Leading } from './node/while-leading.js';
 export { inMemory, type Placement } from './placement/in-memory.js';
-export type { Migration, MigrationDetails, ReplicatedOptions } from './typed/definition.js';
+export type { Migration, MigrationFunction, ReplicatedOptions } from './typed/definition.js';
 export {
   type ActionArguments,
   type ActionMethods,

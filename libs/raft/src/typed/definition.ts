@@ -7,16 +7,22 @@ import { checkedJson, isObject } from './calls.js';
 
 export type Action = (state: unknown, ...args: unknown[]) => unknown;
 
-/** A migration with its options. */
-export interface MigrationDetails<State> {
-  /** Changes the state in place. It gets the state as earlier releases have left it, so it may declare a wider type. */
-  migrate(state: State): unknown;
-  /** From then on, programs without this migration fail their calls and reads with `older-program`. Default false. */
-  readonly stopsOlderPrograms?: boolean;
-}
+/** Changes the state in place. It gets the state as earlier releases have left it, so its parameter may have any type. */
+export type MigrationFunction<State> = ((state: State) => unknown) | CallableFunction;
 
 /** A function that changes the stored state once, before the calls of the release that brings it. */
-export type Migration<State> = MigrationDetails<State>['migrate'] | MigrationDetails<State>;
+export type Migration<State> =
+  | MigrationFunction<State>
+  | {
+      readonly migrate: MigrationFunction<State>;
+      /** From then on, programs without this migration fail their calls and reads with `older-program`. Default false. */
+      readonly stopsOlderPrograms?: boolean;
+    };
+
+export interface CheckedMigration {
+  readonly migrate: (state: unknown) => unknown;
+  readonly stopsOlderPrograms?: boolean;
+}
 
 /** What a class for replicated state has beside its initial state and its actions. */
 export interface ReplicatedOptions<State> {
@@ -31,7 +37,7 @@ export interface ReplicatedOptions<State> {
 export interface Definition {
   readonly initial: object;
   readonly actions: ReadonlyMap<string, Action>;
-  readonly migrations: ReadonlyMap<number, MigrationDetails<unknown>>;
+  readonly migrations: ReadonlyMap<number, CheckedMigration>;
   /** 0 without migrations. */
   readonly lastMigration: number;
 }
@@ -76,16 +82,16 @@ function migrationsOf(options: ReplicatedOptions<never>): Definition['migrations
   const { migrations = {}, ...others } = { ...options };
   const isRight = isObject(options) && isObject(migrations) && Object.keys(others).length === 0;
   must(isRight, 'the options of Replicated', example);
-  const checked = new Map<number, MigrationDetails<unknown>>();
+  const checked = new Map<number, CheckedMigration>();
   for (const [name, given] of Object.entries<unknown>(migrations)) {
     const number = Number(name);
     const isNext = checked.size === 0 || checked.has(number - 1);
     must(/^[1-9]\d{0,8}$/.test(name) && isNext, 'migrations', `numbered without gaps: ${example}`);
     const details = (
       isPlainFunction(given) ? { migrate: given } : { ...(given as object) }
-    ) as MigrationDetails<unknown>;
+    ) as CheckedMigration;
     must(
-      isPlainFunction(Reflect.get(details, 'migrate')),
+      isPlainFunction(details.migrate),
       `migration ${number}`,
       'a function that is not async, or { migrate, stopsOlderPrograms }',
     );

@@ -20,7 +20,10 @@ class OldStock extends Stock {
     super();
     const machine = machineOf(this);
     const features = machine.features.filter((name) => name !== changesFeature);
-    Object.assign(machine, { features });
+    Object.defineProperties(machine, {
+      features: { value: features },
+      unreadiness: { value: null },
+    });
   }
 }
 
@@ -51,10 +54,11 @@ test('calls before, during and after the switch take effect once, and keys from 
   expect(await statesOf([await last])).toEqual([{ stock: { x } }]);
 });
 
-test('after the switch no old call runs again, after a restart or at a new member', async () => {
+test('when all upgraded replicas are ready, no old call runs again, after a restart or at a new member', async () => {
   const { cluster } = await oldCluster();
-  for (const { node } of await cluster.roll(Stock)) {
-    await eventually(() => expect(node.status.snapshotIndex).toBeGreaterThan(0));
+  for (const replica of (await cluster.roll(Stock)).reverse()) {
+    await replica.node.barrier();
+    expect((await untilReady(replica)).node.status.snapshotIndex).toBeGreaterThan(0);
   }
   const WithoutActions = Replicated(initial, {});
   await cluster.roll(WithoutActions);

@@ -1,7 +1,10 @@
 import type { NodeId } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
+import { changesFeature } from '../../node/features/support.js';
+import type { RaftNode } from '../../node/raft-node.js';
 import { encodeCommand } from '../commands.js';
 import type { Proposer } from '../sending/proposer.js';
+import type { TypedMachine } from '../typed-machine.js';
 import type { OldCalls } from './interpreter.js';
 
 /** How long a replica waits for a majority with one digest. Without one, the first replica to stop waiting decides. */
@@ -25,6 +28,20 @@ export async function switchToChanges(oldCalls: OldCalls, proposer: Proposer): P
 function majorityOf(digests: ReadonlyMap<NodeId, string>, members: number): string | undefined {
   const all = [...digests.values()];
   return all.find((digest) => all.filter((other) => other === digest).length > members / 2);
+}
+
+/** Why this replica may still need the old actions, although all members are upgraded. undefined if it does not. */
+export function unfinishedSwitch(
+  { oldCalls, history }: TypedMachine,
+  { features, status }: Pick<RaftNode<unknown>, 'features' | 'status'>,
+): string | undefined {
+  const waitsForOthers = features.status.waiting.some(
+    ({ feature, members }) => feature === changesFeature && members.length > 0,
+  );
+  const isDone =
+    oldCalls.areOver && !oldCalls.awaitsSwitch && status.snapshotIndex >= history.switchedAt;
+  if (waitsForOthers || isDone) return undefined;
+  return `${status.id} has not finished the upgrade from Quorate 0.1: it compares its state with the others, and takes a snapshot.`;
 }
 
 export function stateDiffers(id: NodeId, other: NodeId): RaftError {

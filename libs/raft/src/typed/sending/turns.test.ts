@@ -58,6 +58,13 @@ test('a slow replica keeps its turn if its connection closes because it has been
   expect([15_000, 20_000].map(holderAt)).toEqual(['b', null]);
 });
 
+test('a slow replica keeps its turn while the others connect to it again after its first run', () => {
+  const { world, change, holderAt } = setUp();
+  world.dead.add('b');
+  change('b', false, 6000);
+  expect(holderAt(1000)).toBe('b');
+});
+
 const Counter = Replicated({ n: 0 }, { next: (state) => ++state.n });
 
 test('replicas that call without a pause get about the same share, and each result once', async () => {

@@ -16,6 +16,8 @@ export class Turns {
   private readonly queue = new Map<NodeId, number>();
   /** When the first replica in the queue has got its turn, or has last used it. */
   private since = 0;
+  /** Whether it was connected then. After a slow action it may not be yet, although it runs. */
+  private wasConnected = false;
 
   constructor(
     private readonly clock: Pick<SteadyClock, 'now'>,
@@ -26,11 +28,10 @@ export class Turns {
   holder(): NodeId | null {
     for (const [id, announcedMs] of this.queue) {
       const usedMs = this.clock.now() - this.since;
-      const hasDied = usedMs >= turnMs && usedMs < silenceMs && !this.isConnected(id);
-      if (usedMs < announcedMs && !hasDied) return id;
+      if (usedMs < announcedMs && !this.hasDied(id, usedMs)) return id;
       this.queue.delete(id);
       // A long turn can end early, and the next replica still gets a whole one.
-      this.since += Math.min(announcedMs, usedMs);
+      this.beginTurn(this.since + Math.min(announcedMs, usedMs));
     }
     return null;
   }
@@ -54,13 +55,25 @@ export class Turns {
   }
 
   leave(id: NodeId): void {
-    if (this.holder() === id) this.since = this.clock.now();
+    const wasFirst = this.holder() === id;
     this.queue.delete(id);
+    if (wasFirst) this.beginTurn(this.clock.now());
   }
 
   /** A replica that is in the queue keeps its place. */
   private enter(id: NodeId, lengthMs: number): void {
-    if ((this.holder() ?? id) === id) this.since = this.clock.now();
+    const isFirst = (this.holder() ?? id) === id;
     this.queue.set(id, lengthMs);
+    if (isFirst) this.beginTurn(this.clock.now());
+  }
+
+  private beginTurn(since: number): void {
+    const [first] = this.queue.keys();
+    this.since = since;
+    this.wasConnected = first !== undefined && this.isConnected(first);
+  }
+
+  private hasDied(id: NodeId, usedMs: number): boolean {
+    return usedMs >= turnMs && usedMs < silenceMs && this.wasConnected && !this.isConnected(id);
   }
 }

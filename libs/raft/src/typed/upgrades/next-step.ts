@@ -3,7 +3,7 @@ import { encode } from '../../values/tokens.js';
 import { final, reasonOf } from '../calls.js';
 import { type Change, encodeChange, tooLarge } from '../changes/change.js';
 import { Workspace } from '../changes/workspace.js';
-import type { MigrationDetails } from '../definition.js';
+import type { CheckedMigration } from '../definition.js';
 import { synchronous } from '../drafts/transaction.js';
 import type { TypedMachine } from '../typed-machine.js';
 
@@ -49,12 +49,16 @@ function migrationStep(machine: TypedMachine): Uint8Array {
     const migration = { done, required: details.stopsOlderPrograms ? done : before.required };
     return bytesOf({ ...change, migration });
   } catch (cause) {
-    const message = `migration ${done} failed, and nothing was changed: ${reasonOf(cause)}. Correct it, or start the earlier release.`;
+    const wayBack =
+      before.required === 0
+        ? 'an earlier release'
+        : `a release without it that has migration ${before.required}`;
+    const message = `migration ${done} failed, and has changed nothing: ${reasonOf(cause)}. Correct it, or start ${wayBack}.`;
     throw new RaftError('migration-failed', message, { ...final, cause });
   }
 }
 
-function migrate(workspace: Workspace, migration: MigrationDetails<unknown>): void {
+function migrate(workspace: Workspace, migration: CheckedMigration): void {
   const { result: returnsOther, hasChanged } = workspace.run((state) => {
     const result = synchronous(migration.migrate(state));
     return typeof result === 'object' && result !== null && result !== state;

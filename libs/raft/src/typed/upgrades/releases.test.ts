@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';
 import type { ReplicatedOptions } from '../definition.js';
@@ -122,6 +122,24 @@ test.each<[string, (state: Account) => unknown]>([
   expect(await statesOf([await start(new (migrating({ 1: toCents }))())])).toEqual([
     { cents: 500 },
   ]);
+});
+
+test('a failed migration advises no rollback to a release that an earlier one has stopped', async () => {
+  expectWarnings();
+  const start = await afterFirstRelease();
+  const Second = migrating({
+    1: { migrate: toCents, stopsOlderPrograms: true },
+    2: () => expect.fail('on purpose'),
+  });
+  await expect(statesOf([await start(new Second())])).rejects.toThrow('that has migration 1');
+});
+
+test('a migration has the type of the state, unless it names an older one', () => {
+  const migrations = { 1: (state: { cents: string }) => state.cents };
+  expectTypeOf(
+    new (Replicated(withCents, { payCents }, { migrations }))().payCents,
+  ).returns.resolves.toBeNumber();
+  migrating({ 1: (state) => expectTypeOf(state).toEqualTypeOf<Account>() });
 });
 
 test('migrations that the state has had can be removed, and the others are missed', async () => {

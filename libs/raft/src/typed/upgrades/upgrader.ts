@@ -7,7 +7,7 @@ import { partsOf } from '../../node/raft-node.js';
 import { warn } from '../../platform.js';
 import { final } from '../calls.js';
 import { oldInitialCommand } from '../old-calls/sender.js';
-import { stateDiffers, switchToChanges } from '../old-calls/switch.js';
+import { stateDiffers, switchToChanges, unfinishedSwitch } from '../old-calls/switch.js';
 import type { ChangeSender } from '../sending/change-sender.js';
 import { type Proposer, tryAgain, unsent } from '../sending/proposer.js';
 import type { TypedMachine } from '../typed-machine.js';
@@ -42,7 +42,7 @@ export class Upgrader {
   /** A program that a migration has stopped stays ready, so that a rolling release can replace it. */
   get unreadiness(): string | null {
     const { machine, proposer } = this;
-    const reason = this.fault()?.message;
+    const reason = this.fault()?.message ?? unfinishedSwitch(machine, proposer.node);
     if (reason !== undefined || !machine.needsMigration) return reason ?? null;
     const waits = `${proposer.id} waits for migration ${machine.history.migration.done + 1}.`;
     return machine.oldCalls.areOver

@@ -45,6 +45,8 @@ export class ClusterJobs implements OnModuleInit {
 
   #guard(period: () => Period, hasScheduler: boolean): Guard {
     return async (run) => {
+      // A job that is due at the start fires in its constructor, just before the scheduler registers it.
+      await Promise.resolve();
       // As in a unit test: there are only direct calls, and no other replica can make one.
       if (!hasScheduler && (await this.#isAlone())) return run();
       // Leaves the run to a replica that can finish it.

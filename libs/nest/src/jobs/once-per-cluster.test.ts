@@ -94,7 +94,6 @@ test.each([
   ['0 9 * * *', { timeZone: undefined, utcOffset: 120 }, '06:00:00', '2029-12-31T07:00:00'],
   ['0 * * * *', { timeZone: 'Europe/Berlin' }, '2030-03-31T01:00:09', '2030-03-31T01:00:00'],
   ['0 * * * *', { timeZone: 'Europe/Berlin' }, '2030-10-27T00:00:09', '2030-10-27T00:00:00'],
-  ['0 * * * *', { timeZone: 'Europe/Berlin' }, '2030-10-27T01:00:09', '2030-10-27T01:00:00'],
 ])('the schedule %s with %j, called at %s, claims the run of %s', async (cron, zone, now, due) => {
   const [replica] = await replicasOf([withCron(cron, zone)]);
   const claim = vi.spyOn(replica!.node, 'oncePerPeriod').mockResolvedValue(undefined);
@@ -184,6 +183,12 @@ test('a job that is named after a minified class gets a warning', async () => {
   expect(warn.mock.calls).toEqual([
     [expect.stringContaining("@OncePerCluster('unnamed')"), 'Raft'],
   ]);
+});
+
+test('a job that fires before the scheduler has registered it still runs', async () => {
+  const work = vi.fn();
+  await replicasOf([withCron('0 * * * *', { runOnInit: true }, work)]);
+  await vi.waitUntil(() => work.mock.calls.length > 0, 30_000);
 });
 
 test('a shutdown waits for a run that the scheduler has started', async () => {

@@ -39,14 +39,14 @@ export class Cluster {
   /** HTTP addresses of the nodes. Cached, because the list of processes includes their logs and is large. */
   private readonly urls = new Map<string, string>();
 
+  private process: ChildProcess;
+
   private constructor(
-    private readonly process: ChildProcess,
+    private readonly args: readonly string[],
     readonly port: number,
     private readonly dataDir: string,
   ) {
-    const collect = (chunk: Buffer) => (this.output += chunk.toString());
-    process.stdout?.on('data', collect);
-    process.stderr?.on('data', collect);
+    this.process = this.spawn(args);
   }
 
   static async start(): Promise<Cluster> {
@@ -60,11 +60,7 @@ export class Cluster {
       '--data-dir': dataDir,
     };
     const args = Object.entries(options).flatMap(([name, value]) => [name, String(value)]);
-    const child = spawn(process.execPath, [supervisor, ...args], {
-      env: { RAFT_ELECTION_MS: electionMs, ...process.env },
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-    const cluster = new Cluster(child, port, dataDir);
+    const cluster = new Cluster(args, port, dataDir);
     try {
       await cluster.until(async () => (await cluster.leader()) !== null, 'a leader');
     } catch (error) {
@@ -85,6 +81,13 @@ export class Cluster {
       this.process.kill('SIGTERM');
       await exited;
     }
+  }
+
+  /** Replaces the cluster by a new one on the same ports, as `npm start -- --fresh` does. */
+  async startFresh(): Promise<void> {
+    await this.end();
+    this.process = this.spawn([...this.args, '--fresh']);
+    await this.until(async () => (await this.leader()) !== null, 'a leader');
   }
 
   async stop(): Promise<void> {
@@ -226,5 +229,16 @@ export class Cluster {
   async set(id: string, key: string, value: string): Promise<Response> {
     const url = await this.urlOf(id);
     return fetch(`${url}/kv/${encodeURIComponent(key)}`, { method: 'PUT', body: value });
+  }
+
+  private spawn(args: readonly string[]): ChildProcess {
+    const child = spawn(process.execPath, [supervisor, ...args], {
+      env: { RAFT_ELECTION_MS: electionMs, ...process.env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    const collect = (chunk: Buffer) => (this.output += chunk.toString());
+    child.stdout.on('data', collect);
+    child.stderr.on('data', collect);
+    return child;
   }
 }

@@ -85,6 +85,7 @@ export const shell: Catalogue['shell'] = {
   },
   notices: {
     failed: ({ problem }) => failure.explain(problem),
+    replaced: () => 'Dies ist ein neuer Cluster. Der Verlauf des alten wurde gelöscht.',
     returned: ({ node, events, missing }) => {
       const received = `Wieder mit ${node} verbunden: ${count(events, 'Ereignis', 'Ereignisse')} empfangen`;
       return missing === 0

@@ -25,6 +25,7 @@ const choiceTitles: Record<keyof Choices, string> = {
 
 const notices: Sentences<Notice> = {
   failed: ({ problem }) => failure.explain(problem),
+  replaced: () => 'This is a new cluster. The history of the old one was cleared.',
   returned: ({ node, events, missing }) =>
     missing > 0
       ? `Reconnected to ${node}: ${count(events, 'event')} received, ${count(missing, 'event')} missing. The feed shows where.`

@@ -8,19 +8,22 @@ import { LostLinks } from './lost-links.js';
 import { NodeRoutes, type PageAddress } from './node-routes.js';
 import type { Notice } from './notices.svelte.js';
 import { pageTime } from './page-clock.js';
+import { ShownClusters } from './shown-clusters.js';
 
 /** The sockets of this page. They only write to the history. */
 export class ClusterListener {
-  readonly history = new History();
+  /** Replaced when a new cluster has taken the place of the old one. */
+  history = new History();
   readonly routes: NodeRoutes;
   readonly #streams = new NodeStreams((id) => this.#listenerFor(id));
-  readonly #lost = new LostLinks();
+  #lost = new LostLinks();
+  #clusters = new ShownClusters(this.history);
   #stopSupervisor: (() => void) | null = null;
 
   /**
    * @param page the address of this page
-   * @param callbacks are called for every change of the history, for nodes that are connected again, and for a
-   * supervisor that is not of this page's version
+   * @param callbacks are called for every change of the history, for nodes that are connected again, for a
+   * supervisor that is not of this page's version, and when the history is replaced
    */
   constructor(
     page: PageAddress,
@@ -28,6 +31,7 @@ export class ClusterListener {
       readonly changed: (change: Change) => void;
       readonly notice: (notice: Notice) => void;
       readonly skew: (skew: SupervisorSkew | null) => void;
+      readonly startedOver: () => void;
     },
   ) {
     this.routes = new NodeRoutes(page);
@@ -56,6 +60,16 @@ export class ClusterListener {
     this.#stopSupervisor?.();
     this.#stopSupervisor = null;
     this.#streams.follow([]);
+  }
+
+  /** The nodes send their events again to a new socket. */
+  #startOver(): void {
+    this.stop();
+    this.history = new History();
+    this.#lost = new LostLinks();
+    this.#clusters = new ShownClusters(this.history);
+    this.start();
+    this.callbacks.startedOver();
   }
 
   #take(record: HistoryRecord): void {
@@ -87,7 +101,8 @@ export class ClusterListener {
         this.#take({ t: pageTime(), kind: 'link', node, link: 'open', problem }),
       onFrame: (frame) => {
         this.#take({ t: pageTime(), kind: 'frame', node, frame });
-        this.#followAddresses();
+        if (this.#clusters.areReplacedBy(frame.status, pageTime())) this.#startOver();
+        else this.#followAddresses();
       },
       onEvents: (batch) => {
         const returned = this.#lost.returned(node, batch);

@@ -56,6 +56,10 @@ export class Cluster {
       changed: (change) => this.#onChange(change),
       notice: callbacks.notice,
       skew: (skew) => (this.#supervisorSkew = skew),
+      startedOver: () => {
+        this.#showPresent();
+        callbacks.notice({ kind: 'replaced' });
+      },
     });
     this.#shown = $state.raw({ history: this.#listener.history });
   }
@@ -148,14 +152,18 @@ export class Cluster {
   /** Closes the recording and reconnects to the live cluster. */
   close(): void {
     this.#recording = null;
-    this.#shown = { history: this.#listener.history };
-    this.playhead.live();
     this.retry();
-    this.#refresh();
+    this.#showPresent();
   }
 
   /** Call this after the playhead has moved: the view is updated at once. */
   readonly moved = (): void => this.#urgent.request();
+
+  #showPresent(): void {
+    this.#shown = { history: this.#listener.history };
+    this.playhead.live();
+    this.#refresh();
+  }
 
   #onChange(change: Change): void {
     if (change !== 'none') this.#hasNewRecords = true;

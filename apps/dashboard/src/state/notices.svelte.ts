@@ -15,6 +15,8 @@ export type Notice =
       /** Events that the node no longer had. */
       readonly missing: number;
     }
+  /** A new cluster has taken the place of the old one, and the page has started over. */
+  | { readonly kind: 'replaced' }
   | { readonly kind: 'failed'; readonly problem: Problem };
 
 interface VisibleNotice {

@@ -1,0 +1,45 @@
+import type { NodeStatus } from '@quorate/contract';
+import { expect, test } from 'vitest';
+import { blank, frame, process, status } from '../../test/fixtures.js';
+import { History } from '../history/history.js';
+import { ShownClusters } from './shown-clusters.js';
+
+const ids = ['n1', 'n2', 'n3'];
+const fresh = (id: string) => status(id, { clusterId: 'fresh' });
+
+/** A page that has shown three nodes. `report` returns whether the page has to start over. */
+function openPage() {
+  const history = new History();
+  const clusters = new ShownClusters(history);
+  let t = 0;
+  const report = (one: NodeStatus) => {
+    history.take({ t: ++t, kind: 'link', node: one.id, link: 'open', problem: null });
+    history.take({ t, kind: 'frame', node: one.id, frame: frame(one) });
+    return clusters.areReplacedBy(one, t);
+  };
+  const loseAll = () => {
+    for (const node of ids)
+      history.take({ t: ++t, kind: 'link', node, link: 'closed', problem: null });
+  };
+  history.take({ t, kind: 'processes', list: { processes: ids.map((id) => process(id)) } });
+  for (const id of ids) report(status(id));
+  return { report, loseAll };
+}
+
+test('the page starts over when the last node of the old cluster has returned in a new one', () => {
+  const { report, loseAll } = openPage();
+  loseAll();
+  expect(ids.map(fresh).map(report)).toEqual([false, false, true]);
+});
+
+test('the page keeps its history when all nodes are empty, and when they continue the same data', () => {
+  const { report, loseAll } = openPage();
+  loseAll();
+  const restored = (id: string) =>
+    status(id, { clusterId: 'restored', firstClusterId: status(id).clusterId });
+  expect([...ids.map(blank), ...ids.map(restored)].some(report)).toBe(false);
+});
+
+test('the page keeps its history of two clusters that have run at the same time', () => {
+  expect(ids.map(fresh).some(openPage().report)).toBe(false);
+});

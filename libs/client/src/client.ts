@@ -53,6 +53,7 @@ import type {
   WriteOptions,
 } from './options.js';
 import { type CallTerms, type Effect, maxTimeoutMs } from './routing/call.js';
+import type { KnownNode } from './routing/known-node.js';
 import type { Nodes } from './routing/nodes.js';
 import { callAlone, type Router } from './routing/router.js';
 import {
@@ -248,7 +249,10 @@ export class Client {
     checkLockName(name);
     const { path, query } = holderRequest(name);
     const request = { path, query: { ...query, ...readQuery(options) } };
-    return lockIn(await this.#json(request, LockList, options), name);
+    const locks = await this.#call(request, this.#terms(options), (node, signal) =>
+      node.ifUpgraded(node.json(request, LockList, signal)),
+    );
+    return lockIn(locks, name);
   }
 
   /** Takes a lock from its holder, which may still be working. It needs the role `operator`. */
@@ -433,7 +437,7 @@ export class Client {
   #call<T>(
     request: HttpRequest,
     terms: CallTerms,
-    send: (node: Endpoint, signal: AbortSignal) => Promise<T>,
+    send: (node: KnownNode, signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
     const way = { target: targetOf(request.query), effect: effectOf(request) };
     return callAlone(this.router, way, terms, send);

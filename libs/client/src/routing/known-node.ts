@@ -7,7 +7,7 @@ import type { OwnCluster } from './own-cluster.js';
 const probeTimeoutMs = 2000;
 /** After this time, a node without `/batch` may have been upgraded. */
 const upgradeMs = 5000;
-/** Older nodes refuse these on routes that they have. */
+/** Older nodes refuse these on `/kv`. */
 const newerParameters = ['ttlMs', 'lease', 'lock'];
 
 const Report = NodeStatus.pick({
@@ -75,7 +75,9 @@ export class KnownNode extends Endpoint {
     try {
       return await super.send(this.#namingCluster(request), signal);
     } catch (error) {
-      const isNewer = newerParameters.some((name) => request.query?.[name] !== undefined);
+      const isNewer =
+        request.path === '/kv' &&
+        newerParameters.some((name) => request.query?.[name] !== undefined);
       if (isNewer && hasCode(error, 'bad-request')) await this.#refuseIfOlder(signal);
       throw error;
     }

@@ -50,7 +50,7 @@ describe.each(Object.entries(faults))('when %s for long', (_, fault) => {
       const cluster = new FakeCluster();
       const { streams, healthy, writes } = await busyClient(cluster, urls);
       cluster.intercept = (request) => fault(cluster, request);
-      for (const stream of streams) void stream.cut();
+      for (const stream of streams) stream.end();
       await vi.advanceTimersByTimeAsync(20_000);
       cluster.received.length = 0;
       await vi.advanceTimersByTimeAsync(40_000);

@@ -38,6 +38,29 @@ describe('the client', () => {
     },
   );
 
+  it('sends a local read to the first given node that answers', async () => {
+    const cluster = new FakeCluster();
+    const db = await inUse(cluster, 'http://n3,http://n1,http://n2');
+    cluster.intercept = ({ node }) => (node === 'n3' ? refused : undefined);
+    expect(await after(0, db.get('a', { consistency: 'local' }))).toBe('a');
+    expect(lastRead(cluster)).toBe('http://n1');
+  });
+
+  it('asks each node for its status every two seconds while it is in use, and never while it is idle', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    for (let i = 0; i < 60; i++) await after(100, db.get('a'));
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(cluster.to('GET /status')).toHaveLength(3 * 3);
+  });
+
+  it('follows no redirect, and says so', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = () => new Response(null, { status: 301 });
+    expect(String(await after(0, cluster.connect().get('a')))).toContain('It is a redirect');
+    expect(new Set(cluster.received.map(({ init }) => init.redirect))).toEqual(new Set(['manual']));
+  });
+
   it('waits for a slow leader, and repeats the request only when its connection seems lost', async () => {
     const cluster = new FakeCluster();
     const db = await inUse(cluster);
@@ -169,7 +192,7 @@ describe('the client', () => {
   });
 });
 
-describe('a parameter that a node refuses', () => {
+describe('a call that a node refuses', () => {
   const fence = { lock: 'a', token: 1 };
   const calls: [string, (db: Client) => Promise<unknown>][] = [
     ['ttlMs', (db) => db.set('a', '1', { ttlMs: 1000 })],
@@ -177,6 +200,7 @@ describe('a parameter that a node refuses', () => {
     ['lease', (db) => db.set('a', '1', { lease: 1 })],
     ['the fence of a removal', (db) => db.remove('a', { fence })],
     ['the fence of a prefix', (db) => db.removePrefix('a', { fence })],
+    ['holder()', (db) => db.holder('a')],
   ];
 
   it.each(calls)('gives older-member for %s if the node is older', async (_, call) => {

@@ -7,7 +7,7 @@ export const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 export const later = <T>(ms: number, value: T) =>
   new Promise<T>((resolve) => setTimeout(() => resolve(value), ms));
 
-export const untilAborted = ({ signal }: HeldLock) => once(signal, 'abort');
+export const untilAborted = ({ signal }: Pick<HeldLock, 'signal'>) => once(signal, 'abort');
 
 /** Moves the steady clock without running the timers, as a pause of the process does. */
 export function pauseProcess(ms: number): void {

@@ -20,14 +20,24 @@ export class Stream {
 
   constructor(readonly query: URLSearchParams) {}
 
-  async send(text: string | Uint8Array): Promise<void> {
+  write(text: string | Uint8Array): void {
     this.#control.enqueue(Buffer.from(text));
+  }
+
+  end(): void {
+    this.isOpen = false;
+    this.#control.close();
+  }
+
+  /** Writes, and lets the client read. */
+  async send(text: string | Uint8Array): Promise<void> {
+    this.write(text);
     await vi.advanceTimersByTimeAsync(10);
   }
 
+  /** Ends, and lets the client connect again. */
   async cut(): Promise<void> {
-    this.isOpen = false;
-    this.#control.close();
+    this.end();
     await vi.advanceTimersByTimeAsync(1000);
   }
 }

@@ -78,6 +78,44 @@ it('a watch resumes after silence, and after a proxy has answered 503 for longer
   ]);
 });
 
+it('outside a browser, watches share streams only when there are more than 64', async () => {
+  const { db, last, open } = setUp();
+  for (let i = 1; i <= 66; i++) {
+    await collect(db.watch(`${i}/`));
+    await last().send(reset(i));
+    expect(open()).toHaveLength(Math.min(i, 64));
+  }
+});
+
+it('a watch yields progress only on request', async () => {
+  const { db, last } = setUp();
+  const loops = [db.watch('a'), db.watch('a', { progress: true })];
+  const [plain, withProgress] = await Promise.all(loops.map(collect));
+  await last().send(reset(1) + textOf({ type: 'progress', index: 7 }));
+  expect([plain?.seen.length, withProgress?.seen.at(-1)]).toEqual([
+    1,
+    { type: 'progress', index: 7, cursor: 'ours:7' },
+  ]);
+});
+
+it('a watch ends at an event of more than 256 MiB, because the next attempt would get it again', async () => {
+  const { db, last } = setUp();
+  const { ended } = await collect(db.watch(''));
+  const stream = last();
+  const line = `data: ${'x'.repeat(2 ** 24)}\n`;
+  for (let i = 0; i < 17 && stream.isOpen; i++) await stream.send(line);
+  expect(await after(0, ended)).toMatchObject({ code: 'answer-too-large' });
+});
+
+it('the first connection of a watch has the time limit of the client', async () => {
+  const { db, cluster } = setUp();
+  cluster.intercept = ({ route }) =>
+    route === 'GET /watch' ? refusal(503, 'no-leader', { retryable: true }) : undefined;
+  const { ended } = await collect(db.watch(''));
+  expect(await after(14_000, ended)).toBe('open');
+  expect(await after(1000, ended)).toMatchObject({ code: 'no-leader' });
+});
+
 it('a watch waits while its nodes have no cluster', async () => {
   const { db, last, open, refusals } = setUp();
   const { ended } = await collect(db.watch(''));
@@ -164,6 +202,7 @@ it('refuses a wrong selection or cursor without a request', async () => {
     db.watch({}),
     db.watch({ key: '' }),
     db.watch(many),
+    db.watch({ key: Array.from({ length: 7 }, (_, i) => String(i).repeat(1000)) }),
     db.watch('', { after: -1 }),
   ]) {
     await expect(loop.next()).rejects.toMatchObject({ code: 'invalid-argument' });

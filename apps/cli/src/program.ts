@@ -1,4 +1,5 @@
 import { connect } from '@quorate/client';
+import { followedToken } from '@quorate/http';
 import { Command, CommanderError, Option } from 'commander';
 import manifest from '../package.json' with { type: 'json' };
 import { addClientCommands, type WithClient } from './client-commands.js';
@@ -11,7 +12,6 @@ import { addInitCommand } from './init/init-command.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
 import { checkSeparator } from './lock/check-separator.js';
 import { millisecondsIn, urlsIn } from './option-values.js';
-import { tokenIn } from './token.js';
 
 /** Everything that the commands need from the process. Tests replace it. */
 export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
@@ -116,7 +116,7 @@ function withClientOf(program: Command, io: ProcessIo): WithClient {
         timeout = defaultTimeoutMs,
         json = false,
       } = program.opts<GlobalOptions>();
-      const client = connect(url, { token: tokenIn(tokenFile), timeoutMs: timeout });
+      const client = connect(url, { token: followedToken(tokenFile), timeoutMs: timeout });
       try {
         await command({ ...io, client, json }, ...args);
       } finally {

@@ -1,5 +1,6 @@
 import type { SupervisorInfo } from '@quorate/contract';
 // The build copies it into the program, which then runs without this file.
+import type { ClientToken } from '@quorate/http';
 import manifest from '../package.json' with { type: 'json' };
 import { maxNodes } from './data/cluster-options.js';
 import { dashboardOrigins } from './fleet/ports.js';
@@ -8,11 +9,7 @@ import { dashboardOrigins } from './fleet/ports.js';
  * The process and its version, as the dashboard shows them.
  * @param token of the supervisor. If there is one, pages reach the nodes only through the supervisor, which adds it
  */
-export function supervisorInfo(
-  dataDir: string,
-  port: number,
-  token: string | null,
-): SupervisorInfo {
+export function supervisorInfo(dataDir: string, port: number, token: ClientToken): SupervisorInfo {
   const startedAt = Math.round(performance.timeOrigin);
   const { version } = manifest;
   const origins = token === null ? dashboardOrigins(port) : [];

@@ -58,8 +58,8 @@ const server = createServer(async (request, response) => {
   if (url.startsWith('/echo')) {
     let bytes = 0;
     for await (const chunk of request) bytes += chunk.length;
-    const { origin, authorization } = request.headers;
-    response.end(JSON.stringify({ method, url, origin, authorization, bytes }));
+    const { origin, authorization, 'quorate-cluster': cluster } = request.headers;
+    response.end(JSON.stringify({ method, url, origin, authorization, cluster, bytes }));
     return;
   }
   const { pathname, searchParams } = new URL(url, 'http://node');

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { clientToken } from './client-token.js';
+import { clientToken, followedToken } from './client-token.js';
 
 afterEach(() => void vi.unstubAllEnvs());
 
@@ -41,3 +41,13 @@ it.each(['3f9c'.repeat(12), 'operator 3f9c alice', '-----BEGIN PRIVATE KEY-----\
     expect(() => clientToken(secret)).not.toThrow('3f9c');
   },
 );
+
+it('a followed token is the latest valid one of its file', () => {
+  const file = fileWith('old');
+  const token = followedToken(file) as () => string;
+  const seen = ['new\n', ''].map((text) => {
+    writeFileSync(file, text);
+    return token();
+  });
+  expect(seen).toEqual(['new', 'new']);
+});

@@ -1,5 +1,28 @@
+import { statSync } from 'node:fs';
 import { meantPath, readSecretFile } from './settings.js';
 import { decodeText } from './text-file.js';
+
+/** null if there is no token. A function returns the one that its file has now, and never throws. */
+export type ClientToken = string | null | (() => string);
+
+/**
+ * Like `clientToken`, but follows the file, so that a running program outlasts a rotation.
+ * @throws Error if there is no valid token now
+ */
+export function followedToken(file: string | undefined): ClientToken {
+  const first = clientToken(file);
+  // A pipe can be read only once.
+  if (first === null || file === undefined || !statSync(meantPath(file)).isFile()) return first;
+  let latest = first;
+  return () => {
+    try {
+      latest = clientToken(file) ?? latest;
+    } catch {
+      // The file may be missing or empty while it is replaced.
+    }
+    return latest;
+  };
+}
 
 /**
  * Returns the token that this program sends to the nodes; null if it has none.

@@ -1,5 +1,5 @@
 export * from './browser.js';
-export { clientToken } from './client-token.js';
+export { type ClientToken, followedToken } from './client-token.js';
 export { OriginGuard, originIn, withoutFinalDot } from './origin-guard.js';
 export type { GuardedRequest, OriginPolicy } from './origin-guard.js';
 export { LineOutput } from './line-output.js';

@@ -4,7 +4,7 @@ import { connect as connectTcp, isIP } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { pageTokenHeader, probeHeader } from '@quorate/contract';
-import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
+import { type ClientToken, errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import type { Nodes } from './nodes.js';
 
@@ -18,7 +18,7 @@ const pageHeaders = ['origin', 'referer', 'authorization', pageTokenHeader];
 interface ProxyInit {
   readonly fleet: Pick<Nodes, 'urlOf'>;
   /** null if the nodes need none. */
-  readonly token: string | null;
+  readonly token: ClientToken;
 }
 
 /** Whether a request is meant for a node. */
@@ -83,7 +83,7 @@ function forward(
   incoming: IncomingMessage,
   id: string,
   node: URL,
-  token: string | null,
+  token: ClientToken,
   client: NodeJS.WritableStream,
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
@@ -126,7 +126,7 @@ function connectToNode(
   client: Duplex,
   head: Buffer,
   target: URL,
-  token: string | null,
+  token: ClientToken,
 ): void {
   const { hostname, protocol, pathname, search } = target;
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
@@ -152,12 +152,12 @@ function connectToNode(
 function headersFor(
   node: URL,
   headers: IncomingHttpHeaders,
-  token: string | null,
+  token: ClientToken,
 ): IncomingHttpHeaders {
   const kept = Object.entries(headers).filter(
     ([name]) => !pageHeaders.includes(name) && !name.startsWith('sec-fetch-'),
   );
-  const sent = tokenOfPage(headers) ?? token;
+  const sent = tokenOfPage(headers) ?? (typeof token === 'function' ? token() : token);
   return {
     ...(sent !== null && { authorization: `Bearer ${sent}` }),
     ...Object.fromEntries(kept),

@@ -5,6 +5,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { ErrorBody, NodeLog, NodeProcess, ProcessList, SupervisorInfo } from '@quorate/contract';
+import type { ClientToken } from '@quorate/http';
 import { io } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../test/eventually.js';
@@ -13,7 +14,7 @@ import { supervisorInfo } from '../info.js';
 import { asHttpError } from './failures.js';
 import { serve } from './server.js';
 
-async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: string | null = null) {
+async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: ClientToken = null) {
   const { fleet, data } = await fakeFleet(nodes, atEnd);
   const pageDirs = { dashboard: temporaryDirectory(atEnd), playground: temporaryDirectory(atEnd) };
   const info = supervisorInfo('/data', 8080, token);
@@ -303,6 +304,15 @@ it('reports an unknown outcome for an action that another one interrupts halfway
   const restart = fleet.perform('n1', 'restart').catch(asHttpError);
   await fleet.close();
   expect(await restart).toMatchObject(unknown);
+});
+
+it('passes on the cluster that a request names, with the token that its file has now', async () => {
+  let token = 'old';
+  const { url, fleet } = await supervisor(1, onTestFinished, () => token);
+  await startAll(fleet);
+  token = 'new';
+  const answer = await fetch(`${url}/nodes/n1/echo`, { headers: { 'quorate-cluster': 'c1' } });
+  expect(await answer.json()).toMatchObject({ cluster: 'c1', authorization: 'Bearer new' });
 });
 
 it('adds its token to requests for a node, unless the page has sent another one', async () => {

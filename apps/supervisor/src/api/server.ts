@@ -1,5 +1,6 @@
 import type { SupervisorInfo } from '@quorate/contract';
 import {
+  type ClientToken,
   errorBody,
   HttpError,
   OpenConnections,
@@ -27,7 +28,7 @@ export interface ApiInit {
   /** 0 chooses a free port. */
   port: number;
   /** Added to requests for nodes that have none; null if the nodes need no token. */
-  token: string | null;
+  token: ClientToken;
   pageDirs: PageDirs;
   /** Called for unexpected errors, which clients see only as status 500. */
   failed: (error: unknown) => void;

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { clientToken, meantPath } from '@quorate/http';
+import { type ClientToken, followedToken, meantPath } from '@quorate/http';
 import { maxNodes, type ClusterOptions } from '../data/cluster-options.js';
 import { messageOf, SupervisorError } from '../errors.js';
 
@@ -16,7 +16,7 @@ export interface Options extends ClusterOptions {
   /** Address of a node of another cluster to show, instead of starting one. null: start a local cluster. */
   connect: URL | null;
   /** The token for the nodes; null if they need none. */
-  token: string | null;
+  token: ClientToken;
   help: boolean;
 }
 
@@ -84,9 +84,9 @@ function hostIn({ host, connect }: ReturnType<typeof parse>): string | undefined
   throw new SupervisorError('usage', '--host needs an IP address, and works only with --connect.');
 }
 
-function tokenIn(file: string | undefined): string | null {
+function tokenIn(file: string | undefined): ClientToken {
   try {
-    return clientToken(file);
+    return followedToken(file);
   } catch (error) {
     throw new SupervisorError('usage', messageOf(error));
   }

@@ -1,5 +1,6 @@
 import { connectNode, QuorateError } from '@quorate/client';
 import { type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
+import type { ClientToken } from '@quorate/http';
 import { SupervisorError } from '../errors.js';
 import type { FleetListener } from '../fleet/fleet.js';
 
@@ -22,7 +23,7 @@ export class RemoteCluster {
   /** @param token for the nodes; null if they need none */
   constructor(
     private readonly first: URL,
-    private readonly token: string | null,
+    private readonly token: ClientToken,
   ) {}
 
   /** @throws SupervisorError if the node at the first address does not answer as a node of Quorate */
@@ -109,7 +110,7 @@ function baseOf({ origin, pathname }: URL): string {
   return origin + pathname.replace(/\/+$/, '');
 }
 
-async function statusAt(url: string, token: string | null) {
+async function statusAt(url: string, token: ClientToken) {
   try {
     return await connectNode(url, { token, timeoutMs: answerMs }).request(
       { path: '/status' },

@@ -1,3 +1,4 @@
+import type { ClientToken } from '@quorate/http';
 import type { PageDirs } from '../api/pages.js';
 import { stopRequest } from '../cli/stop-request.js';
 import { checkPorts } from '../fleet/ports.js';
@@ -12,7 +13,7 @@ export interface ShowInit {
   /** The port of the dashboard on this machine. */
   port: number;
   /** The token for the nodes; null if they need none. */
-  token: string | null;
+  token: ClientToken;
   pageDirs: PageDirs;
   say: (text: string) => void;
   failed: (error: unknown) => void;

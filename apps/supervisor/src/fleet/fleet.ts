@@ -4,7 +4,7 @@ import type {
   ProcessAction,
   ProcessList,
 } from '@quorate/contract';
-import { plainValue } from '@quorate/http';
+import { type ClientToken, plainValue } from '@quorate/http';
 import type { DataDirectory } from '../data/data-directory.js';
 import type { PidFile } from '../data/pid-file.js';
 import { overlap, type Place, placeAt } from '../data/place.js';
@@ -23,7 +23,7 @@ export interface FleetInit {
   /** The port of the dashboard. Its pages are allowed to send requests to the nodes. */
   dashboardPort: number;
   /** The token for the nodes; null if they need none. */
-  token: string | null;
+  token: ClientToken;
   /** Called when a node has ended without a request to stop it. */
   crashed: (node: NodeProcess) => void;
 }

@@ -1,6 +1,7 @@
 import { type Client, connectNode, QuorateError } from '@quorate/client';
 import { NodeStatus } from '@quorate/contract';
 import { z } from 'zod';
+import type { ClientToken } from '@quorate/http';
 import { SupervisorError } from '../errors.js';
 import { loopback } from './ports.js';
 
@@ -27,7 +28,7 @@ export class NodeClient {
   constructor(
     readonly id: string,
     httpPort: number,
-    token: string | null,
+    token: ClientToken,
   ) {
     this.url = `http://localhost:${httpPort}`;
     this.#client = connectNode(`http://${loopback}:${httpPort}`, { token });
@@ -44,7 +45,8 @@ export class NodeClient {
       });
       return status.id === this.id ? status : null;
     } catch (error) {
-      if (!(error instanceof QuorateError && error.status === 401)) return null;
+      // During a rotation, the next request has the new token.
+      if (!(error instanceof QuorateError && error.status === 401) || error.retryable) return null;
       const message = `${this.id} needs a token with the role operator. Use --token-file or QUORATE_TOKEN.`;
       throw new SupervisorError('usage', message);
     }

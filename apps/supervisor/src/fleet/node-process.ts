@@ -1,5 +1,6 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import type { NodeLog, NodeProcess as Description, ProcessState } from '@quorate/contract';
+import type { ClientToken } from '@quorate/http';
 import type { Place } from '../data/place.js';
 import { SupervisorError } from '../errors.js';
 import { Conditions } from './conditions.js';
@@ -20,7 +21,7 @@ export interface NodeProcessInit {
   /** Path of the program. It runs with the same Node.js as the supervisor. */
   script: string;
   /** Sent with requests to the node; null for none. */
-  token: string | null;
+  token: ClientToken;
   /** The environment of the process. */
   env: NodeJS.ProcessEnv;
   /** Called after each change: of the state, or only of the log. */

@@ -87,7 +87,8 @@ async function meet({ answer }: Fault, faultMs: number) {
   const db: Client = cluster.connect();
   const seen = { watch: 0, mirror: 0, campaign: 0 };
   const follow = async (name: 'watch' | 'mirror') => {
-    for await (const _ of db[name](name)) seen[name]++;
+    const loop = db[name](name);
+    while (!(await loop.next()).done) seen[name]++;
   };
   let finishWork!: () => void;
   const work = new Promise<void>((resolve) => (finishWork = resolve));

@@ -18,8 +18,9 @@ function openPage() {
     return clusters.areReplacedBy(one, t);
   };
   const loseAll = () => {
-    for (const node of ids)
+    for (const node of ids) {
       history.take({ t: ++t, kind: 'link', node, link: 'closed', problem: null });
+    }
   };
   history.take({ t, kind: 'processes', list: { processes: ids.map((id) => process(id)) } });
   for (const id of ids) report(status(id));

@@ -38,6 +38,18 @@ describe('a blank node', () => {
     await expect(node.bootstrap()).rejects.toMatchObject(refused);
   });
 
+  it('bootstrap fails with storage-fault while the disk cannot store the cluster id, and works afterwards', async () => {
+    const log = memoryLog();
+    const adopt = log.adopt.bind(log);
+    const cause = new Error('disk full');
+    log.adopt = () => Promise.reject(cause);
+    const { node } = await cluster.open('n1', { log });
+    const error = { code: 'storage-fault', outcome: 'not-applied', retryable: true, cause };
+    await expect(node.bootstrap()).rejects.toMatchObject(error);
+    log.adopt = adopt;
+    await node.bootstrap();
+  });
+
   it('a node can be bootstrapped again after a crash that came before its first entry was written', async () => {
     const log = memoryLog();
     const { identity } = await log.open('n1');

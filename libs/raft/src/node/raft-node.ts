@@ -122,7 +122,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   /**
    * Makes this blank node the first voter of a new cluster. Resolves when it leads and its first entry is committed.
    * @throws RaftError `already-bootstrapped` if it has a log, belongs to a cluster, or is a member that has lost its
-   * volume; `not-bootstrapped` if it has `initialMembers`, which found the cluster automatically
+   * volume; `not-bootstrapped` if it has `initialMembers`, which found the cluster automatically; `storage-fault`
    */
   bootstrap(options: BootstrapOptions = {}): Promise<void> {
     return this.parts.formation.bootstrap(options);

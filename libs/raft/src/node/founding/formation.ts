@@ -144,7 +144,9 @@ export class Formation {
         throw refusal('already-bootstrapped', knownElsewhere(id, otherCluster));
       }
     }
-    await caller.prepare(identity.found(), terms, 'unknown');
+    await caller.prepare(identity.found(), terms, 'unknown').catch((cause: unknown) => {
+      throw cause instanceof RaftError ? cause : notStored(id, cause);
+    });
     const { incarnation, address, attributes } = identity;
     const member = { id, address, incarnation, attributes, role: 'voter', promote: false } as const;
     await caller.order({ type: 'bootstrap', member, features: identity.features }, terms);
@@ -221,6 +223,15 @@ function foundedFromList(id: NodeId, awaited: string | null): string {
 
 function knownElsewhere(id: NodeId, clusterId: string): string {
   return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not found a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members, then start ${id} with an empty volume.`;
+}
+
+function notStored(id: NodeId, cause: unknown): RaftError {
+  const message = `${id} cannot store the id of its cluster: ${messageOf(cause)}. No cluster was founded. Repair its disk, and try again.`;
+  return new RaftError('storage-fault', message, {
+    outcome: 'not-applied',
+    retryable: true,
+    cause,
+  });
 }
 
 function refusal(code: RaftErrorCode, message: string): RaftError {

@@ -3,7 +3,7 @@
  * repeated would fail on one of them with the outcome `unknown`. A browser watches its connections in another thread.
  */
 export async function noticeClosedConnections(): Promise<void> {
-  if (typeof setImmediate !== 'function') return;
+  if (typeof setImmediate !== 'function' || 'document' in globalThis) return;
   // The event loop reads its sockets between two such callbacks, but not always before the first.
   await new Promise((resolve) => setImmediate(resolve));
   await new Promise((resolve) => setImmediate(resolve));

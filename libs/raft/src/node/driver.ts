@@ -88,7 +88,7 @@ export class Driver<Result> {
   readonly calls: Calls<Result>;
   /** null on a node that keeps its whole log. */
   readonly snapshots: Snapshots | null;
-  private readonly outbox: Outbox;
+  readonly outbox: Outbox;
   private readonly writer: LogWriter;
   private readonly applier: Applier;
   private readonly clusterClock: ClusterClock;

@@ -77,6 +77,15 @@ describe('Outbox', () => {
     expect(sent).toEqual([2]);
   });
 
+  it('sends a commit notice at once and only once when it is asked to', () => {
+    const { outbox, sent, timers } = setup();
+    outbox.post([notice(1)]);
+    outbox.sendWaiting(notice(1).to);
+    expect(sent).toEqual([1]);
+    timers[0]?.();
+    expect(sent).toEqual([1]);
+  });
+
   it('has no timer after it was stopped', () => {
     const { outbox, timers } = setup();
     outbox.post([notice(1)]);

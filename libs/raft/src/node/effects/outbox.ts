@@ -52,17 +52,22 @@ export class Outbox {
     this.post(waiting);
   }
 
+  /** Sends the message that waits for this peer now, if there is one. */
+  sendWaiting(to: NodeId): void {
+    const message = this.waiting.get(to);
+    if (message === undefined) return;
+    this.waiting.delete(to);
+    this.driver.send(to, message);
+  }
+
   stop(): void {
     this.cancelTimer?.();
   }
 
   private send({ to, message }: Outbound): void {
-    const before = this.waiting.get(to);
-    if (before !== undefined) {
-      this.waiting.delete(to);
-      // An append request contains everything that a notice of the commit index does.
-      if (message.type !== 'append-request') this.driver.send(to, before);
-    }
+    // An append request contains everything that a notice of the commit index does.
+    if (message.type === 'append-request') this.waiting.delete(to);
+    else this.sendWaiting(to);
     this.driver.send(to, message);
   }
 

@@ -3,8 +3,8 @@ import type { Views } from './draft.js';
 
 /** Changes on top of a collection, with the order of keys that the collection itself would have. */
 export class KeyedChanges implements WritableKeyed {
-  /** By how many keys the collection has grown. */
-  private growth = 0;
+  /** Counted only after its first use, because that costs a lookup for each write. */
+  private knownSize: number | null = null;
   private written: Map<unknown, unknown> | undefined;
   private removed: Set<unknown> | undefined;
 
@@ -14,7 +14,12 @@ export class KeyedChanges implements WritableKeyed {
   ) {}
 
   get size(): number {
-    return this.base.size + this.growth;
+    const { base, removed, written } = this;
+    if (this.knownSize === null) {
+      const added = [...(written?.keys() ?? [])].filter((key) => !this.keepsPlace(key));
+      this.knownSize = base.size - (removed?.size ?? 0) + added.length;
+    }
+    return this.knownSize;
   }
 
   get isEmpty(): boolean {
@@ -32,13 +37,13 @@ export class KeyedChanges implements WritableKeyed {
   }
 
   set(key: unknown, value: unknown): void {
-    if (!this.has(key)) this.growth++;
+    if (this.knownSize !== null && !this.has(key)) this.knownSize++;
     (this.written ??= new Map()).set(key, value);
   }
 
   delete(key: unknown): boolean {
     if (!this.has(key)) return false;
-    this.growth--;
+    if (this.knownSize !== null) this.knownSize--;
     this.written?.delete(key);
     if (this.keepsPlace(key)) (this.removed ??= new Set()).add(key);
     return true;

@@ -1,5 +1,6 @@
 import { partsOf } from '../../node/raft-node.js';
 import { checkKey } from '../../node/settings.js';
+import { isScalar } from '../../values/kinds.js';
 import { encodeCall } from '../calls.js';
 import type { Action } from '../definition.js';
 import { sendOldCalls } from '../old-calls/sender.js';
@@ -31,12 +32,13 @@ export class ActionSender {
     return this.isSending;
   }
 
-  send(action: string, act: Action, args: readonly unknown[], key?: string): Promise<unknown> {
+  send(action: string, act: Action, given: readonly unknown[], key?: string): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (key !== undefined) checkKey(key);
-      const call = encodeCall(action, args);
+      const call = encodeCall(action, given);
+      const args = given.every(isScalar) ? given : null;
       const deadline = this.parts.proposer.deadline();
-      this.waiting.add({ action, act, call, key, deadline, hasRun: false, resolve, reject });
+      this.waiting.add({ action, act, call, args, key, deadline, hasRun: false, resolve, reject });
       this.sendSoon();
     });
   }

@@ -60,9 +60,9 @@ class Batch {
     this.workspace = new Workspace(parts.machine.stored.root);
   }
 
-  run({ action, act, call }: Waiting): Ending {
+  run({ action, act, call, args: scalars }: Waiting): Ending {
     try {
-      const args = argumentsOf(JSON.parse(call) as Call);
+      const args = scalars ?? argumentsOf(JSON.parse(call) as Call);
       const { result: answer, hasChanged } = this.workspace.run((state) =>
         resultAnswer(synchronous(act(state, ...args))),
       );

@@ -30,6 +30,9 @@ export class ChangeSender {
 
   applied(header: Header, isAccepted: boolean): void {
     this.turns.applied(header, isAccepted);
+    const holder = this.turns.holder();
+    // A leader delays the news of a commit for a follower without calls in flight, but this one waits for its turn.
+    if (holder !== null) partsOf(this.proposer.node).driver.outbox.sendWaiting(holder);
     this.look();
   }
 

@@ -12,8 +12,10 @@ const waitingLimit = { calls: 262_144, characters: 64 * 1024 * 1024 };
 export interface Waiting extends Settle<unknown> {
   readonly action: string;
   readonly act: Action;
-  /** The JSON of a `Call`. Each run decodes it anew, because an action may change its arguments. */
+  /** The JSON of a `Call`. */
   readonly call: string;
+  /** null unless they are all scalars. Each run decodes other arguments anew, because an action may change them. */
+  readonly args: readonly unknown[] | null;
   readonly key: string | undefined;
   deadline: number;
   hasRun: boolean;

@@ -13,7 +13,7 @@ const parts = {
   '@quorate/kv': 1,
   '@quorate/node': 12,
   '@quorate/dashboard': 1,
-  '@quorate/cli': 5,
+  '@quorate/cli': 10,
   '@quorate/e2e': 22,
   // Last, because it fails without root and some programs: see deploy/README.md.
   '@quorate/deploy': 3,

@@ -136,6 +136,14 @@ it('`lock` is held while a background process of its command runs, and passes si
   expect(await holder.ended).toMatchObject({ code: 7 });
 });
 
+it('`lock` is held while each short process of its command starts the next one and ends', async () => {
+  const last = `"${process.execPath}" "${script}" --url ${node.url} lock relay --wait 0 -- true`;
+  const step = `step() { if [ $1 -gt 0 ]; then step $(($1 - 1)) & else ${last}; echo "last step: $?" >&2; fi; }`;
+  const holder = locking('relay', `${step}; step 150`);
+  await holder.ended;
+  expect(holder.errors()).toContain('last step: 4');
+});
+
 it('`lock` does not exit with 0 if the lock was taken just before the command ended', async () => {
   const unlock = [process.execPath, script, '--url', node.url, 'unlock', 'late'];
   expect(

@@ -6,6 +6,12 @@ interface Member {
   readonly group: number;
 }
 
+/** `ended`: it may have been a member. `other`: it belongs to another session. */
+type Found = Member | 'ended' | 'other';
+
+/** Keeps the event loop free for the renewals of the lease. The next check continues. */
+const maxPasses = 10;
+
 /**
  * Finds the processes of a session. Linux lists them all, also those in a group of their own, as under `timeout`.
  * Other systems only reach the group of the first process, and Windows only that process.
@@ -15,7 +21,7 @@ export class SessionMembers {
   /** The first group, as an argument of `kill`. */
   readonly #target: number;
   /** While this one runs, no other needs to be looked for. */
-  #lastSeen: Member | undefined;
+  #lastSeen: number | undefined;
 
   /** @param id of the process that has started the session */
   constructor(private readonly id: number) {
@@ -25,10 +31,18 @@ export class SessionMembers {
   isAnyRunning(): boolean {
     // `kill` also finds zombies, which stay for ever in a container without an init process.
     if (!this.#isListed) return send(this.#target, 0);
-    if (this.#lastSeen && this.#read(this.#lastSeen.pid)) return true;
-    // One pass misses a process that starts another one and ends meanwhile.
-    this.#lastSeen = this.#list()[0] ?? this.#list()[0];
-    return this.#lastSeen !== undefined;
+    if (this.#lastSeen !== undefined && isMember(this.#read(this.#lastSeen))) return true;
+    // A process that has ended since the listing may have started another one. So the new ones are listed until none has.
+    const seen = new Set<number>();
+    for (let pass = 0; pass < maxPasses; pass++) {
+      const found = processIds()
+        .filter((pid) => !seen.has(pid) && seen.add(pid))
+        .map((pid) => this.#read(pid));
+      this.#lastSeen = found.find(isMember)?.pid;
+      if (this.#lastSeen !== undefined) return true;
+      if (!found.includes('ended')) return false;
+    }
+    return true;
   }
 
   signal(signal: NodeJS.Signals): void {
@@ -37,25 +51,35 @@ export class SessionMembers {
   }
 
   #list(): Member[] {
-    const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
-    return pids.flatMap((pid) => this.#read(pid) ?? []);
+    return processIds()
+      .map((pid) => this.#read(pid))
+      .filter(isMember);
   }
 
-  /** null unless the process runs in this session. proc_pid_stat(5) describes the fields. */
-  #read(pid: number): Member | null {
+  /** proc_pid_stat(5) describes the fields. */
+  #read(pid: number): Found {
     let stat: string;
     try {
       stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
     } catch {
-      return null;
+      return 'ended';
     }
     // The name before them may have spaces and brackets.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [state, , group, session] = fields;
     // A process whose first thread has ended looks like a zombie, too.
     const hasEnded = state === 'Z' && fields[17] === '1';
-    return Number(session) === this.id && !hasEnded ? { pid, group: Number(group) } : null;
+    if (Number(session) !== this.id) return 'other';
+    return hasEnded ? 'ended' : { pid, group: Number(group) };
   }
+}
+
+function processIds(): number[] {
+  return readdirSync('/proc').map(Number).filter(Number.isInteger);
+}
+
+function isMember(found: Found): found is Member {
+  return typeof found === 'object';
 }
 
 /** Returns whether there is such a process. The signal 0 only checks that. */

@@ -14,6 +14,7 @@ import {
 import { checkOptions, warnOfUnknownFields } from './arguments/check-options.js';
 import { checkRequest } from './arguments/check-request.js';
 import type { CallName } from './arguments/known-options.js';
+import { warnOnce } from './arguments/warn-once.js';
 import type { Lease } from './coordination/lease.js';
 import { defaultLeaseTtlMs, Leases } from './coordination/leases.js';
 import { checkLockName, holderRequest, lockIn } from './coordination/lock-names.js';
@@ -258,6 +259,9 @@ export class Client {
   /** Takes a lock from its holder, which may still be working. It needs the role `operator`. */
   async unlock(name: string, options: UnlockOptions = {}): Promise<Removed> {
     checkOptions('unlock', options);
+    if ('ifToken' in options && options.ifToken === undefined) {
+      warnOnce('unlock with ifToken: undefined takes the lock from any holder.');
+    }
     return this.#locks.unlock(name, options.ifToken, this.#terms(options));
   }
 

@@ -66,6 +66,6 @@ export async function unlock(
   name: string,
   { ifToken }: { ifToken?: number },
 ): Promise<void> {
-  const answer = await context.client.unlock(name, { ifToken });
+  const answer = await context.client.unlock(name, ifToken === undefined ? {} : { ifToken });
   await showChange(context, answer, answer.existed ? 'unlocked' : 'there was no such holder');
 }

@@ -119,6 +119,9 @@ it.each<[CallName, object, string]>([
   ['txn', { ttlMs: 1000 }, 'each operation'],
   ['txn', { fence }, 'if: [fence]'],
   ['campaign', { lease: 1 }, 'ttlMs'],
+  ['lock', { wait: 0 }, 'waitMs'],
+  ['lock', { ifAvailable: true }, 'waitMs'],
+  ['unlock', { token: 7 }, 'ifToken'],
   ['changeMembers', { ifIndex: 7 }, 'expectedIndex'],
   ['connect', { ttlMs: 1000 }, 'set or increment'],
   ['set', { headers: { 'If-Match': '"7"' } }, 'ifIndex'],
@@ -134,6 +137,7 @@ it.each<[CallName, object, string]>([
 it.each<[string, (db: Client) => unknown]>([
   ['Promise', (db) => db.setJson('a', Promise.resolve(1))],
   ['Map', (db) => db.setJson('a', new Map([['b', 1]]))],
+  ['first argument', () => connect({ hosts: 'http://n1' } as never)],
   ['list', (db) => db.changeMembers({ type: 'remove', id: 'n1' } as never)],
   ['id', (db) => db.transferLeadership({ to: 'n1' } as never)],
   ['path', (db) => db.download('/status' as never)],
@@ -149,6 +153,8 @@ it.each<[string, (db: Client) => unknown]>([
 
 it.each<[string, (db: Client) => unknown]>([
   ['no option fence', (db) => db.get('a', { fence } as never)],
+  ['lock has no option fence', (db) => db.lock('b', work, { fence } as never)],
+  ['any holder', (db) => db.unlock('a', { ifToken: undefined })],
   ['no option version', () => connect('http://n1', { version: 2 } as never)],
   ['maxStaleMs', (db) => db.get('a', { consistency: 'local', maxStaleMs: 10 })],
   ['no field after', (db) => db.watch({ key: 'a', after: 7 } as never).next()],

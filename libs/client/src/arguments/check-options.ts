@@ -3,6 +3,14 @@ import { type Habit, habitOf } from './habits.js';
 import { type CallName, knownOptions, type OptionType } from './known-options.js';
 import { warnOnce } from './warn-once.js';
 
+const takesNoFence = new Set<CallName>(['lock', 'campaign', 'lease']);
+
+/** Conditions that only one call has. */
+const otherNames: Partial<Record<CallName, readonly (readonly [RegExp, usage: string])[]>> = {
+  lock: [[/^(wait|no_?wait|ifAvailable|blocking)$/i, 'waitMs, in milliseconds; 0 does not wait']],
+  unlock: [[/^(token|fence|fencingToken)$/, 'ifToken']],
+};
+
 /**
  * Makes sure that a call drops no option in silence. An unknown one that looks like an expiry or a condition is refused,
  * because the call would do harm without it. Any other gets a warning.
@@ -51,9 +59,13 @@ function hasType(value: unknown, type: OptionType): boolean {
 
 function reportUnknown(call: CallName, name: string, value: unknown): void {
   const { kind } = knownOptions[call];
+  const meant = otherNames[call]?.find(([pattern]) => pattern.test(name));
+  if (meant !== undefined) refuse(`${call} has no option ${name}. Use ${meant[1]}.`);
   const habit = name === 'headers' ? habitInHeaders(value) : habitOf(name);
   // Programs pass one object of options to their reads and their writes.
-  const isShared = kind === 'read' && name === habit?.option;
+  // They also pass a grant on for its signal, and its fence means nothing to a further lock.
+  const isShared =
+    (kind === 'read' && name === habit?.option) || (name === 'fence' && takesNoFence.has(call));
   if (habit !== undefined && !isShared && (kind === 'write' || !habit.isVague)) {
     refuse(`${call} has no option ${name}. ${adviceOn(call, habit)}`);
   }

@@ -4,6 +4,7 @@ import type { CallTerms } from '../routing/call.js';
 import { onAbort } from '../routing/on-abort.js';
 import { keepTrying } from './keep-trying.js';
 import type { RenewedLease } from './lease.js';
+import { lockHeld } from './local-queues.js';
 import { holderRequest, lockIn, sendNamed } from './lock-names.js';
 import type { Requests } from './requests.js';
 
@@ -147,8 +148,7 @@ export class LockRequest {
     if (code === 'older-member') this.#attempts.acquire--;
     if (this.loss) return this.loss;
     if (code === 'lock-waiting' || code === 'lock-held') {
-      const message = `The lock '${this.name}' is held. Nothing was changed. Wait longer, or try again later.`;
-      return new QuorateError('lock-held', message, { retryable: true, status, url });
+      return lockHeld(this.name, { status, url });
     }
     return error;
   }

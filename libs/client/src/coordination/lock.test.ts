@@ -260,6 +260,23 @@ describe('the locks of one client', () => {
     expect(await requestsWhileHolding(1100)).toBe(await requestsWhileHolding(1));
   });
 
+  it('for one name wait in the client beyond 100, in order, each with its own limits', async () => {
+    const { cluster, db } = connected();
+    const started: number[] = [];
+    const work = (n: number) => () => later(1000, started.push(n));
+    const numbers = Array.from({ length: 250 }, (_, n) => n);
+    const all = Promise.all(numbers.map((n) => db.lock('hot', work(n))));
+    const signal = AbortSignal.abort();
+    const ends = [db.lock('hot', done, { waitMs: 50 }), db.lock('hot', done, { signal })];
+    expect(await after(500, Promise.allSettled(ends))).toMatchObject([
+      { reason: { code: 'lock-held' } },
+      { reason: { code: 'aborted' } },
+    ]);
+    expect(cluster.to('POST /locks')).toHaveLength(100);
+    await after(3000, all);
+    expect(started).toEqual(numbers);
+  });
+
   it('start 64 at a time and in order, and one that is aborted does not wait for its turn', async () => {
     const { cluster, db } = connected();
     cluster.intercept = ({ route }) => (route === 'POST /locks' ? 'silence' : undefined);

@@ -6,6 +6,7 @@ import type { CallTerms } from '../routing/call.js';
 import { keepTrying } from './keep-trying.js';
 import { RenewedLease } from './lease.js';
 import { defaultLeaseTtlMs, type Leases } from './leases.js';
+import { LocalQueues } from './local-queues.js';
 import { checkLockName, sendNamed } from './lock-names.js';
 import { LockRequest, type LockWork } from './lock-request.js';
 import type { Requests } from './requests.js';
@@ -17,6 +18,7 @@ const outageTimeoutMs = 30_000;
 /** Runs work under locks. */
 export class Locks {
   readonly #shared: SharedLeases;
+  readonly #queues = new LocalQueues();
 
   constructor(
     private readonly requests: Requests,
@@ -32,8 +34,12 @@ export class Locks {
     terms: CallTerms,
   ): Promise<T> {
     checkArguments(name, work, options);
-    const lease = await this.#leaseFor(options, terms);
-    return this.#run(new LockRequest(this.requests, name, lease, terms), work, options);
+    const limits = { waitMs: options.waitMs ?? Infinity, signal: terms.signal };
+    return this.#queues.run(name, limits, async (waitMs) => {
+      const lease = await this.#leaseFor(options, terms);
+      const request = new LockRequest(this.requests, name, lease, terms);
+      return this.#run(request, work, { value: options.value, lease: options.lease, waitMs });
+    });
   }
 
   /** Queues again after each loss. Only the first lease has a time limit, so that wrong settings are reported. */

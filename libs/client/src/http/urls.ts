@@ -5,11 +5,12 @@ import { must } from '../error.js';
  * @throws QuorateError `invalid-argument`
  */
 export function parseUrls(given: string | readonly string[]): string[] {
-  const texts =
-    [given]
-      .flat()
-      .join(',')
-      .match(/[^\s,]+/g) ?? [];
+  const list: unknown[] = [given].flat();
+  must(
+    !list.some((one) => Object.prototype.toString.call(one) === '[object Object]'),
+    'Pass the URLs as the first argument, as text or a list, and the options as the second.',
+  );
+  const texts = list.join(',').match(/[^\s,]+/g) ?? [];
   must(texts.length > 0, 'No URL is given. Name a node, such as http://localhost:8000.');
   return [...new Set(texts.map(checkedUrl))];
 }

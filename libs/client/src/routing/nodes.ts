@@ -130,7 +130,10 @@ export class Nodes {
     const isFinal =
       this.#reporting().length === 0 &&
       this.given.every((node) => node.reportedAt !== null && cluster.isUnrelated(node.report));
-    const message = `${url} belongs to the cluster ${report?.clusterId}, which does not continue this client's cluster ${cluster.id}. To use that cluster, connect again or restart the program.`;
+    const advice = cluster.isUnrelated(report)
+      ? 'To use that cluster, connect again or restart the program.'
+      : 'If a restore or a recovery has replaced that cluster, its data is old: stop its nodes.';
+    const message = `${url} belongs to the cluster ${report?.clusterId}, which does not continue this client's cluster ${cluster.id}. ${advice}`;
     const about = isFinal ? 'call' : 'node';
     return new QuorateError('wrong-cluster', message, { about, retryable: !isFinal, url });
   }

@@ -154,7 +154,7 @@ export class LockRequest {
   }
 
   /**
-   * Frees the lock or the place, also if the request for it is still under way. After the time limit it goes on trying,
+   * Frees the lock or the place, also if the request for it is still under way. After the time limit it keeps trying,
    * because a live lease would hold the lock for ever.
    * @returns why it is not known whether the grant held until now; null if it is known
    */

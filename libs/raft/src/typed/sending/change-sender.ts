@@ -9,6 +9,8 @@ import { Turns } from './turns.js';
 const pollMs = 25;
 /** A round trip that took longer says more about an election or a pause than about the next one. */
 const maxTripMs = 1000;
+/** Before a run that takes longer than this is repeated, the changes that others have in flight get this time to arrive. */
+const settleMs = 100;
 
 /** Sends the changes of one replica, each in its turn. One change is in flight at a time. */
 export class ChangeSender {
@@ -67,6 +69,7 @@ export class ChangeSender {
       const sent = isLast ? proposer.propose(command, end) : proposer.prepare(command, end);
       if ((await sent) === true) continue;
       this.refusedTripMs = Math.min(clock.now() - sentAt, maxTripMs);
+      if (runMs > settleMs) await proposer.pause(settleMs);
       return false;
     }
     this.refusedTripMs = 0;

@@ -1,12 +1,17 @@
 import { type DynamicModule, Module } from '@nestjs/common';
+import {
+  attributesOf,
+  type Certificates,
+  type Config,
+  type Log,
+  logLimits,
+  storesOf,
+} from '@quorate/embed/internals';
 import type { RaftNodeOptions } from '@quorate/raft';
-import type { Certificates } from './tls/certificates.js';
 import type { Tokens } from './access/tokens.js';
 import { BatchModule } from './batch/batch.module.js';
 import { ClusterModule } from './cluster/cluster.module.js';
-import type { Config } from './config/config.js';
 import { CONFIG, ConfigModule } from './config/config.module.js';
-import { logLimits } from './config/memory.js';
 import { CoordinationModule } from './coordination/coordination.module.js';
 import { EntriesModule } from './entries/entries.module.js';
 import { EventsModule } from './events/events.module.js';
@@ -16,15 +21,12 @@ import { type KvResult, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import { AllowedMethods } from './http/allowed-methods.js';
 import { NoRouteController } from './http/no-route.controller.js';
 import { KvModule, KvStateModule } from './kv/kv.module.js';
-import type { Log } from './log/log.js';
 import { MetricsModule } from './metrics/metrics.module.js';
 import { OpenApiModule } from './openapi/openapi.module.js';
 import { PeerTransport } from './peers/peer-transport.js';
 import { PeersModule } from './peers/peers.module.js';
 import { type ApplicationOptions, RaftModule } from '@quorate/nest';
-import { attributesOf } from './raft/member-url.js';
 import { SnapshotsModule } from './snapshots/snapshots.module.js';
-import { storesOf } from './volume.js';
 import { WatchModule } from './watch/watch.module.js';
 
 /** One member of a cluster: a Raft node, its key-value store, and the HTTP and WebSocket interfaces. */

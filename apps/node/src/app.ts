@@ -1,6 +1,7 @@
 import { StandardSchemaValidationPipe } from '@nestjs/common';
 import { NestFactory, Reflector } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { Certificates, type Config, type Log } from '@quorate/embed/internals';
 import { invalidRequest, OriginGuard } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { AccessGuard } from './access/access.guard.js';
@@ -8,15 +9,12 @@ import { Audit } from './access/audit.js';
 import { Tokens } from './access/tokens.js';
 import { AppModule } from './app.module.js';
 import { ClusterGuard } from './cluster/cluster.guard.js';
-import type { Config } from './config/config.js';
 import { GuardedIoAdapter } from './gateway/guarded-io-adapter.js';
 import { createAdapter } from './http/adapter.js';
 import { AllowedMethods } from './http/allowed-methods.js';
 import { ErrorFilter } from './http/error-filter.js';
-import type { Log } from './log/log.js';
 import { NestLogger } from './log/nest-logger.js';
 import { ApiDocument } from './openapi/api-document.js';
-import { Certificates } from './tls/certificates.js';
 
 /**
  * Creates the application of a node, with the guards, pipe and filter that every request passes.

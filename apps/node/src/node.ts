@@ -1,17 +1,19 @@
 import type { INestApplication } from '@nestjs/common';
 import { sizeText } from '@quorate/contract';
+import {
+  Certificates,
+  type Config,
+  describeMemory,
+  type Log,
+  ownUrl,
+} from '@quorate/embed/internals';
 import { KvStateMachine } from '@quorate/kv';
 import { RaftError } from '@quorate/raft';
 import { networkWarning, peerPortWarning } from './access/network-warning.js';
 import { createApp, originGuardOf } from './app.js';
-import type { Config } from './config/config.js';
-import { describeMemory } from './config/memory.js';
 import { createAdapter } from './http/adapter.js';
 import { answerWhileLoading } from './loading/answer-while-loading.js';
 import { logProgress } from './loading/log-progress.js';
-import type { Log } from './log/log.js';
-import { ownUrl } from './raft/member-url.js';
-import { Certificates } from './tls/certificates.js';
 import { RaftService } from '@quorate/nest';
 
 /**

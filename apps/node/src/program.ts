@@ -1,9 +1,8 @@
+import { type Config, ConfigError, Log, readConfig } from '@quorate/embed/internals';
 import { LineOutput } from '@quorate/http';
 import { RaftError } from '@quorate/raft';
-import { type Config, ConfigError, readConfig } from './config/config.js';
 import { splitConfigOption, variablesIn } from './config/config-file.js';
 import { help } from './config/help.js';
-import { Log } from './log/log.js';
 import { startNode } from './node.js';
 import { offlineCommand, type OfflineCommand } from './offline/command.js';
 import { keepingOwner } from './offline/volume-owner.js';

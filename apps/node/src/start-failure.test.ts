@@ -1,8 +1,8 @@
 import { createServer } from 'node:net';
 import { once } from 'node:events';
+import { readConfig } from '@quorate/embed/internals';
 import { RaftError, StorageError } from '@quorate/raft';
 import { expect, it } from 'vitest';
-import { readConfig } from './config/config.js';
 import { describeStartFailure } from './start-failure.js';
 
 /** The error of the system when a server cannot listen there. */

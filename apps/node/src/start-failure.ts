@@ -1,5 +1,5 @@
+import type { Config } from '@quorate/embed/internals';
 import { RaftError, StorageError } from '@quorate/raft';
-import type { Config } from './config/config.js';
 import { describeStop } from './stop-failure.js';
 
 /** The properties of the error of a failed `listen`. */

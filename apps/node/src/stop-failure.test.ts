@@ -1,6 +1,6 @@
+import { readConfig } from '@quorate/embed/internals';
 import { RaftError } from '@quorate/raft';
 import { expect, it } from 'vitest';
-import { readConfig } from './config/config.js';
 import { describeStop } from './stop-failure.js';
 
 const details = { outcome: 'unknown', retryable: false } as const;

@@ -1,4 +1,4 @@
-import type { Log } from './log/log.js';
+import type { Log } from '@quorate/embed/internals';
 
 /** Time limit for a clean stop. */
 const STOP_LIMIT_MS = 4000;

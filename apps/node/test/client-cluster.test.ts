@@ -1,8 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { connect } from '@quorate/client';
+import { Log, readConfig } from '@quorate/embed/internals';
 import { expect, it, onTestFinished } from 'vitest';
-import { readConfig } from '../src/config/config.js';
-import { Log } from '../src/log/log.js';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';

@@ -7,9 +7,8 @@ import {
   type SessionOpened,
   TxnAnswer,
 } from '@quorate/contract';
+import { Log, readConfig } from '@quorate/embed/internals';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { readConfig } from '../src/config/config.js';
-import { Log } from '../src/log/log.js';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';

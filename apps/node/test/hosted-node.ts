@@ -1,5 +1,4 @@
-import { readConfig } from '../src/config/config.js';
-import { Log } from '../src/log/log.js';
+import { Log, readConfig } from '@quorate/embed/internals';
 import { type RunningNode, startNode } from '../src/node.js';
 import { describeStartFailure } from '../src/start-failure.js';
 import { ClusterNode } from './cluster-node.js';

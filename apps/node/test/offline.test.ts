@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import type { NodeStatus, SnapshotTaken, Written } from '@quorate/contract';
+import { Log, readConfig } from '@quorate/embed/internals';
 import { describe, expect, it } from 'vitest';
-import { readConfig } from '../src/config/config.js';
-import { Log } from '../src/log/log.js';
 import { offlineCommand } from '../src/offline/command.js';
 import { describeStartFailure } from '../src/start-failure.js';
 import { Cluster } from './cluster.js';

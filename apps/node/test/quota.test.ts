@@ -1,8 +1,8 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { connect } from '@quorate/client';
 import type { LockHolder } from '@quorate/contract';
+import { readConfig } from '@quorate/embed/internals';
 import { expect, it, onTestFinished } from 'vitest';
-import { readConfig } from '../src/config/config.js';
 import { restore } from '../src/offline/restore.js';
 import { Cluster } from './cluster.js';
 import { batch, newLease, send } from './coordination-requests.js';

@@ -1,10 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { connect } from '@quorate/client';
 import { WatchEvent } from '@quorate/contract';
+import { Log, readConfig } from '@quorate/embed/internals';
 import { EventSource } from 'eventsource';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { readConfig } from '../src/config/config.js';
-import { Log } from '../src/log/log.js';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';

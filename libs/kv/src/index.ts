@@ -1,5 +1,6 @@
 export { batchAnswer, type Outcome, valueBytesOf } from './batch/batch-answer.js';
 export { BatchService } from './batch/batch-service.js';
+export { Budget, type Reservation } from './budget/budget.js';
 export { LeaseService } from './coordination/lease-service.js';
 export { LockService } from './coordination/lock-service.js';
 export type { RequestHeaders } from './requests/entity-tags.js';

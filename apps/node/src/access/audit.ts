@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import type { BatchRequest } from '@quorate/contract';
+import { Log } from '@quorate/embed/internals';
 import type { Outcome } from '@quorate/kv';
 import type { FastifyRequest } from 'fastify';
 import { httpErrorOf } from '../http/error-filter.js';
-import { Log } from '../log/log.js';
 import { describeRemoval, describeRequest } from './describe-request.js';
 import { removedKeys } from './removed-keys.js';
 import { checkRole } from './roles.js';

@@ -1,5 +1,5 @@
+import { readConfig } from '@quorate/embed/internals';
 import { expect, it } from 'vitest';
-import { readConfig } from '../config/config.js';
 import { networkWarning, peerPortWarning } from './network-warning.js';
 
 const network = { HTTP_HOST: '0.0.0.0', HTTP_ADVERTISE_HOST: 'n1.example' };

@@ -1,7 +1,6 @@
 import { timingSafeEqual } from 'node:crypto';
+import { type Log, onFileChange } from '@quorate/embed/internals';
 import { decodeText, readSecretFile } from '@quorate/http';
-import { onFileChange } from '../files/on-file-change.js';
-import type { Log } from '../log/log.js';
 import { digestOf, parseTokens, type Token } from './parse-tokens.js';
 
 /** The tokens in `QUORATE_TOKENS_FILE`. Follows changes of the file. */

@@ -1,8 +1,8 @@
 import { Module } from '@nestjs/common';
 import { LeadershipService, MembershipService } from '@quorate/admin';
+import { Log } from '@quorate/embed/internals';
 import { RaftService } from '@quorate/nest';
 import { KvStateModule } from '../kv/kv.module.js';
-import { Log } from '../log/log.js';
 import { PeersModule } from '../peers/peers.module.js';
 import { ClusterController } from './cluster.controller.js';
 import { ClusterService } from './cluster.service.js';

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { AutopilotStatus, NodeStatus } from '@quorate/contract';
+import type { Config } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
-import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
 import { KvStateMachine } from '@quorate/kv';
 import { nodeStatus } from '@quorate/observe';

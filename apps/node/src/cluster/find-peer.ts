@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Log } from '@quorate/embed/internals';
 import { type LocalIdentity, RaftError, type RaftNode } from '@quorate/raft';
-import type { Log } from '../log/log.js';
 
 /** The transport gives up earlier, whatever is at the address. */
 const failureAfterMs = 2500;

@@ -1,12 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { MembershipService } from '@quorate/admin';
 import type { JoinQuery, MemberChange, Written } from '@quorate/contract';
+import { addressOf, type Config, isHost } from '@quorate/embed/internals';
 import { badRequest, HttpError } from '@quorate/http';
 import { raftHttpError } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
-import { addressOf, isHost } from '../config/address.js';
-import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
 
 @Injectable()

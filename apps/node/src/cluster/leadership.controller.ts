@@ -3,10 +3,10 @@ import { Controller, Headers, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { LeadershipService } from '@quorate/admin';
 import { ElectionStarted, NodeStatus, NoQuery, TransferQuery } from '@quorate/contract';
+import { Certificates } from '@quorate/embed/internals';
 import { clusterErrors } from '../http/api-errors.js';
 import { formBody } from '../http/bodies/form-body.js';
 import { Endpoint } from '../http/endpoint.js';
-import { Certificates } from '../tls/certificates.js';
 import { askLeaderToTransfer } from './ask-leader.js';
 import { ClusterService } from './cluster.service.js';
 

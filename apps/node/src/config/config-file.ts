@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path';
 import { parseArgs, parseEnv } from 'node:util';
+import { ConfigError } from '@quorate/embed/internals';
 import { meantPath, readTextFile } from '@quorate/http';
-import { ConfigError } from './config.js';
 
 /** Takes `--config FILE` out of the arguments. */
 export function splitConfigOption(args: readonly string[]) {

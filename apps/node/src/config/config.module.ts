@@ -1,9 +1,8 @@
 import { type DynamicModule, Module } from '@nestjs/common';
+import { Certificates, type Config, Log } from '@quorate/embed/internals';
+import { Budget } from '@quorate/kv';
 import { Audit } from '../access/audit.js';
 import { Tokens } from '../access/tokens.js';
-import { Certificates } from '../tls/certificates.js';
-import { Log } from '../log/log.js';
-import type { Config } from './config.js';
 
 /** Injection token of the `Config`. */
 export const CONFIG = Symbol('Config');
@@ -25,9 +24,10 @@ export class ConfigModule {
         { provide: Log, useValue: log },
         { provide: Certificates, useValue: certificates },
         { provide: Tokens, useValue: tokens },
+        { provide: Budget, useValue: new Budget(4 * config.memory.bufferBytes) },
         Audit,
       ],
-      exports: [CONFIG, Log, Audit, Certificates, Tokens],
+      exports: [CONFIG, Log, Audit, Budget, Certificates, Tokens],
     };
   }
 }

@@ -1,4 +1,4 @@
-import { Environment } from './environment.js';
+import { Environment } from '@quorate/embed/internals';
 
 /** The text of `--help`: all environment variables with their defaults. */
 export function help(): string {

@@ -7,6 +7,7 @@ import {
   TxnRequest,
   WriteQuery,
 } from '@quorate/contract';
+import { Log } from '@quorate/embed/internals';
 import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
@@ -15,7 +16,6 @@ import { Endpoint } from '../http/endpoint.js';
 import { httpErrorOf } from '../http/error-filter.js';
 import { LargeAnswers } from '../http/large-answers.js';
 import { ApiRepeatable } from '../kv/descriptions.js';
-import { Log } from '../log/log.js';
 import { sendTxnAnswer } from './send-txn-answer.js';
 
 @ApiTags('transactions')

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { EventBatch } from '@quorate/contract';
-import { Log } from '../log/log.js';
+import { Log } from '@quorate/embed/internals';
 import { RaftService } from '@quorate/nest';
 import { describe, describeMembers, eventBatch } from '@quorate/observe';
 import { ElectionAttempts } from './election-attempts.js';

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { FaultsService } from '@quorate/admin';
-import type { Config } from '../config/config.js';
+import type { Config } from '@quorate/embed/internals';
 import { CONFIG } from '../config/config.module.js';
 import { PeerTransport } from '../peers/peer-transport.js';
 import { PeersModule } from '../peers/peers.module.js';

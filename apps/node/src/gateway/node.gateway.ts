@@ -7,6 +7,7 @@ import {
   WebSocketServer,
 } from '@nestjs/websockets';
 import { type ClientToNode, maxKeyBytes, type NodeToClient, Resume } from '@quorate/contract';
+import { Log } from '@quorate/embed/internals';
 import type { Server } from 'socket.io';
 import { z } from 'zod';
 import { ClusterService } from '../cluster/cluster.service.js';
@@ -20,7 +21,6 @@ import {
   TraceService,
   Viewer,
 } from '@quorate/observe';
-import { Log } from '../log/log.js';
 import { RaftService } from '@quorate/nest';
 import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';

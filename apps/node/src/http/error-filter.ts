@@ -1,8 +1,8 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter } from '@nestjs/common';
+import type { Log } from '@quorate/embed/internals';
 import { type HttpError, toHttpError } from '@quorate/http';
 import { RaftError, StorageError } from '@quorate/raft';
 import type { FastifyReply } from 'fastify';
-import type { Log } from '../log/log.js';
 import { raftHttpError, storageHttpError } from '@quorate/kv';
 
 /** Sends every error in the common format, and logs the details of unexpected errors. */

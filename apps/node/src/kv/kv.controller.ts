@@ -8,12 +8,12 @@ import {
   WriteKeyQuery,
   Written,
 } from '@quorate/contract';
+import { Log } from '@quorate/embed/internals';
 import { encodeKeyList, KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { Audit } from '../access/audit.js';
 import { Endpoint } from '../http/endpoint.js';
 import { LargeAnswers } from '../http/large-answers.js';
-import { Log } from '../log/log.js';
 import { ApiRead, ApiWrite, keysOrValue } from './descriptions.js';
 import { sendValue, Value, valueBody } from './value.js';
 

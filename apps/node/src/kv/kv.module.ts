@@ -1,10 +1,10 @@
 import { Module } from '@nestjs/common';
+import type { Config } from '@quorate/embed/internals';
 import { FormsController } from './forms.controller.js';
 import { KeyController } from './key.controller.js';
 import { type KvResult, KvService, KvStateMachine } from '@quorate/kv';
 import { TraceService } from '@quorate/observe';
 import { RaftService } from '@quorate/nest';
-import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
 import { LargeAnswers } from '../http/large-answers.js';
 import { KvController } from './kv.controller.js';

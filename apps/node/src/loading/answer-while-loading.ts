@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Healthy } from '@quorate/contract';
+import type { Endpoint } from '@quorate/embed/internals';
 import { errorBody, HttpError, OpenConnections } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
-import type { Endpoint } from '../config/config.js';
 import { sendError } from '../http/error-filter.js';
 
 /** After a shorter start, the first answer on the port comes from a node that serves. */

@@ -1,11 +1,11 @@
 import { EventEmitter, once } from 'node:events';
 import { connect, createServer } from 'node:net';
+import { readConfig } from '@quorate/embed/internals';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../tools/lib/free-ports.mjs';
 import { failure, success } from '../../test/http-assertions.js';
 import { until } from '../../test/until.js';
 import { originGuardOf } from '../app.js';
-import { readConfig } from '../config/config.js';
 import { createAdapter } from '../http/adapter.js';
 import { answerWhileLoading } from './answer-while-loading.js';
 import { logProgress } from './log-progress.js';

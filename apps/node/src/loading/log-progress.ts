@@ -1,6 +1,6 @@
+import type { Log } from '@quorate/embed/internals';
 import type { KvStateMachine } from '@quorate/kv';
 import type { Marks } from '@quorate/raft';
-import type { Log } from '../log/log.js';
 
 const INTERVAL_MS = 2000;
 

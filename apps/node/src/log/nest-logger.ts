@@ -1,5 +1,5 @@
 import type { LoggerService } from '@nestjs/common';
-import type { Log } from './log.js';
+import type { Log } from '@quorate/embed/internals';
 
 /** Writes the messages of NestJS to the node's log. Its information about the start has the level debug. */
 export class NestLogger implements LoggerService {

@@ -1,4 +1,4 @@
-import type { Certificates } from '../tls/certificates.js';
+import type { Certificates } from '@quorate/embed/internals';
 import { Exposition } from './exposition.js';
 
 /** The expiry of this node's certificates in the format of Prometheus. */

@@ -1,12 +1,11 @@
 import { Controller, Get, Header, Inject, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { NoQuery } from '@quorate/contract';
+import { Certificates, type Config } from '@quorate/embed/internals';
 import { KvStateMachine } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
-import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
 import { content, Endpoint } from '../http/endpoint.js';
-import { Certificates } from '../tls/certificates.js';
 import { WatchService } from '../watch/watch.service.js';
 import { certificateExposition } from './certificate-exposition.js';
 import { coordinationExposition } from './coordination-exposition.js';

@@ -1,5 +1,5 @@
+import type { MemoryPlan } from '@quorate/embed/internals';
 import type { KvStateMachine } from '@quorate/kv';
-import type { MemoryPlan } from '../config/memory.js';
 import { Exposition } from './exposition.js';
 
 export function quotaExposition({ quota, counts }: KvStateMachine, memory: MemoryPlan): string {

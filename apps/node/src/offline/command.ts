@@ -1,8 +1,7 @@
 import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
+import type { Config, Log } from '@quorate/embed/internals';
 import { meantPath } from '@quorate/http';
-import type { Config } from '../config/config.js';
-import type { Log } from '../log/log.js';
 import { recover } from './recover.js';
 import type { Report } from './report.js';
 import { restore } from './restore.js';

@@ -1,6 +1,5 @@
+import { type Config, storesOf } from '@quorate/embed/internals';
 import { planRecovery, type RecoveryPlan, recoverVolume } from '@quorate/raft';
-import type { Config } from '../config/config.js';
-import { storesOf } from '../volume.js';
 import type { Report } from './report.js';
 
 /**

@@ -1,7 +1,6 @@
 import { createReadStream } from 'node:fs';
+import { type Config, storesOf } from '@quorate/embed/internals';
 import { RaftNode } from '@quorate/raft';
-import type { Config } from '../config/config.js';
-import { storesOf } from '../volume.js';
 import type { Report } from './report.js';
 
 /**

@@ -1,6 +1,6 @@
 import { existsSync, lchownSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import type { Log } from '../log/log.js';
+import type { Log } from '@quorate/embed/internals';
 
 /**
  * Gives the files that root creates during `change` to the owner of the volume, or of the directory in which the volume

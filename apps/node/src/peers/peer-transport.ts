@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { Certificates, type Config } from '@quorate/embed/internals';
 import { type Faults, faultyTransport, tcpTransport, type Transport } from '@quorate/raft';
-import { Certificates } from '../tls/certificates.js';
-import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
 
 /** The connections of this node to its peers. */

@@ -2,16 +2,15 @@ import { Readable } from 'node:stream';
 import { Controller, Get, Inject, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { NoQuery, ReadQuery, SnapshotTaken } from '@quorate/contract';
+import { type Config, savedAt } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import type { SnapshotInfo } from '@quorate/raft';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { withoutIdleTimeout } from '../http/idle-timeout.js';
 import { RaftService } from '@quorate/nest';
-import { savedAt } from '../volume.js';
 
 const snapshotFile = content('application/octet-stream', {
   'Quorate-Index': 'Index of the last entry that it covers.',

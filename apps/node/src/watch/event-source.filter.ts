@@ -1,8 +1,8 @@
 import { type ArgumentsHost, Catch, Inject } from '@nestjs/common';
+import { Log } from '@quorate/embed/internals';
 import { endText, retryText } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { ErrorFilter, httpErrorOf } from '../http/error-filter.js';
-import { Log } from '../log/log.js';
 import { eventStreamHeaders } from './event-stream.js';
 
 /** An `EventSource` gives up for good after any status but 200. So it gets a temporary error as the event `end`. */

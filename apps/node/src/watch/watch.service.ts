@@ -6,13 +6,12 @@ import {
   type OnModuleDestroy,
 } from '@nestjs/common';
 import type { WatchQuery } from '@quorate/contract';
+import { type Config, watchLimits } from '@quorate/embed/internals';
 import { KvStateMachine, type Watch, WatchHub, watchRequest, watchTickMs } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import type { FastifyReply } from 'fastify';
 import { Tokens } from '../access/tokens.js';
-import type { Config } from '../config/config.js';
 import { CONFIG } from '../config/config.module.js';
-import { watchLimits } from '../config/memory.js';
 import { EventStream } from './event-stream.js';
 
 /** Connects the streams of this node with their responses, and ends them when the node may no longer serve them. */

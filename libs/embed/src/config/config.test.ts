@@ -2,7 +2,6 @@ import { homedir } from 'node:os';
 import { describe, expect, it } from 'vitest';
 import { addressOf } from './address.js';
 import { ConfigError, readConfig } from './config.js';
-import { help } from './help.js';
 
 const read = (env: NodeJS.ProcessEnv) => readConfig(env, false);
 
@@ -194,14 +193,6 @@ describe('the list QUORATE_ALLOWED_HOSTS', () => {
 it('addressOf encloses an IPv6 address in brackets', () => {
   expect(addressOf('::1', 9000)).toBe('[::1]:9000');
   expect(addressOf('node1', 9000)).toBe('node1:9000');
-});
-
-it('the help lists the variables with their defaults', () => {
-  expect(help()).toMatch(/HTTP_SERVER_PORT .*8000/);
-  expect(help()).toMatch(/RAFT_ELECTION_MS .*500-1000/);
-  expect(help()).toMatch(/RAFT_LEASE_READS .*off/);
-  expect(help()).toMatch(/RAFT_AUTOPILOT .*off/);
-  expect(help()).toMatch(/QUORATE_ALLOWED_HOSTS /);
 });
 
 describe('a value', () => {

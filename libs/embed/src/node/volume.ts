@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileLog, fileSnapshots, type SnapshotInfo } from '@quorate/raft';
-import type { Config } from './config/config.js';
+import type { Config } from '../config/config.js';
 
 /** The stores for the log and the snapshots of a node. */
 export function storesOf({ volumeDir }: Config) {

@@ -3,7 +3,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { until } from '../../test/until.js';
 import { Log } from '../log/log.js';
 import { Certificate } from './certificate.js';
 import { readPems } from './pem-files.js';
@@ -89,7 +88,7 @@ function follow(cert: string, ca?: string) {
   return {
     certificate,
     output: () => output,
-    logged: (text: string) => until(text, () => output.includes(text) || null),
+    logged: (text: string) => vi.waitUntil(() => output.includes(text), { timeout: 100_000 }),
   };
 }
 

@@ -1,0 +1,11 @@
+// What the server, the command and the Nest module need besides the public API.
+export { addressOf, isHost } from './config/address.js';
+export { type Config, ConfigError, type Endpoint, readConfig } from './config/config.js';
+export { Environment } from './config/environment.js';
+export { describeMemory, logLimits, type MemoryPlan, watchLimits } from './config/memory.js';
+export { onFileChange } from './files/on-file-change.js';
+export { Log } from './log/log.js';
+export { attributesOf, ownUrl } from './node/member-url.js';
+export { savedAt, storesOf } from './node/volume.js';
+export { Certificate } from './tls/certificate.js';
+export { Certificates } from './tls/certificates.js';

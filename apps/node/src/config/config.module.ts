@@ -24,7 +24,7 @@ export class ConfigModule {
         { provide: Log, useValue: log },
         { provide: Certificates, useValue: certificates },
         { provide: Tokens, useValue: tokens },
-        { provide: Budget, useValue: new Budget(4 * config.memory.bufferBytes) },
+        { provide: Budget, useValue: new Budget(config.memory.budgetBytes) },
         Audit,
       ],
       exports: [CONFIG, Log, Audit, Budget, Certificates, Tokens],

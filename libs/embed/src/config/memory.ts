@@ -15,6 +15,8 @@ export interface Memory {
 /** How a node divides its memory: see docs/operations/memory.md. */
 export interface MemoryPlan extends Memory {
   readonly quotaBytes: number;
+  /** For all that the requests, streams and connections of clients keep alive. */
+  readonly budgetBytes: number;
   /** The limit for each kind of data in transit, such as unanswered requests or unread answers. */
   readonly bufferBytes: number;
 }
@@ -28,7 +30,13 @@ export function memoryOfProcess(): Memory {
 export function planMemory(memory: Memory, quotaBytes = defaultQuota(memory)): MemoryPlan {
   const share = Math.min(memory.total / 32, memory.heap / 16, 128 * MIB);
   // The largest request must fit.
-  return { ...memory, quotaBytes, bufferBytes: Math.max(wholeMebibytes(share), 8 * MIB) };
+  const bufferBytes = Math.max(wholeMebibytes(share), 8 * MIB);
+  return { ...memory, quotaBytes, budgetBytes: budget(memory), bufferBytes };
+}
+
+/** Half of what a small node has beside its store and the program. The largest request fits into the minimum. */
+function budget({ total, heap }: Memory): number {
+  return Math.max(wholeMebibytes(Math.min(32 * MIB + total / 16, heap / 4)), 48 * MIB);
 }
 
 /**

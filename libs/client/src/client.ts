@@ -353,6 +353,7 @@ export class Client {
   /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
     checkOptions('request', options);
+    this.nodes.checkRemote('request');
     checkRequest(request);
     must(
       typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
@@ -364,6 +365,7 @@ export class Client {
   /** Like `request`, for an answer of any kind and size. `timeoutMs` limits only silence. */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
     checkOptions('download', options);
+    this.nodes.checkRemote('download');
     checkRequest(request);
     return this.#download(request, options, ({ headers }) => ({ headers }));
   }

@@ -53,7 +53,7 @@ export async function memberStatuses(
         (published && (answers[nodes.given.indexOf(published)] ?? (await ask(published))));
       if (isOwn(answer)) return { member, status: answer };
       if (answer instanceof QuorateError) return { member, error: answer };
-      const message = `No URL that the client may use leads to ${member.id}. Add its URL to the given ones.`;
+      const message = `No URL that the client may use leads to ${member.id}. Connect with its URL.`;
       return { member, error: new QuorateError('unreachable', message) };
     }),
   );

@@ -59,6 +59,7 @@ export const errorKinds = {
   'not-text': { about: 'call' },
   'not-json': { about: 'call' },
   closed: { about: 'call' },
+  'needs-server': { about: 'call' },
   unexpected: { about: 'call' },
 
   unreachable: { about: 'node', status: 502 },

@@ -1,4 +1,4 @@
 /** The part that also works in a browser. */
 export { badRequest, errorBody, HttpError } from './http-error.js';
-export { invalidRequest } from './invalid-request.js';
+export { checked, invalidRequest } from './invalid-request.js';
 export { decodePairs, parseQuery, queryOf, type RawQuery } from './query.js';

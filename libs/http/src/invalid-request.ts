@@ -17,6 +17,19 @@ export function invalidRequest(issues: readonly Issue[]): HttpError {
   return badRequest([...sentences].join(' '));
 }
 
+interface Schema<T> {
+  safeParse(
+    given: unknown,
+  ): { success: true; data: T } | { success: false; error: { issues: readonly Issue[] } };
+}
+
+/** @throws HttpError 400 */
+export function checked<T>(given: unknown, schema: Schema<T>): T {
+  const result = schema.safeParse(given);
+  if (result.success) return result.data;
+  throw invalidRequest(result.error.issues);
+}
+
 /** The messages of the contract are sentences. Those of zod have no full stop, and do not name their field. */
 function sentenceOf({ message, path = [] }: Issue): string {
   if (message.endsWith('.')) return message;

@@ -16,10 +16,10 @@ import {
   TxnRequest,
   WriteQuery,
 } from '@quorate/contract';
-import { errorBody, HttpError } from '@quorate/http';
+import { checked, errorBody, HttpError } from '@quorate/http';
 import { txnAnswer, writeOptions } from '@quorate/kv';
 import type { ClusterRequest } from '../protocol.js';
-import { bytesIn, checked, jsonIn, queryIn } from './messages.js';
+import { bytesIn, jsonIn, queryIn } from './messages.js';
 import type { NodeServices } from './node-services.js';
 
 /** The id of a lease or the name of a lock in a path. */

@@ -1,4 +1,4 @@
-import { badRequest, invalidRequest, parseQuery } from '@quorate/http';
+import { badRequest, checked, parseQuery } from '@quorate/http';
 import type { z } from 'zod';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 
@@ -26,11 +26,4 @@ export function bytesIn({ body }: ClusterRequest): Uint8Array {
 
 export function json(value: unknown, status = 200): ClusterAnswer {
   return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(value) };
-}
-
-/** @throws HttpError 400 */
-export function checked<T>(given: unknown, schema: z.ZodType<T>): T {
-  const result = schema.safeParse(given);
-  if (result.success) return result.data;
-  throw invalidRequest(result.error.issues);
 }

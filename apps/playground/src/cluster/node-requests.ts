@@ -17,11 +17,12 @@ import {
   WriteKeyQuery,
   WriteQuery,
 } from '@quorate/contract';
+import { checked } from '@quorate/http';
 import { batchAnswer, encodeKeyList, valueAnswer, writeOptions } from '@quorate/kv';
 import { logPage } from '@quorate/observe';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 import { answerCoordination } from './coordination-requests.js';
-import { bytesIn, checked, json, jsonIn, queryIn } from './messages.js';
+import { bytesIn, json, jsonIn, queryIn } from './messages.js';
 import { servicesOf } from './node-services.js';
 import type { RunningNode } from './running-node.js';
 

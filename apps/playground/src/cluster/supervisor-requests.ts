@@ -1,10 +1,10 @@
 import { ProcessAction, type ProcessList, type SupervisorInfo } from '@quorate/contract';
-import { errorBody, HttpError } from '@quorate/http';
+import { checked, errorBody, HttpError } from '@quorate/http';
 import { version } from '../../package.json';
 import { type ClusterAnswer, type ClusterRequest, startTime } from '../protocol.js';
 import type { Machine } from './machine.js';
 import { isMachineCommand, machineCommands } from './machine-acts.js';
-import { checked, json } from './messages.js';
+import { json } from './messages.js';
 import type { Simulation } from './simulation.js';
 
 const maxMachines = 9;

@@ -33,7 +33,7 @@ export class Batch {
 
   async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
     // A request without a body is much cheaper for `fetch`.
-    const isLoneRead = calls.length === 1 && calls[0]?.operation.type === 'get';
+    const isLoneRead = node.isRemote && calls.length === 1 && calls[0]?.operation.type === 'get';
     if (isLoneRead || !node.hasBatch || this.#tooLargeFor.has(node)) {
       return sendSingly(node, signal, calls);
     }

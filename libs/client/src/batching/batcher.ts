@@ -13,7 +13,7 @@ const maxCharacters = 256 * 1024;
 const maxUnfinishedCalls = 250_000;
 
 /** Runs after the other input of this turn of the event loop. A browser has only timers for that, which are slow. */
-function soon(run: () => void): void {
+function afterInput(run: () => void): void {
   if (typeof setImmediate === 'function') setImmediate(run);
   else queueMicrotask(run);
 }
@@ -35,6 +35,7 @@ export class Batcher implements KeySender {
   constructor(
     private readonly router: Router,
     private readonly sessions: SessionPool,
+    private readonly soon = afterInput,
   ) {}
 
   send(call: KeyCall): void {
@@ -45,7 +46,7 @@ export class Batcher implements KeySender {
     }
     this.#unfinished++;
     const queue = this.#queueFor(call);
-    if (queue.calls.push(call) === 1) soon(() => this.#flush(queue));
+    if (queue.calls.push(call) === 1) this.soon(() => this.#flush(queue));
   }
 
   async close(): Promise<void> {

@@ -1,5 +1,5 @@
 import { SessionOpened } from '@quorate/contract';
-import type { Endpoint } from '../http/endpoint.js';
+import type { Endpoint, Schema } from '../http/endpoint.js';
 import type { Nodes } from '../routing/nodes.js';
 
 /** A session that is not used for this time is closed. So none needs keep-alives, and an idle client holds none. */
@@ -8,6 +8,7 @@ const idleMs = 5000;
 const staleMs = 2 * idleMs;
 /** A session that cannot be closed in this time expires instead. */
 const closeTimeoutMs = 1000;
+const noAnswer: Schema<null> = { safeParse: () => ({ success: true, data: null }) };
 
 /** The cluster applies each sequence number of a session once. One batch at a time may use it. */
 export interface Session {
@@ -53,7 +54,7 @@ export class SessionPool {
     const closing = this.#idle.splice(0, count).map(({ session, timer }) => {
       clearTimeout(timer);
       const request = { method: 'DELETE', path: `/sessions/${session.id}` } as const;
-      return this.nodes.best('leader').send(request, AbortSignal.timeout(closeTimeoutMs));
+      return this.nodes.best('leader').json(request, noAnswer, AbortSignal.timeout(closeTimeoutMs));
     });
     await Promise.allSettled(closing);
   }

@@ -25,6 +25,8 @@ export class Locks {
     private readonly leases: Leases,
   ) {
     this.#shared = new SharedLeases(leases);
+    // No other node can renew the leases.
+    requests.onNodeStopped(() => void this.close());
   }
 
   async lock<T>(

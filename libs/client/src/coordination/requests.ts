@@ -70,6 +70,12 @@ export class Requests {
     }
   }
 
+  /** Calls the listener if the node in this process stops before the client closes. */
+  onNodeStopped(listener: () => void): void {
+    const { stopped } = this.nodes.best('first');
+    if (stopped !== null) onAbort(this.#closed.signal, onAbort(stopped, listener));
+  }
+
   get isClosed(): boolean {
     return this.#closed.signal.aborted;
   }

@@ -24,6 +24,8 @@ export type Report = Pick<NodeStatus, keyof typeof Report.shape>;
 
 /** A URL of the cluster, and what the client has last seen there. */
 export class KnownNode extends Endpoint {
+  /** Aborts when this node serves no more calls. Only the node in this process has it. */
+  readonly stopped: AbortSignal | null = null;
   report: Report | null = null;
   /** When the last probe was answered; null if it has failed. */
   reportedAt: number | null = null;
@@ -42,6 +44,10 @@ export class KnownNode extends Endpoint {
     private readonly isGiven: boolean,
   ) {
     super(url, connection);
+  }
+
+  get isRemote(): boolean {
+    return this.stopped === null;
   }
 
   get isOfOtherCluster(): boolean {

@@ -28,8 +28,12 @@ export class Nodes {
   #survey: Promise<void> = Promise.resolve();
   readonly #options: Settings;
 
-  constructor(urls: readonly string[], options: Settings) {
-    this.given = urls.map((url) => new KnownNode(url, options, this.cluster, true));
+  constructor(
+    urls: readonly string[],
+    options: Settings,
+    nodeAt = (url: string, cluster: OwnCluster) => new KnownNode(url, options, cluster, true),
+  ) {
+    this.given = urls.map((url) => nodeAt(url, this.cluster));
     this.#options = options;
   }
 
@@ -41,6 +45,13 @@ export class Nodes {
   get reportedLeaders(): string[] {
     const following = this.#reporting().filter(({ leaderTerm }) => leaderTerm > 0);
     return following.map(({ url, leaderTerm }) => `${url} ${leaderTerm}`);
+  }
+
+  /** @throws QuorateError `needs-server` for the node in this process, which has only the routes of the methods */
+  checkRemote(method: string): void {
+    if (this.given.every(({ isRemote }) => isRemote)) return;
+    const message = `${method} sends HTTP, and the client in the process has no server. Use connect with the URL of a node.`;
+    throw new QuorateError('needs-server', message);
   }
 
   /** Whether the last reports show a node that can serve such a request. */

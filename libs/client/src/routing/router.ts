@@ -27,7 +27,7 @@ export function callAlone<T>(
 ): Promise<T> {
   const call = new Call<T>(terms);
   void router.deliver([call], target, async (node, signal) => {
-    if (effect === 'write') await noticeClosedConnections();
+    if (effect === 'write' && node.isRemote) await noticeClosedConnections();
     if (!call.isOpen) return;
     call.sending(effect);
     call.resolve(await send(node, signal));

@@ -91,6 +91,14 @@ export function encodeKeyList({ items, more }: Page, maxBytes = MAX_PAGE_BYTES):
   return Buffer.from(`{"items":[${encoded.join(',')}],"next":${JSON.stringify(next)}}`);
 }
 
+/** A page for a caller in this process, which needs no JSON text. */
+export function keyList({ items, more }: Page): KeyList {
+  return {
+    items: items.map((item) => ({ key: item.key, ...foundValue(item) })),
+    next: more ? (items.at(-1)?.key ?? null) : null,
+  };
+}
+
 /** A value as it is written in JSON. */
 export function foundValue(stored: TimedValue): FoundValue {
   const { index, createdIndex, version, ttlMs, lease } = stored;

@@ -18,9 +18,15 @@ export class History implements StoreWatcher {
   #latestBytes = 0;
   #bytes = 0;
   /** All changes after this index are kept. null after a snapshot, whose index the store does not know. */
-  #floor: number | null = 0;
+  #floor: number | null;
 
-  constructor(private readonly maxBytes: number) {}
+  /** @param appliedIndex the changes up to it were made before this history began */
+  constructor(
+    private readonly maxBytes: number,
+    appliedIndex = 0,
+  ) {
+    this.#floor = appliedIndex;
+  }
 
   get bytes(): number {
     return this.#bytes;

@@ -63,7 +63,7 @@ interface Stream {
   unread: number;
 }
 
-/** Sends the changes of a store to its streams, in turns. Create it before the store applies its first entry. */
+/** Sends the changes of a store to its streams, in turns. */
 export class WatchHub {
   readonly #limits: typeof DEFAULT_LIMITS;
   readonly #history: History;
@@ -82,13 +82,15 @@ export class WatchHub {
     unauthorized: 0,
   };
 
+  /** @param appliedIndex of the store now. No stream can resume before it. */
   constructor(
     private readonly machine: KvStateMachine,
     private readonly host: WatchHost,
     limits: Partial<typeof DEFAULT_LIMITS> = {},
+    appliedIndex = 0,
   ) {
     this.#limits = { ...DEFAULT_LIMITS, ...limits };
-    this.#history = new History(this.#limits.historyBytes);
+    this.#history = new History(this.#limits.historyBytes, appliedIndex);
     machine.watch(this.#history);
   }
 

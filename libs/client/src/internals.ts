@@ -1,0 +1,4 @@
+// What an embedded node needs besides the public API.
+export { Client } from './client.js';
+export { connectDirect } from './direct/connect-direct.js';
+export type { OwnNode } from './direct/direct-node.js';

@@ -1,0 +1,101 @@
+import { type HttpRequest, QuorateError } from '@quorate/client';
+import {
+  BatchRequest,
+  GrantLeaseQuery,
+  KeysQuery,
+  LeasePath,
+  LocksQuery,
+  MemberChanges,
+  NamedAcquireQuery,
+  NamedEvictQuery,
+  NamedReleaseQuery,
+  ReadQuery,
+  RemoveKeysQuery,
+  RenewalRequest,
+  SessionPath,
+  TransferQuery,
+  WriteQuery,
+} from '@quorate/contract';
+import { checked } from '@quorate/http';
+import { batchAnswer, keyList, leaderOf, writeOptions } from '@quorate/kv';
+import type { RaftError } from '@quorate/raft';
+import type { Services } from '../services/services.js';
+import { bytesIn, queryIn, withoutUndefined } from './requests.js';
+
+const idInPath = /\d+$/;
+
+/**
+ * The routes that the methods of the client use, except those with a stream. Calls for one key always come in a batch.
+ * @throws the errors of the library, and HttpError
+ */
+export async function answer(
+  { kv, batch, leases, locks, membership, leadership, status }: Services,
+  request: HttpRequest,
+  signal: AbortSignal,
+): Promise<unknown> {
+  const { method = 'GET', path, json } = request;
+  const id = idInPath.exec(path)?.[0];
+  switch (`${method} ${path.replace(idInPath, '*')}`) {
+    case 'POST /batch': {
+      const { operations } = checked(json, BatchRequest);
+      // The application owns the node, so it may write.
+      return batchAnswer(await batch.run(operations, queryIn(request, ReadQuery), () => undefined));
+    }
+    case 'POST /sessions':
+      return batch.openSession(queryIn(request, WriteQuery));
+    case 'DELETE /sessions/*':
+      return batch.closeSession(checked({ id }, SessionPath).id, queryIn(request, WriteQuery));
+    case 'GET /kv': {
+      const { found } = await kv.find(queryIn(request, KeysQuery));
+      return 'more' in found ? keyList(found) : found;
+    }
+    case 'DELETE /kv': {
+      const query = queryIn(request, RemoveKeysQuery);
+      return kv.removeSelected(query, writeOptions(query, {}));
+    }
+    case 'POST /leases': {
+      const query = queryIn(request, GrantLeaseQuery);
+      return leases.grant(query.ttlMs, writeOptions(query, {}));
+    }
+    case 'POST /leases/renew':
+      return leases.renewAll(checked(json, RenewalRequest).ids, queryIn(request, WriteQuery));
+    case 'DELETE /leases/*':
+      return leases.revoke(checked({ id }, LeasePath).id, queryIn(request, WriteQuery));
+    case 'GET /locks':
+      return locks.list(queryIn(request, LocksQuery));
+    case 'POST /locks': {
+      const query = queryIn(request, NamedAcquireQuery);
+      return locks.acquire(query.name, bytesIn(request), query, () => signal.aborted);
+    }
+    case 'DELETE /locks': {
+      const query = queryIn(request, NamedReleaseQuery);
+      return locks.release(query.name, query);
+    }
+    case 'DELETE /lock-holders': {
+      const query = queryIn(request, NamedEvictQuery);
+      return locks.evict(query.name, query);
+    }
+    case 'GET /status':
+    case 'GET /members':
+      return status();
+    case 'POST /members/changes': {
+      const changes = checked(withoutUndefined(json), MemberChanges);
+      return membership.change(changes, queryIn(request, WriteQuery));
+    }
+    case 'POST /leadership/transfer':
+      return leadership.transfer(queryIn(request, TransferQuery), refuseTransfer);
+    default:
+      throw noRoute(request);
+  }
+}
+
+export function noRoute({ method = 'GET', path }: HttpRequest): QuorateError {
+  const message = `${method} ${path} needs a server. Use connect with the URL of a node.`;
+  return new QuorateError('needs-server', message);
+}
+
+/** Nodes forward reads and writes to each other, but a transfer only over HTTP. */
+function refuseTransfer({ leader }: RaftError): never {
+  const message = `Only the leader can transfer its leadership, and the node in this process does not lead. Call this in the leader's process, or use connect with the URL of a node.`;
+  throw new QuorateError('needs-server', message, { leader: leaderOf(leader) });
+}

@@ -1,0 +1,34 @@
+import type { Client, NodeOptions } from '@quorate/client';
+import { connectDirect } from '@quorate/client/internals';
+import type { BatchFailure } from '@quorate/contract';
+import { HttpError } from '@quorate/http';
+import { raftHttpError, storageHttpError } from '@quorate/kv';
+import { RaftError, StorageError } from '@quorate/raft';
+import { soon } from '../services/real-timers.js';
+import type { Services } from '../services/services.js';
+import { answer } from './answers.js';
+import { stream } from './streams.js';
+
+/** A client that calls the services of the node in this process. Close it first, so that it can release its locks. */
+export function directClient(
+  services: Services,
+  { timeoutMs }: Pick<NodeOptions, 'timeoutMs'> = {},
+): Client {
+  return connectDirect(
+    {
+      name: `embedded:${services.node.status.id}`,
+      stopped: services.stopped,
+      answer: (request, signal) => answer(services, request, signal),
+      stream: (request, signal) => stream(services, request, signal),
+      failureOf,
+      soon,
+    },
+    timeoutMs,
+  );
+}
+
+function failureOf(error: unknown): BatchFailure | null {
+  if (error instanceof RaftError) return failureOf(raftHttpError(error));
+  if (error instanceof StorageError) return failureOf(storageHttpError(error));
+  return error instanceof HttpError ? { status: error.status, error: error.body } : null;
+}

@@ -10,5 +10,6 @@ export { attributesOf, ownUrl } from './node/member-url.js';
 export { savedAt, storesOf } from './node/volume.js';
 export { createServices, type Services, type ServicesHost } from './services/services.js';
 export { Watches } from './services/watches.js';
+export { NodeMachine, type NodeMachineOptions, type NodeResult } from './states/node-machine.js';
 export { Certificate } from './tls/certificate.js';
 export { Certificates } from './tls/certificates.js';

@@ -10,6 +10,7 @@ const statuses: Partial<Record<RaftErrorCode, number>> = {
   'not-bootstrapped': 503,
   removed: 503,
   deadline: 504,
+  'quota-exceeded': 507,
 };
 
 /** A client can repeat the request at another replica. */

@@ -43,6 +43,8 @@ export type RaftErrorCode =
   | 'migration-failed'
   /** At the upgrade from version 0.1, this replica's typed state differed from that of the others. */
   | 'state-differs'
+  /** A change would grow a named state, and the store is full. */
+  | 'quota-exceeded'
   | 'deadline'
   | 'stale'
   | 'aborted'

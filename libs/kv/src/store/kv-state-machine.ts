@@ -118,6 +118,10 @@ export class KvStateMachine implements StateMachine<KvResult> {
     this.#quota.keptResultBytes = bytes;
   }
 
+  statesCounted(bytes: number): void {
+    this.#quota.stateBytes = bytes;
+  }
+
   get maxKeptResultBytes(): number {
     return this.#quota.maxKeptResultBytes;
   }

@@ -23,10 +23,12 @@ export function limitOf({ members, outgoing, features }: Configuration): number 
   return Math.min(...quotas.filter(Number.isSafeInteger));
 }
 
-/** What the Raft library reports for the quota. It is the same on all nodes, but not in the store's snapshots. */
+/** What the node reports for the quota. It is the same on all nodes, but not in the store's snapshots. */
 export class Quota {
   limitBytes = Infinity;
   keptResultBytes = 0;
+  /** Of the named states beside the store. */
+  stateBytes = 0;
 
   /** The room for leases and locks in a full store, so that a clean-up job can take its lock. */
   get reserveBytes(): number {

@@ -38,7 +38,8 @@ export class Store {
     const ttls = deadlines.size - leases.size;
     const ttlBytes = lifetimeCost(ttls, deadlines.nameLength - leases.deadlineNameLength - ttls);
     const keyBytes = keys.bytes + KEY_OVERHEAD * keys.size;
-    return keyBytes + ttlBytes + leases.bytes + locks.bytes + quota.countedResultBytes;
+    const otherBytes = quota.countedResultBytes + quota.stateBytes;
+    return keyBytes + ttlBytes + leases.bytes + locks.bytes + otherBytes;
   }
 
   /** null if the store has room. A change that adds nothing is allowed even above the limit. */

@@ -137,6 +137,7 @@ export class NodeParts<Result> {
       now: now(),
     });
     mustSupport(id, settings, core.configuration);
+    options.stateMachine.raftExtensions?.opening?.(core.configuration);
     this.identity = identity;
     this.notes = notes;
     this.core = core;

@@ -116,6 +116,13 @@ export interface RaftExtensions<Result = unknown> {
   useKeys?(keys: KeyStore<Result>): void;
 
   /**
+   * Reports the latest configuration of the volume, before the node takes part in its cluster. If this throws,
+   * `RaftNode.open` rejects.
+   * @internal
+   */
+  opening?(configuration: Configuration): void;
+
+  /**
    * A reason of the state machine for `RaftNode.unreadiness`.
    * @internal
    */

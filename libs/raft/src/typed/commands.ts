@@ -15,12 +15,23 @@ export type Header = { readonly from: NodeId } & (
     }
   /** The sender asks for a turn, or gives its turn away: see sending/turns.ts. */
   | { readonly type: 'ask' | 'pass' }
+  /** The only state of the log gets a name: see named/README.md. */
+  | { readonly type: 'move' }
   /** See old-calls/switch.ts. */
   | { readonly type: 'digest' | 'switch'; readonly digest: string }
 );
 
-/** Whether a command was accepted. An idempotency key keeps a list with its answer, and so does a list of old calls. */
-export type TypedResult = boolean | readonly Answer[];
+/** Whether a command was accepted. `full` refuses a change for the quota. */
+export type Verdict = boolean | 'full';
+
+/** An idempotency key keeps a list with its answer, and so does a list of old calls. */
+export type TypedResult = Verdict | readonly Answer[];
+
+/** See `RaftExtensions.resultBytes`. */
+export function typedResultBytes(result: TypedResult): number {
+  if (typeof result !== 'object') return 0;
+  return result.reduce<number>((sum, one) => sum + (typeof one === 'string' ? one.length : 8), 0);
+}
 
 const ownCommands = new WeakSet<Uint8Array>();
 const headerStart = Buffer.from('{"from":');

@@ -26,6 +26,8 @@ export interface CheckedMigration {
 
 /** What a class for replicated state has beside its initial state and its actions. */
 export interface ReplicatedOptions<State> {
+  /** The name under which an embedded node stores the state, such as `'stock'`. Never change it: another name is another state. */
+  readonly name?: string;
   /**
    * Numbered 1, 2, 3 and so on. Each runs once in the cluster, in order. A new cluster starts from the initial state,
    * and runs none of them.
@@ -35,6 +37,7 @@ export interface ReplicatedOptions<State> {
 
 /** One release of an application's typed state. */
 export interface Definition {
+  readonly name: string | null;
   readonly initial: object;
   readonly actions: ReadonlyMap<string, Action>;
   readonly migrations: ReadonlyMap<number, CheckedMigration>;
@@ -45,6 +48,18 @@ export interface Definition {
 /** A method `then` would make the state look like a promise. */
 const reservedNames = ['read', 'onChange', 'withKey', 'then', 'constructor'];
 
+const migrationsExample = '{ migrations: { 1: (state) => { … }, 2: … } }';
+
+/** A name is part of log entries and of URLs. @throws RaftError `invalid-argument` */
+export function checkStateName(name: unknown): void {
+  const isText = typeof name === 'string';
+  must(
+    isText && /^[a-z\d][\w.-]{0,63}$/i.test(name),
+    isText ? `the name '${name}' of a state` : 'the name of a state',
+    "1 to 64 letters, digits, '_', '.' or '-', and begin with a letter or digit, such as 'stock'",
+  );
+}
+
 /** @throws RaftError `invalid-argument` */
 export function definitionOf(
   initial: object,
@@ -53,8 +68,14 @@ export function definitionOf(
 ): Definition {
   must(!isScalar(initial), 'the initial state', 'an object, such as { count: 0 }');
   checkedJson('the initial state', () => encode(initial, 'state'));
-  const migrations = migrationsOf(options);
+  // A migration that is ignored would let the actions run on data of another shape.
+  const { name, migrations: given = {}, ...others } = { ...options };
+  const isRight = isObject(options) && isObject(given) && Object.keys(others).length === 0;
+  must(isRight, 'the options of Replicated', `${migrationsExample}, or with a name`);
+  if (name !== undefined) checkStateName(name);
+  const migrations = migrationsOf(given);
   return {
+    name: name ?? null,
     initial: copy(initial, 'state'),
     actions: actionsOf(actions),
     migrations,
@@ -76,17 +97,16 @@ function actionsOf(actions: Readonly<Record<string, unknown>>): Definition['acti
   return checked;
 }
 
-function migrationsOf(options: ReplicatedOptions<never>): Definition['migrations'] {
-  const example = '{ migrations: { 1: (state) => { … }, 2: … } }';
-  // A migration that is ignored would let the actions run on data of another shape.
-  const { migrations = {}, ...others } = { ...options };
-  const isRight = isObject(options) && isObject(migrations) && Object.keys(others).length === 0;
-  must(isRight, 'the options of Replicated', example);
+function migrationsOf(migrations: Readonly<Record<number, unknown>>): Definition['migrations'] {
   const checked = new Map<number, CheckedMigration>();
   for (const [name, given] of Object.entries<unknown>(migrations)) {
     const number = Number(name);
     const isNext = checked.size === 0 || checked.has(number - 1);
-    must(/^[1-9]\d{0,8}$/.test(name) && isNext, 'migrations', `numbered without gaps: ${example}`);
+    must(
+      /^[1-9]\d{0,8}$/.test(name) && isNext,
+      'migrations',
+      `numbered without gaps: ${migrationsExample}`,
+    );
     const details = (
       isPlainFunction(given) ? { migrate: given } : { ...(given as object) }
     ) as CheckedMigration;

@@ -8,6 +8,7 @@ import { RaftNode } from '../node/raft-node.js';
 import { checkTimeout, must } from '../node/settings.js';
 import { type Action, definitionOf, type ReplicatedOptions } from './definition.js';
 import type { Listener } from './listeners.js';
+import { Proposer } from './sending/proposer.js';
 import { TypedMachine } from './typed-machine.js';
 import { TypedReplica } from './typed-replica.js';
 
@@ -127,12 +128,27 @@ export async function replicate(
   const { timeoutMs = defaultTimeoutMs, ...options } = plainOptions(given);
   const stateMachine = machineOf(state);
   checkTimeout(timeoutMs);
-  must(!replicas.has(state), 'state', 'a new instance for each call of replicate');
-  replicas.set(state, 'opening');
+  reserve(state, 'state', 'call of replicate');
   const node = await RaftNode.open({ ...options, stateMachine });
   const clock = schedulerOf(options.clock ?? systemClock);
-  replicas.set(state, new TypedReplica(node, stateMachine, clock, timeoutMs));
+  connect(state, new TypedReplica(new Proposer(node, clock, timeoutMs), stateMachine));
   return node as RaftNode<unknown>;
+}
+
+/** An instance belongs to one node for ever. @throws RaftError `invalid-argument` */
+export function reserve(state: object, name: string, user: string): void {
+  must(!replicas.has(state), name, `a new instance for each ${user}`);
+  replicas.set(state, 'opening');
+}
+
+/** Makes the methods of the instance usable. */
+export function connect(state: object, replica: TypedReplica): void {
+  replicas.set(state, replica);
+}
+
+/** The name that the class of this instance has got from `Replicated`. null if it has none, or is another class. */
+export function nameOf(state: object): string | null {
+  return machines.get(state)?.definition.name ?? null;
 }
 
 export function machineOf(state: object): TypedMachine {
@@ -159,7 +175,7 @@ function withReplica<T>(state: object, use: (replica: TypedReplica) => Promise<T
     return map === undefined ? use(replica) : use(replica).catch(map);
   }
   const message =
-    'this state has no node. Nothing was changed. Pass it to replicate() first. In NestJS, name its class only in ' +
+    'this state has no node. Nothing was changed. Pass it to replicate() or embed() first. In NestJS, name its class only in ' +
     'RaftModule, not in providers, and use it from onModuleInit on.';
   const details = { outcome: 'not-applied', retryable: false } as const;
   return Promise.reject(new RaftError('not-bootstrapped', message, details));

@@ -6,6 +6,7 @@ import { type Fields, kindOf, setField } from '../values/kinds.js';
 import { Decoder, Encoder, type Token } from '../values/tokens.js';
 import { noParts, type ReceivedParts } from './changes/parts.js';
 import { parseJson } from './commands.js';
+import { StateSize } from './named/state-size.js';
 
 const chunkBytes = 64 * 1024;
 /** The first is written until the cluster logs changes, so that members of version 0.1 can read it. */
@@ -38,6 +39,8 @@ export class StoredState {
   /** The names of the fields of all initial states in the log. null before the first one. */
   fields: ReadonlySet<string> | null = null;
   history: History | null = null;
+  /** Only a named state is measured. */
+  size: StateSize | null = null;
   private readonly snapshots = new Set<Encoder>();
 
   /** @param initial is the state until the log brings one */
@@ -70,7 +73,9 @@ export class StoredState {
   };
 
   *snapshot(): Generator<Uint8Array> {
-    const { fields, root, history } = this;
+    const { fields, history } = this;
+    // Until the log brings a state, the root is that of this program, and other members have another.
+    const root = fields === null && this.size !== null ? {} : this.root;
     const content =
       history === null
         ? [snapshotVersions.withCalls, fields, root]
@@ -86,17 +91,21 @@ export class StoredState {
     }
   }
 
-  restore(restored: () => void): Restoration {
-    const decoder = new Decoder();
+  restore(restored: () => void, isMeasured: boolean): Restoration {
+    const size = isMeasured ? new StateSize() : null;
+    const decoder = new Decoder([], size?.decoded);
     return {
       write: (chunk) => decoder.write(parseJson(chunk) as Token[]),
       finish: () => {
         type Content = [number, Set<string> | null, object, History?];
-        const [version, fields, root, history = null] = decoder.finish() as Content;
+        const content = decoder.finish() as Content;
+        const [version, fields, root, history = null] = content;
         if (!Object.values<number>(snapshotVersions).includes(version)) {
           throw new CannotApplyError(`the snapshot has the unknown version ${version}`);
         }
-        [this.fields, this.root, this.history] = [fields, root, history];
+        size?.restored(content, fields === null ? null : root);
+        [this.fields, this.history, this.size] = [fields, history, size];
+        if (fields !== null || !isMeasured) this.root = root;
         restored();
       },
     };

@@ -1,6 +1,6 @@
 import type { Configuration } from '../core/configuration.js';
 import type { LogIndex } from '../core/entry.js';
-import { CannotApplyError, RefusedCommandError } from '../errors.js';
+import { CannotApplyError, type RaftError, RefusedCommandError } from '../errors.js';
 import { actionFeature, changesFeature } from '../node/features/support.js';
 import { onceFeature } from '../node/sessions/claims.js';
 import { oncePerPeriodFeature } from '../node/sessions/jobs.js';
@@ -8,11 +8,19 @@ import type { KeyStore } from '../node/sessions/keyed-results.js';
 import type { Command, Restoration, StateMachine } from '../node/state-machine.js';
 import { copy } from '../values/copy.js';
 import { decode } from '../values/tokens.js';
-import { decodeChange, reportsOf } from './changes/change.js';
+import { type Change, decodeChange, reportsOf } from './changes/change.js';
 import { noParts, partsUpTo } from './changes/parts.js';
-import { applyPatch } from './changes/patch.js';
-import { decodeCommand, type Header, mustBeOwn, type TypedResult } from './commands.js';
+import { editsOf } from './changes/patch.js';
+import {
+  decodeCommand,
+  type Header,
+  mustBeOwn,
+  type TypedResult,
+  typedResultBytes,
+  type Verdict,
+} from './commands.js';
 import type { Definition } from './definition.js';
+import { applyEdit, ownContents } from './drafts/content.js';
 import { synchronous, Transaction } from './drafts/transaction.js';
 import { Listeners } from './listeners.js';
 import { OldCalls } from './old-calls/interpreter.js';
@@ -28,18 +36,27 @@ export interface MachineOwner {
   changed(): void;
 }
 
+/** What a state knows of the log that it shares with others. */
+export interface SharedLog {
+  readonly name: string;
+  /** Why the state cannot grow by these bytes. null if it can. */
+  refusalOfGrowth(addedBytes: number): RaftError | null;
+}
+
 /** The state machine of typed state. The log holds what actions have changed, so it runs no code of the application. */
 export class TypedMachine implements StateMachine<TypedResult> {
   readonly raftExtensions = this;
   readonly hasImmutableResults = true;
   readonly features: readonly string[];
   readonly checkProposal = mustBeOwn;
+  readonly resultBytes = typedResultBytes;
   readonly listeners = new Listeners();
   readonly stored: StoredState;
   readonly oldCalls: OldCalls;
   /** The node sets this. */
-  keys?: KeyStore<TypedResult>;
+  keys?: Pick<KeyStore<TypedResult>, 'find' | 'keep'>;
   owner?: MachineOwner;
+  shared?: SharedLog;
   /** A value of `stored.fields` that has all fields of this program. */
   private completeFields?: ReadonlySet<string> | null;
 
@@ -89,9 +106,23 @@ export class TypedMachine implements StateMachine<TypedResult> {
   apply(command: Command): TypedResult {
     const decoded = decodeCommand(command.data);
     if (decoded === null) return this.applyOldCommand(command);
-    const isAccepted = this.oldCalls.difference === null && this.accept(decoded, command);
-    this.owner?.applied(decoded.header, isAccepted);
-    return isAccepted;
+    const verdict = this.oldCalls.difference === null && this.accept(decoded, command);
+    // A change that the quota has refused ends its sender's turn, too.
+    this.owner?.applied(decoded.header, verdict !== false);
+    return verdict;
+  }
+
+  /** Why the log would refuse this change of the present state for the quota. null if it would not. */
+  quotaRefusalOf(bytes: Uint8Array): RaftError | null {
+    if (bytes.length === 0) return null;
+    const change = decodeChange(bytes);
+    const { root, edits } = this.effectOf(change);
+    return this.refusalOfGrowth(change, this.stored.size?.growthBy(root, edits) ?? 0);
+  }
+
+  /** For messages. */
+  migrationName(number: number): string {
+    return `migration ${number}${this.shared === undefined ? '' : ` of '${this.shared.name}'`}`;
   }
 
   /** Returns a copy of the query's result, and discards its changes. */
@@ -103,22 +134,17 @@ export class TypedMachine implements StateMachine<TypedResult> {
     return copy(synchronous(query(view)), 'result');
   }
 
-  resultBytes(result: TypedResult): number {
-    if (typeof result === 'boolean') return 0;
-    return result.reduce<number>((sum, one) => sum + (typeof one === 'string' ? one.length : 8), 0);
-  }
-
   snapshot(): Generator<Uint8Array> {
     // A snapshot could replace the right state of another member.
     if (this.oldCalls.difference !== null) throw new Error('the state of this replica differs');
     return this.stored.snapshot();
   }
 
-  restore(): Restoration {
+  restore(isMeasured = false): Restoration {
     return this.stored.restore(() => {
       this.oldCalls.difference = null;
       this.listeners.replaced();
-    });
+    }, isMeasured);
   }
 
   private applyOldCommand(command: Command): TypedResult {
@@ -132,7 +158,7 @@ export class TypedMachine implements StateMachine<TypedResult> {
     return result;
   }
 
-  private accept({ header, body }: { header: Header; body: Uint8Array }, at: Command): boolean {
+  private accept({ header, body }: { header: Header; body: Uint8Array }, at: Command): Verdict {
     switch (header.type) {
       case 'change':
         return this.receive(header, body, at);
@@ -143,39 +169,38 @@ export class TypedMachine implements StateMachine<TypedResult> {
         return true;
       case 'ask':
       case 'pass':
+      case 'move':
         return true;
     }
   }
 
   /** A change takes effect with its last part, if the state is still the one that it was made from. */
-  private receive({ from, version, part }: ChangeHeader, body: Uint8Array, at: Command): boolean {
+  private receive({ from, version, part }: ChangeHeader, body: Uint8Array, at: Command): Verdict {
     const { history } = this;
     if (version !== history.version || this.oldCalls.awaitsSwitch) return false;
-    if (part === undefined) {
-      if (body.length > 0) this.change(body, at);
-      return true;
-    }
+    if (part === undefined) return body.length === 0 || this.change(body, at);
     const bytes = partsUpTo(history.parts, from, part, body);
     if (bytes === null) return false;
-    if (bytes.length === part.count) this.change(Buffer.concat(bytes), at);
-    else {
-      const parts = new Map(history.parts).set(from, { of: part.of, bytes });
-      this.stored.history = { ...history, parts };
-    }
-    return true;
+    const parts = new Map(history.parts);
+    const isLast = bytes.length === part.count;
+    if (isLast) parts.delete(from);
+    else parts.set(from, { of: part.of, bytes });
+    this.stored.history = { ...history, parts };
+    return !isLast || this.change(Buffer.concat(bytes), at);
   }
 
-  private change(bytes: Uint8Array, { index, term }: Command): void {
+  private change(bytes: Uint8Array, { index, term }: Command): Verdict {
     const { stored, history, listeners } = this;
-    const {
-      initial,
-      patch,
-      fields,
-      migration = history.migration,
-      keys = [],
-    } = decodeChange(bytes);
-    if (initial !== undefined) stored.root = decode(initial) as object;
-    if (patch !== undefined) applyPatch(stored.root, patch, stored.preserve);
+    const change = decodeChange(bytes);
+    const { initial, fields, migration = history.migration, keys = [] } = change;
+    const { root, edits } = this.effectOf(change);
+    const fits = (addedBytes: number) => this.refusalOfGrowth(change, addedBytes) === null;
+    if (stored.size?.count(root, edits, fits) === false) return 'full';
+    stored.root = root;
+    for (const [object, edit] of edits) {
+      stored.preserve(object);
+      applyEdit(ownContents, object, edit);
+    }
     if (fields !== undefined) stored.noteFields(fields);
     for (const [key, fingerprint, answer] of keys) {
       this.keys?.keep(key, fingerprint, { index, term, result: [answer] });
@@ -187,7 +212,19 @@ export class TypedMachine implements StateMachine<TypedResult> {
       if (initial === undefined) listeners.replaced();
       this.owner?.changed();
     }
-    if (listeners.isEmpty) return;
+    if (listeners.isEmpty) return true;
     for (const [call, answer] of reportsOf(bytes)) listeners.changed(call, answer, index);
+    return true;
+  }
+
+  private effectOf({ initial, patch }: Change) {
+    const root = initial === undefined ? this.stored.root : (decode(initial) as object);
+    return { root, edits: patch === undefined ? [] : editsOf(root, patch) };
+  }
+
+  /** New fields and migrations may exceed the quota. Their release could not even run the actions that make room. */
+  private refusalOfGrowth({ initial, fields }: Change, addedBytes: number): RaftError | null {
+    const isUpgrade = initial === undefined && fields !== undefined;
+    return isUpgrade ? null : (this.shared?.refusalOfGrowth(addedBytes) ?? null);
   }
 }

@@ -1,10 +1,8 @@
-import type { Scheduler } from '../node/clock.js';
 import type { ReadOptions } from '../node/options.js';
-import type { RaftNode } from '../node/raft-node.js';
-import type { Header, TypedResult } from './commands.js';
+import type { Header } from './commands.js';
 import { ActionSender } from './sending/action-sender.js';
 import { ChangeSender } from './sending/change-sender.js';
-import { Proposer } from './sending/proposer.js';
+import type { Proposer } from './sending/proposer.js';
 import type { MachineOwner, TypedMachine } from './typed-machine.js';
 import { Upgrader } from './upgrades/upgrader.js';
 
@@ -13,21 +11,16 @@ const notMigrated = Symbol('not migrated');
 /** Typed state on an open node: connects its machine with the parts that send, and serves its reads. */
 export class TypedReplica implements MachineOwner {
   readonly actions: ActionSender;
-  private readonly proposer: Proposer;
   private readonly changes: ChangeSender;
   readonly upgrader: Upgrader;
 
   constructor(
-    node: RaftNode<TypedResult>,
+    private readonly proposer: Proposer,
     private readonly machine: TypedMachine,
-    clock: Scheduler,
-    timeoutMs: number,
   ) {
-    const proposer = new Proposer(node, clock, timeoutMs);
     const isBusy = () => this.actions.isBusy || this.upgrader.isBusy;
     const changes = new ChangeSender(proposer, machine, isBusy);
     const upgrader = new Upgrader(machine, proposer, changes);
-    this.proposer = proposer;
     this.changes = changes;
     this.upgrader = upgrader;
     this.actions = new ActionSender({ machine, proposer, changes, upgrader });

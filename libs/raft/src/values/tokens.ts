@@ -111,7 +111,11 @@ export class Decoder {
   private position = 0;
   private previous: unknown;
 
-  constructor(private readonly known: readonly object[] = []) {}
+  /** @param stored is told of each item that an object of the value gets */
+  constructor(
+    private readonly known: readonly object[] = [],
+    private readonly stored?: (object: object, item: unknown) => void,
+  ) {}
 
   write(tokens: readonly Token[]): void {
     for (const token of tokens) {
@@ -136,6 +140,7 @@ export class Decoder {
   private put(item: unknown): void {
     this.kind.put(this.target, item, this.position++, this.previous);
     this.previous = item;
+    if (this.target !== this.result) this.stored?.(this.target, item);
   }
 
   private valueOf(token: Token): unknown {

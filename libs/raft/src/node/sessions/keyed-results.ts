@@ -19,6 +19,8 @@ export interface KeyStore<Result> {
   find(key: string): KeptResult<Result | CommandFailure> | undefined;
   /** Call this only while a command is applied. It replaces an earlier result of the key. */
   keep(key: string, fingerprint: number, answer: Proposed<Result>): void;
+  /** Gives each key a new name. Call this only while a command without a session and a key is applied. */
+  rename(nameOf: (key: string) => string): void;
 }
 
 /** The results of commands with an idempotency key, oldest first. */

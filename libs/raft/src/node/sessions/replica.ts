@@ -60,6 +60,12 @@ export class Replica<Result> {
     extensions.useKeys?.({
       find: (key) => this.sessions.findKey(key),
       keep: (key, fingerprint, answer) => this.sessions.keepKey(key, fingerprint, answer),
+      rename: (nameOf) => {
+        const image = this.sessions.image();
+        const keys = image.keys.map((kept) => ({ ...kept, key: nameOf(kept.key) }));
+        this.sessions.replaceBy({ ...image, keys });
+        extensions.keptResultsCounted?.(this.sessions.keptBytes);
+      },
     });
   }
 

@@ -1,5 +1,5 @@
 import { decode, type Token } from '../../values/tokens.js';
-import { applyEdit, ownContents } from '../drafts/content.js';
+import type { Edit } from '../drafts/content.js';
 import { mustExist, objectsAt } from './paths.js';
 
 /** Changes to a state as JSON. A patch fits only the state that it was made from. */
@@ -10,19 +10,17 @@ export interface Patch {
   readonly edits: readonly Token[];
 }
 
-export function applyPatch(
-  root: object,
-  patch: Patch,
-  beforeChange: (object: object) => void,
-): void {
-  // All paths are followed first, because an edit can move the objects of other edits.
+export type ObjectEdit = readonly [object: object, edit: Edit];
+
+/** Changes nothing. All paths are followed here, because an edit can move the objects of other edits. */
+export function editsOf(root: object, patch: Patch): ObjectEdit[] {
   const objects = objectsAt(root, patch.paths);
   const items = decode(patch.edits, objects) as unknown[];
+  const edits: ObjectEdit[] = [];
   for (let at = 0; at < items.length;) {
-    const object = mustExist(objects[items[at] as number]);
     const end = at + 2 + (items[at + 1] as number);
-    beforeChange(object);
-    applyEdit(ownContents, object, items.slice(at + 2, end));
+    edits.push([mustExist(objects[items[at] as number]), items.slice(at + 2, end)]);
     at = end;
   }
+  return edits;
 }

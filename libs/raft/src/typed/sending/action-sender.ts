@@ -83,7 +83,9 @@ export class ActionSender {
     const batch = endings.map(([waiting]) => waiting);
     for (const waiting of batch) allowForRuns(waiting, runMs);
     try {
-      if (await changes.send(change, runMs, latestDeadline(batch))) {
+      const verdict = await changes.send(change, runMs, latestDeadline(batch));
+      if (verdict === 'full') for (const waiting of batch) waiting.metFullStore = true;
+      if (verdict === true) {
         this.waiting.remove(batch.length);
         for (const [waiting, ending] of endings) settle(waiting, ending);
       } else this.sendAgain(batch, batch);

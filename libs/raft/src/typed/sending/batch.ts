@@ -34,6 +34,25 @@ export interface BatchParts {
 
 /** Runs at least the first of the calls on the applied state, which it leaves as it is. */
 export function runBatch(calls: readonly Waiting[], parts: BatchParts): BatchRun {
+  return calls[0]?.metFullStore ? runInFullStore(calls, parts) : runTogether(calls, parts);
+}
+
+/** Runs each call alone, so that one that fits does not fail with the others. The first that fits ends the batch. */
+function runInFullStore(calls: readonly Waiting[], parts: BatchParts): BatchRun {
+  const end = parts.clock.now() + limit.runMs;
+  const refused: [Waiting, Ending][] = [];
+  for (const call of calls) {
+    if (!call.metFullStore) break;
+    const { endings, change } = runTogether([call], parts);
+    const error = parts.machine.quotaRefusalOf(change);
+    if (error === null) return { endings: [...refused, ...endings], change };
+    refused.push([call, { error }]);
+    if (parts.clock.now() >= end) break;
+  }
+  return { endings: refused, change: emptyChange };
+}
+
+function runTogether(calls: readonly Waiting[], parts: BatchParts): BatchRun {
   const batch = new Batch(parts);
   const end = parts.clock.now() + limit.runMs;
   const endings: [Waiting, Ending][] = [];
@@ -43,7 +62,7 @@ export function runBatch(calls: readonly Waiting[], parts: BatchParts): BatchRun
   }
   const change = batch.change();
   if (change !== null) return { endings, change };
-  if (endings.length > 1) return runBatch(calls.slice(0, endings.length >> 1), parts);
+  if (endings.length > 1) return runTogether(calls.slice(0, endings.length >> 1), parts);
   return {
     endings: endings.map(([call]) => [call, { error: actionFailed(call.action, tooLarge()) }]),
     change: emptyChange,

@@ -1,6 +1,6 @@
 import { partsOf } from '../../node/raft-node.js';
 import { splitIntoParts } from '../changes/parts.js';
-import { encodeCommand, type Header } from '../commands.js';
+import { encodeCommand, type Header, type Verdict } from '../commands.js';
 import type { TypedMachine } from '../typed-machine.js';
 import type { Proposer } from './proposer.js';
 import { Turns } from './turns.js';
@@ -51,11 +51,11 @@ export class ChangeSender {
   }
 
   /**
-   * Resolves with false if another change came first. Then this one was not applied, and never will be.
+   * Resolves with false if another change came first, and with `full` for the quota. Then this one was not applied, and never will be.
    * @param change was made from the present state, with no `await` since
    * @param runMs the time that it took to make it
    */
-  async send(change: Uint8Array, runMs: number, deadline: number): Promise<boolean> {
+  async send(change: Uint8Array, runMs: number, deadline: number): Promise<Verdict> {
     const { proposer } = this;
     const { id: from, clock } = proposer;
     const { version } = this.machine.history;
@@ -67,7 +67,9 @@ export class ChangeSender {
       const end = part === undefined ? deadline : proposer.deadline();
       const isLast = part === undefined || part.position === part.count - 1;
       const sent = isLast ? proposer.propose(command, end) : proposer.prepare(command, end);
-      if ((await sent) === true) continue;
+      const verdict = await sent;
+      if (verdict === true) continue;
+      if (verdict === 'full') return verdict;
       this.refusedTripMs = Math.min(clock.now() - sentAt, maxTripMs);
       if (runMs > settleMs) await proposer.pause(settleMs);
       return false;

@@ -8,6 +8,13 @@ import type { TypedResult } from '../commands.js';
 
 export const tryAgain = { outcome: 'not-applied', retryable: true } as const;
 
+/** The way into a log that holds more than this state. */
+export interface Route {
+  /** Resolves when the log takes commands of this state. @throws RaftError */
+  open(deadline: number): Promise<void>;
+  address(command: Uint8Array): Uint8Array;
+}
+
 /** Proposes the commands of one replica through a session, so that each is applied once and its result is known. */
 export class Proposer {
   readonly id: NodeId;
@@ -17,6 +24,7 @@ export class Proposer {
     readonly node: RaftNode<TypedResult>,
     readonly clock: Scheduler,
     readonly timeoutMs: number,
+    private readonly route?: Route,
   ) {
     this.id = node.status.id;
   }
@@ -33,6 +41,7 @@ export class Proposer {
   /** After the first call, this replica has applied all that was committed before it started. */
   async openSession(deadline = this.deadline()): Promise<Session<TypedResult>> {
     if (this.session !== null) return this.session;
+    await this.route?.open(deadline).catch(unsent);
     const opened = await this.node.openSession(this.until(deadline)).catch(unsent);
     // Another caller may have been faster.
     this.session ??= opened;
@@ -40,9 +49,10 @@ export class Proposer {
     return this.session;
   }
 
-  async propose(command: Uint8Array, deadline: number): Promise<TypedResult> {
+  async propose(bare: Uint8Array, deadline: number): Promise<TypedResult> {
     for (;;) {
       const session = this.session ?? (await this.openSession(deadline));
+      const command = this.route?.address(bare) ?? bare;
       try {
         return (await session.propose(command, this.until(deadline))).result;
       } catch (error) {

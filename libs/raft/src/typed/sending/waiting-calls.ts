@@ -19,13 +19,15 @@ export interface Waiting extends Settle<unknown> {
   readonly key: string | undefined;
   deadline: number;
   hasRun: boolean;
+  /** Whether the log has refused its batch for the quota. */
+  metFullStore?: boolean;
 }
 
 export type Ending = { readonly answer: Answer } | { readonly error: RaftError };
 
 /** The ending of a call from the result of its command, or of its idempotency key. */
 export function endingAt(result: TypedResult, position: number): Ending {
-  const answer = typeof result === 'boolean' ? undefined : result[position];
+  const answer = typeof result === 'object' ? result[position] : undefined;
   if (answer === undefined) throw new Error('the result of a command lacks the answer to a call');
   return { answer };
 }

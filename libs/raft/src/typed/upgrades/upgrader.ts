@@ -44,7 +44,7 @@ export class Upgrader {
     const { machine, proposer } = this;
     const reason = this.fault()?.message ?? unfinishedSwitch(machine, proposer.node);
     if (reason !== undefined || !machine.needsMigration) return reason ?? null;
-    const waits = `${proposer.id} waits for migration ${machine.history.migration.done + 1}.`;
+    const waits = `${proposer.id} waits for ${machine.migrationName(machine.history.migration.done + 1)}.`;
     return machine.oldCalls.areOver
       ? waits
       : `${waits} Migrations need Quorate 0.2 on all members: upgrade it in a release without them.`;
@@ -55,7 +55,7 @@ export class Upgrader {
     const { required } = this.machine.history.migration;
     if (required <= this.machine.definition.lastMigration) return this.fault();
     const { id } = this.proposer;
-    const message = `the state has had migration ${required}, which stops older programs, and the program of ${id} lacks it. Nothing was changed. Use another replica, and start ${id} with a newer release.`;
+    const message = `the state has had ${this.machine.migrationName(required)}, which stops older programs, and the program of ${id} lacks it. Nothing was changed. Use another replica, and start ${id} with a newer release.`;
     return new RaftError('older-program', message, final);
   }
 
@@ -178,6 +178,10 @@ export class Upgrader {
       throw error;
     }
     this.failure = null;
-    await changes.send(step, clock.now() - begun, proposer.deadline()).catch(unsent);
+    const verdict = await changes
+      .send(step, clock.now() - begun, proposer.deadline())
+      .catch(unsent);
+    const refusal = verdict === 'full' ? machine.quotaRefusalOf(step) : null;
+    if (refusal !== null) throw refusal;
   }
 }

@@ -1,0 +1,194 @@
+import { encodeCommand, KvStateMachine } from '@quorate/kv';
+import { RaftNode, Replicated } from '@quorate/raft';
+import { nameOf } from '@quorate/raft/internals';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { NodeMachine } from './node-machine.js';
+import {
+  Bookings,
+  Cluster,
+  contentOf,
+  eventually,
+  makeLeader,
+  set,
+  Stock,
+  untilReady,
+} from './test/cluster.js';
+
+const MIB = 1024 * 1024;
+
+describe('names', () => {
+  test('an instance has the name from its class, or none', () => {
+    expect([new Stock(), new Bookings(), {}].map(nameOf)).toEqual(['stock', null, null]);
+  });
+
+  test.each(['', 'a b', '.hidden', 'a/b', 'ü', 'x'.repeat(65)])('refuses the name %j', (name) => {
+    expect(() => Replicated({}, {}, { name })).toThrow(/of a state must be 1 to 64 letters/);
+    expect(() => new NodeMachine({ [name]: new Bookings() })).toThrow(/1 to 64 letters/);
+  });
+
+  test('refuses a key that differs from the name in the class', () => {
+    expect(() => new NodeMachine({ goods: new Stock() })).toThrow(
+      "the state 'goods' must be passed as 'stock'",
+    );
+  });
+
+  test('refuses one instance under two names, and a former state that is not given', () => {
+    const bookings = new Bookings();
+    expect(() => new NodeMachine({ a: bookings, b: bookings })).toThrow(/a new instance/);
+    expect(() => new NodeMachine({ stock: new Stock() }, { formerState: 'stok' })).toThrow(
+      'formerState must be the name of one of the states (stock)',
+    );
+  });
+});
+
+describe('states beside the store', () => {
+  test('a snapshot without used states has the bytes of the store alone', () => {
+    const machines = [new KvStateMachine(), new NodeMachine({ stock: new Stock() })];
+    const data = encodeCommand({ type: 'set', key: 'a', value: Buffer.from('1') });
+    for (const machine of machines) machine.apply({ index: 1, term: 1, data });
+    const [alone, beside] = machines.map((machine) => [...machine.snapshot()]);
+    expect(beside).toEqual(alone);
+  });
+
+  test('a leader without their code holds the states, and sends them to a new member', async () => {
+    const cluster = new Cluster('a', 'b', 'plain');
+    const [a, b, bookings] = [new Stock(), new Stock(), new Bookings()];
+    const [first, , plain] = await Promise.all([
+      cluster.start('a', { stock: a, bookings }),
+      cluster.start('b', { stock: b }),
+      cluster.start('plain'),
+    ]);
+    await makeLeader(plain);
+
+    await Promise.all([a, b, a, b].map((stock) => stock.add(1)));
+    expect([await a.withKey('k').add(10), await b.withKey('k').add(10)]).toEqual([14, 14]);
+    await b.put('large', 1.5 * MIB);
+    await bookings.book(7);
+    await set(first, 'key');
+    await plain.node.barrier();
+    await plain.node.snapshot();
+
+    const [late, lateBookings] = [new Stock(), new Bookings()];
+    const joined = await cluster.start('late', { stock: late, bookings: lateBookings });
+    await plain.node.membership.add({ id: 'late', address: 'late:1' });
+    expect(await late.withKey('k').add(10)).toBe(14);
+    expect(await late.read(({ items }) => items.get('large')?.length)).toBe(1.5 * MIB);
+    expect(await lateBookings.read(({ seats }) => seats)).toEqual([7]);
+    expect(joined.node.status.snapshotIndex).toBeGreaterThan(0);
+    expect((await contentOf(joined)) === (await contentOf(plain))).toBe(true);
+    expect(joined.machine.store.quota).toEqual(plain.machine.store.quota);
+  });
+
+  test('the store and each state have their own idempotency keys, also long ones', async () => {
+    const [stock, bookings] = [new Stock(), new Bookings()];
+    const member = await new Cluster('a').start('a', { stock, bookings });
+    for (const key of ['k', 'k', 'l'.repeat(255), 'l'.repeat(255)]) {
+      await stock.withKey(key).add(1);
+      await bookings.withKey(key).book(1);
+      await set(member, 'key', 1, key);
+    }
+    await member.node.snapshot();
+    expect(await stock.read(({ count }) => count)).toBe(2);
+    expect(await bookings.read(({ seats }) => seats)).toEqual([1, 1]);
+    expect(member.machine.store.keys.get('key')?.version).toBe(2);
+  });
+
+  test('a state survives a release without it', async () => {
+    const cluster = new Cluster('a');
+    const [before, after] = [new Stock(), new Stock()];
+    await cluster.start('a', { stock: before });
+    await before.add(3);
+    const without = await cluster.start('a');
+    await without.node.barrier();
+    await without.node.snapshot();
+    await cluster.start('a', { stock: after });
+    expect(await after.add(1)).toBe(4);
+  });
+
+  test('a migration that fails stops neither the store nor another state', async () => {
+    const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warnings.mockRestore());
+    const migrations = { 1: () => expect.unreachable('broken') };
+    class Broken extends Replicated({ count: 0 }, { get: () => 1 }, { migrations }) {}
+    const cluster = new Cluster('a');
+    const [stock, broken, bookings] = [new Stock(), new Broken(), new Bookings()];
+    await cluster.start('a', { stock });
+    await stock.add(1);
+
+    const member = await cluster.start('a', { stock: broken, bookings });
+    await expect(broken.get()).rejects.toMatchObject({ code: 'migration-failed' });
+    await untilReady(member);
+    expect(member.machine.unreadinessOfStates).toMatch(/^migration 1 of 'stock' failed/);
+    expect([await bookings.book(1), await set(member, 'key')]).toEqual([1, { existed: false }]);
+  });
+
+  test('a state waits for members that lack the feature, while the store works', async () => {
+    const cluster = new Cluster('new', 'old');
+    const stock = new Stock();
+    const member = await cluster.start('new', { stock });
+    const stateMachine = new KvStateMachine();
+    const old = await RaftNode.open({ ...(await cluster.optionsOf('old')), stateMachine });
+    cluster.track(old);
+    await untilReady(member);
+
+    await set(member, 'key');
+    await expect(stock.add(1)).rejects.toMatchObject({ code: 'older-member' });
+    await cluster.start('old');
+    await eventually(async () => expect(await stock.add(1)).toBe(1));
+  });
+});
+
+describe('the quota', () => {
+  async function small() {
+    const cluster = new Cluster('a');
+    cluster.quotaBytes = 100_000;
+    const [stock, bookings] = [new Stock(), new Bookings()];
+    const member = await cluster.start('a', { stock, bookings });
+    await stock.put('first', 30_000);
+    return { cluster, member, stock, bookings };
+  }
+
+  const full = { code: 'quota-exceeded', outcome: 'not-applied', retryable: false };
+
+  test('a state and the keys take room from each other', async () => {
+    const { member, stock } = await small();
+    expect(await set(member, 'key', 50_000)).toMatchObject({ refused: 'quota-exceeded' });
+    await stock.drop('first');
+    expect(await set(member, 'key', 50_000)).toEqual({ existed: false });
+    await expect(stock.put('first', 30_000)).rejects.toThrow(/store is full.*'stock' needs/);
+  });
+
+  test('only the calls that do not fit are refused, and they do not use up their keys', async () => {
+    const { stock } = await small();
+    const calls = [stock.withKey('k').put('second', 30_000), stock.add(1), stock.put('third', 1)];
+    expect(await Promise.allSettled(calls)).toMatchObject([{ reason: full }, { value: 1 }, {}]);
+    await stock.drop('first');
+    await stock.withKey('k').put('second', 30_000);
+    expect(await stock.read(({ items }) => [...items.keys()])).toEqual(['third', 'second']);
+  });
+
+  test('a large change that does not fit leaves nothing behind', async () => {
+    const { member, stock } = await small();
+    const before = await contentOf(member);
+    await expect(stock.put('large', 1.5 * MIB)).rejects.toMatchObject(full);
+    expect((await contentOf(member)) === before).toBe(true);
+  });
+
+  test('above its limit, a store takes migrations and changes that shrink, but no new state', async () => {
+    const { cluster } = await small();
+    class Next extends Replicated(
+      { items: new Map<string, string>(), count: 0, note: '' },
+      { shorten: (state) => void state.items.set('first', 'x'.repeat(20_000)) },
+      { migrations: { 1: (state) => (state.note = 'migrated') } },
+    ) {}
+    cluster.quotaBytes = 10_000;
+    const lowered = await cluster.start('a');
+    await eventually(() => expect(lowered.machine.store.quota.limitBytes).toBe(10_000));
+
+    const [stock, bookings] = [new Next(), new Bookings()];
+    await cluster.start('a', { stock, bookings });
+    await stock.shorten();
+    expect(await stock.read(({ note }) => note)).toBe('migrated');
+    await expect(bookings.book(1)).rejects.toMatchObject(full);
+  });
+});

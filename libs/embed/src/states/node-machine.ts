@@ -1,0 +1,144 @@
+import { sizeText } from '@quorate/contract';
+import { type KvResult, KvStateMachine } from '@quorate/kv';
+import {
+  type Command,
+  type Configuration,
+  type LogPlace,
+  RaftError,
+  type RaftNode,
+  type Restoration,
+  type StateMachine,
+} from '@quorate/raft';
+import {
+  type AttachOptions,
+  type KeyStore,
+  NamedStates,
+  type StateSummary,
+  type TypedResult,
+  typedResultBytes,
+} from '@quorate/raft/internals';
+
+/** A command of the store gets a `KvResult`. */
+export type NodeResult = KvResult | TypedResult;
+
+export interface NodeMachineOptions {
+  /** The name under which the state of a volume of `replicate` continues. */
+  readonly formerState?: string | undefined;
+}
+
+/** The state machine of every node: the key-value store and the named states, with one log and one quota. */
+export class NodeMachine implements StateMachine<NodeResult> {
+  readonly raftExtensions = this;
+  readonly hasImmutableResults = true;
+  readonly store = new KvStateMachine();
+  readonly deadlines = this.store.deadlines;
+  readonly features: readonly string[];
+  readonly #states: NamedStates;
+
+  /**
+   * @param states instances of classes that extend `Replicated()`, by their names. The node holds all others, too.
+   * @throws RaftError `invalid-argument`; TypeError for an instance of another class
+   */
+  constructor(
+    states: Readonly<Record<string, object>> = {},
+    { formerState }: NodeMachineOptions = {},
+  ) {
+    const { store } = this;
+    this.#states = new NamedStates(states, formerState, {
+      snapshot: () => store.snapshot(),
+      restore: () => store.restore(),
+      refusalOfGrowth: (state, addedBytes) => this.#refusalOfGrowth(state, addedBytes),
+      counted: (bytes) => store.statesCounted(bytes),
+    });
+    this.features = [...store.features, ...this.#states.features];
+  }
+
+  /** Call this after `RaftNode.open`. It makes the states usable. */
+  attach(node: RaftNode<unknown>, options?: AttachOptions): void {
+    this.#states.attach(node, options);
+  }
+
+  /** All states that the log has brought, with or without their code. */
+  get states(): StateSummary[] {
+    return this.#states.summaries();
+  }
+
+  /**
+   * Why a state is not ready, such as a migration that has failed. It is for the readiness of an application. That of the
+   * node leaves it out, because the store and the other states still work.
+   */
+  get unreadinessOfStates(): string | null {
+    return this.#states.unreadinessOfStates;
+  }
+
+  get unreadiness(): string | null {
+    return this.#states.unreadiness;
+  }
+
+  get neverReplayUpTo(): number {
+    return this.#states.neverReplayUpTo;
+  }
+
+  get maxKeptResultBytes(): number {
+    return this.store.maxKeptResultBytes;
+  }
+
+  apply(command: Command): NodeResult {
+    return this.#states.apply(command) ?? this.store.apply(command);
+  }
+
+  snapshot(): Iterable<Uint8Array> {
+    return this.#states.snapshot();
+  }
+
+  restore(): Restoration {
+    return this.#states.restore();
+  }
+
+  opening(configuration: Configuration): void {
+    this.#states.opening(configuration);
+  }
+
+  checkProposal(command: Uint8Array): void {
+    this.#states.checkProposal(command);
+  }
+
+  useKeys(keys: KeyStore<NodeResult>): void {
+    this.#states.useKeys(keys as KeyStore<TypedResult>);
+  }
+
+  configurationApplied(configuration: Configuration): void {
+    this.store.configurationApplied(configuration);
+    this.#states.configurationApplied(configuration);
+  }
+
+  expired(names: Iterable<string>, at: LogPlace): void {
+    this.store.expired(names, at);
+  }
+
+  clusterReplaced(at: LogPlace): void {
+    this.store.clusterReplaced(at);
+  }
+
+  keptResultsCounted(bytes: number): void {
+    this.store.keptResultsCounted(bytes);
+  }
+
+  resultBytes(result: NodeResult): number {
+    return isOfState(result) ? typedResultBytes(result) : this.store.resultBytes(result);
+  }
+
+  #refusalOfGrowth(state: string, addedBytes: number): RaftError | null {
+    const quota = this.store.store.refusalOfGrowth(addedBytes)?.quota;
+    if (quota === undefined) return null;
+    const message =
+      `the store is full: it uses ${sizeText(quota.used)} of ${sizeText(quota.limit)}, and this change of the state ` +
+      `'${state}' needs ${sizeText(addedBytes)} more. Nothing was changed. Remove keys or data of a state, or give ` +
+      'every member more memory or a higher QUORATE_QUOTA.';
+    return new RaftError('quota-exceeded', message, { outcome: 'not-applied', retryable: false });
+  }
+}
+
+function isOfState(result: NodeResult): result is TypedResult {
+  return typeof result !== 'object' || Array.isArray(result);
+}

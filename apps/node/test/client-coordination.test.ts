@@ -1,7 +1,8 @@
 import { once } from 'node:events';
-import { type Client, connect, connectNode, type ConnectOptions } from '@quorate/client';
+import { type Client, connectNode } from '@quorate/client';
 import { maxTxnOperations, maxValueBytes } from '@quorate/contract';
-import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { clientKinds, losingAnswers, lost } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { until } from './until.js';
@@ -14,90 +15,75 @@ beforeAll(async () => {
   return () => cluster[Symbol.asyncDispose]();
 });
 
-function open(options?: ConnectOptions): Client {
-  const db = connect(urls, options);
-  onTestFinished(() => db.close());
-  return db;
-}
-
-/** A client that loses the first answer to a request with this path. */
-function losingAnswer(path: string, onLoss?: () => void, method = 'POST'): Client {
-  let losses = 1;
-  return open({
-    fetch: async (url, init) => {
-      const response = await fetch(url, init);
-      if (init.method !== method || !url.includes(path) || losses-- <= 0) return response;
-      onLoss?.();
-      throw new TypeError('fetch failed');
-    },
-  });
-}
+const kinds = clientKinds(() => urls);
 
 const times = <T>(length: number, call: (i: number) => Promise<T>) =>
   Promise.all(Array.from({ length }, (_, i) => call(i)));
 const waiters = (db: Client, name: string, count: number) =>
   until(`${count} wait`, async () => (await db.holder(name))?.waiters === count || null);
 
-describe.each([
-  ['a cluster', () => open()],
-  ['one node', () => connectNode(urls[1]!)],
-])('the client of %s', (key, client) => {
-  it('runs the branch that the conditions choose', async () => {
-    const db = client();
-    const value = Uint8Array.of(255, 0);
-    const transaction = {
-      if: [{ key, value }],
-      then: [{ type: 'remove', key }],
-      else: [
-        { type: 'set', key, value },
-        { type: 'get', key },
-      ],
-    } as const;
-    const first = await db.txn(transaction);
-    expect(first).toMatchObject({ succeeded: false, results: [{}, { found: { key } }] });
-    expect(first.results[1]?.found?.bytes()).toEqual(value);
-    expect(await db.txn(transaction)).toMatchObject({
-      succeeded: true,
-      results: [{ existed: true }],
+describe.each([...kinds, ['one node', () => connectNode(urls[1]!)]])(
+  'the client of %s',
+  (key, client) => {
+    it('runs the branch that the conditions choose', async () => {
+      const db = client();
+      const value = Uint8Array.of(255, 0);
+      const transaction = {
+        if: [{ key, value }],
+        then: [{ type: 'remove', key }],
+        else: [
+          { type: 'set', key, value },
+          { type: 'get', key },
+        ],
+      } as const;
+      const first = await db.txn(transaction);
+      expect(first).toMatchObject({ succeeded: false, results: [{}, { found: { key } }] });
+      expect(first.results[1]?.found?.bytes()).toEqual(value);
+      expect(await db.txn(transaction)).toMatchObject({
+        succeeded: true,
+        results: [{ existed: true }],
+      });
     });
-  });
 
-  it('binds keys to a time or a lease, and reads which', async () => {
-    const db = client();
-    await db.set(key, '1', { ttlMs: 600_000 });
-    expect((await db.getEntry(key))?.ttlMs).toBeGreaterThan(300_000);
-    {
-      await using lease = await db.lease();
-      await db.set(key, '2', { lease });
-      expect(await db.getEntry(key)).toMatchObject({ lease: lease.id });
-      await lease.revoke();
-      await expect(db.set(key, '3', { lease })).rejects.toMatchObject({ code: 'lease-not-found' });
-    }
-    expect(await db.get(key)).toBeNull();
-  });
-
-  it('can make no kind of write with the fence of a released lock', async () => {
-    const db = client();
-    const fence = await db.lock('a/../b?c=%20#😀', async (lock) => {
-      await db.set(key, '1', { fence: lock.fence });
-      return lock.fence;
+    it('binds keys to a time or a lease, and reads which', async () => {
+      const db = client();
+      await db.set(key, '1', { ttlMs: 600_000 });
+      expect((await db.getEntry(key))?.ttlMs).toBeGreaterThan(300_000);
+      {
+        await using lease = await db.lease();
+        await db.set(key, '2', { lease });
+        expect(await db.getEntry(key)).toMatchObject({ lease: lease.id });
+        await lease.revoke();
+        await expect(db.set(key, '3', { lease })).rejects.toMatchObject({
+          code: 'lease-not-found',
+        });
+      }
+      expect(await db.get(key)).toBeNull();
     });
-    const writes = [
-      db.set(key, '2', { fence }),
-      db.increment(key, { fence }),
-      db.remove(key, { fence }),
-      db.removePrefix(key, { fence }),
-    ];
-    expect(await Promise.allSettled(writes)).toMatchObject(
-      Array(4).fill({ reason: { code: 'lock-lost', outcome: 'not-applied' } }),
-    );
-    expect(await db.get(key)).toBe('1');
-  });
-});
 
-describe('transactions at the same time', () => {
+    it('can make no kind of write with the fence of a released lock', async () => {
+      const db = client();
+      const fence = await db.lock('a/../b?c=%20#😀', async (lock) => {
+        await db.set(key, '1', { fence: lock.fence });
+        return lock.fence;
+      });
+      const writes = [
+        db.set(key, '2', { fence }),
+        db.increment(key, { fence }),
+        db.remove(key, { fence }),
+        db.removePrefix(key, { fence }),
+      ];
+      expect(await Promise.allSettled(writes)).toMatchObject(
+        Array(4).fill({ reason: { code: 'lock-lost', outcome: 'not-applied' } }),
+      );
+      expect(await db.get(key)).toBe('1');
+    });
+  },
+);
+
+describe.each(kinds)('transactions of the client of %s at the same time', (_kind, open) => {
   it('are applied once although their answer is lost', async () => {
-    const db = losingAnswer('/batch');
+    const db = open(losingAnswers('POST /batch'));
     expect(new Set(await times(200, () => db.increment('hits'))).size).toBe(200);
     expect(await db.get('hits')).toBe('200');
   });
@@ -136,19 +122,21 @@ describe('transactions at the same time', () => {
   });
 });
 
-it('`once` is true for exactly one caller although all answers are lost', async () => {
-  const claims = await times(3, () => losingAnswer('/batch').once('report'));
-  expect(claims.sort()).toEqual([false, false, true]);
+describe.each(kinds)('the client of %s', (_kind, open) => {
+  it('`once` is true for exactly one caller although all answers are lost', async () => {
+    const claims = await times(3, () => open(losingAnswers('POST /batch')).once('report'));
+    expect(claims.sort()).toEqual([false, false, true]);
+  });
+
+  it('the claim of `once` is a key that lasts one day, or its `ttlMs`', async () => {
+    const db = open();
+    await Promise.all([db.once('daily'), db.once('hourly', { ttlMs: 3_600_000 })]);
+    const hours = async (key: string) => Math.round((await db.getEntry(key))!.ttlMs! / 3_600_000);
+    expect([await hours('once/daily'), await hours('once/hourly')]).toEqual([24, 1]);
+  });
 });
 
-it('the claim of `once` is a key that lasts one day, or its `ttlMs`', async () => {
-  const db = open();
-  await Promise.all([db.once('daily'), db.once('hourly', { ttlMs: 3_600_000 })]);
-  const hours = async (key: string) => Math.round((await db.getEntry(key))!.ttlMs! / 3_600_000);
-  expect([await hours('once/daily'), await hours('once/hourly')]).toEqual([24, 1]);
-});
-
-describe('a lock', () => {
+describe.each(kinds)('a lock of the client of %s', (_kind, open) => {
   it('serves its waiters in order, without those that gave up', async () => {
     const db = open();
     const order: number[] = [];
@@ -191,13 +179,13 @@ describe('a lock', () => {
   });
 
   it('succeeds although the answer of its release is lost', async () => {
-    const db = losingAnswer('/locks', undefined, 'DELETE');
+    const db = open(losingAnswers('DELETE /locks'));
     expect(await db.lock('repeated', () => 'done')).toBe('done');
   });
 
   it.each([
     ['arrives', () => open()],
-    ['is lost', () => losingAnswer('/locks', undefined, 'DELETE')],
+    ['is lost', () => open(losingAnswers('DELETE /locks'))],
   ])(
     'is reported as lost after an unlock, if the answer of its release %s',
     async (_fate, client) => {
@@ -226,7 +214,7 @@ describe('a lock', () => {
   });
 
   it('is free after a lost answer and a work that throws', async () => {
-    const db = losingAnswer('/locks');
+    const db = open(losingAnswers('POST /locks'));
     const error = new Error('of the work');
     await expect(db.lock('thrown', () => Promise.reject(error))).rejects.toBe(error);
     expect(await db.holder('thrown')).toBeNull();
@@ -234,7 +222,7 @@ describe('a lock', () => {
 
   it('is free after a call that was aborted during the grant', async () => {
     const control = new AbortController();
-    const db = losingAnswer('/locks', () => control.abort());
+    const db = open(losingAnswers('POST /locks', 1, () => control.abort()));
     await using lease = await db.lease();
     await expect(
       db.lock('aborted', vi.fn(), { lease, signal: control.signal }),
@@ -244,10 +232,7 @@ describe('a lock', () => {
 
   it('passes on only after the signal of a cut-off holder has aborted', async () => {
     let isCutOff = false;
-    const holder = open({
-      fetch: (url, init) =>
-        isCutOff ? Promise.reject(new TypeError('cut off')) : fetch(url, init),
-    });
+    const holder = open((_route, send) => (isCutOff ? Promise.reject(lost()) : send()));
     const db = open();
     let seen: unknown;
     const held = holder.lock(

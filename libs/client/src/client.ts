@@ -21,7 +21,7 @@ import { checkLockName, holderRequest, lockIn } from './coordination/lock-names.
 import type { LockWork } from './coordination/lock-request.js';
 import { Locks } from './coordination/locks.js';
 import { Requests } from './coordination/requests.js';
-import { closedError, hasCode, must, QuorateError } from './error.js';
+import { closedError, hasCode, must, needsServer, QuorateError } from './error.js';
 import { type Download, wholeBody } from './http/download.js';
 import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
 import type { Query } from './http/urls.js';
@@ -353,7 +353,7 @@ export class Client {
   /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
     checkOptions('request', options);
-    this.nodes.checkRemote('request');
+    if (!this.nodes.isRemote) throw needsServer('request()');
     checkRequest(request);
     must(
       typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
@@ -365,7 +365,7 @@ export class Client {
   /** Like `request`, for an answer of any kind and size. `timeoutMs` limits only silence. */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
     checkOptions('download', options);
-    this.nodes.checkRemote('download');
+    if (!this.nodes.isRemote) throw needsServer('download()');
     checkRequest(request);
     return this.#download(request, options, ({ headers }) => ({ headers }));
   }

@@ -56,6 +56,12 @@ export function closedError(): QuorateError {
   return new QuorateError('closed', 'The client is closed. Connect again.');
 }
 
+/** The client in the process has only the routes of its methods, and only its own node. */
+export function needsServer(what: string, leader: Leader | null = null): QuorateError {
+  const message = `${what} needs HTTP, which the client in the process does not have. Use connect with the URL of a node.`;
+  return new QuorateError('needs-server', message, { leader });
+}
+
 /** Anything else than a `QuorateError` is a mistake in a program, such as a `fetch` or a schema that throws. */
 export function asQuorateError(cause: unknown, url: string | null): QuorateError {
   if (cause instanceof QuorateError) return cause;

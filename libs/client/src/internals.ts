@@ -2,3 +2,4 @@
 export { Client } from './client.js';
 export { connectDirect } from './direct/connect-direct.js';
 export type { OwnNode } from './direct/direct-node.js';
+export { needsServer } from './error.js';

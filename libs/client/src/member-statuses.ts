@@ -1,5 +1,5 @@
 import { type Member, NodeStatus } from '@quorate/contract';
-import { QuorateError } from './error.js';
+import { needsServer, QuorateError } from './error.js';
 import type { CallTerms } from './routing/call.js';
 import type { KnownNode } from './routing/known-node.js';
 import { nodeRouter } from './routing/node-router.js';
@@ -53,8 +53,13 @@ export async function memberStatuses(
         (published && (answers[nodes.given.indexOf(published)] ?? (await ask(published))));
       if (isOwn(answer)) return { member, status: answer };
       if (answer instanceof QuorateError) return { member, error: answer };
-      const message = `No URL that the client may use leads to ${member.id}. Connect with its URL.`;
-      return { member, error: new QuorateError('unreachable', message) };
+      return { member, error: noWayTo(member, nodes) };
     }),
   );
+}
+
+function noWayTo({ id }: Member, nodes: Nodes): QuorateError {
+  if (!nodes.isRemote) return needsServer(`The status of ${id}`);
+  const message = `No URL that the client may use leads to ${id}. Add its URL to the given ones.`;
+  return new QuorateError('unreachable', message);
 }

@@ -47,11 +47,9 @@ export class Nodes {
     return following.map(({ url, leaderTerm }) => `${url} ${leaderTerm}`);
   }
 
-  /** @throws QuorateError `needs-server` for the node in this process, which has only the routes of the methods */
-  checkRemote(method: string): void {
-    if (this.given.every(({ isRemote }) => isRemote)) return;
-    const message = `${method} sends HTTP, and the client in the process has no server. Use connect with the URL of a node.`;
-    throw new QuorateError('needs-server', message);
+  /** false if the client has only the node in this process. */
+  get isRemote(): boolean {
+    return this.given.some(({ isRemote }) => isRemote);
   }
 
   /** Whether the last reports show a node that can serve such a request. */

@@ -1,4 +1,5 @@
-import { type HttpRequest, QuorateError } from '@quorate/client';
+import type { HttpRequest } from '@quorate/client';
+import { needsServer } from '@quorate/client/internals';
 import {
   BatchRequest,
   GrantLeaseQuery,
@@ -85,17 +86,11 @@ export async function answer(
     case 'POST /leadership/transfer':
       return leadership.transfer(queryIn(request, TransferQuery), refuseTransfer);
     default:
-      throw noRoute(request);
+      throw needsServer(`${method} ${path}`);
   }
-}
-
-export function noRoute({ method = 'GET', path }: HttpRequest): QuorateError {
-  const message = `${method} ${path} needs a server. Use connect with the URL of a node.`;
-  return new QuorateError('needs-server', message);
 }
 
 /** Nodes forward reads and writes to each other, but a transfer only over HTTP. */
 function refuseTransfer({ leader }: RaftError): never {
-  const message = `Only the leader can transfer its leadership, and the node in this process does not lead. Call this in the leader's process, or use connect with the URL of a node.`;
-  throw new QuorateError('needs-server', message, { leader: leaderOf(leader) });
+  throw needsServer('A transfer at a node that does not lead', leaderOf(leader));
 }

@@ -1,27 +1,165 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { NodeStatus } from '@quorate/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { openNode } from './test/own-nodes.js';
+import { createServices } from '../services/services.js';
+import { directClient } from './direct-client.js';
+import { openCluster, openNode, settings } from './test/own-nodes.js';
+
+// What this client shares with the one over HTTP is tested by client-*.test.ts in apps/node/test.
+
+async function open() {
+  const services = await openNode();
+  onTestFinished(() => services.node.close());
+  return { ...services, db: directClient(services) };
+}
 
 describe('the client in the process', () => {
-  it('serves keys, transactions, locks and watches while the timers are real', async () => {
-    const { db } = await openNode();
-    const events = db.watch('a');
-    expect((await events.next()).value).toMatchObject({ type: 'reset' });
-    expect(await db.lock('l', ({ fence }) => db.increment('a', { fence }))).toBe(1);
-    expect((await events.next()).value).toMatchObject({ type: 'change' });
-    const { body, bytes } = await db.backup();
-    expect((await new Response(body).arrayBuffer()).byteLength).toBe(bytes);
+  it('serves keys, transactions and locks while the timers are fake', async () => {
+    vi.useFakeTimers({
+      toFake: [
+        'setTimeout',
+        'setInterval',
+        'setImmediate',
+        'queueMicrotask',
+        'clearTimeout',
+        'clearInterval',
+        'Date',
+        'performance',
+      ],
+    });
+    onTestFinished(() => void vi.useRealTimers());
+    const { db } = await open();
+    await db.set('a', '1', { ttlMs: 60_000 });
+    expect(await db.lock('l', () => db.increment('a'))).toBe(2);
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(await db.increment('a')).toBe(3);
+    expect([await db.get('a'), await db.count()]).toEqual(['3', 1]);
+    expect(await db.removePrefix('a')).toEqual({ removed: 1 });
     await db.close();
   });
 
-  it('serves keys, transactions and locks while the timers are fake', async () => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    const { db } = await openNode();
-    await db.set('a', '1', { ttlMs: 60_000 });
-    expect(await db.lock('l', () => db.increment('a'))).toBe(2);
-    expect(await db.get('a')).toBe('2');
-    expect(await db.count()).toBe(1);
-    expect(await db.removePrefix('a')).toEqual({ removed: 1 });
+  it('lets a key expire during a loop of calls that wait for nothing', async () => {
+    const { db } = await open();
+    await db.set('a', '1', { ttlMs: 20 });
+    let calls = 0;
+    while (calls < 100_000 && (await db.count('a', { consistency: 'local' })) > 0) calls++;
+    expect(calls).toBeLessThan(100_000);
+  });
+
+  it('refuses the calls that send HTTP', async () => {
+    const { db } = await open();
+    const refused = { code: 'needs-server', outcome: 'not-applied', retryable: false };
+    await expect(db.request({ path: '/status' }, NodeStatus)).rejects.toMatchObject(refused);
+    await expect(db.download({ path: '/backup' })).rejects.toMatchObject(refused);
+  });
+
+  it('gets a reset for a cursor from before the services were created', async () => {
+    const { db, node, store } = await open();
+    const { index: after } = await db.set('a', '1');
+    await db.set('a', '2');
+    const later = directClient(createServices(node, store, settings(node)));
+    const events = later.watch('a', { after });
+    expect((await events.next()).value).toMatchObject({ type: 'reset', reason: 'history-missing' });
+    await later.close();
+  });
+
+  it('ends its calls, watches, leases and locks when the node closes', async () => {
+    const { db, node } = await open();
+    const events = db.watch('a');
+    await events.next();
+    const lease = await db.lease({ ttlMs: 600_000 });
+    await using holder = await db.lease({ ttlMs: 600_000 });
+    const untilAborted = ({ signal }: { signal: AbortSignal }) =>
+      new Promise((resolve) => signal.addEventListener('abort', resolve));
+    const held = db.lock('l', untilAborted, { lease: holder });
+    await vi.waitUntil(() => db.holder('l'), 50_000);
+    const endings = Promise.allSettled([events.next(), held, db.campaign('l', vi.fn())]);
+    await vi.waitUntil(async () => (await db.holder('l'))?.waiters === 1, 50_000);
+    await node.close();
+    expect(await endings).toMatchObject(
+      ['closed', 'lock-lost', 'closed'].map((code) => ({ reason: { code } })),
+    );
+    expect(lease.signal.reason).toMatchObject({ code: 'lease-lost' });
+    const later = [db.set('a', '1'), db.status(), db.lease(), db.backup(), db.watch('').next()];
+    expect(await Promise.allSettled(later)).toMatchObject(
+      later.map(() => ({ reason: { code: 'closed', outcome: 'not-applied' } })),
+    );
     await db.close();
+  });
+
+  it('does not keep the process alive after the node has closed', async () => {
+    const program = `
+      import { createServices, directClient, readConfig } from '@quorate/embed/internals';
+      import { KvStateMachine } from '@quorate/kv';
+      import { inMemory, RaftNode } from '@quorate/raft';
+      const stateMachine = new KvStateMachine();
+      const node = await RaftNode.open({ ...inMemory(), stateMachine });
+      const db = directClient(createServices(node, stateMachine, readConfig({}, false)));
+      await db.set('a', '1', { lease: await db.lease({ ttlMs: 600_000 }) });
+      await db.lock('l', () => undefined, { ttlMs: 600_000 });
+      await db.watch('a').next();
+      await node.close();
+      console.log('closed');`;
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      ['--input-type=module', '-e', program],
+      { cwd: import.meta.dirname, timeout: 50_000 },
+    );
+    expect(stdout).toBe('closed\n');
+  });
+});
+
+describe('the client of a follower in the process', () => {
+  const timing = { heartbeatMs: 30, electionMs: [150, 300] } as const;
+
+  it('applies each write once and reports each change once while the leader changes', async () => {
+    await using cluster = await openCluster(timing);
+    const { leader, follower } = await cluster.roles();
+    // The leader is cut off with writes of its own client, too.
+    const clients = [follower, leader].map((one) => directClient(one, { timeoutMs: 50_000 }));
+    const events = clients[0]!.watch('hits');
+    await events.next();
+    const { term } = leader.node.status;
+    const sums: number[] = [];
+    const count = async (i: number) => {
+      for (let turn = 0; turn < 10; turn++) {
+        if (sums.push(await clients[i % 2]!.increment('hits')) === 20) cluster.isolate(leader);
+      }
+    };
+    const counting = Promise.all(Array.from({ length: 20 }, (_, i) => count(i)));
+    await vi.waitUntil(
+      () => follower.node.status.term > term && follower.node.status.leader,
+      50_000,
+    );
+    cluster.heal();
+    await counting;
+
+    const expected = Array.from({ length: 200 }, (_, i) => i + 1);
+    expect(sums.sort((a, b) => a - b)).toEqual(expected);
+    for (const sum of expected) {
+      expect((await events.next()).value).toMatchObject({
+        changes: [{ entry: { value: String(sum) } }],
+      });
+    }
+  });
+
+  it('names the leader for a transfer, and reports only its own status among the members', async () => {
+    await using cluster = await openCluster();
+    const { leader, follower } = await cluster.roles();
+    const db = directClient(follower);
+    const { id } = follower.node.status;
+    await expect(db.transferLeadership()).rejects.toMatchObject({
+      code: 'needs-server',
+      outcome: 'not-applied',
+      leader: { id: leader.node.status.id },
+    });
+    for (const one of await db.memberStatuses()) {
+      expect(one).toMatchObject(
+        one.member.id === id ? { status: { id } } : { error: { code: 'needs-server' } },
+      );
+    }
+    await directClient(leader).transferLeadership(id);
+    expect((await cluster.roles()).leader).toBe(follower);
   });
 });

@@ -1,5 +1,5 @@
 import type { Client, NodeOptions } from '@quorate/client';
-import { connectDirect } from '@quorate/client/internals';
+import { connectDirect, type OwnNode } from '@quorate/client/internals';
 import type { BatchFailure } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
 import { raftHttpError, storageHttpError } from '@quorate/kv';
@@ -14,17 +14,18 @@ export function directClient(
   services: Services,
   { timeoutMs }: Pick<NodeOptions, 'timeoutMs'> = {},
 ): Client {
-  return connectDirect(
-    {
-      name: `embedded:${services.node.status.id}`,
-      stopped: services.stopped,
-      answer: (request, signal) => answer(services, request, signal),
-      stream: (request, signal) => stream(services, request, signal),
-      failureOf,
-      soon,
-    },
-    timeoutMs,
-  );
+  return connectDirect(ownNode(services), timeoutMs);
+}
+
+export function ownNode(services: Services): OwnNode {
+  return {
+    name: `embedded:${services.node.status.id}`,
+    stopped: services.stopped,
+    answer: (request, signal) => answer(services, request, signal),
+    stream: (request, signal) => stream(services, request, signal),
+    failureOf,
+    soon,
+  };
 }
 
 function failureOf(error: unknown): BatchFailure | null {

@@ -1,8 +1,8 @@
 import type { HttpRequest } from '@quorate/client';
+import { needsServer } from '@quorate/client/internals';
 import { ReadQuery, WatchQuery } from '@quorate/contract';
 import type { Watch } from '@quorate/kv';
 import type { Services } from '../services/services.js';
-import { noRoute } from './answers.js';
 import { queryIn } from './requests.js';
 
 /** Of the events that the client has not read. The node sends no more then. */
@@ -19,7 +19,7 @@ export async function stream(
 ): Promise<Response> {
   if (request.path === '/watch') return watch(services, queryIn(request, WatchQuery), signal);
   if (request.path === '/backup') return backup(services, queryIn(request, ReadQuery), signal);
-  throw noRoute(request);
+  throw needsServer(request.path);
 }
 
 /** The node encodes each change once for all its streams, so the events are the same text as those of REST. */

@@ -1,17 +1,50 @@
 import { KvStateMachine } from '@quorate/kv';
-import { inMemory, RaftNode, type RaftNodeOptions } from '@quorate/raft';
-import { onTestFinished } from 'vitest';
+import { inMemory, memoryNetwork, RaftNode, type RaftNodeOptions } from '@quorate/raft';
+import { vi } from 'vitest';
 import { memoryOfProcess, planMemory } from '../../config/memory.js';
-import { createServices } from '../../services/services.js';
-import { directClient } from '../direct-client.js';
+import { createServices, type Services } from '../../services/services.js';
 
-/** A node in memory with its services and its client, until the end of the test. */
-export async function openNode(options: Partial<RaftNodeOptions<never>> = {}) {
+export const settings = (node: RaftNode<unknown>) => ({
+  timing: node.status.timing,
+  memory: planMemory(memoryOfProcess()),
+});
+
+/** The services of a node in memory, by default the only member of its cluster. */
+export async function openNode(options: Partial<RaftNodeOptions<never>> = {}): Promise<Services> {
   const store = new KvStateMachine();
   const node = await RaftNode.open({ ...inMemory(), ...options, stateMachine: store });
-  const memory = planMemory(memoryOfProcess());
-  const services = createServices(node, store, { timing: node.status.timing, memory });
-  const db = directClient(services);
-  onTestFinished(() => node.close());
-  return { node, services, db };
+  return createServices(node, store, settings(node));
+}
+
+/** Three voters in this process. */
+export async function openCluster(timing: RaftNodeOptions<never>['timing'] = {}) {
+  const network = memoryNetwork();
+  const initialMembers = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `${id}:9000` }));
+  const all = await Promise.all(
+    initialMembers.map(({ id, address }) =>
+      openNode({ id, transport: network.transport(address), initialMembers, timing }),
+    ),
+  );
+  /** Waits until all are voters and follow one leader. */
+  const roles = () =>
+    vi.waitFor(
+      () => {
+        const leader = all.find(({ node }) => node.status.role === 'leader');
+        const id = leader?.node.status.id;
+        const isSettled = all.every(
+          ({ node }) => node.status.leader?.id === id && node.unreadiness === null,
+        );
+        if (leader === undefined || !isSettled) throw new Error('there is no leader');
+        const [follower, other] = all.filter((one) => one !== leader);
+        return { leader, follower: follower!, other: other! };
+      },
+      { timeout: 50_000, interval: 10 },
+    );
+  const isolate = ({ node }: Services) => {
+    for (const { address } of initialMembers) network.cut(`${node.status.id}:9000`, address);
+  };
+  const close = async () => {
+    await Promise.all(all.map(({ node }) => node.close()));
+  };
+  return { roles, isolate, heal: () => network.heal(), [Symbol.asyncDispose]: close };
 }

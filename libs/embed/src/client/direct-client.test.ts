@@ -111,25 +111,38 @@ describe('the client in the process', () => {
 });
 
 describe('the client of a follower in the process', () => {
-  const timing = { heartbeatMs: 30, electionMs: [150, 300] } as const;
-
   it('applies each write once and reports each change once while the leader changes', async () => {
-    await using cluster = await openCluster(timing);
-    const { leader, follower } = await cluster.roles();
+    await using cluster = await openCluster();
+    const { leader, follower, other } = await cluster.roles();
     // The leader is cut off with writes of its own client, too.
     const clients = [follower, leader].map((one) => directClient(one, { timeoutMs: 50_000 }));
     const events = clients[0]!.watch('hits');
     await events.next();
-    const { term } = leader.node.status;
     const sums: number[] = [];
     const count = async (i: number) => {
-      for (let turn = 0; turn < 10; turn++) {
-        if (sums.push(await clients[i % 2]!.increment('hits')) === 20) cluster.isolate(leader);
-      }
+      for (let turn = 0; turn < 10; turn++) sums.push(await clients[i % 2]!.increment('hits'));
     };
     const counting = Promise.all(Array.from({ length: 20 }, (_, i) => count(i)));
+    // The leader commits some writes of the follower, which gets no answer to them.
+    const isCut = new Promise<void>((resolve) => {
+      const ignore = () => undefined;
+      const untap = leader.node.tap({
+        sent: ignore,
+        lost: ignore,
+        changed: ignore,
+        received({ message }) {
+          if (message.type !== 'propose-request' || sums.length < 20) return;
+          cluster.cut(leader, follower);
+          resolve();
+        },
+      });
+      onTestFinished(untap);
+    });
+    await Promise.race([isCut, counting]);
+    await leader.kv.remove('none', { forward: true }).catch(() => undefined);
+    cluster.cut(leader, other);
     await vi.waitUntil(
-      () => follower.node.status.term > term && follower.node.status.leader,
+      () => [follower, other].some(({ node }) => node.status.role === 'leader'),
       50_000,
     );
     cluster.heal();

@@ -17,12 +17,12 @@ export async function openNode(options: Partial<RaftNodeOptions<never>> = {}): P
 }
 
 /** Three voters in this process. */
-export async function openCluster(timing: RaftNodeOptions<never>['timing'] = {}) {
+export async function openCluster() {
   const network = memoryNetwork();
   const initialMembers = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `${id}:9000` }));
   const all = await Promise.all(
     initialMembers.map(({ id, address }) =>
-      openNode({ id, transport: network.transport(address), initialMembers, timing }),
+      openNode({ id, transport: network.transport(address), initialMembers }),
     ),
   );
   /** Waits until all are voters and follow one leader. */
@@ -40,11 +40,10 @@ export async function openCluster(timing: RaftNodeOptions<never>['timing'] = {})
       },
       { timeout: 50_000, interval: 10 },
     );
-  const isolate = ({ node }: Services) => {
-    for (const { address } of initialMembers) network.cut(`${node.status.id}:9000`, address);
-  };
+  const cut = (one: Services, other: Services) =>
+    network.cut(`${one.node.status.id}:9000`, `${other.node.status.id}:9000`);
   const close = async () => {
     await Promise.all(all.map(({ node }) => node.close()));
   };
-  return { roles, isolate, heal: () => network.heal(), [Symbol.asyncDispose]: close };
+  return { roles, cut, heal: () => network.heal(), [Symbol.asyncDispose]: close };
 }

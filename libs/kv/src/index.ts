@@ -22,5 +22,6 @@ export { KvStateMachine } from './store/kv-state-machine.js';
 export { quotaAttributes } from './store/quota.js';
 export type { StoredValue } from './store/stored-keys.js';
 export { endText, retryText } from './watch/event-text.js';
-export { type Watch, WatchHub, type WatchSink, watchTickMs } from './watch/watch-hub.js';
+export type { WatchSink } from './watch/sender.js';
+export { type Watch, WatchHub, watchTickMs } from './watch/watch-hub.js';
 export { watchRequest } from './watch/watch-request.js';

@@ -9,8 +9,15 @@ export const eventStreamHeaders = {
   'x-accel-buffering': 'no',
 };
 
+/** The time in which the kernel must take the rest of a stream that has ended. */
+const LAST_TEXT_MS = 100;
+
 /** A response with server-sent events. Nest's `@Sse()` does not fit: it queues events for a slow reader without limit. */
 export class EventStream implements WatchSink {
+  /** Pieces that the kernel has not taken yet. */
+  #unwritten = 0;
+  #onDrained: (() => void) | undefined;
+
   constructor(private readonly reply: FastifyReply) {}
 
   /** Whether the client has left already. */
@@ -18,7 +25,8 @@ export class EventStream implements WatchSink {
     return !this.reply.request.socket.readable;
   }
 
-  start(): void {
+  start(onDrained: () => void): void {
+    this.#onDrained = onDrained;
     const {
       raw: response,
       request: { socket },
@@ -31,14 +39,20 @@ export class EventStream implements WatchSink {
     response.on('finish', () => socket.off('end', leave));
   }
 
+  /** The result of the response's `write` would hide up to its high-water mark of text in each stream. */
   write(text: string): boolean {
-    return this.reply.raw.write(text);
+    this.#unwritten++;
+    this.reply.raw.write(text, () => {
+      if (--this.#unwritten === 0) this.#onDrained?.();
+    });
+    return false;
   }
 
   end(): void {
     const response = this.reply.raw;
+    response.end();
     // What a slow reader has not taken would stay in memory.
-    if (response.writableNeedDrain) response.destroy();
-    else response.end();
+    const timer = setTimeout(() => response.destroy(), LAST_TEXT_MS).unref();
+    response.once('close', () => clearTimeout(timer));
   }
 }

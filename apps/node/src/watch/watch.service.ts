@@ -7,7 +7,14 @@ import {
 } from '@nestjs/common';
 import type { WatchQuery } from '@quorate/contract';
 import { type Config, watchLimits } from '@quorate/embed/internals';
-import { KvStateMachine, type Watch, WatchHub, watchRequest, watchTickMs } from '@quorate/kv';
+import {
+  Budget,
+  KvStateMachine,
+  type Watch,
+  WatchHub,
+  watchRequest,
+  watchTickMs,
+} from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import type { FastifyReply } from 'fastify';
 import { Tokens } from '../access/tokens.js';
@@ -27,6 +34,7 @@ export class WatchService implements OnApplicationBootstrap, OnModuleDestroy {
   constructor(
     @Inject(RaftService) private readonly raft: RaftService,
     machine: KvStateMachine,
+    budget: Budget,
     @Inject(Tokens) private readonly tokens: Tokens | null,
     @Inject(CONFIG) { timing, memory }: Config,
   ) {
@@ -37,6 +45,7 @@ export class WatchService implements OnApplicationBootstrap, OnModuleDestroy {
         soon: (task) => void setImmediate(task),
         appliedIndex: () => raft.node.marks.applied,
       },
+      budget,
       watchLimits(memory),
     );
     this.#maxStaleMs = 2 * timing.electionMs[1];
@@ -70,14 +79,13 @@ export class WatchService implements OnApplicationBootstrap, OnModuleDestroy {
     }
     const watch = this.hub.open({ ...request, clusterId }, stream);
     this.#open.set(watch, reply.request.headers.authorization);
-    stream.start();
+    stream.start(() => watch.drained());
     this.#follow(reply.raw, watch);
     // It may have been withdrawn during the read.
     this.#checkToken(watch);
   }
 
   #follow(response: ServerResponse, watch: Watch): void {
-    response.on('drain', () => watch.drained());
     response.on('close', () => {
       watch.close();
       this.#open.delete(watch);

@@ -1,5 +1,5 @@
 import { FaultsService } from '@quorate/admin';
-import { type KvResult, KvStateMachine, WatchHub } from '@quorate/kv';
+import { Budget, type KvResult, KvStateMachine, WatchHub } from '@quorate/kv';
 import { nodeStatus, TraceService } from '@quorate/observe';
 import { faultyTransport, type InitialMember, RaftNode, type Transport } from '@quorate/raft';
 import {
@@ -70,6 +70,7 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
       soon: (task) => queueMicrotask(task),
       appliedIndex: () => raft.marks.applied,
     },
+    new Budget(Infinity),
     { historyBytes },
   );
   const transport = new NetworkTransport(address, network, lifetime);

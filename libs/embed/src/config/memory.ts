@@ -59,7 +59,7 @@ export function logLimits({ bufferBytes }: MemoryPlan): Partial<Limits> {
 }
 
 export function watchLimits({ bufferBytes }: MemoryPlan) {
-  return { historyBytes: Math.min(bufferBytes / 2, 32 * MIB), unreadLength: bufferBytes };
+  return { historyBytes: Math.min(bufferBytes / 2, 32 * MIB) };
 }
 
 export function describeMemory({ total, heap }: Memory): string {

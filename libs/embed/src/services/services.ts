@@ -57,7 +57,8 @@ export function createServices(
   const trace = new TraceService(raft, run);
   const kv = new KvService(raft, store, trace, config.timing);
   const locks = new LockService(raft, kv, store);
-  const watches = new Watches(node, store, config);
+  const budget = new Budget(config.memory.budgetBytes);
+  const watches = new Watches(node, store, budget, config);
   const status = () => ({ ...statusOf(node, store), ...host.status?.() });
   const control = new AbortController();
   const stop = () => {
@@ -71,7 +72,7 @@ export function createServices(
     node,
     store,
     run,
-    budget: new Budget(config.memory.budgetBytes),
+    budget,
     trace,
     kv,
     batch: new BatchService(raft, kv),

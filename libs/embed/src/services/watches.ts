@@ -1,5 +1,5 @@
 import type { WatchQuery } from '@quorate/contract';
-import { type KvStateMachine, WatchHub, watchRequest, watchTickMs } from '@quorate/kv';
+import { type Budget, type KvStateMachine, WatchHub, watchRequest, watchTickMs } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import type { Config } from '../config/config.js';
 import { watchLimits } from '../config/memory.js';
@@ -15,10 +15,11 @@ export class Watches {
   constructor(
     private readonly node: Pick<RaftNode<unknown>, 'marks' | 'read' | 'status'>,
     store: KvStateMachine,
+    budget: Budget,
     { timing, memory }: Pick<Config, 'timing' | 'memory'>,
   ) {
     const host = { now: () => performance.now(), soon, appliedIndex: () => node.marks.applied };
-    this.hub = new WatchHub(store, host, watchLimits(memory), node.marks.applied);
+    this.hub = new WatchHub(store, host, budget, watchLimits(memory), node.marks.applied);
     this.#maxStaleMs = 2 * timing.electionMs[1];
   }
 

@@ -1,3 +1,4 @@
+import type { Selection } from '@quorate/contract';
 import { Allocator, MAX_SLOT_BYTES } from './memory/allocator.js';
 import { type Address, BufferTable, type BufferView, offsetOf } from './memory/buffer-table.js';
 import { KeyIndex } from './memory/key-index.js';
@@ -12,6 +13,7 @@ import {
   valueStart,
   writeRecord,
 } from './memory/key-record.js';
+import { membersOf, SelectionIndex } from './selection-index.js';
 import { type StoredBytes, toStored } from './stored-bytes.js';
 
 /** A value with its origin. Later writes do not change it. */
@@ -23,6 +25,13 @@ export type StoredEntry = readonly [key: string, stored: StoredValue];
 
 export interface StoredKey extends StoredValue {
   readonly key: string;
+}
+
+/** A key before a write or removal. */
+export interface FormerKey {
+  readonly key: string;
+  /** undefined if it did not exist. */
+  readonly stored: StoredValue | undefined;
 }
 
 /** Reads keys, in the order of their UTF-8 bytes. To iterate across later writes, use a clone. */
@@ -89,7 +98,9 @@ export class KeysClone extends KeysView {
 export class StoredKeys extends KeysView {
   readonly #table: BufferTable;
   readonly #allocator: Allocator;
+  readonly #listeners = new SelectionIndex<(former: FormerKey) => void>();
   #bytes = 0;
+  #changes = 0;
 
   constructor() {
     const table = new BufferTable();
@@ -110,14 +121,33 @@ export class StoredKeys extends KeysView {
     return this.#table.bytes;
   }
 
-  /** Takes constant time. */
+  /** Takes constant time, but keeps every key that is changed later in memory until it is closed. */
   clone(): KeysClone {
     const buffers = this.#table.view();
     return new KeysClone(buffers, this.index.clone(buffers));
   }
 
+  /** Can be continued after writes. It yields each key as it is at that moment. */
+  override *entries(first = ''): Generator<StoredEntry, void, undefined> {
+    let entries = super.entries(first);
+    for (let next = entries.next(); next.done !== true; next = entries.next()) {
+      const changes = this.#changes;
+      yield next.value;
+      if (this.#changes !== changes) entries = super.entries(`${next.value[0]}\0`);
+    }
+  }
+
+  /**
+   * Calls the listener at least once before each change of a selected key. It must not write.
+   * @returns a function that removes the listener. It is not called afterwards, not even for the present change.
+   */
+  beforeChange(selection: Selection, listener: (former: FormerKey) => void): () => void {
+    return this.#listeners.add(listener, selection);
+  }
+
   /** Stores a copy of the value of the entry at `index`. */
   write(key: string, value: StoredBytes, index: number): StoredValue {
+    this.#announce(key);
     const sortKey = sortKeyOf(key);
     const address = this.#allocate(HEADER_BYTES + sortKey.length + value.length);
     const old = this.index.set(sortKey, address);
@@ -141,9 +171,22 @@ export class StoredKeys extends KeysView {
 
   /** Returns whether the key existed. */
   delete(key: string): boolean {
+    this.#announce(key);
     const old = this.index.delete(sortKeyOf(key));
     if (old !== undefined) this.#free(old);
     return old !== undefined;
+  }
+
+  #announce(key: string): void {
+    this.#changes++;
+    const { members } = this.#listeners;
+    if (members.size === 0) return;
+    const groups = this.#listeners.groupsOf({ key });
+    if (groups.length === 0) return;
+    const former = { key, stored: this.get(key) };
+    for (const group of groups) {
+      for (const listener of membersOf(group)) if (members.has(listener)) listener(former);
+    }
   }
 
   #allocate(recordBytes: number): Address {

@@ -1,92 +1,69 @@
 import type { Selection } from '@quorate/contract';
 import type { Change, StoreWatcher } from './changes.js';
+import { type Group, membersOf, SelectionIndex } from './selection-index.js';
 
-/** The watchers of a store, indexed by what they select. So a write takes no time for the watchers of other keys. */
+/** Passes each change to the watchers that select it. */
 export class Watchers implements StoreWatcher {
   readonly #ofEverything = new Set<StoreWatcher>();
-  readonly #selecting = new Set<StoreWatcher>();
-  readonly #byKey = new ByName();
-  readonly #byLock = new ByName();
-  /** By the length of the prefix: a key needs one lookup for each length. */
-  readonly #byPrefix = new Map<number, ByName>();
+  readonly #selecting = new SelectionIndex<StoreWatcher>();
 
   /**
-   * With a selection, the watcher is called only for entries with a selected change. It still gets all their changes.
-   * @returns a function that removes the watcher
+   * With a selection, the watcher gets only the selected changes, and is not called for an entry without any.
+   * @returns a function that removes the watcher. It is not called afterwards, not even for the present entry.
    */
   add(watcher: StoreWatcher, selection?: Selection): () => void {
-    if (selection === undefined) {
-      this.#ofEverything.add(watcher);
-      return () => void this.#ofEverything.delete(watcher);
-    }
-    this.#update('add', watcher, selection);
-    return () => this.#update('delete', watcher, selection);
+    if (selection !== undefined) return this.#selecting.add(watcher, selection);
+    this.#ofEverything.add(watcher);
+    return () => void this.#ofEverything.delete(watcher);
   }
 
   applied(index: number, changes: readonly Change[]): void {
     for (const watcher of this.#ofEverything) watcher.applied(index, changes);
-    if (this.#selecting.size === 0) return;
-    const groups = this.#groupsFor(changes);
-    if (groups.length === 0) return;
-    const concerned = new Set([...new Set(groups)].flatMap((group) => [...group]));
-    for (const watcher of concerned) watcher.applied(index, changes);
+    const { members } = this.#selecting;
+    if (members.size === 0) return;
+    for (const [watcher, selected] of this.#byWatcher(changes)) {
+      if (members.has(watcher)) watcher.applied(index, selected);
+    }
   }
 
   replaced(): void {
-    for (const watcher of [...this.#ofEverything, ...this.#selecting]) watcher.replaced();
+    for (const watcher of [...this.#ofEverything, ...this.#selecting.members]) watcher.replaced();
   }
 
-  #groupsFor(changes: readonly Change[]): Group[] {
-    const groups: Group[] = [];
+  /** The watchers of one name share one array, so a large entry is not copied for each of them. */
+  #byWatcher(changes: readonly Change[]): Map<StoreWatcher, readonly Change[]> {
+    const selected = new Map<StoreWatcher, readonly Change[]>();
+    const ofSeveralNames = new Map<StoreWatcher, (readonly Change[])[]>();
+    for (const [group, part] of this.#byGroup(changes)) {
+      for (const watcher of membersOf(group)) {
+        const first = selected.get(watcher);
+        if (first === undefined) selected.set(watcher, part);
+        else append(ofSeveralNames, watcher, part);
+      }
+    }
+    if (ofSeveralNames.size === 0) return selected;
+    const positions = new Map(changes.map((change, at) => [change, at]));
+    const inOrder = (a: Change, b: Change) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0);
+    for (const [watcher, parts] of ofSeveralNames) {
+      const all = new Set(selected.get(watcher)?.concat(...parts));
+      selected.set(watcher, [...all].sort(inOrder));
+    }
+    return selected;
+  }
+
+  #byGroup(changes: readonly Change[]): Map<Group<StoreWatcher>, Change[]> {
+    const parts = new Map<Group<StoreWatcher>, Change[]>();
     for (const change of changes) {
-      if (change.type === 'lock') {
-        this.#byLock.collect(change.name, groups);
-        continue;
-      }
-      const { key } = change;
-      this.#byKey.collect(key, groups);
-      for (const [length, prefixes] of this.#byPrefix) {
-        if (length <= key.length) prefixes.collect(key.slice(0, length), groups);
+      for (const group of this.#selecting.groupsOf(change)) {
+        if (parts.get(group)?.at(-1) !== change) append(parts, group, change);
       }
     }
-    return groups;
-  }
-
-  #update(action: 'add' | 'delete', watcher: StoreWatcher, selection: Selection): void {
-    this.#selecting[action](watcher);
-    for (const key of selection.key) this.#byKey[action](key, watcher);
-    for (const name of selection.lock) this.#byLock[action](name, watcher);
-    for (const prefix of selection.prefix) {
-      const prefixes = this.#byPrefix.get(prefix.length) ?? new ByName();
-      prefixes[action](prefix, watcher);
-      if (prefixes.isEmpty) this.#byPrefix.delete(prefix.length);
-      else this.#byPrefix.set(prefix.length, prefixes);
-    }
+    return parts;
   }
 }
 
-/** The watchers of one name. */
-type Group = Set<StoreWatcher>;
-
-class ByName {
-  readonly #groups = new Map<string, Group>();
-
-  get isEmpty(): boolean {
-    return this.#groups.size === 0;
-  }
-
-  add(name: string, watcher: StoreWatcher): void {
-    this.#groups.set(name, (this.#groups.get(name) ?? new Set()).add(watcher));
-  }
-
-  delete(name: string, watcher: StoreWatcher): void {
-    const group = this.#groups.get(name);
-    group?.delete(watcher);
-    if (group?.size === 0) this.#groups.delete(name);
-  }
-
-  collect(name: string, found: Group[]): void {
-    const group = this.#groups.get(name);
-    if (group !== undefined) found.push(group);
-  }
+function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
 }

@@ -2,7 +2,8 @@ import type { ErrorBody } from '@quorate/contract';
 import { errorBody } from '@quorate/http';
 
 const messages = {
-  'too-slow': 'The stream was read too slowly. Resume after the last event.',
+  'too-slow':
+    'This node cannot keep more changes for this stream. Resume after the last event, and read faster.',
   'history-missing':
     'This node has installed a snapshot, and lacks the changes before it. Resume after the last event.',
   stale:

@@ -1,18 +1,14 @@
 import type { Change, StoreWatcher } from '../store/changes.js';
+import { sizeOfAll } from './kept-changes.js';
 import { PackedEntries, type PastEntry } from './packed-entries.js';
 
-/** The memory of a change besides its key and value, roughly. */
-const CHANGE_BYTES = 200;
 /** The history is packed and dropped in about this many blocks. */
 const BLOCKS = 256;
-/** Streams that read the same block share its objects. */
-const MAX_UNPACKED = 4;
 
 /** The latest changes of the store. The log cannot serve for this: it holds commands, and not their effects. */
 export class History implements StoreWatcher {
   /** Oldest first. */
   #blocks: { readonly packed: PackedEntries; readonly bytes: number }[] = [];
-  readonly #unpacked = new Map<PackedEntries, readonly PastEntry[]>();
   /** The entries after the last block. */
   #latest: PastEntry[] = [];
   #latestBytes = 0;
@@ -39,7 +35,7 @@ export class History implements StoreWatcher {
 
   applied(index: number, changes: readonly Change[]): void {
     this.#floor ??= index - 1;
-    const bytes = sizeOf(changes);
+    const bytes = sizeOfAll(changes);
     if (this.#latestBytes + bytes > this.maxBytes / BLOCKS) this.#packLatest();
     this.#latest.push({ index, changes });
     this.#latestBytes += bytes;
@@ -49,7 +45,6 @@ export class History implements StoreWatcher {
 
   replaced(): void {
     this.#blocks = [];
-    this.#unpacked.clear();
     this.#latest = [];
     this.#latestBytes = 0;
     this.#bytes = 0;
@@ -60,7 +55,7 @@ export class History implements StoreWatcher {
   *after(index: number): Generator<PastEntry, void, undefined> {
     const first = this.#blocks.findLastIndex(({ packed }) => packed.lastIndex <= index) + 1;
     for (const { packed } of this.#blocks.slice(first)) {
-      yield* entriesAfter(index, this.#unpack(packed));
+      yield* entriesAfter(index, packed.unpack());
     }
     yield* entriesAfter(index, this.#latest);
   }
@@ -72,19 +67,11 @@ export class History implements StoreWatcher {
     this.#latestBytes = 0;
   }
 
-  #unpack(packed: PackedEntries): readonly PastEntry[] {
-    const entries = this.#unpacked.get(packed) ?? packed.unpack();
-    const [oldest = packed] = this.#unpacked.set(packed, entries).keys();
-    if (this.#unpacked.size > MAX_UNPACKED) this.#unpacked.delete(oldest);
-    return entries;
-  }
-
   /** Drops whole entries, so that a transaction is never kept in part. */
   #makeRoom(): void {
     while (this.#bytes > this.maxBytes) {
       const oldest = this.#blocks.shift();
       if (oldest === undefined) return;
-      this.#unpacked.delete(oldest.packed);
       this.#bytes -= oldest.bytes;
       this.#floor = oldest.packed.lastIndex;
     }
@@ -93,13 +80,4 @@ export class History implements StoreWatcher {
 
 function entriesAfter(index: number, entries: readonly PastEntry[]): PastEntry[] {
   return entries.slice(entries.findLastIndex((entry) => entry.index <= index) + 1);
-}
-
-function sizeOf(changes: readonly Change[]): number {
-  let bytes = CHANGE_BYTES * changes.length;
-  for (const change of changes) {
-    if (change.type === 'lock') bytes += change.name.length + (change.holder?.value.length ?? 0);
-    else bytes += change.key.length + (change.type === 'set' ? change.stored.value.length : 0);
-  }
-  return bytes;
 }

@@ -1,34 +1,29 @@
 import { type Cursor, type ResetReason, type Selection, watchProgressMs } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
-import type { Change } from '../store/changes.js';
+import type { Budget } from '../budget/budget.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
+import { Backlog } from './backlog.js';
 import { type Ending, endingError } from './endings.js';
-import { changeJson, endText, resetText } from './event-text.js';
+import { endText } from './event-text.js';
+import { Feeder } from './feeder.js';
 import { History } from './history.js';
-import { selectedState } from './selected-state.js';
+import { KeptChanges } from './kept-changes.js';
+import { ResetPace } from './reset-pace.js';
+import { Sender, type Stream, type WatchHost, type WatchSink } from './sender.js';
+import { type MemoryLimits, StreamMemory } from './stream-memory.js';
 import { WatchReader } from './watch-reader.js';
 
 export const watchTickMs = 1000;
 
-const DEFAULT_LIMITS = {
-  streams: 20_000,
-  historyBytes: 32 * 1024 * 1024,
-  /** Of the text that all full sinks hold. Nothing is sent beyond it. */
-  unreadLength: 128 * 1024 * 1024,
-};
-/** Time to send without a break, so that many streams do not delay heartbeats. */
-const SLICE_MS = 2;
-/** A reset keeps an old state in memory until it is read. */
-const MAX_RESET_MS = 300_000;
-/** How long a sink may stay full while the unread text holds up the other streams. */
+const HISTORY_BYTES = 32 * 1024 * 1024;
+const PIECE_LENGTH = 64 * 1024;
+/** How long a sink may hold its text while the unread text holds up the other streams. */
 const MAX_HOLD_UP_MS = 1000;
 
-export interface WatchHost {
-  /** Milliseconds, monotonic. */
-  now(): number;
-  /** Runs the task later, and not while an entry is applied. */
-  soon(task: () => void): void;
-  appliedIndex(): number;
+export interface WatchLimits extends MemoryLimits {
+  readonly historyBytes: number;
+  /** A stream sends about this many characters in its turn. */
+  readonly pieceLength: number;
 }
 
 export interface WatchRequest {
@@ -36,13 +31,6 @@ export interface WatchRequest {
   /** Of this node. */
   readonly clusterId: string;
   readonly after: Cursor | null;
-}
-
-/** Takes the server-sent events of one stream. It is not called before `open` has returned. */
-export interface WatchSink {
-  /** Returns false if the sink is full. It then gets no further changes until `drained` is called. */
-  write(text: string): boolean;
-  end(): void;
 }
 
 export interface Watch {
@@ -53,25 +41,15 @@ export interface Watch {
   close(): void;
 }
 
-interface Stream {
-  readonly reader: WatchReader;
-  readonly sink: WatchSink;
-  readonly unwatch: () => void;
-  readonly openedAt: number;
-  sentAt: number;
-  /** Length of the text that has filled the sink; 0 while the sink has room. */
-  unread: number;
-}
-
-/** Sends the changes of a store to its streams, in turns. */
+/** Opens and ends the streams of a store. */
 export class WatchHub {
-  readonly #limits: typeof DEFAULT_LIMITS;
   readonly #history: History;
+  readonly #memory: StreamMemory;
+  readonly #kept: KeptChanges;
+  readonly #feeder: Feeder;
+  readonly #sender: Sender;
+  readonly #pace: ResetPace;
   readonly #streams = new Set<Stream>();
-  /** Streams that have something to send and room for it, in the order of their turns. */
-  readonly #ready = new Set<Stream>();
-  #unread = 0;
-  #isScheduled = false;
   #isStopped = false;
   readonly #starts = { resumed: 0, start: 0, 'history-missing': 0, 'other-cluster': 0 };
   readonly #endings = {
@@ -82,16 +60,34 @@ export class WatchHub {
     unauthorized: 0,
   };
 
-  /** @param appliedIndex of the store now. No stream can resume before it. */
+  /**
+   * @param budget has all that streams keep alive. The history is not part of it.
+   * @param appliedIndex of the store now. No stream can resume before it.
+   */
   constructor(
-    private readonly machine: KvStateMachine,
+    machine: KvStateMachine,
     private readonly host: WatchHost,
-    limits: Partial<typeof DEFAULT_LIMITS> = {},
+    budget: Budget,
+    {
+      historyBytes = HISTORY_BYTES,
+      pieceLength = PIECE_LENGTH,
+      ...limits
+    }: Partial<WatchLimits> = {},
     appliedIndex = 0,
   ) {
-    this.#limits = { ...DEFAULT_LIMITS, ...limits };
-    this.#history = new History(this.#limits.historyBytes, appliedIndex);
-    machine.watch(this.#history);
+    this.#history = new History(historyBytes, appliedIndex);
+    this.#memory = new StreamMemory(budget, limits);
+    this.#kept = new KeptChanges(this.#memory.backlogs);
+    this.#feeder = new Feeder(machine, this.#history, this.#kept);
+    this.#sender = new Sender(host, this.#feeder, this.#memory.unread, pieceLength);
+    this.#pace = new ResetPace(machine, pieceLength);
+    machine.watch({
+      applied: (index, changes) => this.#history.applied(index, changes),
+      replaced: () => {
+        this.#history.replaced();
+        this.endAll('history-missing');
+      },
+    });
   }
 
   get metrics() {
@@ -110,22 +106,24 @@ export class WatchHub {
    */
   open(request: WatchRequest, sink: WatchSink): Watch {
     if (this.#isStopped) throw new HttpError(503, endingError('stopped'));
-    if (this.#streams.size >= this.#limits.streams) throw tooMany(this.#limits.streams);
-    const reader = this.#readerFor(request);
-    const watcher = {
-      applied: (index: number) => {
-        reader.changedAt(index);
-        this.#wake(stream);
-      },
-      replaced: () => this.#end(stream, 'history-missing'),
+    const { selection, clusterId } = request;
+    const start = this.#startOf(request, this.host.appliedIndex());
+    const reader = new WatchReader(selection, clusterId, new Backlog(this.#kept), start);
+    this.#admit(reader);
+    this.#starts[typeof start === 'number' ? 'resumed' : start]++;
+    const stream: Stream = {
+      reader,
+      sink,
+      isOpen: true,
+      sentAt: this.host.now(),
+      unreadBytes: 0,
+      wake: () => this.#sender.wake(stream),
+      end: (ending) => this.#end(stream, ending),
     };
-    const unwatch = this.machine.watch(watcher, request.selection);
-    const now = this.host.now();
-    const stream: Stream = { reader, sink, unwatch, openedAt: now, sentAt: now, unread: 0 };
     this.#streams.add(stream);
-    this.#wake(stream);
+    stream.wake();
     return {
-      drained: () => this.#drained(stream),
+      drained: () => this.#sender.drained(stream),
       end: (ending) => this.#end(stream, ending),
       close: () => this.#close(stream),
     };
@@ -134,13 +132,14 @@ export class WatchHub {
   /** Sends progress, and ends slow streams. Call it every `watchTickMs` while this node is up to date. */
   tick(): void {
     const now = this.host.now();
-    const appliedIndex = this.host.appliedIndex();
+    const floor = this.#history.floor(this.host.appliedIndex());
+    const { isHeldUp } = this.#sender;
     for (const stream of this.#streams) {
-      if (stream.reader.isLost(appliedIndex) || this.#isOverdue(stream, now)) {
-        this.#end(stream, 'too-slow');
-      } else if (now - stream.sentAt >= watchProgressMs - watchTickMs / 2) {
+      const holdsUp = isHeldUp && stream.unreadBytes > 0 && now - stream.sentAt > MAX_HOLD_UP_MS;
+      if (holdsUp || this.#feeder.isLost(stream, floor)) this.#end(stream, 'too-slow');
+      else if (now - stream.sentAt >= watchProgressMs - watchTickMs / 2) {
         stream.reader.wantProgress();
-        this.#wake(stream);
+        stream.wake();
       }
     }
   }
@@ -155,25 +154,6 @@ export class WatchHub {
     this.endAll('stopped');
   }
 
-  get #isHeldUp(): boolean {
-    return this.#unread > this.#limits.unreadLength;
-  }
-
-  #readerFor(request: WatchRequest): WatchReader {
-    const { selection, clusterId } = request;
-    const index = this.host.appliedIndex();
-    const start = this.#startOf(request, index);
-    const isResumed = typeof start === 'number';
-    this.#starts[isResumed ? 'resumed' : start]++;
-    return new WatchReader(this.#history, selection, clusterId, {
-      after: isResumed ? start : index,
-      appliedIndex: index,
-      reset: isResumed
-        ? null
-        : resetText({ clusterId, index }, start, selectedState(this.machine, selection)),
-    });
-  }
-
   /** The index after which the stream continues, or why it cannot. */
   #startOf({ clusterId, after }: WatchRequest, appliedIndex: number): number | ResetReason {
     const floor = this.#history.floor(appliedIndex);
@@ -183,85 +163,38 @@ export class WatchHub {
     return after.index < floor ? 'history-missing' : after.index;
   }
 
-  #isOverdue({ reader, openedAt, sentAt, unread }: Stream, now: number): boolean {
-    if (reader.isInReset && now - openedAt > MAX_RESET_MS) return true;
-    return this.#isHeldUp && unread > 0 && now - sentAt > MAX_HOLD_UP_MS;
-  }
-
-  #wake(stream: Stream): void {
-    if (stream.unread === 0 && stream.reader.hasMore) this.#ready.add(stream);
-    this.#schedule();
-  }
-
-  #schedule(): void {
-    if (this.#isScheduled || this.#ready.size === 0 || this.#isHeldUp) return;
-    this.#isScheduled = true;
-    this.host.soon(() => {
-      this.#sendSlice();
-      this.#isScheduled = false;
-      this.#schedule();
-    });
-  }
-
-  #sendSlice(): void {
-    const appliedIndex = this.host.appliedIndex();
-    const endsAt = this.host.now() + SLICE_MS;
-    const jsonOf = sharedJson();
-    for (const stream of this.#ready) {
-      this.#ready.delete(stream);
-      if (stream.reader.isLost(appliedIndex)) this.#end(stream, 'too-slow');
-      else this.#send(stream, stream.reader.read(appliedIndex, jsonOf));
-      if (this.#isHeldUp || this.host.now() >= endsAt) return;
+  #admit(reader: WatchReader): void {
+    if (!this.#memory.admit(reader.selection)) {
+      throw overloaded(`has no memory for more than its ${this.#streams.size} watch streams`);
     }
-  }
-
-  #send(stream: Stream, text: string): void {
-    if (text !== '') {
-      stream.sentAt = this.host.now();
-      if (!stream.sink.write(text)) this.#setUnread(stream, text.length);
-    }
-    if (this.#streams.has(stream)) this.#wake(stream);
-  }
-
-  #drained(stream: Stream): void {
-    this.#setUnread(stream, 0);
-    if (this.#streams.has(stream)) this.#wake(stream);
+    if (this.#pace.admit(reader, this.host.now())) return;
+    this.#memory.dismiss(reader.selection);
+    throw overloaded('is short of memory, and sends one large reset at a time');
   }
 
   #end(stream: Stream, ending: Ending): void {
-    if (!this.#streams.has(stream)) return;
+    if (!stream.isOpen) return;
+    const { isInEvent, isInReset } = stream.reader;
+    if (isInReset && ending === 'too-slow') this.#pace.failed(this.host.now());
     this.#close(stream);
     this.#endings[ending]++;
-    // Another event would complete the part of the reset that was sent.
-    if (!stream.reader.isInReset) stream.sink.write(endText(endingError(ending)));
+    // Another event would complete the part that was sent.
+    if (!isInEvent) stream.sink.write(endText(endingError(ending)));
     stream.sink.end();
   }
 
   #close(stream: Stream): void {
-    stream.unwatch();
+    if (!stream.isOpen) return;
+    stream.isOpen = false;
     this.#streams.delete(stream);
-    this.#ready.delete(stream);
-    this.#setUnread(stream, 0);
-    this.#schedule();
-  }
-
-  #setUnread(stream: Stream, length: number): void {
-    this.#unread += length - stream.unread;
-    stream.unread = length;
+    this.#feeder.remove(stream);
+    stream.reader.close();
+    this.#sender.remove(stream);
+    this.#memory.dismiss(stream.reader.selection);
   }
 }
 
-/** Encodes each change once for all its streams. */
-function sharedJson(): (change: Change) => string {
-  const known = new Map<Change, string>();
-  return (change) => {
-    const json = known.get(change) ?? changeJson(change);
-    known.set(change, json);
-    return json;
-  };
-}
-
-function tooMany(limit: number): HttpError {
-  const message = `This node has reached its limit of ${limit} watch streams. Use another node, or put several prefixes into one stream.`;
+function overloaded(reason: string): HttpError {
+  const message = `This node ${reason}. The watch was not opened. Use another node, or try again later.`;
   return new HttpError(429, errorBody('overloaded', message, { retryable: true }));
 }

@@ -1,94 +1,99 @@
-import { type Selection, selects } from '@quorate/contract';
+import type { ResetReason, Selection } from '@quorate/contract';
 import type { Change } from '../store/changes.js';
-import { changeText, progressText } from './event-text.js';
-import type { History } from './history.js';
+import type { Backlog } from './backlog.js';
+import { changeText, type EventText, progressText, resetText } from './event-text.js';
+import type { SelectedState } from './selected-state.js';
 
-/** A read ends after the piece with which its text reaches this length. */
-const READ_LENGTH = 64 * 1024;
-/** It also ends after it has looked at this many changes. */
-const READ_CHANGES = 2000;
+/** A read also ends after this many parts, which can be empty. */
+const READ_PARTS = 2000;
 
-/** The place of one stream in the history, and its next events. It has no queue: the history is the buffer of all streams. */
+/** What one stream sends next: its reset, then its backlog, then progress. */
 export class WatchReader {
-  /** Each selected change up to this index has been read, or is part of the reset. */
-  #readUpTo: number;
-  /** There is no selected change after this index. */
-  #dueUpTo: number;
-  #reset: Iterator<string> | null;
-  #isProgressDue: boolean;
+  /** The history has the next changes after this index. null if new changes go straight to the backlog. */
+  behindAfter: number | null = null;
+  /** Why the stream starts with a reset, until that has begun. */
+  dueReset: ResetReason | null = null;
+  #state: { readonly selected: SelectedState; readonly stopKeeping: () => void } | null = null;
+  /** The event that is sent in part: the reset, or the first entry of the backlog. */
+  #event: EventText | null = null;
+  #isProgressDue = false;
 
-  /** @param reset the text of the state at `after`, if the stream starts with it */
+  /** @param start the index after which it resumes, or the reason for a reset */
   constructor(
-    private readonly history: History,
-    private readonly selection: Selection,
+    readonly selection: Selection,
     private readonly clusterId: string,
-    start: { after: number; appliedIndex: number; reset: Iterator<string> | null },
+    readonly backlog: Backlog,
+    start: number | ResetReason,
   ) {
-    this.#readUpTo = start.after;
-    this.#dueUpTo = start.appliedIndex;
-    this.#reset = start.reset;
-    // It tells a resumed stream that it has caught up.
-    this.#isProgressDue = start.reset === null;
+    if (typeof start === 'number') {
+      this.behindAfter = start;
+      // It tells a resumed stream that it has caught up.
+      this.#isProgressDue = true;
+    } else this.dueReset = start;
   }
 
   get hasMore(): boolean {
-    return this.isInReset || this.#isBehind || this.#isProgressDue;
+    if (this.dueReset !== null || this.isInEvent || this.backlog.first !== null) return true;
+    return this.#isProgressDue && this.behindAfter === null;
+  }
+
+  get isInEvent(): boolean {
+    return this.#event !== null;
   }
 
   get isInReset(): boolean {
-    return this.#reset !== null;
+    return this.#state !== null;
   }
 
-  get #isBehind(): boolean {
-    return this.#readUpTo < this.#dueUpTo;
+  /** Includes what it shares with other streams. */
+  get keptBytes(): number {
+    return this.backlog.bytes + (this.#state?.selected.bytes ?? 0);
   }
 
-  /** Whether the history may have dropped the next change. Do not read then. */
-  isLost(appliedIndex: number): boolean {
-    return !this.isInReset && this.#isBehind && this.#readUpTo < this.history.floor(appliedIndex);
-  }
-
-  /** The entry at this index has a selected change. */
-  changedAt(index: number): void {
-    if (!this.#isBehind) this.#readUpTo = index - 1;
-    this.#dueUpTo = index;
+  beginReset(
+    { index, reason }: { index: number; reason: ResetReason },
+    selected: SelectedState,
+    stopKeeping: () => void,
+  ): void {
+    this.dueReset = null;
+    this.#state = { selected, stopKeeping };
+    this.#event = resetText({ clusterId: this.clusterId, index }, reason, selected);
   }
 
   wantProgress(): void {
     this.#isProgressDue = true;
   }
 
-  /** The next part of the stream, while there is more. It can be empty. */
-  read(appliedIndex: number, jsonOf: (change: Change) => string): string {
-    if (this.#reset !== null) return this.#readReset(this.#reset);
-    if (this.#isBehind) return this.#readChanges(jsonOf);
-    this.#isProgressDue = false;
-    return progressText({ clusterId: this.clusterId, index: appliedIndex });
-  }
-
-  #readReset(pieces: Iterator<string>): string {
-    let text = '';
-    for (let piece = pieces.next(); piece.done !== true; piece = pieces.next()) {
-      text += piece.value;
-      if (text.length >= READ_LENGTH) return text;
+  /** The next piece of the stream, while there is more. It ends after the part with which it reaches `length`. */
+  read(length: number, appliedIndex: number, jsonOf: (change: Change) => string): string {
+    const { clusterId, backlog } = this;
+    if (!this.isInEvent && backlog.first === null) {
+      this.#isProgressDue = false;
+      return progressText({ clusterId, index: appliedIndex });
     }
-    this.#reset = null;
+    let text = '';
+    for (let parts = 0; parts < READ_PARTS && text.length < length; parts++) {
+      const { first } = backlog;
+      this.#event ??= first && changeText({ clusterId, index: first.index }, first.changes, jsonOf);
+      if (this.#event === null) break;
+      const { done = false, value } = this.#event.next();
+      text += value;
+      if (done) this.#finishEvent();
+    }
     return text;
   }
 
-  #readChanges(jsonOf: (change: Change) => string): string {
-    const { clusterId, selection } = this;
-    let text = '';
-    let seen = 0;
-    for (const { index, changes } of this.history.after(this.#readUpTo)) {
-      if (index > this.#dueUpTo) break;
-      if (text.length >= READ_LENGTH || seen >= READ_CHANGES) return text;
-      const selected = changes.filter((change) => selects(selection, change));
-      if (selected.length > 0) text += changeText({ clusterId, index }, selected.map(jsonOf));
-      seen += changes.length;
-      this.#readUpTo = index;
-    }
-    this.#readUpTo = this.#dueUpTo;
-    return text;
+  close(): void {
+    this.dueReset = null;
+    this.#finishEvent();
+    this.backlog.dropAll();
+  }
+
+  #finishEvent(): void {
+    if (this.#state === null) this.backlog.dropFirst();
+    this.#state?.stopKeeping();
+    this.#state?.selected.close();
+    this.#state = null;
+    this.#event = null;
   }
 }

@@ -1,4 +1,4 @@
-import { KvStateMachine, type Watch, WatchHub, watchTickMs } from '@quorate/kv';
+import { Budget, KvStateMachine, type Watch, WatchHub, watchTickMs } from '@quorate/kv';
 import type { Process } from '../world/process.js';
 
 /** About 25 changes, so that watchers often resume near the oldest one. */
@@ -15,6 +15,7 @@ export class SimStore extends KvStateMachine {
       soon: (task) => void this.process?.lifetime.setTimer(0, task),
       appliedIndex: () => this.process?.raft.marks.applied ?? 0,
     },
+    new Budget(Infinity),
     { historyBytes },
   );
 

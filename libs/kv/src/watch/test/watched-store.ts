@@ -1,8 +1,10 @@
 import { type Cursor, type Selection, WatchEvent } from '@quorate/contract';
+import { Budget } from '../../budget/budget.js';
 import type { KvCommand } from '../../store/kv-command.js';
 import { KvStateMachine } from '../../store/kv-state-machine.js';
 import { appliedTo, text } from '../../store/test/machine.js';
-import { WatchHub, type WatchSink } from '../watch-hub.js';
+import type { WatchSink } from '../sender.js';
+import { type Watch, WatchHub, type WatchLimits } from '../watch-hub.js';
 
 class Reader implements WatchSink {
   text = '';
@@ -43,11 +45,15 @@ export class WatchedStore {
   index = 0;
   now = 0;
 
-  constructor(limits?: ConstructorParameters<typeof WatchHub>[2]) {
+  constructor(
+    limits: Partial<WatchLimits> = {},
+    readonly budget = new Budget(64 * 1024 * 1024),
+  ) {
     const soon = (task: () => void) => void this.tasks.push(task);
     this.hub = new WatchHub(
       this.machine,
       { soon, now: () => this.now, appliedIndex: () => this.index },
+      budget,
       limits,
     );
   }
@@ -56,18 +62,31 @@ export class WatchedStore {
     appliedTo(this.machine, command, ++this.index);
   }
 
-  set(key: string, value = ''): void {
-    this.apply({ type: 'set', key, value: text(value) });
+  set(key: string, value: string | Uint8Array = ''): void {
+    this.apply({ type: 'set', key, value: typeof value === 'string' ? text(value) : value });
   }
 
-  open(names: Partial<Selection>, cursor: Cursor | number | null = null, hasRoom = true) {
+  open(...terms: Parameters<WatchedStore['openLater']>) {
+    const reader = this.openLater(...terms);
+    this.send();
+    return reader;
+  }
+
+  /** Like `open`, but sends nothing yet. */
+  openLater(names: Partial<Selection>, cursor: Cursor | number | null = null, hasRoom = true) {
     const reader = new Reader();
     const selection = { prefix: [], key: [], lock: [], ...names };
     const after = typeof cursor === 'number' ? { clusterId: 'ours', index: cursor } : cursor;
     const watch = this.hub.open({ selection, clusterId: 'ours', after }, reader);
     reader.hasRoom = hasRoom;
-    this.send();
     return Object.assign(reader, { watch });
+  }
+
+  /** The reader takes all that it can get from now on. */
+  readAll(reader: Reader & { readonly watch: Watch }): void {
+    reader.hasRoom = true;
+    reader.watch.drained();
+    this.send();
   }
 
   send(): void {

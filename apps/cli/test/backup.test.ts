@@ -30,6 +30,15 @@ it('`verify` prints the index and the number of keys of a backup, without a clus
   expect(outcome).toMatchObject({ code: 0, output: containing('3 keys, up to entry 5\n') });
 });
 
+it.each([
+  ['named-states', "1 key, the state 'bookings', the state 'stock', up to"],
+  ['replicate', '0 keys, a state without a name, up to'],
+])('`verify` names the states in a backup of %s', async (name, text) => {
+  const file = fileURLToPath(new URL(`exports/${name}.snapshot`, import.meta.url));
+  const outcome = await quorateAt('localhost:1', ['verify', file]);
+  expect(outcome).toMatchObject({ code: 0, output: containing(text) });
+});
+
 it('`verify` refuses a part of a backup, and names the file', async () => {
   const file = join(emptyFolder(), 'half');
   writeFileSync(file, half);

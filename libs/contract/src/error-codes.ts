@@ -40,6 +40,7 @@ export const errorKinds = {
   'lock-not-held': { about: 'call', status: 404 },
   'lock-lost': { about: 'call', status: 409, isKept: true },
   'request-ended': { about: 'call', status: 409 },
+  'state-not-found': { about: 'call', status: 404 },
   'unknown-member': { about: 'call', status: 404 },
   'address-in-use': { about: 'call', status: 409 },
   'already-bootstrapped': { about: 'call', status: 409 },

@@ -15,6 +15,7 @@ export * from './node.js';
 export * from './queries.js';
 export * from './requests.js';
 export * from './size-text.js';
+export * from './states.js';
 export * from './supervisor.js';
 export * from './trace.js';
 export * from './txn.js';

@@ -200,6 +200,18 @@ export const LocksQuery = parameters({
 });
 export type LocksQuery = z.infer<typeof LocksQuery>;
 
+/** `GET /states/{name}` */
+export const StateQuery = parameters({
+  path: text("is not a path of at most 100 steps, such as '/items/apple'")
+    .regex(/^(\/[^/]*){0,100}$/)
+    .exactOptional()
+    .describe('The `path` of a child, or a JSON Pointer. Default: the whole state.'),
+  start: wholeNumber(0).exactOptional().describe('`next` of the previous page.'),
+  limit: listing.limit,
+  ...reading,
+});
+export type StateQuery = z.infer<typeof StateQuery>;
+
 /** `/join` */
 export const JoinQuery = parameters({
   nodeId: text('is not a node id: 1 to 63 characters of A-Z a-z 0-9 . _ -').regex(nodeIdPattern),

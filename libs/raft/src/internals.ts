@@ -66,6 +66,8 @@ export { agreedProtocol, PROTOCOLS } from './transport/protocol.js';
 export { alsoRaftError } from './errors.js';
 export type { KeyStore } from './node/sessions/keyed-results.js';
 export { type TypedResult, typedResultBytes } from './typed/commands.js';
+export { checkStates } from './typed/named/check-states.js';
+export { describeStateCommand } from './typed/named/describe.js';
 export { type AttachOptions, NamedStates, type StateSummary } from './typed/named/named-states.js';
 export { machineOf, mapFailures, nameOf, refusalOf } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';

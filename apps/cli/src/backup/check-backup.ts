@@ -1,18 +1,21 @@
 import { createReadStream } from 'node:fs';
 import { SnapshotReader } from '@quorate/kv';
 import { readBackup } from '@quorate/raft';
+import { checkStates } from '@quorate/raft/internals';
 
 /**
- * Checks all checksums of a backup and decodes all of its keys, without keeping them in memory.
+ * Checks all checksums of a backup and decodes all of its keys and states. The keys are not kept in memory.
  * @param name what errors call the file
  */
 export async function checkBackup(path: string, name = path) {
   const store = new SnapshotReader();
   let keys = 0;
-  const state = {
+  const states: (string | null)[] = [];
+  const ofStore = {
     write: (chunk: Uint8Array) => void (keys += [...store.read(chunk)].length),
     finish: () => store.finish(),
   };
-  const { index, term } = await readBackup(createReadStream(path), state, name);
-  return { index, term, keys };
+  const all = checkStates(ofStore, (state) => states.push(state));
+  const { index, term } = await readBackup(createReadStream(path), all, name);
+  return { index, term, keys, ...(states.length > 0 && { states }) };
 }

@@ -39,7 +39,11 @@ export async function snapshot(
 
 export async function verify(printer: Printer, file: string): Promise<void> {
   const found = await checkBackup(meantPath(file));
-  const text = `${file} is a complete backup: ${keyCount(found.keys)}, up to entry ${found.index}`;
+  const states = (found.states ?? []).map((name) =>
+    name === null ? 'a state without a name' : `the state '${name}'`,
+  );
+  const content = [keyCount(found.keys), ...states].join(', ');
+  const text = `${file} is a complete backup: ${content}, up to entry ${found.index}`;
   await show(printer, { file, ...found }, text);
 }
 

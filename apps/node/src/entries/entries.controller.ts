@@ -3,6 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import { LogPage, LogQuery } from '@quorate/contract';
 import { RaftService } from '@quorate/nest';
 import { logPage } from '@quorate/observe';
+import { describeStateCommand } from '@quorate/raft/internals';
 import { Endpoint } from '../http/endpoint.js';
 
 @ApiTags('node')
@@ -14,6 +15,6 @@ export class EntriesController {
   @Endpoint({ summary: "Read this node's log, committed or not", role: 'reader', answer: LogPage })
   @Header('cache-control', 'no-store')
   getLog(@Query({ schema: LogQuery }) query: LogQuery): LogPage {
-    return logPage(this.raft.node, query);
+    return logPage(this.raft.node, query, describeStateCommand);
   }
 }

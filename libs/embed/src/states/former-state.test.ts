@@ -1,5 +1,15 @@
-import { replicate } from '@quorate/raft';
-import { expect, test } from 'vitest';
+import { join } from 'node:path';
+import {
+  fileLog,
+  fileSnapshots,
+  inMemory,
+  memoryNetwork,
+  RaftNode,
+  replicate,
+} from '@quorate/raft';
+import { machineOf } from '@quorate/raft/internals';
+import { expect, onTestFinished, test } from 'vitest';
+import { NodeMachine } from './node-machine.js';
 import {
   Bookings,
   Cluster,
@@ -10,6 +20,7 @@ import {
   Stock,
   untilReady,
 } from './test/cluster.js';
+import { releasedVolume } from './test/released-volume.js';
 
 const moving = { formerState: 'stock' };
 
@@ -87,4 +98,77 @@ test('formerState does no harm in a new cluster', async () => {
   const plain = await cluster.start('a');
   await plain.node.barrier();
   expect(plain.machine.states).toMatchObject([{ name: 'stock', root: { count: 1 } }]);
+});
+
+test('a released volume moves with its keys, its migration number and its claims', async () => {
+  const dir = releasedVolume();
+  const open = async (stateMachine: NodeMachine) => {
+    const node = await RaftNode.open({
+      ...inMemory(),
+      transport: memoryNetwork().transport('127.0.0.1:28001'),
+      initialMembers: [],
+      log: fileLog({ dir }),
+      snapshots: fileSnapshots({ dir: join(dir, 'snapshots') }),
+      stateMachine,
+    });
+    onTestFinished(() => node.close());
+    stateMachine.attach(node, { timeoutMs: 30_000 });
+    await untilReady({ node });
+    return node;
+  };
+  await expect(open(new NodeMachine())).rejects.toThrow(/option formerState/);
+  await (await open(new NodeMachine({ stock: new Stock() }, moving))).close();
+
+  const stock = new Stock();
+  const machine = new NodeMachine({ stock });
+  const node = await open(machine);
+  expect([await stock.withKey('before').add(5), await stock.withKey('after').add(2)]).toEqual([
+    5, 7,
+  ]);
+  expect(await node.once('job')).toBe(false);
+  expect(machine.states).toMatchObject([
+    { name: 'stock', migration: 2, root: { count: 7, items: new Map([['apple', 'xxx']]) } },
+  ]);
+});
+
+test('a backup of replicate moves after it was restored', async () => {
+  const old = await startOld(new Cluster('a'), 'a');
+  await old.stock.add(3);
+  const cluster = new Cluster('a');
+  const source = old.node.exportSnapshot();
+  await RaftNode.restore({ ...(await cluster.optionsOf('a')), source });
+  await expect(cluster.start('a')).rejects.toThrow(/option formerState/);
+  await untilReady(await cluster.start('a', { stock: new Stock() }, moving));
+  const stock = new Stock();
+  await cluster.start('a', { stock });
+  expect(await stock.add(1)).toBe(4);
+});
+
+test('a log with the calls of version 0.1 moves in the release that ends them', async () => {
+  const [cluster, before] = [new Cluster('a'), new Stock()];
+  const machine = machineOf(before);
+  const features = machine.features.filter((name) => name !== 'typed-changes');
+  Object.defineProperty(machine, 'features', { value: features });
+  cluster.track(await replicate(before, await cluster.optionsOf('a')));
+  await before.withKey('k').add(3);
+
+  await untilReady(await cluster.start('a', { stock: new Stock() }, moving));
+  const stock = new Stock();
+  await cluster.start('a', { stock });
+  expect([await stock.withKey('k').add(3), await stock.add(1)]).toEqual([3, 4]);
+});
+
+test('a replica with another formerState stops, and continues with the right one', async () => {
+  const cluster = new Cluster('a', 'b');
+  const [old] = await Promise.all([startOld(cluster, 'a'), startOld(cluster, 'b')]);
+  await old.stock.add(1);
+  const names = { a: 'one', b: 'other' };
+  const start = (id: string, name: string) =>
+    cluster.start(id, { [name]: new Bookings() }, { formerState: name });
+  const all = [await start('a', names.a), await start('b', names.b)];
+  const stopped = await Promise.race(all.map(({ node }) => node.closed.then(() => '', String)));
+  const [, name = ''] = /has moved the former state to '(\w+)'/.exec(stopped) ?? [];
+  const corrected = await start(name === names.a ? 'b' : 'a', name);
+  await untilReady(corrected);
+  expect(corrected.machine.states).toMatchObject([{ name, root: { count: 1 } }]);
 });

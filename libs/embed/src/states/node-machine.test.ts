@@ -1,6 +1,7 @@
 import { encodeCommand, KvStateMachine } from '@quorate/kv';
-import { RaftNode, Replicated } from '@quorate/raft';
-import { nameOf } from '@quorate/raft/internals';
+import { logPage } from '@quorate/observe';
+import { RaftNode, readBackup, Replicated } from '@quorate/raft';
+import { checkStates, describeStateCommand, nameOf } from '@quorate/raft/internals';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { NodeMachine } from './node-machine.js';
 import {
@@ -93,6 +94,14 @@ describe('states beside the store', () => {
     expect(member.machine.store.keys.get('key')?.version).toBe(2);
   });
 
+  test.each(['', 'text', '{"a":1}'])('the bytes %j do not reach the log', async (text) => {
+    const { node } = await new Cluster('a').start('a');
+    await expect(node.propose(Buffer.from(text))).rejects.toMatchObject({
+      code: 'command-failed',
+      outcome: 'not-applied',
+    });
+  });
+
   test('a state survives a release without it', async () => {
     const cluster = new Cluster('a');
     const [before, after] = [new Stock(), new Stock()];
@@ -135,6 +144,46 @@ describe('states beside the store', () => {
     await expect(stock.add(1)).rejects.toMatchObject({ code: 'older-member' });
     await cluster.start('old');
     await eventually(async () => expect(await stock.add(1)).toBe(1));
+  });
+});
+
+describe('the tools', () => {
+  test('an entry of the log names its state and its actions', async () => {
+    const [cluster, stock] = [new Cluster('a'), new Stock()];
+    const member = await cluster.start('a', { stock });
+    await Promise.all([stock.add(1), stock.put('a', 1), stock.add(1)]);
+    await stock.drop('missing');
+    await stock.put('large', 1.5 * MIB);
+    await stock.put('x'.repeat(40_000), 1);
+    await set(member, 'key');
+    const { entries } = logPage(member.node, {}, describeStateCommand);
+    expect(entries.map(({ text }) => text).filter((text) => text?.startsWith('stock'))).toEqual([
+      'stock: initial state',
+      'stock: add (2 times), put',
+      'stock: actions that changed nothing',
+      'stock: part 1 of 2 of a large change',
+      'stock: put (part 2 of 2 of a large change)',
+      'stock: put, and maybe more',
+    ]);
+    expect(entries.at(-1)?.command?.key).toBe('key');
+  });
+
+  test('a backup holds the states and the store, can be checked, and founds a new cluster', async () => {
+    const [before, bookings, after] = [new Stock(), new Bookings(), new Stock()];
+    const member = await new Cluster('a').start('a', { stock: before, bookings });
+    await Promise.all([before.add(2), bookings.book(1), set(member, 'key')]);
+    await member.node.snapshot();
+
+    const [store, names] = [new KvStateMachine(), [] as unknown[]];
+    const check = checkStates(store.restore(), (name) => names.push(name));
+    await readBackup(member.node.exportSnapshot(), check);
+    expect([names, store.size]).toEqual([['bookings', 'stock'], 1]);
+
+    const cluster = new Cluster('a');
+    const source = member.node.exportSnapshot();
+    await RaftNode.restore({ ...(await cluster.optionsOf('a')), source });
+    const restored = await cluster.start('a', { stock: after });
+    expect([await after.add(1), restored.machine.store.size]).toEqual([3, 1]);
   });
 });
 

@@ -84,7 +84,9 @@ export class NodeMachine implements StateMachine<NodeResult> {
   }
 
   apply(command: Command): NodeResult {
-    return this.#states.apply(command) ?? this.store.apply(command);
+    const result = this.#states.apply(command);
+    if (result === 'full') this.store.counts.quotaRefusals++;
+    return result ?? this.store.apply(command);
   }
 
   snapshot(): Iterable<Uint8Array> {

@@ -7,29 +7,34 @@ import { preview } from './preview.js';
 
 const DEFAULT_LIMIT = 100;
 
+/** Describes a command of a named state. The playground has none, and does not load their code. */
+type DescribeState = (command: Uint8Array) => string | null;
+
 /** The entries of a node's log, committed or not. Without `from`, the latest ones. */
 export function logPage(
   { log, status }: Pick<RaftNode<unknown>, 'log' | 'status'>,
   { from, limit = DEFAULT_LIMIT }: { readonly from?: number; readonly limit?: number },
+  describeState?: DescribeState,
 ): LogPage {
   const { firstIndex, lastIndex, commitIndex } = status;
   const latest = Math.max(0, lastIndex - limit + 1);
-  const entries = log.entries(from ?? latest, limit).map(logEntry);
+  const entries = log.entries(from ?? latest, limit).map((entry) => logEntry(entry, describeState));
   return { firstIndex, lastIndex, commitIndex, entries };
 }
 
 /** Converts a log entry for REST, and decodes its command. */
-export function logEntry(entry: LoggedEntry): LogEntry {
+export function logEntry(entry: LoggedEntry, describeState?: DescribeState): LogEntry {
   const { index, term, type, bytes, configuration } = entry;
-  const command = entry.command && decoded(entry.command);
+  const ofState = entry.command && (describeState?.(entry.command) ?? null);
+  const command = ofState === null ? entry.command && decoded(entry.command) : null;
+  const text = command === null ? ofState : describeCommand(command);
   return {
     index,
     term,
     type: type === 'noop' ? 'no-op' : type,
     bytes,
     command: command && keyOperation(command),
-    text:
-      configuration === null ? command && describeCommand(command) : describeMembers(configuration),
+    text: configuration === null ? text : describeMembers(configuration),
   };
 }
 

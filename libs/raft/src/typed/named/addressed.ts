@@ -14,6 +14,12 @@ export function addresseeOf(data: Uint8Array): { name: string; data: Uint8Array 
   return { name: String.fromCodePoint(...data.subarray(2, end)), data: data.subarray(end) };
 }
 
+/** Whether the bytes begin with the number of a version, as the commands of the store do. */
+export function isForStore(data: Uint8Array): boolean {
+  const first = data[0] ?? 0;
+  return first > 0 && first < 0x20;
+}
+
 /** Whether the bytes are a command of a state without a name. */
 export function isUnnamedCommand(data: Uint8Array): boolean {
   return data[0] === '{'.codePointAt(0);

@@ -18,7 +18,7 @@ import { connect, machineOf, reserve } from '../replicated.js';
 import { Proposer, type Route } from '../sending/proposer.js';
 import { TypedMachine } from '../typed-machine.js';
 import { TypedReplica } from '../typed-replica.js';
-import { addressed, addresseeOf, isUnnamedCommand, namedMark } from './addressed.js';
+import { addressed, addresseeOf, isForStore, isUnnamedCommand } from './addressed.js';
 import {
   isOfFormerCluster,
   movedElsewhere,
@@ -172,7 +172,7 @@ export class NamedStates {
   }
 
   checkProposal(command: Uint8Array): void {
-    if (command[0] === namedMark || isUnnamedCommand(command)) mustBeOwn(command);
+    if (!isForStore(command)) mustBeOwn(command);
     else if (this.former !== null) throw storeNotOpen();
   }
 

@@ -44,27 +44,30 @@ export class Parents {
 
   /**
    * Searches upwards for one of the reachable objects, and adds the way there to them. If there is no way, it returns the
-   * object and all that refer to it. Without recursion, because the way can be long.
+   * object and all that lead to it. The objects take turns, so that neither a long chain nor many parents hide a short way.
    */
   cutOff(start: object, reachable: Set<object>): Iterable<object> {
     if (reachable.has(start)) return [];
-    const visited = new Set([start]);
-    const way: (readonly [object, Iterator<object>])[] = [[start, this.of(start)]];
-    for (let last = way.at(-1); last !== undefined; last = way.at(-1)) {
-      const next = last[1].next();
-      if (next.done === true) way.pop();
-      else if (reachable.has(next.value)) {
-        for (const [object] of way) reachable.add(object);
+    const cameFrom = new Map<object, object | undefined>([[start, undefined]]);
+    const turns: (readonly [object, Iterator<object>])[] = [[start, this.of(start)]];
+    for (const turn of turns) {
+      const [child, parents] = turn;
+      const next = parents.next();
+      if (next.done === true) continue;
+      const parent = next.value;
+      if (reachable.has(parent)) {
+        for (let at: object | undefined = child; at; at = cameFrom.get(at)) reachable.add(at);
         return [];
-      } else if (!visited.has(next.value)) {
-        visited.add(next.value);
-        way.push([next.value, this.of(next.value)]);
       }
+      turns.push(turn);
+      if (cameFrom.has(parent)) continue;
+      cameFrom.set(parent, child);
+      turns.push([parent, this.of(parent)]);
     }
-    return visited;
+    return cameFrom.keys();
   }
 
-  private of(child: object): Iterator<object> {
+  of(child: object): Iterator<object> {
     const known = this.byChild.get(child);
     if (known instanceof Shared) return known.counts.keys();
     return (known === undefined ? [] : [known]).values();

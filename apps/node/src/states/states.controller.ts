@@ -1,0 +1,58 @@
+import { Controller, Get, Header, Param, Query } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { ReadQuery, StateLevel, StateList, StatePath, StateQuery } from '@quorate/contract';
+import { NodeMachine } from '@quorate/embed/internals';
+import { errorBody, HttpError } from '@quorate/http';
+import { KvService } from '@quorate/kv';
+import { clusterErrors } from '../http/api-errors.js';
+import { Endpoint } from '../http/endpoint.js';
+import { levelOf } from './state-level.js';
+
+@ApiTags('states')
+@Controller('states')
+export class StatesController {
+  constructor(
+    private readonly kv: KvService,
+    private readonly machine: NodeMachine,
+  ) {}
+
+  @Get()
+  @Endpoint({
+    summary: 'List the named states of applications',
+    role: 'reader',
+    answer: StateList,
+    errors: clusterErrors,
+  })
+  @Header('cache-control', 'no-store')
+  listStates(@Query({ schema: ReadQuery }) query: ReadQuery): Promise<StateList> {
+    const list = () => ({ items: this.machine.states.map(({ root: _, ...summary }) => summary) });
+    return this.kv.read(list, query);
+  }
+
+  @Get(':name')
+  @Endpoint({
+    summary: 'Read one value of a state, with a page of its children',
+    role: 'reader',
+    answer: StateLevel,
+    errors: [404, ...clusterErrors],
+  })
+  @Header('cache-control', 'no-store')
+  getState(
+    @Param({ schema: StatePath }) { name }: StatePath,
+    @Query({ schema: StateQuery }) query: StateQuery,
+  ): Promise<StateLevel> {
+    return this.kv.read(() => {
+      const state = this.machine.states.find((one) => one.name === name);
+      if (state === undefined) {
+        throw notFound(`There is no state '${name}'. A state begins with its first action.`);
+      }
+      const level = levelOf(state.root, query);
+      if (level === null) throw notFound(`The state '${name}' has nothing at '${query.path}'.`);
+      return { index: state.index, ...level };
+    }, query);
+  }
+}
+
+function notFound(message: string): HttpError {
+  return new HttpError(404, errorBody('state-not-found', message));
+}

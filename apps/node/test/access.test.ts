@@ -65,6 +65,8 @@ const neededRoles: Readonly<Record<string, Methods>> = {
   '/watch': { GET: 'reader' },
   '/get': { GET: 'reader', POST: 'reader' },
   '/set': { GET: 'writer', POST: 'writer' },
+  '/touch': { POST: 'writer' },
+  '/touch/*': { POST: 'writer' },
   '/remove': { GET: 'writer', POST: 'writer', DELETE: 'writer' },
   '/batch': { POST: 'reader' },
   '/txn': { POST: 'reader' },

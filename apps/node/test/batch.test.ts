@@ -67,11 +67,6 @@ describe('POST /batch', () => {
       set('a', { idempotencyKey: 'k', session: { id: 1, sequence: 1 } }),
       400,
     ],
-    [
-      'a session and a wide condition',
-      set('a', { ifMatch: '*', session: { id: 1, sequence: 1 } }),
-      400,
-    ],
   ])('refuses only the operation that has %s', async (_, wrong, status) => {
     expect(await statuses([set('before'), wrong, set('after')])).toEqual([200, status, 200]);
   });
@@ -95,6 +90,19 @@ describe('POST /batch', () => {
     expect(
       await statuses([set('c', { ifMatch: [1, index] }), set('none', { ifMatch: '*' })]),
     ).toEqual([200, 412]);
+  });
+
+  it('gives a key a new TTL, and writes it without losing that', async () => {
+    const touch = (key: string) => ({ type: 'touch', key, ttlMs: 600_000 }) as const;
+    await run([set('timed')]);
+    expect(await run([touch('timed'), touch('none')])).toMatchObject([
+      { existed: true },
+      { existed: false },
+    ]);
+    await run([set('timed', { keepTtl: true })]);
+    expect(await run([get('timed')])).toMatchObject([
+      { version: 2, ttlMs: expect.any(Number) as number },
+    ]);
   });
 
   it('passes the query on to each operation', async () => {

@@ -161,7 +161,7 @@ describe('a write with a condition', () => {
     expect(await (await leader.fetch('/kv/list')).text()).toBe('3');
   });
 
-  it('succeeds only once among many, even if the key must be read before the write', async () => {
+  it('succeeds only once among many, with a list of tags', async () => {
     const { index } = await written('/kv/race', '0');
     const headers = { 'if-match': `"${index}", "other"` };
     const tries = Array.from({ length: 20 }, (_, i) => put('/kv/race', `${i}`, headers));
@@ -169,12 +169,50 @@ describe('a write with a condition', () => {
     expect(statuses.toSorted()).toEqual([200, ...Array<number>(19).fill(412)]);
   });
 
-  it('is refused with 400 if the tag is invalid, or if it cannot be combined with an idempotency key', async () => {
+  it('is refused with 400 if the tag is invalid', async () => {
     const unquoted = await failure(put('/kv/odd', '', { 'if-match': '7' }), 400, 'bad-request');
     expect(unquoted.message).toMatch(/^If-Match: 7 /);
+  });
+
+  it.each([{ 'if-match': '*' }, { 'if-none-match': '"1", W/"2"' }])(
+    'lets 50 simultaneous writes with %j succeed',
+    async (headers) => {
+      await written('/kv/busy', '');
+      await Promise.all(Array.from({ length: 50 }, () => written('/kv/busy', '', headers)));
+    },
+  );
+
+  it('applies a write with If-Match: * and an idempotency key once', async () => {
+    await written('/kv/star-once', '1');
     const once = { 'if-match': '*', 'idempotency-key': 'star' };
-    const { message } = await failure(put('/kv/odd', '', once), 400, 'bad-request');
-    expect(message).toContain('Idempotency-Key');
+    const first = await written('/kv/star-once', '2', once);
+    expect(await written('/kv/star-once', '2', once)).toEqual(first);
+  });
+});
+
+describe('the lifetime of a key', () => {
+  const touch = (path: string, headers: Headers = {}) =>
+    follower.fetch(`/touch${path}`, { method: 'POST', headers });
+  const ttlOf = async (key: string) =>
+    Number((await follower.fetch(`/kv/${key}`)).headers.get('quorate-ttl-ms'));
+
+  it('is replaced by a touch, and kept by a write with keepTtl', async () => {
+    const { index } = await written('/kv/a/life?ttlMs=600000', '1');
+    for (const path of ['/a/life?ttlMs=9000000', '?key=a/life&ttlMs=9000000']) {
+      expect(await success(touch(path, ifMatch(index)))).toMatchObject({ existed: true });
+    }
+    await written('/kv/a/life?keepTtl=true', '2');
+    expect(await ttlOf('a/life')).toBeGreaterThan(600_000);
+    await failure(touch('/a/life?ttlMs=1', ifMatch(index)), 412, 'condition-failed');
+    await written('/kv/a/life?keepTtl=false', '3');
+    expect(await ttlOf('a/life')).toBe(0);
+  });
+
+  it('must be named by a touch, which creates no key', async () => {
+    expect(await success(touch('/nothing?ttlMs=600000'))).toMatchObject({ existed: false });
+    await failure(follower.fetch('/kv/nothing'), 404, 'key-not-found');
+    await failure(touch('/nothing'), 400, 'bad-request');
+    await failure(touch('/nothing?ttlMs=1&lease=1'), 400, 'bad-request');
   });
 });
 

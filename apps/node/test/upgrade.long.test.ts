@@ -51,6 +51,8 @@ const newRequests: readonly [string, object?][] = [
   ['POST /txn', increment],
   ['PUT /kv/new?ttlMs=1000'],
   ['PUT /kv/new?lease=1'],
+  ['PUT /kv/new?keepTtl=true'],
+  ['POST /touch/new?ttlMs=1000'],
   ['DELETE /kv/new?lock=job&token=1'],
   ['DELETE /kv?prefix=new&lock=job&token=1'],
   ['POST /leases?ttlMs=1000', {}],
@@ -74,7 +76,7 @@ async function expectRefusals(upgraded: readonly NodeProcess[], older: readonly 
   for (const node of upgraded) {
     const results = await batch(node, [
       { type: 'txn', ...increment },
-      { type: 'set', key: 'plain', value: '' },
+      { type: 'set', key: 'plain', value: '', ifNoneMatch: [1, 2] },
     ]);
     expect(results).toMatchObject([
       { error: { code: 'older-member' } },

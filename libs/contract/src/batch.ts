@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ErrorBody } from './error.js';
 import { ConditionFailed, FoundValue, KeyValue, Removed, Written } from './kv.js';
-import { Lifetime } from './leases.js';
+import { Lifetime, WrittenLifetime } from './leases.js';
 import { Fence } from './locks.js';
 import { Counter, maxCounter } from './numbers.js';
 import { wholeNumber } from './parameters.js';
@@ -37,12 +37,20 @@ export const BatchOperation = z.discriminatedUnion('type', [
     value: z.string(),
     /** Default `utf8`. */
     encoding: KeyValue.shape.encoding.optional(),
-    ...Lifetime.shape,
+    ...WrittenLifetime.shape,
     ...onWrite,
   }),
   z.strictObject({ type: z.literal('remove'), ...onKey, ...onWrite }),
 ]);
 export type BatchOperation = z.infer<typeof BatchOperation>;
+
+export const BatchTouch = z.strictObject({
+  type: z.literal('touch'),
+  ...onKey,
+  ...Lifetime.shape,
+  ...onWrite,
+});
+export type BatchTouch = z.infer<typeof BatchTouch>;
 
 export const BatchTxn = TxnRequest.extend({ type: z.literal('txn'), ...appliedOnce });
 export type BatchTxn = z.infer<typeof BatchTxn>;
@@ -50,7 +58,7 @@ export type BatchTxn = z.infer<typeof BatchTxn>;
 /** `POST /batch`: independent operations. Each succeeds or fails by itself, in no particular order. */
 export const BatchRequest = z.strictObject({
   operations: z
-    .array(z.discriminatedUnion('type', [...BatchOperation.options, BatchTxn]))
+    .array(z.discriminatedUnion('type', [...BatchOperation.options, BatchTouch, BatchTxn]))
     .max(maxBatchOperations),
 });
 export type BatchRequest = z.infer<typeof BatchRequest>;

@@ -22,6 +22,10 @@ export type Written = z.infer<typeof Written>;
 export const Removed = Written.extend({ existed: z.boolean() });
 export type Removed = z.infer<typeof Removed>;
 
+/** `POST /touch/{key}`. A key that did not exist was not created. */
+export const Touched = Written.extend({ existed: z.boolean() });
+export type Touched = z.infer<typeof Touched>;
+
 /** One key of a listing. A value that is not valid UTF-8 is encoded in base64. */
 export const KeyValue = z.object({
   key: z.string(),
@@ -75,7 +79,7 @@ export type KeyTree = z.infer<typeof KeyTree>;
 
 /**
  * `GET /kv?contains=&prefix=&after=&limit=`: the keys that contain a text. A page can be empty although
- * `next` is set, because one request searches a limited number of keys.
+ * `next` is set, because one request searches a limited number of keys. `keysOnly=true` gives all keys in this form.
  */
 export const KeySearch = z.object({
   items: z.array(z.object({ key: z.string(), bytes: z.number().int(), index: z.number().int() })),

@@ -20,6 +20,13 @@ export const Lifetime = z.object({
 });
 export type Lifetime = z.infer<typeof Lifetime>;
 
+/** The lifetime of a key whose value is written. */
+export const WrittenLifetime = Lifetime.extend({
+  /** A key that exists keeps its TTL or lease. `ttlMs` and `lease` then apply only to a new key. */
+  keepTtl: z.boolean().optional(),
+});
+export type WrittenLifetime = z.infer<typeof WrittenLifetime>;
+
 /** Answer of `POST /leases` and of a renewal. The lease lasts at least `ttlMs` from when the request was sent. */
 export const LeaseGranted = Written.extend({
   id: Counter,

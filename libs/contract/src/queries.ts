@@ -41,9 +41,16 @@ const changing = {
   ...forwarded,
 };
 
-const setting = {
+const lifetime = {
   ttlMs: wholeNumber(1, maxTtlMs).exactOptional().describe('The key expires after this time.'),
   lease: counter.exactOptional().describe('Instead of `ttlMs`: the key ends with this lease.'),
+};
+
+const setting = {
+  ...lifetime,
+  keepTtl: trueOrFalse()
+    .exactOptional()
+    .describe('A key that exists keeps its TTL or lease. Only a new one gets `ttlMs` or `lease`.'),
   ...changing,
 };
 
@@ -71,12 +78,21 @@ export type DeleteQuery = z.infer<typeof DeleteQuery>;
 export const WriteKeyQuery = parameters({ key, ...setting });
 export type WriteKeyQuery = z.infer<typeof WriteKeyQuery>;
 
+/** `POST /touch/{key}` */
+export const TouchQuery = parameters({ ...lifetime, ...changing });
+export type TouchQuery = z.infer<typeof TouchQuery>;
+
+/** `POST /touch` */
+export const TouchKeyQuery = parameters({ key, ...TouchQuery.shape });
+export type TouchKeyQuery = z.infer<typeof TouchKeyQuery>;
+
 const listing = {
   prefix,
   after: text().exactOptional().describe('`next` of the previous page.'),
   limit: wholeNumber(1, 1000).exactOptional().describe('Maximum number of items. Default 100.'),
   delimiter: text('is empty').min(1).exactOptional().describe('Groups the keys like folders.'),
   contains: text().exactOptional().describe('Searches for the keys that contain this text.'),
+  keysOnly: trueOrFalse().exactOptional().describe('Returns sizes instead of values.'),
   count: trueOrFalse().exactOptional().describe('Returns only the number of keys.'),
 };
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { FoundValue, KeyValue, Written } from './kv.js';
-import { Lifetime } from './leases.js';
+import { Lifetime, WrittenLifetime } from './leases.js';
 import { Fence } from './locks.js';
 import { Counter } from './numbers.js';
 
@@ -21,16 +21,20 @@ export const TxnCondition = z.union(
     z.strictObject({ key, index: Counter }),
     z.strictObject({ key, exists: z.boolean() }),
     z.strictObject({ key, ...value }),
+    /** The value is a whole decimal number, and not below this one. */
+    z.strictObject({ key, atLeast: z.int() }),
     Fence,
   ],
-  { error: 'expected {key, index}, {key, exists}, {key, value} or {lock, token}' },
+  { error: 'expected {key, index}, {key, exists}, {key, value}, {key, atLeast} or {lock, token}' },
 );
 export type TxnCondition = z.infer<typeof TxnCondition>;
 
 export const TxnOperation = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('get'), key }),
-  z.strictObject({ type: z.literal('set'), key, ...value, ...Lifetime.shape }),
+  z.strictObject({ type: z.literal('set'), key, ...value, ...WrittenLifetime.shape }),
   z.strictObject({ type: z.literal('remove'), key }),
+  /** Gives a key that exists a new `ttlMs` or `lease`. Its value, index and version stay. */
+  z.strictObject({ type: z.literal('touch'), key, ...Lifetime.shape }),
   /** Adds `by` (default 1) to a decimal number. A missing key counts as 0, and only then gets `ttlMs` or `lease`. */
   z.strictObject({ type: z.literal('increment'), key, by: z.int().optional(), ...Lifetime.shape }),
 ]);
@@ -50,6 +54,7 @@ export const TxnResult = z.discriminatedUnion('type', [
   z.object({ type: z.literal('get'), found: FoundValue.nullable() }),
   z.object({ type: z.literal('set') }),
   z.object({ type: z.literal('remove'), existed: z.boolean() }),
+  z.object({ type: z.literal('touch'), existed: z.boolean() }),
   z.object({ type: z.literal('increment'), value: z.int() }),
 ]);
 export type TxnResult = z.infer<typeof TxnResult>;

@@ -46,6 +46,8 @@ function resultLine({ type, found, existed, value }: OperationResult): string {
       return 'written';
     case 'remove':
       return existed ? 'removed' : 'the key did not exist';
+    case 'touch':
+      return existed ? 'touched' : 'the key does not exist';
     case 'increment':
       return String(value);
   }

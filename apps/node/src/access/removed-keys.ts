@@ -1,8 +1,8 @@
-import type { BatchOperation, BatchTxn } from '@quorate/contract';
+import type { BatchRequest } from '@quorate/contract';
 import type { Outcome } from '@quorate/kv';
 
 /** The keys that an operation has removed. If its outcome is unknown, those that it may have removed. */
-export function removedKeys(operation: BatchOperation | BatchTxn, outcome: Outcome): string[] {
+export function removedKeys(operation: BatchRequest['operations'][number], outcome: Outcome): string[] {
   if (operation.type !== 'remove' && operation.type !== 'txn') return [];
   const isUnknown = 'error' in outcome && outcome.error.outcome === 'unknown';
   if (operation.type === 'remove') return isUnknown || hasRemoved(outcome) ? [operation.key] : [];
@@ -13,7 +13,7 @@ export function removedKeys(operation: BatchOperation | BatchTxn, outcome: Outco
   }
   if (!('succeeded' in outcome)) return [];
   return (outcome.succeeded ? then : otherwise)
-    .filter((_step, i) => hasRemoved(outcome.results[i] ?? {}))
+    .filter(({ type }, i) => type === 'remove' && hasRemoved(outcome.results[i] ?? {}))
     .map(({ key }) => key);
 }
 

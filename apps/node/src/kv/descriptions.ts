@@ -6,6 +6,8 @@ import { describeHeaders } from '../http/endpoint.js';
 
 // What the routes of keys have in common in the OpenAPI document.
 
+export const keyInPath = { name: '*', description: '1 to 1024 bytes of UTF-8. It can contain slashes.' };
+
 const tag = '(W/)?"[0-9]+"';
 const tags = { type: 'string', pattern: `^(\\*|${tag}( *, *${tag})*)$` };
 
@@ -90,7 +92,7 @@ export const listings = { KeyList, KeyTree, KeySearch, KeyCount };
 export const keysOrValue = ApiResponse({
   status: 200,
   description:
-    'A `KeyList`; with `delimiter` a `KeyTree`, with `contains` a `KeySearch`, with `count` a `KeyCount`, with `key` the value.',
+    'A `KeyList`; with `delimiter` a `KeyTree`, with `contains` or `keysOnly` a `KeySearch`, with `count` a `KeyCount`, with `key` the value.',
   content: {
     'application/json': {
       schema: {

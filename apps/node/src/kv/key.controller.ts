@@ -4,12 +4,12 @@ import { DeleteQuery, PutQuery, ReadQuery, Removed, Written } from '@quorate/con
 import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { Endpoint } from '../http/endpoint.js';
-import { ApiRead, ApiWrite, storedValue } from './descriptions.js';
+import { ApiRead, ApiWrite, keyInPath, storedValue } from './descriptions.js';
 import { sendValue, Value, valueBody } from './value.js';
 
 /** One key. `*` is everything after `/kv/`, decoded. */
 @ApiTags('keys')
-@ApiParam({ name: '*', description: '1 to 1024 bytes of UTF-8. It can contain slashes.' })
+@ApiParam(keyInPath)
 @Controller('kv')
 export class KeyController {
   constructor(private readonly kv: KvService) {}

@@ -8,6 +8,7 @@ import { RaftService } from '@quorate/nest';
 import { CONFIG } from '../config/config.module.js';
 import { LargeAnswers } from '../http/large-answers.js';
 import { KvController } from './kv.controller.js';
+import { TouchController } from './touch.controller.js';
 import { TraceModule } from '../trace/trace.module.js';
 
 /** The state machine of the store, without its REST interface. */
@@ -34,7 +35,7 @@ const largeAnswers = {
 /** The REST interface of the store. */
 @Module({
   imports: [KvStateModule, TraceModule],
-  controllers: [KeyController, KvController, FormsController],
+  controllers: [TouchController, KeyController, KvController, FormsController],
   providers: [service, largeAnswers],
   exports: [KvService, LargeAnswers],
 })

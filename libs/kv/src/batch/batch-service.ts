@@ -1,6 +1,7 @@
 import {
   type BatchFailure,
   type BatchOperation,
+  type BatchTouch,
   type BatchTxn,
   maxBatchBytes,
   type SessionOpened,
@@ -21,7 +22,8 @@ import { noRoom, type Outcome } from './batch-answer.js';
 const SESSION_TTL_MS = 30_000;
 
 type Get = Extract<BatchOperation, { type: 'get' }>;
-type Write = Exclude<BatchOperation, Get> | BatchTxn;
+type KeyWrite = Exclude<BatchOperation, Get> | BatchTouch;
+type Write = KeyWrite | BatchTxn;
 
 /** Many operations in one request. Each write is a log entry of its own, as if it had come alone. */
 export class BatchService {
@@ -104,9 +106,8 @@ export class BatchService {
           checkWriter();
           const key = wellFormed('key', write.key);
           const options = { session, ...writeOptions(queryOf(write, forward), headersOf(write)) };
-          return await (write.type === 'set'
-            ? this.kv.set(key, valueOf(write), options)
-            : this.kv.remove(key, options));
+          if (write.type === 'set') return await this.kv.set(key, valueOf(write), options);
+          return await this.kv[write.type](key, options);
         } catch (error) {
           return failureOf(error);
         }
@@ -143,13 +144,14 @@ function outcomeOfGet(get: Get, stored: StoredValue | undefined): Outcome {
 }
 
 /** The parameters that the write would have alone. */
-function queryOf(write: Exclude<BatchOperation, Get>, forward: boolean) {
-  const { ttlMs, lease } = write.type === 'set' ? write : {};
-  return { forward, ttlMs, lease, lock: write.fence?.lock, token: write.fence?.token };
+function queryOf(write: KeyWrite, forward: boolean) {
+  const { ttlMs, lease } = write.type === 'remove' ? {} : write;
+  const keepTtl = write.type === 'set' && write.keepTtl;
+  return { forward, ttlMs, lease, keepTtl, lock: write.fence?.lock, token: write.fence?.token };
 }
 
 /** The headers that the operation would have alone, so that both are checked by the same code. */
-function headersOf(operation: BatchOperation): RequestHeaders {
+function headersOf(operation: Get | KeyWrite): RequestHeaders {
   return {
     'if-match': tagList(operation.ifMatch),
     'if-none-match': tagList(operation.ifNoneMatch),

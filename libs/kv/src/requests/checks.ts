@@ -29,6 +29,14 @@ export function checkLifetime({ ttlMs, lease }: Lifetime): void {
   }
 }
 
+/** A `ttlMs` that was lost on its way must not make the key stay for ever. */
+export function checkNewLifetime(lifetime: Lifetime): void {
+  checkLifetime(lifetime);
+  if ((lifetime.ttlMs ?? lifetime.lease) === undefined) {
+    throw badRequest('A touch needs ttlMs or lease. To make a key stay, write it without them.');
+  }
+}
+
 export interface JsonValue {
   readonly value: string;
   readonly encoding?: 'utf8' | 'base64' | undefined;

@@ -1,5 +1,6 @@
 import { badRequest } from '@quorate/http';
-import type { Condition } from '../store/kv-command.js';
+import { isMet } from '../store/condition.js';
+import type { Condition, Tags } from '../store/json-command.js';
 
 /** The headers of a request for a key. */
 export interface RequestHeaders {
@@ -7,15 +8,6 @@ export interface RequestHeaders {
   readonly 'if-none-match'?: string | undefined;
   readonly 'idempotency-key'?: string | string[] | undefined;
   readonly 'quorate-trace'?: string | string[] | undefined;
-}
-
-/** Checks a condition against the index of the entry that last wrote the key; null if the key does not exist. */
-export type Precondition = (found: number | null) => boolean;
-
-interface EntityTag {
-  readonly isWeak: boolean;
-  /** The text between the quotes. In this server's tags, it is the index. */
-  readonly text: string;
 }
 
 const tagPattern = /^\s*(W\/)?"([\x21\x23-\x7e\x80-\xff]*)"\s*$/;
@@ -26,49 +18,36 @@ export function etagOf(index: number): string {
 }
 
 /**
- * Reads `If-Match` and `If-None-Match` of a write (RFC 9110). Returns a `Condition` if the state machine can check
- * it when it applies the entry. For a `Precondition`, the key must be read before the write.
+ * Reads `If-Match` and `If-None-Match` of a write (RFC 9110). Uses the form with one index where it can, because every
+ * program can apply that.
  * @throws HttpError 400 for an invalid list of entity tags
  */
-export function preconditionOf(headers: RequestHeaders): Condition | Precondition | undefined {
+export function conditionOf(headers: RequestHeaders): Condition | undefined {
   const match = tagsIn(headers, 'if-match');
   const noneMatch = tagsIn(headers, 'if-none-match');
-  if (match === undefined && noneMatch === undefined) return undefined;
-  if (match === undefined && noneMatch === '*') return { index: null };
-  if (noneMatch === undefined && match !== '*' && match?.length === 1) {
-    const [{ isWeak, text }] = match as [EntityTag];
-    if (!isWeak && indexPattern.test(text)) return { index: Number(text) };
+  if (match === undefined && (noneMatch === undefined || noneMatch === '*')) {
+    return noneMatch && { index: null };
   }
-  return (found) =>
-    (match === undefined || matches(match, found, false)) &&
-    (noneMatch === undefined || !matches(noneMatch, found, true));
+  const [index, another] = match === '*' ? [] : (match ?? []);
+  const isOneIndex = index !== undefined && another === undefined && noneMatch === undefined;
+  return isOneIndex ? { index } : { match, noneMatch };
 }
 
 /** Whether `If-Match` of a read contains the current tag. An invalid header counts as none, as in earlier versions. */
 export function isExpected(headers: RequestHeaders, index: number): boolean {
-  const tags = parseTags(headers['if-match'] ?? '*');
-  return tags === null || matches(tags, index, false);
+  const match = parseTags(headers['if-match'] ?? '*', false);
+  return match === null || isMet({ match }, index);
 }
 
 /** Whether `If-None-Match` of a read contains the current tag, so that the answer is 304. */
 export function isKnown(headers: RequestHeaders, index: number): boolean {
-  const tags = tagsIn(headers, 'if-none-match');
-  return tags !== undefined && matches(tags, index, true);
+  return !isMet({ noneMatch: tagsIn(headers, 'if-none-match') }, index);
 }
 
-function matches(tags: readonly EntityTag[] | '*', found: number | null, weakly: boolean): boolean {
-  if (found === null) return false;
-  if (tags === '*') return true;
-  return tags.some(({ isWeak, text }) => text === String(found) && (weakly || !isWeak));
-}
-
-function tagsIn(
-  headers: RequestHeaders,
-  name: 'if-match' | 'if-none-match',
-): readonly EntityTag[] | '*' | undefined {
+function tagsIn(headers: RequestHeaders, name: 'if-match' | 'if-none-match'): Tags | undefined {
   const header = headers[name];
   if (header === undefined) return undefined;
-  const tags = parseTags(header);
+  const tags = parseTags(header, name === 'if-none-match');
   if (tags !== null) return tags;
   const title = name === 'if-match' ? 'If-Match' : 'If-None-Match';
   throw badRequest(
@@ -76,14 +55,15 @@ function tagsIn(
   );
 }
 
-/** null if the header is invalid. */
-function parseTags(header: string): readonly EntityTag[] | '*' | null {
+/** Leaves out the tags that can never match. null if the header is invalid. */
+function parseTags(header: string, takesWeakTags: boolean): Tags | null {
   if (header.trim() === '*') return '*';
-  const tags: EntityTag[] = [];
+  const indexes: number[] = [];
   for (const tag of header.split(',')) {
     const [, weak, text] = tagPattern.exec(tag) ?? [];
     if (text === undefined) return null;
-    tags.push({ isWeak: weak !== undefined, text });
+    const canMatch = indexPattern.test(text) && (takesWeakTags || weak === undefined);
+    if (canMatch) indexes.push(Number(text));
   }
-  return tags;
+  return indexes;
 }

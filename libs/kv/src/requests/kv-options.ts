@@ -1,30 +1,31 @@
-import type { Fence, Lifetime } from '@quorate/contract';
+import type { Fence, WrittenLifetime } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import { checkLockName } from './checks.js';
-import { preconditionOf, type RequestHeaders } from './entity-tags.js';
+import { conditionOf, type RequestHeaders } from './entity-tags.js';
 import type { RequestOptions, WriteOptions } from './kv-service.js';
 
 const MAX_TRACE = 64;
 const MAX_IDEMPOTENCY_KEY = 255;
 
-interface WriteParameters extends RequestOptions, Lifetime {
+interface WriteParameters extends RequestOptions, WrittenLifetime {
   readonly lock?: string | undefined;
   readonly token?: number | undefined;
 }
 
 /** Reads the parameters, and the headers `Idempotency-Key`, `Quorate-Trace`, `If-Match` and `If-None-Match`. */
 export function writeOptions(query: WriteParameters, headers: RequestHeaders): WriteOptions {
-  const { forward, ttlMs, lease } = query;
+  const { forward, ttlMs, lease, keepTtl } = query;
   const { 'idempotency-key': key, 'quorate-trace': trace } = headers;
   return {
     forward,
     ttlMs,
     lease,
+    keepTtl,
     fence: fenceOf(query),
     // Node.js joins several headers with this name to one string.
     key: typeof key === 'string' ? checkedKey(key) : undefined,
     trace: typeof trace === 'string' ? checkedTrace(trace) : undefined,
-    condition: preconditionOf(headers),
+    condition: conditionOf(headers),
   };
 }
 

@@ -5,27 +5,23 @@ import {
   type KeySearch,
   type KeysQuery,
   type KeyTree,
-  type Lifetime,
   type PrefixRemoved,
   type Removed,
   type RemoveKeysQuery,
+  type Touched,
   type TxnRequest,
   type Written,
+  type WrittenLifetime,
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
-import type { Precondition } from './entity-tags.js';
-import { checkKey, checkLength, checkLifetime, checkValue } from './checks.js';
+import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { refusalError } from './refusals.js';
 import { txnCommand } from './txn-command.js';
-import {
-  type Condition,
-  coordination,
-  encodeCommand,
-  type KvCommand,
-  needsCoordination,
-} from '../store/kv-command.js';
+import { isMet } from '../store/condition.js';
+import type { Condition } from '../store/json-command.js';
+import { encodeCommand, featureOf, keyUpdates, type KvCommand } from '../store/kv-command.js';
 import type {
   ConditionMissed,
   KeyChanged,
@@ -57,7 +53,7 @@ export interface RequestOptions {
   readonly forward: boolean;
 }
 
-export interface WriteOptions extends RequestOptions, Lifetime {
+export interface WriteOptions extends RequestOptions, WrittenLifetime {
   /** Idempotency key: repeated requests with the same key are applied once. */
   readonly key?: string | undefined;
   /** Instead of `key`: repeated requests with the same number in this session are applied once. */
@@ -65,7 +61,7 @@ export interface WriteOptions extends RequestOptions, Lifetime {
   /** Name of the write in the trace. */
   readonly trace?: string | undefined;
   /** Nothing is changed unless this condition is true. */
-  readonly condition?: Condition | Precondition | undefined;
+  readonly condition?: Condition | undefined;
   /** Nothing is changed unless this grant holds its lock. */
   readonly fence?: Fence | undefined;
 }
@@ -101,9 +97,20 @@ export class KvService {
     checkValue(value);
     checkLifetime(options);
     const { ttlMs, lease, fence } = options;
-    const command: KeyCommand = { type: 'set', key, value, ttlMs, lease, fence };
+    const keepTtl = options.keepTtl || undefined;
+    const command: KeyCommand = { type: 'set', key, value, ttlMs, lease, keepTtl, fence };
     const { index, term } = await this.change(command, options);
     return { index, term };
+  }
+
+  /** Gives a key a new TTL or lease. Succeeds even if the key does not exist, and never creates it. */
+  async touch(key: string, options: WriteOptions): Promise<Touched> {
+    checkKey(key);
+    checkNewLifetime(options);
+    const { ttlMs, lease, fence } = options;
+    const command: KeyCommand = { type: 'touch', key, ttlMs, lease, fence };
+    const { index, term, result } = await this.change(command, options);
+    return { index, term, existed: result.existed };
   }
 
   /** Succeeds even if the key does not exist. */
@@ -188,7 +195,8 @@ export class KvService {
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
   find(query: KeysQuery): Promise<Listing> {
-    const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter, contains } = query;
+    const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter } = query;
+    const contains = query.contains ?? (query.keysOnly === true ? '' : undefined);
     if (query.count === true) return this.count(prefix, query);
     const range = { prefix, after, limit };
     const list = () => {
@@ -242,9 +250,11 @@ export class KvService {
   private change(command: KeyCommand, options: WriteOptions): Promise<Proposed<KeyChanged>> {
     const { condition } = options;
     if (condition === undefined) return this.propose(command, options);
-    return typeof condition === 'function'
-      ? this.changeAfterRead(condition, command, options)
-      : this.changeIf(condition, command, options);
+    // Each attempt after a read is another command, but a key or sequence number can only be used for one.
+    const isAppliedOnce = options.key !== undefined || options.session !== undefined;
+    return 'index' in condition || isAppliedOnce || this.raft.node.features.has(keyUpdates)
+      ? this.changeIf(condition, command, options)
+      : this.changeAfterRead(condition, command, options);
   }
 
   private async changeIf(
@@ -257,24 +267,21 @@ export class KvService {
     return change;
   }
 
-  /** Reads the key, and writes on condition that it has not changed since. Repeats both if it has. */
+  /**
+   * For a cluster with older members, which can only compare one index. Reads the key, and writes on condition that it has
+   * not changed since. Repeats both if it has.
+   */
   private async changeAfterRead(
-    holds: Precondition,
+    condition: Condition,
     command: KeyCommand,
     options: WriteOptions,
   ): Promise<Proposed<KeyChanged>> {
     const { key } = command;
-    if (options.key !== undefined || options.session !== undefined) {
-      // Each attempt is another command, but a key or sequence number can only be used for one.
-      throw badRequest(
-        'With an Idempotency-Key or a session, the condition must be If-Match with one index, or If-None-Match: *.',
-      );
-    }
     const { forward } = options;
     const index = () => this.machine.keys.get(key)?.index ?? null;
     let found = await this.raft.node.read(index, { forward, consistency: 'linearizable' });
     for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
-      if (!holds(found)) throw conditionFailed(key, found);
+      if (!isMet(condition, found)) throw conditionFailed(key, found);
       const change = await this.tryChange({ ...command, condition: { index: found } }, options);
       if (!('found' in change)) return change;
       ({ found } = change);
@@ -300,19 +307,20 @@ export class KvService {
     { forward, key, session, trace }: WriteOptions,
   ): Promise<Proposed<Result>> {
     const data = encodeCommand(command);
+    const feature = featureOf(data);
     const propose = (placed?: ProposeOptions['placed']) => {
       const options = { forward, key, session, placed };
-      return needsCoordination(data)
-        ? this.coordinate(data, options)
-        : this.raft.node.propose(data, options);
+      return feature === null
+        ? this.raft.node.propose(data, options)
+        : this.proposeWith(feature, data, options);
     };
     const proposed = trace === undefined ? propose() : this.trace.traceWrite(trace, propose);
     return proposed.then(unlessRefused) as Promise<Proposed<Result>>;
   }
 
-  private async coordinate(data: Uint8Array, options: ProposeOptions): Promise<Proposed<KvResult>> {
+  private async proposeWith(feature: string, data: Uint8Array, options: ProposeOptions): Promise<Proposed<KvResult>> {
     const { node } = this.raft;
-    if (!node.features.has(coordination)) await node.features.require(coordination, options);
+    if (!node.features.has(feature)) await node.features.require(feature, options);
     return node.propose(data, options);
   }
 }

@@ -10,6 +10,7 @@ import {
   checkKey,
   checkLifetime,
   checkLockName,
+  checkNewLifetime,
   checkValue,
   tooLarge,
   valueOf,
@@ -40,14 +41,19 @@ function checkOf(condition: TxnCondition): Check {
   if ('lock' in condition) return { type: 'fence', ...condition };
   if ('index' in condition) return { type: 'index', ...condition };
   if ('exists' in condition) return { type: 'exists', ...condition };
+  if ('atLeast' in condition) return { type: 'at-least', ...condition };
   return { type: 'value', key: condition.key, value: valueOf(condition) };
 }
 
 function operationOf(operation: TxnOperation): Operation {
   if (operation.type === 'get' || operation.type === 'remove') return operation;
+  if (operation.type === 'touch') {
+    checkNewLifetime(operation);
+    return operation;
+  }
   checkLifetime(operation);
   const { key, ttlMs, lease } = operation;
   return operation.type === 'set'
-    ? { type: 'set', key, value: valueOf(operation), ttlMs, lease }
+    ? { type: 'set', key, value: valueOf(operation), ttlMs, lease, keepTtl: operation.keepTtl || undefined }
     : { type: 'increment', key, by: operation.by ?? 1, ttlMs, lease };
 }

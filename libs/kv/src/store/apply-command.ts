@@ -1,15 +1,18 @@
+import { isMet } from './condition.js';
 import { LEASE_COST } from './costs.js';
 import type { CommandOf, KvCommand } from './kv-command.js';
 import { type KvResult, refusal } from './kv-result.js';
 import { listKeys } from './queries/list-keys.js';
 import type { Store } from './store.js';
-import { transact } from './transaction.js';
+import { runAlone, transact } from './transaction.js';
 
 /** Applies the command of the entry at `index`. */
 export function applyCommand(store: Store, command: KvCommand, index: number): KvResult {
   switch (command.type) {
     case 'set':
       return failedGuard(store, command) ?? set(store, command, index);
+    case 'touch':
+      return failedGuard(store, command) ?? runAlone(store, command, index);
     case 'remove':
       return failedGuard(store, command) ?? { existed: store.remove(command.key, 'remove') };
     case 'remove-prefix':
@@ -38,16 +41,17 @@ export function applyCommand(store: Store, command: KvCommand, index: number): K
 
 function failedGuard(
   { keys, locks }: Store,
-  command: CommandOf<'set' | 'remove' | 'remove-prefix'>,
+  command: CommandOf<'set' | 'touch' | 'remove' | 'remove-prefix'>,
 ): KvResult | null {
   const { fence } = command;
   if (fence !== undefined && !locks.holds(fence)) return refusal('lock-lost', fence.lock);
   if (command.type === 'remove-prefix' || command.condition === undefined) return null;
   const found = keys.get(command.key)?.index ?? null;
-  return found === command.condition.index ? null : { found };
+  return isMet(command.condition, found) ? null : { found };
 }
 
 function set(store: Store, command: CommandOf<'set'>, index: number): KvResult {
+  if (command.keepTtl === true) return runAlone(store, command, index);
   const { key, value, lease } = command;
   if (lease !== undefined) {
     const refused = store.leases.refusalOfKeys(lease, store.leases.leaseOf(key) === lease ? 0 : 1);

@@ -1,15 +1,22 @@
 import { expect } from 'vitest';
 import { fc, test } from '../../../../vitest.properties.js';
-import { decodeCommand, encodeCommand, type KvCommand, KvCommandError } from './kv-command.js';
+import { decodeCommand, encodeCommand, featureOf, type KvCommand, KvCommandError } from './kv-command.js';
 
 // Only text that UTF-8 can encode: a request cannot contain anything else.
 const key = fc.string({ unit: 'binary' });
 const value = fc.uint8Array();
 
 const index = fc.integer({ min: 1, max: 2 ** 48 - 1 });
-const condition = fc.option(fc.record({ index: fc.option(index) }), { nil: undefined });
+const tags = fc.oneof(fc.constant(undefined), fc.constant('*' as const), fc.array(index));
+const condition = fc.oneof(
+  fc.constant(undefined),
+  fc.record({ index: fc.option(index) }),
+  fc.record({ match: tags, noneMatch: tags }),
+);
+const keepTtl = fc.constantFrom(true as const, undefined);
 const command: fc.Arbitrary<KvCommand> = fc.oneof(
-  fc.record({ type: fc.constant('set' as const), key, value, condition }),
+  fc.record({ type: fc.constant('set' as const), key, value, keepTtl, condition }),
+  fc.record({ type: fc.constant('touch' as const), key, ttlMs: index, condition }),
   fc.record({ type: fc.constant('remove' as const), key, condition }),
   fc.record({ type: fc.constant('remove-prefix' as const), prefix: key, limit: index }),
 );
@@ -70,3 +77,21 @@ test.each(['', 'null', '{"type":"later"}', '{"type":"remove","key":"k","later":1
     expect(() => decodeCommand(Buffer.from(`\u0003${json}`))).toThrow(KvCommandError);
   },
 );
+
+const set = { type: 'set', key: 'k', value: Buffer.from('v') } as const;
+const touch = { type: 'touch', key: 'k', ttlMs: 1 } as const;
+const txn = { type: 'txn' as const, checks: [], success: [set], failure: [] };
+
+test.each<[string | null, KvCommand]>([
+  [null, { ...set, condition: { index: 7 } }],
+  ['coordination', { ...set, ttlMs: 1, condition: { index: null } }],
+  ['coordination', txn],
+  ['key-updates', touch],
+  ['key-updates', { ...set, keepTtl: true }],
+  ['key-updates', { type: 'remove', key: 'k', condition: { match: '*' } }],
+  ['key-updates', { ...txn, failure: [touch] }],
+  ['key-updates', { ...txn, success: [{ ...set, keepTtl: true }] }],
+  ['key-updates', { ...txn, checks: [{ type: 'at-least', key: 'k', atLeast: 1 }] }],
+])('the feature %s is needed by %j', (feature, needing) => {
+  expect(featureOf(encodeCommand(needing))).toBe(feature);
+});

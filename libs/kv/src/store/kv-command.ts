@@ -1,6 +1,6 @@
 import { CannotApplyError } from '@quorate/raft';
 import { isUtf8 } from '../platform.js';
-import { JsonCommand } from './json-command.js';
+import { type Check, JsonCommand, type Operation } from './json-command.js';
 
 /** A change to the store, as it is written to the Raft log. */
 export type KvCommand = JsonCommand;
@@ -9,10 +9,8 @@ export type CommandOf<Type extends KvCommand['type']> = Extract<KvCommand, { typ
 /** The feature of the cluster that commands of version 3 need: transactions, expiry, leases and locks. */
 export const coordination = 'coordination';
 
-/** The index of the entry that must have last written the key; null if the key must not exist. */
-export interface Condition {
-  readonly index: number | null;
-}
+/** The feature that commands of version 4 need: `touch`, `keepTtl`, and conditions on several tags or on a number. */
+export const keyUpdates = 'key-updates';
 
 /** A command in the log that this program cannot decode. A newer version may be able to. */
 export class KvCommandError extends CannotApplyError {
@@ -31,6 +29,8 @@ const PLAIN = 1;
 const NUMBERED = 2;
 /** The rest is the JSON of a `JsonCommand`. */
 const IN_JSON = 3;
+/** The same, with a part that came with the feature `key-updates`. */
+const WITH_KEY_UPDATES = 4;
 const HEADER_BYTES = 4;
 const NUMBER_BYTES = 6;
 
@@ -56,8 +56,9 @@ interface Parts {
 export function encodeCommand(command: KvCommand): Uint8Array {
   const parts = partsOf(command);
   if (parts === null) {
+    const version = hasKeyUpdates(command) ? WITH_KEY_UPDATES : IN_JSON;
     // This also checks the command, so that the log gets nothing that would stop the nodes.
-    return Buffer.from(String.fromCodePoint(IN_JSON) + JSON.stringify(JsonCommand.encode(command)));
+    return Buffer.from(String.fromCodePoint(version) + JSON.stringify(JsonCommand.encode(command)));
   }
   const { operation, key, number, value } = parts;
   const start = number === null ? HEADER_BYTES : HEADER_BYTES + NUMBER_BYTES;
@@ -72,39 +73,44 @@ export function encodeCommand(command: KvCommand): Uint8Array {
   return bytes;
 }
 
-export function needsCoordination(encoded: Uint8Array): boolean {
-  return encoded[0] === IN_JSON;
+/** The feature that must be on before this command is proposed; null if every program can apply it. */
+export function featureOf(encoded: Uint8Array): string | null {
+  if (encoded[0] === WITH_KEY_UPDATES) return keyUpdates;
+  return encoded[0] === IN_JSON ? coordination : null;
 }
 
-/** null if only version 3 can express the command. */
+function hasKeyUpdates(part: KvCommand | Operation | Check): boolean {
+  if (part.type === 'txn') {
+    return [part.checks, part.success, part.failure].some((list) => list.some(hasKeyUpdates));
+  }
+  if (part.type === 'touch' || part.type === 'at-least') return true;
+  if (part.type === 'set' && part.keepTtl === true) return true;
+  return 'condition' in part && part.condition !== undefined && !('index' in part.condition);
+}
+
+/** null if only JSON can express the command. */
 function partsOf(command: KvCommand): Parts | null {
   if ('fence' in command && command.fence !== undefined) return null;
-  if (command.type === 'set' && command.ttlMs === undefined && command.lease === undefined) {
-    const { key, value, condition } = command;
-    return { operation: SET, key, number: numberOf(condition), value };
-  }
-  if (command.type === 'remove') {
-    const { key, condition } = command;
-    return { operation: REMOVE, key, number: numberOf(condition), value: noValue };
-  }
   if (command.type === 'remove-prefix') {
     const { prefix, limit } = command;
     return { operation: REMOVE_PREFIX, key: prefix, number: limit, value: noValue };
   }
-  return null;
-}
-
-/** 0 means that the key must not exist, because log indexes start at 1. */
-function numberOf(condition: Condition | undefined): number | null {
-  return condition === undefined ? null : (condition.index ?? 0);
+  if (command.type !== 'set' && command.type !== 'remove') return null;
+  const { key, condition } = command;
+  if (condition !== undefined && !('index' in condition)) return null;
+  // 0 means that the key must not exist, because log indexes start at 1.
+  const number = condition === undefined ? null : (condition.index ?? 0);
+  if (command.type === 'remove') return { operation: REMOVE, key, number, value: noValue };
+  const { value, ttlMs, lease, keepTtl } = command;
+  return (ttlMs ?? lease ?? keepTtl) === undefined ? { operation: SET, key, number, value } : null;
 }
 
 /**
  * Decodes a command. Its value may be a view of `data`, not a copy.
- * @throws KvCommandError if the bytes are not a command of version 1 to 3
+ * @throws KvCommandError if the bytes are not a command of version 1 to 4
  */
 export function decodeCommand(data: Uint8Array): KvCommand {
-  if (data[0] === IN_JSON) return decodeJson(data);
+  if (data[0] === IN_JSON || data[0] === WITH_KEY_UPDATES) return decodeJson(data);
   const { operation, key, number, value } = readParts(data);
   if (operation === REMOVE_PREFIX && number !== null) {
     return { type: 'remove-prefix', prefix: key, limit: number };
@@ -120,7 +126,7 @@ function decodeJson(data: Uint8Array): KvCommand {
     const json = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8', 1);
     return JsonCommand.parse(JSON.parse(json));
   } catch {
-    throw new KvCommandError('a command of version 3 with an unknown form');
+    throw new KvCommandError(`a command of version ${data[0]} with an unknown form`);
   }
 }
 
@@ -142,7 +148,7 @@ function headerBytesOf(version: number | undefined): number {
   if (version === PLAIN) return HEADER_BYTES;
   if (version === NUMBERED) return HEADER_BYTES + NUMBER_BYTES;
   throw new KvCommandError(
-    `a command of version ${version ?? 'none'}, but this program can only read versions 1 to 3`,
+    `a command of version ${version ?? 'none'}, but this program can only read versions 1 to 4`,
   );
 }
 

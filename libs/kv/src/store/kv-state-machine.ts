@@ -10,7 +10,7 @@ import {
 import { applyCommand } from './apply-command.js';
 import type { Change, Holder, StoreWatcher } from './changes.js';
 import { ownerOfDeadline } from './deadline-names.js';
-import { coordination, decodeCommand } from './kv-command.js';
+import { coordination, decodeCommand, keyUpdates } from './kv-command.js';
 import type { KvResult } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { evictionsFeature } from './leases.js';
@@ -26,7 +26,7 @@ const MAX_EXPIRY_CHANGES = 1000;
 /** The replicated key-value store. Nodes that have applied the same entries have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
   readonly raftExtensions = this;
-  readonly features = [coordination, quotaFeature, reserveFeature, evictionsFeature];
+  readonly features = [coordination, quotaFeature, reserveFeature, evictionsFeature, keyUpdates];
   readonly deadlines = new Deadlines();
   /** A copy would encode every value that a transaction has read, on every node. */
   readonly hasImmutableResults = true;

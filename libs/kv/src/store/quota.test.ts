@@ -11,6 +11,12 @@ test.each<[string, number, (store: TimedStore, lease: number) => unknown]>([
   ['a key', 48 + 2 + 3, (store) => store.set('ä', {}, 'abc')],
   ['a longer value', 2, (store) => store.set('old', {}, 'abc')],
   ['a TTL', 256 + 6, (store) => store.set('old', { ttlMs: 1000 })],
+  ['a TTL by a touch', 256 + 6, (store) => store.apply({ type: 'touch', key: 'old', ttlMs: 1000 })],
+  [
+    'a longer value that keeps the lifetime',
+    2,
+    (store) => store.apply({ type: 'set', key: 'old', value: text('abc'), ttlMs: 9, keepTtl: true }),
+  ],
   ['a binding to a lease', 256 + 6, (store, lease) => store.set('old', { lease })],
   [
     'a counter with a TTL',

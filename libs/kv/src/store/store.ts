@@ -88,11 +88,16 @@ export class Store {
     const existed = stored.version > 1;
     if (lifetime !== null) {
       if (existed) this.#clearLifetime(key);
-      if (lifetime.lease !== undefined) this.leases.bind(key, lifetime.lease);
-      else if (lifetime.ttlMs !== undefined) this.deadlines.set(keyDeadline(key), lifetime.ttlMs);
+      this.#startLifetime(key, lifetime);
     }
     this.effects.changed({ type: 'set', key, stored });
     return existed;
+  }
+
+  /** Replaces the TTL or lease of a key that exists. Watchers see no change. The caller has checked the lease. */
+  touch(key: string, lifetime: Lifetime): void {
+    this.#clearLifetime(key);
+    this.#startLifetime(key, lifetime);
   }
 
   /** Returns whether the key existed. */
@@ -118,6 +123,11 @@ export class Store {
     if (record.type === 'lease') this.leases.add(record);
     else if (record.type === 'key') this.leases.bind(record.key, record.lease);
     else this.locks.add(record, record.token);
+  }
+
+  #startLifetime(key: string, { ttlMs, lease }: Lifetime): void {
+    if (lease !== undefined) this.leases.bind(key, lease);
+    else if (ttlMs !== undefined) this.deadlines.set(keyDeadline(key), ttlMs);
   }
 
   #clearLifetime(key: string): void {

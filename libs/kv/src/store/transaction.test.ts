@@ -28,6 +28,8 @@ it.each<[Check, boolean]>([
   [{ type: 'value', key: 'a', value: text('ü') }, true],
   [{ type: 'value', key: 'a', value: text('u') }, false],
   [{ type: 'value', key: 'none', value: text('') }, false],
+  [{ type: 'at-least', key: 'a', atLeast: -1 }, false],
+  [{ type: 'at-least', key: 'none', atLeast: -1 }, false],
   [{ type: 'fence', lock: 'job', token: 3 }, true],
   [{ type: 'fence', lock: 'job', token: 2 }, false],
   [{ type: 'fence', lock: 'free', token: 3 }, false],

@@ -2,7 +2,7 @@ import { type FoundValue, type Lifetime, maxTxnReadBytes, type TxnResult } from 
 import { keyCost } from './costs.js';
 import type { Check, Operation } from './json-command.js';
 import type { CommandOf } from './kv-command.js';
-import { type Refusal, refusal, type TxnDone } from './kv-result.js';
+import { type KeyChanged, type Refusal, refusal, type TxnDone } from './kv-result.js';
 import type { Store, TimedValue } from './store.js';
 import { bytesOf, encodingOf, type StoredBytes, toJson, toStored } from './stored-bytes.js';
 
@@ -23,10 +23,16 @@ export function transact(store: Store, txn: CommandOf<'txn'>, index: number): Tx
     if ('refused' in result) return result;
     results.push(result);
   }
-  const refused = store.refusalOfGrowth(draft.addedBytes);
-  if (refused !== null) return refused;
-  draft.commit();
-  return { succeeded, results, bytes: draft.readBytes + RESULT_BYTES * results.length };
+  const bytes = draft.readBytes + RESULT_BYTES * results.length;
+  return draft.commit() ?? { succeeded, results, bytes };
+}
+
+/** Runs a write of one key whose effect depends on the key's present lifetime. */
+export function runAlone(store: Store, write: Operation, index: number): KeyChanged | Refusal {
+  const existed = store.keys.get(write.key) !== undefined;
+  const draft = new Draft(store, index);
+  const result = draft.run(write);
+  return 'refused' in result ? result : (draft.commit() ?? { existed });
 }
 
 function holds({ keys, locks }: Store, check: Check): boolean {
@@ -39,6 +45,8 @@ function holds({ keys, locks }: Store, check: Check): boolean {
       return (stored !== undefined) === check.exists;
     case 'value':
       return stored !== undefined && bytesOf(stored.value).equals(check.value);
+    case 'at-least':
+      return stored !== undefined && numberIn(stored.value) >= check.atLeast;
   }
 }
 
@@ -46,7 +54,7 @@ function holds({ keys, locks }: Store, check: Check): boolean {
 class Draft {
   readBytes = 0;
   /** Towards the quota. Negative if the operations make room. */
-  addedBytes = 0;
+  #addedBytes = 0;
   readonly #values = new Map<string, TimedValue | undefined>();
   /** By lease. */
   readonly #addedKeys = new Map<number, number>();
@@ -65,8 +73,13 @@ class Draft {
         this.readBytes += before?.value.length ?? 0;
         if (this.readBytes > maxTxnReadBytes) return refusal('read-too-large');
         return { type: 'get', found: before === undefined ? null : encodedOnDemand(before) };
-      case 'set':
-        return this.#set(key, before, toStored(operation.value), operation) ?? { type: 'set' };
+      case 'set': {
+        const lifetime = operation.keepTtl === true && before !== undefined ? null : operation;
+        return this.#set(key, before, toStored(operation.value), lifetime) ?? { type: 'set' };
+      }
+      case 'touch':
+        if (before === undefined) return { type: 'touch', existed: false };
+        return this.#touch(key, before, operation) ?? { type: 'touch', existed: true };
       case 'remove':
         this.#countKeys(before?.lease, -1);
         this.#replace(key, before, undefined);
@@ -81,8 +94,11 @@ class Draft {
     }
   }
 
-  commit(): void {
-    for (const write of this.#writes) write();
+  /** Writes nothing if the store has no room. */
+  commit(): Refusal | null {
+    const refused = this.store.refusalOfGrowth(this.#addedBytes);
+    if (refused === null) for (const write of this.#writes) write();
+    return refused;
   }
 
   /** @param lifetime null keeps that of the key */
@@ -93,28 +109,39 @@ class Draft {
     lifetime: Lifetime | null,
   ): Refusal | null {
     const { store, index } = this;
-    if (lifetime !== null) this.#countKeys(before?.lease, -1);
-    if (lifetime?.lease !== undefined) {
-      const added = this.#countKeys(lifetime.lease, 1);
-      const refused = store.leases.refusalOfKeys(lifetime.lease, added);
-      if (refused !== null) return refused;
-    }
-    const { ttlMs, lease } = lifetime ?? before ?? {};
+    const refused = lifetime && this.#changeLease(before?.lease, lifetime.lease);
+    if (refused !== null) return refused;
     this.#replace(key, before, {
       value,
       index,
       createdIndex: before?.createdIndex ?? index,
       version: (before?.version ?? 0) + 1,
-      ttlMs: lease === undefined ? ttlMs : store.leases.remainingMs(lease),
-      lease,
+      ...this.#timeLeft(lifetime ?? before ?? {}),
     });
     this.#writes.push(() => void store.set(key, value, lifetime, index));
     return null;
   }
 
+  #touch(key: string, before: TimedValue, lifetime: Lifetime): Refusal | null {
+    const refused = this.#changeLease(before.lease, lifetime.lease);
+    if (refused !== null) return refused;
+    this.#replace(key, before, { ...before, ...this.#timeLeft(lifetime) });
+    this.#writes.push(() => this.store.touch(key, lifetime));
+    return null;
+  }
+
+  #changeLease(from: number | undefined, to: number | undefined): Refusal | null {
+    this.#countKeys(from, -1);
+    return to === undefined ? null : this.store.leases.refusalOfKeys(to, this.#countKeys(to, 1));
+  }
+
+  #timeLeft({ ttlMs, lease }: Lifetime): Lifetime {
+    return { ttlMs: lease === undefined ? ttlMs : this.store.leases.remainingMs(lease), lease };
+  }
+
   #replace(key: string, before: TimedValue | undefined, after: TimedValue | undefined): void {
     this.#values.set(key, after);
-    this.addedBytes += keyCost(key, after) - keyCost(key, before);
+    this.#addedBytes += keyCost(key, after) - keyCost(key, before);
   }
 
   /** Returns how many more keys the lease has than before the transaction. */

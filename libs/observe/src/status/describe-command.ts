@@ -4,11 +4,14 @@ import type { KvCommand } from '@quorate/kv';
 export function describeCommand(command: KvCommand): string | null {
   switch (command.type) {
     case 'set':
+    case 'touch':
     case 'remove':
     case 'remove-prefix': {
-      const { ttlMs, lease } = command.type === 'set' ? command : {};
+      const { ttlMs, lease } = command.type === 'set' || command.type === 'touch' ? command : {};
       const { fence } = command;
       const parts = [
+        command.type === 'touch' && `touch '${command.key}'`,
+        command.type === 'set' && command.keepTtl && 'keeps the TTL or lease of an existing key',
         ttlMs && `expires after ${ttlMs} ms`,
         lease && `ends with lease ${lease}`,
         fence && `only while token ${fence.token} holds the lock '${fence.lock}'`,

@@ -4,6 +4,7 @@ import type { Random, Span } from '../time/random.js';
 export type CommandOf<Type> = Extract<KvCommand, { type: Type }>;
 export type Operation = CommandOf<'txn'>['success'][number];
 export type Check = CommandOf<'txn'>['checks'][number];
+export type Condition = CommandOf<'set'>['condition'] & object;
 
 /** Few, so that commands affect each other. */
 const keys = ['a/1', 'a/2', 'b/1', 'b/2'];
@@ -46,7 +47,15 @@ export class Commands {
     const upTo = <T>(most: number, draw: () => T) =>
       Array.from({ length: random.integer([0, most]) }, draw);
     if (random.chance(0.05)) return { type: 'remove-prefix', prefix: 'a/', limit: 10, fence };
-    if (random.chance(0.1)) return { type: 'remove', key: random.pick(keys), fence };
+    if (random.chance(0.25)) {
+      const key = random.pick(keys);
+      const guarded = { key, fence, condition: this.condition(key) };
+      return random.pick<KvCommand>([
+        { type: 'remove', ...guarded },
+        { type: 'touch', ...guarded, ...this.lifetime() },
+        { type: 'set', ...guarded, value: this.value(), ...this.lifetime(), keepTtl: true },
+      ]);
+    }
     if (random.chance(0.4)) {
       // Keys under c/ are seldom overwritten, so they live until they expire.
       const key = random.chance(0.5) ? random.pick(keys) : `c/${random.integer([1, 8])}`;
@@ -90,6 +99,13 @@ export class Commands {
     return acquire;
   }
 
+  private condition(key: string): Condition | undefined {
+    const { random } = this;
+    const index = this.machine.keys.get(key)?.index ?? 1;
+    const tags = () => random.pick<'*' | number[] | undefined>([undefined, '*', [1], [1, index]]);
+    return random.pick([undefined, { index }, { match: tags(), noneMatch: tags() }]);
+  }
+
   private check(): Check {
     const { random } = this;
     const key = random.pick(keys);
@@ -97,6 +113,7 @@ export class Commands {
       { type: 'index', key, index: this.machine.keys.get(key)?.index ?? 1 },
       { type: 'exists', key, exists: random.chance(0.7) },
       { type: 'value', key, value: this.value() },
+      { type: 'at-least', key, atLeast: random.integer([0, 3]) },
       { type: 'fence', ...this.fence() },
     ]);
   }
@@ -108,6 +125,8 @@ export class Commands {
       { type: 'get', key },
       { type: 'remove', key },
       { type: 'set', key, value: this.value(), ...this.lifetime() },
+      { type: 'set', key, value: this.value(), ...this.lifetime(), keepTtl: true },
+      { type: 'touch', key, ...this.lifetime() },
       { type: 'increment', key, by: random.integer([-2, 2]), ...this.lifetime() },
     ]);
   }

@@ -1,5 +1,5 @@
 import type { KvCommand } from '@quorate/kv';
-import type { Check, CommandOf, Operation } from './commands.js';
+import type { Check, CommandOf, Condition, Operation } from './commands.js';
 import { type Effect, keyGone, keySet, lockChanged } from './effect.js';
 
 /** A TTL, and the entry that started it. */
@@ -45,10 +45,16 @@ export class Model {
     if ('fence' in command && command.fence && !this.holds({ type: 'fence', ...command.fence })) {
       return { refused: 'lock-lost' };
     }
+    if ('condition' in command && command.condition) {
+      const found = this.keys.get(command.key)?.index ?? null;
+      if (!passes(command.condition, found)) return { found };
+    }
     switch (command.type) {
-      case 'set': {
+      case 'set':
+      case 'touch': {
         const existed = this.keys.has(command.key);
-        return this.set(command, text(command.value)) ?? { existed };
+        const result = this.run(command);
+        return 'refused' in result ? result : { existed };
       }
       case 'remove':
         return { existed: this.remove(command.key, 'remove') };
@@ -122,6 +128,7 @@ export class Model {
     if (check.type === 'fence') return this.holderWith(check.lock, check.token) !== undefined;
     const found = this.keys.get(check.key);
     if (check.type === 'exists') return check.exists === (found !== undefined);
+    if (check.type === 'at-least') return Number(found?.value) >= check.atLeast;
     return check.type === 'index'
       ? found?.index === check.index
       : found?.value === text(check.value);
@@ -134,8 +141,20 @@ export class Model {
         return {
           found: found ? { value: found.value, index: found.index, lease: found.lease } : null,
         };
-      case 'set':
-        return this.set(operation, text(operation.value)) ?? { type: 'set' };
+      case 'set': {
+        const value = text(operation.value);
+        if (!found || !operation.keepTtl) return this.set(operation, value) ?? { type: 'set' };
+        this.put(operation.key, { ...found, value, index: this.index });
+        return { type: 'set' };
+      }
+      case 'touch': {
+        const { key, ttlMs, lease } = operation;
+        if (found === undefined) return { existed: false };
+        if (lease !== undefined && !this.leases.has(lease)) return { refused: 'lease-not-found' };
+        const ttl = ttlMs === undefined ? undefined : this.start(ttlMs);
+        this.keys.set(key, { ...found, lease, ttl });
+        return { existed: true };
+      }
       case 'remove':
         return { existed: this.remove(operation.key, 'remove') };
       case 'increment': {
@@ -203,6 +222,14 @@ export class Model {
     const holder = this.queues.get(name)?.[0];
     return holder?.token === token ? holder : undefined;
   }
+}
+
+function passes(condition: Condition, found: number | null): boolean {
+  if ('index' in condition) return condition.index === found;
+  const { match, noneMatch = [] } = condition;
+  if (found === null) return match === undefined;
+  if (noneMatch === '*' || noneMatch.includes(found)) return false;
+  return match === undefined || match === '*' || match.includes(found);
 }
 
 function text(bytes: Uint8Array): string {

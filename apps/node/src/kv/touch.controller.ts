@@ -1,0 +1,45 @@
+import { Controller, Headers, Param, Post, Query } from '@nestjs/common';
+import { ApiParam, ApiTags } from '@nestjs/swagger';
+import { Touched, TouchKeyQuery, TouchQuery } from '@quorate/contract';
+import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import { Endpoint } from '../http/endpoint.js';
+import { ApiWrite, keyInPath } from './descriptions.js';
+
+/** A new TTL or lease for a key, without its value. */
+@ApiTags('keys')
+@Controller('touch')
+export class TouchController {
+  constructor(private readonly kv: KvService) {}
+
+  @Post('*')
+  @Endpoint({
+    summary: 'Give a key a new TTL or lease',
+    role: 'writer',
+    answer: Touched,
+    errors: [507],
+  })
+  @ApiParam(keyInPath)
+  @ApiWrite()
+  touchKey(
+    @Param('*') key: string,
+    @Query({ schema: TouchQuery }) query: TouchQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Touched> {
+    return this.kv.touch(key, writeOptions(query, headers));
+  }
+
+  @Post()
+  @Endpoint({
+    summary: 'Give the key in the query a new TTL or lease',
+    role: 'writer',
+    answer: Touched,
+    errors: [507],
+  })
+  @ApiWrite()
+  touchNamedKey(
+    @Query({ schema: TouchKeyQuery }) query: TouchKeyQuery,
+    @Headers() headers: RequestHeaders,
+  ): Promise<Touched> {
+    return this.touchKey(query.key, query, headers);
+  }
+}

@@ -203,7 +203,7 @@ describe('the lifetime of a key', () => {
     }
     await written('/kv/a/life?keepTtl=true', '2');
     expect(await ttlOf('a/life')).toBeGreaterThan(600_000);
-    await failure(touch('/a/life?ttlMs=1', ifMatch(index)), 412, 'condition-failed');
+    expect(await missed(touch('/a/life?ttlMs=1', ifMatch(index)))).toBeGreaterThan(index);
     await written('/kv/a/life?keepTtl=false', '3');
     expect(await ttlOf('a/life')).toBe(0);
   });

@@ -1,29 +1,23 @@
 import {
   KeyCount,
-  KeyList,
   type Lock,
   type LockHolder,
   LockList,
-  type MemberChange,
-  MemberList,
-  NodeStatus,
   PrefixRemoved,
   type Removed,
-  Written,
+  type Written,
 } from '@quorate/contract';
 import { checkOptions, warnOfUnknownFields } from './arguments/check-options.js';
-import { checkRequest } from './arguments/check-request.js';
 import type { CallName } from './arguments/known-options.js';
 import { warnOnce } from './arguments/warn-once.js';
+import { ClusterCalls } from './cluster-calls.js';
 import type { Lease } from './coordination/lease.js';
 import { defaultLeaseTtlMs, Leases } from './coordination/leases.js';
 import { checkLockName, holderRequest, lockIn } from './coordination/lock-names.js';
 import type { LockWork } from './coordination/lock-request.js';
 import { Locks } from './coordination/locks.js';
 import { Requests } from './coordination/requests.js';
-import { closedError, hasCode, must, needsServer, QuorateError } from './error.js';
-import { type Download, wholeBody } from './http/download.js';
-import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
+import { hasCode, must, QuorateError } from './error.js';
 import type { Query } from './http/urls.js';
 import { Entry } from './keys/entry.js';
 import {
@@ -35,66 +29,79 @@ import {
   type KeySender,
   lifetimeOf,
   readQuery,
-  targetOf,
 } from './keys/key-call.js';
+import { type ListedKey, listPages, removePages } from './keys/ranges.js';
+import {
+  encodeTransaction,
+  type Operation,
+  type OperationResult,
+  resultOf,
+  type Transaction,
+  type TransactionResult,
+} from './keys/transaction.js';
+import { readAndWrite, type Update, UpdateQueues } from './keys/updates.js';
 import { checkKey, checkValue, encodeValue, jsonOf } from './keys/values.js';
-import { type MemberStatus, memberStatuses, statusOf } from './member-statuses.js';
 import type {
   CallOptions,
   CampaignOptions,
-  ChangeMembersOptions,
+  FencedOptions,
   IncrementOptions,
   LeaseOptions,
+  ListOptions,
   LockOptions,
   OnceOptions,
   ReadOptions,
   RemovePrefixOptions,
   SetOptions,
+  TouchOptions,
   UnlockOptions,
+  UpdateOptions,
   WriteOptions,
 } from './options.js';
-import { type CallTerms, type Effect, maxTimeoutMs } from './routing/call.js';
-import type { KnownNode } from './routing/known-node.js';
+import { maxTimeoutMs } from './routing/call.js';
 import type { Nodes } from './routing/nodes.js';
-import { callAlone, type Router } from './routing/router.js';
-import {
-  encodeTransaction,
-  resultOf,
-  type Transaction,
-  type TransactionResult,
-} from './keys/transaction.js';
+import type { Router } from './routing/router.js';
+import { followWithin } from './scope/follow-within.js';
+import { Scope } from './scope/scope.js';
 import type { FollowOptions, Watched, WatchEvent, WatchOptions } from './watch/events.js';
 import { holderStates, keyStates } from './watch/states.js';
 import { Watches } from './watch/watches.js';
 
 const defaultClaimTtlMs = 24 * 60 * 60 * 1000;
-/** The short forms, which change something although they are sent with GET. */
-const changingPaths = /^\/(set|remove|join)\b/;
-
-/** The whole store as a file, with the last log entry that it covers. */
-export interface Backup extends Pick<Download, 'body'> {
-  readonly index: number;
-  readonly term: number;
-  readonly bytes: number;
-}
 
 /** Reads and changes a cluster. Every call ends within its time limit, with a result or a `QuorateError`. */
-export class Client {
+export class Client extends ClusterCalls {
   readonly #leases: Leases;
   readonly #locks: Locks;
   readonly #watches: Watches;
-  #isClosed = false;
+  readonly #updates: UpdateQueues;
 
+  /** @param within for `withPrefix`: the client whose parts this one shares */
   constructor(
-    private readonly nodes: Nodes,
-    private readonly router: Router,
+    nodes: Nodes,
+    router: Router,
     private readonly keys: KeySender,
-    private readonly timeoutMs = 15_000,
+    timeoutMs = 15_000,
+    within?: { readonly parent: Client; readonly scope: Scope },
   ) {
+    super(nodes, router, timeoutMs, within?.scope ?? new Scope());
+    const parent = within?.parent;
     const requests = new Requests(nodes, router, timeoutMs);
-    this.#leases = new Leases(requests);
-    this.#locks = new Locks(requests, this.#leases);
-    this.#watches = new Watches(router, Math.min(timeoutMs, maxTimeoutMs));
+    this.#leases = parent ? parent.#leases : new Leases(requests);
+    this.#locks = parent ? parent.#locks : new Locks(requests, this.#leases);
+    this.#watches = parent
+      ? parent.#watches
+      : new Watches(router, Math.min(timeoutMs, maxTimeoutMs));
+    this.#updates = parent ? parent.#updates : new UpdateQueues();
+  }
+
+  /**
+   * A client that puts the prefix before the names of keys and locks, and leaves it out in results. It shares the
+   * connections of this one, and needs no `close`. Closing it ends only what it has started.
+   */
+  withPrefix(prefix: string): Client {
+    const within = { parent: this, scope: this.scope.child(prefix) };
+    return new Client(this.nodes, this.router, this.keys, this.timeoutMs, within);
   }
 
   /** The value as text; null if there is no such key. */
@@ -102,9 +109,9 @@ export class Client {
     return (await this.#read('get', key, options))?.text() ?? null;
   }
 
-  /** The parsed value; undefined if there is no such key, because null is a value of JSON. */
-  async getJson(key: string, options?: ReadOptions): Promise<unknown> {
-    return (await this.#read('getJson', key, options))?.json();
+  /** The parsed value; undefined if there is no such key, because null is a value of JSON. `T` is not checked. */
+  async getJson<T = unknown>(key: string, options?: ReadOptions): Promise<T | undefined> {
+    return (await this.#read('getJson', key, options))?.json() as T | undefined;
   }
 
   /** null if there is no such key. */
@@ -128,6 +135,21 @@ export class Client {
     return this.#set(key, jsonOf(value), options);
   }
 
+  /** Replaces a JSON value by what `change` returns, and returns that. Starts again if another write comes between. */
+  async update<T>(key: string, change: Update<T>, options: UpdateOptions = {}): Promise<T> {
+    checkOptions('update', options);
+    return this.#updates.run(this.scope.full(key), this.terms(options), (terms) =>
+      readAndWrite(this, key, change, options, terms),
+    );
+  }
+
+  /** Gives a key a new TTL or lease, without writing its value. Returns false if there is no such key. */
+  async touch(key: string, options: TouchOptions): Promise<boolean> {
+    checkOptions('touch', options);
+    const { ttlMs, lease } = options;
+    return (await this.#runAlone({ type: 'touch', key, ttlMs, lease }, options)).existed === true;
+  }
+
   /** Succeeds even if there is no such key. */
   async remove(key: string, options: WriteOptions = {}): Promise<Removed> {
     checkOptions('remove', options);
@@ -138,23 +160,23 @@ export class Client {
   }
 
   /** The keys with a prefix, in the order of their bytes. Each page is a read of its own, with its own time limit. */
-  async *list(prefix = '', options: ReadOptions = {}): AsyncGenerator<Entry, void> {
+  list(prefix: string, options: ListOptions & { keysOnly: true }): AsyncGenerator<ListedKey, void>;
+  list(
+    prefix?: string,
+    options?: ListOptions & { keysOnly?: false | undefined },
+  ): AsyncGenerator<Entry, void>;
+  list(prefix?: string, options?: ListOptions): AsyncGenerator<Entry | ListedKey, void>;
+  async *list(prefix = '', options: ListOptions = {}): AsyncGenerator<Entry | ListedKey, void> {
     checkOptions('list', options);
-    checkKey(prefix, 'prefix');
-    let after: string | undefined;
-    do {
-      const query = { prefix, after, limit: 1000, ...readQuery(options) };
-      const { items, next } = await this.#json({ path: '/kv', query }, KeyList, options);
-      for (const item of items) yield new Entry(item.key, item);
-      after = next ?? undefined;
-    } while (after !== undefined);
+    yield* listPages(this.scope, prefix, options, (query, schema) =>
+      this.json({ path: '/kv', query }, schema, options),
+    );
   }
 
   async count(prefix = '', options: ReadOptions = {}): Promise<number> {
     checkOptions('count', options);
-    checkKey(prefix, 'prefix');
-    const query = { prefix, count: true, ...readQuery(options) };
-    return (await this.#json({ path: '/kv', query }, KeyCount, options)).keys;
+    const query = { prefix: this.scope.full(prefix, 'prefix'), count: true, ...readQuery(options) };
+    return (await this.json({ path: '/kv', query }, KeyCount, options)).keys;
   }
 
   /** Removes the keys with a prefix, 1000 at a time. The empty prefix needs `all`, because it is often a mistake. */
@@ -163,29 +185,17 @@ export class Client {
     options: RemovePrefixOptions = {},
   ): Promise<{ removed: number }> {
     checkOptions('removePrefix', options);
-    checkKey(prefix, 'prefix');
+    const full = this.scope.full(prefix, 'prefix');
     must(
       prefix !== '' || options.all === true,
       'The prefix is empty. To remove all keys, pass { all: true }.',
     );
-    const query = { ...(prefix === '' ? { all: true } : { prefix }), ...fenceOf(options).fence };
-    let removed = 0;
-    try {
-      for (;;) {
-        const step = await this.#json(
-          { method: 'DELETE', path: '/kv', query },
-          PrefixRemoved,
-          options,
-        );
-        removed += step.removed;
-        if (!step.more) return { removed };
-      }
-    } catch (cause) {
-      if (removed === 0) throw cause;
-      const { code, retryable, status, url } = cause as QuorateError;
-      const message = `At least ${removed} keys were removed before the error '${code}'. Repeat the call for the rest.`;
-      throw new QuorateError(code, message, { outcome: 'unknown', retryable, status, url, cause });
-    }
+    const query = {
+      ...(full === '' ? { all: true } : { prefix: full }),
+      ...fenceOf(options).fence,
+    };
+    const request = { method: 'DELETE', path: '/kv', query } as const;
+    return removePages(() => this.json(request, PrefixRemoved, options));
   }
 
   /** Checks the conditions and runs one branch, all at one index. A false condition is no error. */
@@ -198,14 +208,9 @@ export class Client {
   async increment(key: string, options: IncrementOptions = {}): Promise<number> {
     must(typeof options === 'object', 'Pass the amount as an option: increment(key, { by: 5 }).');
     checkOptions('increment', options);
-    const { by, ttlMs, lease, fence } = options;
-    const then = [{ type: 'increment', key, by, ttlMs, lease }] as const;
-    const [result] = (await this.#txn({ if: fence && [fence], then }, options)).results;
-    if (result?.value !== undefined) return result.value;
-    throw new QuorateError(
-      'lock-lost',
-      'The grant of the fence no longer holds its lock. Nothing was changed.',
-    );
+    const { by, ttlMs, lease } = options;
+    const result = await this.#runAlone({ type: 'increment', key, by, ttlMs, lease }, options);
+    return Number(result.value);
   }
 
   /** True for at most one of all calls with this key, for `ttlMs` (default one day). The claim is the key `once/KEY`. */
@@ -225,7 +230,8 @@ export class Client {
   /** A lease that renews itself. Keys and locks that are bound to it end with it. */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
     checkOptions('lease', options);
-    return this.#leases.grant(options.ttlMs ?? defaultLeaseTtlMs, this.#terms(options));
+    const ttlMs = options.ttlMs ?? defaultLeaseTtlMs;
+    return this.#leases.grantWithin(this.scope, ttlMs, this.terms(options));
   }
 
   /**
@@ -234,26 +240,31 @@ export class Client {
    */
   async lock<T>(name: string, work: LockWork<T>, options: LockOptions = {}): Promise<T> {
     checkOptions('lock', options);
-    return this.#locks.lock(name, work, options, this.#terms(options));
+    return this.scope.untilClosed(this.terms(options), (terms) =>
+      this.#locks.lock(this.#lockName(name), work, options, terms),
+    );
   }
 
   /** Takes part in an election: like `lock`, but queues again after each loss, through outages of any length. */
   async campaign<T>(name: string, work: LockWork<T>, options: CampaignOptions = {}): Promise<T> {
     checkOptions('campaign', options);
     const { value, ttlMs } = options;
-    return this.#locks.campaign(name, work, { value, ttlMs }, this.#terms(options));
+    return this.scope.untilClosed(this.terms(options), (terms) =>
+      this.#locks.campaign(this.#lockName(name), work, { value, ttlMs }, terms),
+    );
   }
 
   /** The grant that holds a lock, with its value; null if the lock is free. */
   async holder(name: string, options: ReadOptions = {}): Promise<Lock | null> {
     checkOptions('holder', options);
-    checkLockName(name);
-    const { path, query } = holderRequest(name);
+    const full = this.#lockName(name);
+    const { path, query } = holderRequest(full);
     const request = { path, query: { ...query, ...readQuery(options) } };
-    const locks = await this.#call(request, this.#terms(options), (node, signal) =>
+    const locks = await this.call(request, this.terms(options), (node, signal) =>
       node.ifUpgraded(node.json(request, LockList, signal)),
     );
-    return lockIn(locks, name);
+    const lock = lockIn(locks, full);
+    return lock && { ...lock, name };
   }
 
   /** Takes a lock from its holder, which may still be working. It needs the role `operator`. */
@@ -262,7 +273,7 @@ export class Client {
     if ('ifToken' in options && options.ifToken === undefined) {
       warnOnce('unlock with ifToken: undefined takes the lock from any holder.');
     }
-    return this.#locks.unlock(name, options.ifToken, this.#terms(options));
+    return this.#locks.unlock(this.#lockName(name), options.ifToken, this.terms(options));
   }
 
   /** The present state, and then every change once and in order. After a failure it resumes, at any node. */
@@ -271,9 +282,9 @@ export class Client {
     if (typeof watched === 'object') {
       warnOfUnknownFields('The first argument of watch', { ...watched }, ['prefix', 'key', 'lock']);
     }
-    for await (const events of this.#watches.follow(watched, options)) {
+    for await (const events of followWithin(this.scope, this.#watches, watched, options)) {
       for (const event of events) {
-        if (this.#isClosed || options.signal?.aborted === true) return;
+        if (this.scope.isClosed || options.signal?.aborted === true) return;
         yield event;
       }
     }
@@ -286,96 +297,34 @@ export class Client {
   ): AsyncGenerator<ReadonlyMap<string, Entry>, void> {
     checkOptions('mirror', options);
     const { signal, onDisconnect } = options;
-    return keyStates(this.#watches.follow({ prefix }, { signal, onDisconnect }));
+    return keyStates(followWithin(this.scope, this.#watches, { prefix }, { signal, onDisconnect }));
   }
 
   /** The holder of a lock with its value, now and after each change; null while it is free. A slow loop skips states. */
   watchHolder(lock: string, options: FollowOptions = {}): AsyncGenerator<LockHolder | null, void> {
     checkOptions('watchHolder', options);
     const { signal, onDisconnect } = options;
-    return holderStates(this.#watches.follow({ lock }, { signal, onDisconnect }));
-  }
-
-  /** What the first given node that answers knows about itself. */
-  async status(options: CallOptions = {}): Promise<NodeStatus> {
-    checkOptions('status', options);
-    return statusOf(this.router, 'first', this.#terms(options));
-  }
-
-  async members(options: CallOptions = {}): Promise<MemberList> {
-    checkOptions('members', options);
-    return this.#json({ path: '/members' }, MemberList, options);
-  }
-
-  /** What each member knows about itself. */
-  async memberStatuses(options: CallOptions = {}): Promise<MemberStatus[]> {
-    checkOptions('memberStatuses', options);
-    return memberStatuses(this.nodes, this.router, this.#terms(options));
-  }
-
-  /** Makes all changes or none. With `expectedIndex`, only if that is still the `configurationIndex`. */
-  async changeMembers(
-    changes: readonly MemberChange[],
-    options: ChangeMembersOptions = {},
-  ): Promise<Written> {
-    checkOptions('changeMembers', options);
-    must(Array.isArray(changes), 'The changes must be a list.');
-    const json = { changes, expectedIndex: options.expectedIndex };
-    return this.#json({ method: 'POST', path: '/members/changes', json }, Written, options);
-  }
-
-  /** Without `to`, the voter with the most up-to-date log becomes the leader. Returns the old leader's status. */
-  async transferLeadership(to?: string, options: CallOptions = {}): Promise<NodeStatus> {
-    checkOptions('transferLeadership', options);
-    must(typeof (to ?? '') === 'string', 'The new leader must be named by its id.');
-    const request = { method: 'POST', path: '/leadership/transfer', query: { to } } as const;
-    return this.#json(request, NodeStatus, options);
-  }
-
-  /**
-   * Everything that was acknowledged before the call, or with `local` what one node has. `timeoutMs` limits only
-   * silence, so a large backup may take any time.
-   */
-  async backup(
-    options: CallOptions & { readonly consistency?: 'linearizable' | 'local' | undefined } = {},
-  ): Promise<Backup> {
-    checkOptions('backup', options);
-    // A proxy that compresses the file would drop its length.
-    const headers = { 'accept-encoding': 'identity' };
-    const request = { path: '/backup', query: { ...readQuery(options) }, headers };
-    return this.#download(request, options, (response, node) => ({
-      index: node.numberIn(response, 'quorate-index'),
-      term: node.numberIn(response, 'quorate-term'),
-      bytes: node.numberIn(response, 'content-length'),
-    }));
-  }
-
-  /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
-  async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
-    checkOptions('request', options);
-    if (!this.nodes.isRemote) throw needsServer('request()');
-    checkRequest(request);
-    must(
-      typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
-      'The second argument must be the schema of the answer, such as a zod schema.',
+    return holderStates(
+      followWithin(this.scope, this.#watches, { lock }, { signal, onDisconnect }),
     );
-    return this.#json(request, schema, options);
-  }
-
-  /** Like `request`, for an answer of any kind and size. `timeoutMs` limits only silence. */
-  async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
-    checkOptions('download', options);
-    if (!this.nodes.isRemote) throw needsServer('download()');
-    checkRequest(request);
-    return this.#download(request, options, ({ headers }) => ({ headers }));
   }
 
   /** Refuses new calls, waits for open writes, and ends the client's watches, leases, locks and sessions. Never rejects. */
   async close(): Promise<void> {
-    this.#isClosed = true;
+    const closing = this.scope.close();
+    if (!this.scope.isRoot) return closing;
     this.#watches.close();
     await this.keys.close();
     await this.#locks.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #lockName(name: string): string {
+    checkLockName(name);
+    return this.scope.full(name, 'name of a lock');
   }
 
   async #read(call: CallName, key: string, options: ReadOptions = {}): Promise<Entry | null> {
@@ -394,6 +343,7 @@ export class Client {
         ...conditionOf(options),
         ...fenceOf(options),
         ...lifetimeOf(options),
+        ...(options.keepTtl === true && { keepTtl: true }),
       },
       options,
     );
@@ -404,58 +354,26 @@ export class Client {
     return resultOf(request, await this.#perform({ type: 'txn', ...request }, options));
   }
 
-  #json<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions): Promise<T> {
-    return this.#call(request, this.#terms(options), (node, signal) =>
-      node.json(request, schema, signal),
+  async #runAlone(operation: Operation, options: FencedOptions): Promise<OperationResult> {
+    const { fence } = options;
+    const [result] = (await this.#txn({ if: fence && [fence], then: [operation] }, options))
+      .results;
+    if (result !== undefined) return result;
+    throw new QuorateError(
+      'lock-lost',
+      'The grant of the fence no longer holds its lock. Nothing was changed.',
     );
   }
 
-  #perform<Operation extends KeyOperation>(
-    operation: Operation,
+  #perform<Sent extends KeyOperation>(
+    operation: Sent,
     options: CallOptions,
     query?: Query,
-  ): Promise<KeyResults[Operation['type']]> {
-    if (operation.type !== 'txn') checkKey(operation.key);
-    const call = new KeyCall(operation, query, this.#terms(options));
+  ): Promise<KeyResults[Sent['type']]> {
+    const call = new KeyCall(this.scope.withFullKeys(operation), query, this.terms(options));
     this.keys.send(call);
+    this.scope.awaits(call.result);
     // Each sender checks a result with the schema for the type of its operation.
-    return call.result as Promise<KeyResults[Operation['type']]>;
+    return call.result as Promise<KeyResults[Sent['type']]>;
   }
-
-  #download<Head>(
-    request: HttpRequest,
-    options: CallOptions,
-    headOf: (response: Response, node: Endpoint) => Head,
-  ): Promise<Head & Pick<Download, 'body'>> {
-    // A healthy node is silent while it takes a snapshot, and a second request would wait for another one.
-    const terms = { ...this.#terms(options), waitMs: maxTimeoutMs };
-    const outcome = effectOf(request) === 'read' ? 'not-applied' : 'unknown';
-    return this.#call(request, terms, async (node, signal) => {
-      const response = await node.send(request, signal);
-      const head = headOf(response, node);
-      return {
-        ...head,
-        body: wholeBody(node.url, response, terms.timeoutMs, terms.signal, outcome),
-      };
-    });
-  }
-
-  #call<T>(
-    request: HttpRequest,
-    terms: CallTerms,
-    send: (node: KnownNode, signal: AbortSignal) => Promise<T>,
-  ): Promise<T> {
-    const way = { target: targetOf(request.query), effect: effectOf(request) };
-    return callAlone(this.router, way, terms, send);
-  }
-
-  #terms({ timeoutMs = this.timeoutMs, signal }: CallOptions): CallTerms {
-    if (this.#isClosed) throw closedError();
-    must(timeoutMs > 0, 'timeoutMs must be a number of milliseconds above 0.');
-    return { timeoutMs: Math.min(timeoutMs, maxTimeoutMs), signal };
-  }
-}
-
-function effectOf({ method = 'GET', path }: HttpRequest): Effect {
-  return method === 'GET' && !changingPaths.test(path) ? 'read' : 'write';
 }

@@ -13,7 +13,8 @@ export type {
   Removed,
   Written,
 } from '@quorate/contract';
-export type { Backup, Client } from './client.js';
+export type { Client } from './client.js';
+export type { Backup } from './cluster-calls.js';
 export { connect, connectNode } from './connect.js';
 export type { Lease } from './coordination/lease.js';
 export type { HeldLock, LockWork } from './coordination/lock-request.js';
@@ -21,6 +22,8 @@ export { QuorateError } from './error.js';
 export type { Download } from './http/download.js';
 export type { HttpRequest, Schema } from './http/endpoint.js';
 export type { Entry } from './keys/entry.js';
+export type { ListedKey } from './keys/ranges.js';
+export type { Update } from './keys/updates.js';
 export type { MemberStatus } from './member-statuses.js';
 export type * from './options.js';
 export type {

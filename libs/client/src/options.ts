@@ -33,6 +33,15 @@ export interface ReadOptions extends CallOptions {
   readonly minIndex?: number | undefined;
 }
 
+export interface ListOptions extends ReadOptions {
+  /** Begins after this key, which need not exist. Pass the last key of the previous list. */
+  readonly after?: string | undefined;
+  /** The most keys to read. Default: all. */
+  readonly limit?: number | undefined;
+  /** Reads no values. */
+  readonly keysOnly?: boolean | undefined;
+}
+
 export interface FencedOptions extends CallOptions {
   /** This grant must still hold its lock. Otherwise nothing is changed, and the error has the code `lock-lost`. */
   readonly fence?: Fence | undefined;
@@ -72,7 +81,18 @@ export interface Lifetime {
 }
 
 /** A write replaces the lifetime of its key. Without one, the key stays. */
-export interface SetOptions extends WriteOptions, Lifetime {}
+export interface WrittenLifetime extends Lifetime {
+  /** A key that exists keeps its TTL or lease. `ttlMs` and `lease` then apply only to a new key. */
+  readonly keepTtl?: boolean | undefined;
+}
+
+export interface SetOptions extends WriteOptions, WrittenLifetime {}
+
+/** One of `ttlMs` and `lease` is needed. */
+export interface TouchOptions extends FencedOptions, Lifetime {}
+
+/** Without `ttlMs` and `lease`, the key keeps its lifetime. `timeoutMs` limits all attempts together. */
+export interface UpdateOptions extends FencedOptions, WrittenLifetime {}
 
 /** The lifetime applies only if the increment creates the key. */
 export interface IncrementOptions extends FencedOptions, Lifetime {

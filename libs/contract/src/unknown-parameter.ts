@@ -23,7 +23,10 @@ const otherWays: readonly (readonly [names: readonly string[], advice: string])[
     ['cas', 'prevIndex', 'prevValue', 'prevExist', 'version', 'nx', 'xx'],
     'Send a condition as the header If-Match or If-None-Match.',
   ],
-  [['ttl', 'ttlMs'], 'A key gets its ttlMs when it is written or touched, and a lease when it is granted.'],
+  [
+    ['ttl', 'ttlMs'],
+    'A key gets its ttlMs when it is written or touched, and a lease when it is granted.',
+  ],
   [['limit'], 'One request removes the first thousand keys, and reports whether there are more.'],
   [['raw'], 'The answer is the raw value.'],
   [['recurse', 'recursive', 'keys', 'prefix'], 'GET /kv?prefix= lists the keys of a prefix.'],

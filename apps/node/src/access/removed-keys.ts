@@ -2,7 +2,10 @@ import type { BatchRequest } from '@quorate/contract';
 import type { Outcome } from '@quorate/kv';
 
 /** The keys that an operation has removed. If its outcome is unknown, those that it may have removed. */
-export function removedKeys(operation: BatchRequest['operations'][number], outcome: Outcome): string[] {
+export function removedKeys(
+  operation: BatchRequest['operations'][number],
+  outcome: Outcome,
+): string[] {
   if (operation.type !== 'remove' && operation.type !== 'txn') return [];
   const isUnknown = 'error' in outcome && outcome.error.outcome === 'unknown';
   if (operation.type === 'remove') return isUnknown || hasRemoved(outcome) ? [operation.key] : [];

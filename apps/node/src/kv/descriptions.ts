@@ -6,7 +6,10 @@ import { describeHeaders } from '../http/endpoint.js';
 
 // What the routes of keys have in common in the OpenAPI document.
 
-export const keyInPath = { name: '*', description: '1 to 1024 bytes of UTF-8. It can contain slashes.' };
+export const keyInPath = {
+  name: '*',
+  description: '1 to 1024 bytes of UTF-8. It can contain slashes.',
+};
 
 const tag = '(W/)?"[0-9]+"';
 const tags = { type: 'string', pattern: `^(\\*|${tag}( *, *${tag})*)$` };

@@ -13,6 +13,8 @@ import {
   RemoveKeysQuery,
   SessionPath,
   SnapshotTaken,
+  TouchKeyQuery,
+  TouchQuery,
   TransferQuery,
   WriteKeyQuery,
   WriteQuery,
@@ -27,7 +29,7 @@ import { servicesOf } from './node-services.js';
 import type { RunningNode } from './running-node.js';
 
 /** The paths that end with a key or an id. */
-const pathWithName = /^(\/(?:kv|sessions|faults)\/)(.*)/;
+const pathWithName = /^(\/(?:kv|touch|sessions|faults)\/)(.*)/;
 
 /** Passes the requests of a dashboard to the services of a node, in place of its controllers. */
 export class NodeRequests {
@@ -68,6 +70,12 @@ export class NodeRequests {
       case 'DELETE /kv': {
         const query = queryIn(request, RemoveKeysQuery);
         return json(await kv.removeSelected(query, writeOptions(query, headers)));
+      }
+      case 'POST /touch/':
+        return json(await kv.touch(name, writeOptions(queryIn(request, TouchQuery), headers)));
+      case 'POST /touch': {
+        const query = queryIn(request, TouchKeyQuery);
+        return json(await kv.touch(query.key, writeOptions(query, headers)));
       }
       case 'POST /batch': {
         const { operations } = jsonIn(request, BatchRequest);

@@ -1,11 +1,14 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Client } from '../client.js';
+import { Client } from '../client.js';
+import { ClusterCalls } from '../cluster-calls.js';
 import { connect, connectNode } from '../connect.js';
 import { after, FakeCluster } from '../test/fake-cluster.js';
 import { type CallName, knownOptions } from './known-options.js';
 
 const anything = { safeParse: (data: unknown) => ({ success: true, data }) as const };
 const work = () => undefined;
+const isPlain = (options: unknown): options is object =>
+  options instanceof Object && options.constructor === Object;
 const fence = { lock: 'a', token: 7 };
 
 /** Each call, with valid arguments before its options. */
@@ -22,6 +25,9 @@ const calls: Record<CallName, (db: Client, options: never) => unknown> = {
   backup: (db, options) => db.backup(options),
   set: (db, options) => db.set('a', '1', options),
   setJson: (db, options) => db.setJson('a', 1, options),
+  update: (db, options) => db.update('1', () => 2, options),
+  touch: (db, options: object) =>
+    db.touch('a', isPlain(options) ? { ttlMs: 1, ...options } : options),
   remove: (db, options) => db.remove('a', options),
   removePrefix: (db, options) => db.removePrefix('a', options),
   txn: (db, options) => db.txn({}, options),
@@ -65,11 +71,13 @@ function refused(text: string) {
 }
 
 it('each method of the client has a list of its options', () => {
-  const methods = Object.getOwnPropertyNames(Object.getPrototypeOf(connect('http://n1')));
-  expect(methods.filter((name) => !Object.hasOwn(knownOptions, name))).toEqual([
-    'constructor',
-    'close',
-  ]);
+  const methods = [Client, ClusterCalls].flatMap(({ prototype }) =>
+    Object.getOwnPropertyNames(prototype),
+  );
+  const others = methods.filter((name) => !Object.hasOwn(knownOptions, name));
+  expect(new Set(others)).toEqual(
+    new Set(['constructor', 'withPrefix', 'close', 'json', 'call', 'terms']),
+  );
 });
 
 describe.each(Object.keys(calls) as CallName[])('%s', (name) => {
@@ -95,11 +103,9 @@ describe.each(Object.keys(calls) as CallName[])('%s', (name) => {
 });
 
 it.each([
-  [
-    'ttlMs',
-    'ttl TTL ttlSeconds ttl_ms EX px EXAT PXAT KEEPTTL expiration expireIn expiresAt maxAge',
-  ],
-  ['lease', 'leaseId ignoreLease'],
+  ['ttlMs', 'ttl TTL ttlSeconds ttl_ms EX px EXAT PXAT expiration expireIn expiresAt maxAge'],
+  ['lease', 'leaseId'],
+  ['keepTtl', 'KEEPTTL keepTTL ignoreLease'],
   ['ifAbsent', 'NX nx ifNoneMatch If-None-Match ifNotExists onlyIfAbsent overwrite'],
   ['ifIndex', 'ifMatch if-match etag cas versionstamp version index mod_revision prevIndex'],
   ['fence', 'lock fencingToken'],

@@ -5,8 +5,12 @@ import { warnOnce } from './warn-once.js';
 
 const takesNoFence = new Set<CallName>(['lock', 'campaign', 'lease']);
 
-/** Conditions that only one call has. */
+const keepTtl = [/^(keep_?ttl|ignore_?lease)$/i, 'keepTtl: true'] as const;
+
+/** Options that only one kind of call has. */
 const otherNames: Partial<Record<CallName, readonly (readonly [RegExp, usage: string])[]>> = {
+  set: [keepTtl],
+  setJson: [keepTtl],
   lock: [[/^(wait|no_?wait|ifAvailable|blocking)$/i, 'waitMs, in milliseconds; 0 does not wait']],
   unlock: [[/^(token|fence|fencingToken)$/, 'ifToken']],
 };

@@ -6,13 +6,17 @@ import type {
   FencedOptions,
   IncrementOptions,
   LeaseOptions,
+  Lifetime,
+  ListOptions,
   LockOptions,
   NodeOptions,
   OnceOptions,
   ReadOptions,
   RemovePrefixOptions,
   SetOptions,
+  TouchOptions,
   UnlockOptions,
+  UpdateOptions,
   WriteOptions,
 } from '../options.js';
 import type { FollowOptions, WatchOptions } from '../watch/events.js';
@@ -30,6 +34,13 @@ type Types<Options> = Readonly<Record<keyof Options, OptionType>>;
 
 const node: Types<NodeOptions> = { token: 'other', timeoutMs: 'number', fetch: 'function' };
 const call: Types<CallOptions> = { signal: 'AbortSignal', timeoutMs: 'number' };
+const reading: Types<ReadOptions> = {
+  consistency: 'other',
+  maxStaleMs: 'number',
+  minIndex: 'number',
+  ...call,
+};
+const lifetime: Types<Lifetime> = { ttlMs: 'number', lease: 'other' };
 const fenced: Types<FencedOptions> = { fence: 'other', ...call };
 const write: Types<WriteOptions> = { ifIndex: 'number', ifAbsent: 'boolean', ...fenced };
 const lease: Types<LeaseOptions> = { ttlMs: 'number', ...call };
@@ -40,13 +51,8 @@ function known<Options>(kind: KnownOptions['kind'], types: Types<Options>): Know
   return { kind, types: new Map(Object.entries(types)) };
 }
 
-const read = known<ReadOptions>('read', {
-  consistency: 'other',
-  maxStaleMs: 'number',
-  minIndex: 'number',
-  ...call,
-});
-const set = known<SetOptions>('write', { ttlMs: 'number', lease: 'other', ...write });
+const read = known<ReadOptions>('read', reading);
+const set = known<SetOptions>('write', { ...lifetime, keepTtl: 'boolean', ...write });
 const plainRead = known<CallOptions>('read', call);
 const plainWrite = known<CallOptions>('write', call);
 
@@ -58,21 +64,23 @@ export const knownOptions = {
   getJson: read,
   getBytes: read,
   getEntry: read,
-  list: read,
+  list: known<ListOptions>('read', {
+    after: 'other',
+    limit: 'number',
+    keysOnly: 'boolean',
+    ...reading,
+  }),
   count: read,
   holder: read,
   backup: read,
   set,
   setJson: set,
+  update: known<UpdateOptions>('write', { ...lifetime, keepTtl: 'boolean', ...fenced }),
+  touch: known<TouchOptions>('write', { ...lifetime, ...fenced }),
   remove: known<WriteOptions>('write', write),
   removePrefix: known<RemovePrefixOptions>('write', { all: 'boolean', ...fenced }),
   txn: plainWrite,
-  increment: known<IncrementOptions>('write', {
-    by: 'number',
-    ttlMs: 'number',
-    lease: 'other',
-    ...fenced,
-  }),
+  increment: known<IncrementOptions>('write', { by: 'number', ...lifetime, ...fenced }),
   once: known<OnceOptions>('write', { ttlMs: 'number', ...fenced }),
   lease: known<LeaseOptions>('write', lease),
   lock: known<LockOptions>('write', { lease: 'other', waitMs: 'number', ...campaign }),

@@ -6,10 +6,10 @@ import {
   TxnAnswer,
   Written,
 } from '@quorate/contract';
-import type { QuorateError } from '../error.js';
+import { QuorateError } from '../error.js';
 import type { Endpoint, Schema } from '../http/endpoint.js';
 import type { Query } from '../http/urls.js';
-import { isRead, type KeyCall } from '../keys/key-call.js';
+import { isRead, type KeyCall, needsKeyUpdates } from '../keys/key-call.js';
 import { sendSingly } from '../keys/single-requests.js';
 import type { Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
@@ -49,12 +49,18 @@ export class Batch {
       }
     } catch (error) {
       const failure = error as QuorateError;
+      // A node refuses the whole batch if it does not know one field. The other calls are sent again without these.
+      const unknown = calls.filter(
+        ({ isOpen, operation }) =>
+          failure.code === 'bad-request' && isOpen && needsKeyUpdates(operation),
+      );
       // An older node refuses a body above 64 KiB before it looks for the route. A proxy may refuse a value in
       // base64 that it accepts as plain bytes.
       if (failure.status === 413) this.#tooLargeFor.add(node);
       else if (failure.code === 'not-found') node.foundNoBatch();
-      else throw failure;
+      else if (unknown.length === 0) throw failure;
       for (const call of calls) call.notHandled();
+      for (const call of unknown) call.reject(olderNode(failure));
     }
   }
 
@@ -125,6 +131,12 @@ export class Batch {
     call.notHandled();
     return 'again';
   }
+}
+
+function olderNode(cause: QuorateError): QuorateError {
+  const { url } = cause;
+  const message = `${url ?? 'The node'} does not know touch, update, keepTtl and atLeast. Upgrade all members.`;
+  return new QuorateError('older-member', message, { retryable: true, url, cause });
 }
 
 function hadNoRoom({ isRepeatable, failure }: KeyCall): boolean {

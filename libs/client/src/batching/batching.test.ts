@@ -285,3 +285,17 @@ describe('a node without /batch', () => {
     expect(cluster.to('PUT /kv')).toEqual([]);
   });
 });
+
+it('a node that does not know touch and keepTtl fails only these calls of a batch', async () => {
+  const cluster = new FakeCluster();
+  const db = cluster.connect();
+  cluster.intercept = ({ operations }) =>
+    /touch|keepTtl/.test(JSON.stringify(operations)) ? refusal(400, 'bad-request') : undefined;
+  const calls = [db.set('a', ''), db.set('b', '', { keepTtl: true }), db.touch('c', { ttlMs: 1 })];
+  const older = { reason: { code: 'older-member', outcome: 'not-applied' } };
+  expect(await after(1000, Promise.allSettled(calls))).toMatchObject([
+    { status: 'fulfilled' },
+    older,
+    older,
+  ]);
+});

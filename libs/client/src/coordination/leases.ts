@@ -1,6 +1,8 @@
 import { LeaseGranted, maxTtlMs, minLeaseTtlMs } from '@quorate/contract';
 import { closedError, isWholeNumber, must } from '../error.js';
 import type { CallTerms } from '../routing/call.js';
+import { onAbort } from '../routing/on-abort.js';
+import type { Scope } from '../scope/scope.js';
 import { keepTrying } from './keep-trying.js';
 import { RenewedLease } from './lease.js';
 import { Renewals } from './renewals.js';
@@ -39,18 +41,32 @@ export class Leases {
     return lease;
   }
 
-  /** Ends all leases. One under whose locks work has yet to stop is not revoked. */
+  /** Like `grant`, for a lease that ends when the scope closes. */
+  async grantWithin(scope: Scope, ttlMs: number, terms: CallTerms): Promise<RenewedLease> {
+    const lease = await scope.untilClosed(terms, (each) => this.grant(ttlMs, each));
+    if (scope.isClosed) {
+      await closeLease(lease);
+      throw closedError();
+    }
+    const forget = scope.onClose(() => closeLease(lease));
+    onAbort(lease.signal, forget);
+    return lease;
+  }
+
+  /** Ends all leases. */
   async close(): Promise<void> {
-    const live = [...this.#byTtl.values()].flatMap(({ leases }) => [...leases]);
     await Promise.all(
-      live.map(async (lease) => {
-        const locks = [...lease.lockRequests];
-        lease.end('has ended, because the client was closed.');
-        if (locks.some(({ isWorking }) => isWorking)) return;
-        // A release that came after the revocation would find its grant ended.
-        for (const { hasWorked, releasing } of locks) if (hasWorked) await releasing;
-        await lease[Symbol.asyncDispose]();
-      }),
+      [...this.#byTtl.values()].flatMap(({ leases }) => [...leases]).map(closeLease),
     );
   }
+}
+
+/** A lease under whose locks work has yet to stop is not revoked. */
+async function closeLease(lease: RenewedLease): Promise<void> {
+  const locks = [...lease.lockRequests];
+  lease.end('has ended, because the client was closed.');
+  if (locks.some(({ isWorking }) => isWorking)) return;
+  // A release that came after the revocation would find its grant ended.
+  for (const { hasWorked, releasing } of locks) if (hasWorked) await releasing;
+  await lease[Symbol.asyncDispose]();
 }

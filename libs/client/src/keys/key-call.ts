@@ -52,10 +52,22 @@ export function isRead(operation: KeyOperation): boolean {
   return [...(operation.then ?? []), ...(operation.else ?? [])].every(({ type }) => type === 'get');
 }
 
+/** Whether the operation has a part that nodes without the feature `key-updates` do not know. */
+export function needsKeyUpdates(operation: KeyOperation): boolean {
+  const parts = operation.type === 'txn' ? partsOf(operation) : [operation];
+  return parts.some(
+    (part) => 'keepTtl' in part || 'atLeast' in part || ('type' in part && part.type === 'touch'),
+  );
+}
+
+function partsOf(txn: BatchTxn) {
+  return [txn.if ?? [], txn.then ?? [], txn.else ?? []].flat();
+}
+
 /** What an operation adds to a batch. A transaction counts with each of its conditions and operations. */
 export function sizeOf(operation: KeyOperation): { parts: number; characters: number } {
   if (operation.type !== 'txn') return { parts: 1, characters: charactersOf(operation) };
-  const parts = [operation.if ?? [], operation.then ?? [], operation.else ?? []].flat();
+  const parts = partsOf(operation);
   const characters = parts.reduce((sum, part) => sum + charactersOf(part), 0);
   return { parts: 1 + parts.length, characters };
 }

@@ -67,9 +67,9 @@ function requestOf({ operation, query }: KeyCall): HttpRequest {
     case 'get':
       return request;
     case 'set': {
-      const { value, encoding, ttlMs, lease, fence } = operation;
+      const { value, encoding, ttlMs, lease, keepTtl, fence } = operation;
       const body = decodeValue(value, encoding);
-      return { ...request, method: 'PUT', query: { key, ttlMs, lease, ...fence }, body };
+      return { ...request, method: 'PUT', query: { key, ttlMs, lease, keepTtl, ...fence }, body };
     }
     case 'remove':
       return { ...request, method: 'DELETE', query: { key, ...operation.fence } };

@@ -10,27 +10,29 @@ import { must, QuorateError } from '../error.js';
 import { Entry } from './entry.js';
 import { lifetimeOf, sizeOf } from './key-call.js';
 import { checkValue, encodeValue } from './values.js';
-import type { Lifetime } from '../options.js';
+import type { Lifetime, WrittenLifetime } from '../options.js';
 
 type Value =
   | { readonly value: string | Uint8Array }
   | { readonly value: string; readonly encoding: 'utf8' | 'base64' };
 
 /**
- * With `index`, the key must have been last written by that entry, or with null not exist. A fence is true while its
- * grant holds the lock.
+ * With `index`, the key must have been last written by that entry, or with null not exist. With `atLeast`, its value
+ * must be a whole number, and not below this one. A fence is true while its grant holds the lock.
  */
 export type Condition =
   | ({ readonly key: string } & (
       | { readonly index: number | null }
       | { readonly exists: boolean }
+      | { readonly atLeast: number }
       | Value
     ))
   | Fence;
 
 export type Operation = { readonly key: string } & (
   | { readonly type: 'get' | 'remove' }
-  | ({ readonly type: 'set' } & Value & Lifetime)
+  | ({ readonly type: 'set' } & Value & WrittenLifetime)
+  | ({ readonly type: 'touch' } & Lifetime)
   | ({ readonly type: 'increment'; readonly by?: number | undefined } & Lifetime)
 );
 
@@ -45,7 +47,7 @@ export interface OperationResult {
   readonly type: Operation['type'];
   /** Of a `get`; null if there is no such key. */
   readonly found?: Entry | null;
-  /** Of a `remove`. */
+  /** Of a `remove` or a `touch`. */
   readonly existed?: boolean;
   /** Of an `increment`: the new number. */
   readonly value?: number;
@@ -83,7 +85,7 @@ function adviceOn(unknownFields: readonly string[]): string {
   if (habit === undefined) return '';
   return habit.option === 'ttlMs' || habit.option === 'lease'
     ? ` A set or an increment takes ${habit.usage}.`
-    : ' The list if takes {key, index}, {key, exists}, {key, value} and fences.';
+    : ' The list if takes {key, index}, {key, exists}, {key, value}, {key, atLeast} and fences.';
 }
 
 /** The node checks the exact size, but may close the connection on a request that is far too large. */
@@ -101,6 +103,10 @@ function encodePart(part: unknown): unknown {
     return { key: part.key, exists: false };
   }
   const encoded = { ...part, ...lifetimeOf(part) };
+  must(
+    part.type !== 'touch' || (part.ttlMs ?? part.lease) !== undefined,
+    'A touch needs ttlMs or lease. To make a key stay, write it without them.',
+  );
   if (!(part.value instanceof Uint8Array)) return encoded;
   checkValue(part.value);
   return { ...encoded, ...encodeValue(part.value) };

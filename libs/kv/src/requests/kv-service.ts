@@ -318,7 +318,11 @@ export class KvService {
     return proposed.then(unlessRefused) as Promise<Proposed<Result>>;
   }
 
-  private async proposeWith(feature: string, data: Uint8Array, options: ProposeOptions): Promise<Proposed<KvResult>> {
+  private async proposeWith(
+    feature: string,
+    data: Uint8Array,
+    options: ProposeOptions,
+  ): Promise<Proposed<KvResult>> {
     const { node } = this.raft;
     if (!node.features.has(feature)) await node.features.require(feature, options);
     return node.propose(data, options);

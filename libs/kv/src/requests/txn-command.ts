@@ -54,6 +54,13 @@ function operationOf(operation: TxnOperation): Operation {
   checkLifetime(operation);
   const { key, ttlMs, lease } = operation;
   return operation.type === 'set'
-    ? { type: 'set', key, value: valueOf(operation), ttlMs, lease, keepTtl: operation.keepTtl || undefined }
+    ? {
+        type: 'set',
+        key,
+        value: valueOf(operation),
+        ttlMs,
+        lease,
+        keepTtl: operation.keepTtl || undefined,
+      }
     : { type: 'increment', key, by: operation.by ?? 1, ttlMs, lease };
 }

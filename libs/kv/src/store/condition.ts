@@ -5,5 +5,7 @@ export function isMet(condition: Condition, found: number | null): boolean {
   if ('index' in condition) return found === condition.index;
   const { match, noneMatch } = condition;
   const isAmong = (tags: Tags) => found !== null && (tags === '*' || tags.includes(found));
-  return (match === undefined || isAmong(match)) && (noneMatch === undefined || !isAmong(noneMatch));
+  return (
+    (match === undefined || isAmong(match)) && (noneMatch === undefined || !isAmong(noneMatch))
+  );
 }

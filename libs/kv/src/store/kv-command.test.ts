@@ -1,6 +1,12 @@
 import { expect } from 'vitest';
 import { fc, test } from '../../../../vitest.properties.js';
-import { decodeCommand, encodeCommand, featureOf, type KvCommand, KvCommandError } from './kv-command.js';
+import {
+  decodeCommand,
+  encodeCommand,
+  featureOf,
+  type KvCommand,
+  KvCommandError,
+} from './kv-command.js';
 
 // Only text that UTF-8 can encode: a request cannot contain anything else.
 const key = fc.string({ unit: 'binary' });

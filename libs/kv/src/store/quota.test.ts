@@ -15,7 +15,8 @@ test.each<[string, number, (store: TimedStore, lease: number) => unknown]>([
   [
     'a longer value that keeps the lifetime',
     2,
-    (store) => store.apply({ type: 'set', key: 'old', value: text('abc'), ttlMs: 9, keepTtl: true }),
+    (store) =>
+      store.apply({ type: 'set', key: 'old', value: text('abc'), ttlMs: 9, keepTtl: true }),
   ],
   ['a binding to a lease', 256 + 6, (store, lease) => store.set('old', { lease })],
   [

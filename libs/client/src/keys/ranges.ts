@@ -1,0 +1,70 @@
+import { KeyList, KeySearch, type PrefixRemoved } from '@quorate/contract';
+import { isWholeNumber, must, QuorateError } from '../error.js';
+import type { Schema } from '../http/endpoint.js';
+import type { Query } from '../http/urls.js';
+import type { ListOptions } from '../options.js';
+import type { Scope } from '../scope/scope.js';
+import { Entry } from './entry.js';
+import { readQuery } from './key-call.js';
+
+// Calls for all keys with a prefix, which take one request for each thousand keys.
+
+const maxPage = 1000;
+
+/** A key without its value. */
+export interface ListedKey {
+  readonly key: string;
+  /** The size of the value. */
+  readonly bytes: number;
+  /** Index of the log entry that last wrote the key. */
+  readonly index: number;
+}
+
+export async function* listPages(
+  scope: Scope,
+  prefix: string,
+  options: ListOptions,
+  readPage: <Page>(query: Query, schema: Schema<Page>) => Promise<Page>,
+): AsyncGenerator<Entry | ListedKey, void> {
+  const keysOnly = options.keysOnly === true || undefined;
+  const range = { prefix: scope.full(prefix, 'prefix'), keysOnly, ...readQuery(options) };
+  const start = options.after ?? null;
+  let after = start === null ? undefined : scope.full(start, 'option after');
+  let left = options.limit ?? Infinity;
+  must(
+    left === Infinity || isWholeNumber(left, 0, Infinity),
+    'limit must be a whole number from 0.',
+  );
+  while (left > 0) {
+    const query = { ...range, after, limit: Math.min(left, maxPage) };
+    const { items, next } = await readPage<KeyList | KeySearch>(
+      query,
+      keysOnly ? KeySearch : KeyList,
+    );
+    for (const item of items) {
+      const key = scope.relative(item.key);
+      yield 'value' in item ? new Entry(key, item) : { ...item, key };
+    }
+    if (next === null) return;
+    after = next;
+    left -= items.length;
+  }
+}
+
+export async function removePages(
+  removePage: () => Promise<PrefixRemoved>,
+): Promise<{ removed: number }> {
+  let removed = 0;
+  try {
+    for (;;) {
+      const page = await removePage();
+      removed += page.removed;
+      if (!page.more) return { removed };
+    }
+  } catch (cause) {
+    if (removed === 0) throw cause;
+    const { code, retryable, status, url } = cause as QuorateError;
+    const message = `At least ${removed} keys were removed before the error '${code}'. Repeat the call for the rest.`;
+    throw new QuorateError(code, message, { outcome: 'unknown', retryable, status, url, cause });
+  }
+}

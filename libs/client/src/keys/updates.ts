@@ -1,0 +1,64 @@
+import type { Client } from '../client.js';
+import { keepTrying } from '../coordination/keep-trying.js';
+import { hasCode, must, QuorateError } from '../error.js';
+import type { UpdateOptions } from '../options.js';
+import { Call, type CallTerms } from '../routing/call.js';
+
+/** Returns the new value for the present one, which is undefined if there is no such key. It may run several times. */
+export type Update<T> = (value: T | undefined) => T | Promise<T>;
+
+/** Runs a client's updates of one key one after the other, because all but one of those that run together would fail. */
+export class UpdateQueues {
+  /** By key: resolves when the latest update and all before it have ended. */
+  readonly #ends = new Map<string, Promise<void>>();
+
+  run<T>(key: string, terms: CallTerms, update: (left: CallTerms) => Promise<T>): Promise<T> {
+    const deadline = performance.now() + terms.timeoutMs;
+    const turn = new Call<null>(terms);
+    const earlier = this.#ends.get(key) ?? Promise.resolve();
+    turn.attemptFailed(contended(key));
+    void earlier.then(() => turn.resolve(null));
+    const result = turn.result.then(() => update({ ...terms, timeoutMs: msUntil(deadline) }));
+    const end = Promise.allSettled([earlier, result]).then(() => {
+      if (this.#ends.get(key) === end) this.#ends.delete(key);
+    });
+    this.#ends.set(key, end);
+    return result;
+  }
+}
+
+/** Reads the key, and writes it on condition that it has not changed since. Repeats both if it has. */
+export function readAndWrite<T>(
+  db: Client,
+  key: string,
+  change: Update<T>,
+  { ttlMs, lease, fence, keepTtl = ttlMs === undefined && lease === undefined }: UpdateOptions,
+  terms: CallTerms,
+): Promise<T> {
+  must(typeof change === 'function', 'Pass the change as a function that returns the new value.');
+  const deadline = performance.now() + terms.timeoutMs;
+  let conflict: unknown = null;
+  const attempt = async ({ signal, timeoutMs }: CallTerms) => {
+    const entry = await db.getEntry(key, { signal, timeoutMs });
+    const value = await change(entry?.json() as T | undefined);
+    const write = { ttlMs, lease, keepTtl, fence, ifIndex: entry?.index ?? null };
+    try {
+      await db.setJson(key, value, { ...write, signal, timeoutMs: msUntil(deadline) });
+      return value;
+    } catch (error) {
+      if (!hasCode(error, 'condition-failed')) throw error;
+      throw (conflict = contended(key));
+    }
+  };
+  // An error of `change` ends the update, whatever its code.
+  return keepTrying(terms, attempt, (error) => error === conflict);
+}
+
+function msUntil(deadline: number): number {
+  return Math.max(Math.ceil(deadline - performance.now()), 1);
+}
+
+function contended(key: string): QuorateError {
+  const message = `Other updates have kept the key '${key}' busy until the time limit. Try again, or use increment or a lock.`;
+  return new QuorateError('contended', message, { retryable: true });
+}

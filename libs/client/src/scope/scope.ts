@@ -1,0 +1,112 @@
+import type { TxnRequest } from '@quorate/contract';
+import { closedError, hasCode, must } from '../error.js';
+import type { KeyOperation } from '../keys/key-call.js';
+import { checkKey } from '../keys/values.js';
+import type { CallTerms } from '../routing/call.js';
+import { onAbort } from '../routing/on-abort.js';
+
+/** Ends something that a client has started, or waits for its end. */
+type Closer = () => unknown;
+
+/**
+ * What sets a client for a prefix apart from the client that it shares everything else with: its names, and what ends
+ * when it closes. A parent does not know its children, so one that is dropped without `close` leaves nothing behind.
+ */
+export class Scope {
+  /** This scope and its parents, except for the root, whose client closes the shared parts itself. */
+  readonly #prefixed: readonly Scope[];
+  readonly #closers = new Set<Closer>();
+  #isClosed = false;
+
+  constructor(
+    readonly prefix = '',
+    private readonly parent: Scope | null = null,
+  ) {
+    this.#prefixed = parent === null ? [] : [this, ...parent.#prefixed];
+  }
+
+  get isRoot(): boolean {
+    return this.parent === null;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed || this.parent?.isClosed === true;
+  }
+
+  child(prefix: string): Scope {
+    must(prefix !== '', 'The prefix is empty.');
+    return new Scope(this.full(prefix, 'prefix'), this);
+  }
+
+  /** The checked name in the cluster. */
+  full(name: string, what = 'key'): string {
+    checkKey(name, what);
+    if (this.isRoot) return name;
+    checkKey(this.prefix + name, `${what} with its prefix`);
+    return this.prefix + name;
+  }
+
+  relative(fullName: string): string {
+    return fullName.slice(this.prefix.length);
+  }
+
+  /** A fence has the full name of its lock already, so that it works with every client. */
+  withFullKeys(operation: KeyOperation): KeyOperation {
+    if (operation.type !== 'txn') return { ...operation, key: this.full(operation.key) };
+    if (this.isRoot) return operation;
+    const full = <Part extends { key: string }>(part: Part) => ({
+      ...part,
+      key: this.full(part.key),
+    });
+    const lists: TxnRequest = {
+      if: operation.if?.map((part) => ('key' in part ? full(part) : part)),
+      then: operation.then?.map(full),
+      else: operation.else?.map(full),
+    };
+    return { type: 'txn', ...lists };
+  }
+
+  /** Returns a function that removes the closer. */
+  onClose(closer: Closer): () => void {
+    for (const scope of this.#prefixed) scope.#closers.add(closer);
+    return () => {
+      for (const scope of this.#prefixed) scope.#closers.delete(closer);
+    };
+  }
+
+  /** Lets `close` wait for a call. */
+  awaits(result: Promise<unknown>): void {
+    if (this.isRoot) return;
+    const forget = this.onClose(() => result);
+    result.then(forget, forget);
+  }
+
+  /** A signal that aborts with the given one, and when this scope closes. Call `release` when it is no longer needed. */
+  signalWith(given: AbortSignal | undefined): { signal: AbortSignal; release: () => void } {
+    const control = new AbortController();
+    const stops = [
+      this.onClose(() => control.abort(closedError())),
+      given && onAbort(given, () => control.abort(given.reason)),
+    ];
+    if (given?.aborted === true) control.abort(given.reason);
+    return { signal: control.signal, release: () => stops.forEach((stop) => stop?.()) };
+  }
+
+  /** Runs a task whose signal also aborts when this scope closes. */
+  async untilClosed<T>(terms: CallTerms, task: (terms: CallTerms) => Promise<T>): Promise<T> {
+    if (this.isRoot) return task(terms);
+    const { signal, release } = this.signalWith(terms.signal);
+    try {
+      return await task({ ...terms, signal });
+    } catch (error) {
+      throw hasCode(error, 'aborted') && this.isClosed ? closedError() : error;
+    } finally {
+      release();
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled([...this.#closers].map((closer) => closer()));
+  }
+}

@@ -182,7 +182,8 @@ describe('a client for a prefix', () => {
 it('await using closes a client, and with it those for its prefixes', async () => {
   const { root, db } = open();
   {
-    await using _ = root;
+    await using used = root;
+    await used.get('a');
   }
   await expect(db.get('a')).rejects.toMatchObject({ code: 'closed' });
 });

@@ -97,7 +97,7 @@ export class KvService {
     checkValue(value);
     checkLifetime(options);
     const { ttlMs, lease, fence } = options;
-    const keepTtl = options.keepTtl || undefined;
+    const keepTtl = options.keepTtl === true || undefined;
     const command: KeyCommand = { type: 'set', key, value, ttlMs, lease, keepTtl, fence };
     const { index, term } = await this.change(command, options);
     return { index, term };

@@ -60,7 +60,7 @@ function operationOf(operation: TxnOperation): Operation {
         value: valueOf(operation),
         ttlMs,
         lease,
-        keepTtl: operation.keepTtl || undefined,
+        keepTtl: operation.keepTtl === true || undefined,
       }
     : { type: 'increment', key, by: operation.by ?? 1, ttlMs, lease };
 }

@@ -102,8 +102,10 @@ export class Commands {
   private condition(key: string): Condition | undefined {
     const { random } = this;
     const index = this.machine.keys.get(key)?.index ?? 1;
-    const tags = () => random.pick<'*' | number[] | undefined>([undefined, '*', [1], [1, index]]);
-    return random.pick([undefined, { index }, { match: tags(), noneMatch: tags() }]);
+    const tags = () =>
+      random.chance(0.3) ? undefined : random.pick<'*' | number[]>(['*', [1], [1, index]]);
+    if (random.chance(0.4)) return undefined;
+    return random.pick<Condition>([{ index }, { match: tags(), noneMatch: tags() }]);
   }
 
   private check(): Check {

@@ -1,4 +1,10 @@
 import { defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../vitest.shared.js';
 
-export default defineConfig({ test: sharedTestOptions });
+export default defineConfig({
+  test: {
+    ...sharedTestOptions,
+    // The built libraries need no transformation.
+    server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
+  },
+});

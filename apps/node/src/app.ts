@@ -1,12 +1,12 @@
 import { StandardSchemaValidationPipe } from '@nestjs/common';
 import { NestFactory, Reflector } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { Certificates, type Config, type Log } from '@quorate/embed/internals';
+import type { Config, OpenNode, Surroundings } from '@quorate/embed/internals';
 import { invalidRequest, OriginGuard } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { AccessGuard } from './access/access.guard.js';
 import { Audit } from './access/audit.js';
-import { Tokens } from './access/tokens.js';
+import type { Tokens } from './access/tokens.js';
 import { AppModule } from './app.module.js';
 import { ClusterGuard } from './cluster/cluster.guard.js';
 import { GuardedIoAdapter } from './gateway/guarded-io-adapter.js';
@@ -16,20 +16,16 @@ import { ErrorFilter } from './http/error-filter.js';
 import { NestLogger } from './log/nest-logger.js';
 import { ApiDocument } from './openapi/api-document.js';
 
-/**
- * Creates the application of a node, with the guards, pipe and filter that every request passes.
- * @param ended stops following the files with tokens and certificates
- */
+/** Creates the application of a node, with the guards, pipe and filter that every request passes. */
 export async function createApp(
-  config: Config,
-  log: Log,
-  ended: AbortSignal,
+  surroundings: Surroundings,
+  open: OpenNode,
+  tokens: Tokens | null,
 ): Promise<NestFastifyApplication> {
-  const certificates = new Certificates(config, log, ended);
-  const tokens = config.tokensFile === null ? null : new Tokens(config.tokensFile, log, ended);
+  const { config, log, certificates } = surroundings;
   const origins = originGuardOf(config);
   const app = await NestFactory.create<NestFastifyApplication>(
-    AppModule.forRoot(config, log, certificates, tokens),
+    AppModule.forRoot(surroundings, open, tokens),
     createAdapter(origins, certificates.https, { waitingBytes: config.memory.bufferBytes }),
     {
       logger: new NestLogger(log),

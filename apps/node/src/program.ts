@@ -1,13 +1,19 @@
-import { type Config, ConfigError, Log, readConfig } from '@quorate/embed/internals';
+import {
+  type Config,
+  ConfigError,
+  describeStartFailure,
+  describeStop,
+  Log,
+  readConfig,
+  startNode,
+} from '@quorate/embed/internals';
 import { LineOutput } from '@quorate/http';
 import { RaftError } from '@quorate/raft';
 import { splitConfigOption, variablesIn } from './config/config-file.js';
 import { help } from './config/help.js';
-import { startNode } from './node.js';
 import { offlineCommand, type OfflineCommand } from './offline/command.js';
 import { keepingOwner } from './offline/volume-owner.js';
-import { describeStartFailure } from './start-failure.js';
-import { describeStop } from './stop-failure.js';
+import { serve } from './server.js';
 import { stopOnRequest } from './stop-on-request.js';
 
 /**
@@ -44,8 +50,8 @@ async function run(config: Config): Promise<void> {
     else log.failure('stopping because of an uncaught error', error);
     process.exit(1);
   });
-  const starting = startNode(config, log);
-  stopOnRequest(async () => (await starting).stop(), log);
+  const starting = startNode(config, log, { server: serve() });
+  stopOnRequest(async () => (await starting).close(), log);
   try {
     await starting;
     // Informs a parent process with an IPC channel, such as the supervisor. Without a callback, a parent that has

@@ -1,6 +1,11 @@
-import { Log, readConfig } from '@quorate/embed/internals';
-import { type RunningNode, startNode } from '../src/node.js';
-import { describeStartFailure } from '../src/start-failure.js';
+import {
+  describeStartFailure,
+  Log,
+  readConfig,
+  type RunningNode,
+  startNode,
+} from '@quorate/embed/internals';
+import { serve } from '../src/server.js';
 import { ClusterNode } from './cluster-node.js';
 
 /**
@@ -17,7 +22,7 @@ export class HostedNode extends ClusterNode {
     const config = readConfig(this.environment(env), false);
     const log = new Log({ ...config.log, node: config.id, write: (line) => output.push(line) });
     try {
-      this.#running = await startNode(config, log);
+      this.#running = await startNode(config, log, { server: serve() });
     } catch (error) {
       throw new Error(describeStartFailure(error, config), { cause: error });
     }
@@ -26,7 +31,7 @@ export class HostedNode extends ClusterNode {
   async stop(): Promise<void> {
     const running = this.#running;
     this.#running = null;
-    await running?.stop();
+    await running?.close();
   }
 
   get output(): string {

@@ -1,10 +1,9 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import type { NodeStatus, SnapshotTaken, Written } from '@quorate/contract';
-import { Log, readConfig } from '@quorate/embed/internals';
+import { describeStartFailure, Log, readConfig } from '@quorate/embed/internals';
 import { describe, expect, it } from 'vitest';
 import { offlineCommand } from '../src/offline/command.js';
-import { describeStartFailure } from '../src/start-failure.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { runToEnd } from './node-process.js';

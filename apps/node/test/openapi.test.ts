@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { OpenAPIObject } from '@nestjs/swagger';
-import { Log, readConfig } from '@quorate/embed/internals';
+import { Log, readConfig, type StartingNode, startNode } from '@quorate/embed/internals';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { NeedsRole } from '../src/access/roles.js';
 import { createApp } from '../src/app.js';
@@ -36,10 +36,13 @@ async function changedNode(change: (app: NestFastifyApplication) => void): Promi
   const changed = place.nodes[0]!;
   const config = readConfig(changed.environment(), false);
   const log = new Log({ ...config.log, node: config.id, write: () => null });
-  const app = await createApp(config, log, new AbortController().signal);
-  onTestFinished(() => app.close());
-  change(app);
-  await app.listen(config.http.port, config.http.host);
+  const start = async (starting: StartingNode) => {
+    const app = await createApp(starting, await starting.open(), null);
+    change(app);
+    await app.listen(config.http.port, config.http.host);
+    return app;
+  };
+  onTestFinished((await startNode(config, log, { server: { start } })).close);
   return changed;
 }
 

@@ -13,7 +13,7 @@ export type {
   Removed,
   Written,
 } from '@quorate/contract';
-export type { Client } from './client.js';
+export { Client } from './client.js';
 export type { Backup } from './cluster-calls.js';
 export { connect, connectNode } from './connect.js';
 export type { Lease } from './coordination/lease.js';

@@ -122,6 +122,8 @@ export const NodeStatus = z.object({
   isUnprotected: z.boolean().optional(),
   /** Whether everybody in the network can act as a member, because the peer port has no TLS. Missing likewise. */
   isPeerPortOpen: z.boolean().optional(),
+  /** What to do where `RAFT_INITIAL_MEMBERS` of this node differs from the members. Missing likewise. */
+  memberAdvice: z.array(z.string()).optional(),
   /** Missing likewise. */
   quota: QuotaStatus.optional(),
   /**

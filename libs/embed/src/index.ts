@@ -1,1 +1,5 @@
-export { ConfigError } from './config/config.js';
+export { Client, QuorateError } from '@quorate/client';
+export { Replicated } from '@quorate/raft';
+export { embed, type Embedded } from './embed.js';
+export type { EmbedOptions, Logger, Server } from './options.js';
+export { StartError } from './start-error.js';

@@ -1,4 +1,6 @@
+import { STATUS_CODES } from 'node:http';
 import { HttpException } from '@nestjs/common';
+import { QuorateError } from '@quorate/client';
 import { RaftError, type RaftErrorCode } from '@quorate/raft';
 import { alsoRaftError } from '@quorate/raft/internals';
 
@@ -13,6 +15,16 @@ const statuses: Partial<Record<RaftErrorCode, number>> = {
   'quota-exceeded': 507,
 };
 
+const clientStatuses: ReadonlyMap<string, number> = new Map([
+  ['condition-failed', 409],
+  ['lock-held', 409],
+  ['lock-lost', 409],
+  ['overloaded', 429],
+  ['deadline', 504],
+  ['timeout', 504],
+  ['quota-exceeded', 507],
+]);
+
 /** A client can repeat the request at another replica. */
 const aboutThisReplica: readonly RaftErrorCode[] = ['stopped', 'older-program', 'state-differs'];
 
@@ -24,8 +36,9 @@ const programmingErrors: readonly unknown[] = [
   'AssertionError',
 ];
 
-/** The answer for a RaftError, for your own filters. An HttpException that an action threw keeps its status and body. */
-export function httpExceptionOf(error: RaftError): HttpException {
+/** The answer for a RaftError or QuorateError, for your own filters. An HttpException that an action threw keeps its status and body. */
+export function httpExceptionOf(error: RaftError | QuorateError): HttpException {
+  if (error instanceof QuorateError) return clientExceptionOf(error);
   const { code, outcome } = error;
   const thrown = thrownAnswerOf(error);
   if (thrown !== null) return new HttpException(thrown.response, thrown.status, { cause: error });
@@ -36,6 +49,18 @@ export function httpExceptionOf(error: RaftError): HttpException {
   return new HttpException({ statusCode, code, message, outcome, retryable }, statusCode, {
     cause: error,
   });
+}
+
+/**
+ * The status of the cluster is not that of the application: a token that the cluster refuses is no fault of the caller. The
+ * message stays in the log, because it names keys and nodes.
+ */
+function clientExceptionOf(error: QuorateError): HttpException {
+  const { code, outcome, retryable, about } = error;
+  const usual = about === 'call' && code !== 'closed' ? 500 : 503;
+  const statusCode = clientStatuses.get(code) ?? usual;
+  const body = { statusCode, code, message: STATUS_CODES[statusCode], outcome, retryable };
+  return new HttpException(body, statusCode, { cause: error });
 }
 
 /** Whether the error shows a fault in the application's code. Its message is not meant for clients. */

@@ -1,3 +1,4 @@
+export { Client, QuorateError } from '@quorate/client';
 export { Replicated } from '@quorate/raft';
 export { httpExceptionOf } from './http-exceptions.js';
 export { OncePerCluster } from './jobs/once-per-cluster.js';
@@ -6,6 +7,8 @@ export {
   RAFT_OPTIONS,
   type StateClass,
   type StateOptions,
+  type StoreOptions,
+  type UrlOptions,
 } from './options.js';
 export { RaftModule, type RaftModuleOptions } from './raft.module.js';
 export { RaftService } from './raft.service.js';

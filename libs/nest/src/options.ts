@@ -1,5 +1,11 @@
 import type { Type } from '@nestjs/common';
+import type { ConnectOptions } from '@quorate/client';
+import type { EmbedOptions } from '@quorate/embed';
 import type { RaftNodeOptions, ReplicatedState, ReplicateOptions } from '@quorate/raft';
+import { plainOptions } from '@quorate/raft/internals';
+
+const ownOptions = ['state', 'store', 'url', 'drainMs', 'logEvents'] as const;
+type Forwarded<Given> = Given extends object ? Omit<Given, (typeof ownOptions)[number]> : never;
 
 /** Injection token of the options with which `RaftModule` opens its node. */
 export const RAFT_OPTIONS = Symbol('RaftNodeOptions');
@@ -15,8 +21,29 @@ export interface ApplicationOptions {
   readonly logEvents?: boolean;
 }
 
-/** The options of a node with typed state. Those that are required and missing come from `fromEnvironment`. */
+/** A whole node in this process. `RaftModule.forFeature` names its states. */
+export interface StoreOptions extends ApplicationOptions, Omit<EmbedOptions, 'states'> {
+  readonly store: true;
+}
+
+/** A cluster elsewhere. */
+export interface UrlOptions extends ApplicationOptions, ConnectOptions {
+  /** Of one or more nodes. The application does not start without one. */
+  readonly url: string | readonly string[] | undefined;
+}
+
+/** The options of a node with one typed state and no store. Those that are required and missing come from `fromEnvironment`. */
 export type StateOptions = Partial<ReplicateOptions>;
 
-export type Options<Result = unknown> = ApplicationOptions &
+/** A node without the store. */
+export type MachineOptions<Result = unknown> = ApplicationOptions &
   (RaftNodeOptions<Result> | StateOptions);
+
+export type Options<Result = unknown> = StoreOptions | UrlOptions | MachineOptions<Result>;
+
+/** The options that `RaftModule` passes on, without those that it uses itself. */
+export function forwarded<Given extends object>(options: Given): Forwarded<Given> {
+  const others: object = plainOptions(options);
+  for (const name of ownOptions) Reflect.deleteProperty(others, name);
+  return others as Forwarded<Given>;
+}

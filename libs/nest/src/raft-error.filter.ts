@@ -1,11 +1,12 @@
 import { type ArgumentsHost, Catch, Inject, Logger } from '@nestjs/common';
 import { ApplicationConfig, BaseExceptionFilter } from '@nestjs/core';
+import { QuorateError } from '@quorate/client';
 import { RaftError } from '@quorate/raft';
 import { throwError } from 'rxjs';
 import { httpExceptionOf, isProgrammingError } from './http-exceptions.js';
 
-/** Answers a RaftError that no filter of the application catches. */
-@Catch(RaftError)
+/** Answers a RaftError or QuorateError that no filter of the application catches. */
+@Catch(RaftError, QuorateError)
 export class RaftErrorFilter extends BaseExceptionFilter {
   readonly #logger = new Logger('Raft');
 
@@ -15,8 +16,10 @@ export class RaftErrorFilter extends BaseExceptionFilter {
     config.addGlobalFilter(this);
   }
 
-  override catch(error: RaftError, host: ArgumentsHost): unknown {
-    if (isProgrammingError(error)) {
+  override catch(error: RaftError | QuorateError, host: ArgumentsHost): unknown {
+    if (error instanceof QuorateError) {
+      this.#logger.error(error.message, error.stack);
+    } else if (isProgrammingError(error)) {
       this.#logger.error(error.message, (error.cause as Error | undefined)?.stack ?? error.stack);
     }
     const exception = httpExceptionOf(error);

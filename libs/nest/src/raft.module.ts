@@ -1,11 +1,15 @@
 import { type DynamicModule, type FactoryProvider, Module } from '@nestjs/common';
-import { inMemory } from '@quorate/raft';
+import { DiscoveryService } from '@nestjs/core';
+import { Client } from '@quorate/client';
+import { inMemory, type RaftNode } from '@quorate/raft';
 import { plainOptions } from '@quorate/raft/internals';
+import { chooseHost } from './hosts/choose-host.js';
+import { Host } from './hosts/host.js';
 import { ClusterJobs } from './jobs/cluster-jobs.js';
 import { lifecycleParts } from './lifecycle/lifecycle.js';
-import { NodeHost } from './lifecycle/node-host.js';
 import {
   type ApplicationOptions,
+  forwarded,
   type Options,
   RAFT_OPTIONS,
   type StateClass,
@@ -14,8 +18,14 @@ import {
 import { RaftErrorFilter } from './raft-error.filter.js';
 import { RaftService } from './raft.service.js';
 
+/** Each `forFeature` provides its classes under this token. */
+const NAMED_STATES = Symbol('NamedStates');
+
 interface WithState {
-  /** All modules can inject this class. Default: an empty state, which is enough for `OncePerCluster`. */
+  /**
+   * The one state of a node without the store. All modules can inject this class.
+   * @deprecated Use `store: true` and `RaftModule.forFeature`. `formerState` moves the data.
+   */
   readonly state?: StateClass | undefined;
 }
 
@@ -26,11 +36,7 @@ export interface RaftModuleOptions<Result>
     Pick<FactoryProvider<Options<Result>>, 'useFactory' | 'inject'>,
     Pick<DynamicModule, 'imports'> {}
 
-type HostFactory = (
-  ...args: ConstructorParameters<typeof NodeHost>
-) => NodeHost | Promise<NodeHost>;
-
-/** Runs one Raft node inside a Nest application, and provides its state and `RaftService` to all modules. */
+/** Runs a node inside a Nest application, or connects it to a cluster. All modules can inject `Client` and `RaftService`. */
 @Module({})
 export class RaftModule {
   static forRoot<Result>(options: Options<Result> & WithState = {}): DynamicModule {
@@ -38,14 +44,48 @@ export class RaftModule {
   }
 
   static forRootAsync<Result>(options: RaftModuleOptions<Result>): DynamicModule {
-    return moduleOf(options, (...args) => new NodeHost(...args));
+    return moduleOf(options, chooseHost);
   }
 
-  /** A single node in memory. It leads when the module is compiled, also without `init`. Close the module afterwards. */
+  /** Lets the importing module inject these states. Several modules can name one class, and get the same instance. */
+  static forFeature(states: readonly StateClass[]): DynamicModule {
+    if (!Array.isArray(states) || !states.every((state) => typeof state === 'function')) {
+      throw new TypeError('RaftModule.forFeature takes a list of classes, such as [Stock].');
+    }
+    // Nest 10 tells dynamic modules of one class apart by the names of their providers, which a minifier makes equal.
+    @Module({})
+    class RaftStatesModule {}
+    const providers = states.map((state: StateClass) => ({
+      provide: state,
+      inject: [Host],
+      useFactory: (host: Host) => host.stateOf(state),
+    }));
+    return {
+      module: RaftStatesModule,
+      providers: [{ provide: NAMED_STATES, useValue: states }, ...providers],
+      exports: providers,
+    };
+  }
+
+  /** Provides only `RaftService`, for a node that is already open. The caller closes it. */
+  static forNode<Result>(node: RaftNode<Result>): DynamicModule {
+    const useFactory = () => RaftService.of(node);
+    const providers = [{ provide: RaftService, useFactory }];
+    return { module: RaftModule, global: true, providers, exports: providers };
+  }
+
+  /**
+   * A whole node in memory. It leads when the module is compiled, also without `init`. Close the module afterwards. With
+   * `state` or an option of `replicate`, the node has no store.
+   */
   static forTest(options: StateOptions & ApplicationOptions & WithState = {}): DynamicModule {
-    const useFactory = () => ({ ...inMemory(), logEvents: false, ...plainOptions(options) });
+    const useFactory = (): Options => {
+      const hasStore = options.state === undefined && Object.keys(forwarded(options)).length === 0;
+      const place = hasStore ? ({ store: true, inMemory: true } as const) : inMemory();
+      return { ...place, logEvents: false, ...plainOptions(options) };
+    };
     return moduleOf({ state: options.state, useFactory }, async (...args) => {
-      const host = new NodeHost(...args);
+      const host = await chooseHost(...args);
       await host.open();
       await host.node.barrier();
       return host;
@@ -55,23 +95,38 @@ export class RaftModule {
 
 function moduleOf<Result>(
   { state, imports = [], inject = [], useFactory }: RaftModuleOptions<Result>,
-  createHost: HostFactory,
+  createHost: typeof chooseHost,
 ): DynamicModule {
   const states = state === undefined ? [] : [state];
   const lifecycle = lifecycleParts();
+  const host = {
+    provide: Host,
+    inject: [RAFT_OPTIONS, DiscoveryService, ...states],
+    useFactory: (options: Options, discovery: DiscoveryService, only?: InstanceType<StateClass>) =>
+      createHost(options, namedStatesIn(discovery), only),
+  };
   return {
     module: RaftModule,
     global: true,
     imports: [...imports, ...lifecycle.imports],
     providers: [
       { provide: RAFT_OPTIONS, useFactory, inject },
-      { provide: NodeHost, useFactory: createHost, inject: [RAFT_OPTIONS, ...states] },
+      host,
+      { provide: Client, inject: [Host], useFactory: ({ db }: Host) => db },
       ...states,
       ...lifecycle.providers,
       RaftService,
       ClusterJobs,
       RaftErrorFilter,
     ],
-    exports: [RaftService, ...states],
+    exports: [Client, Host, RaftService, ...states],
   };
+}
+
+/** Nest has read all modules before it creates the first provider. */
+function namedStatesIn(discovery: DiscoveryService): StateClass[] {
+  return discovery
+    .getProviders()
+    .filter(({ token }) => token === NAMED_STATES)
+    .flatMap(({ instance }) => instance as StateClass[]);
 }

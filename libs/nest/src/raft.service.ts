@@ -5,35 +5,49 @@ import {
   type OnModuleInit,
   Optional,
 } from '@nestjs/common';
-import { type BootstrapOptions, RaftError, type RaftNode } from '@quorate/raft';
-import { NodeHost } from './lifecycle/node-host.js';
-import { type Options, RAFT_OPTIONS } from './options.js';
+import { bootstrapIfBlank } from '@quorate/embed/internals';
+import type { BootstrapOptions, RaftNode } from '@quorate/raft';
+import { Host } from './hosts/host.js';
+import { MachineHost } from './hosts/machine-host.js';
+import { type MachineOptions, RAFT_OPTIONS } from './options.js';
+
+type NodeSource = Pick<Host, 'node' | 'unreadiness'>;
 
 /** The Raft node of an application. `RaftModule` opens and closes it. Without that module, this service does. */
 @Injectable()
 export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplicationShutdown {
-  readonly #host: NodeHost;
-  readonly #ownsNode: boolean;
+  readonly #source: NodeSource;
+  readonly #ownHost: MachineHost | null = null;
+
+  /** The service of a node that the caller opens and closes. */
+  static of<Result>(node: RaftNode<Result>): RaftService<Result> {
+    const source = {
+      node: node as RaftNode<unknown>,
+      get unreadiness() {
+        return node.unreadiness;
+      },
+    };
+    return new RaftService({}, source);
+  }
 
   constructor(
-    @Inject(RAFT_OPTIONS) options: Options<Result>,
-    @Optional() @Inject(NodeHost) host?: NodeHost,
+    @Inject(RAFT_OPTIONS) options: MachineOptions<Result>,
+    @Optional() @Inject(Host) source?: NodeSource,
   ) {
-    this.#host = host ?? new NodeHost(options);
-    this.#ownsNode = host === undefined;
+    this.#source = source ?? (this.#ownHost = new MachineHost(options));
   }
 
   async onModuleInit(): Promise<void> {
-    if (this.#ownsNode) await this.#host.open();
+    await this.#ownHost?.open();
   }
 
   async beforeApplicationShutdown(): Promise<void> {
-    if (this.#ownsNode) await this.#host.close();
+    await this.#ownHost?.close();
   }
 
-  /** Available from `onApplicationBootstrap` on, and in every request. With typed state, from `onModuleInit` on. */
+  /** With the store it is always there. Without, it is from `onModuleInit` on, or from `onApplicationBootstrap` for your own state machine. */
   get node(): RaftNode<Result> {
-    return this.#host.node as RaftNode<Result>;
+    return this.#source.node as RaftNode<Result>;
   }
 
   /**
@@ -41,17 +55,11 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
    * @throws RaftError `already-bootstrapped` if this node has lost its volume and a cluster still has it as a member
    */
   async bootstrapIfBlank(options?: BootstrapOptions): Promise<void> {
-    try {
-      await this.node.bootstrap(options);
-    } catch (error) {
-      const isRefused = error instanceof RaftError && error.code === 'already-bootstrapped';
-      const { clusterId, lastIndex } = this.node.status;
-      if (!isRefused || (clusterId === null && lastIndex === 0)) throw error;
-    }
+    await bootstrapIfBlank(this.#source.node, options);
   }
 
-  /** Why this node cannot serve requests now, for a readiness probe; null when it can. */
+  /** Why this replica cannot serve requests now, for a readiness probe; null when it can. */
   get unreadiness(): string | null {
-    return this.#host.isStopping ? `${this.node.status.id} is stopping.` : this.node.unreadiness;
+    return this.#source.unreadiness;
   }
 }

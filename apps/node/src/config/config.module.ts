@@ -1,6 +1,5 @@
 import { type DynamicModule, Module } from '@nestjs/common';
 import { Certificates, type Config, Log } from '@quorate/embed/internals';
-import { Budget } from '@quorate/kv';
 import { Audit } from '../access/audit.js';
 import { Tokens } from '../access/tokens.js';
 
@@ -24,10 +23,9 @@ export class ConfigModule {
         { provide: Log, useValue: log },
         { provide: Certificates, useValue: certificates },
         { provide: Tokens, useValue: tokens },
-        { provide: Budget, useValue: new Budget(config.memory.budgetBytes) },
         Audit,
       ],
-      exports: [CONFIG, Log, Audit, Budget, Certificates, Tokens],
+      exports: [CONFIG, Log, Audit, Certificates, Tokens],
     };
   }
 }

@@ -1,14 +1,4 @@
-import {
-  Controller,
-  Delete,
-  Get,
-  type OnModuleDestroy,
-  Param,
-  Post,
-  Put,
-  Query,
-  Req,
-} from '@nestjs/common';
+import { Controller, Delete, Get, Param, Post, Put, Query, Req } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
 import {
   AcquireQuery,
@@ -43,12 +33,8 @@ const errors = [413, ...clusterErrors] as const;
 /** Each change also takes the name in the query, because a proxy may alter a path with `//` or `..`. */
 @ApiTags('locks')
 @Controller()
-export class LocksController implements OnModuleDestroy {
+export class LocksController {
   constructor(private readonly locks: LockService) {}
-
-  onModuleDestroy(): void {
-    this.locks.close();
-  }
 
   @Get('locks')
   @Endpoint({ summary: 'List held locks', role: 'reader', answer: LockList, errors: clusterErrors })

@@ -1,66 +1,27 @@
 import type { ServerResponse } from 'node:http';
-import {
-  Inject,
-  Injectable,
-  type OnApplicationBootstrap,
-  type OnModuleDestroy,
-} from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import type { WatchQuery } from '@quorate/contract';
-import { type Config, watchLimits } from '@quorate/embed/internals';
-import {
-  Budget,
-  KvStateMachine,
-  type Watch,
-  WatchHub,
-  watchRequest,
-  watchTickMs,
-} from '@quorate/kv';
-import { RaftService } from '@quorate/nest';
+import { Watches } from '@quorate/embed/internals';
+import type { Watch, WatchHub } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { Tokens } from '../access/tokens.js';
-import { CONFIG } from '../config/config.module.js';
 import { EventStream } from './event-stream.js';
 
-/** Connects the streams of this node with their responses, and ends them when the node may no longer serve them. */
+/** Connects the streams of this node with their responses, and ends them when their token is withdrawn. */
 @Injectable()
-export class WatchService implements OnApplicationBootstrap, OnModuleDestroy {
+export class WatchService {
   readonly hub: WatchHub;
   /** The header `Authorization` of each open stream. */
   readonly #open = new Map<Watch, string | undefined>();
-  /** An election must fit into it. */
-  readonly #maxStaleMs: number;
-  #ticks: NodeJS.Timeout | undefined;
 
   constructor(
-    @Inject(RaftService) private readonly raft: RaftService,
-    machine: KvStateMachine,
-    budget: Budget,
+    private readonly watches: Watches,
     @Inject(Tokens) private readonly tokens: Tokens | null,
-    @Inject(CONFIG) { timing, memory }: Config,
   ) {
-    this.hub = new WatchHub(
-      machine,
-      {
-        now: () => performance.now(),
-        soon: (task) => void setImmediate(task),
-        appliedIndex: () => raft.node.marks.applied,
-      },
-      budget,
-      watchLimits(memory),
-    );
-    this.#maxStaleMs = 2 * timing.electionMs[1];
+    this.hub = watches.hub;
     tokens?.onChange(() => {
       for (const watch of this.#open.keys()) this.#checkToken(watch);
     });
-  }
-
-  onApplicationBootstrap(): void {
-    this.#ticks = setInterval(() => this.#tick(), watchTickMs);
-  }
-
-  onModuleDestroy(): void {
-    clearInterval(this.#ticks);
-    this.hub.stop();
   }
 
   /** Answers with a stream. If this rejects, nothing was sent. */
@@ -69,15 +30,13 @@ export class WatchService implements OnApplicationBootstrap, OnModuleDestroy {
     lastEventId: string | undefined,
     reply: FastifyReply,
   ): Promise<void> {
-    const request = watchRequest(query, lastEventId);
-    const { node } = this.raft;
-    const clusterId = await node.read(() => node.status.clusterId ?? '');
+    const request = await this.watches.prepare(query, lastEventId);
     const stream = new EventStream(reply);
     if (stream.isGone) {
       stream.end();
       return;
     }
-    const watch = this.hub.open({ ...request, clusterId }, stream);
+    const watch = this.hub.open(request, stream);
     this.#open.set(watch, reply.request.headers.authorization);
     stream.start(() => watch.drained());
     this.#follow(reply.raw, watch);
@@ -94,14 +53,5 @@ export class WatchService implements OnApplicationBootstrap, OnModuleDestroy {
 
   #checkToken(watch: Watch): void {
     if (this.tokens?.inHeader(this.#open.get(watch)) === null) watch.end('unauthorized');
-  }
-
-  /** A node that is cut off sees no changes. Its silence must not look like that of unchanged keys. */
-  #tick(): void {
-    if (this.#open.size === 0) return;
-    const bounds = { maxStaleMs: this.#maxStaleMs, timeoutMs: watchTickMs };
-    this.raft.node
-      .read(() => this.hub.tick(), { consistency: 'bounded', ...bounds })
-      .catch(() => this.hub.endAll('stale'));
   }
 }

@@ -90,12 +90,8 @@ describe('the client in the process', () => {
 
   it('does not keep the process alive after the node has closed', async () => {
     const program = `
-      import { createServices, directClient, readConfig } from '@quorate/embed/internals';
-      import { KvStateMachine } from '@quorate/kv';
-      import { inMemory, RaftNode } from '@quorate/raft';
-      const stateMachine = new KvStateMachine();
-      const node = await RaftNode.open({ ...inMemory(), stateMachine });
-      const db = directClient(createServices(node, stateMachine, readConfig({}, false)));
+      import { embed } from '@quorate/embed';
+      const { db, node } = await embed({ inMemory: true });
       await db.set('a', '1', { lease: await db.lease({ ttlMs: 600_000 }) });
       await db.lock('l', () => undefined, { ttlMs: 600_000 });
       await db.watch('a').next();

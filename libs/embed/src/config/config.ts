@@ -22,6 +22,8 @@ export interface Config {
   readonly id: string;
   readonly http: Endpoint;
   readonly raft: PeerEndpoint;
+  /** A node that is `alone` is a cluster by itself, and opens no port for peers. In `memory`, it also has no volume. */
+  readonly placement: 'cluster' | 'alone' | 'memory';
   readonly volumeDir: string;
   readonly memory: MemoryPlan;
   /** Warnings to log at the start. */
@@ -102,6 +104,7 @@ export function readConfig(env: NodeJS.ProcessEnv, terminal: boolean): Config {
     id: values.RAFT_NODE_ID,
     http: httpEndpoint(values),
     raft: peerEndpoint(values),
+    placement: 'cluster',
     volumeDir: volume.path,
     memory,
     warnings: [

@@ -77,7 +77,7 @@ export class Log {
 const controlCharacters = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
 /** Escapes control characters as in JSON. Text from a request must not look like another log line or control the terminal. */
-function onOneLine(text: string): string {
+export function onOneLine(text: string): string {
   return text.replace(controlCharacters, (character) =>
     character < ' '
       ? JSON.stringify(character).slice(1, -1)
@@ -86,7 +86,7 @@ function onOneLine(text: string): string {
 }
 
 /** Indents all lines of a stack trace. No log line starts with a space, so the trace cannot contain a forged one. */
-function indentedStack(stack: unknown): string {
+export function indentedStack(stack: unknown): string {
   if (typeof stack !== 'string') return '';
   return stack
     .split(/[\r\n\u2028\u2029]+/)

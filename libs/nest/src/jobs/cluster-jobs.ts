@@ -1,21 +1,18 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import type { Period } from '@quorate/raft';
-import { NodeHost } from '../lifecycle/node-host.js';
+import { Host } from '../hosts/host.js';
 import { jobName } from './job-name.js';
 import { type Guard, markedMethodsOf } from './once-per-cluster.js';
 import { isRegistry, periodOf } from './schedule.js';
 
-/** Longer than a usual call, because a run is lost if the replica that has claimed it gives up waiting. */
-const claimTimeoutMs = 30_000;
-
-/** Connects the methods that have `@OncePerCluster` with the node. */
+/** Connects the methods that have `@OncePerCluster` with the cluster. */
 @Injectable()
 export class ClusterJobs implements OnModuleInit {
   readonly #running = new Set<Promise<unknown>>();
 
   constructor(
-    @Inject(NodeHost) private readonly host: NodeHost,
+    @Inject(Host) private readonly host: Host,
     @Inject(DiscoveryService) private readonly discovery: DiscoveryService,
   ) {}
 
@@ -48,24 +45,14 @@ export class ClusterJobs implements OnModuleInit {
       // A job that is due at the start fires in its constructor, just before the scheduler registers it.
       await Promise.resolve();
       // As in a unit test: there are only direct calls, and no other replica can make one.
-      if (!hasScheduler && (await this.#isAlone())) return run();
+      if (!hasScheduler && (await this.host.isAlone())) return run();
       // Leaves the run to a replica that can finish it.
       if (this.host.isStopping) return undefined;
-      this.host.mustServeState();
-      const running: Promise<unknown> = this.host.node
-        .oncePerPeriod(period(), run, { timeoutMs: claimTimeoutMs })
+      const running: Promise<unknown> = this.host
+        .runOnce(period(), run)
         .finally(() => this.#running.delete(running));
       this.#running.add(running);
       return running;
     };
-  }
-
-  async #isAlone(): Promise<boolean> {
-    const { node } = this.host;
-    // A node knows no members until its cluster is founded.
-    if (node.status.configuration.members.length === 0) {
-      await node.barrier({ timeoutMs: claimTimeoutMs });
-    }
-    return node.status.configuration.members.length === 1;
   }
 }

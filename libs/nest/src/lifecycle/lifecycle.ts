@@ -17,10 +17,10 @@ import {
   ModuleRef,
   ModulesContainer,
 } from '@nestjs/core';
+import { Host } from '../hosts/host.js';
 import { ClusterJobs } from '../jobs/cluster-jobs.js';
 import { type Options, RAFT_OPTIONS } from '../options.js';
 import { Dependencies } from './dependencies.js';
-import { NodeHost } from './node-host.js';
 import { OpenRequests } from './open-requests.js';
 
 const LATER_MODULE = Symbol('AfterDependenciesModule');
@@ -44,7 +44,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   #stopped: Promise<void> | null = null;
 
   constructor(
-    @Inject(NodeHost) readonly host: NodeHost,
+    @Inject(Host) readonly host: Host,
     @Inject(ClusterJobs) private readonly jobs: ClusterJobs,
     @Inject(HttpAdapterHost) private readonly http: {
       httpAdapter?: AbstractHttpAdapter<Server | undefined> | null;
@@ -63,7 +63,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
     const nearest =
       this.#opensLate || this.#closesEarly ? Math.min(2 ** 32, ...starting, ...ending) : 0;
     for (const module of modules.values()) {
-      if (module.providers.get(NodeHost)?.instance === host) module.distance = Infinity;
+      if (module.providers.get(Host)?.instance === host) module.distance = Infinity;
       if (module.metatype === later) module.distance = nearest - 0.5;
     }
   }

@@ -1,4 +1,4 @@
-import { readConfig } from '@quorate/embed/internals';
+import { readConfig } from './config.js';
 import { expect, it } from 'vitest';
 import { networkWarning, peerPortWarning } from './network-warning.js';
 

@@ -1,4 +1,4 @@
-import type { Config } from '@quorate/embed/internals';
+import type { Config } from './config.js';
 
 /** What everybody in the network can do to this node; null if it is protected, or the user has confirmed it. */
 export function networkWarning({ http, chaos, isUnprotected }: Config): string | null {

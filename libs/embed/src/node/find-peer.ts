@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Log } from '@quorate/embed/internals';
+import type { Log } from '../log/log.js';
 import { type LocalIdentity, RaftError, type RaftNode } from '@quorate/raft';
 
 /** The transport gives up earlier, whatever is at the address. */

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { once } from 'node:events';
-import { readConfig } from '@quorate/embed/internals';
+import { readConfig } from '../config/config.js';
 import { RaftError, StorageError } from '@quorate/raft';
 import { expect, it } from 'vitest';
 import { describeStartFailure } from './start-failure.js';

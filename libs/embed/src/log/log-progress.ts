@@ -1,4 +1,4 @@
-import type { Log } from '@quorate/embed/internals';
+import type { Log } from './log.js';
 import type { KvStateMachine } from '@quorate/kv';
 import type { Marks } from '@quorate/raft';
 

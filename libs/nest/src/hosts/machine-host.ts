@@ -1,42 +1,39 @@
 import { Logger } from '@nestjs/common';
+import { Client, QuorateError } from '@quorate/client';
 import {
   fromEnvironment,
+  type Period,
   RaftNode,
   replicate,
   Replicated,
   type ReplicateOptions,
 } from '@quorate/raft';
-import { mapFailures, plainOptions, refusalOf } from '@quorate/raft/internals';
+import { mapFailures, refusalOf } from '@quorate/raft/internals';
 import { logEvents } from '../event-log.js';
 import { rethrowWithStatus } from '../http-exceptions.js';
-import type { Options, StateClass, StateOptions } from '../options.js';
+import { forwarded, type MachineOptions, type StateClass, type StateOptions } from '../options.js';
+import { Host } from './host.js';
 
-/** Opens and closes the node of an application. */
-export class NodeHost {
-  readonly drainMs: number;
-  /** From the start of the application's shutdown on. */
-  isStopping = false;
+/** A node without the store: with one typed state, or with a state machine of the application. */
+export class MachineHost extends Host {
+  readonly db = missingStore();
   readonly #logsEvents: boolean;
-  readonly #options: Options;
+  readonly #options: MachineOptions;
   #node: RaftNode<unknown> | null = null;
 
   constructor(
-    options: Options,
+    options: MachineOptions,
     private readonly state?: InstanceType<StateClass>,
   ) {
-    const { drainMs = 10_000, logEvents = true } = options;
+    super(options);
     const namesState = 'state' in options && options.state !== undefined;
-    if (!(drainMs >= 0 && drainMs < 2 ** 31)) {
-      throw new RangeError('drainMs must be from 0 to 2,147,483,647.');
-    }
     if ('stateMachine' in options ? state !== undefined : namesState && state === undefined) {
       throw new TypeError(
         'Pass state to RaftModule without a stateMachine, and beside useFactory, not in its result.',
       );
     }
     if (state !== undefined) mapFailures(state, rethrowWithStatus);
-    this.drainMs = drainMs;
-    this.#logsEvents = logEvents;
+    this.#logsEvents = options.logEvents ?? true;
     this.#options = options;
   }
 
@@ -47,18 +44,10 @@ export class NodeHost {
     return this.#node;
   }
 
-  /** @throws RaftError if this replica's program cannot use the state, for example after a migration */
-  mustServeState(): void {
-    const refusal = this.state === undefined ? null : refusalOf(this.state);
-    if (refusal !== null) throw refusal;
-  }
-
-  /** Does nothing if the node was opened before. */
   async open(): Promise<void> {
     if (this.#node !== null) return;
     // Only now, because getters may use providers that had to start first.
-    const options = plainOptions(this.#options);
-    for (const name of ['state', 'drainMs', 'logEvents']) Reflect.deleteProperty(options, name);
+    const options = forwarded(this.#options);
     this.#node = await ('stateMachine' in options
       ? RaftNode.open(options)
       : replicate(this.state ?? new (Replicated({}, {}))(), completed(options)));
@@ -68,6 +57,26 @@ export class NodeHost {
   async close(): Promise<void> {
     await this.#node?.close();
   }
+
+  /** A replica that cannot use its state, for example after a migration, leaves the run to another. */
+  override async runOnce(period: Period, work: () => unknown): Promise<unknown> {
+    const refusal = this.state === undefined ? null : refusalOf(this.state);
+    if (refusal !== null) throw refusal;
+    return super.runOnce(period, work);
+  }
+}
+
+/** The module provides `Client` before it knows its options. So without a store, each call says what is missing. */
+function missingStore(): Client {
+  const refuse = () => {
+    const message =
+      'Client needs RaftModule.forRoot({ store: true }), or a url. Nothing was changed.';
+    throw new QuorateError('invalid-argument', message);
+  };
+  const methods = Object.getOwnPropertyNames(Client.prototype).filter(
+    (name) => name !== 'constructor',
+  );
+  return Object.fromEntries(methods.map((name) => [name, refuse])) as object as Client;
 }
 
 function completed(options: StateOptions): ReplicateOptions {

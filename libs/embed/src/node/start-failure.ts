@@ -1,4 +1,4 @@
-import type { Config } from '@quorate/embed/internals';
+import type { Config } from '../config/config.js';
 import { RaftError, StorageError } from '@quorate/raft';
 import { describeStop } from './stop-failure.js';
 

@@ -1,0 +1,37 @@
+import { join } from 'node:path';
+import { plainValue } from '@quorate/http';
+import type { EmbedOptions } from '../options.js';
+import { type Config, readConfig } from './config.js';
+
+/** An application may use these names for itself. */
+const ofLog = /^LOG_(LEVEL|FORMAT)$/;
+const ofServer = /^(HTTP_|QUORATE_(TLS_|TOKENS_FILE|ALLOWED_))/;
+
+/** With any of these, a node is one of several. */
+const ofCluster =
+  /^RAFT_(NODE_ID|INITIAL_MEMBERS|BOOTSTRAP|(ADVERTISE_)?HOST|SERVER_PORT|TLS_\w+)$/;
+
+/**
+ * Reads the variables of `quorate node` for a node inside an application.
+ * @throws ConfigError
+ */
+export function readApplicationConfig(options: EmbedOptions): Config {
+  const variables = variablesOf(options);
+  const isAlone = !Object.keys(variables).some((name) => ofCluster.test(name));
+  // Not `.quorate`, where `quorate start` keeps the volumes of its nodes.
+  const RAFT_VOLUME_DIR = join('.quorate-state', plainValue(variables.RAFT_NODE_ID ?? 'n1'));
+  const config = readConfig({ RAFT_VOLUME_DIR, ...variables }, false);
+  if (options.inMemory === true) return { ...config, placement: 'memory' };
+  return isAlone ? { ...config, placement: 'alone' } : config;
+}
+
+function variablesOf({ variables, inMemory, server }: EmbedOptions): Record<string, string> {
+  const given = Object.entries({ ...(inMemory !== true && process.env), ...variables });
+  const isRead = (name: string) =>
+    !ofLog.test(name) && (server !== undefined || !ofServer.test(name));
+  return Object.fromEntries(
+    given
+      .map(([name, value]) => [name, String(value ?? '')] as const)
+      .filter(([name, value]) => isRead(name) && plainValue(value) !== ''),
+  );
+}

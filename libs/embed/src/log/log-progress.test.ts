@@ -1,0 +1,31 @@
+import { EventEmitter, once } from 'node:events';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { logProgress } from './log-progress.js';
+
+test('a slow start logs each of its steps, and nothing once the entries of the volume are applied', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const lines: string[] = [];
+  const volume = new EventEmitter();
+  const machine: { loadedKeys: number | null } = { loadedKeys: null };
+  const node = { marks: { commit: 90, applied: 50 } };
+  const log = { info: (line: string) => void lines.push(line) };
+  logProgress(
+    once(volume, 'loaded').then(() => node),
+    machine,
+    log,
+    new AbortController().signal,
+  );
+  await vi.advanceTimersToNextTimerAsync();
+  machine.loadedKeys = 7;
+  await vi.advanceTimersToNextTimerAsync();
+  volume.emit('loaded');
+  await vi.advanceTimersToNextTimerAsync();
+  node.marks = { commit: 200, applied: 90 };
+  await vi.runAllTimersAsync();
+  expect(lines).toEqual(
+    ['reading the log', '7 keys', '40 entries'].map((text): unknown =>
+      expect.stringContaining(text),
+    ),
+  );
+});

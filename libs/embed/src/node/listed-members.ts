@@ -1,0 +1,46 @@
+import type { InitialMember, RaftNode, RaftStatus } from '@quorate/raft';
+import type { Log } from '../log/log.js';
+import { clearInterval, setInterval } from '../services/real-timers.js';
+
+const checkIntervalMs = 1000;
+
+/**
+ * What to do about each node that is only in `RAFT_INITIAL_MEMBERS`, or only in the cluster. The variable founds a cluster,
+ * and never changes its members: a mistake in it could otherwise cost the quorum.
+ */
+export function memberAdvice(
+  listed: readonly InitialMember[],
+  { configuration: { members } }: Pick<RaftStatus, 'configuration'>,
+): string[] {
+  if (listed.length === 0 || members.length === 0) return [];
+  const missing = listed.filter(({ id }) => !members.some((member) => member.id === id));
+  const unlisted = members.filter(({ id }) => !listed.some((member) => member.id === id));
+  return [
+    ...missing.map(
+      ({ id, address }) =>
+        `RAFT_INITIAL_MEMBERS has ${id}, which is not a member. Take it out of the variable, or start it and run: quorate members add ${id} ${address}`,
+    ),
+    ...unlisted.map(
+      ({ id }) =>
+        `RAFT_INITIAL_MEMBERS lacks the member ${id}. Put it into the variable, or run: quorate members remove ${id}`,
+    ),
+  ];
+}
+
+/** Logs each advice when it begins to hold. */
+export function logMemberAdvice(
+  node: RaftNode<unknown>,
+  listed: readonly InitialMember[],
+  log: Log,
+  ended: AbortSignal,
+): void {
+  let logged: readonly string[] = [];
+  const timer = setInterval(() => {
+    // A node that is catching up passes through members of the past.
+    if (node.unreadiness !== null) return;
+    const advice = memberAdvice(listed, node.status);
+    for (const text of advice) if (!logged.includes(text)) log.warn(text);
+    logged = advice;
+  }, checkIntervalMs).unref();
+  ended.addEventListener('abort', () => clearInterval(timer));
+}

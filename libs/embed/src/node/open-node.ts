@@ -1,0 +1,57 @@
+import type { KvResult } from '@quorate/kv';
+import { type Faults, RaftNode } from '@quorate/raft';
+import type { Config } from '../config/config.js';
+import { logEvents } from '../log/log-events.js';
+import { logProgress } from '../log/log-progress.js';
+import type { Log } from '../log/log.js';
+import { createServices, type Services } from '../services/services.js';
+import type { NodeMachine } from '../states/node-machine.js';
+import type { Certificates } from '../tls/certificates.js';
+import { findPeer } from './find-peer.js';
+import { logMemberAdvice, memberAdvice } from './listed-members.js';
+import { placementOf, settingsOf } from './raft-options.js';
+
+/** What a node has before its volume is opened. */
+export interface Surroundings {
+  readonly config: Config;
+  readonly log: Log;
+  readonly certificates: Certificates;
+  /** Aborts when the node stops. */
+  readonly ended: AbortSignal;
+}
+
+export interface OpenNode extends Services {
+  readonly machine: NodeMachine;
+  /** Injected faults on the connections to the peers; null without `QUORATE_CHAOS=on`. */
+  readonly faults: Faults | null;
+}
+
+/** Opens the Raft node, which takes long with a large volume, and builds its services. */
+export async function openNode(
+  { config, log, certificates, ended }: Surroundings,
+  machine: NodeMachine,
+  hasServer: boolean,
+): Promise<OpenNode> {
+  const { faults, ...placement } = placementOf(config, certificates);
+  const opening = RaftNode.open({
+    ...placement,
+    ...settingsOf(config, hasServer),
+    stateMachine: machine,
+  });
+  logProgress(opening, machine.store, log, ended);
+  // The services propose only commands of the store.
+  const node = (await opening) as RaftNode<KvResult>;
+  machine.attach(node, { ...(placement.clock && { clock: placement.clock }) });
+  const services = createServices(node, machine.store, config, {
+    findPeer: (address) => findPeer(node, address, log),
+    status: () => ({
+      faults: faults === null ? null : [...faults.list()],
+      isUnprotected: config.isUnprotected,
+      isPeerPortOpen: config.isPeerPortOpen,
+      memberAdvice: memberAdvice(config.initialMembers, node.status),
+    }),
+  });
+  void logEvents(node, log);
+  logMemberAdvice(node, config.initialMembers, log, ended);
+  return { ...services, machine, faults };
+}

@@ -1,0 +1,46 @@
+import { quotaAttributes } from '@quorate/kv';
+import { type Faults, inMemory, type RaftNodeOptions } from '@quorate/raft';
+import type { Config } from '../config/config.js';
+import { logLimits } from '../config/memory.js';
+import type { Certificates } from '../tls/certificates.js';
+import { attributesOf } from './member-url.js';
+import { peerTransport } from './peer-transport.js';
+import { storesOf } from './volume.js';
+
+type Options = Omit<RaftNodeOptions<unknown>, 'stateMachine' | 'results' | 'failedCommands'>;
+type Placement = Pick<Options, 'id' | 'log' | 'transport'> & { readonly faults: Faults | null };
+
+/** Who a node is, where it keeps its data, and how it reaches the other members. */
+export function placementOf(config: Config, certificates: Certificates): Options & Placement {
+  if (config.placement === 'cluster') {
+    const { id, initialMembers } = config;
+    return { id, initialMembers, ...storesOf(config), ...peerTransport(config, certificates) };
+  }
+  const { clock, ...single } = inMemory();
+  return config.placement === 'alone'
+    ? { ...single, ...storesOf(config), faults: null }
+    : { ...single, ...(clock && { clock }), faults: null };
+}
+
+/** @param hasServer whether clients can reach this node */
+export function settingsOf(config: Config, hasServer: boolean) {
+  return {
+    attributes: {
+      ...(hasServer && attributesOf(config)),
+      ...quotaAttributes(config.memory.quotaBytes),
+    },
+    timing: config.timing,
+    elections: { priority: config.priority },
+    limits: {
+      ...logLimits(config.memory),
+      ...(config.snapshots.everyEntries !== null && {
+        snapshotEntries: config.snapshots.everyEntries,
+        snapshotPercent: 0,
+      }),
+      trailingEntries: config.snapshots.trailingEntries,
+    },
+    leaseReads: config.leaseReads,
+    skipCommands: config.skipCommands,
+    ...(config.autopilot !== null && { autopilot: config.autopilot }),
+  } satisfies Partial<Options>;
+}

@@ -1,0 +1,91 @@
+import { sizeText } from '@quorate/contract';
+import { RaftError, type RaftNode } from '@quorate/raft';
+import type { Config } from '../config/config.js';
+import { describeMemory } from '../config/memory.js';
+import { networkWarning, peerPortWarning } from '../config/network-warning.js';
+import type { Log } from '../log/log.js';
+import type { EmbedOptions, RunningServer, Server } from '../options.js';
+import { NodeMachine } from '../states/node-machine.js';
+import { Certificates } from '../tls/certificates.js';
+import { bootstrapIfBlank } from './bootstrap.js';
+import { ownUrl } from './member-url.js';
+import { type OpenNode, openNode, type Surroundings } from './open-node.js';
+
+/** Members that know an earlier volume of this node connect every second. Then it must not create a second cluster. */
+const listenMs = 2000;
+
+/** What a server gets. It checks its own files before it opens the node, and answers probes meanwhile. */
+export interface StartingNode extends Surroundings {
+  /** Every call returns the same node. */
+  readonly open: () => Promise<OpenNode>;
+}
+
+export interface RunningNode extends OpenNode {
+  /** Transfers leadership if possible, answers the open requests, and closes all servers and files. */
+  readonly close: () => Promise<void>;
+}
+
+/** Starts a whole node: that of `quorate node`, or one in an application. If a part fails, all are closed again. */
+export async function startNode(
+  config: Config,
+  log: Log,
+  { states, formerState, server }: Pick<EmbedOptions, 'states' | 'formerState' | 'server'>,
+): Promise<RunningNode> {
+  for (const warning of [...config.warnings, networkWarning(config), peerPortWarning(config)]) {
+    if (warning !== null) log.warn(warning);
+  }
+  const machine = new NodeMachine(states, { formerState });
+  const end = new AbortController();
+  let opening: Promise<OpenNode> | undefined;
+  let listening: RunningServer | undefined;
+  const close = async () => {
+    end.abort();
+    const opened = await opening?.catch(() => undefined);
+    opened?.stop();
+    try {
+      await opened?.node.close();
+    } finally {
+      await listening?.close();
+    }
+  };
+  try {
+    const ended = end.signal;
+    const surroundings = { config, log, ended, certificates: new Certificates(config, log, ended) };
+    const open = () => (opening ??= openNode(surroundings, machine, server !== undefined));
+    // The public type of a server hides what it gets.
+    listening = await (server as Server<StartingNode> | undefined)?.start({
+      ...surroundings,
+      open,
+    });
+    const opened = await open();
+    logStart(config, log, server !== undefined);
+    if (config.bootstrap) await bootstrap(opened.node, log);
+    return { ...opened, close };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+function logStart(config: Config, log: Log, hasServer: boolean): void {
+  const { placement, memory } = config;
+  const places = [
+    ...(hasServer ? [`HTTP ${ownUrl(config)}`] : []),
+    placement === 'cluster' ? `raft ${config.raft.address}` : 'no peers, so nothing is replicated',
+    placement === 'memory' ? 'no volume' : `volume ${config.volumeDir}`,
+  ];
+  log.info(`listening: ${places.join(', ')}`);
+  log.info(
+    `this node allows a quota of ${sizeText(memory.quotaBytes)}, with ${describeMemory(memory)}`,
+  );
+}
+
+/** A node that has lost its volume does not create a cluster, but still starts: a member can add it again. */
+async function bootstrap(node: RaftNode<unknown>, log: Log): Promise<void> {
+  try {
+    await bootstrapIfBlank(node, { listenMs, timeoutMs: 10_000 });
+  } catch (error) {
+    if (!(error instanceof RaftError && error.code === 'already-bootstrapped')) throw error;
+    log.warn(error.message);
+  }
+}

@@ -1,0 +1,37 @@
+import type { ReplicatedState } from '@quorate/raft';
+
+/** An instance of a class that extends `Replicated()`. */
+export type State = Pick<ReplicatedState, 'read'>;
+
+/** Receives the log of a node. `console`, pino and winston fit. */
+export interface Logger {
+  debug?(text: string): void;
+  info(text: string): void;
+  warn(text: string): void;
+  error(text: string): void;
+}
+
+/** What `serve` of `quorate/server` returns. Only `embed` calls it. */
+export interface Server<Node = never> {
+  /** Resolves when it listens. If it rejects, it has left nothing open. */
+  readonly start: (node: Node) => Promise<RunningServer>;
+}
+
+export interface RunningServer {
+  close(): Promise<void>;
+}
+
+export interface EmbedOptions {
+  /** By their names in the cluster. Keep each name in all releases. */
+  readonly states?: Readonly<Record<string, State>> | undefined;
+  /** The name under which the one state of a volume continues that `replicate` or `forRoot({ state })` has written. */
+  readonly formerState?: string | undefined;
+  /** REST and the gateway on a port of their own, for the command line, the dashboard and metrics. */
+  readonly server?: Server | undefined;
+  /** Replace single environment variables. `quorate node --help` lists them. */
+  readonly variables?: Readonly<Record<string, string | number | undefined>> | undefined;
+  /** A single node without a volume, for tests. It ignores the environment, and leads at once. */
+  readonly inMemory?: boolean | undefined;
+  /** Default: only warnings and errors, on `console`. */
+  readonly logger?: Logger | undefined;
+}

@@ -1,0 +1,54 @@
+import type { Client } from '@quorate/client';
+import type { Period, RaftNode } from '@quorate/raft';
+import type { ApplicationOptions, StateClass } from '../options.js';
+
+/** Longer than a usual call, because a run is lost if the replica that has claimed it gives up waiting. */
+export const claimTimeoutMs = 30_000;
+
+/** How an application reaches its cluster. The options of `RaftModule` choose the kind. */
+export abstract class Host {
+  readonly drainMs: number;
+  /** From the start of the application's shutdown on. */
+  isStopping = false;
+
+  constructor({ drainMs = 10_000 }: ApplicationOptions) {
+    if (!(drainMs >= 0 && drainMs < 2 ** 31)) {
+      throw new RangeError('drainMs must be from 0 to 2,147,483,647.');
+    }
+    this.drainMs = drainMs;
+  }
+
+  abstract readonly db: Client;
+  abstract readonly node: RaftNode<unknown>;
+
+  get unreadiness(): string | null {
+    return this.isStopping ? `${this.node.status.id} is stopping.` : this.node.unreadiness;
+  }
+
+  /** Does nothing if it was opened before. */
+  abstract open(): Promise<void>;
+
+  abstract close(): Promise<void>;
+
+  /** The instance for `RaftModule.forFeature`. */
+  stateOf(state: StateClass): InstanceType<StateClass> {
+    throw new Error(
+      `RaftModule.forFeature([${state.name}]) needs a node in this process: RaftModule.forRoot({ store: true }), or forTest() without options.`,
+    );
+  }
+
+  /** Runs the work if this replica wins the period. */
+  runOnce(period: Period, work: () => unknown): Promise<unknown> {
+    return this.node.oncePerPeriod(period, work, { timeoutMs: claimTimeoutMs });
+  }
+
+  /** Whether no other replica can exist. */
+  async isAlone(): Promise<boolean> {
+    const { node } = this;
+    // A node knows no members until its cluster is founded.
+    if (node.status.configuration.members.length === 0) {
+      await node.barrier({ timeoutMs: claimTimeoutMs });
+    }
+    return node.status.configuration.members.length === 1;
+  }
+}

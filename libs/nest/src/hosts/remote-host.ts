@@ -1,0 +1,72 @@
+import { type Client, connect, QuorateError } from '@quorate/client';
+import { maxTtlMs } from '@quorate/client/internals';
+import type { Period, RaftNode } from '@quorate/raft';
+import { forwarded, type UrlOptions } from '../options.js';
+import { claimTimeoutMs, Host } from './host.js';
+
+/** A claim outlasts its period by this, for replicas whose clocks are behind. */
+const clockDifferenceMs = 60 * 60 * 1000;
+
+/** A cluster elsewhere. The application has no node, and needs no disk. */
+export class RemoteHost extends Host {
+  readonly db: Client;
+
+  constructor(options: UrlOptions) {
+    super(options);
+    const { url } = options;
+    if (!url) {
+      throw new TypeError(
+        'The url of RaftModule is empty. Pass that of a node, or store: true for a node in this process.',
+      );
+    }
+    this.db = connect(url, forwarded(options));
+  }
+
+  get node(): RaftNode<unknown> {
+    throw new Error('With url, this application has no node. Inject Client.');
+  }
+
+  /** A cluster that is down does not count: taking all replicas out of service would not bring it back. */
+  override get unreadiness(): string | null {
+    return this.isStopping ? 'This replica is stopping.' : null;
+  }
+
+  /** The client connects with its first call. */
+  open(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  close(): Promise<void> {
+    return this.db.close();
+  }
+
+  override async runOnce(period: Period, work: () => unknown): Promise<unknown> {
+    const { job, start, end, waitForCompletion } = period;
+    const ttlMs = Math.min(Math.ceil(end - start) + clockDifferenceMs, maxTtlMs);
+    const isWinner = await this.db.once(`jobs/${job}/${start}`, {
+      ttlMs,
+      timeoutMs: claimTimeoutMs,
+    });
+    if (!isWinner) return undefined;
+    return waitForCompletion === true ? this.#unlessRunning(job, work) : work();
+  }
+
+  override isAlone(): Promise<boolean> {
+    return Promise.resolve(false);
+  }
+
+  async #unlessRunning(job: string, work: () => unknown): Promise<unknown> {
+    const run = { hasBegun: false };
+    const begin = () => {
+      run.hasBegun = true;
+      return work();
+    };
+    try {
+      return await this.db.lock(`jobs/${job}`, begin, { waitMs: 0, ttlMs: claimTimeoutMs });
+    } catch (error) {
+      const isHeld = error instanceof QuorateError && error.code === 'lock-held';
+      if (isHeld && !run.hasBegun) return undefined;
+      throw error;
+    }
+  }
+}

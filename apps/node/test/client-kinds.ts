@@ -19,7 +19,7 @@ function closing(client: Client): Client {
 }
 
 /**
- * The two kinds of client that must behave alike, each with a cluster of three. Call this at the top of a file.
+ * The two kinds of client that must behave alike. Each has its own cluster. Call this at the top of a file.
  * @param urls of the cluster for HTTP, once it has started
  */
 export function clientKinds(urls: () => string[]): [string, OpenClient][] {

@@ -34,7 +34,8 @@ describe('the client in the process', () => {
     expect(await db.lock('l', () => db.increment('a'))).toBe(2);
     await vi.advanceTimersByTimeAsync(60_000);
     expect(await db.increment('a')).toBe(3);
-    expect([await db.get('a'), await db.count()]).toEqual(['3', 1]);
+    expect(await db.withPrefix('a').update<number>('', (count = 0) => count + 1)).toBe(4);
+    expect([await db.get('a'), await db.count()]).toEqual(['4', 1]);
     expect(await db.removePrefix('a')).toEqual({ removed: 1 });
     await db.close();
   });

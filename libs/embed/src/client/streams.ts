@@ -5,9 +5,6 @@ import type { Watch } from '@quorate/kv';
 import type { Services } from '../services/services.js';
 import { queryIn } from './requests.js';
 
-/** Of the events that the client has not read. The node sends no more then. */
-const unreadBytes = 64 * 1024;
-
 /**
  * The routes whose answer is a stream.
  * @throws the errors of the library, and HttpError
@@ -37,7 +34,8 @@ async function watch(
         opened = watches.hub.open(request, {
           write(text) {
             queue.enqueue(Buffer.from(text));
-            return (queue.desiredSize ?? 0) > 0;
+            // The queue stays empty if the client was waiting for the text.
+            return queue.desiredSize === 0;
           },
           end: () => queue.close(),
         });
@@ -45,7 +43,7 @@ async function watch(
       pull: () => opened.drained(),
       cancel: () => opened.close(),
     },
-    new ByteLengthQueuingStrategy({ highWaterMark: unreadBytes }),
+    { highWaterMark: 0 },
   );
   signal.addEventListener('abort', () => opened.close());
   return new Response(events, { headers: { 'content-type': 'text/event-stream' } });

@@ -26,7 +26,7 @@ export async function createApp(
   const origins = originGuardOf(config);
   const app = await NestFactory.create<NestFastifyApplication>(
     AppModule.forRoot(surroundings, open, tokens),
-    createAdapter(origins, certificates.https, { waitingBytes: config.memory.bufferBytes }),
+    createAdapter(origins, certificates.https, { budget: open.budget }),
     {
       logger: new NestLogger(log),
       abortOnError: false,
@@ -41,7 +41,8 @@ export async function createApp(
   );
   app.useGlobalPipes(new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }));
   app.useGlobalFilters(new ErrorFilter(log));
-  app.useWebSocketAdapter(new GuardedIoAdapter(app, origins, tokens));
+  const { connections } = app.getHttpAdapter().getInstance();
+  app.useWebSocketAdapter(new GuardedIoAdapter(app, origins, tokens, connections));
   app.get(ApiDocument).describe(app);
   return app;
 }

@@ -22,7 +22,7 @@ import { stopOnRequest } from './stop-on-request.js';
  */
 export async function main(commandLine: readonly string[]): Promise<void> {
   // Without this listener, the node would end when the program that reads its log ends.
-  process.stdout.on('error', () => undefined);
+  for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const { file, args } = splitConfigOption(commandLine);
   const command = offlineCommand(args);
   if (args[0] === '--help' || args[0] === '-h') {

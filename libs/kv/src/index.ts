@@ -1,6 +1,21 @@
-export { batchAnswer, type Outcome, valueBytesOf } from './batch/batch-answer.js';
+export {
+  batchAnswer,
+  hasWritten,
+  type Outcome,
+  valueBytesOf,
+  withoutReads,
+} from './batch/batch-answer.js';
 export { BatchService } from './batch/batch-service.js';
 export { Budget, type Reservation } from './budget/budget.js';
+export { NodeBudget } from './budget/node-budget.js';
+export {
+  bytesIn,
+  kept,
+  overloaded,
+  RequestMemory,
+  SMALL_REQUEST_BYTES,
+  TINY_REQUEST_BYTES,
+} from './budget/request-memory.js';
 export { LeaseService } from './coordination/lease-service.js';
 export { LockService } from './coordination/lock-service.js';
 export type { RequestHeaders } from './requests/entity-tags.js';

@@ -16,14 +16,16 @@ import { Audit } from '../access/audit.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
-import { BatchAnswers } from './batch-answers.js';
+import { LargeAnswers } from '../http/large-answers.js';
+import { withMemory } from '../http/request-memory.js';
+import { sendBatchAnswer } from './send-batch-answer.js';
 
 @ApiTags('batches')
 @Controller()
 export class BatchController {
   constructor(
     private readonly batches: BatchService,
-    private readonly answers: BatchAnswers,
+    private readonly answers: LargeAnswers,
     private readonly audit: Audit,
   ) {}
 
@@ -41,9 +43,9 @@ export class BatchController {
     @Res() reply: FastifyReply,
   ): Promise<void> {
     const checkWriter = this.audit.writerCheck(request);
-    const outcomes = await this.batches.run(operations, query, checkWriter, this.answers.roomBytes);
+    const outcomes = await this.batches.run(operations, withMemory(request, query), checkWriter);
     this.audit.recordRemovals(request, operations, outcomes);
-    await this.answers.send(reply, outcomes);
+    await sendBatchAnswer(this.answers, reply, outcomes);
   }
 
   @Post('sessions')

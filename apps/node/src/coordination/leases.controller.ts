@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import {
   GrantLeaseQuery,
@@ -14,10 +14,12 @@ import {
   WriteQuery,
 } from '@quorate/contract';
 import { LeaseService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import type { FastifyRequest } from 'fastify';
 import { clusterErrors } from '../http/api-errors.js';
 import { formBody } from '../http/bodies/form-body.js';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
+import { withMemory } from '../http/request-memory.js';
 import { ApiRepeatable } from '../kv/descriptions.js';
 
 @ApiTags('leases')
@@ -43,8 +45,11 @@ export class LeasesController {
 
   @Get()
   @Endpoint({ summary: 'List leases', role: 'reader', answer: LeaseList, errors: clusterErrors })
-  listLeases(@Query({ schema: LeasesQuery }) query: LeasesQuery): Promise<LeaseList> {
-    return this.leases.list(query);
+  listLeases(
+    @Query({ schema: LeasesQuery }) query: LeasesQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<LeaseList> {
+    return this.leases.list(withMemory(request, query));
   }
 
   @Get(':id')
@@ -57,8 +62,9 @@ export class LeasesController {
   getLease(
     @Param({ schema: LeasePath }) { id }: LeasePath,
     @Query({ schema: ReadQuery }) query: ReadQuery,
+    @Req() request: FastifyRequest,
   ): Promise<LeaseDetails> {
-    return this.leases.get(id, query);
+    return this.leases.get(id, withMemory(request, query));
   }
 
   @Post(':id/renew')

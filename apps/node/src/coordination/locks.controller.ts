@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Param, Post, Put, Query, Req } from '@nestjs/common';
+import { Controller, Delete, Get, Param, Post, Put, Query, Req, Res } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
 import {
   AcquireQuery,
@@ -19,10 +19,12 @@ import {
   Written,
 } from '@quorate/contract';
 import { LockService } from '@quorate/kv';
-import type { FastifyRequest } from 'fastify';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { clusterErrors } from '../http/api-errors.js';
 import { Endpoint } from '../http/endpoint.js';
 import { withoutIdleTimeout } from '../http/idle-timeout.js';
+import { holdConnection } from '../http/lasting.guard.js';
+import { withMemory } from '../http/request-memory.js';
 import { Value, valueBodyUpTo } from '../kv/value.js';
 
 const ApiName = () =>
@@ -38,15 +40,22 @@ export class LocksController {
 
   @Get('locks')
   @Endpoint({ summary: 'List held locks', role: 'reader', answer: LockList, errors: clusterErrors })
-  listLocks(@Query({ schema: LocksQuery }) query: LocksQuery): Promise<LockList> {
-    return this.locks.list(query);
+  listLocks(
+    @Query({ schema: LocksQuery }) query: LocksQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<LockList> {
+    return this.locks.list(withMemory(request, query));
   }
 
   @Get('locks/*')
   @Endpoint({ summary: 'Read a lock', role: 'reader', answer: Lock, errors: [404, ...errors] })
   @ApiName()
-  getLock(@Param('*') name: string, @Query({ schema: ReadQuery }) query: ReadQuery): Promise<Lock> {
-    return this.locks.get(name, query);
+  getLock(
+    @Param('*') name: string,
+    @Query({ schema: ReadQuery }) query: ReadQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Lock> {
+    return this.locks.get(name, withMemory(request, query));
   }
 
   @Post('locks/*')
@@ -62,10 +71,14 @@ export class LocksController {
     @Param('*') name: string,
     @Value() value: Uint8Array,
     @Query({ schema: AcquireQuery }) query: AcquireQuery,
-    @Req() request: FastifyRequest,
+    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<LockHolder> {
+    const { request } = reply;
     const isAbandoned = () => !request.socket.readable;
-    return withoutIdleTimeout(request, this.locks.acquire(name, value, query, isAbandoned));
+    return withoutIdleTimeout(
+      request,
+      this.locks.acquire(name, value, query, isAbandoned, holdConnection(reply)),
+    );
   }
 
   @Put('locks/*')
@@ -121,9 +134,9 @@ export class LocksController {
   acquireNamedLock(
     @Value() value: Uint8Array,
     @Query({ schema: NamedAcquireQuery }) query: NamedAcquireQuery,
-    @Req() request: FastifyRequest,
+    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<LockHolder> {
-    return this.acquireLock(query.name, value, query, request);
+    return this.acquireLock(query.name, value, query, reply);
   }
 
   @Put('locks')

@@ -8,15 +8,15 @@ import {
   WriteQuery,
 } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import { hasWritten, KvService, type RequestHeaders, txnAnswer, writeOptions } from '@quorate/kv';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
 import { httpErrorOf } from '../http/error-filter.js';
 import { LargeAnswers } from '../http/large-answers.js';
+import { endIfSlow, withMemory } from '../http/request-memory.js';
 import { ApiRepeatable } from '../kv/descriptions.js';
-import { sendTxnAnswer } from './send-txn-answer.js';
 
 @ApiTags('transactions')
 @Controller('txn')
@@ -50,7 +50,11 @@ export class TxnController {
     const operations = [{ type: 'txn', ...txn } as const];
     let done;
     try {
-      done = await this.kv.transact(txn, writeOptions(query, headers), checkWriter);
+      done = await this.kv.transact(
+        txn,
+        withMemory(request, writeOptions(query, headers)),
+        checkWriter,
+      );
     } catch (error) {
       const { status, body } = httpErrorOf(error);
       this.audit.recordRemovals(request, operations, [{ status, error: body }]);
@@ -58,7 +62,10 @@ export class TxnController {
     }
     this.audit.recordRemovals(request, operations, [done]);
     this.#warnOfCondition(headers);
-    await sendTxnAnswer(this.answers, reply, done);
+    const answer = { valueBytes: done.bytes, encode: () => JSON.stringify(txnAnswer(done)) };
+    if (hasWritten(done)) return this.answers.sendWritten(reply, answer);
+    await this.answers.send(reply, answer);
+    endIfSlow(reply);
   }
 
   /** A transaction with writes is refused for these headers. One that only reads has always been accepted. */

@@ -1,10 +1,13 @@
-import { Controller, Get, Header, Inject, Query } from '@nestjs/common';
+import { Controller, Get, Header, Inject, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { LogPage, LogQuery } from '@quorate/contract';
+import { kept } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import { logPage } from '@quorate/observe';
 import { describeStateCommand } from '@quorate/raft/internals';
+import type { FastifyRequest } from 'fastify';
 import { Endpoint } from '../http/endpoint.js';
+import { memoryOf } from '../http/request-memory.js';
 
 @ApiTags('node')
 @Controller('log')
@@ -14,7 +17,7 @@ export class EntriesController {
   @Get()
   @Endpoint({ summary: "Read this node's log, committed or not", role: 'reader', answer: LogPage })
   @Header('cache-control', 'no-store')
-  getLog(@Query({ schema: LogQuery }) query: LogQuery): LogPage {
-    return logPage(this.raft.node, query, describeStateCommand);
+  getLog(@Query({ schema: LogQuery }) query: LogQuery, @Req() request: FastifyRequest): LogPage {
+    return kept(memoryOf(request), logPage(this.raft.node, query, describeStateCommand));
   }
 }

@@ -12,6 +12,14 @@ export function isIdle({ conn }: Pick<NodeSocket, 'conn'>): boolean {
   return transport.writable && writeBuffer.length === 0;
 }
 
+/** More than one update and the answers to one `resume`. */
+const MAX_UNSENT_MESSAGES = 16;
+
+/** Whether the client keeps asking for messages that it does not read. */
+export function isFlooded({ conn }: Pick<NodeSocket, 'conn'>): boolean {
+  return (conn as unknown as EngineSocket).writeBuffer.length > MAX_UNSENT_MESSAGES;
+}
+
 /** Documented properties of an engine.io socket that its types do not declare. */
 interface EngineSocket {
   readonly transport: { readonly writable: boolean };

@@ -12,7 +12,7 @@ import type { Server } from 'socket.io';
 import { z } from 'zod';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { EventFeed } from '../events/event-feed.js';
-import { KvStateMachine } from '@quorate/kv';
+import { KvStateMachine, NodeBudget } from '@quorate/kv';
 import {
   KeySubscription,
   MetricsHistory,
@@ -24,10 +24,13 @@ import {
 import { RaftService } from '@quorate/nest';
 import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';
-import { isIdle, type NodeSocket } from './node-socket.js';
+import { isFlooded, isIdle, type NodeSocket } from './node-socket.js';
 import { PacedLoop } from './paced-loop.js';
 
+/** Each costs processor time. */
 const MAX_SOCKETS = 100;
+/** One update, which is all that a slow client has waiting. */
+const SOCKET_BYTES = 256 * 1024;
 /** The socket.io room of all clients that receive status frames. */
 const WATCHING = 'watching';
 const Prefix = z.string().max(maxKeyBytes).nullable();
@@ -55,6 +58,7 @@ export class NodeGateway
     private readonly trace: TraceService,
     private readonly machine: KvStateMachine,
     private readonly log: Log,
+    private readonly budget: NodeBudget,
   ) {
     this.#frames = new StatusFrames(events.run, machineClock());
   }
@@ -62,7 +66,10 @@ export class NodeGateway
   onApplicationBootstrap(): void {
     const read = () => this.raft.node.metrics();
     const sampler = new MetricsSampler(this.events.run, read, this.#process, performance.now());
-    this.#metrics = new MetricsHistory(sampler);
+    this.#metrics = new MetricsHistory({
+      next: (now) => this.log.attempt('sampling the metrics', () => sampler.next(now)),
+      stop: () => sampler.stop(),
+    });
   }
 
   onModuleDestroy(): void {
@@ -71,8 +78,14 @@ export class NodeGateway
   }
 
   handleConnection(socket: NodeSocket): void {
-    if (this.server.sockets.sockets.size <= MAX_SOCKETS) return;
-    this.log.warn(`refused a dashboard connection: ${MAX_SOCKETS} are open`);
+    const { size } = this.server.sockets.sockets;
+    const memory = size <= MAX_SOCKETS ? this.budget.streams.reserve(SOCKET_BYTES) : null;
+    if (memory !== null) {
+      socket.once('disconnect', () => memory.release());
+      return;
+    }
+    const reason = size <= MAX_SOCKETS ? 'the budget has no room' : `${MAX_SOCKETS} are open`;
+    this.log.warn(`refused a dashboard connection: ${reason}`);
     socket.disconnect(true);
   }
 
@@ -88,7 +101,7 @@ export class NodeGateway
   @SubscribeMessage('resume')
   async resume(socket: NodeSocket, message: unknown): Promise<void> {
     const resume = Resume.safeParse(message);
-    if (!resume.success) {
+    if (!resume.success || isFlooded(socket)) {
       socket.disconnect(true);
       return;
     }
@@ -124,7 +137,7 @@ export class NodeGateway
     this.#metrics?.next(performance.now());
     this.#process.start();
     return new PacedLoop(
-      () => this.sendUpdate(),
+      () => this.log.attempt('updating the dashboards', () => this.sendUpdate()),
       () => this.events.lastSeq !== this.#sentSeq,
     );
   }

@@ -3,11 +3,11 @@ import { FaultsService, LeadershipService, MembershipService } from '@quorate/ad
 import { NodeMachine, type OpenNode, Watches } from '@quorate/embed/internals';
 import {
   BatchService,
-  Budget,
   KvService,
   KvStateMachine,
   LeaseService,
   LockService,
+  NodeBudget,
 } from '@quorate/kv';
 import { RaftModule } from '@quorate/nest';
 import { TraceService } from '@quorate/observe';
@@ -23,7 +23,7 @@ export class HostModule {
       { provide: OPEN_NODE, useValue: open },
       { provide: NodeMachine, useValue: open.machine },
       { provide: KvStateMachine, useValue: open.store },
-      { provide: Budget, useValue: open.budget },
+      { provide: NodeBudget, useValue: open.budget },
       { provide: TraceService, useValue: open.trace },
       { provide: KvService, useValue: open.kv },
       { provide: BatchService, useValue: open.batch },

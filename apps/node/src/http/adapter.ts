@@ -4,12 +4,22 @@ import type { Socket } from 'node:net';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import type { Certificate } from '@quorate/embed/internals';
 import { type OriginGuard, parseQuery, toHttpError, WebRequest } from '@quorate/http';
+import { NodeBudget } from '@quorate/kv';
 import type { FastifyHttpOptions, FastifyInstance } from 'fastify';
 import { AcceptFirst } from './accept-first.js';
 import { installRawBodies } from './bodies/raw-body.js';
 import { answerToBroken } from './broken-request.js';
+import { ConnectionLimit } from './connection-limit.js';
 import { Connection } from './connection.js';
+import { Descriptors } from './descriptors.js';
 import { sendError } from './error-filter.js';
+import { installRequestMemory } from './request-memory.js';
+
+declare module 'fastify' {
+  interface FastifyInstance {
+    connections: ConnectionLimit;
+  }
+}
 
 export interface TimeLimits {
   /** Until a request must have arrived completely. */
@@ -39,7 +49,10 @@ function refuseSchema(): never {
 export function createAdapter(
   origins: OriginGuard,
   certificate: Certificate | null = null,
-  { waitingBytes, ...times }: Partial<TimeLimits> & { readonly waitingBytes?: number } = {},
+  {
+    budget = new NodeBudget(Infinity),
+    ...times
+  }: Partial<TimeLimits> & { readonly budget?: NodeBudget } = {},
 ): FastifyAdapter {
   const limits = { ...TIME_LIMITS, ...times };
   const http = {
@@ -67,12 +80,16 @@ export function createAdapter(
   // Not before the handshake of TLS, or each health check that only connects would leave a socket open.
   server.server.on('secureConnection', (socket: Socket) => (socket.allowHalfOpen = true));
   certificate?.onRenewal((pem) => (server.server as HttpsServer).setSecureContext(pem));
+  // A connection that cannot be accepted, for lack of descriptors or memory, is its client's failure.
+  server.server.on('error', () => undefined);
+  server.decorate('connections', new ConnectionLimit(server.server, budget, new Descriptors()));
   const arrivals = new AcceptFirst(server.server);
   server.addHook('onRequest', (request, reply, done) => {
-    Connection.of(request.socket).enqueue(reply.raw, () => arrivals.wait(done));
+    Connection.of(request.socket).enqueue(reply.raw, budget, () => arrivals.wait(done));
   });
   enableCors(server, origins);
-  installRawBodies(server, waitingBytes);
+  installRequestMemory(server, budget);
+  installRawBodies(server);
   return adapter;
 }
 

@@ -3,10 +3,15 @@ import { badRequest, errorBody, HttpError } from '@quorate/http';
 
 /** The whole answer to a request that is not valid HTTP or did not arrive in time. No controller receives it. */
 export function answerToBroken({ code }: NodeJS.ErrnoException): string {
-  const { status, body } = brokenRequest(code);
+  return rawAnswer(brokenRequest(code));
+}
+
+/** The last answer on a connection, as it is written to the socket. */
+export function rawAnswer({ status, body }: HttpError): string {
   const json = JSON.stringify(body);
   return (
     `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\nconnection: close\r\n` +
+    (status === 429 ? 'retry-after: 1\r\n' : '') +
     `content-type: application/json\r\ncontent-length: ${Buffer.byteLength(json)}\r\n\r\n${json}`
   );
 }

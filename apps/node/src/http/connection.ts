@@ -1,5 +1,13 @@
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { type NodeBudget, overloaded, RequestMemory } from '@quorate/kv';
+import { rawAnswer } from './broken-request.js';
+
+/** The objects of a request that waits for its turn. */
+const WAITING_REQUEST_BYTES = 4 * 1024;
+/** Requests behind a refusal that a connection keeps. One read can have thousands, and the parser takes them all. */
+const MAX_UNRESERVED = 16;
+const noRoom = rawAnswer(overloaded);
 
 /**
  * Handles the requests of one connection one after another. A client may send many before it reads an answer
@@ -11,6 +19,9 @@ export class Connection {
   /** The answers that are not sent yet, oldest first. */
   readonly #unsent: ServerResponse[] = [];
   #waiting = 0;
+  /** Of the requests that wait. */
+  #memory: RequestMemory | null = null;
+  #unreserved = 0;
   #isEnding = false;
 
   static of(socket: Socket): Connection {
@@ -27,11 +38,22 @@ export class Connection {
     socket.on('resume', () => {
       if (this.#waiting > 0) this.#stopReading();
     });
+    socket.once('close', () => this.#memory?.release());
+  }
+
+  /** Whether no request has arrived completely and waits for its answer. Closing it now loses no result. */
+  get isIdle(): boolean {
+    return !this.#unsent.some(({ req }) => req.complete);
   }
 
   /** Calls `start` when all earlier answers are sent. Never calls it if the connection ends before. */
-  enqueue(answer: ServerResponse, start: () => void): void {
+  enqueue(answer: ServerResponse, budget: NodeBudget, start: () => void): void {
+    if (answer.socket === null && !this.#isEnding) {
+      this.#memory ??= new RequestMemory(budget);
+      if (!this.#memory.resize(this.#unsent.length * WAITING_REQUEST_BYTES)) this.endWith(noRoom);
+    }
     if (this.#isEnding) {
+      if (++this.#unreserved > MAX_UNRESERVED) this.socket.destroy();
       this.#waiting++;
       this.#stopReading();
       return;
@@ -47,6 +69,7 @@ export class Connection {
     // The server assigns the socket to an answer when the previous one has been sent.
     answer.once('socket', () => {
       if (--this.#waiting === 0) this.socket.resume();
+      this.#memory?.resize((this.#waiting - this.#unreserved) * WAITING_REQUEST_BYTES);
       // Requests that wait for nothing would otherwise run without a break, and delay the heartbeats.
       setImmediate(() => {
         if (this.socket.writable) start();

@@ -1,10 +1,11 @@
-import { applyDecorators, HttpCode, UseInterceptors } from '@nestjs/common';
+import { applyDecorators, HttpCode, UseGuards, UseInterceptors } from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import { ApiBearerAuth, ApiExtension, ApiOperation, ApiResponse } from '@nestjs/swagger';
 import type { z } from 'zod';
 import { AuditInterceptor } from '../access/audit.interceptor.js';
 import { isChanging, NeedsRole, type Role } from '../access/roles.js';
 import { ApiErrors, type ErrorStatus } from './api-errors.js';
+import { lastingGuard } from './lasting.guard.js';
 import type { RouteSettings } from './route-settings.js';
 
 export interface EndpointOptions {
@@ -17,6 +18,8 @@ export interface EndpointOptions {
   readonly answer: z.ZodType | MethodDecorator;
   /** Of a successful answer. Default 200. */
   readonly status?: number;
+  /** Whether the request can keep its connection for as long as the client likes. */
+  readonly lasts?: boolean;
   /** In addition to those of the guard, the pipe and the body. */
   readonly errors?: readonly ErrorStatus[];
 }
@@ -34,12 +37,13 @@ export function Endpoint(options: EndpointOptions): MethodDecorator {
     typeof answer === 'function'
       ? answer
       : ApiResponse({ status, description: 'Success.', standardSchema: answer }),
-    ApiErrors(400, 403, 408, 431, ...errors),
+    ApiErrors(400, 403, 408, 429, 431, ...errors),
   ];
   if (role !== 'anyone') decorators.push(ApiBearerAuth(), ApiErrors(401));
+  if (options.lasts === true) decorators.push(UseGuards(lastingGuard));
   // In this order, the audit also logs a request whose body is refused.
   if (role === 'operator') decorators.push(UseInterceptors(AuditInterceptor));
-  if (body !== undefined) decorators.push(body, ApiErrors(413, 415, 429));
+  if (body !== undefined) decorators.push(body, ApiErrors(413, 415));
   return applyDecorators(...decorators);
 }
 

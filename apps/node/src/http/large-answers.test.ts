@@ -1,47 +1,103 @@
-import { EventEmitter, once } from 'node:events';
-import { type AddressInfo, connect } from 'node:net';
+import { once } from 'node:events';
+import { type AddressInfo, connect, type Socket } from 'node:net';
+import { buffer } from 'node:stream/consumers';
+import { NodeBudget } from '@quorate/kv';
 import Fastify, { type FastifyReply } from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { sendBatchAnswer } from '../batch/send-batch-answer.js';
 import { LargeAnswers } from './large-answers.js';
+import { installRequestMemory } from './request-memory.js';
 
 /** More bytes than a connection buffers while its client reads nothing. */
 const large = Buffer.alloc(16 * 1024 * 1024, ' ');
+const answer = { valueBytes: large.length, encode: () => large };
+const roomForOne = 2 * large.length;
 
-it('no answer is encoded while clients have too much unread data', async () => {
-  const answers = new LargeAnswers(large.length - 1);
-  const encode = vi.fn(() => large);
+async function serve(limitBytes: number, send: (reply: FastifyReply) => unknown) {
+  const budget = new NodeBudget(limitBytes);
   const server = Fastify({ forceCloseConnections: true });
-  server.get('/', async (_request, reply) => {
-    await answers.sendJson(reply, encode);
+  installRequestMemory(server, budget);
+  server.all('/', async (_request, reply) => {
+    await send(reply);
     return reply;
   });
-  await server.listen({ port: 0, host: '127.0.0.1' });
+  const url = await server.listen({ port: 0, host: '127.0.0.1' });
   onTestFinished(() => server.close());
   const { port } = server.server.address() as AddressInfo;
+  const ask = (method: string): Socket => {
+    const socket = connect(port, '127.0.0.1');
+    socket.write(`${method} / HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n`);
+    return socket;
+  };
+  return { budget, url, ask };
+}
 
-  const idle = connect(port, '127.0.0.1');
-  idle.write('GET / HTTP/1.1\r\nhost: localhost\r\n\r\n');
+it.each<[string, (reply: FastifyReply) => unknown]>([
+  ['POST', (reply) => new LargeAnswers().send(reply, answer)],
+  ['GET', (reply) => void reply.send(large)],
+])('an unread answer to %s counts until its client has gone', async (method, send) => {
+  const { budget, url, ask } = await serve(roomForOne, send);
+  const idle = ask(method);
   await once(idle, 'readable');
-  expect((await fetch(`http://127.0.0.1:${port}`)).ok).toBe(false);
-  expect(encode).toHaveBeenCalledOnce();
+  expect((await fetch(url, { method })).status).toBe(429);
   idle.destroy();
-  await vi.waitUntil(async () => (await fetch(`http://127.0.0.1:${port}`)).ok);
+  await vi.waitUntil(() => budget.usedBytes === 0, 60_000);
+});
+
+it('a client that does not read loses its connection only when others are refused', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const replies: FastifyReply[] = [];
+  const { budget, ask } = await serve(roomForOne, (reply) => replies.push(reply.send(large)));
+  await once(ask('GET'), 'readable');
+  vi.advanceTimersByTime(30_000);
+  expect(replies[0]?.raw.destroyed).toBe(false);
+  budget.reserve(Infinity);
+  vi.advanceTimersByTime(10_000);
+  expect(replies[0]?.raw.destroyed).toBe(true);
+});
+
+it('writes without room get their answers, one at a time', async () => {
+  const answers = new LargeAnswers();
+  const replies: FastifyReply[] = [];
+  const encode = vi.fn(() => large);
+  const { ask } = await serve(0, (reply) => {
+    replies.push(reply);
+    return answers.sendWritten(reply, { ...answer, encode });
+  });
+  const first = ask('POST');
+  await once(first, 'readable');
+  const second = ask('POST');
+  await vi.waitUntil(() => encode.mock.calls.length === 2, 60_000);
+  expect(replies.map(({ raw }) => raw.headersSent)).toEqual([true, false]);
+  for (const client of [first, second]) {
+    expect((await buffer(client)).length).toBeGreaterThan(large.length);
+  }
+});
+
+it('a batch without room for its answer refuses its reads, and still reports its writes', async () => {
+  const read = { value: new Uint8Array(1_000_000), index: 1, createdIndex: 1, version: 1 };
+  const written = { index: 2, term: 1 };
+  const send = (reply: FastifyReply) => sendBatchAnswer(new LargeAnswers(), reply, [read, written]);
+  const { url } = await serve(0, send);
+  expect(await (await fetch(url, { method: 'POST' })).json()).toMatchObject({
+    results: [{ status: 429, error: { outcome: 'not-applied' } }, written],
+  });
 });
 
 it('other requests are handled between two answers, even if both were requested together', async () => {
   const order: string[] = [];
-  const answers = new LargeAnswers(Infinity);
+  const answers = new LargeAnswers();
   const encode = () => {
     order.push('answer');
-    const start = performance.now();
-    while (performance.now() - start < 1);
     return Buffer.alloc(1);
   };
-  const reply = () => {
-    const raw = Object.assign(new EventEmitter(), { destroyed: false });
-    return { raw, type: () => ({ send: () => undefined }) } as unknown as FastifyReply;
+  const send = () => {
+    const request = { server: { budget: new NodeBudget(0) } };
+    const reply = { request, raw: {}, type: () => ({ send: () => undefined }) };
+    return answers.send(reply as unknown as FastifyReply, { ...answer, encode });
   };
   setImmediate(() => order.push('other'));
-  await Promise.all([answers.sendJson(reply(), encode), answers.sendJson(reply(), encode)]);
+  await Promise.all([send(), send()]);
   expect(order).toEqual(['answer', 'other', 'answer']);
 });

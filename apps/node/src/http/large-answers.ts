@@ -1,42 +1,72 @@
-import { once } from 'node:events';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
-import { errorBody, HttpError } from '@quorate/http';
+import { Injectable } from '@nestjs/common';
+import { overloaded, SMALL_REQUEST_BYTES } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
+import { memoryOf, whenSent } from './request-memory.js';
 
-/** Up to this size of all values, an answer costs about as much as that for one large key. */
-export const SMALL_ANSWER_BYTES = 256 * 1024;
 /** The pause after encoding an answer is this many times as long as the encoding. */
 const PAUSE_FACTOR = 3;
 
+/** JSON that is not made yet. Escapes can make it six times as long as its values. */
+export interface Answer {
+  readonly valueBytes: number;
+  readonly encode: () => string | Buffer;
+}
+
 /**
- * Sends answers of several MiB. Encoding one blocks all other requests, so a pause follows in which they are handled.
+ * Sends answers that can have several MiB. Encoding a large one blocks all other requests, so a pause follows in which
+ * they are handled.
  */
+@Injectable()
 export class LargeAnswers {
-  #unreadBytes = 0;
   /** The pause after the last answer, until it is over. */
   #pause: Promise<void> | null = null;
+  /** Until the answer that exceeds the budget has been sent. */
+  #excess: Promise<void> | null = null;
 
-  /** @param maxUnreadBytes of all answers that clients have not read yet */
-  constructor(private readonly maxUnreadBytes: number) {}
-
-  /** Whether clients have too much unread data. */
-  get isFull(): boolean {
-    return this.#unreadBytes > this.maxUnreadBytes;
+  /** @throws HttpError 429 if the budget has no room */
+  async send(reply: FastifyReply, answer: Answer): Promise<void> {
+    // Another call can end its wait first and start a new pause.
+    while (this.#pause !== null && isLarge(answer)) await this.#pause;
+    const json = this.#encode(reply, answer);
+    if (!memoryOf(reply.request).resize(json.length)) throw overloaded;
+    send(reply, json);
   }
 
-  /** @throws HttpError 429 while clients have too much unread data */
-  async sendJson(reply: FastifyReply, encode: () => Buffer): Promise<void> {
-    // Another call can end its wait first and start a new pause.
-    while (this.#pause !== null) await this.#pause;
-    // The client has closed the connection.
-    if (reply.raw.destroyed) return;
-    if (this.isFull) throw overloaded();
+  /**
+   * For a request that has written, whose answer must not be lost. Its values may have grown since their room was
+   * reserved. So one answer at a time may exceed the budget, and others without room wait for it.
+   */
+  async sendWritten(reply: FastifyReply, answer: Answer): Promise<void> {
+    for (;;) {
+      while (this.#pause !== null && isLarge(answer)) await this.#pause;
+      if (this.#trySend(reply, answer)) return;
+      await this.#excess;
+    }
+  }
+
+  /** The JSON does not outlive a failed attempt. */
+  #trySend(reply: FastifyReply, answer: Answer): boolean {
+    const json = this.#encode(reply, answer);
+    if (!memoryOf(reply.request).resize(json.length) && !reply.raw.destroyed) {
+      if (this.#excess !== null) return false;
+      this.#excess = new Promise<void>((sent) => whenSent(reply, sent)).then(() => {
+        this.#excess = null;
+      });
+    }
+    send(reply, json);
+    return true;
+  }
+
+  #encode(reply: FastifyReply, answer: Answer): string | Buffer {
+    if (reply.raw.destroyed) return '';
     const start = performance.now();
-    const json = encode();
-    this.#pause = this.#rest(PAUSE_FACTOR * (performance.now() - start));
-    this.#unreadBytes += json.length;
-    void once(reply.raw, 'close').then(() => (this.#unreadBytes -= json.length));
-    void reply.type('application/json; charset=utf-8').send(json);
+    const json = answer.encode();
+    if (json.length <= SMALL_REQUEST_BYTES && !isLarge(answer)) return json;
+    // A socket would keep a string and its bytes.
+    const bytes = typeof json === 'string' ? Buffer.from(json) : json;
+    this.#pause ??= this.#rest(PAUSE_FACTOR * (performance.now() - start));
+    return bytes;
   }
 
   /** On a busy machine, the time may be over before another request was handled. So at least one turn passes, too. */
@@ -47,8 +77,10 @@ export class LargeAnswers {
   }
 }
 
-function overloaded(): HttpError {
-  const message =
-    'Too much data is waiting for clients that read slowly. Send the request again later.';
-  return new HttpError(429, errorBody('overloaded', message, { retryable: true }));
+function isLarge({ valueBytes }: Answer): boolean {
+  return valueBytes > SMALL_REQUEST_BYTES;
+}
+
+function send(reply: FastifyReply, json: string | Buffer): void {
+  void reply.type('application/json; charset=utf-8').send(json);
 }

@@ -13,6 +13,7 @@ import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { formBody } from '../http/bodies/form-body.js';
 import { Endpoint } from '../http/endpoint.js';
+import { withMemory } from '../http/request-memory.js';
 import { ApiRead, ApiWrite, storedValue } from './descriptions.js';
 import { sendValue } from './value.js';
 
@@ -64,7 +65,7 @@ export class FormsController {
     @Query({ schema: GetQuery }) query: GetQuery,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    sendValue(reply, query.key, await this.kv.get(query.key, query));
+    sendValue(reply, query.key, await this.kv.get(query.key, withMemory(reply.request, query)));
   }
 
   @Get('get')

@@ -4,6 +4,7 @@ import { DeleteQuery, PutQuery, ReadQuery, Removed, Written } from '@quorate/con
 import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { Endpoint } from '../http/endpoint.js';
+import { withMemory } from '../http/request-memory.js';
 import { ApiRead, ApiWrite, keyInPath, storedValue } from './descriptions.js';
 import { sendValue, Value, valueBody } from './value.js';
 
@@ -22,7 +23,7 @@ export class KeyController {
     @Query({ schema: ReadQuery }) query: ReadQuery,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    sendValue(reply, key, await this.kv.get(key, query));
+    sendValue(reply, key, await this.kv.get(key, withMemory(reply.request, query)));
   }
 
   @Put('*')

@@ -9,11 +9,12 @@ import {
   Written,
 } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import { encodeKeyList, KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import { bytesIn, encodeKeyList, KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { Audit } from '../access/audit.js';
 import { Endpoint } from '../http/endpoint.js';
 import { LargeAnswers } from '../http/large-answers.js';
+import { withMemory } from '../http/request-memory.js';
 import { ApiRead, ApiWrite, keysOrValue } from './descriptions.js';
 import { sendValue, Value, valueBody } from './value.js';
 
@@ -38,14 +39,15 @@ export class KvController {
     @Query({ schema: KeysQuery }) query: KeysQuery,
     @Res() reply: FastifyReply,
   ): Promise<void> {
+    const options = withMemory(reply.request, query);
     if (query.key !== undefined) {
-      sendValue(reply, query.key, await this.kv.get(query.key, query));
+      sendValue(reply, query.key, await this.kv.get(query.key, options));
       return;
     }
-    const { found, headers } = await this.kv.find(query);
+    const { found, headers } = await this.kv.find(options);
     void reply.headers(headers);
-    if ('more' in found) await this.answers.sendJson(reply, () => encodeKeyList(found));
-    else void reply.send(found);
+    const encode = () => ('more' in found ? encodeKeyList(found) : JSON.stringify(found));
+    await this.answers.send(reply, { valueBytes: bytesIn(found), encode });
   }
 
   @Put()

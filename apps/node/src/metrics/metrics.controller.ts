@@ -1,12 +1,14 @@
-import { Controller, Get, Header, Inject, Query } from '@nestjs/common';
+import { Controller, Get, Header, Inject, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { NoQuery } from '@quorate/contract';
 import { Certificates, type Config } from '@quorate/embed/internals';
 import { KvStateMachine } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
+import type { FastifyRequest } from 'fastify';
 import { CONFIG } from '../config/config.module.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { WatchService } from '../watch/watch.service.js';
+import { budgetExposition } from './budget-exposition.js';
 import { certificateExposition } from './certificate-exposition.js';
 import { coordinationExposition } from './coordination-exposition.js';
 import { Exposition } from './exposition.js';
@@ -41,13 +43,17 @@ export class MetricsController {
   })
   @Header('content-type', Exposition.contentType)
   @Header('cache-control', 'no-store')
-  async getMetrics(@Query({ schema: NoQuery }) _query: NoQuery): Promise<string> {
+  async getMetrics(
+    @Query({ schema: NoQuery }) _query: NoQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<string> {
     const space = await this.#volume.read();
     const { node } = this.raft;
     return [
       raftExposition(node, this.machine.size),
       coordinationExposition(this.machine, node.features),
       quotaExposition(this.machine, this.config.memory),
+      budgetExposition(request.server),
       processExposition(space),
       this.requests.exposition(),
       watchExposition(this.watches.hub),

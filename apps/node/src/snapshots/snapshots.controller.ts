@@ -4,13 +4,20 @@ import { ApiTags } from '@nestjs/swagger';
 import { NoQuery, ReadQuery, SnapshotTaken } from '@quorate/contract';
 import { type Config, savedAt } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
+import { NodeBudget, overloaded } from '@quorate/kv';
 import type { SnapshotInfo } from '@quorate/raft';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { CONFIG } from '../config/config.module.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { withoutIdleTimeout } from '../http/idle-timeout.js';
+import { whenSent } from '../http/request-memory.js';
 import { RaftService } from '@quorate/nest';
+
+/** The pieces that a download has read and not sent yet. */
+const DOWNLOAD_BYTES = 1024 * 1024;
+/** Each takes a file descriptor while it reads, and keeps its snapshot on the disk. */
+const MAX_DOWNLOADS = 32;
 
 const snapshotFile = content('application/octet-stream', {
   'Quorate-Index': 'Index of the last entry that it covers.',
@@ -22,9 +29,12 @@ const snapshotFile = content('application/octet-stream', {
 @ApiTags('snapshots')
 @Controller()
 export class SnapshotsController {
+  #downloads = 0;
+
   constructor(
     @Inject(RaftService) private readonly raft: RaftService,
     @Inject(CONFIG) private readonly config: Config,
+    private readonly budget: NodeBudget,
   ) {}
 
   /** Answers once the snapshot is durable. */
@@ -51,6 +61,7 @@ export class SnapshotsController {
   @Endpoint({
     summary: "Download this node's latest snapshot",
     role: 'reader',
+    lasts: true,
     answer: snapshotFile,
     errors: [503, 504],
   })
@@ -73,6 +84,7 @@ export class SnapshotsController {
   @Endpoint({
     summary: 'Download a backup with every write that was acknowledged before',
     role: 'reader',
+    lasts: true,
     answer: snapshotFile,
     errors: clusterErrors,
   })
@@ -88,6 +100,7 @@ export class SnapshotsController {
 
   /** If an error occurs while the file is sent, the connection is closed, so that the client notices. */
   private async sendLatest(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+    this.reserveDownload(reply);
     let description: Promise<Record<string, string>> = Promise.resolve({});
     const pieces = this.raft.node.exportSnapshot({
       chosen: (snapshot, bytes) => {
@@ -105,6 +118,17 @@ export class SnapshotsController {
     const file = Readable.from(pieces, { objectMode: false });
     file.unshift(first.value);
     void reply.send(file);
+  }
+
+  /** @throws HttpError 429 */
+  private reserveDownload(reply: FastifyReply): void {
+    const memory = this.#downloads < MAX_DOWNLOADS && this.budget.streams.reserve(DOWNLOAD_BYTES);
+    if (!memory) throw overloaded;
+    this.#downloads++;
+    whenSent(reply, () => {
+      this.#downloads--;
+      memory.release();
+    });
   }
 
   /** Headers with the length and the last entry of the snapshot, and the time at which this node stored it. */

@@ -1,11 +1,13 @@
-import { Controller, Get, Header, Param, Query } from '@nestjs/common';
+import { Controller, Get, Header, Param, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { ReadQuery, StateLevel, StateList, StatePath, StateQuery } from '@quorate/contract';
 import { NodeMachine } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { KvService } from '@quorate/kv';
+import type { FastifyRequest } from 'fastify';
 import { clusterErrors } from '../http/api-errors.js';
 import { Endpoint } from '../http/endpoint.js';
+import { withMemory } from '../http/request-memory.js';
 import { levelOf } from './state-level.js';
 
 @ApiTags('states')
@@ -40,16 +42,20 @@ export class StatesController {
   getState(
     @Param({ schema: StatePath }) { name }: StatePath,
     @Query({ schema: StateQuery }) query: StateQuery,
+    @Req() request: FastifyRequest,
   ): Promise<StateLevel> {
-    return this.kv.read(() => {
-      const state = this.machine.states.find((one) => one.name === name);
-      if (state === undefined) {
-        throw notFound(`There is no state '${name}'. A state begins with its first action.`);
-      }
-      const level = levelOf(state.root, query);
-      if (level === null) throw notFound(`The state '${name}' has nothing at '${query.path}'.`);
-      return { index: state.index, ...level };
-    }, query);
+    return this.kv.read(
+      () => {
+        const state = this.machine.states.find((one) => one.name === name);
+        if (state === undefined) {
+          throw notFound(`There is no state '${name}'. A state begins with its first action.`);
+        }
+        const level = levelOf(state.root, query);
+        if (level === null) throw notFound(`The state '${name}' has nothing at '${query.path}'.`);
+        return { index: state.index, ...level };
+      },
+      withMemory(request, query),
+    );
   }
 }
 

@@ -18,7 +18,7 @@ import {
   WriteQuery,
 } from '@quorate/contract';
 import { checked } from '@quorate/http';
-import { batchAnswer, keyList, leaderOf, writeOptions } from '@quorate/kv';
+import { batchAnswer, keyList, leaderOf, type RequestMemory, writeOptions } from '@quorate/kv';
 import type { RaftError } from '@quorate/raft';
 import type { Services } from '../services/services.js';
 import { bytesIn, queryIn, withoutUndefined } from './requests.js';
@@ -33,6 +33,7 @@ export async function answer(
   { kv, batch, leases, locks, membership, leadership, status }: Services,
   request: HttpRequest,
   signal: AbortSignal,
+  memory: RequestMemory,
 ): Promise<unknown> {
   const { method = 'GET', path, json } = request;
   const id = idInPath.exec(path)?.[0];
@@ -40,14 +41,15 @@ export async function answer(
     case 'POST /batch': {
       const { operations } = checked(json, BatchRequest);
       // The application owns the node, so it may write.
-      return batchAnswer(await batch.run(operations, queryIn(request, ReadQuery), () => undefined));
+      const options = { ...queryIn(request, ReadQuery), memory };
+      return batchAnswer(await batch.run(operations, options, () => undefined));
     }
     case 'POST /sessions':
       return batch.openSession(queryIn(request, WriteQuery));
     case 'DELETE /sessions/*':
       return batch.closeSession(checked({ id }, SessionPath).id, queryIn(request, WriteQuery));
     case 'GET /kv': {
-      const { found } = await kv.find(queryIn(request, KeysQuery));
+      const { found } = await kv.find({ ...queryIn(request, KeysQuery), memory });
       return 'more' in found ? keyList(found) : found;
     }
     case 'DELETE /kv': {
@@ -63,7 +65,7 @@ export async function answer(
     case 'DELETE /leases/*':
       return leases.revoke(checked({ id }, LeasePath).id, queryIn(request, WriteQuery));
     case 'GET /locks':
-      return locks.list(queryIn(request, LocksQuery));
+      return locks.list({ ...queryIn(request, LocksQuery), memory });
     case 'POST /locks': {
       const query = queryIn(request, NamedAcquireQuery);
       return locks.acquire(query.name, bytesIn(request), query, () => signal.aborted);

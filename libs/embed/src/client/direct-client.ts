@@ -2,7 +2,7 @@ import type { Client, NodeOptions } from '@quorate/client';
 import { connectDirect, type OwnNode } from '@quorate/client/internals';
 import type { BatchFailure } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
-import { raftHttpError, storageHttpError } from '@quorate/kv';
+import { raftHttpError, RequestMemory, storageHttpError } from '@quorate/kv';
 import { RaftError, StorageError } from '@quorate/raft';
 import { soon } from '../services/real-timers.js';
 import type { Services } from '../services/services.js';
@@ -21,7 +21,10 @@ export function ownNode(services: Services): OwnNode {
   return {
     name: `embedded:${services.node.status.id}`,
     stopped: services.stopped,
-    answer: (request, signal) => answer(services, request, signal),
+    answer: (request, signal) => {
+      const memory = new RequestMemory(services.budget);
+      return answer(services, request, signal, memory).finally(() => memory.release());
+    },
     stream: (request, signal) => stream(services, request, signal),
     failureOf,
     soon,

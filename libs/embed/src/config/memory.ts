@@ -17,7 +17,7 @@ export interface MemoryPlan extends Memory {
   readonly quotaBytes: number;
   /** For all that the requests, streams and connections of clients keep alive. */
   readonly budgetBytes: number;
-  /** The limit for each kind of data in transit, such as unanswered requests or unread answers. */
+  /** The limit for each kind of recent data: uncommitted entries, applied ones, and the history of watches. */
   readonly bufferBytes: number;
 }
 

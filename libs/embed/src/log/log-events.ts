@@ -21,8 +21,10 @@ export async function logEvents(node: RaftNode<unknown>, log: Log): Promise<void
     if (event.type === 'dropped') {
       log.warn(`${event.count} events are missing in the log, because there were too many`);
     } else if (attempts.isLogged(event)) {
-      const { level, text } = describe(event);
-      log.print(level, text, { event });
+      log.attempt('logging an event', () => {
+        const { level, text } = describe(event);
+        log.print(level, text, { event });
+      });
     }
   }
 }

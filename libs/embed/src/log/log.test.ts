@@ -57,3 +57,21 @@ it.each(['pretty', 'json'] as const)(
     expect(lines[0]).toMatch(/^[ -~\n]+$/);
   },
 );
+
+it('a line that cannot be written does not fail its caller', () => {
+  const log = new Log({ node: 'n1', level: 'info', format: 'json', write: () => undefined });
+  expect(() => log.info('no JSON', { size: 1n })).not.toThrow();
+});
+
+it('a task that keeps failing is logged once, and again after it has worked', () => {
+  const lines: string[] = [];
+  const log = new Log({
+    node: 'n1',
+    level: 'info',
+    format: 'json',
+    write: (line) => void lines.push(line),
+  });
+  const parse = (text: string) => log.attempt('parsing', (): unknown => JSON.parse(text));
+  expect(['', '', '1', ''].map(parse)).toEqual([null, null, 1, null]);
+  expect(lines).toHaveLength(2);
+});

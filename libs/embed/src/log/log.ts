@@ -31,6 +31,9 @@ const rank: Readonly<Record<LogLevel | 'audit', number>> = {
 
 /** The log of the node: readable text for terminals, JSON for programs. */
 export class Log {
+  /** The tasks whose latest attempt has failed. */
+  readonly #failing = new Set<string>();
+
   constructor(private readonly options: LogOptions) {}
 
   debug(text: string, fields?: LogFields): void {
@@ -61,9 +64,34 @@ export class Log {
     this.error(`${what}: ${message}`, { stack });
   }
 
+  /**
+   * Runs a task that only observes the node, and must not end it. Returns null if it fails. Of several failures in a
+   * row, only the first is logged.
+   */
+  attempt<T>(what: string, task: () => T): T | null {
+    try {
+      const result = task();
+      this.#failing.delete(what);
+      return result;
+    } catch (error) {
+      if (!this.#failing.has(what)) this.failure(`${what} failed`, error);
+      this.#failing.add(what);
+      return null;
+    }
+  }
+
+  /** Never throws. */
   print(level: LogLevel | 'audit', text: string, fields: LogFields = {}): void {
-    const { node, format, write } = this.options;
     if (rank[level] < rank[this.options.level]) return;
+    try {
+      this.writeLine(level, text, fields);
+    } catch {
+      // There is no other place to report it.
+    }
+  }
+
+  private writeLine(level: LogLevel | 'audit', text: string, fields: LogFields): void {
+    const { node, format, write } = this.options;
     const time = new Date().toISOString();
     if (format === 'json') {
       write(`${onOneLine(JSON.stringify({ time, level, node, text, ...fields }))}\n`);

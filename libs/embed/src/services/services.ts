@@ -3,12 +3,12 @@ import { LeadershipService, MembershipService } from '@quorate/admin';
 import type { NodeStatus } from '@quorate/contract';
 import {
   BatchService,
-  Budget,
   type KvResult,
   KvService,
   type KvStateMachine,
   LeaseService,
   LockService,
+  NodeBudget,
 } from '@quorate/kv';
 import { nodeStatus, TraceService } from '@quorate/observe';
 import type { LocalIdentity, RaftNode } from '@quorate/raft';
@@ -21,7 +21,7 @@ export interface Services {
   readonly store: KvStateMachine;
   /** Id of this run of the node. Sequence numbers of events and of the trace restart with each run. */
   readonly run: string;
-  readonly budget: Budget;
+  readonly budget: NodeBudget;
   readonly trace: TraceService;
   readonly kv: KvService;
   readonly batch: BatchService;
@@ -56,9 +56,9 @@ export function createServices(
   const run = randomUUID();
   const trace = new TraceService(raft, run);
   const kv = new KvService(raft, store, trace, config.timing);
-  const locks = new LockService(raft, kv, store);
-  const budget = new Budget(config.memory.budgetBytes);
-  const watches = new Watches(node, store, budget, config);
+  const budget = new NodeBudget(config.memory.budgetBytes);
+  const locks = new LockService(raft, kv, store, budget.streams);
+  const watches = new Watches(node, store, budget.streams, config);
   const status = () => ({ ...statusOf(node, store), ...host.status?.() });
   const control = new AbortController();
   const stop = () => {
@@ -76,7 +76,7 @@ export function createServices(
     trace,
     kv,
     batch: new BatchService(raft, kv),
-    leases: new LeaseService(kv, store),
+    leases: new LeaseService(kv, store, budget),
     locks,
     watches,
     membership: new MembershipService(raft, host.findPeer),

@@ -1,5 +1,8 @@
-import { type BatchRequest, type BatchTxn, maxTxnReadBytes } from '@quorate/contract';
-import { MAX_ESCAPED_BYTES } from './batch-answer.js';
+import { type BatchRequest, type BatchTxn, maxBatchBytes } from '@quorate/contract';
+import { HttpError } from '@quorate/http';
+import type { Room } from '../budget/request-memory.js';
+import { partsOf, readBytes } from '../budget/txn-memory.js';
+import { MAX_ESCAPED_BYTES, noRoom } from './batch-answer.js';
 
 type Operation = BatchRequest['operations'][number];
 
@@ -49,14 +52,16 @@ function writtenBytes(operations: readonly Operation[]): Map<string, number> {
   return bytes;
 }
 
-/** What the larger branch reads. A transaction that would read more than the limit fails by itself. */
-function readBytes(txn: BatchTxn, bytesOf: (key: string) => number): number {
-  const sums = [txn.then ?? [], txn.else ?? []].map((branch) =>
-    branch.reduce((sum, { type, key }) => sum + (type === 'get' ? bytesOf(key) : 0), 0),
-  );
-  return Math.min(Math.max(...sums), maxTxnReadBytes);
-}
+const answerIsFull = new HttpError(noRoom.status, noRoom.error);
 
-function partsOf(txn: BatchTxn) {
-  return [...(txn.then ?? []), ...(txn.else ?? [])];
+/** The memory for the reads of a batch. It keeps no more than an answer can hold. */
+export function roomForReads(memory: Room | undefined): Room {
+  let left = maxBatchBytes;
+  return {
+    take(bytes) {
+      const refusal = bytes > left ? answerIsFull : (memory?.take(bytes) ?? null);
+      if (refusal === null) left -= bytes;
+      return refusal;
+    },
+  };
 }

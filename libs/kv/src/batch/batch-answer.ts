@@ -6,7 +6,7 @@ import {
   type Removed,
   type Written,
 } from '@quorate/contract';
-import { errorBody } from '@quorate/http';
+import { errorBody, type HttpError } from '@quorate/http';
 import { foundValue, txnAnswer } from '../requests/kv-answers.js';
 import type { TxnDone } from '../store/kv-result.js';
 import type { StoredValue } from '../store/stored-keys.js';
@@ -36,38 +36,44 @@ function readBytesOf(outcome: Outcome): number {
 }
 
 /**
- * Encodes the values that fit into `roomBytes`, and replaces the others by the failure. With the default, at least one
+ * Encodes the values that fit into `roomBytes`, and replaces the others by `noRoom`. With the default, at least one
  * fits, so a client that asks again makes progress.
  */
-export function batchAnswer(
-  outcomes: readonly Outcome[],
-  roomBytes = maxBatchBytes,
-  failure = noRoom,
-): BatchAnswer {
+export function batchAnswer(outcomes: readonly Outcome[], roomBytes = maxBatchBytes): BatchAnswer {
   const fitsSurely = valueBytesOf(outcomes) * MAX_ESCAPED_BYTES <= roomBytes;
   let room = roomBytes;
   const encode = (outcome: Outcome): BatchResult => {
     if (!('value' in outcome || 'results' in outcome)) return outcome;
-    if (readBytesOf(outcome) > room) return leftOut(outcome, failure);
+    if (readBytesOf(outcome) > room) return leftOut(outcome);
     const found = 'value' in outcome ? foundValue(outcome) : txnAnswer(outcome);
     if (!fitsSurely) {
       room -= Buffer.byteLength(JSON.stringify('value' in found ? found.value : found.results));
     }
-    return room < 0 ? leftOut(outcome, failure) : found;
+    return room < 0 ? leftOut(outcome) : found;
   };
   // Transactions that have written come first, because the other values can be read again.
-  const first = outcomes.map((outcome) => (hasWritten(outcome) ? encode(outcome) : null));
+  const first = outcomes.map((outcome) => (isWritingTxn(outcome) ? encode(outcome) : null));
   return { results: outcomes.map((outcome, i) => first[i] ?? encode(outcome)) };
 }
 
-function hasWritten(outcome: Outcome): outcome is Written & TxnDone {
+/** Replaces all that can be read again by this refusal. */
+export function withoutReads(outcomes: readonly Outcome[], { status, body }: HttpError): Outcome[] {
+  const failure = { status, error: body };
+  return outcomes.map((outcome) => (hasWritten(outcome) || 'error' in outcome ? outcome : failure));
+}
+
+export function hasWritten(outcome: Outcome): boolean {
+  return 'results' in outcome ? isWritingTxn(outcome) : 'term' in outcome;
+}
+
+function isWritingTxn(outcome: Outcome): outcome is Written & TxnDone {
   return 'results' in outcome && outcome.results.some(({ type }) => type !== 'get');
 }
 
 /** A transaction without values is small, and stays. */
-function leftOut(outcome: Outcome, failure: BatchFailure): BatchResult {
-  if (!hasWritten(outcome)) return failure;
+function leftOut(outcome: Outcome): BatchResult {
+  if (!isWritingTxn(outcome)) return noRoom;
   if (!outcome.results.some(({ type }) => type === 'get')) return txnAnswer(outcome);
   const message = `The transaction ran at index ${outcome.index}, but the answer has no room for its values. To get them, send it again with the same sequence number or idempotency key.`;
-  return { status: failure.status, error: { ...failure.error, message, outcome: 'unknown' } };
+  return { status: noRoom.status, error: { ...noRoom.error, message, outcome: 'unknown' } };
 }

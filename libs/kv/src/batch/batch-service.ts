@@ -8,6 +8,8 @@ import {
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftError, type RaftNode } from '@quorate/raft';
+import { reserve, type Room } from '../budget/request-memory.js';
+import { partsOf } from '../budget/txn-memory.js';
 import { checkKey, valueOf, wellFormed } from '../requests/checks.js';
 import { etagOf, isExpected, isKnown, type RequestHeaders } from '../requests/entity-tags.js';
 import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
@@ -15,11 +17,15 @@ import { writeOptions } from '../requests/kv-options.js';
 import type { KvService, ReadOptions, RequestOptions } from '../requests/kv-service.js';
 import { raftHttpError } from '../requests/raft-http-error.js';
 import type { StoredValue } from '../store/stored-keys.js';
-import { withoutRoom } from './answer-room.js';
+import { roomForReads, withoutRoom } from './answer-room.js';
 import { noRoom, type Outcome } from './batch-answer.js';
 
 /** Short, because a client that ends without closing its session occupies one of the cluster's 10,000 that long. */
 const SESSION_TTL_MS = 30_000;
+
+/** What an operation keeps alive beside its key and value. A write waits for the cluster by itself. */
+const GET_BYTES = 512;
+const WRITE_BYTES = 2048;
 
 type Get = Extract<BatchOperation, { type: 'get' }>;
 type KeyWrite = Exclude<BatchOperation, Get> | BatchTouch;
@@ -35,19 +41,20 @@ export class BatchService {
   /**
    * Resolves when all operations have ended, with their outcomes in the same order.
    * @param checkWriter throws an HttpError if the sender may not write
-   * @param roomBytes what the values in the answer may take
+   * @throws HttpError 429 if the memory has no room for the operations. None has run then.
    */
   async run(
     operations: readonly (Get | Write)[],
     options: ReadOptions,
     checkWriter: () => void,
-    roomBytes = maxBatchBytes,
   ): Promise<Outcome[]> {
     const gets = operations.filter((operation) => operation.type === 'get');
     const writes = operations.filter((operation) => operation.type !== 'get');
-    const [read, written] = await Promise.all([
-      this.readAll(gets, options),
-      this.writeAll(writes, options, checkWriter, roomBytes),
+    reserve(options.memory, GET_BYTES * gets.length + WRITE_BYTES * writes.length);
+    const reads = roomForReads(options.memory);
+    const [written, read] = await Promise.all([
+      this.writeAll(writes, options, checkWriter, reads),
+      this.readAll(gets, { ...options, memory: reads }),
     ]);
     read.reverse();
     written.reverse();
@@ -84,12 +91,12 @@ export class BatchService {
 
   private writeAll(
     writes: readonly Write[],
-    { forward }: RequestOptions,
+    { forward, memory }: RequestOptions,
     checkWriter: () => void,
-    roomBytes: number,
+    reads: Room,
   ): Promise<Outcome[]> {
     const lowest = lowestSequences(writes);
-    const refused = withoutRoom(writes, roomBytes, (key) => this.kv.localValueBytes(key));
+    const refused = withoutRoom(writes, maxBatchBytes, (key) => this.kv.localValueBytes(key));
     return Promise.all(
       writes.map(async (write) => {
         try {
@@ -101,7 +108,12 @@ export class BatchService {
           if (write.type === 'txn') {
             if (refused.has(write)) return noRoom;
             const { key } = writeOptions({ forward }, { 'idempotency-key': write.idempotencyKey });
-            return await this.kv.transact(write, { forward, key, session }, checkWriter);
+            const room = partsOf(write).every(({ type }) => type === 'get') ? reads : memory;
+            return await this.kv.transact(
+              write,
+              { forward, key, session, memory: room },
+              checkWriter,
+            );
           }
           checkWriter();
           const key = wellFormed('key', write.key);
@@ -127,7 +139,8 @@ function lowestSequences(writes: readonly Write[]): Map<number, number> {
   return lowest;
 }
 
-function outcomeOfGet(get: Get, stored: StoredValue | undefined): Outcome {
+function outcomeOfGet(get: Get, stored: StoredValue | HttpError | undefined): Outcome {
+  if (stored instanceof HttpError) return failureOf(stored);
   try {
     checkKey(wellFormed('key', get.key));
   } catch (error) {

@@ -7,14 +7,30 @@ export interface Reservation {
   release(): void;
 }
 
-/** All memory that a node spends on its clients. Reserve before you allocate. */
+/** A budget that another one is a part of. */
+interface Whole {
+  readonly budget: Budget;
+  /** The part grows only while the whole uses at most this much. The rest is left to other parts. */
+  readonly upToBytes: number;
+}
+
+/** Memory that a node spends on its clients. Reserve before you allocate. */
 export class Budget {
   #usedBytes = 0;
+  #refusals = 0;
 
-  constructor(readonly limitBytes: number) {}
+  constructor(
+    readonly limitBytes: number,
+    private readonly whole: Whole | null = null,
+  ) {}
 
   get usedBytes(): number {
     return this.#usedBytes;
+  }
+
+  /** How often this budget or one of its parts had no room. */
+  get refusals(): number {
+    return this.#refusals;
   }
 
   /** null if the budget has no room. */
@@ -24,8 +40,9 @@ export class Budget {
       bytes: 0,
       resize: (wanted: number): boolean => {
         const more = wanted - reservation.bytes;
-        if (more > 0 && (isReleased || this.#usedBytes + more > this.limitBytes)) return false;
+        if (more > 0 && (isReleased || !this.#admits(more))) return false;
         this.#usedBytes += more;
+        if (this.whole !== null) this.whole.budget.#usedBytes += more;
         reservation.bytes = wanted;
         return true;
       },
@@ -35,5 +52,14 @@ export class Budget {
       },
     };
     return reservation.resize(bytes) ? reservation : null;
+  }
+
+  #admits(bytes: number): boolean {
+    const { whole } = this;
+    const fitsWhole = whole === null || whole.budget.#usedBytes + bytes <= whole.upToBytes;
+    if (fitsWhole && this.#usedBytes + bytes <= this.limitBytes) return true;
+    this.#refusals++;
+    if (whole !== null) whole.budget.#refusals++;
+    return false;
   }
 }

@@ -8,6 +8,8 @@ import type {
   RenewalList,
 } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
+import { Budget } from '../budget/budget.js';
+import { overloaded } from '../budget/request-memory.js';
 import {
   DEFAULT_PAGE,
   type KvService,
@@ -20,11 +22,16 @@ import { type KeyChanged, type LeaseExtended, refusal } from '../store/kv-result
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import type { Lease } from '../store/leases.js';
 
+/** A renewal that waits for the cluster. */
+const RENEWAL_BYTES = 2048;
+
 /** Leases, with the errors of the REST interface. */
 export class LeaseService {
   constructor(
     private readonly kv: Pick<KvService, 'read' | 'write'>,
     private readonly machine: KvStateMachine,
+    /** The whole budget: renewals may use the part that other requests must leave. */
+    private readonly budget = new Budget(Infinity),
   ) {}
 
   grant(ttlMs: number, options: WriteOptions): Promise<LeaseGranted> {
@@ -38,9 +45,11 @@ export class LeaseService {
 
   /** Also names the open requests for locks, so that one request keeps all locks of a client and checks them. */
   async renewAll(ids: readonly number[], { forward }: RequestOptions): Promise<RenewalList> {
+    const memory = this.budget.reserve(RENEWAL_BYTES * ids.length);
+    if (memory === null) throw overloaded;
     const renewals = await Promise.all(
       ids.map((id) => this.renew(id, { forward }).catch(unlessEnded)),
-    );
+    ).finally(() => memory.release());
     const renewed = renewals.filter((renewal) => renewal !== null);
     const minIndex = Math.max(0, ...renewed.map(({ index }) => index));
     const withRequests = (renewal: LeaseGranted) => ({
@@ -66,7 +75,7 @@ export class LeaseService {
     }, options);
   }
 
-  list(query: LeasesQuery): Promise<LeaseList> {
+  list(query: LeasesQuery & ReadOptions): Promise<LeaseList> {
     const { after = 0, limit = DEFAULT_PAGE } = query;
     return this.kv.read(() => {
       const items: LeaseSummary[] = [];

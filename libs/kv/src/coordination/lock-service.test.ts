@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { Budget } from '../budget/budget.js';
 import type { KvService } from '../requests/kv-service.js';
 import { text } from '../store/test/machine.js';
 import { TimedStore } from '../store/test/timed-store.js';
@@ -11,7 +12,12 @@ async function oneWaiting(isAbandoned = () => false) {
   const store = new TimedStore();
   for (const lease of [store.lease(), store.lease()]) store.acquire(lease);
   const kv: Pick<KvService, 'read' | 'write'> = { read: vi.fn(), write: vi.fn() };
-  const service = new LockService({ node: { unreadiness: null } }, kv, store.machine, 1);
+  const service = new LockService(
+    { node: { unreadiness: null } },
+    kv,
+    store.machine,
+    new Budget(3000),
+  );
   const query = { lease: 2, request: 1, forward: true };
   const acquire = () =>
     service.acquire('job', text(''), query, isAbandoned).catch((error: unknown) => error);
@@ -35,6 +41,16 @@ it('a waiting call gets a grant that arrives in a snapshot', async () => {
   for (const chunk of leader.machine.snapshot()) restoration.write(chunk);
   restoration.finish();
   expect(await waiting).toMatchObject({ token: leader.index });
+});
+
+it('a node without room for a wait still grants a lock that needs none', async () => {
+  const store = new TimedStore();
+  const lease = store.lease();
+  const write = vi.fn().mockImplementation(() => store.acquire(lease));
+  const raft = { node: { unreadiness: null } };
+  const service = new LockService(raft, { read: vi.fn(), write }, store.machine, new Budget(0));
+  const query = { lease, request: 1, forward: true };
+  expect(await service.acquire('job', text(''), query, () => false)).toMatchObject({ lease });
 });
 
 it('open calls are limited, and one whose client has gone makes room but keeps its place', async () => {

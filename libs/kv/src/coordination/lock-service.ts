@@ -15,6 +15,8 @@ import {
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { RaftNode } from '@quorate/raft';
+import { Budget } from '../budget/budget.js';
+import { overloaded } from '../budget/request-memory.js';
 import { checkLockName, checkValue } from '../requests/checks.js';
 import { lockHolder } from '../requests/kv-answers.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
@@ -27,8 +29,8 @@ import { toJson } from '../store/stored-bytes.js';
 /** An answer lists only the first waiters of a lock, because the values of all can have 4 MiB. */
 const LISTED_WAITERS = 5;
 
-/** At one node. Copies of a request share a place in the queue, so the limits of the store do not cover them. */
-const MAX_OPEN_CALLS = 10_000;
+/** The timer and promises of a waiting call. Copies of a request share a place in the queue, so the store does not limit them. */
+const WAIT_BYTES = 2048;
 /** How often a waiting call checks its client and its node. */
 const CHECK_MS = 1000;
 /** A node that is not ready for this long would not learn of a grant. A normal election is shorter. */
@@ -41,40 +43,38 @@ const PAGE_BYTES = 128 * 1024;
  * stored answer would report a grant that may have ended.
  */
 export class LockService {
-  #openCalls = 0;
   #isClosed = false;
 
   constructor(
     private readonly raft: { readonly node: Pick<RaftNode<unknown>, 'unreadiness'> },
     private readonly kv: Pick<KvService, 'read' | 'write'>,
     private readonly machine: KvStateMachine,
-    private readonly maxOpenCalls = MAX_OPEN_CALLS,
+    private readonly budget = new Budget(Infinity),
   ) {}
 
   /**
    * Resolves when the request holds the lock.
    * @param isAbandoned whether the client has gone. The call then ends, but the request keeps its place.
+   * @param mayWait false if the caller has no room for a wait. Without room, only a free lock can be taken.
    */
   async acquire(
     name: string,
     value: Uint8Array,
     { lease, request, waitMs = Infinity, forward }: AcquireQuery,
     isAbandoned: () => boolean,
+    mayWait = true,
   ): Promise<LockHolder> {
     checkLockName(name);
     checkValue(value, maxLockValueBytes);
-    if (this.#openCalls >= this.maxOpenCalls) {
-      const message = `${this.maxOpenCalls} requests wait for locks at this node, which is the limit. Nothing was changed. Ask another node.`;
-      throw new HttpError(429, errorBody('overloaded', message, { retryable: true }));
-    }
     const wanted = { name, lease, request };
-    const end = performance.now() + waitMs;
-    this.#openCalls++;
+    const memory = mayWait ? this.budget.reserve(WAIT_BYTES + value.length) : null;
+    if (memory === null && waitMs > 0 && this.hasOtherHolder(wanted)) throw overloaded;
+    const end = performance.now() + (memory === null ? 0 : waitMs);
     try {
       await this.kv.write({ type: 'acquire', ...wanted, value, waits: waitMs > 0 }, { forward });
       return await this.granted(wanted, end, isAbandoned);
     } finally {
-      this.#openCalls--;
+      memory?.release();
     }
   }
 
@@ -105,12 +105,14 @@ export class LockService {
   /** @throws HttpError 404 */
   async get(name: string, options: ReadOptions): Promise<Lock> {
     checkLockName(name);
-    const lock = await this.kv.read(() => this.machine.store.locks.get(name), options);
-    if (lock !== undefined) return lockAnswer(name, lock);
-    throw new HttpError(404, errorBody('lock-not-held', `The lock '${name}' has no holder.`));
+    return this.kv.read(() => {
+      const lock = this.machine.store.locks.get(name);
+      if (lock !== undefined) return lockAnswer(name, lock);
+      throw new HttpError(404, errorBody('lock-not-held', `The lock '${name}' has no holder.`));
+    }, options);
   }
 
-  list(query: LocksQuery): Promise<LockList> {
+  list(query: LocksQuery & ReadOptions): Promise<LockList> {
     const { prefix = '', after = '', limit = DEFAULT_PAGE } = query;
     const start = compareKeys(after, prefix) > 0 ? after : prefix;
     return this.kv.read(() => {
@@ -134,6 +136,11 @@ export class LockService {
   close(): void {
     this.#isClosed = true;
     this.machine.lockWaits.wakeAll();
+  }
+
+  private hasOtherHolder({ name, lease, request }: LockRequest): boolean {
+    const holder = this.machine.store.locks.get(name)?.holder;
+    return holder !== undefined && (holder.lease !== lease || holder.request !== request);
   }
 
   /** The answer comes from the present state, so it never names a grant whose end this node has applied. */

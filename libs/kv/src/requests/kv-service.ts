@@ -15,6 +15,8 @@ import {
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
+import { kept, reserve, type Room } from '../budget/request-memory.js';
+import { readBytes, txnBytes } from '../budget/txn-memory.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { refusalError } from './refusals.js';
@@ -39,6 +41,8 @@ import { isReadOnly, transact } from '../store/transaction.js';
 
 /** Maximum number of keys that one log entry removes, so that applying it does not block a node for long. */
 const MAX_REMOVED = 1000;
+/** A count keeps the values that are overwritten while it runs, and takes a part of each turn. */
+const COUNT_BYTES = 2 * 1024 * 1024;
 /** Default for `limit`. */
 export const DEFAULT_PAGE = 100;
 /** Default for `maxStaleMs`. */
@@ -51,6 +55,8 @@ type KeyCommand = Extract<KvCommand, { key: string }>;
 export interface RequestOptions {
   /** Whether this node may forward the request to the leader. */
   readonly forward: boolean;
+  /** Where the request reserves what it reads. Without room, it fails before it has changed anything. */
+  readonly memory?: Room | undefined;
 }
 
 export interface WriteOptions extends RequestOptions, WrittenLifetime {
@@ -148,9 +154,14 @@ export class KvService {
     options: WriteOptions,
     checkWriter: () => void,
   ): Promise<Written & TxnDone> {
+    reserve(options.memory, txnBytes(request));
     const txn = txnCommand(request);
     if (!isReadOnly(txn)) {
       checkWriter();
+      reserve(
+        options.memory,
+        readBytes(request, (key) => this.localValueBytes(key)),
+      );
       return this.write<TxnDone>(txn, options);
     }
     const { node } = this.raft;
@@ -158,6 +169,7 @@ export class KvService {
       const { appliedIndex: index, term } = node.status;
       const result = transact(this.machine.store, txn, index);
       if ('refused' in result) throw refusalError(result);
+      reserve(options.memory, result.bytes);
       return { index, term, ...result };
     };
     return node.read(query, { forward: options.forward, consistency: 'linearizable' });
@@ -183,9 +195,20 @@ export class KvService {
     }, options);
   }
 
-  /** Reads all keys from the same state. A key that does not exist gives undefined. */
-  getMany(keys: readonly string[], options: ReadOptions): Promise<(TimedValue | undefined)[]> {
-    return this.read(() => keys.map((key) => this.machine.store.get(key)), options);
+  /** Reads all keys from the same state. A key that does not exist gives undefined, and one without room its refusal. */
+  getMany(
+    keys: readonly string[],
+    options: ReadOptions,
+  ): Promise<(TimedValue | HttpError | undefined)[]> {
+    let refusal: HttpError | null = null;
+    const get = (key: string) => {
+      // Reading copies the value, which is in vain once the budget is full.
+      if (refusal?.status === 429) return refusal;
+      const stored = this.machine.store.get(key);
+      refusal = stored === undefined ? null : (options.memory?.take(stored.value.length) ?? null);
+      return refusal ?? stored;
+    };
+    return this.readUnreserved(() => keys.map(get), options);
   }
 
   /** The size of a value at this node, which may be behind the leader. 0 if there is no such key. */
@@ -194,7 +217,7 @@ export class KvService {
   }
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
-  find(query: KeysQuery): Promise<Listing> {
+  find(query: KeysQuery & RequestOptions): Promise<Listing> {
     const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter } = query;
     const contains = query.contains ?? (query.keysOnly === true ? '' : undefined);
     if (query.count === true) return this.count(prefix, query);
@@ -219,8 +242,9 @@ export class KvService {
 
   /** Counts the keys that exist when the count starts, even if keys change meanwhile. */
   private async count(prefix: string, options: ReadOptions): Promise<Listing> {
+    if (prefix !== '') reserve(options.memory, Math.min(this.machine.quota.usedBytes, COUNT_BYTES));
     const freeze = () => ({ keys: this.machine.keys.clone(), headers: this.readHeaders() });
-    const { keys, headers } = await this.read(freeze, options);
+    const { keys, headers } = await this.readUnreserved(freeze, options);
     const found = { keys: await countKeys(keys, prefix) };
     keys.close();
     return { found, headers };
@@ -231,11 +255,16 @@ export class KvService {
     return { 'quorate-read-index': String(this.raft.node.marks.applied) };
   }
 
+  /** @param query returns plain data, which is reserved in `options.memory` */
+  read<T>(query: () => T, options: ReadOptions): Promise<T> {
+    return this.readUnreserved(() => kept(options.memory, query()), options);
+  }
+
   /**
    * A follower learns from heartbeats how up to date it is, and that information can be two heartbeat intervals
    * old. A narrower bound can only be guaranteed by the leader.
    */
-  read<T>(query: () => T, options: ReadOptions): Promise<T> {
+  private readUnreserved<T>(query: () => T, options: ReadOptions): Promise<T> {
     const { forward, consistency, maxStaleMs = DEFAULT_STALE_MS, minIndex = 0 } = options;
     const isNarrow = consistency === 'bounded' && maxStaleMs < 2 * this.timing.heartbeatMs;
     return this.raft.node.read(query, {

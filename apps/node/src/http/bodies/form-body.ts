@@ -3,7 +3,7 @@ import { badRequest, decodePairs, queryOf, type RawQuery } from '@quorate/http';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { decodeUtf8, parseJson } from './json.js';
-import { mediaType, readBody, unsupportedType } from './raw-body.js';
+import { mediaType, readBody, TEXT_COPIES, unsupportedType } from './raw-body.js';
 
 /** Maximum number of fields in a form, including empty ones. */
 const MAX_PAIRS = 100;
@@ -26,7 +26,7 @@ export function formBody(maxBytes?: number): MethodDecorator {
     async intercept(context, next) {
       const reply = context.switchToHttp().getResponse<FastifyReply<{ Querystring: RawQuery }>>();
       const { request } = reply;
-      const fields = fieldsOf(await readBody(reply, maxBytes), mediaType(request));
+      const fields = fieldsOf(await readBody(reply, maxBytes, TEXT_COPIES), mediaType(request));
       request.query = queryOf([...Object.entries(request.query), ...fields]);
       return next.handle();
     },

@@ -1,7 +1,7 @@
 import { type NestInterceptor, UseInterceptors } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import { parseJson } from './json.js';
-import { mediaType, readBody, unsupportedType } from './raw-body.js';
+import { mediaType, readBody, TEXT_COPIES, unsupportedType } from './raw-body.js';
 
 interface JsonLimits {
   /** Default 64 KiB. */
@@ -16,7 +16,7 @@ export function jsonBody({ maxBytes, maxValues }: JsonLimits = {}): MethodDecora
     async intercept(context, next) {
       const reply = context.switchToHttp().getResponse<FastifyReply>();
       const { request } = reply;
-      const bytes = await readBody(reply, maxBytes);
+      const bytes = await readBody(reply, maxBytes, TEXT_COPIES);
       if (mediaType(request) !== 'application/json') {
         throw unsupportedType('Send the request as application/json.');
       }

@@ -1,16 +1,14 @@
-import { type IncomingMessage, METHODS, type ServerResponse } from 'node:http';
-import type { ErrorBody } from '@quorate/contract';
+import { type IncomingMessage, METHODS } from 'node:http';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
+import type { RequestMemory } from '@quorate/kv';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { memoryOf } from '../request-memory.js';
 import { settingsOf } from '../route-settings.js';
 
 declare module 'fastify' {
-  interface FastifyInstance {
-    waitingBytes: WaitingBytes;
-  }
   interface FastifyRequest {
     /** Set by `readBody`. */
-    rawBody?: Buffer;
+    rawBody?: Buffer | undefined;
   }
 }
 
@@ -23,23 +21,20 @@ const DEFAULT_MAX_BYTES = 64 * 1024;
  */
 const MAX_IGNORED_BYTES = 32 * 1024 * 1024;
 
-/** Memory limit for the bodies of all unanswered requests. The first bytes of each body are not counted. */
-const MAX_WAITING_BYTES = 128 * 1024 * 1024;
-const UNCOUNTED_BYTES = 64 * 1024;
-const tooManyBodies =
-  'Too many large requests are in progress. Nothing was changed. Send this one again later.';
+/** A body stays in memory until its answer. So does the command that is made from it. */
+const VALUE_COPIES = 2;
+/** JSON or a form also becomes text, and each value in it becomes bytes again. */
+export const TEXT_COPIES = 4;
+/** The object of a piece. A client can send pieces of one byte. */
+const PIECE_BYTES = 256;
 
 /** Leaves each body to its route, which reads it after the guard. So a stranger's body takes no memory. */
-export function installRawBodies(
-  server: FastifyInstance,
-  maxWaitingBytes = MAX_WAITING_BYTES,
-): void {
+export function installRawBodies(server: FastifyInstance): void {
   for (const method of server.supportedMethods) {
     if (METHODS.includes(method)) {
       server.addHttpMethod(method, { hasBody: false, overrideExisting: true });
     }
   }
-  server.decorate('waitingBytes', new WaitingBytes(maxWaitingBytes));
   // A route that takes no body also waits for its end: until then, the request can be refused as not applied.
   server.addHook('onRequest', (request, _reply, done) => {
     if (!hasBody(request) || settingsOf(request.routeOptions).takesBody === true) done();
@@ -47,20 +42,19 @@ export function installRawBodies(
   });
 }
 
-/** @throws HttpError 413 for a body over the limit, 429 while too many large requests are in progress */
+/** @throws HttpError 413 for a body over the limit, 429 if the budget has no room for so many copies of it */
 export function readBody(
-  { request, raw: response }: FastifyReply,
+  { request }: FastifyReply,
   limit = DEFAULT_MAX_BYTES,
+  copies = VALUE_COPIES,
 ): Promise<Buffer> {
-  const body = new IncomingBody(limit, request.server.waitingBytes);
+  const body = new IncomingBody(limit, copies, memoryOf(request));
   return new Promise((resolve, reject) => {
     request.raw.on('data', (piece: Buffer) => {
       body.add(piece);
       if (body.refusal !== null && body.bytes > limit + MAX_IGNORED_BYTES) reject(body.refusal);
     });
     whenComplete(request.raw, (error) => {
-      if (error === undefined) body.releaseAfter(response);
-      else body.release();
       const refusal = error ?? body.refusal;
       if (refusal !== null) return reject(refusal);
       request.rawBody = body.take();
@@ -103,27 +97,25 @@ class IncomingBody {
   refusal: HttpError | null = null;
   bytes = 0;
   #pieces: Buffer[] = [];
-  #counted = 0;
 
   constructor(
     private readonly limit: number,
-    private readonly waiting: WaitingBytes,
+    private readonly copies: number,
+    private readonly memory: RequestMemory,
   ) {}
 
   add(piece: Buffer): void {
     this.bytes += piece.length;
     if (this.refusal !== null) return;
-    if (this.bytes > this.limit) {
-      this.refuse(
-        413,
-        errorBody('payload-too-large', `The body has more than ${this.limit} bytes.`),
-      );
-      return;
-    }
-    this.#pieces.push(piece);
-    if (this.bytes <= UNCOUNTED_BYTES) return;
-    if (this.waiting.reserve(piece.length)) this.#counted += piece.length;
-    else this.refuse(429, errorBody('overloaded', tooManyBodies, { retryable: true }));
+    const refusal =
+      this.bytes > this.limit
+        ? new HttpError(
+            413,
+            errorBody('payload-too-large', `The body has more than ${this.limit} bytes.`),
+          )
+        : this.memory.take(this.copies * piece.length + PIECE_BYTES);
+    if (refusal === null) this.#pieces.push(piece);
+    else this.refuse(refusal);
   }
 
   take(): Buffer {
@@ -132,39 +124,10 @@ class IncomingBody {
     return first?.length === this.bytes ? first : Buffer.concat(pieces, this.bytes);
   }
 
-  /** A write keeps its body in memory while it waits for the cluster. */
-  releaseAfter(response: ServerResponse): void {
-    if (this.#counted === 0 || response.writableEnded) this.release();
-    else response.once('close', () => this.release());
-  }
-
-  release(): void {
-    this.waiting.release(this.#counted);
-    this.#counted = 0;
-  }
-
-  private refuse(status: number, body: ErrorBody): void {
+  private refuse({ status, body }: HttpError): void {
     // The client may still be sending the rest of the body.
     this.refusal = new HttpError(status, body, { headers: { connection: 'close' } });
     this.#pieces = [];
-    this.release();
-  }
-}
-
-/** Counts the bytes of all large bodies whose requests have no answer yet. */
-class WaitingBytes {
-  #bytes = 0;
-
-  constructor(private readonly limit: number) {}
-
-  /** Returns false if the limit would be exceeded. */
-  reserve(bytes: number): boolean {
-    if (this.#bytes + bytes > this.limit) return false;
-    this.#bytes += bytes;
-    return true;
-  }
-
-  release(bytes: number): void {
-    this.#bytes -= bytes;
+    this.memory.resize(0);
   }
 }

@@ -1,0 +1,136 @@
+import type { Server } from 'node:http';
+import type { Socket } from 'node:net';
+import { Server as TlsServer } from 'node:tls';
+import { errorBody, HttpError } from '@quorate/http';
+import type { NodeBudget, Reservation } from '@quorate/kv';
+import { rawAnswer } from './broken-request.js';
+import { Connection } from './connection.js';
+import type { Descriptors } from './descriptors.js';
+
+/** A socket, its parser, and one tiny request with its answer. */
+const PLAIN_BYTES = 16 * 1024;
+const TLS_BYTES = 64 * 1024;
+/** The other connections are left to requests that end soon. */
+const LASTING_SHARE = 3 / 4;
+
+export const tooManyConnections = new HttpError(
+  429,
+  errorBody(
+    'overloaded',
+    'This node has too many connections. Nothing was changed. Send the request again later, or to another node.',
+    { retryable: true },
+  ),
+);
+const refusal = rawAnswer(tooManyConnections);
+
+interface Client {
+  /** The socket that carries HTTP; null during the handshake of TLS. */
+  socket: Socket | null;
+  /** null if the client is refused. */
+  memory: Reservation | null;
+}
+
+/**
+ * Keeps the connections of clients within the budget and the file descriptors. At the limit, a new connection replaces
+ * the oldest idle one. It is refused only if there is none.
+ */
+export class ConnectionLimit {
+  /** By their TCP socket. The next one to check for idleness comes first. */
+  readonly #clients = new Map<Socket, Client>();
+  /** By remote address. Nothing else connects a TLS socket with its TCP socket in public. */
+  readonly #handshakes = new Map<string, Client>();
+  readonly #lasting = new Set<Socket>();
+  readonly #isSecure: boolean;
+
+  constructor(
+    server: Server,
+    private readonly budget: NodeBudget,
+    private readonly descriptors: Pick<Descriptors, 'forClients'>,
+  ) {
+    this.#isSecure = server instanceof TlsServer;
+    server.on('connection', (socket: Socket) => this.#accept(socket));
+    server.on('secureConnection', (socket: Socket) => {
+      const client = this.#handshakes.get(remoteOf(socket));
+      if (client !== undefined) open(client, socket);
+    });
+  }
+
+  get size(): number {
+    return this.#clients.size;
+  }
+
+  get limit(): number {
+    const inMemory = Math.floor(this.budget.connections.limitBytes / this.#bytesEach);
+    return Math.min(inMemory, this.descriptors.forClients);
+  }
+
+  /** Lets a connection be busy without end, until `release`. Returns false if too many are. */
+  hold(socket: Socket): boolean {
+    if (this.#lasting.size >= LASTING_SHARE * this.limit) return false;
+    this.#lasting.add(socket);
+    return true;
+  }
+
+  release(socket: Socket): void {
+    this.#lasting.delete(socket);
+  }
+
+  get #bytesEach(): number {
+    return this.#isSecure ? TLS_BYTES : PLAIN_BYTES;
+  }
+
+  #accept(tcp: Socket): void {
+    const client: Client = { socket: null, memory: this.#makeRoom() };
+    this.#clients.set(tcp, client);
+    tcp.once('close', () => this.#forget(tcp));
+    if (!this.#isSecure) return open(client, tcp);
+    const remote = remoteOf(tcp);
+    this.#handshakes.set(remote, client);
+    tcp.once('close', () => {
+      if (this.#handshakes.get(remote) === client) this.#handshakes.delete(remote);
+    });
+  }
+
+  /** A refused client is idle, so the next one replaces it. */
+  #makeRoom(): Reservation | null {
+    do {
+      const memory =
+        this.#clients.size < this.limit ? this.budget.connections.reserve(this.#bytesEach) : null;
+      if (memory !== null) return memory;
+    } while (this.#closeIdle());
+    return null;
+  }
+
+  /** Returns false if all connections are busy. */
+  #closeIdle(): boolean {
+    let unchecked = this.#clients.size;
+    for (const [tcp, client] of this.#clients) {
+      if (unchecked-- === 0) break;
+      const { socket } = client;
+      if (socket === null || (!this.#lasting.has(socket) && Connection.of(socket).isIdle)) {
+        // A client that has just sent a request learns that it was not applied.
+        if (socket !== null) Connection.of(socket).endWith(refusal);
+        (socket ?? tcp).destroy();
+        this.#forget(tcp);
+        return true;
+      }
+      this.#clients.delete(tcp);
+      this.#clients.set(tcp, client);
+    }
+    return false;
+  }
+
+  #forget(tcp: Socket): void {
+    this.#clients.get(tcp)?.memory?.release();
+    this.#clients.delete(tcp);
+  }
+}
+
+function open(client: Client, socket: Socket): void {
+  client.socket = socket;
+  if (client.memory === null) Connection.of(socket).endWith(refusal);
+}
+
+function remoteOf({ remoteAddress, remotePort }: Socket): string {
+  return `${remoteAddress} ${remotePort}`;
+}

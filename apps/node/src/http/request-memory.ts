@@ -1,0 +1,79 @@
+import { type NodeBudget, overloaded, RequestMemory, TINY_REQUEST_BYTES } from '@quorate/kv';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { settingsOf } from './route-settings.js';
+
+declare module 'fastify' {
+  interface FastifyInstance {
+    budget: NodeBudget;
+  }
+  interface FastifyRequest {
+    /** Set by `memoryOf`. */
+    memory: RequestMemory | null;
+  }
+}
+
+/** A client may take this long for an answer that it can ask for again, while others are refused. */
+const SLOW_ANSWER_MS = 10_000;
+const refusalText = JSON.stringify(overloaded.body);
+
+/** It stays reserved until the route has answered and the answer has left the process, even if the client has gone. */
+export function memoryOf(request: FastifyRequest): RequestMemory {
+  return (request.memory ??= new RequestMemory(request.server.budget));
+}
+
+/** The options of a service, with the memory of this request. */
+export function withMemory<Options extends object>(
+  request: FastifyRequest,
+  options: Options,
+): Options & { readonly memory: RequestMemory } {
+  return { ...options, memory: memoryOf(request) };
+}
+
+/** Lets the answer of every route take the place of all that its request had reserved. */
+export function installRequestMemory(server: FastifyInstance, budget: NodeBudget): void {
+  server.decorate('budget', budget);
+  server.decorateRequest('memory', null);
+  server.addHook('onSend', (request, reply, payload, done) => {
+    const bytes = typeof payload === 'string' || Buffer.isBuffer(payload) ? payload.length : 0;
+    if (bytes <= TINY_REQUEST_BYTES) {
+      request.memory?.release();
+      return done(null, payload);
+    }
+    request.body = request.rawBody = undefined;
+    const memory = memoryOf(request);
+    whenSent(reply, () => memory.release());
+    const fits = memory.resize(bytes);
+    if (!isRepeatable(request)) return done(null, payload);
+    if (!fits) return done(null, refuse(reply));
+    endIfSlow(reply);
+    return done(null, payload);
+  });
+}
+
+/** Calls `sent` when the answer has left the process, or its connection has ended. */
+export function whenSent({ raw }: FastifyReply, sent: () => void): void {
+  if (raw.destroyed) sent();
+  else raw.once('close', sent);
+}
+
+/** Closes the connection of a client that holds memory for long while others need it. Never use it after a write. */
+export function endIfSlow(reply: FastifyReply): void {
+  if (reply.raw.writableFinished) return;
+  const { budget } = reply.server;
+  let { refusals } = budget;
+  const timer = setInterval(() => {
+    if (budget.refusals > refusals) reply.raw.destroy();
+    ({ refusals } = budget);
+  }, SLOW_ANSWER_MS).unref();
+  whenSent(reply, () => clearInterval(timer));
+}
+
+function isRepeatable({ method, routeOptions }: FastifyRequest): boolean {
+  return method === 'GET' && settingsOf(routeOptions).changesState !== true;
+}
+
+function refuse(reply: FastifyReply): string {
+  void reply.code(overloaded.status).removeHeader('etag').header('retry-after', '1');
+  void reply.type('application/json; charset=utf-8');
+  return refusalText;
+}

@@ -1,0 +1,19 @@
+import { Budget } from './budget.js';
+
+/**
+ * The one budget of a node. As it fills, large requests are refused first, then streams, then small requests. The last
+ * part is left to connections and lease renewals.
+ */
+export class NodeBudget extends Budget {
+  /** What a request needs beyond the size of a small one. */
+  readonly largeRequests = this.#part(12 / 16);
+  /** Whatever may last for ever: watches, waits for locks, downloads and dashboards. */
+  readonly streams = this.#part(13 / 16);
+  readonly smallRequests = this.#part(15 / 16);
+  readonly connections = this.#part(1, 1 / 2);
+
+  /** Both are shares of this budget: how full the whole may be, and what the part may use itself. */
+  #part(upTo: number, own = 1): Budget {
+    return new Budget(own * this.limitBytes, { budget: this, upToBytes: upTo * this.limitBytes });
+  }
+}

@@ -48,6 +48,15 @@ describe('the client in the process', () => {
     expect(calls).toBeLessThan(100_000);
   });
 
+  it('returns all memory of its calls and watches to the budget', async () => {
+    const { db, budget } = await open();
+    await db.set('a', 'x'.repeat(500_000));
+    await Promise.all([db.get('a'), db.list().next(), db.mirror('').next(), db.lock('l', vi.fn())]);
+    expect(budget.usedBytes).toBeGreaterThan(0);
+    await db.close();
+    await expect.poll(() => budget.usedBytes, { timeout: 50_000 }).toBe(0);
+  });
+
   it('refuses the calls that send HTTP', async () => {
     const { db } = await open();
     const refused = { code: 'needs-server', outcome: 'not-applied', retryable: false };

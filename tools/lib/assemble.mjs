@@ -15,6 +15,7 @@ const parts = {
   'apps/playground/dist': 'playground/dist',
   'apps/supervisor/dist': 'supervisor/dist',
   'apps/supervisor/help.txt': 'supervisor/help.txt',
+  'libs/client/dist/stores': 'client/stores',
   'libs/nest/dist': 'nest',
   'libs/raft/dist': 'raft',
   'libs/raft/simulation/dist': 'raft/simulation',

@@ -1,0 +1,79 @@
+import type { Client } from '../client.js';
+import { longestTtlMs, nameOf, ttlOf } from './limits.js';
+import { checkStoreOptions, type StoreOptions } from './options.js';
+
+interface Stored {
+  /** Only if the name in the cluster is its hash. */
+  readonly key?: string;
+  readonly value: unknown;
+}
+
+/** For `new Keyv({ store })`. Each Keyv needs its own. The default prefix is `keyv/`. */
+export function keyvStore(db: Client, options: StoreOptions = {}): KeyvStore {
+  checkStoreOptions('keyvStore', options);
+  return new KeyvStore(db.withPrefix(options.prefix ?? 'keyv/'));
+}
+
+/**
+ * A storage adapter of Keyv 5, which Keyv 6 accepts too. It has no `has`: Keyv then reads the value, and checks the
+ * expiry in it to the millisecond.
+ */
+export class KeyvStore {
+  /** Keyv 5 offers `iterator` only for a fixed list of dialects. */
+  readonly opts = { dialect: 'etcd' };
+  /** Keyv sets it. */
+  namespace: string | undefined;
+  readonly #allNamespaces: Client;
+
+  constructor(db: Client) {
+    this.#allNamespaces = db;
+  }
+
+  async get<Value>(key: string): Promise<Value | undefined> {
+    const db = await this.#ownNamespace();
+    return (await db.getJson<Stored>(await nameOf(key)))?.value as Value | undefined;
+  }
+
+  /** The reads travel in one batch. */
+  async getMany<Value>(keys: string[]): Promise<(Value | undefined)[]> {
+    return Promise.all(keys.map((key) => this.get<Value>(key)));
+  }
+
+  async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
+    const [db, name] = await Promise.all([this.#ownNamespace(), nameOf(key)]);
+    const stored: Stored = name === key ? { value } : { key, value };
+    // A value must not end early. Keyv removes one with a longer TTL when it finds it expired.
+    const ttlMs = ttl && ttl <= longestTtlMs ? ttlOf(ttl) : undefined;
+    await db.setJson(name, stored, { ttlMs });
+    return true;
+  }
+
+  async delete(key: string): Promise<boolean> {
+    const db = await this.#ownNamespace();
+    return (await db.remove(await nameOf(key))).existed;
+  }
+
+  async clear(): Promise<void> {
+    const db = await this.#ownNamespace();
+    await db.removePrefix('', { all: true });
+  }
+
+  async *iterator<Value>(): AsyncGenerator<[string, Awaited<Value>], void> {
+    const db = await this.#ownNamespace();
+    for await (const entry of db.list()) {
+      const { key = entry.key, value } = entry.json() as Stored;
+      yield [key, value as Awaited<Value>];
+    }
+  }
+
+  /** Each error is the rejection of a call, so there are no events. */
+  on(): this {
+    return this;
+  }
+
+  /** The name of a namespace has no slash, so that none contains another. */
+  async #ownNamespace(): Promise<Client> {
+    const name = await nameOf((this.namespace ?? '').replace(/[%/]/g, encodeURIComponent));
+    return this.#allNamespaces.withPrefix(`${name}/`);
+  }
+}

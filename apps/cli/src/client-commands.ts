@@ -70,6 +70,7 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     .addOption(new Option('--if-absent', 'only if the key does not exist').conflicts('ifIndex'))
     .addOption(ttlOption)
     .addOption(leaseOption)
+    .option('--keep-ttl', 'a key that exists keeps its TTL or lease')
     .addOption(fenceOption)
     .action(withClient(set));
   program

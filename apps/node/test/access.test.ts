@@ -78,6 +78,8 @@ const neededRoles: Readonly<Record<string, Methods>> = {
   '/lock-holders': { DELETE: 'operator' },
   '/locks/*': { GET: 'reader', POST: 'writer', PUT: 'writer', DELETE: 'writer' },
   '/lock-holders/*': { DELETE: 'operator' },
+  '/states': { GET: 'reader' },
+  '/states/*': { GET: 'reader' },
   '/sessions': { POST: 'writer' },
   '/sessions/:id': { DELETE: 'writer' },
 

@@ -1,3 +1,4 @@
+import type { EmbedOptions } from '@quorate/embed';
 import {
   describeStartFailure,
   Log,
@@ -13,6 +14,8 @@ import { ClusterNode } from './cluster-node.js';
  * `NodeProcess`, which is only needed for signals and exit codes.
  */
 export class HostedNode extends ClusterNode {
+  /** Of the next start. */
+  states: NonNullable<EmbedOptions['states']> = {};
   #running: RunningNode | null = null;
   #output: string[] = [];
 
@@ -22,7 +25,7 @@ export class HostedNode extends ClusterNode {
     const config = readConfig(this.environment(env), false);
     const log = new Log({ ...config.log, node: config.id, write: (line) => output.push(line) });
     try {
-      this.#running = await startNode(config, log, { server: serve() });
+      this.#running = await startNode(config, log, { server: serve(), states: this.states });
     } catch (error) {
       throw new Error(describeStartFailure(error, config), { cause: error });
     }

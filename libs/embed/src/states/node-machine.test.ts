@@ -1,6 +1,6 @@
 import { encodeCommand, KvStateMachine } from '@quorate/kv';
 import { logPage } from '@quorate/observe';
-import { RaftNode, readBackup, Replicated } from '@quorate/raft';
+import { type RaftExtensions, RaftNode, readBackup, Replicated } from '@quorate/raft';
 import { checkStates, describeStateCommand, nameOf } from '@quorate/raft/internals';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { NodeMachine } from './node-machine.js';
@@ -49,6 +49,29 @@ describe('states beside the store', () => {
     for (const machine of machines) machine.apply({ index: 1, term: 1, data });
     const [alone, beside] = machines.map((machine) => [...machine.snapshot()]);
     expect(beside).toEqual(alone);
+  });
+
+  test('the node finds every extension that the store has', () => {
+    const [store, machine] = [new KvStateMachine(), new NodeMachine()];
+    const extensions = {
+      features: true,
+      checkProposal: true,
+      deadlines: true,
+      expired: true,
+      sessionEnded: true,
+      clusterReplaced: true,
+      resultBytes: true,
+      maxKeptResultBytes: true,
+      keptResultsCounted: true,
+      configurationApplied: true,
+      useKeys: true,
+      opening: true,
+      unreadiness: true,
+      neverReplayUpTo: true,
+    } satisfies Record<keyof RaftExtensions, true>;
+    expect(Object.keys(extensions).filter((name) => name in store && !(name in machine))).toEqual(
+      [],
+    );
   });
 
   test('a leader without their code holds the states, and sends them to a new member', async () => {

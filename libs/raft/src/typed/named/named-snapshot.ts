@@ -1,6 +1,6 @@
 /**
  * A snapshot with named states. Its first chunk is the mark and the JSON of the `Contents`. The chunks of each state follow
- * in that order, with the chunk `end` after them. The rest is the snapshot of the store.
+ * in that order, each followed by a chunk with one zero byte. The rest is the snapshot of the store.
  */
 import type { LogIndex } from '../../core/entry.js';
 import { CannotApplyError } from '../../errors.js';
@@ -10,7 +10,8 @@ import { parseJson } from '../commands.js';
 import { namedMark } from './addressed.js';
 
 const version = 1;
-const end = Buffer.of(0);
+/** No chunk of a state is this short. */
+const endBytes = 1;
 
 export interface Contents {
   readonly names: readonly string[];
@@ -41,7 +42,7 @@ export function* namedSnapshot(
     yield Buffer.concat([Buffer.of(namedMark), Buffer.from(contents)]);
     for (const chunks of stateChunks) {
       yield* chunks;
-      yield end;
+      yield new Uint8Array(endBytes);
     }
     yield* storeChunks;
   } finally {
@@ -74,7 +75,7 @@ function partsReader(contents: Contents, targets: SnapshotTargets): Restoration 
   let ended = 0;
   return {
     write(chunk) {
-      if (ended < states.length && end.equals(chunk)) ended++;
+      if (ended < states.length && chunk.length === endBytes) ended++;
       else (states[ended] ?? store).write(chunk);
     },
     finish() {

@@ -36,6 +36,7 @@ export const eventFields = {
   'progress-changed': { peer, state: text, next: index },
   'log-truncated': { from: index, to: index, term },
   'log-compacted': { upTo: index },
+  'log-read-failed': { peer, index, error },
 
   // Snapshots
   'snapshot-taken': { index, term, bytes: count, durationMs: ms },

@@ -48,6 +48,7 @@ function lineOf(
     case 'founding-failed':
     case 'adoption-failed':
     case 'snapshot-failed':
+    case 'log-read-failed':
     case 'write-failed':
     case 'failed':
       return ['error', `${event.type.replace('-', ' ')}: ${event.error}`];

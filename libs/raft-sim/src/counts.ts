@@ -12,6 +12,8 @@ export interface Counts {
   snapshotsTaken: number;
   /** Snapshots that were received from a leader and restored. */
   snapshotsRestored: number;
+  /** Reads of a leader from its log on disk, for a follower. */
+  logReads: number;
   writesAcknowledged: number;
   writesRefused: number;
   /** Writes whose clients do not know whether they were applied. */
@@ -49,6 +51,7 @@ export function noCounts(): Counts {
     configurationsCommitted: 0,
     snapshotsTaken: 0,
     snapshotsRestored: 0,
+    logReads: 0,
     writesAcknowledged: 0,
     writesRefused: 0,
     writesUnknown: 0,

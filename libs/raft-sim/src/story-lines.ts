@@ -29,6 +29,8 @@ function describeInput(input: Input): string {
       return `snapshot ${input.snapshot.index} taken`;
     case 'snapshot-read':
       return `snapshot ${input.snapshot.index} at ${input.offset} for ${input.to}: ${input.data?.length ?? 'no'} bytes`;
+    case 'entries-read':
+      return `entries from ${input.from} for ${input.to}: ${'error' in input.result ? input.result.error : input.result.length}`;
     case 'snapshot-stored':
       return `snapshot ${input.snapshot.index}: ${input.received} bytes stored`;
     case 'read':

@@ -134,6 +134,10 @@ const descriptions: readonly [DescribedEvent, string][] = [
     'sending the snapshot at index 9 to n2 (20 bytes): it needs entries that are compacted',
   ],
   [
+    { type: 'log-read-failed', peer: 'n2', index: 7, error: 'EIO' },
+    'cannot read entry 7 for n2: EIO',
+  ],
+  [
     { type: 'log-compacted', upTo: 4200 },
     'compacted log up to 4200: a snapshot covers these entries',
   ],

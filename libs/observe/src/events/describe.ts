@@ -101,6 +101,8 @@ export function describe(event: DescribedEvent): Description {
       );
     case 'log-compacted':
       return info(`compacted log up to ${event.upTo}: a snapshot covers these entries`);
+    case 'log-read-failed':
+      return error(`cannot read entry ${event.index} for ${event.peer}: ${event.error}`);
     case 'snapshot-sending':
       return info(
         `sending the snapshot at index ${event.index} to ${event.peer} (${event.bytes} bytes): it needs entries that are compacted`,

@@ -10,13 +10,14 @@ export const diskFailure: Fault = {
     const operations = random.pick<readonly Operation[]>([
       ['write'],
       ['datasync'],
+      ['read'],
       ['write', 'datasync', 'syncDirectory', 'create', 'rename'],
     ]);
     return fail(context, operations, random.pick([0.2, 1]));
   },
 };
 
-/** Reads fail. Only a starting process reads, so the process is restarted. */
+/** The process is restarted, and cannot read its volume. */
 export const unreadableDisk: Fault = {
   lastsMs: [50, 1500],
   inject(context) {

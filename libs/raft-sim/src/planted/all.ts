@@ -1,4 +1,5 @@
 import { addressFaults } from './addresses.js';
+import { catchingUpFaults } from './catching-up.js';
 import { commitFaults } from './committing.js';
 import { featureFaults } from './features.js';
 import { foundingFaults } from './founding.js';
@@ -27,6 +28,7 @@ export const allPlanted: readonly Planted[] = [
   ...readFaults,
   ...storageFaults,
   ...snapshotFaults,
+  ...catchingUpFaults,
   ...sessionFaults,
   ...runnerFaults,
   ...storeFaults,

@@ -94,6 +94,13 @@ export const snapshotsOnFailingDisks: TargetedWeather = {
   faults: { kinds: ['disk-failure', 'crash', 'power-loss'], everyMs: [0, 200] },
 };
 
+/** Entries leave the memory soon and stay on the disk for long, while nodes are cut off and fall behind. */
+export const followersBehindTheMemory: TargetedWeather = {
+  clients: { count: 4, keys: 4, maxBytes: 64, thinkMs: [0, 50] },
+  limits: { ...defaultLimits, snapshotEntries: 2, snapshotPercent: 1_000_000, trailingEntries: 0 },
+  faults: { kinds: ['isolate', 'split', 'transfer', 'disk-failure'], everyMs: [0, 500] },
+};
+
 /** Frequent membership changes, often of several members at once, while leaders are disconnected. */
 export const changingMembers: TargetedWeather = {
   faults: { kinds: ['removal', 'demotion', 'isolate', 'split', 'transfer'], everyMs: [0, 500] },

@@ -32,6 +32,8 @@ const dir = '/volume';
 const restartMs: Span = [100, 500];
 /** Delay before the administrator notices a damaged volume and empties it. */
 const noticeMs: Span = [50, 1500];
+/** The other processes have a log store that cannot read entries. */
+const readsLogChance = 0.8;
 const namesPlace = /\/volume\/\S+ (is damaged at byte \d+|is missing): /;
 
 /** One machine of the cluster. Its disk stays, and its process may end and start again. */
@@ -255,7 +257,7 @@ export class SimNode {
     const newIncarnation = () => `${this.id}.${++this.volumes}`;
     const log = product.log({ dir, files, segmentBytes, largeBytes, newIncarnation, lock: noLock });
     return {
-      log: new WatchedLog(log, (stored) => this.recovered(stored)),
+      log: new WatchedLog(log, (stored) => this.recovered(stored), this.random.chance(readsLogChance)),
       snapshots: withSmallPieces(product.snapshots({ dir: `${dir}/snapshots`, files, retain: 2 })),
     };
   }

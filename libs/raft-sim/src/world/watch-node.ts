@@ -25,6 +25,7 @@ export function watchNode(parts: Parts, subject: Subject, lifetime: Lifetime, wo
     journal.log(subject.id, describeStep(core, step.input, step.effects));
     const restores = step.effects.snapshots.some(({ type }) => type === 'restore');
     if (restores) journal.counts.snapshotsRestored++;
+    if (step.input.type === 'entries-read') journal.counts.logReads++;
     oracles.stepped(step);
   });
 

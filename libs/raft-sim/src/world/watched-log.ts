@@ -3,14 +3,21 @@ import type { Volume } from './volume.js';
 
 /** Wraps the product's log store and updates the model of the volume with each operation. */
 export class WatchedLog implements LogStore {
+  readonly readEntries?: NonNullable<LogStore['readEntries']>;
   private volume: Volume | null = null;
   private unfinished = 0;
 
-  /** @param recovered called with the opened state; returns the model of the volume */
+  /**
+   * @param recovered called with the opened state; returns the model of the volume
+   * @param canRead false for a store without the optional method `readEntries`
+   */
   constructor(
     private readonly log: LogStore,
     private readonly recovered: (stored: StoredState) => Volume,
-  ) {}
+    canRead: boolean,
+  ) {
+    if (canRead && log.readEntries !== undefined) this.readEntries = log.readEntries.bind(log);
+  }
 
   async open(nodeId: string): Promise<StoredState> {
     const stored = await this.log.open(nodeId);
@@ -44,9 +51,9 @@ export class WatchedLog implements LogStore {
     this.volume?.written(batch);
   }
 
-  compact(upTo: LogIndex): Promise<void> {
+  compact(upTo: LogIndex, keepAfter?: LogIndex): Promise<void> {
     this.volume?.compacted(upTo);
-    return this.log.compact(upTo);
+    return this.log.compact(upTo, keepAfter);
   }
 
   close(): Promise<void> {

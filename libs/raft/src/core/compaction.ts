@@ -4,52 +4,90 @@ import type { SnapshotInfo } from './snapshot.js';
 
 /** Limit of the entries kept for followers that are catching up, as a multiple of the snapshot limits. */
 const keptSnapshots = 4;
+/** On disk, the limit of their number does not depend on `snapshotEntries`. A small entry can occupy a whole sector. */
+const keptEntriesOnDisk = 400_000;
+/**
+ * The disk may also keep this multiple of the snapshot's size. A follower needs the log since its snapshot was taken, and
+ * the log that is written during the transfer. If it can keep up, each is smaller than the snapshot.
+ */
+const keptSizesOnDisk = 2;
 /** No entries are kept for a follower that has not answered for this many election timeouts. */
 const silentTimeouts = 10;
 
 /** This node has stored a snapshot of its state: compacts the log, in memory and on disk (paper §7). */
 export function snapshotTaken(raft: RaftState, snapshot: SnapshotInfo): void {
-  const previous = raft.snapshot?.index ?? 0;
-  if (snapshot.index <= previous) return;
+  if (snapshot.index <= (raft.snapshot?.index ?? 0)) return;
+  const compacted = lastCovered(raft);
   raft.snapshot = snapshot;
-  const compacted = Math.min(raft.log.base.index, previous);
-  raft.log.compact(lastUnneeded(raft, snapshot.index, raft.limits.trailingEntries));
-  const upTo = Math.min(raft.log.base.index, snapshot.index);
+  freeMemory(raft, snapshot.index, raft.limits.trailingEntries);
+  const upTo = lastCovered(raft);
   if (upTo <= compacted) return;
   raft.emit({ type: 'log-compacted', upTo });
-  raft.effects.snapshots.push({ type: 'compact', upTo });
+  compactDisk(raft, upTo);
 }
 
 /**
  * Removes older applied entries from memory, although no snapshot covers them. Between two snapshots the log can grow
- * as large as the state. The disk keeps the entries for a restart, and a follower that lacks them gets a new snapshot.
+ * as large as the state. The disk keeps the entries for a restart, and for followers that lack them.
  */
 export function evictEntries(raft: RaftState, appliedIndex: LogIndex): void {
   const { trailingEntries, snapshotEntries } = raft.limits;
-  raft.log.compact(lastUnneeded(raft, appliedIndex, Math.max(trailingEntries, snapshotEntries)));
+  freeMemory(raft, appliedIndex, Math.max(trailingEntries, snapshotEntries));
 }
 
-/** The last entry that no follower is likely to need. `kept` entries up to `index` stay for those that lag slightly. */
-function lastUnneeded(raft: RaftState, index: LogIndex, kept: number): LogIndex {
-  const trailing = raft.log.baseKeeping(kept, raft.limits.snapshotBytes, index);
+/** Frees the entries that this node kept for followers while it led. A full disk has no room for the next snapshot. */
+export function releaseKeptEntries(raft: RaftState): void {
+  const upTo = lastCovered(raft);
+  if (raft.log.evicted.base.index < upTo) compactDisk(raft, upTo);
+}
+
+/** The last entry that has left the memory, and that a snapshot covers. A restart does not need it. */
+function lastCovered({ log, snapshot }: RaftState): LogIndex {
+  return Math.min(log.base.index, snapshot?.index ?? 0);
+}
+
+/** `kept` entries up to `index` stay for followers that lag slightly. */
+function freeMemory(raft: RaftState, index: LogIndex, kept: number): void {
+  const { log, limits, disk } = raft;
   // Entries that are not durable yet must stay: the log on disk cannot start after an entry that it does not have.
-  return Math.min(trailing, baseForCatchingUp(raft, index), raft.disk.durableIndex);
+  const upTo = Math.min(log.baseKeeping(kept, limits.snapshotBytes, index), disk.durableIndex);
+  if (raft.readsLog) log.evict(upTo);
+  else log.compact(Math.min(upTo, Math.max(baseForCatchingUp(raft), lowestInMemory(raft, index))));
+}
+
+function compactDisk(raft: RaftState, upTo: LogIndex): void {
+  const { log } = raft;
+  log.compact(Math.min(upTo, Math.max(baseForCatchingUp(raft), lowestOnDisk(raft, upTo))));
+  const keepAfter = Math.min(upTo, log.evicted.base.index);
+  raft.effects.snapshots.push({ type: 'compact', upTo, keepAfter });
 }
 
 /**
- * A follower that gets a snapshot needs the entries after it, otherwise it would need the next snapshot as well. These
- * are limited too, so that a slow follower cannot make the log grow without limit.
+ * A follower that is catching up needs the entries after its log or its snapshot. Otherwise it would need the next
+ * snapshot as well. Infinity if there is no such follower.
  */
-function baseForCatchingUp(raft: RaftState, index: LogIndex): LogIndex {
-  const { log, limits, timing, snapshot } = raft;
-  const since = raft.now - silentTimeouts * timing.electionMs[1];
-  const needed = [...(raft.leadership?.progress.values() ?? [])]
+function baseForCatchingUp({ leadership, now, timing }: RaftState): LogIndex {
+  const since = now - silentTimeouts * timing.electionMs[1];
+  const needed = [...(leadership?.progress.values() ?? [])]
     .filter(({ isCatchingUp, lastContact }) => isCatchingUp && lastContact >= since)
     .map(({ outgoing, match }) => outgoing?.snapshot.index ?? match);
+  return Math.min(...needed);
+}
+
+/** The lowest base that a slow follower can cause on disk. */
+function lowestOnDisk({ log, limits, snapshot }: RaftState, index: LogIndex): LogIndex {
+  const byLimits = log.evicted.baseKeeping(keptSnapshots * limits.snapshotBytes, index);
+  return Math.min(
+    Math.max(byLimits, index - keptEntriesOnDisk),
+    log.evicted.baseKeeping(keptSizesOnDisk * (snapshot?.bytes ?? 0), index),
+  );
+}
+
+/** The lowest base that a slow follower can cause in memory, if the log store cannot read entries. */
+function lowestInMemory({ log, limits, snapshot }: RaftState, index: LogIndex): LogIndex {
   const { snapshotEntries, snapshotBytes, snapshotPercent = 0 } = limits;
-  const limit = Math.min(
+  return Math.min(
     log.baseKeeping(keptSnapshots * snapshotEntries, keptSnapshots * snapshotBytes, index),
     log.baseKeeping(Infinity, ((snapshot?.bytes ?? 0) * snapshotPercent) / 100, index),
   );
-  return Math.max(Math.min(...needed), limit);
 }

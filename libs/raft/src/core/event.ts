@@ -88,6 +88,13 @@ export type CoreEvent =
   /** The log has discarded the entries up to this index, which a snapshot covers. */
   | { readonly type: 'log-compacted'; readonly upTo: LogIndex }
   | {
+      /** The leader cannot read entries for a follower from its disk. If that lasts, it sends a snapshot instead. */
+      readonly type: 'log-read-failed';
+      readonly peer: NodeId;
+      readonly index: LogIndex;
+      readonly error: string;
+    }
+  | {
       /** The leader sends a snapshot, because the follower needs entries that the log has discarded. */
       readonly type: 'snapshot-sending';
       readonly peer: NodeId;

@@ -2,6 +2,7 @@ import type { Acknowledged } from './acknowledgements.js';
 import type { ChangeRequest, Member } from './configuration.js';
 import type { StorageFault } from './disk-progress.js';
 import type { NewCommand, LogIndex, NodeId } from './entry.js';
+import type { EntryRun } from './entry-run.js';
 import type { Message } from './message.js';
 import type { Limits, Timing } from './options.js';
 import type { SnapshotInfo } from './snapshot.js';
@@ -41,6 +42,13 @@ export type Input =
   | { readonly type: 'evict-entries'; readonly appliedIndex: LogIndex }
   /** A stored snapshot covers the entries up to this index, and no follower may get them in its place. */
   | { readonly type: 'drop-entries'; readonly upTo: LogIndex }
+  /** The entries of the log store from `from` on for a follower, or why they cannot be read. */
+  | {
+      readonly type: 'entries-read';
+      readonly to: NodeId;
+      readonly from: LogIndex;
+      readonly result: EntryRun | { readonly error: string };
+    }
   /** A chunk of a snapshot for a follower; `data` is null when it cannot be read. */
   | {
       readonly type: 'snapshot-read';

@@ -3,7 +3,7 @@ import { followLeader } from './following.js';
 import type { Input } from './input.js';
 import type { SnapshotRequest } from './message.js';
 import type { RaftState } from './raft-state.js';
-import type { SnapshotInfo } from './snapshot.js';
+import type { Installing, SnapshotInfo } from './snapshot.js';
 import type { SnapshotTransfer } from './status.js';
 import { findMalformedSnapshot } from './well-formed.js';
 
@@ -34,8 +34,8 @@ export function handleSnapshotRequest(
 
   const { installing } = raft;
   const isSame = installing?.snapshot.id === snapshot.id;
-  if (installing !== null && installing.storing !== null) {
-    // The store is still writing a chunk. This is a duplicate, or a chunk of another snapshot that will be sent again.
+  if (installing !== null && !hasRoomFor(raft, installing, request)) {
+    // The leader sends the chunk again, unless it is a duplicate.
     if (isSame) raft.installing = { ...installing, from, session };
     return;
   }
@@ -46,8 +46,22 @@ export function handleSnapshotRequest(
   }
   // 3. Write the data into the snapshot file at the given offset.
   const received = isSame ? installing.received : 0;
-  raft.installing = { snapshot, from, session, received, storing: offset };
+  const storing = [...(installing?.storing ?? []), { offset, end: offset + data.length }];
+  raft.installing = { snapshot, from, session, received, storing };
   raft.effects.snapshots.push({ type: 'store', snapshot, offset, data });
+}
+
+/** While the store is busy, only the chunks that continue its work may wait for it, within the limits. */
+function hasRoomFor(
+  { limits }: RaftState,
+  { snapshot, storing }: Installing,
+  request: SnapshotRequest,
+): boolean {
+  const [first] = storing;
+  if (first === undefined) return true;
+  const continues = request.snapshot.id === snapshot.id && request.offset === storing.at(-1)?.end;
+  const waitingBytes = request.offset - first.offset;
+  return continues && storing.length < limits.maxInflight && waitingBytes < limits.maxInflightBytes;
 }
 
 /** The store has stored a chunk, or failed to. */
@@ -65,9 +79,10 @@ export function snapshotStored(
     answerDone(raft, installing);
     return;
   }
-  raft.installing = { ...installing, received, storing: null };
+  const [chunk, ...storing] = installing.storing;
+  raft.installing = { ...installing, received, storing };
   // 4. Reply and wait for more. If the chunk was not stored, send no reply: the leader sends it again after a timeout.
-  if (received !== installing.storing) answer(raft, installing, received);
+  if (received !== chunk?.offset) answer(raft, installing, received);
 }
 
 /** 5. The snapshot is saved. Its entries are committed, even if another node has become leader meanwhile. */

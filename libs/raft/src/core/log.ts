@@ -2,13 +2,16 @@ import { decodeConfiguration, noConfiguration, type PlacedConfiguration } from '
 import type { Entries, Entry, LogIndex, Term } from './entry.js';
 import { EntryList } from './entry-list.js';
 import { EntryRun } from './entry-run.js';
+import { EvictedEntries } from './evicted-entries.js';
 import { type LogBase, noBase, type SnapshotMeta } from './snapshot.js';
 
 /**
- * The replicated log of one node in memory, with its configurations. The entries up to the base are compacted: a snapshot
- * covers them (paper §7), or they are applied and only the disk still has them (`evictEntries`).
+ * The replicated log of one node in memory, with its configurations. The entries up to the base have left the
+ * memory. The last of them can be read from the disk (`evicted`). The others are compacted (paper §7).
  */
 export class RaftLog {
+  /** Ends at the base. */
+  evicted: EvictedEntries;
   private start: LogBase;
   /** The entry at position i has the index start.index + 1 + i. */
   private entries: EntryList;
@@ -25,6 +28,7 @@ export class RaftLog {
     configuration: PlacedConfiguration = noConfiguration,
   ) {
     this.start = base;
+    this.evicted = new EvictedEntries(base);
     this.entries = EntryList.of(entries);
     this.configurations = [configuration];
     for (const entry of this.entries.ofType('configuration')) {
@@ -32,7 +36,7 @@ export class RaftLog {
     }
   }
 
-  /** The last compacted entry. */
+  /** The last entry that has left the memory. */
   get base(): LogBase {
     return this.start;
   }
@@ -64,9 +68,9 @@ export class RaftLog {
     return this.configurations.findLast((one) => one.index <= index) ?? noConfiguration;
   }
 
-  /** Whether the log has all entries after this snapshot. */
+  /** Whether the log has all entries after this snapshot, in memory or on disk. */
   follows(snapshot: LogBase | null): boolean {
-    return (snapshot?.index ?? 0) >= this.start.index;
+    return (snapshot?.index ?? 0) >= this.evicted.base.index;
   }
 
   entryAt(index: LogIndex): Entry | undefined {
@@ -76,6 +80,11 @@ export class RaftLog {
   /** Term of the entry at `index`, or of the base; undefined before the base and after the last entry. */
   termAt(index: LogIndex): Term | undefined {
     return index === this.start.index ? this.start.term : this.entries.termAt(this.position(index));
+  }
+
+  /** Like `termAt`, but also for evicted entries. */
+  storedTermAt(index: LogIndex): Term | undefined {
+    return this.termAt(index) ?? this.evicted.termAt(index);
   }
 
   /** The entries from `from` to `to`, both included. None if the first of them is compacted. */
@@ -98,16 +107,16 @@ export class RaftLog {
 
   /**
    * The last index up to `index` whose term is at most `term`. This is the last entry that the logs of a leader and a
-   * follower may have in common, so the leader can skip the others (paper §5.3). The terms before the base are unknown, so
+   * follower may have in common, so the leader can skip the others (paper §5.3). The terms of compacted entries are unknown, so
    * any of those entries may match.
    */
   lastIndexOfTermAtMost(term: Term, index: LogIndex): LogIndex {
-    let lowest = Math.min(index, Math.max(0, this.start.index - 1));
+    let lowest = Math.min(index, Math.max(0, this.evicted.base.index - 1));
     let highest = Math.min(index, this.lastIndex);
     // Binary search, because terms never decrease along a log.
     while (lowest < highest) {
       const middle = Math.ceil((lowest + highest) / 2);
-      if ((this.termAt(middle) ?? 0) <= term) lowest = middle;
+      if ((this.storedTermAt(middle) ?? 0) <= term) lowest = middle;
       else highest = middle - 1;
     }
     return lowest;
@@ -140,8 +149,20 @@ export class RaftLog {
 
   /** Discards the entries up to `index`. Ignored if that entry is already compacted or does not exist. */
   compact(index: LogIndex): void {
+    this.evict(index);
+    this.evicted.drop(index);
+  }
+
+  /** Removes the entries up to `index` from memory. Ignored if that entry is not in memory. */
+  evict(index: LogIndex): void {
     const term = this.termAt(index);
     if (term === undefined) return;
+    for (let from = this.start.index + 1; from <= index; from = this.evicted.lastIndex + 1) {
+      const spanTerm = this.termAt(from) ?? 0;
+      const last = Math.max(from, this.lastIndexOfTermAtMost(spanTerm, index));
+      const size = this.entries.sizeBetween(this.position(from), this.position(last) + 1);
+      this.evicted.add({ index: last, term: spanTerm, size });
+    }
     this.entries.drop(this.position(index) + 1);
     this.start = { index, term };
     const inForce = this.configurations.findLastIndex((one) => one.index <= index);
@@ -151,6 +172,7 @@ export class RaftLog {
   /** Discards all entries. The log continues after this snapshot. */
   beginAnew({ index, term, configuration }: SnapshotMeta): void {
     this.start = { index, term };
+    this.evicted = new EvictedEntries(this.start);
     this.entries = new EntryList();
     this.configurations.splice(0, Infinity, configuration);
   }

@@ -36,16 +36,17 @@ export interface Limits {
   readonly maxAppendBytes: number;
   /** Number of entries in one append request. Default 1024. */
   readonly maxAppendEntries: number;
-  /** Number of unanswered append requests to one follower. Default 16. */
+  /** Number of unanswered append requests, or chunks of a snapshot, to one follower. Default 16. */
   readonly maxInflight: number;
   /**
    * Size of the entries in unanswered append requests to one follower. No request with entries is sent once it is reached,
-   * so the last one may exceed it. Default 16 MiB.
+   * so the last one may exceed it. Also limits the chunks of a snapshot. Default 16 MiB.
    */
   readonly maxInflightBytes: number;
   /**
    * Size of uncommitted entries from which on proposals are refused with `overloaded`. A leader also delays commits while
-   * its own disk lacks committed entries of more than this size and 4 MiB. Default 64 MiB.
+   * its own disk lacks committed entries of more than this size and 4 MiB. A follower delays its acknowledgements while
+   * it has more than this to apply. Default 64 MiB.
    */
   readonly maxUncommittedBytes: number;
   /** Number of waiting reads and forwarded requests. Further ones are refused with `overloaded`. Default 65,536. */
@@ -110,6 +111,8 @@ export interface CoreOptions extends Tuning {
   readonly commitIndex: LogIndex;
   /** The latest snapshot in the store. The state machine must have been restored from it. */
   readonly snapshot: SnapshotInfo | null;
+  /** Whether the runner can read entries from the log store. Otherwise those that a follower needs stay in memory. */
+  readonly readsLog?: boolean;
   /** The stored value of `RaftCore.rollback`. */
   readonly rollback?: Rollback | null;
   readonly elections: Elections;

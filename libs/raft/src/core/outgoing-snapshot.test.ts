@@ -1,98 +1,140 @@
 import { describe, expect, test } from 'vitest';
+import { defaultLimits } from './options.js';
 import { OutgoingSnapshot } from './outgoing-snapshot.js';
 import type { SnapshotInfo } from './snapshot.js';
 
 const configuration = { index: 1, members: [], outgoing: null };
-const snapshot: SnapshotInfo = { index: 9, term: 2, configuration, id: 's9', bytes: 30 };
+const snapshot: SnapshotInfo = { index: 9, term: 2, configuration, id: 's9', bytes: 1000 };
 
-/** A transfer whose first chunk was sent at time 0. */
-function withSentChunk(): OutgoingSnapshot {
+/** Sends all chunks that are due, of ten bytes each. Returns their offsets. */
+function send(outgoing: OutgoingSnapshot, now = 0, limits = defaultLimits): number[] {
+  const offsets: number[] = [];
+  while (outgoing.needsChunk(limits)) {
+    offsets.push(outgoing.next);
+    outgoing.reading();
+    outgoing.chunkRead(outgoing.next, 10, now);
+  }
+  return offsets;
+}
+
+/** A transfer at time 0, whose follower has acknowledged each chunk up to `offset`. */
+function transferAt(offset: number, limits = defaultLimits): OutgoingSnapshot {
   const outgoing = new OutgoingSnapshot(snapshot, 500);
-  outgoing.reading();
-  outgoing.sent(0);
+  send(outgoing, 0, limits);
+  acknowledgeUpTo(outgoing, offset, limits);
   return outgoing;
 }
 
-describe('OutgoingSnapshot', () => {
-  test('a snapshot transfer needs one chunk at a time', () => {
+function acknowledgeUpTo(outgoing: OutgoingSnapshot, offset: number, limits = defaultLimits): void {
+  while (outgoing.offset < offset) {
+    outgoing.received(outgoing.offset + 10, 0);
+    send(outgoing, 0, limits);
+  }
+}
+
+describe('a snapshot transfer', () => {
+  test('starts with one chunk, and each acknowledgement allows one more in flight', () => {
     const outgoing = new OutgoingSnapshot(snapshot, 500);
-    expect(outgoing.needsChunk).toBe(true);
-    outgoing.reading();
-    expect(outgoing.needsChunk).toBe(false);
-    expect(outgoing.awaits(snapshot, 0)).toBe(true);
-    outgoing.sent(0);
-    expect(outgoing.needsChunk).toBe(false);
-    expect(outgoing.awaits(snapshot, 0)).toBe(false);
+    expect(send(outgoing)).toEqual([0]);
+    outgoing.received(10, 0);
+    expect(send(outgoing)).toEqual([10, 20]);
+    outgoing.received(20, 0);
+    expect(send(outgoing)).toEqual([30, 40]);
   });
 
-  test('a snapshot transfer continues at the offset that the follower reports, even if it is lower', () => {
-    const outgoing = withSentChunk();
-    outgoing.received(20);
-    expect(outgoing).toMatchObject({ offset: 20, needsChunk: true });
-    outgoing.reading();
-    outgoing.sent(0);
-    outgoing.received(0);
-    expect(outgoing.status).toEqual({ index: 9, receivedBytes: 0, bytes: 30 });
-    expect(outgoing.needsChunk).toBe(true);
+  test.each([
+    [{ maxInflight: 4 }, 40],
+    [{ maxInflightBytes: 25 }, 30],
+  ])('with the limit %o has %i bytes in flight', (limit, bytes) => {
+    expect(transferAt(200, { ...defaultLimits, ...limit }).next).toBe(200 + bytes);
   });
 
-  test('a chunk of another snapshot or at another offset is not accepted', () => {
-    const outgoing = new OutgoingSnapshot(snapshot, 500);
+  test('reads one chunk at a time, and none after the end', () => {
+    const outgoing = transferAt(10);
+    outgoing.received(20, 0);
     outgoing.reading();
-    expect(outgoing.awaits({ ...snapshot, id: 's8' }, 0)).toBe(false);
-    expect(outgoing.awaits(snapshot, 10)).toBe(false);
+    expect(outgoing.needsChunk(defaultLimits)).toBe(false);
+    expect(transferAt(990).next).toBe(1000);
   });
 
-  test('a duplicate answer, or an answer while a chunk is being read, is ignored', () => {
-    const outgoing = withSentChunk();
-    outgoing.received(10);
-    outgoing.reading();
-    outgoing.received(20);
-    expect(outgoing.offset).toBe(10);
-    outgoing.sent(0);
-    outgoing.received(10);
-    expect(outgoing.needsChunk).toBe(false);
+  test('continues at the offset that the follower reports, even if it is lower', () => {
+    const outgoing = transferAt(0);
+    outgoing.received(500, 0);
+    expect(send(outgoing)).toEqual([500, 510]);
+    outgoing.received(0, 0);
+    expect(outgoing.status).toEqual({ index: 9, receivedBytes: 0, bytes: 1000 });
+    expect(send(outgoing)).toEqual([0]);
+    outgoing.received(10, 0);
+    expect(send(outgoing)).toEqual([10, 20]);
   });
 
-  test('a chunk is due again when the follower answers a heartbeat after the timeout', () => {
-    const outgoing = withSentChunk();
-    outgoing.heartbeatAnswered(499);
-    expect(outgoing.needsChunk).toBe(false);
+  test('does not send a chunk if the follower has asked for another one during the read', () => {
+    const outgoing = transferAt(10);
+    outgoing.reading();
+    outgoing.received(0, 0);
+    expect(outgoing.chunkRead(30, 10, 0)).toBe(false);
+    expect(send(outgoing)).toEqual([0]);
+  });
+
+  test('repeats the missing chunk once when the follower reports a gap several times', () => {
+    const outgoing = transferAt(70);
+    outgoing.received(70, 0);
+    expect(send(outgoing)).toEqual([70]);
+    outgoing.received(70, 0);
+    expect(send(outgoing)).toEqual([]);
+  });
+
+  test.each([
+    [8, 4],
+    [2, 1],
+  ])('after a gap among %i chunks, never has more than %i in flight', (before, after) => {
+    const outgoing = transferAt((before - 1) * 10);
+    outgoing.received(outgoing.offset, 0);
+    send(outgoing);
+    acknowledgeUpTo(outgoing, 500);
+    expect(outgoing.next).toBe(500 + after * 10);
+  });
+
+  test('returns to its full speed after a timeout that was only a delay', () => {
+    const outgoing = transferAt(70);
+    const { next: sent } = outgoing;
     outgoing.heartbeatAnswered(500);
-    expect(outgoing.needsChunk).toBe(true);
+    expect(send(outgoing)).toEqual([70]);
+    acknowledgeUpTo(outgoing, sent);
+    // The answer to a repeated chunk.
+    outgoing.received(sent, 0);
+    acknowledgeUpTo(outgoing, 500);
+    expect(outgoing.next).toBe(500 + defaultLimits.maxInflight * 10);
   });
 
-  test('the timeout is doubled when a chunk is sent again', () => {
-    const outgoing = withSentChunk();
-    outgoing.heartbeatAnswered(500);
-    outgoing.reading();
-    outgoing.sent(500);
-    outgoing.heartbeatAnswered(1499);
-    expect(outgoing.needsChunk).toBe(false);
-    outgoing.heartbeatAnswered(1500);
-    expect(outgoing.needsChunk).toBe(true);
-  });
-
-  test('the timeout never exceeds eight times the first one', () => {
-    const outgoing = withSentChunk();
+  test('repeats a chunk after a timeout, which doubles up to eight times the first one', () => {
+    const outgoing = transferAt(0);
     let now = 0;
-    for (let repeated = 0; repeated < 20; repeated++) {
-      outgoing.heartbeatAnswered((now += 4000));
-      expect(outgoing.needsChunk).toBe(true);
-      outgoing.reading();
-      outgoing.sent(now);
+    for (const timeoutMs of [500, 1000, 2000, 4000, 4000]) {
+      outgoing.heartbeatAnswered(now + timeoutMs - 1);
+      expect(send(outgoing, now)).toEqual([]);
+      outgoing.heartbeatAnswered((now += timeoutMs));
+      expect(send(outgoing, now)).toEqual([0]);
     }
   });
 
-  test('the timeout is reset when the follower acknowledges a chunk', () => {
-    const outgoing = withSentChunk();
+  test('has its first timeout again when the follower acknowledges a chunk', () => {
+    const outgoing = transferAt(0);
     outgoing.heartbeatAnswered(500);
-    outgoing.reading();
-    outgoing.sent(500);
-    outgoing.received(10);
-    outgoing.reading();
-    outgoing.sent(600);
+    send(outgoing, 500);
+    outgoing.received(10, 600);
+    send(outgoing, 600);
     outgoing.heartbeatAnswered(1100);
-    expect(outgoing.needsChunk).toBe(true);
+    expect(send(outgoing, 1100)).toEqual([10]);
+  });
+
+  test('reads a chunk again only after the timeout if the read has failed', () => {
+    const outgoing = new OutgoingSnapshot(snapshot, 500);
+    outgoing.reading();
+    outgoing.readFailed(0);
+    outgoing.heartbeatAnswered(499);
+    expect(send(outgoing)).toEqual([]);
+    outgoing.heartbeatAnswered(500);
+    expect(send(outgoing)).toEqual([0]);
   });
 });

@@ -1,3 +1,4 @@
+import type { Limits } from './options.js';
 import type { SnapshotInfo } from './snapshot.js';
 import type { SnapshotTransfer } from './status.js';
 
@@ -7,18 +8,28 @@ import type { SnapshotTransfer } from './status.js';
 const maxTimeoutFactor = 8;
 
 /**
- * The transfer of a snapshot to one follower, one chunk at a time. A chunk is sent again when the follower answers
- * heartbeats but does not acknowledge the chunk within a timeout. The timeout is doubled each time, because the
- * connection may just be slow.
+ * The transfer of a snapshot to one follower. It starts with one chunk in flight, because the follower may have a part
+ * already. Each acknowledgement allows one more, within the limits of append requests.
+ *
+ * The unacknowledged chunks are sent again when the follower reports a gap, or when it answers heartbeats but
+ * acknowledges nothing within a timeout. The timeout is doubled each time, because the connection may just be slow.
  */
 export class OutgoingSnapshot {
-  /** Offset of the current chunk. The follower has stored all bytes before it. */
+  /** The follower has stored all bytes before this offset. */
   offset = 0;
-  /** The current chunk must be read (`due`), is being read from the store (`reading`), or was sent (`sent`). */
-  private phase: 'due' | 'reading' | 'sent' = 'due';
+  /** Offset of the next chunk to send. */
+  next = 0;
+  /** The end of each unacknowledged chunk, oldest first. */
+  private inflight: number[] = [];
+  /** Number of chunks that may be in flight. */
+  private window = 1;
+  /** Lowered by each gap. Followers of earlier releases drop the chunks that arrive while they store one. */
+  private maxWindow = Infinity;
+  /** The end of the chunks that were sent before a repetition. Their late answers look like gaps. */
+  private repeatsUpTo = 0;
+  private read: 'none' | 'running' | 'failed' = 'none';
   private timeoutMs: number;
-  /** When the current chunk was sent. */
-  private sentAt = 0;
+  private waitsSince = 0;
 
   constructor(
     readonly snapshot: SnapshotInfo,
@@ -32,38 +43,76 @@ export class OutgoingSnapshot {
     return { index, receivedBytes: this.offset, bytes };
   }
 
-  /** Whether the chunk at `offset` must be read from the store now. */
-  get needsChunk(): boolean {
-    return this.phase === 'due';
+  /** Whether the chunk at `next` must be read from the store now. */
+  needsChunk({ maxInflight, maxInflightBytes }: Limits): boolean {
+    if (this.read !== 'none' || this.next >= this.snapshot.bytes) return false;
+    const hasRoom = this.inflight.length < Math.min(this.window, maxInflight);
+    return hasRoom && this.next - this.offset < maxInflightBytes;
   }
 
   reading(): void {
-    this.phase = 'reading';
+    this.read = 'running';
   }
 
-  /** Whether a chunk that was read is the current one. */
-  awaits(snapshot: SnapshotInfo, offset: number): boolean {
-    return this.phase === 'reading' && snapshot.id === this.snapshot.id && offset === this.offset;
+  /** The store has returned a chunk. Returns whether it is still the next one, and must be sent. */
+  chunkRead(offset: number, bytes: number, now: number): boolean {
+    this.read = 'none';
+    if (offset !== this.next) return false;
+    if (this.inflight.length === 0) this.waitsSince = now;
+    this.next += bytes;
+    this.inflight.push(this.next);
+    return true;
   }
 
-  /** The chunk was sent or could not be read. In both cases it is due again after the timeout. */
-  sent(now: number): void {
-    this.phase = 'sent';
-    this.sentAt = now;
+  /** The chunk is read again after the timeout. */
+  readFailed(now: number): void {
+    this.read = 'failed';
+    this.waitsSince = now;
   }
 
   /** The follower has stored this many bytes. It may be fewer than before if it has lost some. */
-  received(bytes: number): void {
-    // Followers do not answer a chunk that changed nothing, so an unchanged number is a late or duplicate answer.
-    if (this.phase !== 'sent' || bytes === this.offset) return;
+  received(bytes: number, now: number): void {
+    if (bytes === this.offset) return this.gapReported();
+    const hasLost = bytes < this.offset;
     this.offset = bytes;
-    this.phase = 'due';
+    this.waitsSince = now;
     this.timeoutMs = this.firstTimeoutMs;
+    if (hasLost) return this.startAgain();
+    this.next = Math.max(this.next, bytes);
+    this.inflight = this.inflight.filter((end) => end > bytes);
+    if (bytes > this.repeatsUpTo) this.window = Math.min(this.window + 1, this.maxWindow);
   }
 
   heartbeatAnswered(now: number): void {
-    if (this.phase !== 'sent' || now - this.sentAt < this.timeoutMs) return;
-    this.phase = 'due';
+    const waits = this.inflight.length > 0 || this.read === 'failed';
+    if (!waits || now - this.waitsSince < this.timeoutMs) return;
     this.timeoutMs = Math.min(this.timeoutMs * 2, maxTimeoutFactor * this.firstTimeoutMs);
+    this.repeat();
+  }
+
+  /** The chunks in flight are lost, and the result of a running read belongs to the previous session. */
+  reconnected(): void {
+    this.read = 'none';
+    this.startAgain();
+  }
+
+  private startAgain(): void {
+    this.repeat();
+    this.repeatsUpTo = 0;
+  }
+
+  /** A single chunk cannot leave a gap, so then the answer is late or a duplicate. */
+  private gapReported(): void {
+    if (this.inflight.length <= 1) return;
+    this.maxWindow = Math.floor(this.inflight.length / 2);
+    this.repeat();
+  }
+
+  private repeat(): void {
+    this.repeatsUpTo = Math.max(this.repeatsUpTo, this.next);
+    this.next = this.offset;
+    this.inflight = [];
+    this.window = 1;
+    if (this.read === 'failed') this.read = 'none';
   }
 }

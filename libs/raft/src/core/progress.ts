@@ -4,6 +4,7 @@ import { Freshness } from './freshness.js';
 import type { HeartbeatResponse } from './message.js';
 import type { Limits } from './options.js';
 import type { OutgoingSnapshot } from './outgoing-snapshot.js';
+import { ReadAhead } from './read-ahead.js';
 
 /** The part of a follower's promise on which the leader relies, because clocks may differ (thesis §6.4.1). */
 const leaseShare = 0.9;
@@ -49,7 +50,8 @@ export class Progress {
   readPosition = 0;
   /** The snapshot that is being sent. Not null exactly while the state is `snapshot`. */
   outgoing: OutgoingSnapshot | null = null;
-  /** The follower has needed a snapshot, and has not reached `catchUpTarget` since. */
+  readonly readAhead = new ReadAhead();
+  /** The follower has needed entries that have left the memory, and has not reached `catchUpTarget` since. */
   isCatchingUp = false;
   /** Time at which the latest answered heartbeat was sent, on the leader's lease clock. */
   confirmedAt = -Infinity;
@@ -154,12 +156,15 @@ export class Progress {
     this.match = 0;
     this.freshness = new Freshness();
     this.caughtUpAt = -Infinity;
-    this.endSnapshot();
+    // A transfer that has made progress continues, even if there is a newer snapshot.
+    if (this.outgoing !== null && this.outgoing.offset > 0) this.outgoing.reconnected();
+    else this.endSnapshot();
   }
 
   beginSnapshot(outgoing: OutgoingSnapshot): void {
     this.become('snapshot');
     this.outgoing = outgoing;
+    this.readAhead.release();
   }
 
   /** The follower has the snapshot or does not need it any more. The entries after it are in the log. */
@@ -194,6 +199,7 @@ export class Progress {
    */
   heartbeatAnswered(): void {
     this.probing = false;
+    this.readAhead.isPaused = false;
     if (!this.answered && this.inflight.length > 0) this.mustRetry = true;
   }
 

@@ -1,5 +1,5 @@
 import type { Acknowledged } from './acknowledgements.js';
-import { evictEntries, snapshotTaken } from './compaction.js';
+import { evictEntries, releaseKeptEntries, snapshotTaken } from './compaction.js';
 import { findMember, type Member, type PlacedConfiguration } from './configuration.js';
 import type { Effects } from './effects.js';
 import {
@@ -23,6 +23,7 @@ import { noMembers } from './leadership.js';
 import type { RaftLog } from './log.js';
 import type { Message } from './message.js';
 import type { CoreOptions } from './options.js';
+import { entriesRead } from './reading-back.js';
 import { noteRemoval } from './removal.js';
 import { handleAppendResponse, handleHeartbeatResponse } from './replication.js';
 import { RaftState } from './raft-state.js';
@@ -200,7 +201,7 @@ export class RaftCore {
   }
 
   /** Read-only. */
-  get log(): Omit<RaftLog, 'append' | 'truncate' | 'settle' | 'compact' | 'beginAnew'> {
+  get log(): Omit<RaftLog, 'append' | 'truncate' | 'settle' | 'evict' | 'compact' | 'beginAnew'> {
     return this.state.log;
   }
 
@@ -239,6 +240,8 @@ export class RaftCore {
         return evictEntries(raft, input.appliedIndex);
       case 'drop-entries':
         return raft.log.compact(Math.min(input.upTo, raft.disk.durableIndex));
+      case 'entries-read':
+        return entriesRead(raft, input);
       case 'snapshot-read':
         return snapshotRead(raft, input);
       case 'snapshot-stored':
@@ -364,6 +367,7 @@ export class RaftCore {
     raft.storageFault = fault;
     raft.emit({ type: 'storage-fault', fault });
     becomeFollower(raft, raft.term, 'storage-fault');
+    releaseKeptEntries(raft);
   }
 }
 

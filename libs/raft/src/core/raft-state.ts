@@ -53,6 +53,8 @@ export class RaftState extends Identity {
 
   /** Whether this node makes promises to its leader, and uses those of its followers when it leads. */
   readonly leaseReads: boolean;
+  /** See `CoreOptions.readsLog`. */
+  readonly readsLog: boolean;
 
   /** Time of the current step. Never decreases. */
   now: number;
@@ -123,6 +125,7 @@ export class RaftState extends Identity {
     this.limits = options.limits;
     this.random = options.random;
     this.leaseReads = options.leaseReads;
+    this.readsLog = options.readsLog ?? false;
     this.now = options.now;
     const start = options.now + Math.floor(options.random() * 2 ** 40);
     this.clock = new LeaseClock(start, options.now);

@@ -10,6 +10,7 @@ import type {
 import type { Progress } from './progress.js';
 import { reachedByQuorum } from './quorum.js';
 import type { RaftState } from './raft-state.js';
+import { readBack } from './reading-back.js';
 
 /** A disk that keeps up can have this much in flight. */
 const normalDiskLagBytes = 4 * 1024 * 1024;
@@ -20,7 +21,9 @@ export function replicate(raft: RaftState): void {
   for (const progress of raft.leadership.progress.values()) {
     if (awaitsReadmission(raft, progress.id) || awaitsNewSnapshot(raft, progress)) continue;
     while (progress.needsRequest(raft.log.lastIndex, raft.commitIndex, raft.limits)) {
-      sendAppend(raft, progress);
+      const entries = nextEntries(raft, progress);
+      if (entries === null) break;
+      sendAppend(raft, progress, entries);
     }
   }
 }
@@ -37,17 +40,25 @@ function awaitsReadmission(raft: RaftState, peer: NodeId): boolean {
   return member.incarnation !== before.incarnation;
 }
 
-/** Whether the peer lacks entries that are neither in memory nor in the latest snapshot. */
+/** Whether the peer lacks entries that are neither in the log nor in the latest snapshot. */
 function awaitsNewSnapshot({ log, snapshot }: RaftState, { next }: Progress): boolean {
-  return next <= log.base.index && !log.follows(snapshot);
+  return next <= log.evicted.base.index && !log.follows(snapshot);
 }
 
-function sendAppend(raft: RaftState, progress: Progress): void {
+/** The entries of the next request. null while they are being read from the disk. */
+function nextEntries(raft: RaftState, progress: Progress): EntryRun | null {
+  const { log, limits } = raft;
+  if (!progress.hasRoom(limits)) return EntryRun.none;
+  if (progress.next <= log.base.index) {
+    const entries = readBack(raft, progress);
+    return entries.length === 0 ? null : entries;
+  }
+  progress.readAhead.release();
+  return log.batch(progress.next, limits.maxAppendBytes, limits.maxAppendEntries);
+}
+
+function sendAppend(raft: RaftState, progress: Progress, entries: EntryRun): void {
   const prevIndex = progress.next - 1;
-  const { maxAppendBytes, maxAppendEntries } = raft.limits;
-  const entries = progress.hasRoom(raft.limits)
-    ? raft.log.batch(progress.next, maxAppendBytes, maxAppendEntries)
-    : EntryRun.none;
   // Such a request would leave a gap in the follower's log (openraft#1795).
   if (entries.length > 0 && entries.indexAt(0) !== prevIndex + 1) {
     const first = entries.indexAt(0);
@@ -58,7 +69,7 @@ function sendAppend(raft: RaftState, progress: Progress): void {
     term: raft.term,
     session: progress.session,
     prevIndex,
-    prevTerm: raft.log.termAt(prevIndex) ?? 0,
+    prevTerm: raft.log.storedTermAt(prevIndex) ?? 0,
     entries,
     commit: raft.commitIndex,
   };

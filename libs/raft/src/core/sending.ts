@@ -9,13 +9,13 @@ import { currentStream, reportProgress } from './replication.js';
 /** Starts, continues and ends the snapshot transfers to followers whose next entry is compacted (paper §7). */
 export function sendSnapshots(raft: RaftState): void {
   for (const progress of raft.leadership?.progress.values() ?? []) {
-    const needsSnapshot = progress.next <= raft.log.base.index;
+    const needsSnapshot = progress.next <= raft.log.evicted.base.index;
     const { outgoing } = progress;
     if (outgoing !== null && !(needsSnapshot && raft.log.follows(outgoing.snapshot))) {
       progress.endSnapshot();
       reportProgress(raft, progress);
     }
-    if (needsSnapshot) progress.isCatchingUp = true;
+    if (progress.next <= raft.log.base.index) progress.isCatchingUp = true;
     if (needsSnapshot && progress.outgoing === null) begin(raft, progress);
     readChunk(raft, progress);
   }
@@ -30,9 +30,9 @@ function begin(raft: RaftState, progress: Progress): void {
 }
 
 function readChunk(raft: RaftState, { id: to, session, outgoing }: Progress): void {
-  if (outgoing?.needsChunk !== true) return;
+  if (outgoing?.needsChunk(raft.limits) !== true) return;
   outgoing.reading();
-  const { snapshot, offset } = outgoing;
+  const { snapshot, next: offset } = outgoing;
   raft.effects.snapshots.push({ type: 'read', to, session, snapshot, offset });
 }
 
@@ -43,15 +43,16 @@ export function snapshotRead(
 ): void {
   const progress = raft.leadership?.progress.get(to);
   const outgoing = progress?.outgoing;
-  if (progress?.session !== session || !outgoing?.awaits(snapshot, offset)) return;
-  outgoing.sent(raft.now);
-  if (data !== null) {
+  if (progress?.session !== session || outgoing?.snapshot.id !== snapshot.id) return;
+  if (data !== null && data.length > 0) {
+    if (!outgoing.chunkRead(offset, data.length, raft.now)) return;
     const { term } = raft;
     raft.send(to, { type: 'snapshot-request', term, session, snapshot, offset, data });
-  } else if (raft.snapshot !== null && raft.snapshot.id !== snapshot.id) {
-    // The store has replaced the snapshot by a newer one.
-    begin(raft, progress);
+    return;
   }
+  outgoing.readFailed(raft.now);
+  // The store may have replaced the snapshot by a newer one.
+  if (raft.snapshot?.id !== snapshot.id) begin(raft, progress);
 }
 
 /** The leader's handling of an InstallSnapshot response (paper figure 13). */
@@ -69,7 +70,7 @@ export function handleSnapshotResponse(
     const reason = `acknowledges ${received} bytes of snapshot ${index}, which were never sent`;
     raft.emit({ type: 'bad-message', peer: from, reason });
   } else if (!done) {
-    outgoing?.received(received);
+    outgoing?.received(received, raft.now);
   } else {
     completed(raft, progress, { index, isCurrent: outgoing !== null });
   }

@@ -33,8 +33,8 @@ export interface Installing {
   readonly session: number;
   /** The store has the first `received` bytes. */
   readonly received: number;
-  /** Offset of the chunk that is being stored; null if there is none. */
-  readonly storing: number | null;
+  /** The consecutive chunks that wait for the store, oldest first. */
+  readonly storing: readonly { readonly offset: number; readonly end: number }[];
 }
 
 /** A task for the runner. Tasks must be executed in order. */
@@ -49,6 +49,13 @@ export type SnapshotTask =
       readonly snapshot: SnapshotInfo;
       readonly offset: number;
     }
+  /** Read entries for a follower from the log store. The input `entries-read` returns them. */
+  | {
+      readonly type: 'read-entries';
+      readonly to: NodeId;
+      readonly from: LogIndex;
+      readonly maxBytes: number;
+    }
   /** Store a chunk of the leader's snapshot. The input `snapshot-stored` reports the result. */
   | {
       readonly type: 'store';
@@ -58,5 +65,5 @@ export type SnapshotTask =
     }
   /** Restore the state machine from this snapshot. The entries after it follow as `committed`. */
   | { readonly type: 'restore'; readonly snapshot: SnapshotInfo }
-  /** Discard the entries up to this index in the log store. A snapshot covers them. */
-  | { readonly type: 'compact'; readonly upTo: LogIndex };
+  /** Discard the entries up to this index in the log store. A snapshot covers them. See `LogStore.compact`. */
+  | { readonly type: 'compact'; readonly upTo: LogIndex; readonly keepAfter: LogIndex };

@@ -15,6 +15,7 @@ import { Failures } from './calls/failures.js';
 import type { Scheduler } from './clock.js';
 import type { Peers } from './cluster/peers.js';
 import { Applier } from './effects/applier.js';
+import { ApplyBrake } from './effects/apply-brake.js';
 import type { LogIo } from './effects/log-io.js';
 import { LogWriter } from './effects/log-writer.js';
 import { Outbox } from './effects/outbox.js';
@@ -91,6 +92,7 @@ export class Driver<Result> {
   readonly outbox: Outbox;
   private readonly writer: LogWriter;
   private readonly applier: Applier;
+  private readonly brake: ApplyBrake;
   private readonly clusterClock: ClusterClock;
   private currentTuning: Tuning;
   /** The values of the core at the last `follow`. */
@@ -109,6 +111,7 @@ export class Driver<Result> {
     this.outbox = new Outbox(this, clock);
     this.writer = new LogWriter(log, this, clock);
     this.applier = new Applier(this, clock);
+    this.brake = new ApplyBrake(this, this.applier);
     this.snapshots = snapshots && new Snapshots(snapshots, this, this.writer, clock);
     this.clusterClock = new ClusterClock(this, parts);
   }
@@ -137,6 +140,7 @@ export class Driver<Result> {
     this.running = true;
     if (restored !== null) this.snapshots?.restored(restored);
     this.step({ type: 'tick' });
+    this.brake.started();
   }
 
   /** Rejects all open calls. The driver does nothing afterwards. */
@@ -195,6 +199,7 @@ export class Driver<Result> {
   }
 
   send(to: NodeId, message: Message): void {
+    if (this.brake.delays(to, message)) return;
     this.meters.traffic.sent(to, message.type);
     this.parts.peers.send(to, message);
   }
@@ -288,6 +293,7 @@ export class Driver<Result> {
     this.staleness();
     this.calls.advanced(this.appliedIndex);
     this.snapshots?.advanced();
+    this.brake.advanced();
     this.clusterClock.schedule();
     this.parts.node.changed();
   }

@@ -129,6 +129,7 @@ export class NodeParts<Result> {
     const core = createCore({
       ...stored,
       snapshot,
+      readsLog: log.readEntries !== undefined,
       rollback: notes.current.rollback,
       ...tuning,
       id,

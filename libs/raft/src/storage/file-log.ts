@@ -1,5 +1,5 @@
 import type { LogWrite } from '../core/effects.js';
-import type { LogIndex } from '../core/entry.js';
+import type { Entries, LogIndex } from '../core/entry.js';
 import { EntryRun } from '../core/entry-run.js';
 import { StorageError } from '../errors.js';
 import { adopted, writeIdentity } from './volume/identity.js';
@@ -21,7 +21,7 @@ interface Opened {
 export class FileLog implements LogStore {
   private readonly parts: VolumeParts;
   private opened: Opened | null = null;
-  private readonly inFlight = new Set<Promise<void>>();
+  private readonly inFlight = new Set<Promise<unknown>>();
 
   constructor(parts: VolumeParts) {
     this.parts = parts;
@@ -73,8 +73,12 @@ export class FileLog implements LogStore {
     await this.track(writer.append(encoded, progressed));
   }
 
-  async compact(upTo: LogIndex): Promise<void> {
-    await this.track(this.mustBeOpen().writer.live.compact(upTo));
+  async compact(upTo: LogIndex, keepAfter = upTo): Promise<void> {
+    await this.track(this.mustBeOpen().writer.live.compact(upTo, keepAfter));
+  }
+
+  async readEntries(from: LogIndex, maxBytes: number): Promise<Entries> {
+    return this.track(this.mustBeOpen().writer.live.read(from, maxBytes));
   }
 
   async close(): Promise<void> {
@@ -99,10 +103,10 @@ export class FileLog implements LogStore {
   }
 
   /** Lets `close` wait for this work. */
-  private async track(work: Promise<void>): Promise<void> {
+  private async track<T>(work: Promise<T>): Promise<T> {
     this.inFlight.add(work);
     try {
-      await work;
+      return await work;
     } finally {
       this.inFlight.delete(work);
     }

@@ -92,9 +92,20 @@ export interface LogStore {
 
   /**
    * Discards entries up to this index, as far as that is cheap: a later `open` may still return some of
-   * them. Not durable when it resolves. May run during a write.
+   * them. Not durable when it resolves. May run during a write or a read.
+   * @param keepAfter at most `upTo`, which is the default. `readEntries` must still return the entries after it,
+   * until a later call discards them or the store is closed. A later `open` does not need them. It is enough to
+   * discard only the entries up to `keepAfter`.
    */
-  compact(upTo: LogIndex): Promise<void>;
+  compact(upTo: LogIndex, keepAfter?: LogIndex): Promise<void>;
+
+  /**
+   * Consecutive entries from the durable entry at `from` on: at least one, and about `maxBytes` at most. Several
+   * reads may run at once, also during a write. A leader uses it for followers that lack entries which have left its
+   * memory. With a store that lacks this method, it keeps more entries in memory and sends more snapshots.
+   * @throws StorageError `failed`, also when it does not have the entry; `corrupt`
+   */
+  readEntries?(from: LogIndex, maxBytes: number): Promise<Entries>;
 
   /** Waits for calls in flight, then releases the volume. */
   close(): Promise<void>;

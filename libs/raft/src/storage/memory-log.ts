@@ -1,6 +1,6 @@
 import { randomUUID } from '../platform.js';
 import type { LogWrite } from '../core/effects.js';
-import type { LogIndex } from '../core/entry.js';
+import type { Entries, LogIndex } from '../core/entry.js';
 import { StorageError } from '../errors.js';
 import { adopted, checkOwner } from './volume/identity.js';
 import { LogImage } from './log-image.js';
@@ -73,10 +73,21 @@ class MemoryLog implements LogStore {
     });
   }
 
-  compact(upTo: LogIndex): Promise<void> {
+  compact(upTo: LogIndex, keepAfter = upTo): Promise<void> {
     return settle(() => {
       this.opened();
-      this.image.compact(upTo);
+      this.image.compact(keepAfter);
+    });
+  }
+
+  readEntries(from: LogIndex, maxBytes: number): Promise<Entries> {
+    return settle(() => {
+      this.opened();
+      const { base, entries, lastIndex } = this.image;
+      if (from <= base.index || from > lastIndex) {
+        throw new StorageError('failed', `${place} has no entry ${from}`);
+      }
+      return entries.batch(from - base.index - 1, maxBytes, Infinity);
     });
   }
 

@@ -231,6 +231,49 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     },
   },
   {
+    name: 'reads the entries from any index on, also after it is opened again, if it reads entries',
+    run: async (blank) => {
+      const volume = await blank();
+      await withLog(volume(), async (log) => {
+        await fill(log, 40);
+        await checkReads(log, largeRange(1, 40));
+      });
+      await withLog(volume(), (log) => checkReads(log, largeRange(1, 40)));
+    },
+  },
+  {
+    name: 'never reads an entry that was replaced, if it reads entries',
+    run: async (blank) => {
+      await withLog((await blank())(), async (log) => {
+        const [lost, kept] = [entryOf(21, 50, 'lost'), entryOf(20, 60, 'kept')];
+        await fill(log, 40);
+        await log.write([logWrite({ entries: [lost] }), logWrite({ entries: [kept] })]);
+        await checkReads(log, [...largeRange(1, 19), kept]);
+        const next = entryOf(11, 70, 'after a snapshot');
+        await log.write([logWrite({ base: { index: 10, term: 70 }, entries: [next] })]);
+        await checkReads(log, [next]);
+        if (log.readEntries !== undefined) await rejects(log.readEntries(10, 1), 'failed');
+      });
+    },
+  },
+  {
+    name: 'reads the compacted entries that it was asked to keep, also during writes, if it reads entries',
+    run: async (blank) => {
+      const volume = await blank();
+      await withLog(volume(), async (log) => {
+        await fill(log, 60);
+        await log.compact(55, 5);
+        const reading = log.readEntries?.(6, 1);
+        for (const entry of largeRange(61, 100)) await log.write([logWrite({ entries: [entry] })]);
+        await reading;
+        await checkReads(log, largeRange(6, 100));
+        await log.compact(90, 50);
+        await checkReads(log, largeRange(51, 100));
+      });
+      checkHolds(await stateOf(volume()), { compacted: 90, last: 100 });
+    },
+  },
+  {
     name: 'refuses all calls before it is opened and after it is closed',
     run: async (blank) => {
       const log = (await blank())();
@@ -259,6 +302,21 @@ function large(index: number): Entry {
   return entryOf(index, index, `${index} `.padEnd(1024, '-'));
 }
 
+function largeRange(from: number, to: number): readonly Entry[] {
+  return Array.from({ length: to - from + 1 }, (_, n) => large(from + n));
+}
+
+/** @param expected the end of the log */
+async function checkReads(log: LogStore, expected: readonly Entry[]): Promise<void> {
+  if (log.readEntries === undefined) return;
+  for (const [position, { index }] of expected.entries()) {
+    const entries = await log.readEntries(index, position % 2 === 0 ? 1 : 8192);
+    const count = Math.max(1, entries.length);
+    assert.deepEqual(plain(entries), plain(expected.slice(position, position + count)));
+  }
+  await rejects(log.readEntries((expected.at(-1)?.index ?? 0) + 1, 1), 'failed');
+}
+
 async function fill(log: LogStore, last: number): Promise<void> {
   for (let index = 1; index <= last; index += 1) {
     await log.write([logWrite({ commit: index - 1, entries: [large(index)] })]);
@@ -272,8 +330,7 @@ function checkHolds(state: StoredState, { compacted, last }: { compacted: number
     `entry ${base.index} was discarded, but only entries up to ${compacted} may be`,
   );
   assert.equal(base.term, base.index);
-  const held = Array.from({ length: last - base.index }, (_, n) => large(base.index + 1 + n));
-  assert.deepEqual(plain(entries), plain(held));
+  assert.deepEqual(plain(entries), plain(largeRange(base.index + 1, last)));
 }
 
 /** Entries in a form that is equal for every type of byte array. */

@@ -19,6 +19,8 @@ export interface NetworkOptions {
   readonly elections?: Readonly<Record<NodeId, Partial<Elections>>>;
   readonly limits?: Partial<Limits>;
   readonly leaseReads?: boolean;
+  /** Whether the log stores can read entries. Default true. */
+  readonly readsLog?: boolean;
 }
 
 /** A simulated cluster with the requests of clients and the state that tests assert. */
@@ -127,8 +129,8 @@ export class Network extends Machines {
   }
 
   private switchOn(id: NodeId, volume: Volume): void {
-    const { limits = {}, leaseReads = false, elections = {} } = this.options;
-    const options = { limits, leaseReads, elections: elections[id] ?? {} };
+    const { limits = {}, leaseReads = false, readsLog = true, elections = {} } = this.options;
+    const options = { limits, leaseReads, readsLog, elections: elections[id] ?? {} };
     this.servers.set(id, new Server(id, volume, options, this.now));
   }
 }

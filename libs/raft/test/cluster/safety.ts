@@ -50,15 +50,15 @@ export class Safety {
 }
 
 /** The entries of an append request are a contiguous part of the sender's log (openraft#1795). */
-function requestsFollowTheLog({ id, core }: Server, { messages }: Effects): void {
+function requestsFollowTheLog({ id, core, disk }: Server, { messages }: Effects): void {
+  const entryAt = (index: LogIndex) =>
+    core.log.entryAt(index) ?? disk.entries.at(index - disk.base.index - 1);
   for (const { message } of messages) {
     if (message.type !== 'append-request') continue;
     const { prevIndex, prevTerm, entries } = message;
     const isPartOfLog =
-      core.log.termAt(prevIndex) === prevTerm &&
-      [...entries].every((entry, i) =>
-        isDeepStrictEqual(entry, core.log.entryAt(prevIndex + 1 + i)),
-      );
+      (core.log.termAt(prevIndex) ?? entryAt(prevIndex)?.term ?? disk.base.term) === prevTerm &&
+      [...entries].every((entry, i) => isDeepStrictEqual(entry, entryAt(prevIndex + 1 + i)));
     if (!isPartOfLog) {
       throw new Error(`${id} sends entries after ${prevIndex} that are not in its log`);
     }

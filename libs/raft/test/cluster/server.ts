@@ -30,8 +30,11 @@ export interface Volume {
 export interface ServerOptions {
   readonly limits: Partial<Limits>;
   readonly leaseReads: boolean;
+  readonly readsLog: boolean;
   readonly elections: Partial<Elections>;
 }
+
+export type EntriesRead = Extract<Input, { type: 'entries-read' }>;
 
 /** One core with a simulated disk, state machine and snapshot store. Collects answers and events. */
 export class Server {
@@ -41,7 +44,9 @@ export class Server {
   /** How long the machine has been suspended, in ms. The monotonic clock lags by this much. */
   slept = 0;
   /** The durable state: all that is left after a crash. */
-  private disk = new LogImage();
+  disk = new LogImage();
+  /** Set by a test, to change or delay the result of each read from the log. */
+  changeRead = (read: EntriesRead): EntriesRead | null => read;
   /** Writes that are not complete yet, oldest first. */
   writes: LogWrite[] = [];
   /** Answers, events and committed entries since the server last started. */
@@ -89,6 +94,13 @@ export class Server {
       const { to, session, snapshot, offset } = task;
       const data = this.snapshots.read(snapshot, offset);
       return { type: 'snapshot-read', to, session, snapshot, offset, data };
+    }
+    if (task.type === 'read-entries') {
+      const { to, from, maxBytes } = task;
+      const { base, entries } = this.disk;
+      if (from <= base.index) throw new Error(`${this.id} reads entry ${from}, which it compacted`);
+      const result = entries.batch(from - base.index - 1, maxBytes, Infinity);
+      return this.changeRead({ type: 'entries-read', to, from, result });
     }
     if (task.type !== 'store') return null;
     const { snapshot, offset, data } = task;
@@ -160,6 +172,7 @@ export class Server {
       timing: defaultTiming,
       elections: { ...defaultElections, ...this.options.elections },
       limits: { ...defaultLimits, ...this.options.limits },
+      readsLog: this.options.readsLog,
       leaseReads: this.options.leaseReads,
       random: () => timeoutDraw(this.id),
       now: now - this.slept,
@@ -168,7 +181,7 @@ export class Server {
 
   private follow(task: SnapshotTask): void {
     if (task.type === 'restore') this.restore();
-    else if (task.type === 'compact') this.disk.compact(task.upTo);
+    else if (task.type === 'compact') this.disk.compact(task.keepAfter);
   }
 
   /** Restores the state machine from the latest snapshot. */

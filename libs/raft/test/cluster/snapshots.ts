@@ -3,10 +3,12 @@ import type { SnapshotInfo, SnapshotMeta } from '../../src/core/snapshot.js';
 /** Small enough that every snapshot needs several chunks. */
 const chunkBytes = 8;
 
-/** The snapshot store of a simulated server: its latest snapshot and the one that it is receiving. */
+/** The snapshot store of a simulated server: its snapshots and the one that it is receiving. */
 export class TestSnapshots {
   latest: SnapshotInfo | null = null;
   private content = Buffer.alloc(0);
+  /** The content of the snapshots that this server has taken, by id. */
+  private readonly taken = new Map<string, Buffer>();
   private incoming = { id: '', content: Buffer.alloc(0) };
 
   constructor(private readonly owner: string) {}
@@ -16,7 +18,12 @@ export class TestSnapshots {
     this.content = Buffer.from(JSON.stringify(state));
     const id = `${this.owner}-${meta.index}`;
     this.latest = { ...meta, id, bytes: this.content.length };
+    this.taken.set(id, this.content);
     return this.latest;
+  }
+
+  removeOlder(): void {
+    this.taken.clear();
   }
 
   load(): readonly string[] {
@@ -24,10 +31,10 @@ export class TestSnapshots {
     return JSON.parse(this.content.toString()) as readonly string[];
   }
 
-  /** Reads one chunk; null when a newer snapshot has replaced this one. */
+  /** Reads one chunk; null when the snapshot was removed. */
   read({ id }: SnapshotInfo, offset: number): Uint8Array | null {
-    if (id !== this.latest?.id) return null;
-    return this.content.subarray(offset, offset + chunkBytes);
+    const content = id === this.latest?.id ? this.content : this.taken.get(id);
+    return content?.subarray(offset, offset + chunkBytes) ?? null;
   }
 
   /** Stores a chunk if it continues the received part. Returns the size of the received part. */

@@ -111,6 +111,8 @@ export function describeEvent(event: CoreEvent): string {
       return `${event.state === 'probe' ? 'probes' : 'pipelines to'} ${event.peer} from entry ${event.next}`;
     case 'log-compacted':
       return `compacts its log up to entry ${event.upTo}`;
+    case 'log-read-failed':
+      return `cannot read entry ${event.index} for ${event.peer}`;
     case 'snapshot-sending':
       return `sends snapshot ${event.index} to ${event.peer}, which needs compacted entries`;
     case 'snapshot-sent':

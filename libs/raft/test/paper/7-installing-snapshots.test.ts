@@ -57,6 +57,24 @@ describe('§7 InstallSnapshot, receiver implementation in figure 13', () => {
     expect(core.step(0, input).snapshots).toEqual([]);
   });
 
+  test.each([
+    ['stores', {}, 4, 1],
+    ['drops', {}, 5, 0],
+    ['drops', { maxInflight: 1 }, 4, 0],
+    ['drops', { maxInflightBytes: 4 }, 4, 0],
+  ])(
+    'while it writes four bytes, a follower %s with limits %o a chunk at offset %i',
+    (_, limits, offset, tasks) => {
+      const { core } = new Network({ limits }).server('S1');
+      const receive = (message: Message) =>
+        core.step(0, { type: 'message', from: 'S2', incarnation: 'S2#1', message });
+      receive(first);
+      expect(
+        receive({ ...whole, offset, data: whole.data.subarray(offset) }).snapshots,
+      ).toHaveLength(tasks);
+    },
+  );
+
   test('a follower that cannot store a chunk answers only if it has also lost earlier ones', () => {
     const net = follower(1);
     const { core } = net.server('S1');

@@ -25,8 +25,8 @@ describe('§7 a leader that sends a snapshot', () => {
     });
   });
 
-  test('a leader sends one snapshot chunk at a time and reports the progress', () => {
-    const net = sendingSnapshot();
+  test('a leader sends one snapshot chunk first, then several at a time, and reports the progress', () => {
+    const net = sendingSnapshot({}, 'a long command');
     const progress = () => net.status('S1').peers.find(({ id }) => id === 'S3');
     const { bytes } = net.server('S1').snapshots.latest!;
     expect(chunkOffsets(net)).toEqual([0]);
@@ -34,9 +34,23 @@ describe('§7 a leader that sends a snapshot', () => {
     expect(progress()?.snapshot).toEqual({ index: 4, receivedBytes: 0, bytes });
     net.deliver();
     net.deliver();
-    expect(chunkOffsets(net)).toEqual([8]);
+    expect(chunkOffsets(net)).toEqual([8, 16]);
     expect(progress()?.snapshot).toEqual({ index: 4, receivedBytes: 8, bytes });
     expect(net.status('S3').installing).toEqual({ index: 4, receivedBytes: 8, bytes });
+  });
+
+  test('a transfer that has made progress continues after a reconnection, although there is a newer snapshot', () => {
+    const net = sendingSnapshot();
+    net.deliver();
+    net.deliver();
+    net.take({ to: 'S3' });
+    net.settle();
+    net.takeSnapshot('S1');
+    net.step('S1', { type: 'connection-changed', peer: 'S3', connected: true });
+    expect(chunkOffsets(net)).toEqual([8]);
+    net.elapse(300);
+    expect(net.events('S1', 'snapshot-sending')).toMatchObject([{ index: 4 }]);
+    expect(net.applied('S3')).toEqual(['a', 'b', 'c']);
   });
 
   test('a leader sends heartbeats during a snapshot transfer', () => {
@@ -68,14 +82,15 @@ describe('§7 a leader that sends a snapshot', () => {
     net.take({ type: 'snapshot-request' });
     net.settle();
     net.takeSnapshot('S1');
+    net.server('S1').snapshots.removeOlder();
     net.elapse(700);
     const begun = net.events('S1', 'snapshot-sending').map(({ index }) => index);
     expect(begun).toEqual([4, 5]);
     expect(net.applied('S3')).toEqual(['a', 'b', 'c']);
   });
 
-  test('compaction keeps the entries after a snapshot that a follower is still receiving', () => {
-    const net = sendingSnapshot();
+  test('if the log store cannot read, the memory keeps the entries after a snapshot that a follower is receiving', () => {
+    const net = sendingSnapshot({ readsLog: false });
     net.take({ type: 'snapshot-request' });
     net.settle();
     net.propose('S1', 'd');
@@ -84,8 +99,11 @@ describe('§7 a leader that sends a snapshot', () => {
     expect(net.log('S1')).toEqual([2, 2]);
   });
 
-  test('compaction keeps at most four times `snapshotEntries` for a follower that receives a snapshot', () => {
-    const net = sendingSnapshot({ limits: { trailingEntries: 0, snapshotEntries: 1 } });
+  test('if the log store cannot read, the memory keeps at most four times `snapshotEntries` for a follower that receives a snapshot', () => {
+    const net = sendingSnapshot({
+      limits: { trailingEntries: 0, snapshotEntries: 1 },
+      readsLog: false,
+    });
     net.take({ type: 'snapshot-request' });
     net.settle();
     for (const text of ['d', 'e', 'f', 'g', 'h']) {
@@ -160,7 +178,7 @@ describe('§7 a leader that sends a snapshot', () => {
   });
 });
 
-describe('a leader that has evicted entries after its latest snapshot from memory', () => {
+describe('a leader that has evicted entries after its latest snapshot, and whose log store cannot read', () => {
   const limits = { trailingEntries: 0, snapshotEntries: 1, snapshotPercent: 100_000 };
 
   function writeAndEvict(net: Network, ...commands: string[]): void {
@@ -170,7 +188,7 @@ describe('a leader that has evicted entries after its latest snapshot from memor
   }
 
   test('takes a snapshot for a follower that lacks them, but only when it answers', () => {
-    const net = withLaggingFollower({ limits });
+    const net = withLaggingFollower({ limits, readsLog: false });
     net.elapse(11_000);
     writeAndEvict(net, 'c', 'd', 'e');
     net.elapse(1000);
@@ -182,7 +200,7 @@ describe('a leader that has evicted entries after its latest snapshot from memor
   });
 
   test('keeps all entries that are written during a transfer, so one snapshot is enough', () => {
-    const net = sendingSnapshot({ limits });
+    const net = sendingSnapshot({ limits, readsLog: false });
     net.take({ type: 'snapshot-request' });
     writeAndEvict(net, ...'defghij'.split(''));
     while (net.events('S1', 'snapshot-sent').length === 0) {

@@ -1,4 +1,5 @@
-import type { Entries, Entry, LogIndex } from '../../core/entry.js';
+import { type Entries, type Entry, entrySize, type LogIndex } from '../../core/entry.js';
+import { EntryList } from '../../core/entry-list.js';
 import type { Scheduler } from '../clock.js';
 import type { Driver } from '../driver.js';
 
@@ -11,6 +12,8 @@ const smallEntryBytes = 1024;
 
 /** Passes committed entries to the state machine, in order and in short slices. */
 export class Applier {
+  /** Size of the entries that wait to be applied. */
+  waitingBytes = 0;
   private backlog: Entries[] = [];
   /** The position of the next entry in `backlog[0]`. */
   private position = 0;
@@ -36,6 +39,7 @@ export class Applier {
   push(entries: Entries): void {
     if (entries.length === 0) return;
     this.backlog.push(entries);
+    this.waitingBytes += EntryList.of(entries).size;
     if (!this.paused && !this.held) this.runSlice();
   }
 
@@ -43,6 +47,7 @@ export class Applier {
   hold(): void {
     this.held = true;
     this.backlog = [];
+    this.waitingBytes = 0;
     this.position = 0;
   }
 
@@ -79,6 +84,7 @@ export class Applier {
     const piece = this.backlog[0];
     if (piece === undefined) return undefined;
     const entry = piece.at(this.position++);
+    if (entry !== undefined) this.waitingBytes -= entrySize(entry);
     if (this.position === piece.length) {
       this.backlog.shift();
       this.position = 0;

@@ -1,5 +1,6 @@
 import { firstClusterOf } from '../../core/configuration.js';
 import type { LogIndex } from '../../core/entry.js';
+import { EntryRun } from '../../core/entry-run.js';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import type { LogStore } from '../../storage/log-store.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
@@ -8,7 +9,7 @@ import type { Restoration, StateMachine } from '../state-machine.js';
 
 /** Bytes of a snapshot that are exported, or sent to a follower, in one piece. */
 export const pieceBytes = 256 * 1024;
-/** Each piece costs a round trip, and a transfer must be faster than the log grows. So large snapshots have larger pieces. */
+/** Only a few pieces are in flight, and a transfer must be faster than the log grows. So large snapshots have larger pieces. */
 const large = { snapshotBytes: 64 * 1024 * 1024, pieceBytes: 1024 * 1024 };
 
 /** A state machine that can save and restore its state. */
@@ -32,7 +33,7 @@ export class SnapshotIo {
   constructor(
     private readonly machine: SnapshotMachine,
     private readonly snapshots: SnapshotStore,
-    private readonly log: Pick<LogStore, 'compact'>,
+    private readonly log: Pick<LogStore, 'compact' | 'readEntries'>,
     private readonly identity?: { readonly clusterId: string | null },
   ) {}
 
@@ -87,8 +88,14 @@ export class SnapshotIo {
   }
 
   /** Removes log entries that a snapshot covers. */
-  compact(upTo: LogIndex, ending: Ending<void>): void {
-    this.run(this.log.compact(upTo), ending);
+  compact(upTo: LogIndex, ending: Ending<void>, keepAfter: LogIndex): void {
+    this.run(this.log.compact(upTo, keepAfter), ending);
+  }
+
+  /** Also fails if the store throws at once, or returns something other than entries. */
+  readEntries(from: LogIndex, maxBytes: number, ending: Ending<EntryRun>): void {
+    const read = async () => EntryRun.of((await this.log.readEntries?.(from, maxBytes)) ?? []);
+    this.run(read(), ending);
   }
 
   /** Restores the state machine before the node starts. @throws errors of the store and of the state machine */

@@ -51,6 +51,7 @@ function setup() {
       cancel: () => told.push(`cancelled ${index}`),
     }),
     read: (_snapshot, offset, ending) => begin(`read ${offset}`, ending),
+    readEntries: (from, _maxBytes, ending) => begin(`read entries ${from}`, ending),
     receive: (_snapshot, offset, _data, ending) => begin(`receive ${offset}`, ending),
     compact: (upTo, ending) => begin(`compact ${upTo}`, ending),
   };
@@ -238,7 +239,7 @@ describe('taking a snapshot', () => {
 describe('compacting the log', () => {
   it('continues with the latest request when the previous compaction has succeeded or failed', () => {
     const { snapshots, told, done, fail, pending } = setup();
-    for (const upTo of [5, 10, 15]) snapshots.perform({ type: 'compact', upTo });
+    for (const upTo of [5, 10, 15]) snapshots.perform({ type: 'compact', upTo, keepAfter: upTo });
     expect(pending()).toEqual(['compact 5']);
     fail(new Error('EIO'));
     expect(pending()).toEqual(['compact 15']);

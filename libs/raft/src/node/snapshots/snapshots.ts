@@ -39,7 +39,8 @@ export class Snapshots {
   /** Pieces from a leader that wait to be stored. */
   private pieces: Task<'store'>[] = [];
   private isStoring = false;
-  private compactTo: LogIndex = 0;
+  /** The latest compaction that has not started. */
+  private compaction: Task<'compact'> | null = null;
   private isCompacting = false;
   private sinceEviction = new LogGrowth();
   private droppedUpTo: LogIndex = 0;
@@ -61,6 +62,8 @@ export class Snapshots {
         return this.taker.takeEarly();
       case 'read':
         return this.read(task);
+      case 'read-entries':
+        return this.readEntries(task);
       case 'store':
         this.pieces.push(task);
         return this.storeNext();
@@ -68,7 +71,7 @@ export class Snapshots {
         this.driver.holdState();
         return this.restorer.restore(task.snapshot);
       case 'compact':
-        this.compactTo = task.upTo;
+        this.compaction = task;
         return this.compact();
     }
   }
@@ -174,6 +177,14 @@ export class Snapshots {
     this.io.read(snapshot, offset, ending, this.driver.tuning.limits.maxAppendBytes);
   }
 
+  private readEntries({ to, from, maxBytes }: Task<'read-entries'>): void {
+    const read = { type: 'entries-read', to, from } as const;
+    this.io.readEntries(from, maxBytes, {
+      done: (result) => this.driver.step({ ...read, result }),
+      failed: (error) => this.driver.step({ ...read, result: { error: messageOf(error) } }),
+    });
+  }
+
   private storeNext(): void {
     const piece = this.pieces[0];
     if (piece === undefined || this.isStoring) return;
@@ -214,19 +225,18 @@ export class Snapshots {
 
   /** Entries that remain after a failure are removed with the next snapshot. */
   private compact(): void {
-    if (this.isCompacting) return;
-    const upTo = this.compactTo;
+    const { compaction } = this;
+    if (this.isCompacting || compaction === null) return;
+    this.compaction = null;
     this.isCompacting = true;
-    const ended = () => {
+    const done = () => {
       this.isCompacting = false;
-      if (this.compactTo > upTo) this.compact();
+      this.compact();
     };
-    this.io.compact(upTo, {
-      done: ended,
-      failed: (error) => {
-        this.failed('compact', error);
-        ended();
-      },
-    });
+    const failed = (error: unknown) => {
+      this.failed('compact', error);
+      done();
+    };
+    this.io.compact(compaction.upTo, { done, failed }, compaction.keepAfter);
   }
 }

@@ -27,23 +27,26 @@ export class FreeFiles {
   }
 
   /**
-   * Removes a segment from the log, and keeps its file if it can be reused. The removal is durable when it
-   * resolves. After a rejection it can be repeated, even if the removal had succeeded.
+   * Removes a segment from the log by giving it the name of a free file. It is not reused before `add`. The removal is
+   * durable when it resolves. After a rejection it can be repeated, even if the removal had succeeded.
    * @throws StorageError
    */
-  async add({ number, bytes, hasRaisedSeal = false }: StoredSegment): Promise<void> {
+  async remove({ number }: StoredSegment): Promise<void> {
     const { files, dir } = this;
     const path = join(dir, segmentName(number, 'log'));
-    const free = join(dir, segmentName(number, 'free'));
-    const isReusable = bytes === this.segmentBytes && !hasRaisedSeal;
     try {
-      const isKept = isReusable && (await this.renamed(path, free));
-      if (!isKept) await removeIfThere(files, path);
+      await this.renamed(path, join(dir, segmentName(number, 'free')));
       await files.syncDirectory(dir);
-      if (isKept) this.paths = [...this.paths, free];
     } catch (error) {
       throw storageFault(`cannot remove ${path}`, error);
     }
+  }
+
+  /** Keeps the file of a removed segment if it can be reused, and deletes it otherwise. @throws StorageError */
+  async add({ number, bytes, hasRaisedSeal = false }: StoredSegment): Promise<void> {
+    const path = join(this.dir, segmentName(number, 'free'));
+    if (bytes === this.segmentBytes && !hasRaisedSeal) this.paths = [...this.paths, path];
+    else await attempt(`cannot remove ${path}`, removeIfThere(this.files, path));
   }
 
   /** Removes the free files beyond this number. @throws StorageError */

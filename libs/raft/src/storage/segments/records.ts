@@ -54,11 +54,15 @@ export function writeRecords(buffer: Buffer, offset: number, content: FrameConte
   return at;
 }
 
+export type RecordTarget = Pick<LogImage, 'hardState' | 'append' | 'startAfter' | 'commit'>;
+
 /**
  * Applies the records to the image. The data of the entries are views of `body`.
+ * @returns the same as `firstChangedBy` for the writes of the frame
  * @throws RangeError when a record is invalid, or when its entries leave a gap in the log
  */
-export function readRecords(body: Buffer, image: LogImage): void {
+export function readRecords(body: Buffer, image: RecordTarget): LogIndex {
+  let first = Infinity;
   let at = 0;
   while (at < body.length) {
     const tag = body[at];
@@ -70,19 +74,22 @@ export function readRecords(body: Buffer, image: LogImage): void {
       const start = at + entriesHeaderBytes;
       const run = EntryRun.read(body.subarray(start), body.readUInt32LE(at + 1));
       image.append(run);
+      if (run.length > 0) first = Math.min(first, run.indexAt(0));
       at = start + run.bytes.length;
     } else if (tag === baseTag) {
       image.startAfter(readBase(body, at));
+      first = 0;
       at += baseBytes;
     } else if (tag === commitTag) {
       image.commit(body.readUIntLE(at + 1, 6));
       at += commitBytes;
     } else if (tag === endTag) {
-      return;
+      break;
     } else {
       throw new RangeError(`unknown record type ${String(tag)}`);
     }
   }
+  return first;
 }
 
 function writeCommit(buffer: Buffer, offset: number, index: LogIndex): number {

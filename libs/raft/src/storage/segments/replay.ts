@@ -2,6 +2,7 @@ import { LogImage } from '../log-image.js';
 import { corrupt, storageFault } from '../storage-fault.js';
 import { readFrame } from './frame.js';
 import type { Frame } from './frame.js';
+import { FrameIndex } from './frame-index.js';
 import type { StoredSegment } from './free-files.js';
 import { readRecords } from './records.js';
 import { hasRaisedSeal } from './seal.js';
@@ -14,6 +15,7 @@ import type { VolumeFiles } from '../files/volume-files.js';
 export interface Replayed {
   readonly image: LogImage;
   readonly headers: readonly StoredSegment[];
+  readonly index: FrameIndex;
   readonly end: LogEnd;
 }
 
@@ -48,14 +50,15 @@ export async function replay(
 ): Promise<Replayed> {
   let segment = await readSegment(files, list, list.first, mark);
   const image = new LogImage(segment.header.before);
+  const index = new FrameIndex();
   const headers = [asStored(segment)];
   while (segment.header.number < list.last) {
     const next = await readSegment(files, list, segment.header.number + 1, mark);
-    new FrameReader(segment, image).readUntil(next.header.firstSequence);
+    new FrameReader(segment, image, index).readUntil(next.header.firstSequence);
     headers.push(asStored(next));
     segment = next;
   }
-  return { image, headers, end: new FrameReader(segment, image).readToEnd() };
+  return { image, headers, index, end: new FrameReader(segment, image, index).readToEnd() };
 }
 
 function asStored({ header, bytes }: Segment): StoredSegment {
@@ -78,18 +81,20 @@ async function readSegment(
   return { path, bytes, header: decodeSegmentHeader(bytes, path, { mark, number }) };
 }
 
-/** Reads the frames of one segment in order, and applies them to the image. */
+/** Reads the frames of one segment in order, and applies them to the image and the index. */
 class FrameReader {
   private readonly segment: Segment;
   private readonly image: LogImage;
+  private readonly index: FrameIndex;
   private position = headerBytes;
   private sequence: number;
   /** The last frame, and those before it that were in flight when it was written. */
   private lastFrames: readonly Frame[] = [];
 
-  constructor(segment: Segment, image: LogImage) {
+  constructor(segment: Segment, image: LogImage, index: FrameIndex) {
     this.segment = segment;
     this.image = image;
+    this.index = index;
     this.sequence = segment.header.firstSequence;
   }
 
@@ -125,8 +130,11 @@ class FrameReader {
     const { bytes, header } = this.segment;
     const frame = readFrame(bytes, this.position, this.sequence, header);
     if (frame === null) return false;
+    const { position, sequence, image } = this;
+    const place = { segment: header.number, position, sequence, bytes: frame.bytes };
     try {
-      readRecords(frame.records, this.image);
+      const first = readRecords(frame.records, image);
+      this.index.add(place, first, image.lastIndex);
     } catch (error) {
       throw this.damage(`frame ${this.sequence} cannot be read: ${String(error)}`);
     }

@@ -3,6 +3,7 @@ import { closeFailed } from '../files/leftovers.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 import type { LogSummary } from '../log-summary.js';
 import { storageFault } from '../storage-fault.js';
+import type { FrameIndex } from './frame-index.js';
 import { FreeFiles } from './free-files.js';
 import { LiveSegments } from './live-segments.js';
 import { encodeSegmentHeader, headerBytes, segmentName } from './segment.js';
@@ -55,11 +56,11 @@ export class SegmentStarter {
   /** Number of the last segment. */
   private number: number;
 
-  constructor(settings: SegmentSettings, segments: readonly SegmentHeader[]) {
+  constructor(settings: SegmentSettings, segments: readonly SegmentHeader[], index: FrameIndex) {
     const { files, dir, segmentBytes } = settings;
     const free = new FreeFiles(files, dir, segmentBytes);
     this.settings = settings;
-    this.live = new LiveSegments(segments, free);
+    this.live = new LiveSegments(settings, segments, free, index);
     this.spares = new SpareMaker(files, dir, free, () => this.progressed());
     this.number = this.live.last;
   }

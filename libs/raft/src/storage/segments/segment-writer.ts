@@ -8,6 +8,7 @@ import { blankLog, summaryAfter } from '../log-summary.js';
 import type { LogSummary } from '../log-summary.js';
 import { storageFault } from '../storage-fault.js';
 import { FrameEncoder, frameBytes } from './frame.js';
+import { firstChangedBy, FrameIndex } from './frame-index.js';
 import type { LiveSegments } from './live-segments.js';
 import type { LogEnd, Replayed } from './replay.js';
 import { endOfPage } from './sectors.js';
@@ -58,14 +59,14 @@ export class SegmentWriter {
 
   /** Creates the first segment of a new volume. */
   static async begin(settings: SegmentSettings): Promise<SegmentWriter> {
-    const starter = new SegmentStarter(settings, []);
+    const starter = new SegmentStarter(settings, [], new FrameIndex());
     const start = { sequence: 1, summary: blankLog };
     return new SegmentWriter(settings, starter, await starter.start(0, null, start), start);
   }
 
   /** Makes the end of a replayed log durable, and continues there. */
   static async resume(settings: SegmentSettings, replayed: Replayed): Promise<SegmentWriter> {
-    const { image, headers, end } = replayed;
+    const { image, headers, index, end } = replayed;
     const { position, sequence } = end;
     const { number, bytes } = end.segment;
     const path = join(settings.dir, segmentName(number, 'log'));
@@ -77,7 +78,7 @@ export class SegmentWriter {
       throw storageFault(`cannot make the end of ${path} durable`, error);
     }
     await rewritten.close();
-    const starter = new SegmentStarter(settings, headers);
+    const starter = new SegmentStarter(settings, headers, index);
     const file = await SyncedFile.open(settings.files, path);
     const segment = { number, path, file, bytes, position };
     return new SegmentWriter(settings, starter, segment, { sequence, summary: image.summary });
@@ -178,6 +179,8 @@ export class SegmentWriter {
     }
     await earlier;
     this.durableBefore = sequence + 1;
+    const place = { segment: segment.number, position, sequence, bytes };
+    this.live.index.add(place, firstChangedBy(batch), summary.last.index);
     if (segment.position > segment.bytes / 2) this.starter.prepare();
   }
 

@@ -52,6 +52,7 @@ const aboutStorage: ReadonlySet<string> = new Set<EventType>([
   'disk-stalled',
   'disk-recovered',
   'write-failed',
+  'log-read-failed',
   'torn-write-cut',
   'log-older-than-snapshot',
   'snapshot-failed',

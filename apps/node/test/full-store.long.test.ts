@@ -4,16 +4,12 @@ import { expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
 import { success } from './http-assertions.js';
-import { withMemoryLimit } from './memory-limit.js';
+import { likeContainer, withMemoryLimit } from './memory-limit.js';
 import { NodeProcess } from './node-process.js';
 import { until } from './until.js';
 
 const MIB = 2 ** 20;
 const memory = 512 * MIB;
-/** What a node finds in such a container. */
-const likeContainer = {
-  NODE_OPTIONS: `--max-old-space-size=256 --max-semi-space-size=1 --import=data:text/javascript,process.constrainedMemory=()=>${memory}`,
-};
 
 interface Filling {
   readonly name: string;

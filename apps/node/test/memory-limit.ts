@@ -19,3 +19,8 @@ export function withMemoryLimit(bytes: number): string[] | null {
     return null;
   }
 }
+
+/** What a node finds in a container of 512 MiB. */
+export const likeContainer = {
+  NODE_OPTIONS: `--max-old-space-size=256 --max-semi-space-size=1 --import=data:text/javascript,process.constrainedMemory=()=>${512 * 2 ** 20}`,
+};

@@ -127,6 +127,7 @@ function* describeEffects({ write, snapshots, answers, events }: Effects): Gener
   for (const task of snapshots) {
     if (task.type === 'compact') yield `compacts the log up to ${task.upTo}`;
     else if (task.type === 'take') yield 'asks for a new snapshot';
+    else if (task.type === 'read-entries') yield `reads entries from ${task.from} for ${task.to}`;
     else yield `${task.type}s snapshot ${task.snapshot.index}`;
   }
   for (const { type, id } of answers) yield `#${id} ${type}`;

@@ -42,6 +42,8 @@ export class Tally {
       ['elections won', counts.electionsWon],
       ['entries committed', counts.entriesCommitted],
       ['configurations committed', counts.configurationsCommitted],
+      ['snapshots sent', counts.snapshotsRestored],
+      ['reads of a log on disk', counts.logReads],
       ['writes acknowledged', counts.writesAcknowledged],
       ['writes refused', counts.writesRefused],
       ['writes of unknown outcome', counts.writesUnknown],

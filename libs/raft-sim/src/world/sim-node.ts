@@ -257,7 +257,11 @@ export class SimNode {
     const newIncarnation = () => `${this.id}.${++this.volumes}`;
     const log = product.log({ dir, files, segmentBytes, largeBytes, newIncarnation, lock: noLock });
     return {
-      log: new WatchedLog(log, (stored) => this.recovered(stored), this.random.chance(readsLogChance)),
+      log: new WatchedLog(
+        log,
+        (stored) => this.recovered(stored),
+        this.random.chance(readsLogChance),
+      ),
       snapshots: withSmallPieces(product.snapshots({ dir: `${dir}/snapshots`, files, retain: 2 })),
     };
   }

@@ -14,7 +14,7 @@ export class WatchedLog implements LogStore {
   constructor(
     private readonly log: LogStore,
     private readonly recovered: (stored: StoredState) => Volume,
-    canRead: boolean,
+    canRead = true,
   ) {
     if (canRead && log.readEntries !== undefined) this.readEntries = log.readEntries.bind(log);
   }

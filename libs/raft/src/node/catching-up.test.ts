@@ -112,9 +112,10 @@ describe('with 40 MB stored, 5 MB/s of writes and a round trip of 80 ms, a follo
     const log = memoryLog();
     const { leader, clock, write } = await afterRestart(cluster, MB, log);
     await write(40);
-    // The kept entries, and those since the latest snapshot.
-    const beyondLimit = leader.status.lastIndex - (3.1 * storedBytes) / writeBytes;
-    await expect(log.readEntries?.(Math.floor(beyondLimit), 1)).rejects.toThrow('has no entry');
+    // Twice the snapshot for the follower, the trailing entries, and those since the latest snapshot.
+    const beyondLimit = leader.status.lastIndex - (3.6 * storedBytes) / writeBytes;
+    const read = log.readEntries?.(Math.floor(beyondLimit), 1).then(({ length }) => length);
+    await expect(read).rejects.toThrow('has no entry');
     await clock.meanwhile(cluster[Symbol.asyncDispose]());
   });
 });

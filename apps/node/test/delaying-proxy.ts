@@ -34,25 +34,29 @@ export async function delayingProxy(port: number, link: Link): Promise<void> {
 }
 
 function forward(from: Socket, to: Socket, { roundTripMs, bytesPerSecond }: Link): void {
-  const held: Buffer[] = [];
+  /** null is the end of the connection. */
+  const held: (Buffer | null)[] = [];
   let heldBytes = 0;
   let busyUntil = 0;
   // Timers may fire in another order than that of their times, so each one delivers the oldest chunk.
   const deliver = () => {
-    const chunk = held.shift()!;
+    const chunk = held.shift() ?? null;
+    if (chunk === null) return void to.end();
     heldBytes -= chunk.length;
     to.write(chunk);
     if (heldBytes < maxHeldBytes) from.resume();
   };
-  from.on('data', (chunk: Buffer) => {
+  const hold = (chunk: Buffer | null) => {
     const now = performance.now();
-    busyUntil = Math.max(busyUntil, now) + (1000 * chunk.length) / bytesPerSecond;
+    const bytes = chunk?.length ?? 0;
+    busyUntil = Math.max(busyUntil, now) + (1000 * bytes) / bytesPerSecond;
     held.push(chunk);
-    heldBytes += chunk.length;
+    heldBytes += bytes;
     if (heldBytes >= maxHeldBytes) from.pause();
     setTimeout(deliver, busyUntil - now + roundTripMs / 2);
-  });
+  };
+  from.on('data', hold);
+  from.on('close', () => hold(null));
   // A node that is stopped resets its connections.
   from.on('error', () => undefined);
-  from.on('close', () => to.destroy());
 }

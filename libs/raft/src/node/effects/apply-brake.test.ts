@@ -24,8 +24,8 @@ describe('a follower that has more than `maxUncommittedBytes` to apply', () => {
   it('sends its latest acknowledgement once, when it has applied enough', () => {
     const { sent, waitFor, send } = setup();
     waitFor(200);
-    send(appendResponse({ match: 1 }));
-    send(appendResponse({ match: 2 }));
+    send(appendResponse({ term: 1, match: 1 }));
+    send(appendResponse({ term: 1, match: 2 }));
     waitFor(101);
     expect(sent).toEqual([]);
     waitFor(100);
@@ -36,16 +36,16 @@ describe('a follower that has more than `maxUncommittedBytes` to apply', () => {
   it('answers heartbeats at once', () => {
     const { sent, waitFor, send } = setup();
     waitFor(200);
-    send(heartbeatResponse({}));
+    send(heartbeatResponse({ term: 1 }));
     expect(sent).toHaveLength(1);
   });
 
   it('does not count the log that it replays at its start', () => {
     const { sent, waitFor, send } = setup(1000);
-    send(appendResponse({ match: 1 }));
+    send(appendResponse({ term: 1, match: 1 }));
     waitFor(0);
     waitFor(200);
-    send(appendResponse({ match: 2 }));
+    send(appendResponse({ term: 1, match: 2 }));
     expect(sent).toMatchObject([{ match: 1 }]);
   });
 });

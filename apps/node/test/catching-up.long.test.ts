@@ -17,14 +17,15 @@ const valueBytes = 100_000;
 const keys = (40 * MB) / valueBytes;
 
 /** Three nodes with a round trip of 80 ms, and 40 MB in their store. n1 leads. */
-async function distantCluster(linkMb: number, programs: Readonly<Record<string, string>> = {}) {
+async function distantCluster(linkMb: number, program?: string) {
   const env = { ...likeContainer, RAFT_HOST: '127.0.0.1', RAFT_ADVERTISE_HOST: proxyHost };
   const cluster = await Cluster.prepare(NodeProcess, 3, env);
   onTestFinished(() => cluster[Symbol.asyncDispose]());
   const { nodes } = cluster;
+  const current = nodes[0]!.program;
   const link = { roundTripMs: 80, bytesPerSecond: linkMb * MB };
   for (const node of nodes) {
-    node.program = programs[node.id] ?? node.program;
+    node.program = program ?? node.program;
     await delayingProxy(node.raftPort, link);
   }
   await Promise.all(nodes.map((node) => node.start()));
@@ -38,7 +39,7 @@ async function distantCluster(linkMb: number, programs: Readonly<Record<string, 
   const load = new Load(leader);
   onTestFinished(() => load.end());
   await load.writes(40 * MB);
-  return { leader, follower, load };
+  return { leader, follower, load, current };
 }
 
 /** Overwrites the keys in turn with 5 MB/s, as far as the machine can. */
@@ -123,17 +124,20 @@ it.each([100, 10])(
   600_000,
 );
 
-it.each([
-  ['leader', 'n1'],
-  ['follower', 'n3'],
-])(
+it.each(['leader', 'follower'])(
   'a snapshot of many pieces arrives if the %s runs an earlier release',
-  async (_, id) => {
-    const programs = { [id]: await olderProgram() };
-    const { leader, follower, load } = await distantCluster(100, programs);
+  async (older) => {
+    const { leader, follower, load, current } = await distantCluster(100, await olderProgram());
     await follower.stop();
     await load.writes(70 * MB);
     await load.end();
+    if (older === 'leader') follower.program = current;
+    else {
+      await leader.end('SIGTERM');
+      leader.program = current;
+      await leader.start();
+      await until('n1 leads', () => success(send(leader, 'POST /leadership/transfer?to=n1')));
+    }
     await success(send(leader, 'POST /snapshot'));
     await follower.start();
     await caughtUp(follower, leader);

@@ -28,11 +28,14 @@ class SendsReplacedEntries extends BrokenCore {
   }
 }
 
-/** Does not notice that a read has failed, and waits for it for ever. */
-class WaitsForAFailedRead extends BrokenCore {
+/** Ignores all reads after one has failed, so its followers wait for ever. */
+class GivesUpAfterAFailedRead extends BrokenCore {
+  private hasFailed = false;
+
   override step(now: number, input: Input): Effects {
-    const hasFailed = input.type === 'entries-read' && 'error' in input.result;
-    return super.step(now, hasFailed ? nothing : input);
+    if (input.type !== 'entries-read') return super.step(now, input);
+    this.hasFailed ||= 'error' in input.result;
+    return super.step(now, this.hasFailed ? nothing : input);
   }
 }
 
@@ -42,14 +45,17 @@ export const catchingUpFaults: readonly Planted[] = [
     name: 'sends-replaced-entries',
     what: 'reads entries from its disk that it has replaced since, and sends them',
     product: withCore(SendsReplacedEntries),
-    breaks: ['goodMessages', 'logMatching', 'stateMachineSafety'],
+    breaks: ['wireForm', 'goodMessages', 'logMatching', 'stateMachineSafety'],
     weather: followersBehindTheMemory,
   },
   {
-    name: 'waits-for-a-failed-read',
-    what: 'sends a follower nothing more after a failed read from its disk',
-    product: withCore(WaitsForAFailedRead),
+    name: 'gives-up-after-a-failed-read',
+    what: 'ignores all reads from its disk after one has failed',
+    product: withCore(GivesUpAfterAFailedRead),
     breaks: ['liveness'],
-    weather: followersBehindTheMemory,
+    weather: {
+      ...followersBehindTheMemory,
+      faults: { kinds: ['isolate', 'disk-failure'], everyMs: [0, 200] },
+    },
   },
 ];

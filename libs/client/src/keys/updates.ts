@@ -37,10 +37,12 @@ export function readAndWrite<T>(
 ): Promise<T> {
   must(typeof change === 'function', 'Pass the change as a function that returns the new value.');
   const deadline = performance.now() + terms.timeoutMs;
-  let conflict: unknown = null;
+  let conflict: QuorateError | undefined;
   const attempt = async ({ signal, timeoutMs }: CallTerms) => {
     const entry = await db.getEntry(key, { signal, timeoutMs });
     const value = await change(entry?.json() as T | undefined);
+    // A write without time for its answer would leave the outcome unknown.
+    if (performance.now() >= deadline) throw conflict ?? tooSlow(key);
     const write = { ttlMs, lease, keepTtl, fence, ifIndex: entry?.index ?? null };
     try {
       await db.setJson(key, value, { ...write, signal, timeoutMs: msUntil(deadline) });
@@ -51,11 +53,16 @@ export function readAndWrite<T>(
     }
   };
   // An error of `change` ends the update, whatever its code.
-  return keepTrying(terms, attempt, (error) => error === conflict);
+  return keepTrying(terms, attempt, (error) => error !== undefined && error === conflict);
 }
 
 function msUntil(deadline: number): number {
   return Math.max(Math.ceil(deadline - performance.now()), 1);
+}
+
+function tooSlow(key: string): QuorateError {
+  const message = `The new value of '${key}' was not ready within the time limit. Nothing was changed. Raise timeoutMs.`;
+  return new QuorateError('timeout', message, { retryable: true });
 }
 
 function contended(key: string): QuorateError {

@@ -116,7 +116,9 @@ export function changeMembership(
   const next = changed(raft.configuration, request);
   if (next === raft.configuration) {
     const { index } = raft.configuration;
-    return { index, term: raft.log.termAt(index) ?? 0 };
+    // Term 0 says that the entry is committed. The caller's node cannot compare terms if it has the entry from a snapshot.
+    if (raft.configurationCommitted) return { index, term: 0 };
+    if (raft.log.termAt(index) === raft.term) return { index, term: raft.term };
   }
   // Check for a pending change first: an uncommitted configuration may still be undone.
   const refusal = unreadyForChange(raft);

@@ -5,11 +5,11 @@ import type { Driver } from '../driver.js';
 import type { Proposed, Write } from './call.js';
 import type { Calls } from './calls.js';
 
-/** Used as the term of a committed entry that the leader has already compacted, so its real term is unknown. */
-const compacted: Term = 0;
+/** The leader gives this as the term of a configuration that is committed already. Any entry at its index is the right one. */
+const committed: Term = 0;
 
-function compactedAt(index: LogIndex): Proposed<undefined> {
-  return { index, term: compacted, result: undefined };
+function committedAt(index: LogIndex): Proposed<undefined> {
+  return { index, term: committed, result: undefined };
 }
 
 interface Wait<Result> {
@@ -56,14 +56,11 @@ export class PlacedWrites<Result> {
       this.enqueue({ write, index, term });
       return;
     }
-    if (term === compacted) {
-      this.calls.settle(write, compactedAt(index));
-      return;
-    }
     const past =
       this.lastConfiguration?.index === index ? this.lastConfiguration : this.recent.get(index);
-    if (past === undefined) this.calls.lose(write, this.driver.failures.resultGone());
-    else this.settle(write, term, past);
+    if (past !== undefined) this.settle(write, term, past);
+    else if (term === committed) this.calls.settle(write, committedAt(index));
+    else this.calls.lose(write, this.driver.failures.resultGone());
   }
 
   /** @param keep whether the leader may still report the index of a write that is already applied */
@@ -86,7 +83,7 @@ export class PlacedWrites<Result> {
     for (const write of this.joint) this.cover(write);
     this.joint = [];
     for (const { write, index: at, term } of this.takeUpTo(index)) {
-      if (term === compacted) this.calls.settle(write, compactedAt(at));
+      if (term === committed) this.calls.settle(write, committedAt(at));
       else this.cover(write);
     }
   }
@@ -122,7 +119,7 @@ export class PlacedWrites<Result> {
   }
 
   private settle(write: Write<Result>, term: Term, past: Past<Result>): void {
-    const isReplaced = past.term !== term && term !== compacted;
+    const isReplaced = past.term !== term && term !== committed;
     if (isReplaced) this.calls.lose(write, this.driver.failures.leadershipLost());
     else if (past.index === this.lastJoint) this.awaitFinal(write);
     else this.calls.settle(write, past.applied);

@@ -1,6 +1,18 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { memoryLog } from '../../storage/memory-log.js';
+import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
 import type { RaftStatus } from '../status.js';
-import { hasApplied, isVoter, TestCluster, type TestNode, until, word } from '../test/cluster.js';
+import {
+  hasApplied,
+  isVoter,
+  listOf,
+  quickElections,
+  TestCluster,
+  type TestNode,
+  until,
+  word,
+} from '../test/cluster.js';
+import { KeptWords } from '../test/snapshots.js';
 
 let cluster: TestCluster;
 beforeEach(() => {
@@ -50,6 +62,35 @@ describe('adding a member', () => {
       expect(again.index).toBe(index);
     }
     expect(nodes[0].node.status.configuration.index).toBe(index);
+  });
+
+  it('adding or promoting a voter again succeeds at any node after a restart from snapshots', async () => {
+    const initialMembers = listOf('n1', 'n2', 'n3');
+    const volumes = initialMembers.map(({ id }) => ({
+      id,
+      log: memoryLog(),
+      snapshots: memorySnapshots(),
+    }));
+    const openAll = () =>
+      Promise.all(
+        volumes.map(({ id, ...volume }) =>
+          cluster.open(id, {
+            ...volume,
+            initialMembers,
+            stateMachine: new KeptWords(),
+            timing: quickElections,
+          }),
+        ),
+      );
+    const before = await openAll();
+    for (const { node } of before) await node.barrier();
+    for (const { node } of before) await node.snapshot();
+    await Promise.all(before.map(({ node }) => node.close()));
+    for (const { node } of await openAll()) {
+      const { index } = node.status.configuration;
+      expect(await node.membership.add({ id: 'n2', address: 'n2:1' })).toMatchObject({ index });
+      expect(await node.membership.promote('n2')).toMatchObject({ index });
+    }
   });
 
   it('members that are added by simultaneous calls join one after another', async () => {

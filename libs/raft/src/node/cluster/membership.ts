@@ -21,7 +21,7 @@ export interface NewMember {
 /** The log entry of the committed configuration after a change. */
 export interface MembershipChanged {
   readonly index: LogIndex;
-  /** 0 if nothing had to change, and the leader's log no longer contains the entry. */
+  /** 0 if nothing had to change, and this node has the entry only from a snapshot. */
   readonly term: Term;
 }
 

@@ -66,6 +66,14 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     .option(...address)
     .addHelpText('after', offlineHelp);
   recover.action(() => run('node', ['recover', ...json(), ...optionsOf(recover)]));
+  const forget = program
+    .command('forget-cluster <id>')
+    .description('let a node serve again after a second cluster is gone for good')
+    .option(...config)
+    .addHelpText('after', offlineHelp);
+  forget.action((id: string) =>
+    run('node', ['forget-cluster', ...json(), ...optionsOf(forget), '--', id]),
+  );
 }
 
 const offlineHelp = `

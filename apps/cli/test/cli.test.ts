@@ -151,6 +151,7 @@ it.each([
   ['node --help', 'node --help'],
   ['restore a --address n1:9000', 'node restore --address=n1:9000 -- a'],
   ['recover --json', 'node recover --json'],
+  ['forget-cluster c1 --json', 'node forget-cluster --json -- c1'],
 ])('`quorate %s` runs the program `%s`', async (args, program) => {
   const { runs } = await quorate(args.split(' ').filter(Boolean));
   expect(runs).toEqual([program.split(' ')]);

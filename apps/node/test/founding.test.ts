@@ -1,5 +1,4 @@
 import { cp, rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type ClusterNode, quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
@@ -101,15 +100,19 @@ describe('a node with RAFT_BOOTSTRAP that has founded a second cluster', () => {
     expect(await (await founder.fetch('/kv/a')).text()).toBe('first');
   });
 
-  it('serves again without the first cluster only after its notes.json was deleted', async () => {
+  it('serves again without the first cluster only after the command that it names', async () => {
     await using cluster = await Cluster.start(HostedNode, 3);
     const { founder, advice } = await foundedTwice(cluster);
-    expect(advice).toContain('stop n1, delete notes.json in its volume, and start it');
+    const command = /stop n1, run `quorate (.+?)`/.exec(advice)![1]!.split(' ');
+    const run = (...args: string[]) => runToEnd(args, founder.environment());
     for (const node of cluster.nodes) await node.stop();
     await founder.start({ RAFT_BOOTSTRAP: 'true' });
     await failure(founder.fetch('/health/ready'), 503);
     await founder.stop();
-    await rm(join(founder.volumeDir, 'notes.json'));
+    const mistaken = await run('forget-cluster', 'another');
+    expect(mistaken.code).not.toBe(0);
+    expect(mistaken.output).toContain(`Nothing was changed. Clusters that claim it: ${command[1]}`);
+    expect(await run(...command)).toMatchObject({ code: 0 });
     await founder.start({ RAFT_BOOTSTRAP: 'true' });
     expect(await (await founder.fetch('/kv/a')).text()).toBe('second');
   });

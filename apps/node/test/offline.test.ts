@@ -112,6 +112,8 @@ describe('the command line', () => {
     ['restore', 'a', '--adress', 'n1:9000'],
     ['recover', 'n1'],
     ['recover', '--reason'],
+    ['forget-cluster'],
+    ['forget-cluster', 'a', 'b'],
   ])('is refused if the arguments are invalid: %s %s %s', (...args) => {
     expect(offlineCommand(args)).toBeNull();
   });

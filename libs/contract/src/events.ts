@@ -55,6 +55,7 @@ export const eventFields = {
   'founding-waits': { why: text, message: text },
   'founded-twice': { clusterId: id, message: text.optional() },
   'second-cluster-gone': {},
+  'stranger-refused': { peer, clusterId: id, message: text },
   'rolled-back': { peer, term, index, lastIndex: index },
   'rollback-repaired': { index },
   'peer-rolled-back': { peer },

@@ -44,6 +44,7 @@ function lineOf(
     case 'disk-stalled':
       return ['warn', `the disk has not answered for ${Math.round(event.ms)} ms`];
     case 'founded-twice':
+    case 'stranger-refused':
       return ['error', event.message];
     case 'founding-failed':
     case 'adoption-failed':

@@ -8,6 +8,7 @@ export {
   fileSnapshots,
   type FileSnapshotsOptions,
 } from './storage/disk-stores.js';
+export { forgetCluster, type ForgetOptions } from './storage/recovery/forget-cluster.js';
 export {
   planRecovery,
   type RecoverOptions,

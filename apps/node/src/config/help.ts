@@ -24,7 +24,8 @@ export function help(): string {
     '  restore FILE            create a new cluster from a backup',
     '  recover [--reason ...]  print what this node has after the majority is lost; with a reason, turn it',
     '                          into a new cluster of one node',
-    'Both keep the address that the cluster has recorded for this node. --address HOST:PORT sets another one.',
+    '  forget-cluster ID       serve again after the second cluster with this id is gone for good',
+    'The first two keep the address that the cluster has recorded for this node. --address HOST:PORT sets another one.',
     'With --json they print one line of JSON.',
     '',
   ].join('\n');

@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { Config, Log } from '@quorate/embed/internals';
 import { meantPath } from '@quorate/http';
+import { forget } from './forget.js';
 import { recover } from './recover.js';
 import type { Report } from './report.js';
 import { restore } from './restore.js';
@@ -17,6 +18,7 @@ export function offlineCommand([name, ...args]: readonly string[]): OfflineComma
   try {
     if (name === 'restore') return restoreCommand(args);
     if (name === 'recover') return recoverCommand(args);
+    if (name === 'forget-cluster') return forgetCommand(args);
   } catch {
     // An unknown option, or an option without its value.
   }
@@ -43,6 +45,18 @@ function recoverCommand(args: string[]): OfflineCommand {
     const report = await recover(config, reason ?? null, address);
     if (reason !== undefined) logChange(log, `recover, because ${reason}`);
     return print(report, json);
+  };
+}
+
+function forgetCommand(args: string[]): OfflineCommand | null {
+  const options = { json: common.json };
+  const { positionals, values } = parseArgs({ args, options, allowPositionals: true });
+  const [clusterId, ...rest] = positionals;
+  if (clusterId === undefined || rest.length > 0) return null;
+  return async (config, log) => {
+    const report = await forget(config, clusterId);
+    logChange(log, `forget-cluster ${clusterId}`);
+    return print(report, values.json);
   };
 }
 

@@ -29,6 +29,7 @@ export function describe(event: DescribedEvent): Description {
     case 'founding-waits':
       return event.why === 'first-founds' ? info(event.message) : warn(event.message);
     case 'founded-twice':
+    case 'stranger-refused':
       return error(event.message);
     case 'second-cluster-gone':
       return info('serving again: all known members of the second cluster have left it');

@@ -63,6 +63,16 @@ export type RunnerEvent =
   | { readonly type: 'founded-twice'; readonly clusterId: string; readonly message: string }
   /** All known members of the second cluster have left it. This node serves again. */
   | { readonly type: 'second-cluster-gone' }
+  /**
+   * `peer` belongs to the cluster `clusterId`, which claims this node but has no leader. This node keeps serving. Reported
+   * once a minute. The message says what to do.
+   */
+  | {
+      readonly type: 'stranger-refused';
+      readonly peer: string;
+      readonly clusterId: string;
+      readonly message: string;
+    }
   /** This node adds a member again that has returned with a new, empty volume. */
   | { readonly type: 'taking-back'; readonly peer: string }
   /** A member with a new volume could not be added again. It repeats its request every second. */

@@ -67,20 +67,63 @@ it('emptied listed members found no cluster after other members have reached the
   });
 });
 
-it('a cluster of emptied listed members stops serving when members of the old one reach it', async () => {
-  await using cluster = new TestCluster(failoverElections);
-  const survivors = await withoutListed(cluster);
-  for (const each of survivors) cluster.isolate(each);
-  const emptied = await Promise.all(
-    three.map(({ id }) => cluster.open(id, { initialMembers: three })),
+/** The listed members are set up anew. The other members of their old cluster cannot reach them yet. */
+async function setUpAnew(cluster: TestCluster, oldSize: number) {
+  const old = await cluster.form(oldSize);
+  for (const { node } of old.slice(0, 2).reverse()) await node.close();
+  const leftovers = old.slice(2);
+  for (const { id } of leftovers) {
+    for (const listed of ['n1', 'n2']) cluster.network.cut(`${id}:1`, `${listed}:1`);
+  }
+  const initialMembers = listOf('n1', 'n2');
+  const fresh = await Promise.all(
+    initialMembers.map(({ id }) => cluster.open(id, { initialMembers })),
   );
-  for (const each of emptied) await untilReady(each);
+  for (const each of fresh) await untilReady(each);
+  return { fresh, leftovers };
+}
+
+it('a cluster of several voters reports a member of an old cluster without a leader, and keeps serving', async () => {
+  await using cluster = new TestCluster(failoverElections);
+  const { fresh, leftovers } = await setUpAnew(cluster, 3);
+  const [{ node, log }] = leftovers as [TestNode];
+  await node.close();
+  await cluster.open('n3', { log });
   cluster.network.heal();
-  for (const each of emptied) {
+  for (const each of fresh) {
+    expect(await untilEvent(each, 'stranger-refused')).toMatchObject({
+      peer: 'n3',
+      clusterId: node.status.clusterId,
+    });
+    await each.node.propose(word('a'));
+    await each.node.read(() => 0, { consistency: 'local' });
+    expect(eventsOf(each, 'founded-twice')).toEqual([]);
+  }
+});
+
+it('a cluster of several voters stops serving when an old cluster that has a leader reaches it', async () => {
+  await using cluster = new TestCluster(failoverElections);
+  const { fresh, leftovers } = await setUpAnew(cluster, 5);
+  await cluster.leaderOf(...leftovers);
+  cluster.network.heal();
+  for (const each of fresh) {
     await untilEvent(each, 'founded-twice');
     await expect(each.node.propose(word('a'))).rejects.toMatchObject({ outcome: 'not-applied' });
   }
-  expect(survivors.flatMap((each) => eventsOf(each, 'founded-twice'))).toEqual([]);
+  expect(leftovers.flatMap((each) => eventsOf(each, 'founded-twice'))).toEqual([]);
+});
+
+it('an emptied founder stops serving even if the old cluster has no leader', async () => {
+  await using cluster = new TestCluster(failoverElections);
+  const [first, second] = await cluster.form(2);
+  for (const { node } of [second!, first]) await node.close();
+  const founder = await cluster.open('n1');
+  await founder.node.bootstrap();
+  await cluster.open('n2', { log: second!.log });
+  await untilEvent(founder, 'founded-twice');
+  expect(founder.node.unreadiness).toContain(
+    `quorate forget-cluster ${second!.node.status.clusterId}`,
+  );
 });
 
 it('a node that is alone in its cluster stops serving if a listed member belongs to another one', async () => {

@@ -1,3 +1,4 @@
+import { everyMember, isVoter } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import type { RaftCore } from '../../core/raft-core.js';
 import type { Claimant } from '../../storage/log-store.js';
@@ -7,6 +8,8 @@ import type { ClusterIdentity } from '../cluster/cluster-identity.js';
 import type { Notes } from '../cluster/notes.js';
 import type { Driver } from '../driver.js';
 import type { Clock } from '../options.js';
+import type { RepeatFilter } from '../watching/repeat-filter.js';
+import { howToForget } from './obstacle.js';
 import type { Reply } from './rule.js';
 
 /** Time between two rounds of probes, in milliseconds. */
@@ -20,6 +23,7 @@ export interface ClaimsParts {
   readonly core: Pick<RaftCore, 'configuration' | 'isBlank'>;
   readonly driver: Pick<Driver<unknown>, 'step' | 'tell'>;
   readonly notes: Notes;
+  readonly reasons: Pick<RepeatFilter, 'isNew'>;
   readonly clock: Pick<Clock, 'setTimer'>;
   /** Asks which node answers at an address. Calls `done` once, after this call has returned. */
   probe(address: string, done: (reply: Reply) => void): void;
@@ -29,6 +33,9 @@ export interface ClaimsParts {
  * Keeps two clusters from serving under the same names. A node neither serves nor founds a cluster while it knows a
  * claimant: a member of another cluster that has dialled it as one of its own. A node that is alone in its cluster also
  * asks the other members in its list. Claimants are stored, and are forgotten when they have left their cluster.
+ *
+ * A member of a cluster without a leader may be a leftover machine. It is a claimant only for a blank node, and for a
+ * founder that is the only voter. All others refuse and report it.
  */
 export class Claims {
   private wasBlank: boolean;
@@ -55,7 +62,7 @@ export class Claims {
     return (
       `${id} does not serve, because there is a second cluster, ${otherCluster}, with ${others}. Decide whose data to keep. ` +
       `${howToMove(id, otherCluster)}. To keep the cluster of ${id}, stop ${others}, and start each with an empty volume. ` +
-      `If the second cluster is gone for good, stop ${id}, delete notes.json in its volume, and start it.`
+      `If the second cluster is gone for good, ${howToForget(id, otherCluster)}.`
     );
   }
 
@@ -85,21 +92,43 @@ export class Claims {
     if (to?.nodeId !== identity.id) return;
     const isClaim = core.isBlank ? to.incarnation !== identity.incarnation : this.isRival(from);
     if (isClaim) this.add(from);
+    else if (!core.isBlank && !this.isRetired && this.isStranger(from)) this.report(from);
   }
 
   private get claimants(): readonly Claimant[] {
     return this.parts.notes.current.claimants;
   }
 
+  private isStranger({ clusterId, founding }: LocalIdentity): boolean {
+    return clusterId !== this.parts.identity.clusterId && founding === undefined;
+  }
+
+  /** A cluster with a leader takes writes, so this node must not. Without one, only a cluster founded by mistake stops. */
+  private isRival(node: LocalIdentity): boolean {
+    return this.isStranger(node) && (node.hasLeader === true || this.mayBeEmptiedFounder);
+  }
+
   /**
-   * A restored or recovered cluster replaces an old one on purpose. A leftover member of the old one must not stop it,
-   * unless the old cluster works again.
+   * A single node founds a cluster at any start with an empty volume. Several voters were set up on purpose, and so was a
+   * restored or recovered cluster. A node that joins sees earlier configurations in its log, but is not their only voter.
    */
-  private isRival({ clusterId, founding, hasLeader = false }: LocalIdentity): boolean {
+  private get mayBeEmptiedFounder(): boolean {
     const { identity, core } = this.parts;
-    if (clusterId === identity.clusterId || founding !== undefined) return false;
-    const { restored, recovery } = core.configuration;
-    return hasLeader || (restored === undefined && recovery === undefined);
+    const { configuration } = core;
+    if (configuration.restored !== undefined || configuration.recovery !== undefined) return false;
+    return everyMember(configuration)
+      .filter(({ id }) => isVoter(configuration, id))
+      .every(({ incarnation }) => incarnation === identity.incarnation);
+  }
+
+  private report({ nodeId: peer, clusterId, address }: LocalIdentity): void {
+    if (clusterId === null) return;
+    const { identity, driver, reasons } = this.parts;
+    const message =
+      `${peer} at ${address ?? 'an unknown address'} belongs to another cluster, ${clusterId}, which also has a member ${identity.id}. ` +
+      `That cluster has no leader, so ${identity.id} refuses ${peer} and keeps serving. It stops if that cluster elects one. ` +
+      `Stop that ${peer}. Keep its volume if you need its data: this cluster may not have it.`;
+    if (reasons.isNew(message)) driver.tell({ type: 'stranger-refused', peer, clusterId, message });
   }
 
   private add({ nodeId, clusterId, address }: LocalIdentity): void {

@@ -19,6 +19,7 @@ import type { BootstrapOptions, Clock } from '../options.js';
 import { RepeatFilter } from '../watching/repeat-filter.js';
 import { Claims, type ClaimsParts } from './claims.js';
 import { Founder, type Founding } from './founder.js';
+import { howToForget } from './obstacle.js';
 import { Readmission } from './readmission.js';
 import type { Reply } from './rule.js';
 
@@ -54,7 +55,11 @@ export class Formation {
   constructor(private readonly parts: FormationParts) {
     const { id, clock, core, identity, peers, event, waitMs } = parts;
     this.reasons = new RepeatFilter(() => clock.now());
-    this.claims = new Claims({ ...parts, probe: (address, done) => this.probe(address, done) });
+    this.claims = new Claims({
+      ...parts,
+      reasons: this.reasons,
+      probe: (address, done) => this.probe(address, done),
+    });
     this.founder = new Founder(id, foundingList(parts), {
       waitMs,
       now: () => clock.now(),
@@ -222,7 +227,7 @@ function foundedFromList(id: NodeId, awaited: string | null): string {
 }
 
 function knownElsewhere(id: NodeId, clusterId: string): string {
-  return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not found a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members, then start ${id} with an empty volume.`;
+  return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not found a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members. Then ${howToForget(id, clusterId)}.`;
 }
 
 function notStored(id: NodeId, cause: unknown): RaftError {

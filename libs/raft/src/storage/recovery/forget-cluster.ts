@@ -1,0 +1,49 @@
+import { resolve } from 'node:path';
+import type { NodeId } from '../../core/entry.js';
+import { StorageError } from '../../errors.js';
+import { diskFiles } from '../files/disk-files.js';
+import { attempt } from '../storage-fault.js';
+import { checkOwner, readIdentity } from '../volume/identity.js';
+import { lockVolume } from '../volume/lock.js';
+import { noNotes, readNotes, writeNotes } from '../volume/notes.js';
+
+/** A node that must not be running, and the cluster that claims it. */
+export interface ForgetOptions {
+  /** The volume's directory, as it was given to `fileLog`. */
+  readonly dir: string;
+  readonly id: NodeId;
+  /** The id of the other cluster, from the node's message. */
+  readonly clusterId: string;
+}
+
+/**
+ * Removes the claim of another cluster, because of which a node neither serves nor founds a cluster. Use it when that
+ * cluster is gone for good. If it still runs, it claims the node again. The node's data stays as it is.
+ * @returns the ids of the clusters that still claim the node
+ * @throws StorageError `in-use` while the node runs, `foreign` for another node's volume, `corrupt`, `full`, or
+ *   `failed`, also if that cluster does not claim the node
+ */
+export async function forgetCluster(options: ForgetOptions): Promise<readonly string[]> {
+  const { id, clusterId } = options;
+  const dir = resolve(options.dir);
+  const identity = await readIdentity(diskFiles, dir);
+  if (identity === null) throw new StorageError('failed', `${dir} contains no volume`);
+  checkOwner(identity, id, `volume ${dir}`);
+  const lock = await attempt(`cannot lock volume ${dir}`, lockVolume(diskFiles, dir));
+  try {
+    const notes = (await readNotes(diskFiles, dir)) ?? noNotes;
+    const claimants = notes.claimants.filter((claimant) => claimant.clusterId !== clusterId);
+    const others = [...new Set(claimants.map((claimant) => claimant.clusterId))];
+    if (claimants.length === notes.claimants.length) {
+      throw new StorageError(
+        'failed',
+        `the cluster ${clusterId} does not claim ${id}. Nothing was changed. Clusters that claim it: ${others.join(', ') || 'none'}.`,
+      );
+    }
+    await writeNotes(diskFiles, dir, { ...notes, claimants });
+    return others;
+  } finally {
+    // A lock that remains is replaced when this process has ended.
+    await lock.release().catch(() => undefined);
+  }
+}

@@ -109,7 +109,7 @@ export type {
 } from './node/state-machine.js';
 export type { PeerConnection, RaftStatus } from './node/status.js';
 export type { Features, FeaturesStatus } from './node/features/features.js';
-export { Deadlines } from './node/time/deadlines.js';
+export { Deadlines, type Urgency } from './node/time/deadlines.js';
 export type { LaterEvents } from './node/watching/event-ring.js';
 export { type HistogramData, quantile } from './node/watching/histogram.js';
 export type { LoggedEntry, LogRun, LogView } from './node/log-view.js';

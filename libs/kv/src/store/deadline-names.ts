@@ -3,6 +3,8 @@
 export const keyDeadline = (key: string): string => `k${key}`;
 export const leaseDeadline = (lease: number): string => `l${lease}`;
 
+export const isLeaseDeadline = (name: string): boolean => name.startsWith('l');
+
 export function ownerOfDeadline(name: string): { key: string } | { lease: number } {
-  return name.startsWith('k') ? { key: name.slice(1) } : { lease: Number(name.slice(1)) };
+  return isLeaseDeadline(name) ? { lease: Number(name.slice(1)) } : { key: name.slice(1) };
 }

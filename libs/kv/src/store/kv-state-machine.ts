@@ -9,11 +9,11 @@ import {
 } from '@quorate/raft';
 import { applyCommand } from './apply-command.js';
 import type { Change, Holder, StoreWatcher } from './changes.js';
-import { ownerOfDeadline } from './deadline-names.js';
+import { isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
 import { coordination, decodeCommand, keyUpdates } from './kv-command.js';
 import type { KvResult } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
-import { evictionsFeature } from './leases.js';
+import { evictionsFeature, leasesFirstFeature } from './leases.js';
 import { LockWaits } from './lock-waits.js';
 import { limitOf, Quota, quotaFeature, reserveFeature } from './quota.js';
 import { Store } from './store.js';
@@ -26,8 +26,18 @@ const MAX_EXPIRY_CHANGES = 1000;
 /** The replicated key-value store. Nodes that have applied the same entries have the same state. */
 export class KvStateMachine implements StateMachine<KvResult> {
   readonly raftExtensions = this;
-  readonly features = [coordination, quotaFeature, reserveFeature, evictionsFeature, keyUpdates];
-  readonly deadlines = new Deadlines();
+  readonly features = [
+    coordination,
+    quotaFeature,
+    reserveFeature,
+    evictionsFeature,
+    keyUpdates,
+    leasesFirstFeature,
+  ];
+  readonly deadlines = new Deadlines({
+    isUrgent: isLeaseDeadline,
+    isOn: () => this.#enabledFeatures.includes(leasesFirstFeature),
+  });
   /** A copy would encode every value that a transaction has read, on every node. */
   readonly hasImmutableResults = true;
   readonly lockWaits = new LockWaits();

@@ -72,3 +72,24 @@ it('a restored cluster ends all leases without granting a lock, and keeps keys w
   ]);
   expect([store.keys, store.machine.deadlines.size]).toEqual([['own'], 1]);
 });
+
+it.each([
+  ['before keys that expired earlier, with the feature', ['leases-first'], null],
+  [
+    'after keys that expired earlier, as in older versions, without the feature',
+    [],
+    { token: 1503 },
+  ],
+])('a lease ends %s, also on a node that has loaded a snapshot', (_, features, holder) => {
+  const store = new TimedStore();
+  store.limitTo(1e9, features);
+  for (let i = 0; i < 1500; i++) store.set(`${i}`, { ttlMs: 100 });
+  store.acquire(store.lease(1000));
+  store.tick(0);
+  for (const each of [store.restored(), store]) {
+    each.tick(2000);
+    expect({ holder: each.machine.holderOf('job') }).toMatchObject({ holder });
+    each.tick(0);
+    expect([each.machine.holderOf('job'), each.keys]).toEqual([null, []]);
+  }
+});

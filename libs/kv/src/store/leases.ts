@@ -8,6 +8,8 @@ import type { LeaseRecord } from './lease-records.js';
 
 /** The feature with which a lease records that an operator has taken one of its locks. */
 export const evictionsFeature = 'evictions';
+/** The feature with which leases end before keys whose TTL has passed, so that no lock waits for those. */
+export const leasesFirstFeature = 'leases-first';
 
 export interface Lease {
   readonly id: number;

@@ -74,8 +74,8 @@ export interface RaftExtensions<Result = unknown> {
   readonly deadlines?: Deadlines;
 
   /**
-   * These deadlines have passed: at most 1,000, the earliest first. Each one is deleted as its name is read. Those that are
-   * not read during this call follow with the next entry.
+   * These deadlines have passed: at most 1,000, the earliest first, unless they have an `Urgency`. Each one is deleted as its
+   * name is read. Those that are not read during this call follow with the next entry.
    *
    * Like `StateMachine.apply`, this method and the next two are called at the same entry on every node, and may change the state. If
    * they throw, the node stops.

@@ -2,12 +2,13 @@ import { type Entries, type Entry, entrySize, type LogIndex } from '../../core/e
 import { EntryList } from '../../core/entry-list.js';
 import type { Scheduler } from '../clock.js';
 import type { Driver } from '../driver.js';
+import { isTimeEntry } from '../sessions/session-entry.js';
 
 /** Time to apply entries without a break, so that a long backlog does not delay heartbeats and votes. */
 const sliceMs = 5;
 /** Entries to apply between two checks of the time. */
 const entriesBetweenChecks = 32;
-/** A larger entry may hold many operations, so the time is checked after it. */
+/** A larger entry may hold many operations, and a time entry may end many deadlines. The time is checked after those. */
 const smallEntryBytes = 1024;
 
 /** Passes committed entries to the state machine, in order and in short slices. */
@@ -71,7 +72,8 @@ export class Applier {
       driver.apply(entry);
       if (this.stopped) return;
       this.applied = entry.index;
-      if (++sinceCheck < entriesBetweenChecks && entry.data.length <= smallEntryBytes) continue;
+      const isQuick = entry.data.length <= smallEntryBytes && !isTimeEntry(entry);
+      if (++sinceCheck < entriesBetweenChecks && isQuick) continue;
       sinceCheck = 0;
       if (clock.now() < end) continue;
       this.pause();

@@ -114,12 +114,13 @@ export class Replica<Result> {
   }
 
   private restoration(state: Restoration): Restoration {
-    const image = new ImageReader<Result>(this.results);
+    const deadlines = this.deadlines.restore();
+    const image = new ImageReader<Result>(this.results, (deadline) => deadlines.add(deadline));
     return {
       write: (chunk) => (image.wantsMore ? image : state).write(chunk),
       finish: () => {
         const sessions = image.finish();
-        this.deadlines.replaceBy(sessions.clusterTime, sessions.deadlines);
+        deadlines.finish(sessions.clusterTime);
         state.finish();
         this.sessions.replaceBy(sessions);
       },

@@ -2,7 +2,8 @@ import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
 import { StorageError } from '../../errors.js';
 import type { Proposed } from '../calls/call.js';
-import type { Deadline } from '../time/deadline-heap.js';
+import type { Deadline } from '../time/deadline-records.js';
+import type { SavedDeadlines } from '../time/deadline-table.js';
 import type { Claim } from './claims.js';
 import { CommandFailure } from './command-failure.js';
 import type { Job } from './jobs.js';
@@ -19,7 +20,7 @@ export interface SessionImage<Result> {
   readonly claims?: readonly Claim[];
   readonly jobs?: readonly Job[];
   /** Those of the state machine. */
-  readonly deadlines?: readonly Deadline[];
+  readonly deadlines?: SavedDeadlines;
 }
 
 /** Each version adds to the previous one. The oldest that can hold an image is written, so that older members can read it. */
@@ -145,10 +146,13 @@ export class ImageReader<Result> {
   private readonly keys: KeyedResult<Result | CommandFailure>[] = [];
   private readonly claims: Claim[] = [];
   private readonly jobs: Job[] = [];
-  private readonly deadlines: Deadline[] = [];
   private more = true;
 
-  constructor(private readonly results: ResultCodec<Result>) {
+  /** @param onDeadline receives each deadline as it is read, because there may be millions */
+  constructor(
+    private readonly results: ResultCodec<Result>,
+    private readonly onDeadline?: (deadline: Deadline) => void,
+  ) {
     this.codec = codecOf(versions.plain, results);
   }
 
@@ -170,12 +174,12 @@ export class ImageReader<Result> {
   }
 
   /** @throws StorageError `corrupt` when chunks are missing */
-  finish(): Required<SessionImage<Result | CommandFailure>> {
-    const { clusterTime, sessions, keys, claims, jobs, deadlines } = this;
+  finish(): SessionImage<Result | CommandFailure> {
+    const { clusterTime, sessions, keys, claims, jobs } = this;
     if (this.more || clusterTime === null) {
       throw new StorageError('corrupt', 'sessions in a snapshot: cut short');
     }
-    return { clusterTime, sessions, keys, claims, jobs, deadlines };
+    return { clusterTime, sessions, keys, claims, jobs };
   }
 
   private take(item: Reader): void {
@@ -216,7 +220,7 @@ export class ImageReader<Result> {
       case kinds.deadline: {
         const [afterMs, at] = [item.u48(), item.u48()];
         const name = item.rest().toString('utf16le');
-        this.deadlines.push({ name, afterMs, at: at === 0 ? Infinity : at });
+        this.onDeadline?.({ name, afterMs, at: at === 0 ? Infinity : at });
         return;
       }
       default:

@@ -25,7 +25,8 @@ async function start() {
     await clock.meanwhile(node.propose(word(text), { key }));
     return sentAt;
   };
-  const expectEnd = (name: string, earliest: number, lateMs = 300, { ends } = n2) => {
+  /** By default it looks at a follower, which learns later than the leader that an entry is committed. */
+  const expectEnd = (name: string, earliest: number, lateMs = 55, { ends } = n2) => {
     expect(ends.get(name)?.at).toBeGreaterThanOrEqual(earliest);
     expect(ends.get(name)?.at).toBeLessThanOrEqual(earliest + lateMs);
   };
@@ -41,6 +42,25 @@ it('ends a deadline on an idle cluster at the same entry on all nodes, and write
   await clock.pass(70_000);
   expectEnd('a', sentAt + 2000);
   for (const { node, ends } of nodes) expect(ends.get('a')?.index).toBe(node.status.lastIndex);
+});
+
+it('ends each of many deadlines that are set at odd moments within 30 ms, and none early', async () => {
+  const { clock, n1, send, expectEnd } = await start();
+  const ends: number[] = [];
+  for (let i = 0; i < 40; i++) {
+    ends.push((await send(`a${i} ${200 + 7 * i}`)) + 200 + 7 * i);
+    await clock.pass(i % 13);
+  }
+  await clock.pass(1000);
+  for (const [i, earliest] of ends.entries()) expectEnd(`a${i}`, earliest, 30, n1);
+});
+
+it('writes two entries a second while it waits for a deadline, and one each to start and end it', async () => {
+  const { clock, n1, send } = await start();
+  await send('a 5200');
+  const { lastIndex } = n1.node.status;
+  await clock.pass(10_000);
+  expect(n1.node.status.lastIndex - lastIndex).toBeLessThanOrEqual(12);
 });
 
 it('does not end a deadline early that was set just before a long step of the clock', async () => {

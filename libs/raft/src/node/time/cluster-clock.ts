@@ -2,15 +2,22 @@ import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
 import type { Driver, DriverParts } from '../driver.js';
 import { encodeSessionEntry, isTimeEntry } from '../sessions/session-entry.js';
+import { ExpiryPace } from './expiry-pace.js';
 
-/** Deadlines that are this close together share one time entry. */
-const minIntervalMs = 100;
+/** Deadlines that are this close together share one time entry. A deadline can wait this long to start, and again to end. */
+const minIntervalMs = 10;
 /** A restart loses the time since the last time entry. While there are deadlines, this limits the loss. */
 const deadlineIntervalMs = 500;
 /** Sessions and idempotency keys need less precision: a tenth of the shortest TTL, within these bounds. */
 const sessionIntervalMs = { min: 1000, max: 60_000 };
 /** A longer time without a step of the core, beyond the heartbeat interval, is an outage and does not count. */
 const maxPauseMs = 1000;
+
+interface TimeRequest {
+  readonly id: number;
+  readonly elapsedMs: number;
+  readonly entries: number;
+}
 
 /**
  * Advances cluster time (thesis §6.3). While something can expire, the leader appends entries with the time that has
@@ -26,7 +33,8 @@ export class ClusterClock {
   private isMeasuring = false;
   /** The last time entry that this node has appended, until it is applied. */
   private own: { readonly index: LogIndex; readonly term: Term } | null = null;
-  private request: { readonly id: number; readonly elapsedMs: number } | null = null;
+  private request: TimeRequest | null = null;
+  private readonly pace = new ExpiryPace();
   private appliedTerm: Term = 0;
   private timerAt = Infinity;
   private cancelTimer: (() => void) | undefined;
@@ -56,15 +64,15 @@ export class ClusterClock {
   /** The core answers in the same step. If it refuses the entry, the next one includes its time. */
   answer(answer: Answer): void {
     if (answer.id !== this.request?.id || answer.type !== 'appended') return;
-    this.own = answer;
+    this.own = { index: answer.index + this.request.entries - 1, term: answer.term };
     this.elapsedMs -= this.request.elapsedMs;
   }
 
   applied(entry: Entry): void {
     this.appliedTerm = entry.term;
-    if (!isTimeEntry(entry)) return;
-    if (entry.index === this.own?.index && entry.term === this.own.term) this.own = null;
-    else this.restart();
+    if (!isTimeEntry(entry)) this.pace.applied(entry);
+    else if (entry.term !== this.own?.term) this.restart();
+    else if (entry.index === this.own.index) this.own = null;
   }
 
   /** Discards the measured time, because the state may now include it. */
@@ -122,15 +130,15 @@ export class ClusterClock {
    */
   private append(): void {
     const elapsedMs = Math.floor(this.elapsedMs);
-    const data = encodeSessionEntry({ type: 'time', elapsedMs });
+    const entries = this.pace.nextRound(this.parts.replica.deadlines.nextInMs === 0);
+    // Further entries add no time. They only end deadlines that the first has left over.
+    const commands = Array.from({ length: entries }, (_, i) => ({
+      type: 'session' as const,
+      data: encodeSessionEntry({ type: 'time', elapsedMs: i === 0 ? elapsedMs : 0 }),
+    }));
     const id = this.driver.calls.newId();
-    this.request = { id, elapsedMs };
-    this.driver.step({
-      type: 'propose',
-      id,
-      commands: [{ type: 'session', data }],
-      forward: false,
-    });
+    this.request = { id, elapsedMs, entries };
+    this.driver.step({ type: 'propose', id, commands, forward: false });
   }
 }
 

@@ -1,55 +1,75 @@
-/** Immutable, because a snapshot in progress may share it. */
-export interface Deadline {
-  readonly name: string;
-  readonly afterMs: number;
-  /** The cluster time from which it has passed. Infinity until the next time entry starts it. */
-  readonly at: number;
-}
+import { type Address, type DeadlineRecords, field } from './deadline-records.js';
 
-/** A binary heap of deadlines, the earliest first. */
+/** A binary heap of deadlines, the earliest first. Any of them can be removed in logarithmic time. */
 export class DeadlineHeap {
-  private readonly items: Deadline[] = [];
+  /** An array of numbers is one object for the garbage collector. */
+  readonly addresses: Address[] = [];
 
-  get size(): number {
-    return this.items.length;
+  constructor(private readonly records: DeadlineRecords) {}
+
+  get first(): Address | undefined {
+    return this.addresses[0];
   }
 
-  get first(): Deadline | undefined {
-    return this.items[0];
+  add(address: Address): void {
+    this.put(address, this.risen(address, this.addresses.length));
   }
 
-  add(deadline: Deadline): void {
-    const { items } = this;
-    let position = items.length;
-    while (position > 0) {
-      const above = (position - 1) >> 1;
-      const parent = items[above];
-      if (parent === undefined || !isBefore(deadline, parent)) break;
-      items[position] = parent;
-      position = above;
+  remove(address: Address): void {
+    const last = this.addresses.pop();
+    if (last === undefined || last === address) return;
+    // The last one usually belongs near the bottom. Searching from there halves the comparisons.
+    const gap = this.sunk(this.records.get(address, field.position));
+    this.put(last, this.risen(last, gap));
+  }
+
+  /** A record of this heap was copied to this address. */
+  moved(to: Address): void {
+    this.put(to, this.records.get(to, field.position));
+  }
+
+  /** Moves later parents down into the gap. Returns where the gap is then. */
+  private risen(address: Address, gap: number): number {
+    while (gap > 0) {
+      const above = (gap - 1) >> 1;
+      const parent = this.addresses[above];
+      if (parent === undefined || !isBefore(this.records, address, parent)) break;
+      this.put(parent, gap);
+      gap = above;
     }
-    items[position] = deadline;
+    return gap;
   }
 
-  removeFirst(): void {
-    const { items } = this;
-    const last = items.pop();
-    if (last === undefined || items.length === 0) return;
-    let position = 0;
+  /** Moves the earlier child up into the gap, until the gap has no children. Returns where it is then. */
+  private sunk(gap: number): number {
+    const { addresses, records } = this;
     for (;;) {
-      const left = 2 * position + 1;
-      const below = isBefore(items[left + 1], items[left] ?? last) ? left + 1 : left;
-      const child = items[below];
-      if (child === undefined || !isBefore(child, last)) break;
-      items[position] = child;
-      position = below;
+      const left = 2 * gap + 1;
+      const below = isBefore(records, addresses[left + 1], addresses[left]) ? left + 1 : left;
+      const child = addresses[below];
+      if (child === undefined) return gap;
+      this.put(child, gap);
+      gap = below;
     }
-    items[position] = last;
+  }
+
+  private put(address: Address, position: number): void {
+    this.addresses[position] = address;
+    this.records.set(address, field.position, position);
   }
 }
 
-/** Names decide between equal times, so that a node that has restored a snapshot has the same order as the others. */
-function isBefore(one: Deadline | undefined, other: Deadline): boolean {
-  if (one === undefined) return false;
-  return one.at === other.at ? one.name < other.name : one.at < other.at;
+/**
+ * Names decide between equal times, so that a node that has restored a snapshot has the same order as the others. Unstarted
+ * deadlines need no order. A missing one comes last.
+ */
+export function isBefore(
+  records: DeadlineRecords,
+  one: Address | undefined,
+  other: Address | undefined,
+): boolean {
+  if (one === undefined || other === undefined) return one !== undefined;
+  const at = records.get(one, field.at);
+  const otherAt = records.get(other, field.at);
+  return at === otherAt && at !== Infinity ? records.hasLowerName(one, other) : at < otherAt;
 }

@@ -1,9 +1,21 @@
-import { type Deadline, DeadlineHeap } from './deadline-heap.js';
+import type { Deadline } from './deadline-records.js';
+import { DeadlineTable, type SavedDeadlines } from './deadline-table.js';
 
 /** More than a thousand years. The sum with the cluster time still fits into a snapshot. */
 const maxAfterMs = 2 ** 45;
 /** One entry ends only this many deadlines, so that heartbeats and other commands are not delayed. */
 const maxPerEntry = 1000;
+
+/** Lets some deadlines end before all others that have passed, so that they never wait behind a backlog. */
+export interface Urgency {
+  /** Must depend only on the name. */
+  isUrgent(name: string): boolean;
+  /**
+   * Whether urgent deadlines end first. That changes what an entry does. So a state machine that was released without it
+   * returns whether the applied configuration has a feature. Default: true.
+   */
+  isOn?(): boolean;
+}
 
 /**
  * The named deadlines of a state machine: see `RaftExtensions.deadlines`. They are replicated state, so change them only
@@ -11,20 +23,19 @@ const maxPerEntry = 1000;
  */
 export class Deadlines {
   private now = 0;
-  private readonly byName = new Map<string, Deadline>();
-  /** Those that were set since the last time entry. */
-  private readonly unstarted = new Map<string, Deadline>();
-  /** The others. Replaced and deleted ones stay until they come first, or are the majority. */
-  private heap = new DeadlineHeap();
-  private characters = 0;
+  private table: DeadlineTable;
+
+  constructor(private readonly urgency?: Urgency) {
+    this.table = this.emptyTable();
+  }
 
   get size(): number {
-    return this.byName.size;
+    return this.table.size;
   }
 
   /** The lengths of all names together, for an estimate of their memory. */
   get nameLength(): number {
-    return this.characters;
+    return this.table.nameLength;
   }
 
   /**
@@ -33,34 +44,28 @@ export class Deadlines {
    */
   set(name: string, afterMs: number): void {
     if (!(afterMs >= 0)) throw new RangeError(`afterMs must be 0 or more, not ${afterMs}.`);
-    this.put({ name, afterMs: Math.min(Math.ceil(afterMs), maxAfterMs), at: Infinity });
+    this.table.set({ name, afterMs: Math.min(Math.ceil(afterMs), maxAfterMs), at: Infinity });
   }
 
   /** Returns whether there was such a deadline. */
   delete(name: string): boolean {
-    this.unstarted.delete(name);
-    const existed = this.byName.delete(name);
-    if (existed) this.characters -= name.length;
-    return existed;
+    return this.table.delete(name);
   }
 
   /** Whether the deadline is set, and was not yet passed to `expired`. */
   has(name: string): boolean {
-    return this.byName.has(name);
+    return this.table.get(name) !== undefined;
   }
 
   /** The time that was left at the last time entry, which is about half a second old at most. 0 once it has passed. */
   leftMs(name: string): number | undefined {
-    const deadline = this.byName.get(name);
+    const deadline = this.table.get(name);
     return deadline && Math.min(deadline.afterMs, Math.max(0, deadline.at - this.now));
   }
 
   /** Deletes all deadlines. */
   clear(): void {
-    this.byName.clear();
-    this.characters = 0;
-    this.unstarted.clear();
-    this.heap = new DeadlineHeap();
+    this.table = this.emptyTable();
   }
 
   /**
@@ -68,8 +73,8 @@ export class Deadlines {
    * @internal
    */
   get nextInMs(): number {
-    const untilFirst = Math.max(0, (this.first()?.at ?? Infinity) - this.now);
-    return Math.min(untilFirst, this.unstarted.size > 0 ? 1 : Infinity);
+    const untilFirst = Math.max(0, this.table.firstAt - this.now);
+    return Math.min(untilFirst, this.table.hasUnstarted ? 1 : Infinity);
   }
 
   /**
@@ -79,34 +84,34 @@ export class Deadlines {
    */
   advance(now: number, expired: (names: Iterable<string>) => void): void {
     this.now = now;
-    for (const { name, afterMs } of this.unstarted.values()) {
-      // One more, because cluster time is rounded down.
-      this.put({ name, afterMs, at: now + afterMs + 1 });
-    }
-    this.unstarted.clear();
-    if (this.heap.size > 2 * this.size) this.replaceBy(now, this.all());
+    this.table.start(now);
     // The first is always taken. Otherwise a state machine that reads no name would cause entries without end.
     const first = this.takePassed();
     if (first !== undefined) expired(this.passedFrom(first));
   }
 
   /** @internal */
-  all(): readonly Deadline[] {
-    return [...this.byName.values()];
+  all(): SavedDeadlines {
+    return this.table.all();
   }
 
-  /** @internal */
-  replaceBy(now: number, deadlines: readonly Deadline[]): void {
-    this.clear();
-    this.now = now;
-    for (const deadline of deadlines) this.put(deadline);
+  /**
+   * Takes the deadlines of a snapshot as they are read. The present ones stay until `finish`.
+   * @internal
+   */
+  restore(): { add(deadline: Deadline): void; finish(now: number): void } {
+    const table = this.emptyTable();
+    return {
+      add: (deadline) => table.set(deadline),
+      finish: (now) => {
+        this.now = now;
+        this.table = table;
+      },
+    };
   }
 
-  private put(deadline: Deadline): void {
-    if (!this.byName.has(deadline.name)) this.characters += deadline.name.length;
-    this.byName.set(deadline.name, deadline);
-    if (deadline.at === Infinity) this.unstarted.set(deadline.name, deadline);
-    else this.heap.add(deadline);
+  private emptyTable(): DeadlineTable {
+    return new DeadlineTable((name) => this.urgency?.isUrgent(name) ?? false);
   }
 
   private *passedFrom(first: string): Generator<string> {
@@ -119,17 +124,8 @@ export class Deadlines {
   }
 
   private takePassed(): string | undefined {
-    const first = this.first();
-    if (first === undefined || first.at > this.now) return undefined;
-    this.delete(first.name);
-    return first.name;
-  }
-
-  private first(): Deadline | undefined {
-    const { heap, byName } = this;
-    while (heap.first !== undefined && byName.get(heap.first.name) !== heap.first) {
-      heap.removeFirst();
-    }
-    return heap.first;
+    const name = this.table.firstPassed(this.now, this.urgency?.isOn?.() ?? true);
+    if (name !== undefined) this.table.delete(name);
+    return name;
   }
 }

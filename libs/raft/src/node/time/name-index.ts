@@ -46,6 +46,6 @@ export class NameIndex {
   }
 
   private mapOf(hash: number): Map<number, Address> {
-    return (this.maps[hash % mapCount] ??= new Map());
+    return (this.maps[hash % mapCount] ??= new Map<number, Address>());
   }
 }

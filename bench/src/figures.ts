@@ -6,6 +6,7 @@ import type { IdleWatches } from './measures/idle-watches.js';
 import type { LargeStore } from './measures/large-store.js';
 import type { MassExpiry } from './measures/mass-expiry.js';
 import type { Million } from './measures/million.js';
+import type { TtlFigures } from './measures/ttl.js';
 import type { TypedRates } from './measures/typed.js';
 import type { Outcome } from './load/load.js';
 import type { Part } from './options.js';
@@ -42,6 +43,7 @@ export interface Figures {
   readonly locks?: readonly { readonly locker: string; readonly rate: number }[];
   readonly idle?: IdleWatches;
   readonly expiry?: MassExpiry;
+  readonly ttl?: readonly TtlFigures[];
   readonly restart?: { readonly entries: number; readonly ms: number };
   readonly million?: Million;
   readonly large?: readonly LargeStore[];

@@ -13,6 +13,7 @@ export const parts = [
   'locks',
   'idle',
   'expiry',
+  'ttl',
   'watched',
   'restart',
   'million',

@@ -21,6 +21,15 @@ export interface Plan {
   readonly largeKeys: number;
   readonly largeSeconds: number;
   readonly soakMinutes: number;
+  readonly ttl: TtlPlan;
+}
+
+/** The usual sizes of the part `ttl`. It also measures ten times as much. */
+export interface TtlPlan {
+  readonly keysPerSecond: number;
+  readonly openWrites: number;
+  readonly keys: number;
+  readonly seconds: number;
 }
 
 /** Entries per write and sync in the part `log`. */
@@ -42,6 +51,7 @@ export const fullPlan: Plan = {
   largeKeys: 2_000_000,
   largeSeconds: 300,
   soakMinutes: 10,
+  ttl: { keysPerSecond: 10, openWrites: 400, keys: 100_000, seconds: 5 },
 };
 
 export const quickPlan: Plan = {
@@ -56,4 +66,5 @@ export const quickPlan: Plan = {
   watchedWrites: 20,
   largeKeys: 100_000,
   largeSeconds: 5,
+  ttl: { keysPerSecond: 10, openWrites: 20, keys: 1000, seconds: 1 },
 };

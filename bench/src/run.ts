@@ -22,6 +22,7 @@ import { million } from './measures/million.js';
 import { outageMs } from './measures/outage.js';
 import { restartMs } from './measures/restart.js';
 import { soak } from './measures/soak.js';
+import { ttlFigures } from './measures/ttl.js';
 import { typedRates } from './measures/typed.js';
 import { watchedShare } from './measures/watched.js';
 import { type Options, parts } from './options.js';
@@ -188,6 +189,18 @@ export class Run {
   private expiry() {
     this.printProgress('keys that expire together');
     return this.with(QuorateCluster.start(this.options.dir, pauseMeter), massExpiry);
+  }
+
+  private async ttl() {
+    const figures = [];
+    for (const times of [1, 10]) {
+      this.printProgress(`keys with a TTL, at ${times} times the usual size`);
+      const starting = QuorateCluster.start(this.options.dir, pauseMeter);
+      figures.push(
+        await this.with(starting, (cluster) => ttlFigures(cluster, this.plan.ttl, times)),
+      );
+    }
+    return figures;
   }
 
   /** Opens the dashboard more often, up to a limit, until the uncertainty of the result is at most 1 %. */

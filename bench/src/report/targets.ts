@@ -8,6 +8,7 @@ import { coordinationTargets } from './coordination.js';
 import { largeStoreTargets } from './large-store.js';
 import { typedTargets } from './typed.js';
 import type { Target } from './target.js';
+import { ttlTargets } from './ttl.js';
 
 interface Comparison {
   readonly ours: Setup;
@@ -60,6 +61,7 @@ export function checkTargets(figures: Figures): Target[] {
     ...failover(figures),
     ...outage(figures),
     ...coordinationTargets(figures),
+    ...ttlTargets(figures),
     ...restart(figures),
     ...snapshot(figures),
     ...largeStoreTargets(figures),

@@ -61,6 +61,7 @@ export const actions: Catalogue['actions'] = {
     },
     noMemberUp: 'Kein Mitglied läuft.',
     noLeader: 'Es gibt keinen Leader: Die Mitglieder lassen sich nicht ändern.',
+    onlyVoter: 'Ein Cluster braucht einen Voter.',
     underWay: 'Eine frühere Änderung der Mitglieder ist noch nicht committet.',
     notUp: (node) => `${node} läuft nicht.`,
   },

@@ -69,6 +69,7 @@ export const actions = {
     },
     noMemberUp: 'No member is up.',
     noLeader: 'There is no leader: the membership cannot change.',
+    onlyVoter: 'A cluster needs one voter.',
     underWay: 'An earlier change of the membership is not committed yet.',
     notUp: (node: string) => `${node} is not up.`,
   },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { servicesSeeing } from '../../test/services.js';
-import { fault, leading } from '../../test/fixtures.js';
+import { fault, leading, member } from '../../test/fixtures.js';
 import { now, observed } from '../../test/observed.js';
 import { servicesWithRecording } from '../../test/recording-services.js';
 import { changesCluster } from '../actions/action.js';
@@ -43,4 +43,12 @@ test.each([
   ['wipe:n1', undefined],
 ])('%s of a healthy cluster asks for %s', (id, grade) => {
   expect(servicesSeeing(observed()).actions.find(id)?.confirm?.grade).toBe(grade);
+});
+
+test('the only voter can be neither demoted nor removed', () => {
+  const words = leading('n1', { members: [member('n1')], peers: [] });
+  const { actions } = servicesSeeing(observed({ n1: { words } }));
+  for (const id of ['demote:n1', 'remove:n1']) {
+    expect(actions.find(id)?.unavailable).toBe('A cluster needs one voter.');
+  }
 });

@@ -159,13 +159,15 @@ export class History {
       const process = processes.get(id) ?? null;
       const link = node?.links.at(t);
       const heard = node?.frames.at(t);
+      const url = process?.url ?? urls.get(id) ?? null;
       return {
         id,
-        url: process?.url ?? urls.get(id) ?? null,
+        url,
         process,
         heardAt: heard?.t ?? null,
         lastHeardAt: heard ? Math.max(heard.t, Math.min(heard.until ?? 0, t)) : null,
-        link: link?.link ?? 'connecting',
+        // A member without a server is not starting: it will never report to this page.
+        link: link?.link ?? (url === null ? 'closed' : 'connecting'),
         problem: link?.problem ?? null,
       };
     });

@@ -6,14 +6,16 @@
   import { href } from '../../state/route.js';
   import { chooseNode } from './logic/choose-node.js';
   import { LiveStore, provideLiveStore } from './state/live-store.svelte.js';
+  import { useHasStates } from './state/has-states.js';
   import KeysTab from './components/KeysTab.svelte';
   import LeasesTab from './components/LeasesTab.svelte';
   import LocksTab from './components/LocksTab.svelte';
   import Quota from './components/Quota.svelte';
   import SourceFields from './components/SourceFields.svelte';
+  import StatesTab from './components/StatesTab.svelte';
   import Transfers from './components/Transfers.svelte';
 
-  const tabs = ['keys', 'leases', 'locks'] as const;
+  const tabs = ['keys', 'leases', 'locks', 'states'] as const;
 
   const cluster = useCluster();
   const playhead = usePlayhead();
@@ -43,6 +45,8 @@
       shouldWatch: () => shouldWatch,
     }),
   );
+  const hasStates = useHasStates();
+  const shownTabs = $derived(tab === 'states' || hasStates() ? tabs : tabs.slice(0, -1));
 
   // With a new leader, failed reads can succeed, and the times to expiry may differ.
   const leader = $derived(cluster.present.leadership.leader);
@@ -61,7 +65,7 @@
   </header>
   <div class="bar">
     <nav aria-label={i18n.t.shell.pages.data}>
-      {#each tabs as one (one)}
+      {#each shownTabs as one (one)}
         <a
           href={href('data', one === 'keys' ? null : one, router.params)}
           aria-current={one === tab ? 'page' : undefined}
@@ -86,8 +90,10 @@
     <KeysTab />
   {:else if tab === 'leases'}
     <LeasesTab />
-  {:else}
+  {:else if tab === 'locks'}
     <LocksTab />
+  {:else}
+    <StatesTab />
   {/if}
 </div>
 

@@ -126,7 +126,7 @@ export const data: Catalogue['data'] = {
   within: (time) => `in ${time}`,
   due: 'jetzt',
 
-  tabs: { keys: 'Schlüssel', leases: 'Leases', locks: 'Sperren' },
+  tabs: { keys: 'Schlüssel', leases: 'Leases', locks: 'Sperren', states: 'Zustände' },
   groupHint:
     'Wählen Sie einen Schlüssel, um seinen Wert zu sehen. Änderungen erscheinen von selbst.',
   stored: (used) => `${used} gespeichert`,
@@ -158,6 +158,13 @@ export const data: Catalogue['data'] = {
   releaseImpact: (lease, token, waiters) =>
     `Nimmt Lease ${lease} die Sperre${waiters > 0 ? ' und gibt sie dem ersten Wartenden' : ''}. Der Inhaber arbeitet vielleicht noch: Nur Schreibvorgänge mit seinem Token ${token} werden abgelehnt.`,
   releasedAlready: (name) => `Dieser Inhaber hielt ${name} nicht mehr. Es wurde nichts geändert.`,
+
+  stateTree: (node) => `Zustände auf ${node}`,
+  noStates: 'Keine Zustände. Der Zustand einer Anwendung erscheint hier mit seiner ersten Aktion.',
+  statesHint:
+    'Nur die Aktionen der Anwendung ändern einen Zustand. Wählen Sie einen Wert, um mehr davon zu sehen.',
+  page: (from, to, all) => `${integer(from)}–${integer(to)} von ${integer(all)}`,
+  valueGone: 'Diesen Wert gibt es nicht mehr.',
 
   transfers: { import: 'Import …', export: 'Export …', backup: 'Backup …' },
   job: { running: 'Läuft …', done: 'Fertig.', stopped: 'Abgebrochen.', failed: 'Gescheitert.' },

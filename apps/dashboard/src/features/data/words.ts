@@ -136,7 +136,7 @@ export const data = {
   due: 'now',
 
   /** The whole store. */
-  tabs: { keys: 'Keys', leases: 'Leases', locks: 'Locks' },
+  tabs: { keys: 'Keys', leases: 'Leases', locks: 'Locks', states: 'States' },
   groupHint: 'Select a key to see its value. Changes appear as they happen.',
   stored: (used: string) => `${used} stored`,
   quota: (used: string, limit: string, percent: number) =>
@@ -168,6 +168,15 @@ export const data = {
   releaseImpact: (lease: number, token: number, waiters: number) =>
     `Takes the lock from lease ${lease}${waiters > 0 ? ' and gives it to the first waiter' : ''}. The holder may still be working: only writes that are fenced with its token ${token} are refused.`,
   releasedAlready: (name: string) => `That holder no longer had ${name}. Nothing was changed.`,
+
+  /** Named states. */
+  stateTree: (node: string) => `States at ${node}`,
+  noStates: 'No states. The state of an application appears here with its first action.',
+  statesHint:
+    'Only the actions of the application change a state. Select a value to see more of it.',
+  page: (from: number, to: number, all: number) =>
+    `${integer(from)}–${integer(to)} of ${integer(all)}`,
+  valueGone: 'This value no longer exists.',
 
   /** Import, export and backup. */
   transfers: { import: 'Import…', export: 'Export…', backup: 'Backup…' },

@@ -85,6 +85,9 @@ function changing(type: 'promote' | 'demote' | 'remove', id: string, deps: Depen
   const { present } = deps.cluster;
   const words = deps.t.actions.members[type];
   const changes: readonly MemberChange[] = [{ type, id }];
+  const isOnlyVoter = present.configuration.members.every(
+    (one) => one.id === id || one.role !== 'voter',
+  );
   return action({
     id: `${type}:${id}`,
     group: 'member',
@@ -94,7 +97,7 @@ function changing(type: 'promote' | 'demote' | 'remove', id: string, deps: Depen
     loses: type === 'remove',
     confirm: memberConfirm(ifMembers(present, changes), words.confirm(id), id, deps.t),
     busy: deps.membership.isPending(type, id) ? words.busy(id) : null,
-    unavailable: whyNoChange(deps.cluster.present, deps.t),
+    unavailable: isOnlyVoter ? deps.t.actions.members.onlyVoter : whyNoChange(present, deps.t),
     run: () => void deps.membership.change(changes, configurationIndex(present)),
   });
 }

@@ -48,6 +48,7 @@ export type Reason =
       readonly preVote: boolean;
     }
   | { readonly kind: 'learner'; readonly node: string }
+  | { readonly kind: 'no-server'; readonly node: string }
   | { readonly kind: 'newcomer'; readonly node: string }
   /** Other nodes hear it, but this page does not. */
   | { readonly kind: 'heard-by-peers-only'; readonly node: string; readonly connected: boolean };
@@ -109,8 +110,9 @@ export function campaigns({ nodes }: Situation): Reason[] {
 
 /** What is worth knowing about single nodes, although it is no risk. */
 export function notes({ nodes, leadership }: Situation): Reason[] {
-  return nodes.flatMap(({ id, liveness, membership }): Reason[] => {
+  return nodes.flatMap(({ id, url, liveness, membership }): Reason[] => {
     if (leadership.heardByPeers.includes(id)) {
+      if (url === null) return [{ kind: 'no-server', node: id }];
       return [{ kind: 'heard-by-peers-only', node: id, connected: liveness !== 'unreachable' }];
     }
     if (liveness !== 'live') return [];

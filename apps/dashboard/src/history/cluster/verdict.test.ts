@@ -126,6 +126,21 @@ test('a voter that only the leader hears counts as working, with a hint how to l
   expect(view.leadership.agreeing).toContain('n3');
 });
 
+test('a voter without a server is no fault while the leader hears it, and never counts as starting', () => {
+  const members = [member('n1'), member('n2'), { ...member('n3'), url: null }];
+  const history = new History();
+  history.take({ t: now, kind: 'supervisor', link: 'open' });
+  history.take({ t: now, kind: 'processes', list: { processes: [process('n1'), process('n2')] } });
+  for (const words of [leading('n1', { members }), status('n2', { members })]) {
+    history.take({ t: now, kind: 'link', node: words.id, link: 'open', problem: null });
+    history.take({ t: now, kind: 'frame', node: words.id, frame: frame(words) });
+  }
+  const view = history.viewAt(now);
+  const { health, reasons } = verdictSaid(view);
+  expect([health, view.nodes[2]?.liveness]).toEqual(['healthy', 'unreachable']);
+  expect(reasons.join(' ')).toContain('n3 works, but has no server');
+});
+
 test('voters with a broken disk or an emptied volume do not count for the quorum', () => {
   const n2 = { words: status('n2', { storageFault: 'full' }) };
   expect(verdictSaid(observed({ n2 }))).toMatchObject({

@@ -59,6 +59,8 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
     connected
       ? `${node} arbeitet, aber seine Meldungen an diese Seite verspäten sich.`
       : `${node} arbeitet, nimmt aber keine Verbindung von dieser Seite an. Starten Sie ihn mit QUORATE_ALLOWED_ORIGINS und der Adresse dieser Seite.`,
+  'no-server': ({ node }) =>
+    `${node} arbeitet, hat aber keinen Server, der dieser Seite berichtet.`,
   newcomer: ({ node }) => `${node} ist noch kein Mitglied.`,
   'add-voters': () => 'Erst bei drei Votern darf einer ausfallen.',
 };

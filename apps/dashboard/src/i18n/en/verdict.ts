@@ -68,6 +68,7 @@ const reasons: Sentences<Reason> = {
     connected
       ? `${node} works, but its reports to this page are late.`
       : `${node} works, but does not accept connections from this page. Start it with QUORATE_ALLOWED_ORIGINS set to the address of this page.`,
+  'no-server': ({ node }) => `${node} works, but has no server that reports to this page.`,
   newcomer: ({ node }) => `${node} is not a member yet.`,
   'add-voters': () => 'It takes three voters to tolerate the failure of one.',
 };

@@ -76,7 +76,7 @@
       next: progress?.next === index && progress.match !== index - 1,
       saved: index <= log.snapshot,
     }}
-    title={words.cell(log.id, index, term, state)}
+    title={[words.cell(log.id, index, term, state), content?.text].join('\n').trim()}
     data-entry="{log.id}:{index}"
     onclick={() => open(index)}
   >

@@ -23,7 +23,7 @@
 
   /** Widths in px: of the nodes' names, and of a square. */
   const widths = { name: 40, small: 32, medium: 52, large: 72 };
-  /** Logs up to this length show their values. */
+  /** Logs up to this length show their values. Those of an application always do, to name its actions. */
   const shortLog = 40;
   /** Contents are read once the visible entries have stayed this long, so a busy cluster gets no requests, ms. */
   const readAfterMs = 300;
@@ -41,15 +41,17 @@
   );
   const progress = $derived(leader ? progressAt(cluster.history.of(leader.id), at) : []);
   const end = $derived(Math.max(0, ...logs.map(({ last }) => last)));
-  const showsValues = $derived(end <= shortLog);
+  const showsValues = $derived(end <= shortLog || contents.hasActions);
   const isLarge = $derived(showsValues && logs.length <= 5);
   const fitting = (square: number) => Math.floor((width - widths.name) / square);
   const columns = $derived(
     Math.max(
       5,
-      showsValues
-        ? clamp(end, fitting(widths.large), Math.max(8, fitting(widths.medium)))
-        : fitting(widths.small),
+      contents.hasActions
+        ? fitting(widths.large)
+        : showsValues
+          ? clamp(end, fitting(widths.large), Math.max(8, fitting(widths.medium)))
+          : fitting(widths.small),
     ),
   );
   const tail = $derived(Math.max(1, end - columns + 1));
@@ -58,12 +60,11 @@
   const announcement = $derived.by(() => {
     const log = cursor && logs[cursor.row];
     if (!cursor || !log) return '';
-    return words.cell(
-      log.id,
-      cursor.index,
-      termAt(log, cursor.index),
-      cellOf(log, leader, end, cursor.index),
-    );
+    const { index } = cursor;
+    const term = termAt(log, index);
+    const cell = words.cell(log.id, index, term, cellOf(log, leader, end, index));
+    const text = term === null ? null : contentOf(index, term, log.id)?.text;
+    return text ? `${cell}. ${text}` : cell;
   });
 
   const contentOf = (index: number, term: number, node: string) =>
@@ -87,7 +88,7 @@
     if (!node) return;
     const timer = setTimeout(
       () => void contents.read(node, index, columns),
-      showsValues ? 0 : readAfterMs,
+      untrack(() => end) <= shortLog ? 0 : readAfterMs,
     );
     return () => clearTimeout(timer);
   });

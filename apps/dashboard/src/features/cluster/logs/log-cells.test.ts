@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NodeLog } from '../../../history/logs/node-log.js';
-import { cellOf, markOf } from './log-cells.js';
+import { cellOf, markOf, summaryOf } from './log-cells.js';
 
 const log = (changes: Partial<NodeLog>): NodeLog => ({
   id: 'n1',
@@ -74,4 +74,15 @@ test('a write in a session is shown as a command, and not as the clock', () => {
   const command = { operation: 'set', key: 'colour', preview: 'red' } as const;
   const entries = [clock, { ...clock, command }, { ...clock, text: 'renew lease 3' }];
   expect(entries.map((entry) => markOf(log({}), 7, entry))).toEqual(['session', null, null]);
+});
+
+test.each([
+  ['stock: add (2 times), take', 'add (2 times), take'],
+  ['locks: releaseSeat', 'releaseSeat'],
+  ["transaction: set 'a'", 'txn'],
+  ["acquire the lock 'a: b' with lease 7", 'lock'],
+])('the square of the entry "%s" shows "%s"', (text, summary) => {
+  expect(summaryOf({ index: 9, term: 3, type: 'session', bytes: 1, command: null, text })).toBe(
+    summary,
+  );
 });

@@ -42,11 +42,16 @@ export function markOf(log: NodeLog, index: number, content: LogEntry | null = n
   return type ?? (beginsTerm(log, index) ? 'no-op' : null);
 }
 
+/** The actions in an entry of a named state; null for other entries. A node describes it as `stock: reserve`. */
+export function actionsOf(text: string | null): string | null {
+  return /^(?!transaction:)[\w.-]+: (.*)/.exec(text ?? '')?.[1] ?? null;
+}
+
 /** What fits into the square of a command: its value, or what it is about. */
 export function summaryOf({ type, command, text }: LogEntry): string {
   if (command) {
     return command.operation === 'set' ? (command.preview ?? command.key) : `−${command.key}`;
   }
   if (text?.startsWith('transaction')) return 'txn';
-  return /release|lock|lease/.exec(text ?? '')?.[0] ?? type;
+  return actionsOf(text) ?? /release|lock|lease/.exec(text ?? '')?.[0] ?? type;
 }

@@ -33,7 +33,7 @@
       inTurn(source, async () =>
         isGone ? 0 : countKeys({ ...source, consistency: 'local' }, prefix),
       ),
-    restFactor,
+    (tookMs) => tookMs * restFactor,
   );
 </script>
 

@@ -7,8 +7,9 @@
   import { KeySearch } from '../state/key-search.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
-  import KeyTree from './KeyTree.svelte';
+  import KeyRow from './KeyRow.svelte';
   import ReadProblem from './ReadProblem.svelte';
+  import Tree from './Tree.svelte';
 
   interface Props {
     /** What is shown beside the tree: a key, or else the group with the prefix. */
@@ -102,7 +103,19 @@
   </div>
 {/if}
 {#if first?.kind !== 'rest'}
-  {#if first}<KeyTree {rows} browser={isSearch ? null : browser} {selected} {choose} />{/if}
+  {#if first}
+    <Tree
+      name={t.tree(store.source?.address.id ?? '')}
+      {rows}
+      {selected}
+      isOpen={(row: Row) => (row.kind === 'group' ? row.isOpen : undefined)}
+      parentOf={(row: Row) => groupId(row.under)}
+      toggle={(row: Row) => row.kind === 'group' && browser.toggle(row.prefix)}
+      {choose}
+    >
+      {#snippet content(row: Row)}<KeyRow {row} browser={isSearch ? null : browser} />{/snippet}
+    </Tree>
+  {/if}
 {:else if first.state === 'empty'}
   <div class="pane">
     <p class="note">{t.noKeys}</p>

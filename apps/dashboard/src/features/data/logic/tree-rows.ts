@@ -2,7 +2,7 @@ import type { KeySearch } from '@quorate/contract';
 import type { Problem } from '../../../api/failure.js';
 import { Branch, maxItems, nameOf, type TreeItem } from './branch.js';
 
-interface Position {
+export interface TreePosition {
   /** Unique among the rows. */
   readonly id: string;
   /** 1 at the root. */
@@ -10,6 +10,9 @@ interface Position {
   /** Position among its siblings, from 1, and their number; -1 if unknown. */
   readonly position: number;
   readonly size: number;
+}
+
+interface Position extends TreePosition {
   /** The prefix of its branch. */
   readonly under: string;
 }

@@ -72,7 +72,7 @@ export async function* removePrefix(node: Address, prefix: string): AsyncGenerat
   }
 }
 
-/** Reads leases or locks. An empty parameter is left out. */
+/** Reads leases, locks or states. An empty parameter is left out. */
 export function readJson<T>(
   { address, consistency }: Source,
   path: string,

@@ -4,7 +4,7 @@ import { pageTime } from '../../../state/page-clock.js';
 import type { Source } from './kv-api.js';
 import { useLiveStore } from './live-store.svelte.js';
 
-const maxRestMs = 3_000;
+export const maxRestMs = 3_000;
 
 export interface Answer<T> {
   readonly value: T;
@@ -22,11 +22,11 @@ export class LiveRead<T> {
   #last: { readonly source: Source; readonly revision: unknown } | null = null;
   #isBusy = $state(false);
 
-  /** @param restFactor for an expensive read: after an answer, it waits this many times as long as that took */
+  /** @param restMsAfter how long it waits after an answer that took this long */
   constructor(
     revisionOf: () => number | string,
     private readonly read: (source: Source) => Promise<T>,
-    private readonly restFactor = 0,
+    private readonly restMsAfter = (_tookMs: number) => 0,
   ) {
     const store = useLiveStore();
     $effect(() => {
@@ -47,7 +47,7 @@ export class LiveRead<T> {
     if (result.status === 'fulfilled') {
       const tookMs = performance.now() - start;
       this.answer = { value: result.value, source, at: pageTime(), tookMs };
-      const restMs = Math.min(tookMs * this.restFactor, maxRestMs);
+      const restMs = Math.min(this.restMsAfter(tookMs), maxRestMs);
       await new Promise((resolve) => setTimeout(resolve, restMs));
     }
     if (attempt === this.#last) this.#isBusy = false;

@@ -71,6 +71,11 @@ export class LiveStore {
     return this.#allChangedAt + (this.inputs.shouldWatch() ? this.inputs.appliedIndex() : 0);
   }
 
+  /** Grows with each `refresh`, and so with each change of the source. */
+  get refreshes(): number {
+    return this.#allChangedAt;
+  }
+
   /** Makes all views read again. */
   readonly refresh = (): void => {
     this.#changedAt.clear();

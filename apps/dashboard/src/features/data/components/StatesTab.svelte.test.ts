@@ -1,0 +1,118 @@
+import type { StateChild } from '@quorate/contract';
+import { fireEvent, screen } from '@testing-library/svelte';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { eventually } from '../../../../test/eventually.js';
+import { FakeStore } from '../../../../test/fake-store.js';
+import { observed } from '../../../../test/observed.js';
+import { renderWith, servicesSeeing } from '../../../../test/services.js';
+import Data from '../Data.svelte';
+
+type Value = string | number | Value[] | { [key: string]: Value };
+
+/** null for a node without the route. */
+let states: Record<string, { index: number; root: Value }> | null;
+let asked: string[];
+
+function described(value: Value, path: string): Omit<StateChild, 'key' | 'keyPath'> {
+  return typeof value === 'object'
+    ? { path, kind: 'object', size: Object.keys(value).length, preview: '{…}' }
+    : { path, kind: 'number', size: null, preview: String(value) };
+}
+
+function answer({ pathname, searchParams }: URL): Response {
+  const [name, path] = [pathname.split('/')[2], searchParams.get('path') ?? ''];
+  asked.push(name === undefined ? 'list' : name + path);
+  if (states === null) {
+    const error = { message: '', outcome: 'not-applied', retryable: false, leader: null };
+    return Response.json({ code: 'not-found', ...error }, { status: 404 });
+  }
+  if (name === undefined) {
+    const items = Object.entries(states).map(([one, { index }]) => ({ name: one, index }));
+    return Response.json({ items: items.map((item) => ({ ...item, bytes: 9, migration: 0 })) });
+  }
+  const { index, root } = states[name]!;
+  const steps = path.split('/').slice(1);
+  const value = steps.reduce((parent, step) => (parent as Record<string, Value>)[step]!, root);
+  const all = typeof value === 'object' ? Object.entries(value) : [];
+  const start = Number(searchParams.get('start'));
+  const end = start + Number(searchParams.get('limit'));
+  const children = all
+    .slice(start, end)
+    .map(([key, child]) => ({ key, keyPath: null, ...described(child, `${path}/${key}`) }));
+  const next = end < all.length ? end : null;
+  return Response.json({ index, ...described(value, path), children, next });
+}
+
+beforeEach(() => {
+  asked = [];
+  const store = new FakeStore();
+  vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
+    url.includes('/states') ? Promise.resolve(answer(new URL(url))) : store.fetch(url, init),
+  );
+});
+afterEach(() => {
+  vi.unstubAllGlobals();
+  window.location.hash = '';
+});
+
+function visit(hash: string, view = observed()): void {
+  window.location.hash = hash;
+  renderWith(servicesSeeing(view), Data, {});
+}
+
+const row = (name: RegExp) => screen.findByRole('treeitem', { name });
+const press = (key: string) => fireEvent.keyDown(screen.getByRole('tree'), { key });
+
+test('the tab of states appears when the node has one', async () => {
+  states = { stock: { index: 5, root: {} } };
+  visit('#/data');
+  await screen.findByRole('link', { name: 'States' });
+});
+
+test.each([
+  ['without states', {}],
+  ['without their route', null],
+])('a node %s gives no tab of states and no error', async (_, given) => {
+  states = given;
+  visit('#/data');
+  await screen.findByText('No keys yet.');
+  await eventually(() => expect(asked).toEqual(['list']));
+  expect(screen.queryByRole('link', { name: 'States' })).toBeNull();
+  expect(screen.queryByRole('alert')).toBeNull();
+});
+
+test('an open branch follows its state, and nothing else is read again', async () => {
+  const other = { index: 4, root: { seats: 1 } };
+  states = { other, stock: { index: 5, root: { items: { apple: 1 }, closed: { a: 1 } } } };
+  const view = $state(observed());
+  visit('#/data/states', view);
+  await fireEvent.click(await row(/^items/));
+  await row(/^apple ?: 1/);
+
+  asked = [];
+  states = { other, stock: { index: 11, root: { items: { apple: 2 }, closed: { a: 2 } } } };
+  view.nodes[0]!.status!.appliedIndex += 1;
+  await row(/^apple ?: 2/);
+  expect(new Set(asked)).toEqual(new Set(['list', 'stock', 'stock/items']));
+});
+
+test('the keyboard leads through the pages of a branch', async () => {
+  states = { stock: { index: 5, root: Array.from({ length: 102 }, (_, at) => at) } };
+  visit('#/data/states');
+  await row(/^0 ?: 0/);
+  await press('End');
+  await press('Enter');
+  await row(/^101 ?: 101/);
+  await row(/^Previous 1–100 of 102/);
+  await press('ArrowDown');
+  await press('Enter');
+  await row(/^0 ?: 0/);
+});
+
+test('markup in a state stays text', async () => {
+  states = { stock: { index: 5, root: { '<i>': '<img src=x>' } } };
+  visit('#/data/states');
+  await fireEvent.click(await row(/^<i> ?: <img src=x>/));
+  await eventually(() => expect(screen.getAllByText('<img src=x>')).toHaveLength(2));
+  expect(document.querySelector('img, i')).toBeNull();
+});

@@ -2,6 +2,7 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { Injectable } from '@nestjs/common';
 import { overloaded, SMALL_REQUEST_BYTES } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
+import { withoutIdleTimeout } from './idle-timeout.js';
 import { memoryOf, whenSent } from './request-memory.js';
 
 /** The pause after encoding an answer is this many times as long as the encoding. */
@@ -38,24 +39,31 @@ export class LargeAnswers {
    * reserved. So one answer at a time may exceed the budget, and others without room wait for it.
    */
   async sendWritten(reply: FastifyReply, answer: Answer): Promise<void> {
+    const { request } = reply;
+    let bytes = 0;
     for (;;) {
-      while (this.#pause !== null && isLarge(answer)) await this.#pause;
-      if (this.#trySend(reply, answer)) return;
-      await this.#excess;
+      while (this.#pause !== null && isLarge(answer)) {
+        await withoutIdleTimeout(request, this.#pause);
+      }
+      if (this.#excess === null || bytes === 0 || memoryOf(request).resize(bytes)) {
+        bytes = this.#trySend(reply, answer);
+        if (bytes === 0) return;
+      }
+      if (this.#excess !== null) await withoutIdleTimeout(request, this.#excess);
     }
   }
 
-  /** The JSON does not outlive a failed attempt. */
-  #trySend(reply: FastifyReply, answer: Answer): boolean {
+  /** Returns 0, or the room that the answer needs. Its JSON is not kept meanwhile. */
+  #trySend(reply: FastifyReply, answer: Answer): number {
     const json = this.#encode(reply, answer);
     if (!memoryOf(reply.request).resize(json.length) && !reply.raw.destroyed) {
-      if (this.#excess !== null) return false;
+      if (this.#excess !== null) return json.length;
       this.#excess = new Promise<void>((sent) => whenSent(reply, sent)).then(() => {
         this.#excess = null;
       });
     }
     send(reply, json);
-    return true;
+    return 0;
   }
 
   #encode(reply: FastifyReply, answer: Answer): string | Buffer {

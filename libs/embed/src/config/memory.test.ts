@@ -37,7 +37,7 @@ test('only a quota that may not fit into memory causes a warning', () => {
   expect(configWith('100t').warnings).toEqual([expect.stringContaining('may run out of memory')]);
 });
 
-test('the default quotas are those in the manual', () => {
+test('the default quotas and budgets are those in the manual', () => {
   const page = readFileSync(
     new URL('../../../../docs/operations/memory.md', import.meta.url),
     'utf8',
@@ -46,6 +46,10 @@ test('the default quotas are those in the manual', () => {
   expect(rows.length).toBeGreaterThan(3);
   for (const row of rows) {
     const [total, heap, quota] = row.slice(1).map((size) => Size.parse(size));
-    expect(planMemory({ total: total!, heap: heap! }).quotaBytes).toBe(quota);
+    const plan = planMemory({ total: total!, heap: heap! });
+    expect(plan.quotaBytes).toBe(quota);
+    expect(page).toMatch(
+      new RegExp(`^\\| ${row[1]} +\\| ${plan.budgetBytes / MIB} MiB +\\| [\\d,]+ +\\|`, 'm'),
+    );
   }
 });

@@ -1,7 +1,9 @@
+import type { TxnRequest } from '@quorate/contract';
 import { expect, test } from 'vitest';
 import { Budget } from './budget.js';
 import { NodeBudget } from './node-budget.js';
 import { kept, overloaded, RequestMemory, TINY_REQUEST_BYTES } from './request-memory.js';
+import { reserveAnswer } from './txn-memory.js';
 
 const MIB = 2 ** 20;
 
@@ -49,4 +51,16 @@ test('what a query has found is reserved with all its keys and values', () => {
   const page = { items: [{ key: 'k'.repeat(MIB), value: new Uint8Array(MIB) }] };
   expect(kept(new RequestMemory(budget), page)).toBe(page);
   expect(() => kept(new RequestMemory(budget), page)).toThrow(overloaded);
+});
+
+test('a transaction that writes needs room for the escapes in its answer', () => {
+  const take: TxnRequest = {
+    then: [
+      { type: 'get', key: 'a' },
+      { type: 'remove', key: 'a' },
+    ],
+  };
+  const memory = () => new RequestMemory(new NodeBudget(4 * MIB));
+  expect(() => reserveAnswer(memory(), take, () => 'x'.repeat(MIB))).not.toThrow();
+  expect(() => reserveAnswer(memory(), take, () => '\u0001'.repeat(MIB))).toThrow(overloaded);
 });

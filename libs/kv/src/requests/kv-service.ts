@@ -16,7 +16,7 @@ import {
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { kept, reserve, type Room } from '../budget/request-memory.js';
-import { readBytes, txnBytes } from '../budget/txn-memory.js';
+import { reserveAnswer, txnBytes } from '../budget/txn-memory.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { refusalError } from './refusals.js';
@@ -158,10 +158,7 @@ export class KvService {
     const txn = txnCommand(request);
     if (!isReadOnly(txn)) {
       checkWriter();
-      reserve(
-        options.memory,
-        readBytes(request, (key) => this.localValueBytes(key)),
-      );
+      reserveAnswer(options.memory, request, (key) => this.machine.store.get(key)?.value ?? '');
       return this.write<TxnDone>(txn, options);
     }
     const { node } = this.raft;

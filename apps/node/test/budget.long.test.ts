@@ -1,0 +1,150 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { sizeText } from '@quorate/contract';
+import fc from 'fast-check';
+import { io } from 'socket.io-client';
+import { expect, it } from 'vitest';
+import { ask, type Habit, habits } from './careless-client.js';
+import { quickElections } from './cluster-node.js';
+import { Cluster } from './cluster.js';
+import { batch, newLease } from './coordination-requests.js';
+import { heavyRequests, keys, times } from './heavy-requests.js';
+import { likeContainer, withMemoryLimit } from './memory-limit.js';
+import { NodeProcess } from './node-process.js';
+import { until } from './until.js';
+
+const MIB = 2 ** 20;
+const memory = 512 * MIB;
+const seed = Number(process.env.SEED ?? 1);
+/** Bursts that run at the same time. */
+const LANES = 5;
+
+const expected = new Set([
+  'result',
+  'left',
+  '429 overloaded not-applied',
+  '504 deadline unknown',
+  '409 lock-waiting unknown',
+  '409 limit-reached not-applied',
+]);
+
+interface Burst {
+  readonly kind: string;
+  readonly habit: Habit;
+  readonly node: number;
+  /** Of the largest number of copies. */
+  readonly percent: number;
+}
+
+/** Every kind of request with every habit, in an order and at nodes that follow from the seed. */
+function plan(): Burst[] {
+  const pairs = [...Object.keys(heavyRequests), 'dashboard'].flatMap((kind) =>
+    habits.map((habit) => ({ kind, habit })),
+  );
+  const draw = fc.record({
+    order: fc.nat(),
+    node: fc.nat(2),
+    percent: fc.integer({ min: 70, max: 100 }),
+  });
+  const draws = fc.sample(fc.noBias(draw), { seed, numRuns: pairs.length });
+  return pairs.map((pair, i) => ({ ...pair, ...draws[i]! })).toSorted((a, b) => a.order - b.order);
+}
+
+async function dashboard(node: NodeProcess, habit: Habit): Promise<string> {
+  const socket = io(node.url, { transports: ['websocket'], forceNew: true, reconnection: false });
+  socket.emit('resume', { run: null, seq: 0, pastMetrics: true });
+  socket.emit('trace', true).emit('keys', '');
+  if (habit === 'never reads') {
+    socket.on('connect', () => (socket.io.engine.transport as unknown as Paused).ws.pause());
+  }
+  await sleep(habit === 'vanishes' ? 100 : 2000);
+  (socket.io.engine.transport as unknown as Partial<Paused>).ws?.terminate();
+  socket.disconnect();
+  return 'left';
+}
+
+interface Paused {
+  readonly ws: { pause(): void; terminate(): void };
+}
+
+function send(
+  { kind, habit, percent }: Burst,
+  node: NodeProcess,
+  lease: number,
+): Promise<string[]> {
+  const request = heavyRequests[kind];
+  if (request === undefined) return Promise.all(times(percent / 2, () => dashboard(node, habit)));
+  return Promise.all(
+    times((request.maxCopies * percent) / 100, (n) => {
+      const line = request.line.replace('{n}', String(n + 1)).replace('{lease}', String(lease));
+      return ask(node.url, { ...request, line }, habit);
+    }),
+  );
+}
+
+async function metric(node: NodeProcess, name: string): Promise<number> {
+  const metrics = await (await node.fetch('/metrics')).text();
+  return Number(new RegExp(`^quorate_${name} (.*)`, 'm').exec(metrics)?.[1]);
+}
+
+it(`three nodes with 512 MiB keep their leader and answer or refuse every request of a heavy mix (seed ${seed})`, async () => {
+  await using cluster = await Cluster.prepare(NodeProcess, 3);
+  const { nodes } = cluster;
+  for (const node of nodes) node.launcher = withMemoryLimit(memory) ?? [];
+  const hasCgroups = nodes.every(({ launcher }) => launcher.length > 0);
+  // A machine that is busy with other work needs longer timeouts than the default.
+  const { RAFT_ELECTION_MS = quickElections.RAFT_ELECTION_MS } = process.env;
+  const env = { RAFT_ELECTION_MS, ...(!hasCgroups && likeContainer) };
+  await Promise.all(nodes.map((node) => node.start(env)));
+  await cluster.form();
+  const leader = await cluster.settled();
+  for (let i = 0; i < keys.length;) {
+    const some = keys.slice(i, (i += keys[i]!.value.length === MIB ? 1 : 100));
+    await batch(
+      leader,
+      some.map((key) => ({ type: 'set', ...key })),
+    );
+  }
+  const lease = await newLease(leader);
+  const { term, quota } = await leader.status();
+  expect(quota?.usedBytes).toBeGreaterThan(32 * MIB);
+
+  const bursts = plan();
+  const counts: Record<string, number> = {};
+  const wrong = new Set<string>();
+  const lane = async () => {
+    for (let burst = bursts.pop(); burst !== undefined; burst = bursts.pop()) {
+      for (const ending of await send(burst, nodes[burst.node]!, lease)) {
+        counts[ending] = (counts[ending] ?? 0) + 1;
+        if (!expected.has(ending)) wrong.add(`${burst.kind}, ${burst.habit}: ${ending}`);
+      }
+    }
+  };
+  const vital = async (node: NodeProcess) => {
+    while (bursts.length > 0) {
+      for (const line of ['GET /health/live', 'GET /status', `POST /leases/${lease}/renew`]) {
+        const ending = await ask(node.url, { line }, 'reads');
+        if (ending !== 'result') wrong.add(`${line}: ${ending}`);
+      }
+      await sleep(200);
+    }
+  };
+  const deaths = nodes.map(async (node) => {
+    const { code, signal } = await node.exit;
+    bursts.length = 0;
+    return `${node.id} ended with ${signal ?? code}: ${node.output.slice(-1000)}`;
+  });
+  const load = Promise.all([...times(LANES, lane), ...nodes.map(vital)]).then(() => null);
+  expect(await Promise.race([load, ...deaths])).toBeNull();
+
+  const peaks = await Promise.all(nodes.map((node) => node.residentBytes('VmHWM')));
+  console.info(`peaks of ${peaks.map(sizeText).join(', ')}`, counts);
+  expect(Math.max(...peaks)).toBeLessThan(memory);
+  expect([...wrong]).toEqual([]);
+  expect(counts['429 overloaded not-applied']).toBeGreaterThan(0);
+  for (const node of nodes) {
+    expect(await node.status()).toMatchObject({ term, leader: { id: leader.id } });
+    await until(`${node.id} has reserved only the connections that are left`, async () => {
+      expect(await metric(node, 'budget_used_bytes')).toBeLessThan(MIB / 8);
+    });
+  }
+});

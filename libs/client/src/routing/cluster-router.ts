@@ -1,7 +1,7 @@
 import { QuorateError } from '../error.js';
 import type { Call } from './call.js';
 import type { KnownNode } from './known-node.js';
-import type { Nodes, Target } from './nodes.js';
+import { needsLeader, type Nodes, type Target } from './nodes.js';
 import { Outage } from './outage.js';
 import type { Attempt, Router } from './router.js';
 
@@ -16,6 +16,8 @@ const lateMs = 250;
 /** A node answers within 5 s, so after this time the connection is probably lost. It doubles each time it passes. */
 const lostMs = 6000;
 const maxPauseMs = 200;
+/** How long a call that is spread waits for the first report of a slow node. */
+const firstReportsMs = 50;
 
 /** No node has handled the request at this URL. */
 const unreached = new Set(['unreachable', 'tls', 'not-a-node']);
@@ -51,13 +53,16 @@ export class ClusterRouter implements Router {
     const survey = this.#survey(surveyMs);
     // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
     if (target !== 'first' && nodes.given.length > 1 && !this.#hasReport) await survey;
+    // Otherwise all new clients would choose the node that answers first.
+    if (target === 'spread' && nodes.given.length > 1) await nodes.firstReports(firstReportsMs);
     for (let failures = 0; calls.some(isOpen); failures++) {
       // The outage may be that of other calls only, so a new call waits only if the nodes confirm it.
       if (this.#outage.isLong && (failures > 0 || !nodes.canServe(target))) {
         await this.#outage.turn(calls, target);
         if (!calls.some(isOpen)) break;
       }
-      const node = nodes.best(target, delivery.avoided);
+      const isSpread = target === 'spread' && failures === 0;
+      const node = isSpread ? nodes.nextInTurn() : nodes.best(target, delivery.avoided);
       const open = calls.filter(isOpen);
       await this.#try(node, open, delivery, attempt);
       this.#learnFrom(node, open, delivery);
@@ -118,13 +123,13 @@ export class ClusterRouter implements Router {
     for (const call of calls) {
       const { failure } = call;
       if (call.isResolved || (call.isOpen && failure !== null && isVerdict(failure))) {
-        if (target !== 'leader') continue;
+        if (!needsLeader(target)) continue;
         this.nodes.cluster.choose(node.report);
         this.#outage.end();
       } else if (call.isOpen && failure !== null) {
         this.#metOutage(failure);
         if (isUnreached(failure, node)) node.failure = failure;
-        else if (failure.about === 'node') avoided.add(node);
+        else if (isAboutNode(failure, target)) avoided.add(node);
       }
     }
   }
@@ -177,6 +182,11 @@ export class ClusterRouter implements Router {
 /** Whether the cluster has judged the request, and so is in service. */
 function isVerdict({ about, retryable }: QuorateError): boolean {
   return about === 'call' || (about === 'moment' && !retryable);
+}
+
+/** Each node has its own memory for what is spread. Other calls would only be forwarded to the same leader. */
+function isAboutNode({ about, status }: QuorateError, target: Target): boolean {
+  return about === 'node' || (target === 'spread' && status === 429);
 }
 
 function isUnreached({ url, code, about }: QuorateError, node: KnownNode): boolean {

@@ -7,10 +7,15 @@ import { onAbort } from './on-abort.js';
 import { OwnCluster } from './own-cluster.js';
 
 /**
- * Where a request should go. `leader`: to the leader, or a node that can reach it. `freshest`: to the same node, but
- * the request needs no leader. `first`: to the first given node that answers.
+ * Where a request should go. `leader`: to the leader, or a node that can reach it. `spread`: the same, but the
+ * first attempts go to the nodes that know the leader in turn. `freshest`: like `leader`, but the request needs no
+ * leader. `first`: to the first given node that answers.
  */
-export type Target = 'leader' | 'freshest' | 'first';
+export type Target = 'leader' | 'spread' | 'freshest' | 'first';
+
+export function needsLeader(target: Target): boolean {
+  return target === 'leader' || target === 'spread';
+}
 
 type Settings = Connection & Pick<ConnectOptions, 'discover'>;
 
@@ -26,6 +31,8 @@ export class Nodes {
   #published: readonly KnownNode[] = [];
   #surveyedAt = -Infinity;
   #survey: Promise<void> = Promise.resolve();
+  /** It starts at random, so that clients with one watch each use all nodes. */
+  #turn = Math.floor(Math.random() * 2 ** 30);
   readonly #options: Settings;
 
   constructor(
@@ -54,7 +61,7 @@ export class Nodes {
 
   /** Whether the last reports show a node that can serve such a request. */
   canServe(target: Target): boolean {
-    return this.#reporting().some(({ leaderTerm }) => target !== 'leader' || leaderTerm > 0);
+    return this.#reporting().some(({ leaderTerm }) => !needsLeader(target) || leaderTerm > 0);
   }
 
   /** Among equally good nodes, the earlier one is chosen. So given URLs come before published ones. */
@@ -62,6 +69,29 @@ export class Nodes {
     return this.#usable().reduce((best, node) =>
       isBetter(node, best, target, avoided) ? node : best,
     );
+  }
+
+  /** Each call returns another of the nodes that know the same leader as the best one. */
+  nextInTurn(): KnownNode {
+    const best = this.best('leader');
+    const equals = this.#reporting().filter(
+      ({ failure, leaderTerm, hasBatch }) =>
+        failure === null && leaderTerm > 0 && leaderTerm === best.leaderTerm && hasBatch,
+    );
+    return equals[this.#turn++ % equals.length] ?? best;
+  }
+
+  /** Resolves when each given node has reported or failed once, or after `maxMs`. */
+  async firstReports(maxMs: number): Promise<void> {
+    const unknown = this.given.filter(({ report, failure }) => report === null && failure === null);
+    const probes = unknown.filter(({ isProbed }) => isProbed).map((node) => node.probe());
+    if (probes.length === 0) return;
+    await new Promise<unknown>((resolve) => {
+      const timer = setTimeout(resolve, maxMs);
+      void Promise.all(probes)
+        .then(resolve)
+        .then(() => clearTimeout(timer));
+    });
   }
 
   hasBetter(present: KnownNode, target: Target, avoided: ReadonlySet<KnownNode>): boolean {

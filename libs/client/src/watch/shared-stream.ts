@@ -58,7 +58,7 @@ export class SharedStream {
     const all = [...this.subscriptions];
     const after = all.map(({ cursor }) => cursor).reduce(lower);
     const query = { ...unionOf(all), after: after === null ? undefined : cursorText(after) };
-    const way = { target: 'leader', effect: 'read' } as const;
+    const way = { target: 'spread', effect: 'read' } as const;
     const [node, events] = await callAlone(
       router,
       way,

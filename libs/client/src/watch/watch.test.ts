@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import type { Client } from '../client.js';
 import { after, errorBody, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 import { collect, reset, Stream, textOf } from '../test/fake-stream.js';
 
@@ -85,6 +86,51 @@ it('outside a browser, watches share streams only when there are more than 64', 
     await last().send(reset(i));
     expect(open()).toHaveLength(Math.min(i, 64));
   }
+});
+
+async function nodesOfWatches(count: number, cluster: FakeCluster, db: Client) {
+  for (let i = 0; i < count; i++) await collect(db.watch(`${i}/`));
+  return cluster.to('GET /watch').map(({ node }) => node);
+}
+
+it('spreads its watches evenly over the members', async () => {
+  const { cluster, db } = setUp();
+  const nodes = await nodesOfWatches(6, cluster, db);
+  expect(nodes.toSorted()).toEqual(['n1', 'n1', 'n2', 'n2', 'n3', 'n3']);
+});
+
+it('does not give its first watch to the member that reports first', async () => {
+  const { cluster } = setUp();
+  const { intercept } = cluster;
+  cluster.intercept = (request) =>
+    request.route === 'GET /status' && request.node !== 'n1'
+      ? new Promise((resolve) => setTimeout(() => resolve(cluster.status(request.node)), 2))
+      : intercept(request);
+  for (let i = 0; i < 60; i++) await collect(cluster.connect().watch(''));
+  expect(new Set(cluster.to('GET /watch').map(({ node }) => node)).size).toBe(3);
+});
+
+it('opens no watch at a member that knows no leader', async () => {
+  const { cluster, db } = setUp();
+  const { intercept } = cluster;
+  cluster.intercept = (request) =>
+    request.route === 'GET /status' && request.node === 'n3'
+      ? cluster.status('n3', { leader: null })
+      : intercept(request);
+  expect(await nodesOfWatches(4, cluster, db)).not.toContain('n3');
+});
+
+it.each([
+  ['answers 429', () => refusal(429, 'overloaded', { retryable: true }), 'n3'],
+  ['is silent', () => 'silence' as const, 'n2'],
+])('a watch moves on from a member that %s', async (_, answer, willing) => {
+  const { cluster, db, open } = setUp();
+  const { intercept } = cluster;
+  cluster.intercept = (request) =>
+    request.route === 'GET /watch' && request.node !== willing ? answer() : intercept(request);
+  await nodesOfWatches(3, cluster, db);
+  await vi.advanceTimersByTimeAsync(500);
+  expect(open()).toHaveLength(3);
 });
 
 it('a watch yields progress only on request', async () => {

@@ -4,6 +4,7 @@ import type { Endpoint } from '@quorate/embed/internals';
 import { errorBody, HttpError, OpenConnections } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import { sendError } from '../http/error-filter.js';
+import { answerEventSource } from '../watch/event-source.filter.js';
 
 /** After a shorter start, the first answer on the port comes from a node that serves. */
 const DELAY_MS = 1000;
@@ -31,11 +32,13 @@ export async function answerWhileLoading(
     done();
   });
   server.get('/health/live', (): Healthy => ({ status: 'ok' }));
-  server.setNotFoundHandler((_request, reply) => {
-    const message =
-      'This node is loading its data. Nothing was changed. Try again later, or ask another node.';
-    sendError(reply, new HttpError(503, errorBody('not-ready', message, { retryable: true })));
+  const message =
+    'This node is loading its data. Nothing was changed. Try again later, or ask another node.';
+  const notReady = new HttpError(503, errorBody('not-ready', message, { retryable: true }));
+  server.get('/watch', (_request, reply) => {
+    if (!answerEventSource(reply, notReady)) sendError(reply, notReady);
   });
+  server.setNotFoundHandler((_request, reply) => sendError(reply, notReady));
   // If the port is not free, the application reports that when it listens.
   await Promise.allSettled([server.listen({ host, port }), loading]);
   connections.endAfter(LAST_ANSWERS_MS);

@@ -1,7 +1,8 @@
 import { EventEmitter, once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { readConfig } from '@quorate/embed/internals';
-import { expect, test } from 'vitest';
+import { EventSource } from 'eventsource';
+import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../../../../tools/lib/free-ports.mjs';
 import { failure, success } from '../../test/http-assertions.js';
 import { until } from '../../test/until.js';
@@ -9,7 +10,7 @@ import { originGuardOf } from '../app.js';
 import { createAdapter } from '../http/adapter.js';
 import { answerWhileLoading } from './answer-while-loading.js';
 
-test('a loading node is live and not ready, and frees its port although a client is connected', async () => {
+test('a loading node is live and not ready, lets an EventSource try again, and frees its port although a client is connected', async () => {
   const address = { host: '127.0.0.1', port: await freePorts(1) };
   const url = `http://${address.host}:${address.port}`;
   const volume = new EventEmitter();
@@ -24,6 +25,15 @@ test('a loading node is live and not ready, and frees its port although a client
     outcome: 'not-applied',
     retryable: true,
   });
+  await failure(fetch(`${url}/watch?key=a`), 503, 'not-ready');
+  const source = new EventSource(`${url}/watch?key=a`);
+  onTestFinished(() => source.close());
+  // The second event shows that it connects again.
+  for (let i = 0; i < 2; i++) {
+    const [{ data }] = (await once(source, 'end')) as [{ data: string }];
+    expect(JSON.parse(data)).toMatchObject({ error: { code: 'not-ready', retryable: true } });
+  }
+  source.close();
   volume.emit('loaded');
   await answering;
   await using next = createServer().listen(address);

@@ -1,11 +1,11 @@
 import { type ArgumentsHost, Catch, Inject } from '@nestjs/common';
 import { Log } from '@quorate/embed/internals';
+import type { HttpError } from '@quorate/http';
 import { endText, retryText } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { ErrorFilter, httpErrorOf } from '../http/error-filter.js';
 import { eventStreamHeaders } from './event-stream.js';
 
-/** An `EventSource` gives up for good after any status but 200. So it gets a temporary error as the event `end`. */
 @Catch()
 export class EventSourceFilter extends ErrorFilter {
   constructor(@Inject(Log) log: Log) {
@@ -14,15 +14,20 @@ export class EventSourceFilter extends ErrorFilter {
 
   override catch(error: unknown, host: ArgumentsHost): void {
     const reply = host.switchToHttp().getResponse<FastifyReply>();
-    const { status, body } = httpErrorOf(error);
-    const isTemporary = body.retryable || status === 503;
-    if (isTemporary && reply.request.headers.accept === 'text/event-stream') {
-      void reply
-        .code(200)
-        .headers(eventStreamHeaders)
-        .send(retryText + endText(body));
-    } else {
-      super.catch(error, host);
-    }
+    if (!answerEventSource(reply, httpErrorOf(error))) super.catch(error, host);
   }
+}
+
+/**
+ * An `EventSource` gives up for good after any status but 200. So it gets a temporary error as the event `end`.
+ * Returns false, and sends nothing, for another error or another client.
+ */
+export function answerEventSource(reply: FastifyReply, { status, body }: HttpError): boolean {
+  const isTemporary = body.retryable || status === 503;
+  if (!isTemporary || reply.request.headers.accept !== 'text/event-stream') return false;
+  void reply
+    .code(200)
+    .headers(eventStreamHeaders)
+    .send(retryText + endText(body));
+  return true;
 }

@@ -8,6 +8,7 @@ import type { MassExpiry } from './measures/mass-expiry.js';
 import type { Million } from './measures/million.js';
 import type { TtlFigures } from './measures/ttl.js';
 import type { TypedRates } from './measures/typed.js';
+import type { WatchScale } from './measures/watch-scale.js';
 import type { Outcome } from './load/load.js';
 import type { Part } from './options.js';
 import type { Plan } from './plan.js';
@@ -42,6 +43,7 @@ export interface Figures {
   readonly fanout?: readonly (Delays & { readonly system: System })[];
   readonly locks?: readonly { readonly locker: string; readonly rate: number }[];
   readonly idle?: IdleWatches;
+  readonly streams?: WatchScale;
   readonly expiry?: MassExpiry;
   readonly ttl?: readonly TtlFigures[];
   readonly restart?: { readonly entries: number; readonly ms: number };

@@ -12,6 +12,7 @@ export const parts = [
   'fanout',
   'locks',
   'idle',
+  'streams',
   'expiry',
   'ttl',
   'watched',

@@ -15,6 +15,8 @@ export interface Plan {
   readonly maxOpenings: number;
   /** Of each round of the part `fanout`. */
   readonly watchedWrites: number;
+  /** The usual number of streams in the burst of the part `streams`. */
+  readonly burstStreams: number;
   readonly entries: number;
   readonly keys: number;
   /** Of the part `large`, which compares them with a tenth of the keys. */
@@ -46,6 +48,7 @@ export const fullPlan: Plan = {
   openings: 60,
   maxOpenings: 240,
   watchedWrites: 50,
+  burstStreams: 200,
   entries: 1_000_000,
   keys: 1_000_000,
   largeKeys: 2_000_000,
@@ -64,6 +67,7 @@ export const quickPlan: Plan = {
   librarySeconds: 1,
   failovers: 1,
   watchedWrites: 20,
+  burstStreams: 5,
   largeKeys: 100_000,
   largeSeconds: 5,
   ttl: { keysPerSecond: 10, openWrites: 20, keys: 1000, seconds: 1 },

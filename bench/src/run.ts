@@ -24,6 +24,7 @@ import { restartMs } from './measures/restart.js';
 import { soak } from './measures/soak.js';
 import { ttlFigures } from './measures/ttl.js';
 import { typedRates } from './measures/typed.js';
+import { watchScale } from './measures/watch-scale.js';
 import { watchedShare } from './measures/watched.js';
 import { type Options, parts } from './options.js';
 import { logBatch, type Plan } from './plan.js';
@@ -183,6 +184,13 @@ export class Run {
     this.printProgress('idle watches: their memory, and writes beside them');
     return this.with(QuorateCluster.start(this.options.dir), (cluster) =>
       idleWatches(cluster, this.plan),
+    );
+  }
+
+  private streams() {
+    this.printProgress('many streams with a burst of writes, and many large resets');
+    return this.with(QuorateCluster.start(this.options.dir), (cluster) =>
+      watchScale(cluster, this.plan),
     );
   }
 

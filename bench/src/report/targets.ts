@@ -7,6 +7,7 @@ import { median, ratio, uncertainty } from '../stats.js';
 import { coordinationTargets } from './coordination.js';
 import { largeStoreTargets } from './large-store.js';
 import { typedTargets } from './typed.js';
+import { watchScaleTargets } from './watch-scale.js';
 import type { Target } from './target.js';
 import { ttlTargets } from './ttl.js';
 
@@ -62,6 +63,7 @@ export function checkTargets(figures: Figures): Target[] {
     ...outage(figures),
     ...coordinationTargets(figures),
     ...ttlTargets(figures),
+    ...watchScaleTargets(figures),
     ...restart(figures),
     ...snapshot(figures),
     ...largeStoreTargets(figures),

@@ -58,7 +58,7 @@ export function createServices(
   const kv = new KvService(raft, store, trace, config.timing);
   const budget = new NodeBudget(config.memory.budgetBytes);
   const locks = new LockService(raft, kv, store, budget.streams);
-  const watches = new Watches(node, store, budget.streams, config);
+  const watches = new Watches(node, store, budget, config);
   const status = () => ({ ...statusOf(node, store), ...host.status?.() });
   const control = new AbortController();
   const stop = () => {

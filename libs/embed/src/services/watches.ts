@@ -1,5 +1,11 @@
 import type { WatchQuery } from '@quorate/contract';
-import { type Budget, type KvStateMachine, WatchHub, watchRequest, watchTickMs } from '@quorate/kv';
+import {
+  type KvStateMachine,
+  type NodeBudget,
+  WatchHub,
+  watchRequest,
+  watchTickMs,
+} from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import type { Config } from '../config/config.js';
 import { watchLimits } from '../config/memory.js';
@@ -15,11 +21,11 @@ export class Watches {
   constructor(
     private readonly node: Pick<RaftNode<unknown>, 'marks' | 'read' | 'status'>,
     store: KvStateMachine,
-    budget: Budget,
+    private readonly budget: NodeBudget,
     { timing, memory }: Pick<Config, 'timing' | 'memory'>,
   ) {
     const host = { now: () => performance.now(), soon, appliedIndex: () => node.marks.applied };
-    this.hub = new WatchHub(store, host, budget, watchLimits(memory), node.marks.applied);
+    this.hub = new WatchHub(store, host, budget.streams, watchLimits(memory), node.marks.applied);
     this.#maxStaleMs = 2 * timing.electionMs[1];
   }
 
@@ -40,7 +46,10 @@ export class Watches {
     if (this.hub.metrics.streams === 0) return;
     const bounds = { maxStaleMs: this.#maxStaleMs, timeoutMs: watchTickMs };
     this.node
-      .read(() => this.hub.tick(), { consistency: 'bounded', ...bounds })
+      .read(() => this.hub.tick(this.budget.lastingExcessBytes), {
+        consistency: 'bounded',
+        ...bounds,
+      })
       .catch(() => this.hub.endAll('stale'));
   }
 }

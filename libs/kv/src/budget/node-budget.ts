@@ -12,6 +12,11 @@ export class NodeBudget extends Budget {
   readonly smallRequests = this.#part(15 / 16);
   readonly connections = this.#part(1, 1 / 2);
 
+  /** Streams and connections do not end by themselves. What they use beyond five eighths could keep large requests out. */
+  get lastingExcessBytes(): number {
+    return this.streams.usedBytes + this.connections.usedBytes - (this.limitBytes * 5) / 8;
+  }
+
   /** Both are shares of this budget: how full the whole may be, and what the part may use itself. */
   #part(upTo: number, own = 1): Budget {
     return new Budget(own * this.limitBytes, { budget: this, upToBytes: upTo * this.limitBytes });

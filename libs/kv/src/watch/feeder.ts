@@ -72,6 +72,16 @@ export class Feeder {
     return !this.#streams.get(stream) && (stream.reader.behindAfter ?? floor) < floor;
   }
 
+  /** Gives this much memory back to the budget, or as much as it can. */
+  free(bytes: number): void {
+    const { share } = this.kept;
+    if (bytes <= 0 || share.extraBytes === 0) return;
+    const wantedBytes = Math.max(0, share.extraBytes - bytes);
+    for (const stream of this.#largestFirst()) {
+      if (share.extraBytes > wantedBytes) this.#evict(stream);
+    }
+  }
+
   remove(stream: FedStream): void {
     this.#streams.get(stream)?.();
     this.#streams.delete(stream);
@@ -106,16 +116,19 @@ export class Feeder {
     if (keep()) return;
     const { share } = this.kept;
     const wantedBytes = share.usedBytes * SHRUNK_PART;
-    const largestFirst = [...this.#streams.keys()]
-      .filter(({ reader }) => reader.keptBytes > 0)
-      .sort((a, b) => b.reader.keptBytes - a.reader.keptBytes);
     let isEvicted = false;
-    for (const other of largestFirst) {
+    for (const other of this.#largestFirst()) {
       this.#evict(other);
       isEvicted ||= other === stream;
       if (share.usedBytes <= wantedBytes && (isEvicted || keep())) return;
     }
     if (!isEvicted && !keep()) stream.end('too-slow');
+  }
+
+  #largestFirst(): FedStream[] {
+    return [...this.#streams.keys()]
+      .filter(({ reader }) => reader.keptBytes > 0)
+      .sort((a, b) => b.reader.keptBytes - a.reader.keptBytes);
   }
 
   #evict(stream: FedStream): void {

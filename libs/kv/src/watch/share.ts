@@ -15,6 +15,11 @@ export class Share {
     return this.#usedBytes;
   }
 
+  /** What it uses beyond that which is set aside. */
+  get extraBytes(): number {
+    return Math.max(0, this.#usedBytes - this.#minBytes);
+  }
+
   /** Returns false, and takes nothing, if this share or the budget has no room. */
   take(bytes: number): boolean {
     const used = this.#usedBytes + bytes;

@@ -43,6 +43,19 @@ it('streams that read nothing leave more than a third of the budget to other req
   expect(most).toBeLessThanOrEqual(5 * MIB);
 });
 
+it('a slow stream gives its backlog back when other requests lack memory, and loses no change', () => {
+  const store = new WatchedStore();
+  const reader = store.open(all, null, false);
+  const idleBytes = store.budget.usedBytes;
+  const changes = times(80, (i) => (store.set('a', large), `change ${i + 1}`));
+  store.hub.tick();
+  expect(store.budget.usedBytes).toBeGreaterThan(idleBytes);
+  store.hub.tick(MIB);
+  expect(store.budget.usedBytes).toBe(idleBytes);
+  store.readAll(reader);
+  expect(reader.summary).toEqual(['reset start', ...changes]);
+});
+
 it('a stream goes on while requests fill the budget, and a new one is refused', () => {
   const store = new WatchedStore();
   const { budget } = store;

@@ -3,8 +3,8 @@ import type { Budget } from '../budget/budget.js';
 import { Share } from './share.js';
 
 const MIB = 1024 * 1024;
-/** The objects of a stream, and those of its request and response. */
-const STREAM_BYTES = 8 * 1024;
+/** The objects of a stream. Its connection has a reservation of its own. */
+const STREAM_BYTES = 4 * 1024;
 /** A name in a selection and in an index, without its characters. */
 const NAME_BYTES = 160;
 /** A character can be in a string of two-byte characters, and escaped in the URL. */
@@ -31,7 +31,7 @@ export class StreamMemory {
 
   constructor(budget: Budget, limits: Partial<MemoryLimits>) {
     const { limitBytes } = budget;
-    this.streams = new Share(budget, limits.streamBytes ?? limitBytes / 4);
+    this.streams = new Share(budget, limits.streamBytes ?? (limitBytes * 3) / 16);
     this.backlogs = new Share(budget, limits.backlogBytes ?? limitBytes / 4);
     this.unread = new Share(budget, limits.unreadBytes ?? limitBytes / 8);
   }

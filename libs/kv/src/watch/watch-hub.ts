@@ -17,7 +17,7 @@ export const watchTickMs = 1000;
 
 const HISTORY_BYTES = 32 * 1024 * 1024;
 const PIECE_LENGTH = 64 * 1024;
-/** How long a sink may hold its text while the unread text holds up the other streams. */
+/** How long a sink may hold its text while other streams or requests lack that memory. */
 const MAX_HOLD_UP_MS = 1000;
 
 export interface WatchLimits extends MemoryLimits {
@@ -129,11 +129,16 @@ export class WatchHub {
     };
   }
 
-  /** Sends progress, and ends slow streams. Call it every `watchTickMs` while this node is up to date. */
-  tick(): void {
+  /**
+   * Sends progress, and ends slow streams. Call it every `watchTickMs` while this node is up to date.
+   * @param excessBytes memory that slow streams should give back, because other requests lack it
+   */
+  tick(excessBytes = 0): void {
+    this.#feeder.free(excessBytes);
     const now = this.host.now();
     const floor = this.#history.floor(this.host.appliedIndex());
-    const { isHeldUp } = this.#sender;
+    const isHeldUp =
+      this.#sender.isHeldUp || (excessBytes > 0 && this.#memory.unread.extraBytes > 0);
     for (const stream of this.#streams) {
       const holdsUp = isHeldUp && stream.unreadBytes > 0 && now - stream.sentAt > MAX_HOLD_UP_MS;
       if (holdsUp || this.#feeder.isLost(stream, floor)) this.#end(stream, 'too-slow');

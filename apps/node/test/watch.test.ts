@@ -112,13 +112,14 @@ it('eventsource, a watch and a mirror resume without a gap when their node resta
   const leader = await cluster.settled();
   const { index: after } = await db.remove('run/');
   const stream = listen(leader, `prefix=run/&after=${after}`);
-  const watch = db.watch('run/');
+  // A new client knows only its own URL, so each stream starts at the node that restarts.
+  const watch = clientOf([leader]).watch('run/');
   await Promise.all([stream.nth('progress'), watch.next()]);
   const written: number[] = [];
   const write = async () => {
     for (let i = 0; i < 20; i++) written.push((await db.set(`run/${written.length}`, '')).index);
   };
-  const mirror = db.mirror('run/');
+  const mirror = clientOf([leader]).mirror('run/');
   await Promise.all([write(), mirror.next()]);
   await Promise.all([write(), leader.stop()]);
   await Promise.all([write(), leader.start()]);

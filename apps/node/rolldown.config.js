@@ -6,9 +6,7 @@ const unused = [
   /^@nestjs\/(microservices|platform-express)/,
   /^@fastify\/(ajv-compiler|cors|fast-json-stringify-compiler|multipart|static|view)$/,
   /^class-(transformer|validator)/,
-  'file-type',
-  'light-my-request',
-  'pino',
+  /^(file-type|light-my-request|pino)$/,
 ];
 
 /** Imports `file?raw` as text, as Vite does for the tests. */
@@ -33,11 +31,35 @@ const otherEntries = {
   },
 };
 
-// main.js works without any other file.
-export default {
-  ...program,
-  input: 'src/main.ts',
-  external: unused,
-  plugins: [...program.plugins, rawImports, otherEntries],
-  output: { ...program.output, codeSplitting: false },
+/**
+ * The server also runs inside applications. It must not load their packages, and their bundlers must find nothing that is
+ * missing. It requires only modules of Node.js, so it needs no `import.meta`, which a CommonJS bundle lacks.
+ */
+const selfContained = {
+  name: 'self-contained',
+  resolveId: { filter: { id: unused }, handler: () => '\0unused' },
+  load: {
+    filter: { id: /^\0unused$/ },
+    handler: () => "module.exports = {}; throw new Error('The server of Quorate lacks this package.');",
+  },
+  renderChunk: (code) => code.replaceAll('import.meta.url', JSON.stringify('/server.js')),
 };
+
+export default [
+  // main.js works without any other file.
+  {
+    ...program,
+    input: 'src/main.ts',
+    external: unused,
+    plugins: [...program.plugins, rawImports, otherEntries],
+    output: { ...program.output, codeSplitting: false },
+  },
+  // `quorate/server` has its own Nest, and shares the classes of Quorate with the application.
+  {
+    ...program,
+    input: 'src/server.ts',
+    external: /^@quorate\/(?!contract|nest)/,
+    plugins: [rawImports, selfContained],
+    output: { ...program.output, codeSplitting: false, cleanDir: false, sourcemap: false },
+  },
+];

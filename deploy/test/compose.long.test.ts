@@ -54,7 +54,7 @@ it('the image has the licences of what each of its parts bundles', async () => {
   await installImage(host);
   for (const [part, notice] of Object.entries({
     'cli/dist': /## commander [^#]*Copyright/,
-    client: /## zod [^#]*Copyright/,
+    '.': /## zod [^#]*Copyright/,
     'dashboard/dist': /## svelte [^#]*Copyright/,
     'node/dist': /## swagger-ui-dist [^#]*Apache License/,
     'playground/dist': /## svelte [^#]*Copyright/,

@@ -1,5 +1,6 @@
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { notices } from '../../rolldown.notices.js';
 import { root } from './workspace.mjs';
 
@@ -12,6 +13,7 @@ const parts = {
   'apps/cli/dist': 'cli/dist',
   'apps/dashboard/dist': 'dashboard/dist',
   'apps/node/dist': 'node/dist',
+  'apps/node/server.d.ts': 'node/dist/server.d.ts',
   'apps/playground/dist': 'playground/dist',
   'apps/supervisor/dist': 'supervisor/dist',
   'apps/supervisor/help.txt': 'supervisor/help.txt',
@@ -21,15 +23,34 @@ const parts = {
   'libs/raft/simulation/dist': 'raft/simulation',
 };
 
-/** The client's types, and those that they refer to. */
-const clientTypes = {
+/** The types of the bundled libraries, and those that they refer to. */
+const types = {
   'libs/client/dist': 'client',
   'libs/contract/dist': 'client/contract',
   'node_modules/zod': 'client/zod',
+  ...Object.fromEntries(
+    ['index', 'embed', 'options', 'start-error'].map((name) => [
+      `libs/embed/dist/${name}.d.ts`,
+      `embed/${name}.d.ts`,
+    ]),
+  ),
+};
+
+/** Libraries that are bundled together, so that they have each class once: the place of each in the package. */
+const bundled = {
+  '@quorate/client': 'client/index',
+  '@quorate/client/internals': 'client/internals',
+  '@quorate/embed': 'embed/index',
+  '@quorate/embed/internals': 'embed/internals',
+  '@quorate/admin': 'embed/admin',
+  '@quorate/http': 'embed/http',
+  '@quorate/kv': 'embed/kv',
+  '@quorate/observe': 'embed/observe',
 };
 
 /** Where imported modules lie inside the package, which has no dependencies. */
 const modules = new Map([
+  ...Object.entries(bundled).map(([name, place]) => [name, `${place}.js`]),
   ['@quorate/contract', 'client/contract/index.js'],
   ['@quorate/raft/internals', 'raft/internals.js'],
   ['zod', 'client/zod/index.js'],
@@ -40,13 +61,13 @@ const modules = new Map([
 export async function assemble() {
   rmSync(folder, { recursive: true, force: true });
   copy(parts, (path) => !path.endsWith('.map'));
-  copy(clientTypes, (path) => statSync(path).isDirectory() || /(\.d\.ts|LICENSE)$/.test(path));
+  copy(types, (path) => statSync(path).isDirectory() || /(\.d\.ts|LICENSE)$/.test(path));
+  await bundleLibraries();
   for (const file of scriptsIn(folder)) {
     const text = readFileSync(file, 'utf8');
     const changed = withOwnImports(text, file).replace(/^\/\/# sourceMappingURL=.*$/gm, '');
     if (changed !== text) writeFileSync(file, changed);
   }
-  await bundleClient();
   await bundleCommonJs();
 }
 
@@ -65,15 +86,19 @@ function withOwnImports(text, file) {
   });
 }
 
-/** One file for Node.js and browsers. */
-async function bundleClient() {
+/** The chunks of the client import no module of Node.js, so they also run in browsers. */
+async function bundleLibraries() {
   // In a fresh clone, this file is loaded before the dependencies are installed.
   const { build } = await import('rolldown');
   await build({
-    input: join(root, 'libs/client/dist/index.js'),
+    input: Object.fromEntries(
+      Object.entries(bundled).map(([name, place]) => [place, fileURLToPath(import.meta.resolve(name))]),
+    ),
     platform: 'neutral',
+    resolve: { mainFields: ['module', 'main'] },
+    external: [/^node:/, /^@quorate\/raft/],
     plugins: [notices],
-    output: { dir: join(folder, 'client'), comments: false },
+    output: { dir: folder, chunkFileNames: 'shared/[name].js', keepNames: true, comments: false },
   });
 }
 

@@ -1,17 +1,5 @@
-import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
-import { ScheduleModule } from '@nestjs/schedule';
-import { RaftModule } from 'quorate/nest';
-import { Report } from './report';
-import { Stock } from './stock';
-import { StockController } from './stock.controller';
-
-@Module({
-  imports: [RaftModule.forRoot({ state: Stock }), ScheduleModule.forRoot()],
-  controllers: [StockController],
-  providers: [Report],
-})
-class AppModule {}
+import { AppModule } from './app.module';
 
 async function bootstrap() {
   const app = await NestFactory.create(AppModule);

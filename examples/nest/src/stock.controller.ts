@@ -1,9 +1,10 @@
 import { Controller, Delete, Get, Headers, Param, Post } from '@nestjs/common';
+import { Client } from 'quorate/nest';
 import { Stock } from './stock';
 
 @Controller('stock/:sku')
 export class StockController {
-  constructor(private readonly stock: Stock) {}
+  constructor(private readonly stock: Stock, private readonly db: Client) {}
 
   @Get()
   count(@Param('sku') sku: string) {
@@ -20,4 +21,18 @@ export class StockController {
   take(@Param('sku') sku: string) {
     return this.stock.take(sku, 1);
   }
+
+  /** An action cannot wait for a supplier. The lock keeps two replicas from ordering the same article. */
+  @Post('refill')
+  refill(@Param('sku') sku: string) {
+    return this.db.lock(`refill/${sku}`, async () => {
+      const count = await this.count(sku);
+      return count > 0 ? count : this.stock.add(sku, await orderFromSupplier());
+    });
+  }
+}
+
+/** Stands for a call to another system. */
+async function orderFromSupplier() {
+  return 10;
 }

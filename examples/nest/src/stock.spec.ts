@@ -7,7 +7,7 @@ import { StockController } from './stock.controller';
 test('only what is in stock can be taken, also under fake timers', async () => {
   jest.useFakeTimers();
   const module = await Test.createTestingModule({
-    imports: [RaftModule.forTest({ state: Stock })],
+    imports: [RaftModule.forTest(), RaftModule.forFeature([Stock])],
     controllers: [StockController],
   }).compile();
   const controller = module.get(StockController);
@@ -15,6 +15,7 @@ test('only what is in stock can be taken, also under fake timers', async () => {
   expect(await controller.take('x')).toBe(0);
   await expect(controller.take('x')).rejects.toThrow('Too few of x');
   expect(await module.get(Stock).read((state) => state)).toStrictEqual({ x: 0 });
+  expect(await Promise.all([controller.refill('x'), controller.refill('x')])).toEqual([10, 10]);
   await module.close();
   jest.useRealTimers();
 });

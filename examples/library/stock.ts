@@ -1,5 +1,6 @@
 // The code of the first sections of docs/raft.md.
-import { fromEnvironment, type Leading, type RaftNode, replicate, Replicated } from '@quorate/raft';
+import { embed, Replicated } from '@quorate/embed';
+import type { Leading, RaftNode } from '@quorate/raft';
 
 // #region state
 const empty: Record<string, number> = {};
@@ -16,11 +17,11 @@ export class Stock extends Replicated(empty, {
 export async function use() {
   // #region use
   const stock = new Stock();
-  const node = await replicate(stock, fromEnvironment());
+  const app = await embed({ states: { stock } });
   await stock.add('x', 5); // 5
   await stock.take('x', 2);
   const left = await stock.read((state) => state.x); // 3
-  await node.close();
+  await app.close();
   // #endregion
   return left;
 }

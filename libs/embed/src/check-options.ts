@@ -18,6 +18,7 @@ const rules: Readonly<Record<keyof EmbedOptions, Rule>> = {
   server: [(server) => hasMethods(server, 'start'), 'the result of serve(), from quorate/server'],
   variables: [isObject, "an object, such as { RAFT_NODE_ID: 'n1' }"],
   inMemory: [(value) => typeof value === 'boolean', 'true or false'],
+  timeoutMs: [(ms) => typeof ms === 'number' && ms > 0 && ms < 2 ** 31, 'a number of milliseconds'],
   logger: [
     (logger) => hasMethods(logger, 'info', 'warn', 'error'),
     'an object with the methods info, warn and error, such as console',

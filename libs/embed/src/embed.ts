@@ -39,7 +39,7 @@ export async function embed(options: EmbedOptions = {}): Promise<Embedded> {
   const config = configOf(options);
   const running = await start(config, options);
   const { node, machine } = running;
-  const db = directClient(running);
+  const db = directClient(running, { timeoutMs: options.timeoutMs });
   if (config.placement === 'memory') await node.barrier();
   let closing: Promise<void> | undefined;
   const close = () => (closing ??= release(db).then(running.close));

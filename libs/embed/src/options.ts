@@ -32,6 +32,8 @@ export interface EmbedOptions {
   readonly variables?: Readonly<Record<string, string | number | undefined>> | undefined;
   /** A single node without a volume, for tests. It ignores the environment, and leads at once. */
   readonly inMemory?: boolean | undefined;
+  /** How long a call is tried. Default 15,000 for `db`, and 5000 for states. */
+  readonly timeoutMs?: number | undefined;
   /** Default: only warnings and errors, on `console`. */
   readonly logger?: Logger | undefined;
 }

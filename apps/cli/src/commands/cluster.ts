@@ -16,6 +16,8 @@ export async function status(context: Context): Promise<void> {
   );
   const header = ['NODE', 'ROLE', 'TERM', 'COMMITTED', 'APPLIED', 'KEYS', 'ADDRESS', 'QUOTA'];
   await show(context, reports, table(header, reports.map(row)));
+  const advice = reports.flatMap((one) => ('status' in one ? (one.status.memberAdvice ?? []) : []));
+  for (const text of new Set(advice)) context.printError(`${text}\n`);
 }
 
 function row(report: Report): readonly string[] {

@@ -4,6 +4,7 @@ import type { Config } from '../config/config.js';
 import { logEvents } from '../log/log-events.js';
 import { logProgress } from '../log/log-progress.js';
 import type { Log } from '../log/log.js';
+import type { EmbedOptions } from '../options.js';
 import { createServices, type Services } from '../services/services.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificates.js';
@@ -30,18 +31,18 @@ export interface OpenNode extends Services {
 export async function openNode(
   { config, log, certificates, ended }: Surroundings,
   machine: NodeMachine,
-  hasServer: boolean,
+  { server, timeoutMs }: Pick<EmbedOptions, 'server' | 'timeoutMs'>,
 ): Promise<OpenNode> {
   const { faults, ...placement } = placementOf(config, certificates);
   const opening = RaftNode.open({
     ...placement,
-    ...settingsOf(config, hasServer),
+    ...settingsOf(config, server !== undefined),
     stateMachine: machine,
   });
   logProgress(opening, machine.store, log, ended);
   // The services propose only commands of the store.
   const node = (await opening) as RaftNode<KvResult>;
-  machine.attach(node, { ...(placement.clock && { clock: placement.clock }) });
+  machine.attach(node, { clock: placement.clock, timeoutMs });
   const services = createServices(node, machine.store, config, {
     findPeer: (address) => findPeer(node, address, log),
     status: () => ({

@@ -29,8 +29,9 @@ export interface RunningNode extends OpenNode {
 export async function startNode(
   config: Config,
   log: Log,
-  { states, formerState, server }: Pick<EmbedOptions, 'states' | 'formerState' | 'server'>,
+  options: Pick<EmbedOptions, 'states' | 'formerState' | 'server' | 'timeoutMs'>,
 ): Promise<RunningNode> {
+  const { states, formerState, server } = options;
   for (const warning of [...config.warnings, networkWarning(config), peerPortWarning(config)]) {
     if (warning !== null) log.warn(warning);
   }
@@ -51,7 +52,7 @@ export async function startNode(
   try {
     const ended = end.signal;
     const surroundings = { config, log, ended, certificates: new Certificates(config, log, ended) };
-    const open = () => (opening ??= openNode(surroundings, machine, server !== undefined));
+    const open = () => (opening ??= openNode(surroundings, machine, options));
     // The public type of a server hides what it gets.
     listening = await (server as Server<StartingNode> | undefined)?.start({
       ...surroundings,

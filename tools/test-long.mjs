@@ -11,6 +11,7 @@ const parts = {
   '@quorate/raft-sim': 25,
   '@quorate/raft': 2,
   '@quorate/kv': 1,
+  '@quorate/embed': 2,
   '@quorate/node': 12,
   '@quorate/dashboard': 1,
   '@quorate/cli': 10,

@@ -40,7 +40,8 @@ const selfContained = {
   resolveId: { filter: { id: unused }, handler: () => '\0unused' },
   load: {
     filter: { id: /^\0unused$/ },
-    handler: () => "module.exports = {}; throw new Error('The server of Quorate lacks this package.');",
+    handler: () =>
+      "module.exports = {}; throw new Error('The server of Quorate lacks this package.');",
   },
   renderChunk: (code) => code.replaceAll('import.meta.url', JSON.stringify('/server.js')),
 };

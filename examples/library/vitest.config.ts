@@ -7,6 +7,6 @@ export default defineConfig({
     // need not transform.
     ...sharedTestOptions,
     isolate: false,
-    server: { deps: { external: [/\/libs\/raft\/dist\//] } },
+    server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
   },
 });

@@ -92,7 +92,10 @@ async function bundleLibraries() {
   const { build } = await import('rolldown');
   await build({
     input: Object.fromEntries(
-      Object.entries(bundled).map(([name, place]) => [place, fileURLToPath(import.meta.resolve(name))]),
+      Object.entries(bundled).map(([name, place]) => [
+        place,
+        fileURLToPath(import.meta.resolve(name)),
+      ]),
     ),
     platform: 'neutral',
     resolve: { mainFields: ['module', 'main'] },

@@ -1,11 +1,11 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdtemp, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tools/lib/free-ports.mjs';
 import { documentedImports } from './documented-imports.js';
 
@@ -123,6 +123,26 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
       console.log('result', String(result));
       await app.close();`;
     expect(node(script)).toBe('result 7\n');
+  });
+
+  it('an installed application loads the server only if it asks, and shares its errors with it', async () => {
+    const port = await freePorts(1);
+    const script = `import { QuorateError } from 'quorate/client';
+      import { embed } from 'quorate/embed';
+      import 'quorate/nest';
+      const variables = { HTTP_SERVER_PORT: ${port} };
+      const server = process.argv.includes('serve') ? (await import('quorate/server')).serve() : undefined;
+      const app = await embed({ inMemory: true, server, variables });
+      const error = await app.db.set('a', '1', { ifIndex: 1 }).catch((error) => error);
+      const status = server && (await fetch('http://127.0.0.1:${port}/kv/a')).status;
+      console.log(String(error instanceof QuorateError), String(status));
+      await app.close();`;
+    await writeFile(join(dir, 'app.mjs'), script);
+    expect(run(process.execPath, ['app.mjs', 'serve'], dir)).toBe('true 404\n');
+    const server = join(dir, 'node_modules/quorate/built/node/dist/server.js');
+    await rename(server, `${server}.away`);
+    onTestFinished(() => rename(`${server}.away`, server));
+    expect(run(process.execPath, ['app.mjs'], dir)).toBe('true undefined\n');
   });
 
   it('the installed command starts a cluster with dashboard and playground, which the installed client can use', async () => {

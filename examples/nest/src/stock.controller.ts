@@ -4,7 +4,10 @@ import { Stock } from './stock';
 
 @Controller('stock/:sku')
 export class StockController {
-  constructor(private readonly stock: Stock, private readonly db: Client) {}
+  constructor(
+    private readonly stock: Stock,
+    private readonly db: Client,
+  ) {}
 
   @Get()
   count(@Param('sku') sku: string) {

@@ -18,7 +18,7 @@ it('as bundles that are minified in different ways, replicas of the example shar
   const project = install(11, 6);
   const input = join(project, 'program.js');
   writeFileSync(input, program);
-  const port = await freePorts(6);
+  const port = await freePorts(9);
   const members = minifiers.map((_, n) => `n${n}=127.0.0.1:${port + 3 + n}`);
   const replicas: Replica[] = [];
   for (const [n, minify] of minifiers.entries()) {
@@ -30,6 +30,7 @@ it('as bundles that are minified in different ways, replicas of the example shar
     await build({ input, platform: 'node', external: optional, logLevel: 'silent', output });
     const env = {
       PORT: `${port + n}`,
+      HTTP_SERVER_PORT: `${port + 6 + n}`,
       RAFT_NODE_ID: `n${n}`,
       RAFT_INITIAL_MEMBERS: members.join(),
     };

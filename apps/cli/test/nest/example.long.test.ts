@@ -43,8 +43,9 @@ describe.each([
     run(join(root, 'node_modules/.bin/vitest'), ['run'], tests);
   });
 
-  it('without variables, the example runs alone and keeps its stock', async () => {
-    const replica = new Replica(project, { PORT: `${await freePorts(1)}` });
+  it('without variables for a cluster, the example runs alone and keeps its stock', async () => {
+    const port = await freePorts(2);
+    const replica = new Replica(project, { PORT: `${port}`, HTTP_SERVER_PORT: `${port + 1}` });
     onTestFinished(() => replica.end('SIGKILL'));
     await until(() => replica.request('x', { method: 'POST' }));
     await until(() => replica.runs.length > 0);
@@ -96,11 +97,12 @@ describe.each([
 
 /** Their clocks differ by seconds. */
 async function startThree(project: string): Promise<Replica[]> {
-  const port = await freePorts(6);
+  const port = await freePorts(9);
   const members = [0, 1, 2].map((n) => `n${n}=127.0.0.1:${port + 3 + n}`);
   return [0, 2300, 2300].map((aheadMs, n) => {
     const replica = new Replica(project, {
       PORT: `${port + n}`,
+      HTTP_SERVER_PORT: `${port + 6 + n}`,
       RAFT_NODE_ID: `n${n}`,
       RAFT_INITIAL_MEMBERS: members.join(),
       RAFT_VOLUME_DIR: `data/n${n}`,

@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
@@ -21,11 +21,16 @@ const changedStock = (options: string) => `
       return (state[sku] = (state[sku] ?? 0) + (sku === 'pair' ? 2 * n : n));
     },
     take: (state, sku: string, n: number) => (state[sku] -= n),
-  }, ${options}) {}`;
-const migration = '{ migrations: { 1: (state) => (state.pair *= 100) } }';
+  }, { name: 'stock', ${options} }) {}`;
+const migration = 'migrations: { 1: (state) => (state.pair *= 100) }';
 
 let dir: string;
-let older: string, upgraded: string, changed: string, migrating: string;
+let older: string,
+  upgraded: string,
+  moving: string,
+  whole: string,
+  changed: string,
+  migrating: string;
 
 beforeAll(() => {
   dir = mkdtempSync(join(tmpdir(), 'quorate-releases-'));
@@ -34,17 +39,25 @@ beforeAll(() => {
 });
 
 beforeAll(() => {
-  upgraded = install(11, 6);
-  changed = releaseWith(upgraded, join(dir, 'changed'), changedStock('{}'));
-  migrating = releaseWith(upgraded, join(dir, 'migrating'), changedStock(migration));
+  whole = install(11, 6);
+  const release = (name: string, source: string, files: Record<string, string> = {}) =>
+    releaseWith(whole, join(dir, name), source, files);
+  const module = readFileSync(join(whole, 'src/app.module.ts'), 'utf8');
+  upgraded = release('upgraded', older);
+  moving = release('moving', whole, {
+    'app.module.ts': module.replace('store: true', "store: true, formerState: 'stock'"),
+  });
+  changed = release('changed', whole, { 'stock.ts': changedStock('') });
+  migrating = release('migrating', whole, { 'stock.ts': changedStock(migration) });
 });
 
-it('the stock stays exact under load through an upgrade of Quorate, a changed action, a migration and a rollback', async () => {
-  const port = await freePorts(6);
+it('the stock stays exact under load through an upgrade of Quorate, the move to a whole node, a changed action, a migration and a rollback', async () => {
+  const port = await freePorts(9);
   const members = [0, 1, 2].map((n) => `n${n}=127.0.0.1:${port + 3 + n}`).join();
   const start = (project: string, n: number) => {
     const replica = new Replica(project, {
       PORT: `${port + n}`,
+      HTTP_SERVER_PORT: `${port + 6 + n}`,
       RAFT_NODE_ID: `n${n}`,
       RAFT_INITIAL_MEMBERS: members,
       RAFT_VOLUME_DIR: join(dir, `n${n}`),
@@ -87,11 +100,17 @@ it('the stock stays exact under load through an upgrade of Quorate, a changed ac
 
   await release(upgraded);
   expect([await addPair('first'), await addPair('upgraded')]).toEqual([1, 2]);
+  await release(moving);
+  expect(await addPair('upgraded')).toBe(2);
+  for (const n of [0, 1, 2]) {
+    await until(async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/health/ready`)).ok);
+    await until(async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/states/stock`)).ok);
+  }
   await release(changed);
   expect(await addPair('changed')).toBe(4);
   await release(migrating);
   expect(await everywhere('pair')).toEqual([400, 400, 400]);
-  await release(upgraded);
+  await release(whole);
   expect([await addPair('first'), await addPair('rolled back')]).toEqual([1, 401]);
 
   load.abort();
@@ -114,13 +133,18 @@ function installOlderExample(): string {
   return project;
 }
 
-/** Builds the installed example again, with another stock.ts. */
-function releaseWith(installed: string, project: string, stock: string): string {
+/** Builds the sources of a project, with some files replaced, against the installed packages. */
+function releaseWith(
+  installed: string,
+  project: string,
+  source: string,
+  files: Record<string, string>,
+): string {
   for (const name of ['src', 'package.json', 'tsconfig.json']) {
-    cpSync(join(installed, name), join(project, name), { recursive: true });
+    cpSync(join(source, name), join(project, name), { recursive: true });
   }
   symlinkSync(join(installed, 'node_modules'), join(project, 'node_modules'));
-  writeFileSync(join(project, 'src/stock.ts'), stock);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, 'src', name), text);
   run('npm', ['run', 'build'], project);
   return project;
 }

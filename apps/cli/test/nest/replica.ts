@@ -7,7 +7,10 @@ import { vi } from 'vitest';
 export const until = (holds: () => unknown) =>
   vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
 
-/** Sets the clock ahead, and marks what a job prints with the second in which its timer fired. */
+/**
+ * Sets the clock ahead, and marks what a job prints with the second in which its timer fired. SIGUSR2 blocks the event loop
+ * for 3 seconds.
+ */
 export const program = `
   const now = Date.now;
   Date.now = () => now() + Number(process.env.CLOCK_AHEAD_MS);
@@ -17,6 +20,7 @@ export const program = `
   prototype.fireOnTick = function () {
     return second.run(Math.floor(Date.now() / 1000), () => fireOnTick.call(this));
   };
+  process.on('SIGUSR2', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3000));
   console.log = () => log('run ' + second.getStore());
   require('./dist/main');`;
 
@@ -24,6 +28,7 @@ export const program = `
 export class Replica {
   /** The scheduled second of each report. */
   readonly runs: number[] = [];
+  output = '';
   /** The last term in which it was the leader. */
   ledIn = 0;
   private child!: ChildProcess;
@@ -31,7 +36,11 @@ export class Replica {
 
   constructor(
     private readonly cwd: string,
-    private readonly env: { PORT: string; RAFT_NODE_ID?: string } & Record<string, string>,
+    private readonly env: {
+      PORT: string;
+      HTTP_SERVER_PORT: string;
+      RAFT_NODE_ID?: string;
+    } & Record<string, string>,
     /** For Node.js. They must run `program`. */
     private readonly args = ['-e', program],
   ) {
@@ -48,8 +57,9 @@ export class Replica {
     this.child = child;
     this.closed = once(child, 'close');
     createInterface(child.stdout).on('line', (line) => {
+      this.output += `${line}\n`;
       if (line.startsWith('run ')) this.runs.push(Number(line.slice('run '.length)));
-      const [, leader = '', term] = /(n\d) leads in term (\d+)/.exec(line) ?? [];
+      const [, leader = '', term] = /(n\d) leads(?:,| in) term (\d+)/.exec(line) ?? [];
       if (leader === env.RAFT_NODE_ID) this.ledIn = Number(term);
     });
   }
@@ -63,10 +73,14 @@ export class Replica {
     await this.closed;
   }
 
+  fetch(path: string, init?: RequestInit): Promise<Response> {
+    return fetch(`http://127.0.0.1:${this.env.PORT}${path}`, init);
+  }
+
   /** The count of the article, or null if the request has failed. */
   async request(sku: string, init?: RequestInit): Promise<number | null> {
     try {
-      const answer = await fetch(`http://127.0.0.1:${this.env.PORT}/stock/${sku}`, init);
+      const answer = await this.fetch(`/stock/${sku}`, init);
       const text = await answer.text();
       return answer.ok ? Number(text) : null;
     } catch {

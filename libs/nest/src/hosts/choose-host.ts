@@ -1,4 +1,4 @@
-import type { Options, StateClass, StoreOptions, UrlOptions } from '../options.js';
+import type { MachineOptions, Options, StateClass, StoreOptions, UrlOptions } from '../options.js';
 import { EmbeddedHost } from './embedded-host.js';
 import type { Host } from './host.js';
 import { MachineHost } from './machine-host.js';
@@ -21,7 +21,7 @@ export async function chooseHost(
   if (store === false && !('url' in options)) {
     const misplaced = ofStore.find((name) => given[name] !== undefined);
     if (misplaced !== undefined) throw new TypeError(`The option ${misplaced} needs store: true.`);
-    return new MachineHost(options, onlyState);
+    return new MachineHost(options as MachineOptions, onlyState);
   }
   if (onlyState !== undefined) {
     throw new TypeError(

@@ -1,0 +1,158 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { readApplicationConfig } from './config/application-config.js';
+import { embed, type EmbedOptions, StartError } from './index.js';
+import { eventually, Stock } from './states/test/cluster.js';
+
+function emptyFolder(): string {
+  const dir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  return dir;
+}
+
+function stubEnvironment(variables: Record<string, string>): void {
+  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+}
+
+async function start(options: EmbedOptions) {
+  const [stock, warnings] = [new Stock(), [] as string[]];
+  const logger = { info: vi.fn(), error: vi.fn(), warn: (text: string) => warnings.push(text) };
+  const app = await embed({ states: { stock }, logger, ...options });
+  onTestFinished(() => app.close());
+  return { app, stock, warnings };
+}
+
+/** Returns a function that starts the node nN with a list of the first `listed` nodes. */
+async function places() {
+  const [dir, port] = [emptyFolder(), await freePorts(2)];
+  const members = [`n1=127.0.0.1:${port}`, `n2=127.0.0.1:${port + 1}`];
+  const open = (n: number, listed: number) =>
+    start({
+      variables: {
+        RAFT_NODE_ID: `n${n}`,
+        RAFT_VOLUME_DIR: join(dir, `n${n}`),
+        RAFT_INITIAL_MEMBERS: members.slice(0, listed).join(),
+      },
+    });
+  return { open, dir, second: `127.0.0.1:${port + 1}` };
+}
+
+it('a single node keeps its keys and states, and later becomes one of two', async () => {
+  const { open, dir, second } = await places();
+  const alone = await start({ variables: { RAFT_VOLUME_DIR: join(dir, 'n1') } });
+  await alone.app.db.set('a', '1');
+  await alone.stock.add(5);
+  await alone.app.close();
+
+  const [n1, n2] = await Promise.all([open(1, 2), open(2, 2)]);
+  await eventually(() => expect(n1.warnings.join()).toContain(`quorate members add n2 ${second}`));
+  await n1.app.db.changeMembers([{ type: 'add', id: 'n2', address: second }]);
+  await eventually(() => expect(n2.app.unreadiness).toBeNull());
+  expect([await n2.app.db.get('a'), await n2.stock.add(1)]).toEqual(['1', 6]);
+  expect(await n1.app.db.status()).toMatchObject({ memberAdvice: [] });
+
+  await n1.app.close();
+  const shorter = await open(1, 1);
+  const { memberAdvice } = await shorter.app.db.status();
+  expect(memberAdvice).toEqual([expect.stringContaining('quorate members remove n2')]);
+});
+
+it('a second process on the same volume is told what to do about workers', async () => {
+  const variables = { RAFT_VOLUME_DIR: emptyFolder() };
+  const { app } = await start({ variables });
+  await expect(embed({ variables })).rejects.toThrow(/is in use by.*pm2 or node:cluster/s);
+  await app.db.set('still', 'works');
+});
+
+it('a server that fails leaves the volume free', async () => {
+  const variables = { RAFT_VOLUME_DIR: emptyFolder() };
+  const server = {
+    async start({ open }: { open: () => Promise<unknown> }): Promise<never> {
+      await open();
+      throw new Error('no port');
+    },
+  };
+  await expect(embed({ variables, server })).rejects.toThrow('no port');
+  await start({ variables });
+});
+
+it('a node in memory ignores the environment, writes no file, and leads at once', async () => {
+  const volume = join(emptyFolder(), 'volume');
+  stubEnvironment({ RAFT_VOLUME_DIR: volume, RAFT_INITIAL_MEMBERS: 'a=127.0.0.1:1,b=127.0.0.1:2' });
+  const { app, stock } = await start({ inMemory: true });
+  expect([app.node.status.role, await stock.add(2), existsSync(volume)]).toEqual([
+    'leader',
+    2,
+    false,
+  ]);
+});
+
+it('closing makes the node unready at once, aborts the work of its locks, and releases them', async () => {
+  const variables = { RAFT_VOLUME_DIR: emptyFolder() };
+  const { app } = await start({ variables });
+  const holding = new Promise((resolve) => {
+    const work = ({ signal }: { signal: AbortSignal }) => {
+      resolve(null);
+      return once(signal, 'abort');
+    };
+    app.db.lock('l', work, { ttlMs: 600_000 }).catch(() => null);
+  });
+  await holding;
+  const closing = app.close();
+  expect(app.unreadiness).toBe('n1 is stopping.');
+  await closing;
+  expect(await (await start({ variables })).app.db.holder('l')).toBeNull();
+});
+
+it('a logger that throws does not stop the node', async () => {
+  const fail = () => {
+    throw new Error('the log is full');
+  };
+  const { app } = await start({ inMemory: true, logger: { info: fail, warn: fail, error: fail } });
+  expect(await app.db.increment('n')).toBe(1);
+});
+
+it('leaves the variables of the log, and without a server those of HTTP, to the application', () => {
+  stubEnvironment({ LOG_LEVEL: 'verbose', HTTP_HOST: '0.0.0.0', RAFT_NODE_ID: ' "b" ' });
+  expect(readApplicationConfig({})).toMatchObject({
+    placement: 'cluster',
+    volumeDir: join('.quorate-state', 'b'),
+    isUnprotected: false,
+  });
+  expect(() => readApplicationConfig({ server: { start: vi.fn() } })).toThrow('HTTP_HOST');
+});
+
+it.each([
+  [{ volume: 'data' }, 'has no option volume'],
+  [{ state: {} }, 'Did you mean states?'],
+  [{ states: { stock: Stock } }, 'new Stock()'],
+  [{ states: [new Stock()] }, 'by their names'],
+  [{ states: { other: new Stock() } }, 'stock'],
+  [{ server: () => null }, 'serve()'],
+  [{ inMemory: 'false' }, 'true or false'],
+  [{ variables: { RAFT_SERVER_PORT: 'x' } }, 'RAFT_SERVER_PORT'],
+])('refuses the options %j with a message that names the mistake', async (options, text) => {
+  const error: unknown = await embed({ inMemory: true, ...options } as never).catch(
+    (thrown: unknown) => thrown,
+  );
+  expect(error).toBeInstanceOf(StartError);
+  expect(String(error)).toContain(text);
+});
+
+it('the example in docs/embed.md prints what its comment says, and ends', async () => {
+  const page = readFileSync(new URL('../../../docs/embed.md', import.meta.url), 'utf8');
+  const program = /```js\n(.*?)```/s.exec(page)![1]!.replace('quorate/embed', '@quorate/embed');
+  const output = await promisify(execFile)(
+    process.execPath,
+    ['--input-type=module', '-e', program],
+    { cwd: import.meta.dirname, env: { RAFT_VOLUME_DIR: emptyFolder() } },
+  );
+  expect(output).toEqual({ stdout: /(?<=; \/\/ ).*\n/.exec(program)![0], stderr: '' });
+});

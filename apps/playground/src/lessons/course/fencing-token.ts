@@ -5,7 +5,7 @@ import { atEntry, type Client, type Lesson, no, right, t, yes } from '../lesson.
 
 // The id of a lease and the token of a lock are the indexes of the entries that grant them.
 const a = { lease: 3, token: 5 };
-const b = { lease: 8, token: 10 };
+const b = { lease: 9, token: 11 };
 
 function takeLock(lease: number, ttlMs: number): Move[] {
   return [

@@ -94,21 +94,24 @@ it('a node in memory ignores the environment, writes no file, and leads at once'
   ]);
 });
 
-it('closing makes the node unready at once, aborts the work of its locks, and releases them', async () => {
+it('closing makes the node unready at once, aborts the work of its locks, and ends its leases', async () => {
   const variables = { RAFT_VOLUME_DIR: emptyFolder() };
   const { app } = await start({ variables });
-  const holding = new Promise((resolve) => {
-    const work = ({ signal }: { signal: AbortSignal }) => {
-      resolve(null);
-      return once(signal, 'abort');
-    };
-    app.db.lock('l', work, { ttlMs: 600_000 }).catch(() => null);
+  await app.db.set('alive', '', { lease: await app.db.lease({ ttlMs: 600_000 }) });
+  const work = await new Promise<AbortSignal>((resolve) => {
+    app.db.lock('l', ({ signal }) => (resolve(signal), once(signal, 'abort'))).catch(() => null);
   });
-  await holding;
   const closing = app.close();
   expect(app.unreadiness).toBe('n1 is stopping.');
   await closing;
-  expect(await (await start({ variables })).app.db.holder('l')).toBeNull();
+  expect(work.aborted).toBe(true);
+  expect(await (await start({ variables })).app.db.get('alive')).toBeNull();
+});
+
+it('a node without a peer port says why it cannot add a member', async () => {
+  const { app } = await start({ inMemory: true });
+  const adding = app.db.changeMembers([{ type: 'add', id: 'n2', address: '127.0.0.1:1' }]);
+  await expect(adding).rejects.toThrow('RAFT_INITIAL_MEMBERS');
 });
 
 it('a logger that throws does not stop the node', async () => {

@@ -11,7 +11,7 @@ import type { EmbedOptions } from './options.js';
 import { clearTimeout, setTimeout } from './services/real-timers.js';
 import { StartError } from './start-error.js';
 
-/** Without a majority, the client cannot release its locks. They end with their leases then. */
+/** Without a majority, the client cannot revoke its leases. They expire then. */
 const releaseMs = 2000;
 
 const oneProcessAdvice =
@@ -25,7 +25,7 @@ export interface Embedded extends AsyncDisposable {
   readonly node: RaftNode<unknown>;
   /** Why this node or one of its states cannot serve requests now, for a readiness probe; null when all can. */
   readonly unreadiness: string | null;
-  /** Releases the locks of `db`, transfers leadership, and closes all ports and files. Closing twice is no error. */
+  /** Closes `db`, transfers leadership, and closes all ports and files. Closing twice is no error. */
   close(): Promise<void>;
 }
 

@@ -28,6 +28,13 @@ export async function findPeer(
   }
 }
 
+/** The answer of a node that runs alone. */
+export function noPeerPort(): RaftError {
+  const message =
+    'This node runs alone, and has no port for peers. Restart it with RAFT_INITIAL_MEMBERS, which lists it and the new members. Nothing was changed.';
+  return new RaftError('peer-unreachable', message, { outcome: 'not-applied', retryable: false });
+}
+
 function isAboutPeer({ code }: RaftError): boolean {
   return code === 'peer-unreachable' || code === 'peer-mismatch';
 }

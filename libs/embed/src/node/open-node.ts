@@ -8,7 +8,7 @@ import type { EmbedOptions } from '../options.js';
 import { createServices, type Services } from '../services/services.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificates.js';
-import { findPeer } from './find-peer.js';
+import { findPeer, noPeerPort } from './find-peer.js';
 import { logMemberAdvice, memberAdvice } from './listed-members.js';
 import { placementOf, settingsOf } from './raft-options.js';
 
@@ -44,7 +44,8 @@ export async function openNode(
   const node = (await opening) as RaftNode<KvResult>;
   machine.attach(node, { clock: placement.clock, timeoutMs });
   const services = createServices(node, machine.store, config, {
-    findPeer: (address) => findPeer(node, address, log),
+    findPeer: (address) =>
+      config.placement === 'cluster' ? findPeer(node, address, log) : Promise.reject(noPeerPort()),
     status: () => ({
       faults: faults === null ? null : [...faults.list()],
       isUnprotected: config.isUnprotected,

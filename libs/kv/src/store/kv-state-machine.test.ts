@@ -63,7 +63,7 @@ function model() {
     const { key, condition } = command;
     const before = keys.get(key);
     const found = before?.index ?? null;
-    if (condition !== undefined && condition.index !== found) return { found };
+    if (condition && 'index' in condition && condition.index !== found) return { found };
     if (command.type === 'remove') keys.delete(key);
     else {
       const { value } = command;

@@ -32,8 +32,10 @@ export class RollbackTrial {
     const lagging = others.slice(0, Math.floor(others.length / 2));
     this.separate(lagging);
     if (await this.writeWith(node)) {
-      restore();
+      // The leader may be about to commit what the node has acknowledged. The disk must still hold it then.
+      node.crash('kill');
       await this.wait(random.between(downMs));
+      restore();
       node.start();
       await this.wait(stepMs, () => node.volume?.isRollbackStored === true);
       this.separate([node, ...lagging]);

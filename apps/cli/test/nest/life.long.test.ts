@@ -36,7 +36,7 @@ it.each(['Express', 'Fastify'] as const)(
     await shop.ready();
 
     const blocked = shop.leader;
-    blocked.signal('SIGUSR2');
+    blocked.signal('SIGURG');
     await until(() => shop.leader !== blocked);
     await shop.logOut('leaver', blocked);
     await shop.ready();
@@ -162,7 +162,9 @@ class Shop {
 
   async logOut(user: string, replica: Replica): Promise<void> {
     const headers = { cookie: this.#cookies.get(user)! };
-    expect((await replica.fetch('/login', { method: 'DELETE', headers })).status).toBe(200);
+    // A server that was blocked may close its idle connections just when it continues.
+    const send = () => replica.fetch('/login', { method: 'DELETE', headers });
+    expect((await send().catch(send)).status).toBe(200);
     this.#loggedOut.add(user);
   }
 

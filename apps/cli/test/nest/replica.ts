@@ -8,7 +8,7 @@ export const until = (holds: () => unknown) =>
   vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
 
 /**
- * Sets the clock ahead, and marks what a job prints with the second in which its timer fired. SIGUSR2 blocks the event loop
+ * Sets the clock ahead, and marks what a job prints with the second in which its timer fired. SIGURG blocks the event loop
  * for 3 seconds.
  */
 export const program = `
@@ -20,7 +20,7 @@ export const program = `
   prototype.fireOnTick = function () {
     return second.run(Math.floor(Date.now() / 1000), () => fireOnTick.call(this));
   };
-  process.on('SIGUSR2', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3000));
+  process.on('SIGURG', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3000));
   console.log = () => log('run ' + second.getStore());
   require('./dist/main');`;
 

@@ -132,6 +132,11 @@ it('leaves the variables of the log, and without a server those of HTTP, to the 
   expect(() => readApplicationConfig({ server: { start: vi.fn() } })).toThrow('HTTP_HOST');
 });
 
+it('a node with a peer port and no list says how to found a cluster', () => {
+  const { warnings } = readApplicationConfig({ variables: { RAFT_SERVER_PORT: 9100 } });
+  expect(warnings).toEqual([expect.stringContaining('RAFT_BOOTSTRAP=on')]);
+});
+
 it.each([
   [{ volume: 'data' }, 'has no option volume'],
   [{ state: {} }, 'Did you mean states?'],

@@ -82,9 +82,11 @@ export function createAdapter(
   certificate?.onRenewal((pem) => (server.server as HttpsServer).setSecureContext(pem));
   // A connection that cannot be accepted, for lack of descriptors or memory, is its client's failure.
   server.server.on('error', () => undefined);
-  server.decorate('connections', new ConnectionLimit(server.server, budget, new Descriptors()));
+  const connections = new ConnectionLimit(server.server, budget, new Descriptors());
+  server.decorate('connections', connections);
   const arrivals = new AcceptFirst(server.server);
   server.addHook('onRequest', (request, reply, done) => {
+    connections.screen(reply.raw);
     Connection.of(request.socket).enqueue(reply.raw, budget, () => arrivals.wait(done));
   });
   enableCors(server, origins);

@@ -16,6 +16,7 @@ async function serverForFour() {
   const server = createAdapter(guard, null, { budget }).getInstance<FastifyInstance>();
   const slow = new EventEmitter();
   server.get('/quick', () => 'done');
+  server.get('/health/live', () => 'ok');
   server.get('/lasting', (_request, reply) => {
     if (holdConnection(reply)) reply.hijack().raw.writeHead(200).write('first');
     else void reply.code(429).send();
@@ -55,7 +56,7 @@ it('idle connections make room for a working client, oldest first', async () => 
   expect(connections.size).toBe(4);
 });
 
-it('a connection that waits for its answer is kept, and the new one is refused', async () => {
+it('a connection that waits for its answer is kept, and a new one gets only the health routes', async () => {
   const { open, slow } = await serverForFour();
   const answers = [];
   for (let i = 0; i < 4; i++) {
@@ -63,6 +64,9 @@ it('a connection that waits for its answer is kept, and the new one is refused',
     await once(slow, 'started');
   }
   expect(await statusOf(await open(), get('/quick'))).toBe(429);
+  const probe = await open();
+  probe.write(get('/health/live'));
+  expect(await allOf(probe)).toMatch(/^HTTP\/1\.1 200 .*connection: close/is);
   slow.emit('ended');
   expect(await Promise.all(answers)).toEqual([200, 200, 200, 200]);
 });

@@ -1,4 +1,4 @@
-import type { Server } from 'node:http';
+import type { Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { Server as TlsServer } from 'node:tls';
 import { errorBody, HttpError } from '@quorate/http';
@@ -40,6 +40,7 @@ export class ConnectionLimit {
   /** By remote address. Nothing else connects a TLS socket with its TCP socket in public. */
   readonly #handshakes = new Map<string, Client>();
   readonly #lasting = new Set<Socket>();
+  readonly #refused = new WeakSet<Socket>();
   readonly #isSecure: boolean;
 
   constructor(
@@ -51,7 +52,7 @@ export class ConnectionLimit {
     server.on('connection', (socket: Socket) => this.#accept(socket));
     server.on('secureConnection', (socket: Socket) => {
       const client = this.#handshakes.get(remoteOf(socket));
-      if (client !== undefined) open(client, socket);
+      if (client !== undefined) this.#open(client, socket);
     });
   }
 
@@ -62,6 +63,14 @@ export class ConnectionLimit {
   get limit(): number {
     const inMemory = Math.floor(this.budget.connections.limitBytes / this.#bytesEach);
     return Math.min(inMemory, this.descriptors.forClients);
+  }
+
+  /** Refuses the request of a connection beyond the limit. A probe still gets its answer, or a busy node would be restarted. */
+  screen(answer: ServerResponse): void {
+    const { socket, url = '' } = answer.req;
+    if (!this.#refused.has(socket)) return;
+    if (url.startsWith('/health/')) answer.shouldKeepAlive = false;
+    else Connection.of(socket).endWith(refusal);
   }
 
   /** Lets a connection be busy without end, until `release`. Returns false if too many are. */
@@ -83,7 +92,7 @@ export class ConnectionLimit {
     const client: Client = { socket: null, memory: this.#makeRoom() };
     this.#clients.set(tcp, client);
     tcp.once('close', () => this.#forget(tcp));
-    if (!this.#isSecure) return open(client, tcp);
+    if (!this.#isSecure) return this.#open(client, tcp);
     const remote = remoteOf(tcp);
     this.#handshakes.set(remote, client);
     tcp.once('close', () => {
@@ -91,7 +100,12 @@ export class ConnectionLimit {
     });
   }
 
-  /** A refused client is idle, so the next one replaces it. */
+  #open(client: Client, socket: Socket): void {
+    client.socket = socket;
+    if (client.memory === null) this.#refused.add(socket);
+  }
+
+  /** A refused client counts as idle, so the next one replaces it. */
   #makeRoom(): Reservation | null {
     do {
       const memory =
@@ -107,7 +121,7 @@ export class ConnectionLimit {
     for (const [tcp, client] of this.#clients) {
       if (unchecked-- === 0) break;
       const { socket } = client;
-      if (socket === null || (!this.#lasting.has(socket) && Connection.of(socket).isIdle)) {
+      if (socket === null || this.#isIdle(socket)) {
         // A client that has just sent a request learns that it was not applied.
         if (socket !== null) Connection.of(socket).endWith(refusal);
         (socket ?? tcp).destroy();
@@ -120,15 +134,15 @@ export class ConnectionLimit {
     return false;
   }
 
+  #isIdle(socket: Socket): boolean {
+    if (this.#refused.has(socket)) return true;
+    return !this.#lasting.has(socket) && Connection.of(socket).isIdle;
+  }
+
   #forget(tcp: Socket): void {
     this.#clients.get(tcp)?.memory?.release();
     this.#clients.delete(tcp);
   }
-}
-
-function open(client: Client, socket: Socket): void {
-  client.socket = socket;
-  if (client.memory === null) Connection.of(socket).endWith(refusal);
 }
 
 function remoteOf({ remoteAddress, remotePort }: Socket): string {

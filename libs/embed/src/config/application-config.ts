@@ -11,6 +11,10 @@ const ofServer = /^(HTTP_|QUORATE_(TLS_|TOKENS_FILE|ALLOWED_))/;
 const ofCluster =
   /^RAFT_(NODE_ID|INITIAL_MEMBERS|BOOTSTRAP|(ADVERTISE_)?HOST|SERVER_PORT|TLS_\w+)$/;
 
+const noListWarning =
+  'RAFT_INITIAL_MEMBERS is not set, so with an empty volume this node serves nothing until a cluster adds it. To found a cluster, ' +
+  'list its members there, or set RAFT_BOOTSTRAP=on. To run alone, set no id, peer address or RAFT_TLS variable.';
+
 /**
  * Reads the variables of `quorate node` for a node inside an application.
  * @throws ConfigError
@@ -22,7 +26,9 @@ export function readApplicationConfig(options: EmbedOptions): Config {
   const RAFT_VOLUME_DIR = join('.quorate-state', plainValue(variables.RAFT_NODE_ID ?? 'n1'));
   const config = readConfig({ RAFT_VOLUME_DIR, ...variables }, false);
   if (options.inMemory === true) return { ...config, placement: 'memory' };
-  return isAlone ? { ...config, placement: 'alone' } : config;
+  if (isAlone) return { ...config, placement: 'alone' };
+  const canFound = config.bootstrap || config.initialMembers.length > 0;
+  return canFound ? config : { ...config, warnings: [...config.warnings, noListWarning] };
 }
 
 function variablesOf({ variables, inMemory, server }: EmbedOptions): Record<string, string> {

@@ -68,10 +68,10 @@ describe('thesis §4.1 single-server changes', () => {
     expect(net.log('S1')).toEqual(net.log('S2'));
   });
 
-  test('a change without effect is answered with the index and term of the current configuration', () => {
+  test('a change without effect is answered with the index of the committed configuration, and no term to compare', () => {
     const net = withLeader();
     const request = net.change('S1', { type: 'promote', id: 'S2' });
-    expect(net.answer('S1', request)).toMatchObject({ type: 'appended', index: 1, term: 1 });
+    expect(net.answer('S1', request)).toMatchObject({ type: 'appended', index: 1, term: 0 });
     expect(net.log('S1')).toEqual([1, 2]);
   });
 

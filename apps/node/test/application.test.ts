@@ -60,7 +60,7 @@ it('an application and a plain node form a cluster, whose server is apart from t
   expect(z.toJSONSchema(z.globalRegistry).schemas).toEqual({});
 });
 
-it('with url, one replica runs each period of a job, and none while an earlier run goes on', async () => {
+it('with url, one replica runs each period of a job, and none during an earlier run', async () => {
   const cluster = await Cluster.start(HostedNode, 1);
   onTestFinished(() => cluster[Symbol.asyncDispose]());
   const { url } = cluster.nodes[0]!;

@@ -1,4 +1,4 @@
-import { KvStateMachine } from '@quorate/kv';
+import { NodeMachine } from '@quorate/embed/internals';
 import { fileLog, RaftNode, tcpTransport } from '@quorate/raft';
 import { expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
@@ -11,7 +11,7 @@ async function commitUnreadable({ id, raftPort, volumeDir }: NodeProcess): Promi
     id,
     stateMachine: {
       apply: () => null,
-      raftExtensions: { features: new KvStateMachine().features },
+      raftExtensions: { features: new NodeMachine().features },
     },
     log: fileLog({ dir: volumeDir }),
     transport: tcpTransport({ listen: { host: '127.0.0.1', port: raftPort } }),

@@ -35,7 +35,7 @@ export class StockController {
   }
 }
 
-/** Stands for a call to another system. */
+/** A real application would call another system. */
 async function orderFromSupplier() {
   return 10;
 }

@@ -64,7 +64,7 @@ it('a single node keeps its keys and states, and later becomes one of two', asyn
   expect(memberAdvice).toEqual([expect.stringContaining('quorate members remove n2')]);
 });
 
-it('a second process on the same volume is told what to do about workers', async () => {
+it('a second process on the same volume gets an error that says what to do about workers', async () => {
   const variables = { RAFT_VOLUME_DIR: emptyFolder() };
   const { app } = await start({ variables });
   await expect(embed({ variables })).rejects.toThrow(/is in use by.*pm2 or node:cluster/s);

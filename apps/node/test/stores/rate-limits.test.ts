@@ -61,7 +61,7 @@ describe('express-rate-limit', () => {
     expect(await store.get('')).toBeUndefined();
   });
 
-  it('fails a request that a full store cannot count, unless it is told to pass it', async () => {
+  it('fails a request that a full store cannot count, unless passOnStoreError is set', async () => {
     const db = newClient().withPrefix('filler/');
     onTestFinished(async () => {
       await db.removePrefix('', { all: true });

@@ -56,7 +56,7 @@ it('a slow stream gives its backlog back when other requests lack memory, and lo
   expect(reader.summary).toEqual(['reset start', ...changes]);
 });
 
-it('a stream goes on while requests fill the budget, and a new one is refused', () => {
+it('a stream continues while requests fill the budget, and a new one is refused', () => {
   const store = new WatchedStore();
   const { budget } = store;
   const reader = store.open(all);

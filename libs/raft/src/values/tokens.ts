@@ -111,7 +111,7 @@ export class Decoder {
   private position = 0;
   private previous: unknown;
 
-  /** @param stored is told of each item that an object of the value gets */
+  /** @param stored is called for each item that an object of the value gets */
   constructor(
     private readonly known: readonly object[] = [],
     private readonly stored?: (object: object, item: unknown) => void,

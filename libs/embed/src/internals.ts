@@ -13,6 +13,7 @@ export { describeStartFailure } from './node/start-failure.js';
 export { type RunningNode, type StartingNode, startNode } from './node/start-node.js';
 export { describeStop } from './node/stop-failure.js';
 export { savedAt, storesOf } from './node/volume.js';
+export { inTurn } from './services/in-turn.js';
 export { Watches } from './services/watches.js';
 export { NodeMachine, type NodeMachineOptions, type NodeResult } from './states/node-machine.js';
 export { Certificate } from './tls/certificate.js';

@@ -13,6 +13,7 @@ import {
 import { nodeStatus, TraceService } from '@quorate/observe';
 import type { LocalIdentity, RaftNode } from '@quorate/raft';
 import type { Config } from '../config/config.js';
+import { inTurn } from './in-turn.js';
 import { Watches } from './watches.js';
 
 /** All that a node does for its clients, without a framework. Its server and the client in its process share them. */
@@ -55,7 +56,7 @@ export function createServices(
   const raft = { node };
   const run = randomUUID();
   const trace = new TraceService(raft, run);
-  const kv = new KvService(raft, store, trace, config.timing);
+  const kv = new KvService(raft, store, trace, config.timing, inTurn);
   const budget = new NodeBudget(config.memory.budgetBytes);
   const locks = new LockService(raft, kv, store, budget.streams);
   const watches = new Watches(node, store, budget, config);

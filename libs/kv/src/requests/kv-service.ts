@@ -90,12 +90,16 @@ interface WriteTracer {
 
 /** Reads and writes of the key-value store, with the checks and errors of the REST interface. */
 export class KvService {
-  /** @param raft has the Raft node, which is opened later */
+  /**
+   * @param raft has the Raft node, which is opened later
+   * @param inTurn may run a query of many keys later. Its state is then only more recent.
+   */
   constructor(
     private readonly raft: { readonly node: RaftNode<KvResult> },
     private readonly machine: KvStateMachine,
     private readonly trace: WriteTracer,
     private readonly timing: Pick<Timing, 'heartbeatMs'>,
+    private readonly inTurn = <T>(query: () => T): T | Promise<T> => query(),
   ) {}
 
   async set(key: string, value: Uint8Array, options: WriteOptions): Promise<Written> {
@@ -169,7 +173,10 @@ export class KvService {
       reserve(options.memory, result.bytes);
       return { index, term, ...result };
     };
-    return node.read(query, { forward: options.forward, consistency: 'linearizable' });
+    return node.read(() => this.inTurn(query), {
+      forward: options.forward,
+      consistency: 'linearizable',
+    });
   }
 
   /** Applies a command that is not about a single key. The caller chooses `Result` according to its type. */
@@ -193,7 +200,7 @@ export class KvService {
   }
 
   /** Reads all keys from the same state. A key that does not exist gives undefined, and one without room its refusal. */
-  getMany(
+  async getMany(
     keys: readonly string[],
     options: ReadOptions,
   ): Promise<(TimedValue | HttpError | undefined)[]> {
@@ -205,7 +212,7 @@ export class KvService {
       refusal = stored === undefined ? null : (options.memory?.take(stored.value.length) ?? null);
       return refusal ?? stored;
     };
-    return this.readUnreserved(() => keys.map(get), options);
+    return this.readUnreserved(() => this.inTurn(() => keys.map(get)), options);
   }
 
   /** The size of a value at this node, which may be behind the leader. 0 if there is no such key. */
@@ -214,7 +221,7 @@ export class KvService {
   }
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
-  find(query: KeysQuery & RequestOptions): Promise<Listing> {
+  async find(query: KeysQuery & RequestOptions): Promise<Listing> {
     const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter } = query;
     const contains = query.contains ?? (query.keysOnly === true ? '' : undefined);
     if (query.count === true) return this.count(prefix, query);
@@ -234,7 +241,8 @@ export class KvService {
       const { items, more } = listKeys(keys, range);
       return { items: items.map((item) => store.withLifetime(item.key, item)), more };
     };
-    return this.read(() => ({ found: list(), headers: this.readHeaders() }), query);
+    const listing = () => kept(query.memory, { found: list(), headers: this.readHeaders() });
+    return this.readUnreserved(() => this.inTurn(listing), query);
   }
 
   /** Counts the keys that exist when the count starts, even if keys change meanwhile. */

@@ -1,4 +1,5 @@
 import { type NestInterceptor, UseInterceptors } from '@nestjs/common';
+import { inTurn } from '@quorate/embed/internals';
 import { badRequest, decodePairs, queryOf, type RawQuery } from '@quorate/http';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
@@ -26,7 +27,8 @@ export function formBody(maxBytes?: number): MethodDecorator {
     async intercept(context, next) {
       const reply = context.switchToHttp().getResponse<FastifyReply<{ Querystring: RawQuery }>>();
       const { request } = reply;
-      const fields = fieldsOf(await readBody(reply, maxBytes, TEXT_COPIES), mediaType(request));
+      const body = await readBody(reply, maxBytes, TEXT_COPIES);
+      const fields = await inTurn(() => fieldsOf(body, mediaType(request)));
       request.query = queryOf([...Object.entries(request.query), ...fields]);
       return next.handle();
     },

@@ -1,4 +1,5 @@
 import { type NestInterceptor, UseInterceptors } from '@nestjs/common';
+import { inTurn } from '@quorate/embed/internals';
 import type { FastifyReply } from 'fastify';
 import { parseJson } from './json.js';
 import { mediaType, readBody, TEXT_COPIES, unsupportedType } from './raw-body.js';
@@ -20,7 +21,7 @@ export function jsonBody({ maxBytes, maxValues }: JsonLimits = {}): MethodDecora
       if (mediaType(request) !== 'application/json') {
         throw unsupportedType('Send the request as application/json.');
       }
-      request.body = parseJson(bytes, maxValues);
+      request.body = await inTurn(() => parseJson(bytes, maxValues));
       return next.handle();
     },
   } satisfies NestInterceptor);

@@ -1,0 +1,38 @@
+import { soon } from './real-timers.js';
+
+/** Far below an election timeout, because a request still has work to do after this part. */
+const SLICE_MS = 10;
+
+// A process has one event loop, so all its nodes share these.
+const waiting: (() => void)[] = [];
+/** When the first work of this turn began; null if there was none. */
+let startedAt: number | null = null;
+
+/**
+ * Runs work that can take milliseconds: now, or in a later turn of the event loop if this one has had its share. Hundreds of
+ * such requests can become ready together, and must not delay the heartbeats. Work runs in the order of the calls.
+ */
+export function inTurn<T>(work: () => T): T | Promise<T> {
+  if (waiting.length === 0 && hasTime()) return work();
+  return new Promise<T>((resolve, reject: (error: unknown) => void) => {
+    waiting.push(() => {
+      try {
+        resolve(work());
+      } catch (error) {
+        reject(error);
+      }
+    });
+  });
+}
+
+function hasTime(): boolean {
+  if (startedAt !== null) return performance.now() - startedAt < SLICE_MS;
+  startedAt = performance.now();
+  soon(nextTurn);
+  return true;
+}
+
+function nextTurn(): void {
+  startedAt = null;
+  while (waiting.length > 0 && hasTime()) waiting.shift()?.();
+}

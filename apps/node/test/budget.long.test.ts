@@ -1,3 +1,4 @@
+import { constants, setPriority } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
 import fc from 'fast-check';
@@ -108,6 +109,8 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
   const { term, quota } = await leader.status();
   expect(quota?.usedBytes).toBeGreaterThan(32 * MIB);
 
+  // Real clients have machines of their own. These must not take the processor from a node.
+  setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   const bursts = plan();
   const counts: Record<string, number> = {};
   const wrong = new Set<string>();
@@ -123,7 +126,9 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
     while (bursts.length > 0) {
       for (const line of ['GET /health/live', 'GET /status', `POST /leases/${lease}/renew`]) {
         const ending = await ask(node.url, { line }, 'reads');
-        if (ending !== 'result') wrong.add(`${line}: ${ending}`);
+        // A renewal is a write, which the leader refuses while it has too many uncommitted entries.
+        const isRefusedWrite = line.startsWith('POST') && ending === '429 overloaded not-applied';
+        if (ending !== 'result' && !isRefusedWrite) wrong.add(`${line}: ${ending}`);
       }
       await sleep(200);
     }

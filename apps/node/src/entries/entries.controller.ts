@@ -1,6 +1,7 @@
 import { Controller, Get, Header, Inject, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { LogPage, LogQuery } from '@quorate/contract';
+import { inTurn } from '@quorate/embed/internals';
 import { kept } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import { logPage } from '@quorate/observe';
@@ -17,7 +18,11 @@ export class EntriesController {
   @Get()
   @Endpoint({ summary: "Read this node's log, committed or not", role: 'reader', answer: LogPage })
   @Header('cache-control', 'no-store')
-  getLog(@Query({ schema: LogQuery }) query: LogQuery, @Req() request: FastifyRequest): LogPage {
-    return kept(memoryOf(request), logPage(this.raft.node, query, describeStateCommand));
+  async getLog(
+    @Query({ schema: LogQuery }) query: LogQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<LogPage> {
+    const page = () => logPage(this.raft.node, query, describeStateCommand);
+    return inTurn(() => kept(memoryOf(request), page()));
   }
 }

@@ -1,4 +1,5 @@
 import { type IncomingMessage, METHODS } from 'node:http';
+import { inTurn } from '@quorate/embed/internals';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { RequestMemory } from '@quorate/kv';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
@@ -57,8 +58,8 @@ export function readBody(
     whenComplete(request.raw, (error) => {
       const refusal = error ?? body.refusal;
       if (refusal !== null) return reject(refusal);
-      request.rawBody = body.take();
-      resolve(request.rawBody);
+      const take = () => (request.rawBody = body.take());
+      resolve(body.bytes > DEFAULT_MAX_BYTES ? inTurn(take) : take());
     });
   });
 }

@@ -14,15 +14,9 @@ let startedAt: number | null = null;
  */
 export function inTurn<T>(work: () => T): T | Promise<T> {
   if (waiting.length === 0 && hasTime()) return work();
-  return new Promise<T>((resolve, reject: (error: unknown) => void) => {
-    waiting.push(() => {
-      try {
-        resolve(work());
-      } catch (error) {
-        reject(error);
-      }
-    });
-  });
+  // The inner promise rejects with whatever the work throws.
+  const attempt = () => new Promise<T>((resolve) => resolve(work()));
+  return new Promise<T>((resolve) => void waiting.push(() => resolve(attempt())));
 }
 
 function hasTime(): boolean {

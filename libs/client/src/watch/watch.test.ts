@@ -71,7 +71,8 @@ it('a watch resumes after silence, and after a proxy has answered 503 for longer
   refusals.push(...Array.from({ length: 1000 }, () => new Response('', { status: 503 })));
   await vi.advanceTimersByTimeAsync(35_000);
   refusals.length = 0;
-  expect(await after(2000, ended)).toBe('open');
+  // In a long outage, up to 2.5 s pass between two attempts. The watch's own pause adds up to 1 s.
+  expect(await after(3600, ended)).toBe('open');
   expect(last().query.get('after')).toBe('ours:7');
   expect(onDisconnect.mock.calls.slice(0, 2)).toMatchObject([
     [{ code: 'timeout' }],

@@ -13,6 +13,15 @@ export const runs = (count: number): number => Math.ceil(count * depth);
 
 fc.configureGlobal({ seed, numRuns: runs(100) });
 
+/** Like `Math.random`, but with the same numbers in each run. */
+export function seededRandom(): () => number {
+  let state = seed;
+  return () => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return state / 2 ** 32;
+  };
+}
+
 /** Tests that a property holds for all values of the arbitraries. A failure prints its seed. */
 function prop<Values extends [unknown, ...unknown[]]>(
   arbitraries: { [K in keyof Values]: fc.Arbitrary<Values[K]> },

@@ -1,5 +1,6 @@
 import { BatchRequest, type ErrorBody } from '@quorate/contract';
 import { onTestFinished, vi } from 'vitest';
+import { seededRandom } from '../../../../vitest.properties.js';
 import { connect } from '../connect.js';
 import type { ConnectOptions } from '../options.js';
 import { onAbort } from '../routing/on-abort.js';
@@ -42,7 +43,12 @@ export class FakeCluster {
 
   constructor() {
     vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
+    // The client's pauses have a random part. With a seed, each run of a test is the same.
+    const random = vi.spyOn(Math, 'random').mockImplementation(seededRandom());
+    onTestFinished(() => {
+      random.mockRestore();
+      vi.useRealTimers();
+    });
   }
 
   connect(urls = 'http://n1,http://n2,http://n3', options: ConnectOptions = {}) {

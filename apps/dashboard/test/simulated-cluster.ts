@@ -159,7 +159,7 @@ export class SimulatedCluster {
       });
       await vi.advanceTimersByTimeAsync(20);
       const node = await opening;
-      this.#running.set(id, { node, transport, trace: new TraceService({ node }, id).open() });
+      this.#running.set(id, { node, transport, trace: new TraceService(node, id).open() });
       this.history.take({ t: Date.now(), kind: 'link', node: id, link: 'open', problem: null });
     }
     this.history.take({ t: Date.now(), kind: 'supervisor', link: 'open' });

@@ -3,17 +3,14 @@ import { RaftError, type RaftNode } from '@quorate/raft';
 
 /** The ways in which an operator chooses a leader. */
 export class LeadershipService {
-  /** @param raft has the Raft node, which is opened later */
   constructor(
-    private readonly raft: {
-      readonly node: Pick<RaftNode<unknown>, 'bootstrap' | 'campaign' | 'transferLeadership'>;
-    },
+    private readonly node: Pick<RaftNode<unknown>, 'bootstrap' | 'campaign' | 'transferLeadership'>,
     private readonly status: () => NodeStatus,
   ) {}
 
   /** @throws RaftError `already-bootstrapped` */
   async bootstrap(): Promise<NodeStatus> {
-    await this.raft.node.bootstrap();
+    await this.node.bootstrap();
     return this.status();
   }
 
@@ -26,7 +23,7 @@ export class LeadershipService {
     askLeader: (refusal: RaftError) => Promise<NodeStatus>,
   ): Promise<NodeStatus> {
     try {
-      await this.raft.node.transferLeadership(to);
+      await this.node.transferLeadership(to);
     } catch (error) {
       const leadsElsewhere = error instanceof RaftError && error.code === 'not-leader';
       if (forward && leadsElsewhere) return askLeader(error);
@@ -37,6 +34,6 @@ export class LeadershipService {
 
   /** @throws RaftError `not-a-voter` */
   async elect(): Promise<ElectionStarted> {
-    return { term: await this.raft.node.campaign() };
+    return { term: await this.node.campaign() };
   }
 }

@@ -11,12 +11,9 @@ import type { LocalIdentity, MembershipChanges, RaftNode } from '@quorate/raft';
 
 /** The members of the cluster. */
 export class MembershipService {
-  /**
-   * @param raft has the Raft node, which is opened later
-   * @param findPeer tries each address first, so that a client sees its errors instead of those of the library
-   */
+  /** @param findPeer tries each address first, so that a client sees its errors instead of those of the library */
   constructor(
-    private readonly raft: { readonly node: Pick<RaftNode<unknown>, 'membership'> },
+    private readonly node: Pick<RaftNode<unknown>, 'membership'>,
     private readonly findPeer?: (address: string) => Promise<LocalIdentity>,
   ) {}
 
@@ -30,7 +27,7 @@ export class MembershipService {
     if (findPeer !== undefined) {
       await Promise.all(wanted.add.map(({ address }) => findPeer(address)));
     }
-    const { index, term } = await this.raft.node.membership.change(wanted, {
+    const { index, term } = await this.node.membership.change(wanted, {
       forward,
       ...condition,
     });
@@ -39,7 +36,7 @@ export class MembershipService {
 
   /** Returns the identity of the node at this address. */
   async probe({ address }: ProbeRequest): Promise<Probed> {
-    const found = this.findPeer?.(address) ?? this.raft.node.membership.probe(address);
+    const found = this.findPeer?.(address) ?? this.node.membership.probe(address);
     const { nodeId: id, clusterId, incarnation, attributes } = await found;
     return { id, clusterId, incarnation, url: urlOf(attributes) };
   }

@@ -21,7 +21,7 @@ function createServices(node: RunningNode) {
     batches: new BatchService({ node: raft }, kv),
     leases: new LeaseService(kv, store),
     locks: new LockService({ node: raft }, kv, store),
-    membership: new MembershipService({ node: raft }),
-    leadership: new LeadershipService({ node: raft }, () => node.status),
+    membership: new MembershipService(raft),
+    leadership: new LeadershipService(raft, () => node.status),
   };
 }

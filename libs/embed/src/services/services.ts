@@ -55,7 +55,7 @@ export function createServices(
 ): Services {
   const raft = { node };
   const run = randomUUID();
-  const trace = new TraceService(raft, run);
+  const trace = new TraceService(node, run);
   const kv = new KvService(raft, store, trace, config.timing, inTurn);
   const budget = new NodeBudget(config.memory.budgetBytes);
   const locks = new LockService(raft, kv, store, budget.streams);
@@ -80,8 +80,8 @@ export function createServices(
     leases: new LeaseService(kv, store, budget),
     locks,
     watches,
-    membership: new MembershipService(raft, host.findPeer),
-    leadership: new LeadershipService(raft, status),
+    membership: new MembershipService(node, host.findPeer),
+    leadership: new LeadershipService(node, status),
     status,
     stopped: control.signal,
     stop,

@@ -12,28 +12,11 @@ export class TraceService implements Tap {
   readonly #readers = new Set<TraceReader>();
   #endTap: (() => void) | null = null;
 
-  /**
-   * @param raft has the Raft node, which is opened later
-   * @param run id of this run of the node
-   */
+  /** @param run id of this run of the node */
   constructor(
-    private readonly raft: {
-      readonly node: Pick<RaftNode<unknown>, 'marks' | 'log' | 'traffic' | 'tap'>;
-    },
+    private readonly node: Pick<RaftNode<unknown>, 'marks' | 'log' | 'traffic' | 'tap'>,
     private readonly run: string,
   ) {
-    // These are getters, because the Raft node is opened later.
-    const node = {
-      get marks() {
-        return raft.node.marks;
-      },
-      get log() {
-        return raft.node.log;
-      },
-      get traffic() {
-        return raft.node.traffic;
-      },
-    };
     this.#log = new LogTrace(node, (record) => this.#ring.push(record));
     // Changes of the log that happened before a message come before it in the trace.
     this.#messages = new MessageTrace(node, (record) => {
@@ -50,7 +33,7 @@ export class TraceService implements Tap {
   open(): TraceReader {
     if (this.#endTap === null) this.#messages.begin();
     else this.#log.recordChanges(performance.now());
-    this.#endTap ??= this.raft.node.tap(this);
+    this.#endTap ??= this.node.tap(this);
     const reader = new TraceReader({
       run: this.run,
       start: this.#log.current(),

@@ -19,7 +19,7 @@ export class ProcessView implements WatchedNode {
     const log = { value: new KeyLogView(process.core.log) };
     const raft = Object.create(process.raft, { log }) as Process['raft'];
     this.raft = raft;
-    this.trace = new TraceService({ node: raft }, run);
+    this.trace = new TraceService(raft, run);
   }
 
   get status() {

@@ -6,6 +6,7 @@ import {
   Log,
   readConfig,
   startNode,
+  toLines,
 } from '@quorate/embed/internals';
 import { LineOutput } from '@quorate/http';
 import { RaftError } from '@quorate/raft';
@@ -44,7 +45,9 @@ async function run(config: Config): Promise<void> {
       `${dropped} lines are missing in this log, because the terminal or pipe accepted no output`,
     );
   });
-  const log = new Log({ ...config.log, node: config.id, write: (line) => output.write(line) });
+  const log = new Log(
+    toLines({ ...config.log, node: config.id, write: (line) => output.write(line) }),
+  );
   process.on('uncaughtException', (error) => {
     if (error instanceof RaftError) log.error(describeStop(error));
     else log.failure('stopping because of an uncaught error', error);
@@ -66,7 +69,7 @@ async function run(config: Config): Promise<void> {
 async function perform(offline: OfflineCommand, config: Config): Promise<void> {
   for (const warning of config.warnings) process.stderr.write(`${warning}\n`);
   const write = (line: string) => void process.stderr.write(line);
-  const log = new Log({ ...config.log, node: config.id, write });
+  const log = new Log(toLines({ ...config.log, node: config.id, write }));
   try {
     print(await keepingOwner(config.volumeDir, log, () => offline(config, log)));
   } catch (error) {

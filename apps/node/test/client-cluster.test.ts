@@ -8,7 +8,7 @@ import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
 import { until } from './until.js';
 
-const log = new Log({ node: 'n1', level: 'info', format: 'json', write: () => undefined });
+const log = new Log(() => undefined);
 
 /** Stops the node, runs a command for its volume or only empties that, and starts the node as a new cluster. */
 async function replace(node: HostedNode, ...command: string[]): Promise<void> {

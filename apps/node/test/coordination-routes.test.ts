@@ -267,7 +267,7 @@ it.each(['restore', 'recover'])('leases survive a restart, and end at %s', async
   await old.stop();
 
   const [node, args] = command === 'restore' ? [blank, [file]] : [old, ['--reason', 'a test']];
-  const log = new Log({ node: node.id, level: 'info', format: 'json', write: () => undefined });
+  const log = new Log(() => undefined);
   await offlineCommand([command, ...args])!(readConfig(node.environment(), false), log);
   await node.start();
   await nodes.settled([node]);

@@ -5,6 +5,7 @@ import {
   readConfig,
   type RunningNode,
   startNode,
+  toLines,
 } from '@quorate/embed/internals';
 import { serve } from '../src/server.js';
 import { ClusterNode } from './cluster-node.js';
@@ -23,7 +24,9 @@ export class HostedNode extends ClusterNode {
     const output: string[] = [];
     this.#output = output;
     const config = readConfig(this.environment(env), false);
-    const log = new Log({ ...config.log, node: config.id, write: (line) => output.push(line) });
+    const log = new Log(
+      toLines({ ...config.log, node: config.id, write: (line) => output.push(line) }),
+    );
     try {
       this.#running = await startNode(config, log, { server: serve(), states: this.states });
     } catch (error) {

@@ -13,7 +13,7 @@ import { until } from './until.js';
 /** Runs a command for the volume of a stopped node in a separate process. */
 const run = (node: HostedNode, ...args: string[]) => runToEnd(args, node.environment());
 
-const log = new Log({ node: 'n1', level: 'info', format: 'json', write: () => undefined });
+const log = new Log(() => undefined);
 
 /** Runs such a command in this process. Returns its report, or rejects with its error message. */
 async function answerOf(node: HostedNode, ...args: string[]): Promise<string> {

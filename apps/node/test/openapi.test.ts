@@ -35,7 +35,7 @@ async function changedNode(change: (app: NestFastifyApplication) => void): Promi
   onTestFinished(() => place[Symbol.asyncDispose]());
   const changed = place.nodes[0]!;
   const config = readConfig(changed.environment(), false);
-  const log = new Log({ ...config.log, node: config.id, write: () => null });
+  const log = new Log(() => undefined);
   const start = async (starting: StartingNode) => {
     const app = await createApp(starting, await starting.open(), null);
     change(app);

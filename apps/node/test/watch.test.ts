@@ -203,7 +203,7 @@ it('a removal before a snapshot shows as a reset after a restart, and in a resto
   await writeFile(file, (await db.backup()).body);
   await db.close();
   await old.stop();
-  const log = new Log({ node: 'n2', level: 'info', format: 'json', write: () => undefined });
+  const log = new Log(() => undefined);
   await offlineCommand(['restore', file])!(readConfig(restored.environment(), false), log);
   await Promise.all([old.start(), restored.start()]);
   expect(await listen(old, query).nth('reset')).toMatchObject({

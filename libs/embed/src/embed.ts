@@ -4,7 +4,8 @@ import { checkOptions } from './check-options.js';
 import { directClient } from './client/direct-client.js';
 import { readApplicationConfig } from './config/application-config.js';
 import { type Config, ConfigError } from './config/config.js';
-import { ApplicationLog } from './log/application-log.js';
+import { Log } from './log/log.js';
+import { toLogger } from './log/sinks.js';
 import { describeStartFailure } from './node/start-failure.js';
 import { type RunningNode, startNode } from './node/start-node.js';
 import type { EmbedOptions } from './options.js';
@@ -65,7 +66,7 @@ function configOf(options: EmbedOptions): Config {
 
 async function start(config: Config, options: EmbedOptions): Promise<RunningNode> {
   try {
-    return await startNode(config, new ApplicationLog(config.id, options.logger), options);
+    return await startNode(config, new Log(toLogger(options.logger)), options);
   } catch (cause) {
     const message = describeStartFailure(cause, config);
     const isShared = cause instanceof StorageError && cause.code === 'in-use';

@@ -6,6 +6,7 @@ export { Environment } from './config/environment.js';
 export type { MemoryPlan } from './config/memory.js';
 export { onFileChange } from './files/on-file-change.js';
 export { Log } from './log/log.js';
+export { toLines } from './log/sinks.js';
 export { bootstrapIfBlank } from './node/bootstrap.js';
 export type { OpenNode, Surroundings } from './node/open-node.js';
 export { describeStartFailure } from './node/start-failure.js';

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import type { LogFormat, LogLevel } from '../config/values.js';
 import { Log } from './log.js';
+import { toLines } from './sinks.js';
 
 function record(level: LogLevel, format: LogFormat) {
   const lines: string[] = [];
-  const log = new Log({ node: 'n1', level, format, write: (line) => lines.push(line) });
+  const log = new Log(toLines({ node: 'n1', level, format, write: (line) => lines.push(line) }));
   return { log, lines };
 }
 
@@ -59,18 +60,22 @@ it.each(['pretty', 'json'] as const)(
 );
 
 it('a line that cannot be written does not fail its caller', () => {
-  const log = new Log({ node: 'n1', level: 'info', format: 'json', write: () => undefined });
+  const log = new Log(
+    toLines({ node: 'n1', level: 'info', format: 'json', write: () => undefined }),
+  );
   expect(() => log.info('no JSON', { size: 1n })).not.toThrow();
 });
 
 it('a task that keeps failing is logged once, and again after it has worked', () => {
   const lines: string[] = [];
-  const log = new Log({
-    node: 'n1',
-    level: 'info',
-    format: 'json',
-    write: (line) => void lines.push(line),
-  });
+  const log = new Log(
+    toLines({
+      node: 'n1',
+      level: 'info',
+      format: 'json',
+      write: (line) => void lines.push(line),
+    }),
+  );
   const parse = (text: string) => log.attempt('parsing', (): unknown => JSON.parse(text));
   expect(['', '', '1', ''].map(parse)).toEqual([null, null, 1, null]);
   expect(lines).toHaveLength(2);

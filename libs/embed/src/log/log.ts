@@ -1,4 +1,4 @@
-import type { LogFormat, LogLevel } from '../config/values.js';
+import type { LogLevel } from '../config/values.js';
 
 /** Additional data of a log line, for programs that read the log. */
 export type LogFields = Readonly<Record<string, unknown>>;
@@ -12,29 +12,15 @@ export interface AdministrativeChange {
   readonly result: string;
 }
 
-export interface LogOptions {
-  /** Id of this node. */
-  readonly node: string;
-  readonly level: LogLevel;
-  readonly format: LogFormat;
-  /** Writes a complete line, which ends with a newline. */
-  readonly write: (line: string) => void;
-}
+/** Where the lines of a log go. */
+export type LogSink = (level: LogLevel | 'audit', text: string, fields: LogFields) => void;
 
-const rank: Readonly<Record<LogLevel | 'audit', number>> = {
-  debug: 0,
-  info: 1,
-  warn: 2,
-  error: 3,
-  audit: 4,
-};
-
-/** The log of the node: readable text for terminals, JSON for programs. */
+/** The log of a node. */
 export class Log {
   /** The tasks whose latest attempt has failed. */
   readonly #failing = new Set<string>();
 
-  constructor(private readonly options: LogOptions) {}
+  constructor(private readonly sink: LogSink) {}
 
   debug(text: string, fields?: LogFields): void {
     this.print('debug', text, fields);
@@ -82,42 +68,10 @@ export class Log {
 
   /** Never throws. */
   print(level: LogLevel | 'audit', text: string, fields: LogFields = {}): void {
-    if (rank[level] < rank[this.options.level]) return;
     try {
-      this.writeLine(level, text, fields);
+      this.sink(level, text, fields);
     } catch {
       // There is no other place to report it.
     }
   }
-
-  private writeLine(level: LogLevel | 'audit', text: string, fields: LogFields): void {
-    const { node, format, write } = this.options;
-    const time = new Date().toISOString();
-    if (format === 'json') {
-      write(`${onOneLine(JSON.stringify({ time, level, node, text, ...fields }))}\n`);
-    } else {
-      const line = `${time.slice(11, 23)} ${level.toUpperCase().padEnd(5)} ${node}  ${onOneLine(text)}`;
-      write(`${line}${indentedStack(fields.stack)}\n`);
-    }
-  }
-}
-
-const controlCharacters = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
-
-/** Escapes control characters as in JSON. Text from a request must not look like another log line or control the terminal. */
-export function onOneLine(text: string): string {
-  return text.replace(controlCharacters, (character) =>
-    character < ' '
-      ? JSON.stringify(character).slice(1, -1)
-      : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
-}
-
-/** Indents all lines of a stack trace. No log line starts with a space, so the trace cannot contain a forged one. */
-export function indentedStack(stack: unknown): string {
-  if (typeof stack !== 'string') return '';
-  return stack
-    .split(/[\r\n\u2028\u2029]+/)
-    .map((line) => `\n    ${onOneLine(line.trimStart())}`)
-    .join('');
 }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { Log } from '../log/log.js';
+import { toLines } from '../log/sinks.js';
 import { Certificate } from './certificate.js';
 import { readPems } from './pem-files.js';
 import { httpsProof, peerProof } from './proofs.js';
@@ -76,12 +77,14 @@ function proveHttps(cert: string, inUse = 'right'): Promise<void> {
 
 function follow(cert: string, ca?: string) {
   let output = '';
-  const log = new Log({
-    node: 'n1',
-    level: 'info',
-    format: 'pretty',
-    write: (line) => (output += line),
-  });
+  const log = new Log(
+    toLines({
+      node: 'n1',
+      level: 'info',
+      format: 'pretty',
+      write: (line) => (output += line),
+    }),
+  );
   const ended = new AbortController();
   onTestFinished(() => ended.abort());
   const certificate = new Certificate<'ca'>(filesOf(cert, ca), peerProof('n1'), log, ended.signal);

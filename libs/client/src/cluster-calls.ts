@@ -95,7 +95,10 @@ export abstract class ClusterCalls {
       typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
       'The second argument must be the schema of the answer, such as a zod schema.',
     );
-    return this.json(request, schema, options);
+    // With `fetch`, because the method, the headers and the body can be all that it accepts.
+    return this.call(request, this.terms(options), async (node, signal) =>
+      node.read(await node.send(request, signal), schema),
+    );
   }
 
   /** Like `request`, for an answer of any kind and size. `timeoutMs` limits only silence. */

@@ -2,7 +2,9 @@ import { BatchFailure } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import type { NodeOptions } from '../options.js';
 import { networkError } from './network-error.js';
+import { ownTransport } from './own-transport.js';
 import type { Tokens } from './tokens.js';
+import type { Answer, Transport } from './transport.js';
 import { type Query, queryText } from './urls.js';
 
 export interface HttpRequest {
@@ -44,10 +46,33 @@ export class Endpoint {
     this.#connection = connection;
   }
 
-  /** Resolves with a successful response, whose body the caller must read. */
-  async send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
+  /** Resolves with a successful response of `fetch`, whose body the caller must read. */
+  send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
+    return this.exchange(request, signal, this.#connection.fetch ?? fetch);
+  }
+
+  /** The same for an answer that is not read as a stream, which is faster. */
+  ask(request: HttpRequest, signal: AbortSignal): Promise<Answer> {
+    return this.exchange(request, signal, this.#connection.fetch ?? ownTransport);
+  }
+
+  async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
+    return this.read(await this.ask(request, signal), schema);
+  }
+
+  async read<T>(answer: Answer, schema: Schema<T>): Promise<T> {
+    const result = schema.safeParse(parsed(await this.receive(answer.text())));
+    if (!result.success) throw this.notANode(answer.status);
+    return result.data;
+  }
+
+  protected async exchange<A extends Answer>(
+    request: HttpRequest,
+    signal: AbortSignal,
+    send: Transport<A>,
+  ): Promise<A> {
     const { method = 'GET', path, query, json, body = null } = request;
-    const { tokens, fetch: send = fetch } = this.#connection;
+    const { tokens } = this.#connection;
     const token = tokens.current ?? (await tokens.ask(signal));
     const headers = { ...request.headers };
     if (token) headers.authorization = `Bearer ${token}`;
@@ -64,15 +89,11 @@ export class Endpoint {
       }),
     );
     if (!response.ok) {
-      const error = await this.#read(response, BatchFailure.shape.error);
+      const error = await this.read(response, BatchFailure.shape.error);
       throw this.refusal({ status: response.status, error });
     }
     tokens.accepted();
     return response;
-  }
-
-  async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
-    return this.#read(await this.send(request, signal), schema);
   }
 
   /** Waits for a part of an answer. */
@@ -105,16 +126,10 @@ export class Endpoint {
   }
 
   /** Reads a header that each node sends with this kind of answer. */
-  numberIn({ headers, status }: Pick<Response, 'headers' | 'status'>, name: string): number {
+  numberIn({ headers, status }: Answer, name: string): number {
     const text = headers.get(name) ?? '';
     if (!/^\d+$/.test(text)) throw this.notANode(status);
     return Number(text);
-  }
-
-  async #read<T>(response: Response, schema: Schema<T>): Promise<T> {
-    const answer = schema.safeParse(parsed(await this.receive(response.text())));
-    if (!answer.success) throw this.notANode(response.status);
-    return answer.data;
   }
 }
 

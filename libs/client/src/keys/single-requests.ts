@@ -2,6 +2,7 @@ import { type FoundValue, Removed, TxnAnswer, Written } from '@quorate/contract'
 import type { QuorateError } from '../error.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import type { Endpoint, HttpRequest } from '../http/endpoint.js';
+import type { Answer } from '../http/transport.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
 import { isRead, type KeyCall, type KeySender, targetOf } from './key-call.js';
@@ -40,7 +41,7 @@ async function sendOne(node: KnownNode, call: KeyCall, signal: AbortSignal): Pro
   const request = requestOf(call);
   call.sending(isRead(call.operation) ? 'read' : 'write');
   try {
-    if (type === 'get') call.resolve(await foundIn(node, await node.send(request, signal)));
+    if (type === 'get') call.resolve(await foundIn(node, await node.ask(request, signal)));
     else if (type === 'txn') {
       call.resolve(await node.ifUpgraded(node.json(request, TxnAnswer, signal)));
     } else call.resolve(await node.json(request, type === 'set' ? Written : Removed, signal));
@@ -76,9 +77,9 @@ function requestOf({ operation, query }: KeyCall): HttpRequest {
   }
 }
 
-async function foundIn(node: Endpoint, response: Response): Promise<FoundValue> {
+async function foundIn(node: Endpoint, response: Answer): Promise<FoundValue> {
   const optional = (name: string) =>
-    response.headers.has(name) ? node.numberIn(response, name) : undefined;
+    response.headers.get(name) === null ? undefined : node.numberIn(response, name);
   return {
     ...encodeValue(new Uint8Array(await node.receive(response.arrayBuffer()))),
     index: node.numberIn(response, 'quorate-index'),

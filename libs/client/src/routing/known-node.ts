@@ -1,6 +1,7 @@
 import { clusterHeader, NodeStatus } from '@quorate/contract';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { type Connection, Endpoint, type HttpRequest } from '../http/endpoint.js';
+import type { Answer, Transport } from '../http/transport.js';
 import type { OwnCluster } from './own-cluster.js';
 
 /** A node that does not report its status in this time counts as unreachable. */
@@ -77,9 +78,13 @@ export class KnownNode extends Endpoint {
     this.#lacksBatchUntil = performance.now() + upgradeMs;
   }
 
-  override async send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
+  protected override async exchange<A extends Answer>(
+    request: HttpRequest,
+    signal: AbortSignal,
+    send: Transport<A>,
+  ): Promise<A> {
     try {
-      return await super.send(this.#namingCluster(request), signal);
+      return await super.exchange(this.#namingCluster(request), signal, send);
     } catch (error) {
       const isNewer =
         request.path === '/kv' &&

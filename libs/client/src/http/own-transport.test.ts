@@ -1,0 +1,122 @@
+import { once } from 'node:events';
+import { createServer, type RequestListener } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { deflateSync, gzipSync } from 'node:zlib';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { connectNode } from '../connect.js';
+
+const written = { index: 1, term: 1 };
+const found = { 'Quorate-Index': 3, 'quorate-created-index': 2, 'quorate-version': 1 };
+
+async function serve(listener: RequestListener) {
+  const server = createServer(listener).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  return { server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+}
+
+/** Replaces the dispatcher as `setGlobalDispatcher` does, by one that records each request and passes it on. */
+function recordRequests(): { path: string; headers: object }[] {
+  const name = Symbol.for('undici.globalDispatcher.1');
+  // Node.js sets the dispatcher when it loads this class.
+  new Headers().has('a');
+  const before = Reflect.get(globalThis, name) as { dispatch(...all: unknown[]): unknown };
+  const requests: { path: string; headers: object }[] = [];
+  Reflect.set(globalThis, name, {
+    dispatch(request: (typeof requests)[number], handler: unknown) {
+      requests.push(request);
+      return before.dispatch(request, handler);
+    },
+  });
+  onTestFinished(() => void Reflect.set(globalThis, name, before));
+  return requests;
+}
+
+it('a call in Node.js uses the global dispatcher directly, also one that is set after connect', async () => {
+  const { url } = await serve((_, response) => response.end(JSON.stringify(written)));
+  const db = connectNode(`${url}/staging`);
+  const requests = recordRequests();
+  expect(await db.set('a', '1')).toEqual(written);
+  expect(requests).toMatchObject([{ path: '/staging/kv?key=a' }]);
+  // `fetch` would add this header.
+  expect(requests[0]?.headers).not.toHaveProperty('sec-fetch-mode');
+});
+
+it('a call uses a global fetch that was replaced, for as long as it is', async () => {
+  const { url } = await serve((_, response) => response.end(JSON.stringify(written)));
+  const db = connectNode(url);
+  await db.set('a', '1');
+  const mock = vi
+    .spyOn(globalThis, 'fetch')
+    .mockResolvedValue(Response.json({ index: 7, term: 7 }));
+  onTestFinished(() => mock.mockRestore());
+  expect(await db.set('a', '1')).toEqual({ index: 7, term: 7 });
+  mock.mockRestore();
+  expect(await db.set('a', '1')).toEqual(written);
+});
+
+describe.each([
+  ['the dispatcher', undefined],
+  ['fetch', fetch],
+])('a call through %s', (_, fetch) => {
+  const open = async (listener: RequestListener) => {
+    const { server, url } = await serve(listener);
+    recordRequests();
+    return { server, url, db: connectNode(url, { fetch }) };
+  };
+
+  it.each([
+    ['identity', (bytes: Uint8Array) => bytes],
+    ['gzip', gzipSync],
+    ['deflate', deflateSync],
+  ])('reads a large value in the encoding %s', async (encoding, encode) => {
+    const value = Uint8Array.from({ length: 200_000 }, (_, i) => i % 251);
+    const { db } = await open((_, response) =>
+      response.writeHead(200, { ...found, 'content-encoding': encoding }).end(encode(value)),
+    );
+    const entry = await db.getEntry('a');
+    expect(entry).toMatchObject({ index: 3, createdIndex: 2, version: 1 });
+    expect(Buffer.compare(entry!.bytes(), value)).toBe(0);
+  });
+
+  it('follows no redirect', async () => {
+    const { db } = await open((_, response) => response.writeHead(307, { location: '/' }).end());
+    await expect(db.set('a', '1')).rejects.toMatchObject({ code: 'not-a-node', status: 307 });
+  });
+
+  it.each<[string, RequestListener]>([
+    ['before the answer', ({ socket }) => socket.end()],
+    ['within the answer', ({ socket }, response) => response.write('{', () => socket.end())],
+  ])('may have been applied if the connection closes %s', async (_, listener) => {
+    const { db, url } = await open(listener);
+    await expect(db.set('a', '1')).rejects.toMatchObject({
+      code: 'unreachable',
+      outcome: 'unknown',
+      message: expect.stringContaining(`No answer from ${url} (other side closed).`) as string,
+    });
+  });
+
+  it('is not applied if the connection is refused', async () => {
+    const { db, server } = await open(() => undefined);
+    await once(server.close(), 'close');
+    await expect(db.set('a', '1')).rejects.toMatchObject({
+      code: 'unreachable',
+      outcome: 'not-applied',
+      cause: { cause: { code: 'ECONNREFUSED' } },
+    });
+  });
+
+  it('closes its connection when it is aborted', async () => {
+    const control = new AbortController();
+    let closed: Promise<unknown> | undefined;
+    const { db } = await open((_, response) => {
+      closed = once(response, 'close');
+      control.abort();
+    });
+    await expect(db.set('a', '1', { signal: control.signal })).rejects.toMatchObject({
+      code: 'aborted',
+      outcome: 'unknown',
+    });
+    await closed;
+  });
+});

@@ -1,0 +1,116 @@
+import type { Answer, Outgoing, Transport } from './transport.js';
+
+/** Version 1 of the interface of undici, which the `fetch` of Node.js sends its requests through. */
+interface Dispatcher {
+  dispatch(
+    request: Pick<Outgoing, 'method' | 'headers' | 'body'> & { origin: string; path: string },
+    handler: {
+      onConnect(abort: () => void): void;
+      onHeaders(status: number, namesAndValues: Buffer[]): boolean;
+      onData(chunk: Buffer): boolean;
+      onComplete(): void;
+      onError(error: Error): void;
+    },
+  ): unknown;
+}
+
+/** Node.js sets it when it loads `fetch`, and `setGlobalDispatcher` replaces it. */
+const globalDispatcher = Symbol.for('undici.globalDispatcher.1');
+const globals: typeof globalThis & { [globalDispatcher]?: Dispatcher } = globalThis;
+/** Some firewalls refuse a request without a user agent. */
+const usualHeaders = { 'user-agent': 'node', 'accept-encoding': 'gzip, deflate' };
+const decoder = new TextDecoder();
+
+let lastSeen: { readonly fetch: unknown; readonly isOfNode: boolean } | undefined;
+
+/**
+ * Most of the time of `fetch` goes into its streams and objects. In Node.js, a request goes directly to the dispatcher
+ * that `fetch` would use, so it has the same connections, proxy, authorities and errors. Any other `fetch` is called:
+ * that of another runtime, a mock, or one that a tracer has wrapped.
+ */
+export const ownTransport: Transport = (url, request) => {
+  if (lastSeen?.fetch !== fetch) {
+    lastSeen = { fetch, isOfNode: Function.prototype.toString.call(fetch).includes('deps/undici') };
+  }
+  const dispatcher = lastSeen.isOfNode ? globals[globalDispatcher] : undefined;
+  return dispatcher === undefined ? fetch(url, request) : dispatch(dispatcher, url, request);
+};
+
+function dispatch(dispatcher: Dispatcher, url: string, request: Outgoing): Promise<Answer> {
+  const { method, headers, body, signal } = request;
+  return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
+    const { origin, pathname, search } = new URL(url);
+    const answer = new WholeAnswer();
+    let cancel: (() => void) | undefined;
+    const abort = () => {
+      reject(signal.reason as Error);
+      cancel?.();
+    };
+    signal.addEventListener('abort', abort);
+    dispatcher.dispatch(
+      { origin, path: pathname + search, method, headers: { ...usualHeaders, ...headers }, body },
+      {
+        // Nothing has been sent yet, so a request that was aborted while it waited is never applied.
+        onConnect(given) {
+          cancel = given;
+          if (signal.aborted) cancel();
+        },
+        onHeaders(status, namesAndValues) {
+          answer.status = status;
+          answer.namesAndValues = namesAndValues;
+          return true;
+        },
+        onData(chunk) {
+          answer.chunks.push(chunk);
+          return true;
+        },
+        onComplete() {
+          signal.removeEventListener('abort', abort);
+          resolve(answer);
+        },
+        onError(cause) {
+          signal.removeEventListener('abort', abort);
+          reject(new TypeError('fetch failed', { cause }));
+        },
+      },
+    );
+  });
+}
+
+class WholeAnswer implements Answer {
+  status = 0;
+  namesAndValues: readonly Buffer[] = [];
+  readonly chunks: Buffer[] = [];
+  readonly headers = { get: (name: string) => this.#header(name) };
+
+  get ok(): boolean {
+    return this.status >= 200 && this.status < 300;
+  }
+
+  async text(): Promise<string> {
+    return decoder.decode(await this.#bytes());
+  }
+
+  async arrayBuffer(): Promise<ArrayBuffer> {
+    return new Uint8Array(await this.#bytes()).buffer;
+  }
+
+  /** A node never compresses an answer, but a proxy may. */
+  #bytes(): Uint8Array | Promise<ArrayBuffer> {
+    const bytes = Buffer.concat(this.chunks);
+    const coding = this.#header('content-encoding')?.toLowerCase();
+    if (bytes.length === 0 || (coding !== 'gzip' && coding !== 'deflate')) return bytes;
+    const plain = new Blob([bytes]).stream().pipeThrough(new DecompressionStream(coding));
+    return new Response(plain).arrayBuffer();
+  }
+
+  /** @param name in lower case */
+  #header(name: string): string | null {
+    const position = this.namesAndValues.findIndex(
+      (one, i) =>
+        i % 2 === 0 && one.length === name.length && one.toString().toLowerCase() === name,
+    );
+    return position === -1 ? null : String(this.namesAndValues[position + 1]);
+  }
+}

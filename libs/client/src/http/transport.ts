@@ -1,0 +1,16 @@
+/** The part of `RequestInit` that the client uses. */
+export interface Outgoing {
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | Uint8Array<ArrayBuffer> | null;
+  readonly signal: AbortSignal;
+  readonly redirect: 'manual';
+}
+
+/** The part of a `Response` that the client needs for an answer that it reads whole. */
+export interface Answer extends Pick<Response, 'ok' | 'status' | 'text' | 'arrayBuffer'> {
+  readonly headers: Pick<Headers, 'get'>;
+}
+
+/** Sends one request, and fails like `fetch`, which is a transport itself. */
+export type Transport<A extends Answer = Answer> = (url: string, request: Outgoing) => Promise<A>;

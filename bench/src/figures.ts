@@ -6,6 +6,7 @@ import type { IdleWatches } from './measures/idle-watches.js';
 import type { LargeStore } from './measures/large-store.js';
 import type { MassExpiry } from './measures/mass-expiry.js';
 import type { Million } from './measures/million.js';
+import type { Quiet } from './measures/quiet.js';
 import type { TtlFigures } from './measures/ttl.js';
 import type { TypedRates } from './measures/typed.js';
 import type { WatchScale } from './measures/watch-scale.js';
@@ -26,6 +27,7 @@ export interface Figures {
    */
   readonly withheld: Partial<Record<Part, number | null>>;
   readonly http?: readonly HttpFigure[];
+  readonly quiet?: readonly Quiet[];
   readonly typed?: readonly TypedRates[];
   readonly library?: readonly {
     readonly bytes: number;

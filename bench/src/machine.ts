@@ -2,8 +2,13 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { cpus, totalmem } from 'node:os';
 import { valueBytes } from './clusters/cluster.js';
-import { etcdVersion, hashicorpVersion } from './clusters/peer-programs.js';
+import { etcdVersion, hashicorpVersion, natsVersion } from './clusters/peer-programs.js';
 import { rawSyncs } from './measures/disk.js';
+
+/** These versions are exact. */
+const { dependencies } = createRequire(import.meta.url)('../package.json') as {
+  dependencies: Record<'etcd3' | '@nats-io/kv', string>;
+};
 
 export interface Machine {
   readonly cpu: string;
@@ -13,7 +18,9 @@ export interface Machine {
   /** Versions of the other systems. null for one that is not at hand. */
   readonly etcd: string | null;
   readonly hashicorp: string | null;
+  readonly nats: string | null;
   readonly etcd3: string;
+  readonly natsClient: string;
   /** Durable writes of one value per second to a plain file. */
   readonly fdatasyncs: number;
 }
@@ -26,7 +33,9 @@ export function machine(dir: string): Machine {
     node: process.version,
     etcd: etcdVersion(),
     hashicorp: hashicorpVersion(),
-    etcd3: (createRequire(import.meta.url)('etcd3/package.json') as { version: string }).version,
+    nats: natsVersion(),
+    etcd3: dependencies.etcd3,
+    natsClient: dependencies['@nats-io/kv'],
     fdatasyncs: Math.round(rawSyncs(dir, valueBytes, 2)),
   };
 }

@@ -7,6 +7,7 @@ export const parts = [
   'library',
   'typed',
   'http',
+  'quiet',
   'failover',
   'outage',
   'fanout',
@@ -38,11 +39,11 @@ export interface Options {
   readonly rounds: number | null;
 }
 
-export const help = `Measures Quorate on this machine. Compares it with etcd and a service on hashicorp/raft, if they are at hand.
+export const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV and a service on hashicorp/raft, if they are at hand.
 
   npm run bench                 all parts; about an hour
   npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
-  npm run bench -- --only http,failover     the comparison with the other systems; about 10 minutes
+  npm run bench -- --only http,quiet     the comparison with the other systems; about 9 minutes
   npm run bench -- --rounds 10  each load of the part http, and each failover, ten times
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
   npm run bench -- --only typed --beside ../old     typed state beside that of another built checkout
@@ -50,7 +51,7 @@ export const help = `Measures Quorate on this machine. Compares it with etcd and
 
 Parts: ${parts.join(', ')}.
 Single HTTP requests are sent by wrk (apt-get install wrk).
-To build etcd, its Go client and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.
+To build etcd, its Go client, NATS and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.
 Run no other programs on the machine meanwhile.
 `;
 

@@ -1,18 +1,25 @@
 import { EtcdCluster } from './clusters/etcd.js';
-import { type Failure, type KvCluster, type System, valueBytes } from './clusters/cluster.js';
+import {
+  type Cluster,
+  type Failure,
+  type KvCluster,
+  type System,
+  valueBytes,
+} from './clusters/cluster.js';
 import { HashicorpCluster } from './clusters/hashicorp.js';
+import { InProcessCluster } from './clusters/in-process.js';
+import { NatsCluster } from './clusters/nats.js';
 import { etcdLoadProgram } from './clusters/peer-programs.js';
 import { pauseMeter, QuorateCluster } from './clusters/quorate.js';
 import { alone, sideBySide } from './clusters/side-by-side.js';
 import type { Durations, Figures } from './figures.js';
-import { fill } from './load/fill.js';
 import { hasWrk } from './load/wrk.js';
 import { type Machine, machine, processorTime, withheldSince } from './machine.js';
 import { rawSyncs, threadedSyncs } from './measures/disk.js';
 import { failoverMs } from './measures/failover.js';
 import { fanOut } from './measures/fan-out.js';
 import { handOvers, lockers } from './measures/hand-overs.js';
-import { type HttpFigure, httpRound } from './measures/http.js';
+import { type Compared, type HttpFigure, httpRound, prepare } from './measures/http.js';
 import { idleWatches } from './measures/idle-watches.js';
 import { largeStore } from './measures/large-store.js';
 import { libraryRates } from './measures/library.js';
@@ -20,6 +27,7 @@ import { logStoreRate } from './measures/log-store.js';
 import { massExpiry } from './measures/mass-expiry.js';
 import { million } from './measures/million.js';
 import { outageMs } from './measures/outage.js';
+import { type Quiet, quiet } from './measures/quiet.js';
 import { restartMs } from './measures/restart.js';
 import { soak } from './measures/soak.js';
 import { ttlFigures } from './measures/ttl.js';
@@ -44,8 +52,9 @@ export class Run {
   ) {
     printProgress('the machine and its disk');
     this.machine = machine(options.dir);
-    const { etcd, hashicorp } = this.machine;
+    const { etcd, nats, hashicorp } = this.machine;
     if (etcd === null) printProgress(`without etcd, ${howToBuild}`);
+    if (nats === null) printProgress(`without NATS, ${howToBuild}`);
     if (hashicorp === null) printProgress(`without hashicorp/raft, ${howToBuild}`);
     if (etcdLoadProgram === null) printProgress(`without etcd's Go client, ${howToBuild}`);
     if (!hasWrk) printProgress(`without wrk, and so without the parts ${partsOfWrk.join(' and ')}`);
@@ -98,10 +107,18 @@ export class Run {
 
   private async http(): Promise<HttpFigure[]> {
     const { rounds, loadKeys } = this.plan;
-    const starts = this.systems.map((start) => async () => {
+    const { dir } = this.options;
+    // In this order, most loads run right after the one that they are compared with.
+    const compared: (() => Promise<Compared>)[] = [
+      ...this.nats,
+      ...this.systems,
+      () => InProcessCluster.embedded(dir),
+      () => InProcessCluster.library(dir),
+    ];
+    const starts = compared.map((start) => async () => {
       const cluster = await start();
       this.printProgress(`writing ${loadKeys} keys: ${cluster.name}`);
-      await fill(cluster, loadKeys);
+      await prepare(cluster, loadKeys);
       return cluster;
     });
     const figures: HttpFigure[] = [];
@@ -116,6 +133,18 @@ export class Run {
         });
       }
     });
+    return figures;
+  }
+
+  private async quiet() {
+    const figures = [];
+    for (const start of [...this.quorateAndEtcd, ...this.nats]) {
+      const measured = await this.with<KvCluster | NatsCluster, Quiet>(start(), (cluster) => {
+        this.printProgress(`idle memory, and writes after a pause: ${cluster.name}`);
+        return quiet(cluster);
+      });
+      figures.push(measured);
+    }
     return figures;
   }
 
@@ -275,10 +304,11 @@ export class Run {
     ];
   }
 
-  private async with<C extends KvCluster, T>(
-    starting: Promise<C>,
-    use: (cluster: C) => Promise<T>,
-  ) {
+  private get nats(): readonly (() => Promise<NatsCluster>)[] {
+    return this.machine.nats === null ? [] : [() => NatsCluster.start(this.options.dir)];
+  }
+
+  private async with<C extends Cluster, T>(starting: Promise<C>, use: (cluster: C) => Promise<T>) {
     const cluster = await starting;
     try {
       return await use(cluster);

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type * as Library from '@quorate/raft';
+import { answerRequests } from './answer-requests.js';
 import { ProposalLoad } from './proposal-load.js';
 import type { MemberRequest, MemberResponse } from './protocol.js';
 
@@ -33,16 +34,15 @@ const node = await (stock === null
       snapshots: fileSnapshots({ dir: join(MEMBER_DIR, 'snapshots') }),
     }));
 
-process.on('message', (request: MemberRequest) => {
-  void execute(request).then(send, (error: unknown) =>
-    send({ type: 'failed', error: String(error) }),
-  );
-});
-process.on('disconnect', () => void node.close().then(() => process.exit(0)));
-send({ type: 'open', address: node.status.address });
+answerRequests(node, execute);
 
 async function execute(request: MemberRequest): Promise<MemberResponse> {
   switch (request.type) {
+    case 'role':
+      return { type: 'role', leads: node.status.role === 'leader' };
+    case 'write':
+      await propose(1);
+      return { type: 'done' };
     case 'bootstrap':
       await node.bootstrap();
       await stock?.fill(items);
@@ -59,6 +59,8 @@ async function execute(request: MemberRequest): Promise<MemberResponse> {
     }
     case 'read':
       return { type: 'read', applied: await node.read(() => applied) };
+    default:
+      throw new Error(`'${request.type}' needs an embedded node`);
   }
 }
 
@@ -66,8 +68,4 @@ function propose(bytes: number): Promise<unknown> {
   if (stock !== null) return stock.add(`sku-${Math.floor(Math.random() * items)}`, 1);
   // Takes the memory from Node's buffer pool, as `Buffer.from` does for a string.
   return node.propose(Buffer.allocUnsafe(bytes));
-}
-
-function send(response: MemberResponse): void {
-  process.send?.(response);
 }

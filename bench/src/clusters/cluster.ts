@@ -7,17 +7,32 @@ export interface KeyedRequest {
   readonly contentType: string | null;
 }
 
-/** The compared systems. */
+/** The compared systems that have an HTTP interface. */
 export type System = 'quorate' | 'etcd' | 'hashicorp';
 
-/** A cluster of processes on this machine, used through its HTTP interface. */
-export interface KvCluster {
-  readonly name: System;
-  /** HTTP origins of the running nodes. */
-  readonly urls: readonly string[];
+/** A cluster of processes on this machine. */
+export interface Cluster {
+  readonly name: string;
   /** The directory of all volumes. */
   readonly dir: string;
   readonly pids: readonly number[];
+  /** Makes one write at the leader. Rejects if the cluster does not accept it. */
+  writeOnce(): Promise<void>;
+  /** Kills all nodes (SIGKILL). */
+  killAll(): Promise<void>;
+  /** Restarts the killed nodes. */
+  restartKilled?(): Promise<void>;
+  /** Pauses all processes (SIGSTOP), so that they use no processor time but keep their memory. */
+  pause(): void;
+  resume(): void;
+  stop(): Promise<void>;
+}
+
+/** A cluster that is used through its HTTP interface. */
+export interface KvCluster extends Cluster {
+  readonly name: System;
+  /** HTTP origins of the running nodes. */
+  readonly urls: readonly string[];
   /** HTTP origin of the leader. */
   leaderUrl(): Promise<string>;
   /** A durable write of `value`. */
@@ -26,14 +41,8 @@ export interface KvCluster {
   readonly read: KeyedRequest;
   /** Sends the signal to the leader. `restartKilled` starts it again after its `end`. */
   failLeader(signal: Failure): Promise<FailedLeader>;
-  /** Kills all nodes (SIGKILL). */
-  killAll(): Promise<void>;
   /** Restarts the killed nodes. Resolves when they have caught up. */
   restartKilled(): Promise<void>;
-  /** Pauses all processes (SIGSTOP), so that they use no processor time but keep their memory. */
-  pause(): void;
-  resume(): void;
-  stop(): Promise<void>;
 }
 
 /** SIGKILL closes the connections of a process. SIGSTOP leaves them open and silent, like a power cut. */

@@ -4,7 +4,7 @@ import { freePorts } from '../../../tools/lib/free-ports.mjs';
 import { Child, until } from './child.js';
 import { type KeyedRequest, type KvCluster, nodes, send, value } from './cluster.js';
 import { etcdProgram } from './peer-programs.js';
-import { type Process, Processes } from './processes.js';
+import { HttpProcesses, type Process } from './http-processes.js';
 
 interface Member extends Process {
   readonly name: string;
@@ -15,7 +15,7 @@ const base64 = (text: string) => Buffer.from(text).toString('base64');
 const encodedValue = base64(value);
 
 /** An etcd cluster with default options, used through its HTTP gateway. */
-export class EtcdCluster extends Processes<Member> implements KvCluster {
+export class EtcdCluster extends HttpProcesses<Member> implements KvCluster {
   readonly name = 'etcd';
   readonly write: KeyedRequest = {
     method: 'POST',

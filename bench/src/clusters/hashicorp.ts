@@ -5,7 +5,7 @@ import { Child, until } from './child.js';
 import { type KvCluster, nodes } from './cluster.js';
 import { keyRequests } from './key-requests.js';
 import { hashicorpProgram } from './peer-programs.js';
-import { type Process, Processes } from './processes.js';
+import { HttpProcesses, type Process } from './http-processes.js';
 
 interface Member extends Process {
   readonly id: string;
@@ -18,7 +18,7 @@ interface Status {
 }
 
 /** A cluster of the key-value service in bench/peers, which uses the Go library hashicorp/raft. */
-export class HashicorpCluster extends Processes<Member> implements KvCluster {
+export class HashicorpCluster extends HttpProcesses<Member> implements KvCluster {
   readonly name = 'hashicorp';
   readonly write = keyRequests.write;
   readonly read = keyRequests.read;

@@ -5,8 +5,6 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { MemberRequest, MemberResponse } from '../children/protocol.js';
 import { Child } from './child.js';
 
-const script = fileURLToPath(new URL('../children/member.js', import.meta.url));
-
 /** Makes members run typed state. */
 export interface TypedSetup {
   readonly items: number;
@@ -14,13 +12,13 @@ export interface TypedSetup {
   readonly checkout?: string;
 }
 
-/** A process that runs one member with the library, without HTTP. */
+/** A process that runs one member with the library, or an embedded node, and makes its own calls. */
 export class Member {
   address = '';
 
-  private constructor(private readonly child: Child) {}
+  private constructor(readonly child: Child) {}
 
-  static async start(id: string, dir: string, typed?: TypedSetup): Promise<Member> {
+  static start(id: string, dir: string, typed?: TypedSetup): Promise<Member> {
     const { items = 0, checkout } = typed ?? {};
     const env = {
       MEMBER_ID: id,
@@ -29,9 +27,16 @@ export class Member {
       ...(checkout !== undefined && {
         MEMBER_LIBRARY: pathToFileURL(join(checkout, 'libs/raft/dist/index.js')).href,
       }),
-      NODE_ENV: 'production',
     };
-    const member = new Member(Child.start(id, process.execPath, [script], env, true));
+    return Member.run('member.js', id, env);
+  }
+
+  /** @param script in the folder `children` */
+  static async run(script: string, id: string, env: Record<string, string>): Promise<Member> {
+    const path = fileURLToPath(new URL(`../children/${script}`, import.meta.url));
+    const member = new Member(
+      Child.start(id, process.execPath, [path], { ...env, NODE_ENV: 'production' }, true),
+    );
     const opened = await member.nextResponse();
     if (opened.type === 'open') member.address = opened.address;
     return member;

@@ -8,6 +8,8 @@ export const etcdProgram = built('etcd') ?? 'etcd';
 export const hashicorpProgram = built('hashicorp-raft');
 /** The load of etcd's Go client, from bench/peers. null until it is built. */
 export const etcdLoadProgram = built('etcd-load');
+/** The NATS server. null until it is built. */
+export const natsProgram = built('nats-server');
 
 /** null if etcd is neither built nor installed. */
 export function etcdVersion(): string | null {
@@ -17,6 +19,12 @@ export function etcdVersion(): string | null {
 /** The version of the library hashicorp/raft in the service. null if the service is not built. */
 export function hashicorpVersion(): string | null {
   return hashicorpProgram === null ? null : (output(hashicorpProgram, '-version')?.trim() ?? null);
+}
+
+/** null if the NATS server is not built. */
+export function natsVersion(): string | null {
+  if (natsProgram === null) return null;
+  return /v(\d\S+)/.exec(output(natsProgram, '--version') ?? '')?.[1] ?? null;
 }
 
 function built(name: string): string | null {

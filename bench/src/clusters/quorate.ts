@@ -7,7 +7,7 @@ import { Child, until } from './child.js';
 import { type KvCluster, nodes } from './cluster.js';
 import { keyRequests } from './key-requests.js';
 import { longestPauseOf } from './longest-pause.js';
-import { type Process, Processes } from './processes.js';
+import { HttpProcesses, type Process } from './http-processes.js';
 
 const { resolve } = createRequire(import.meta.url);
 /** Options of Node.js that `longestPause` needs. */
@@ -21,7 +21,7 @@ interface Member extends Process {
 }
 
 /** A Quorate cluster with default options, started as a user would start it. */
-export class QuorateCluster extends Processes<Member> implements KvCluster {
+export class QuorateCluster extends HttpProcesses<Member> implements KvCluster {
   readonly name = 'quorate';
   readonly write = keyRequests.write;
   readonly read = keyRequests.read;

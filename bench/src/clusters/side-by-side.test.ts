@@ -1,6 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import type { KvCluster, System } from './cluster.js';
-import { keyRequests } from './key-requests.js';
+import type { Cluster, System } from './cluster.js';
 import { alone } from './side-by-side.js';
 
 afterEach(() => {
@@ -11,21 +10,19 @@ afterEach(() => {
 /** Measures a cluster that refuses writes until it is killed and restarted. Returns the result or the error. */
 async function measureStuck(name: System): Promise<unknown> {
   let state = 'stuck';
-  const cluster: Partial<KvCluster> = {
+  const cluster: Partial<Cluster> = {
     name,
-    ...keyRequests,
-    leaderUrl: () => Promise.resolve('http://leader'),
+    writeOnce: () => {
+      vi.advanceTimersByTime(61_000);
+      return state === 'healthy' ? Promise.resolve() : Promise.reject(new Error(state));
+    },
     killAll: () => Promise.resolve(void (state = 'killed')),
     restartKilled: () => Promise.resolve(void (state = state === 'killed' ? 'healthy' : state)),
     pause: () => undefined,
     resume: () => undefined,
   };
   vi.useFakeTimers();
-  vi.spyOn(globalThis, 'fetch').mockImplementation(() => {
-    vi.advanceTimersByTime(61_000);
-    return Promise.resolve(new Response(state, { status: state === 'healthy' ? 200 : 503 }));
-  });
-  return await alone(cluster as KvCluster, () => Promise.resolve('measured')).catch(
+  return await alone(cluster as Cluster, () => Promise.resolve('measured')).catch(
     (error: unknown) => error,
   );
 }
@@ -38,6 +35,6 @@ it('another system that takes no writes after a pause is restarted and measured,
 
 it('the benchmark fails with the last answer if Quorate takes no writes after a pause', async () => {
   expect(await measureStuck('quorate')).toMatchObject({
-    cause: { message: 'http://leader answers 503: stuck' },
+    cause: { message: 'stuck' },
   });
 });

@@ -1,17 +1,17 @@
 import { inspect } from 'node:util';
 import { until } from './child.js';
-import { type KvCluster, send } from './cluster.js';
+import type { Cluster } from './cluster.js';
 
 /**
  * Starts several clusters, so that they can be measured in turn within seconds. The speed of a virtual machine
  * changes from minute to minute, and must affect all clusters equally. Each cluster is paused until it is passed
  * to `alone`.
  */
-export async function sideBySide(
-  starts: readonly (() => Promise<KvCluster>)[],
-  use: (clusters: readonly KvCluster[]) => Promise<void>,
+export async function sideBySide<C extends Cluster>(
+  starts: readonly (() => Promise<C>)[],
+  use: (clusters: readonly C[]) => Promise<void>,
 ): Promise<void> {
-  const clusters: KvCluster[] = [];
+  const clusters: C[] = [];
   try {
     for (const start of starts) {
       const cluster = await start();
@@ -25,7 +25,7 @@ export async function sideBySide(
 }
 
 /** Resumes one cluster, waits until it accepts writes, and pauses it again after `use`. */
-export async function alone<T>(cluster: KvCluster, use: () => Promise<T>): Promise<T> {
+export async function alone<T>(cluster: Cluster, use: () => Promise<T>): Promise<T> {
   cluster.resume();
   try {
     await untilWritable(cluster).catch((error: unknown) => restartPeer(cluster, error));
@@ -35,18 +35,16 @@ export async function alone<T>(cluster: KvCluster, use: () => Promise<T>): Promi
   }
 }
 
-async function untilWritable(cluster: KvCluster): Promise<void> {
+async function untilWritable(cluster: Cluster): Promise<void> {
   await until(`${cluster.name} to accept writes`, async () => {
-    const leader = await cluster.leaderUrl();
-    const answer = await send(leader, cluster.write, 'resumed', AbortSignal.timeout(1000));
-    if (!answer.ok) throw new Error(`${leader} answers ${answer.status}: ${await answer.text()}`);
+    await cluster.writeOnce();
     return true;
   });
 }
 
 /** Another system that does not recover from a pause must not end a long run. In Quorate, that is a fault to find. */
-async function restartPeer(cluster: KvCluster, error: unknown): Promise<void> {
-  if (cluster.name === 'quorate') throw error;
+async function restartPeer(cluster: Cluster, error: unknown): Promise<void> {
+  if (cluster.name === 'quorate' || cluster.restartKilled === undefined) throw error;
   process.stderr.write(`Restarting ${cluster.name} with its data: ${inspect(error)}\n`);
   await cluster.killAll();
   await cluster.restartKilled();

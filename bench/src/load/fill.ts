@@ -1,11 +1,8 @@
-import { connect } from '@quorate/client';
 import { Etcd3 } from 'etcd3';
 import { type KvCluster, send, value } from '../clusters/cluster.js';
-import { keyOf } from './load.js';
-
-/** The most that etcd accepts in a transaction. */
-const groupKeys = 128;
-const writers = 4;
+import type { NatsCluster } from '../clusters/nats.js';
+import { writeEachKey } from './calls.js';
+import { openClient } from './node-clients.js';
 
 interface GroupWriter {
   write(keys: readonly string[]): Promise<unknown>;
@@ -13,28 +10,25 @@ interface GroupWriter {
 }
 
 /** Writes each key once, in the fastest way. Without this, reads would be measured on missing keys, which are cheaper. */
-export async function fill(cluster: KvCluster, keys: number, first = 0): Promise<void> {
-  const writer = groupWriter(cluster, await cluster.leaderUrl());
-  let next = first;
-  const writeGroups = async () => {
-    while (next < keys) {
-      await writer.write(
-        Array.from({ length: Math.min(groupKeys, keys - next) }, () => keyOf(next++)),
-      );
-    }
-  };
-  await Promise.all(Array.from({ length: writers }, writeGroups));
+export async function fill(
+  cluster: KvCluster | NatsCluster,
+  keys: number,
+  first = 0,
+): Promise<void> {
+  const writer = await groupWriter(cluster);
+  await writeEachKey((group) => writer.write(group), keys, first);
   await writer.close?.();
 }
 
-function groupWriter(cluster: KvCluster, url: string): GroupWriter {
-  if (cluster.name === 'quorate') {
-    const client = connect(url);
+async function groupWriter(cluster: KvCluster | NatsCluster): Promise<GroupWriter> {
+  if (cluster.name === 'quorate' || cluster.name === 'nats') {
+    const client = await openClient(cluster);
     return {
       write: (keys) => Promise.all(keys.map((key) => client.set(key, value))),
       close: () => client.close(),
     };
   }
+  const url = await cluster.leaderUrl();
   if (cluster.name === 'etcd') {
     const etcd = new Etcd3({ hosts: url });
     const put = (key: string) => ({

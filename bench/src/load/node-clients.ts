@@ -1,63 +1,60 @@
-import { createHistogram } from 'node:perf_hooks';
+import { Kvm } from '@nats-io/kv';
+import { connect as connectNats } from '@nats-io/transport-node';
 import { connect } from '@quorate/client';
 import { Etcd3 } from 'etcd3';
-import { type KvCluster, value } from '../clusters/cluster.js';
-import { keyOf, type Load, type OutcomeWithLongest } from './load.js';
+import type { KvCluster } from '../clusters/cluster.js';
+import { natsBucket, type NatsCluster } from '../clusters/nats.js';
+import { type KeyClient, measureCalls } from './calls.js';
+import type { Load, OutcomeWithLongest } from './load.js';
 
-interface KeyClient {
-  set(key: string, value: string): Promise<unknown>;
-  get(key: string): Promise<string | null>;
+/** Longer than a run, so that reads find all keys. */
+const withTtl = { ttlMs: 24 * 60 * 60 * 1000 };
+
+/** An npm client that is connected to the leader. */
+export interface NodeClient extends KeyClient {
+  close(): unknown;
 }
 
-export async function clientLoad(cluster: KvCluster, load: Load): Promise<OutcomeWithLongest> {
-  const client = connect(await cluster.leaderUrl());
+export async function openClient(cluster: KvCluster | NatsCluster): Promise<NodeClient> {
+  if (cluster.name === 'nats') return openNats(await cluster.leaderAddress());
+  const url = await cluster.leaderUrl();
+  return cluster.name === 'etcd' ? openEtcd3(url) : connect(url);
+}
+
+/** A load of the system's npm client. */
+export async function clientLoad(
+  cluster: KvCluster | NatsCluster,
+  load: Load,
+): Promise<OutcomeWithLongest> {
+  const client = await openClient(cluster);
   return measureCalls(client, load).finally(() => client.close());
 }
 
-export async function etcd3Load(cluster: KvCluster, load: Load): Promise<OutcomeWithLongest> {
-  const etcd = new Etcd3({ hosts: await cluster.leaderUrl() });
+/** A load of Quorate's client in which each write has a TTL. */
+export async function ttlLoad(cluster: KvCluster, load: Load): Promise<OutcomeWithLongest> {
+  const db = connect(await cluster.leaderUrl());
   const client: KeyClient = {
-    set: (key, text) => etcd.put(key).value(text).exec(),
-    get: (key) => etcd.get(key).string(),
+    set: (key, text) => db.set(key, text, withTtl),
+    get: (key) => db.get(key),
   };
-  return measureCalls(client, load).finally(() => etcd.close());
+  return measureCalls(client, load).finally(() => db.close());
 }
 
-/** All callers share the client, as in an application. A read counts only if it returns the stored value. */
-export async function measureCalls(
-  client: KeyClient,
-  { operation, callers, seconds, keys }: Load,
-): Promise<OutcomeWithLongest> {
-  const succeeds = async () => {
-    const key = keyOf(Math.floor(Math.random() * keys));
-    try {
-      if (operation === 'reads') return (await client.get(key)) === value;
-      await client.set(key, value);
-      return true;
-    } catch {
-      return false;
-    }
-  };
-  // The first call connects, and is not counted.
-  await succeeds();
-
-  const microseconds = createHistogram();
-  let errors = 0;
-  const startedAt = performance.now();
-  const endsAt = startedAt + seconds * 1000;
-  const caller = async () => {
-    for (let sentAt = performance.now(); sentAt < endsAt; sentAt = performance.now()) {
-      if (await succeeds()) {
-        microseconds.record(1 + Math.floor((performance.now() - sentAt) * 1000));
-      } else errors++;
-    }
-  };
-  await Promise.all(Array.from({ length: callers }, caller));
+function openEtcd3(url: string): NodeClient {
+  const etcd = new Etcd3({ hosts: url });
   return {
-    rate: (microseconds.count * 1000) / (performance.now() - startedAt),
-    p50: microseconds.percentile(50) / 1000,
-    p99: microseconds.percentile(99) / 1000,
-    longest: microseconds.max / 1000,
-    errors,
+    set: (key, text) => etcd.put(key).value(text).exec(),
+    get: (key) => etcd.get(key).string(),
+    close: () => etcd.close(),
+  };
+}
+
+async function openNats(address: string): Promise<NodeClient> {
+  const connection = await connectNats({ servers: address });
+  const bucket = await new Kvm(connection).open(natsBucket, { allow_direct: true });
+  return {
+    set: (key, text) => bucket.put(key, text),
+    get: async (key) => (await bucket.get(key))?.string() ?? null,
+    close: () => connection.close(),
   };
 }

@@ -5,14 +5,14 @@ import { QuorateCluster } from '../clusters/quorate.js';
 import { fill } from '../load/fill.js';
 import { goClientLoad } from '../load/go-client.js';
 import { keyOf, type OutcomeWithLongest } from '../load/load.js';
-import { clientLoad, etcd3Load } from '../load/node-clients.js';
+import { clientLoad } from '../load/node-clients.js';
 import type { Plan } from '../plan.js';
 
 const writes = { operation: 'writes', callers: 256 } as const;
 const ourClient = { name: 'Quorate with quorate/client', run: clientLoad };
 const etcdClient =
   etcdLoadProgram === null
-    ? { name: 'etcd with etcd3', run: etcd3Load }
+    ? { name: 'etcd with etcd3', run: clientLoad }
     : { name: 'etcd with its Go client', run: goClientLoad };
 
 /** Overwriting random keys in a store of one size. Memory is that of the node that has most. */
@@ -56,7 +56,7 @@ export async function largeStore(
 
 async function overwrite(
   cluster: KvCluster,
-  run: typeof clientLoad,
+  run: typeof goClientLoad,
   keys: number,
   seconds: number,
 ): Promise<AtSize> {

@@ -11,7 +11,9 @@ const machine = {
   node: 'v20',
   etcd: '3.7',
   hashicorp: '1.7',
+  nats: '2.15',
   etcd3: '1.1',
+  natsClient: '3.4',
   fdatasyncs: 1,
 };
 const base = { machine, plan: fullPlan, withheld: {} };
@@ -21,6 +23,7 @@ function http(setup: Setup, rate: number, rest: Partial<HttpFigure> = {}): HttpF
 }
 
 const client = 'Quorate with quorate/client';
+const nats = 'NATS KV with @nats-io/kv';
 
 function passed(figures: Partial<Figures>) {
   return checkTargets({ ...base, ...figures }).map((target) => target.passed);
@@ -31,24 +34,46 @@ test('a part that was not measured has no target', () => {
 });
 
 test.each([
-  [client, 5, 'writes', 'etcd with etcd3'],
-  [client, 10, 'reads', 'etcd with etcd3'],
-  [client, 2, 'reads', 'etcd with its Go client'],
-  [client, 2, 'writes', 'hashicorp/raft with wrk'],
-  ['Quorate with wrk', 1.5, 'reads', "etcd's gateway with wrk"],
-] as const)('%s needs %d times the %s of %s', (ours, times, operation, theirs) => {
-  const at = (rate: number) =>
-    passed({ http: [http(ours, rate, { operation }), http(theirs, 1000, { operation })] });
-  expect([at(times * 1000), at(times * 1000 - 1)]).toEqual([[true], [false]]);
-});
+  [client, 1.2, 'writes', 'etcd with etcd3', 1],
+  [client, 1.3, 'reads', nats, 8],
+  [client, 5, 'reads', nats, 256],
+  ['Quorate with quorate/client and TTLs', 2.5, 'writes', nats, 256],
+  ['Quorate embedded', 3, 'reads', 'etcd with etcd3', 1],
+  ['Quorate with wrk', 2, 'writes', "etcd's gateway with wrk", 256],
+] as const)(
+  '%s needs %d times the %s of %s, %d at a time',
+  (ours, times, operation, theirs, callers) => {
+    const load = { operation, callers };
+    const at = (rate: number) =>
+      passed({ http: [http(ours, rate, load), http(theirs, 1000, load)] });
+    expect([at(times * 1000), at(times * 1000 - 1)]).toEqual([[true], [false]]);
+  },
+);
 
 test.each([
-  ['a lower p99', 256, { p99: 8 }],
-  ['a lower p50 for one caller', 1, { p50: 0.9 }],
-  ['errors', 256, { errors: 1 }],
-])('no rate passes if etcd3 had %s', (_what, callers, theirs) => {
-  const both = [http(client, 1e6, { callers }), http('etcd with etcd3', 1, { callers, ...theirs })];
-  expect(passed({ http: both })).toEqual([false]);
+  ['a lower p99', { p99: 8 }],
+  ['errors', { errors: 1 }],
+])('no rate passes if the other system had %s', (_what, theirs) => {
+  expect(passed({ http: [http(client, 1e6), http(nats, 1, theirs)] })).toEqual([false]);
+});
+
+test('the embedded client needs 40 % of the rate of propose, with any p99', () => {
+  const propose = http("the library's propose", 1000, { p99: 1 });
+  const at = (rate: number) => passed({ http: [http('Quorate embedded', rate), propose] });
+  expect([at(400), at(399)]).toEqual([[true], [false]]);
+});
+
+test('a local read must take under 10 µs', () => {
+  const load = { operation: 'reads', callers: 1 } as const;
+  const at = (rate: number) =>
+    passed({ http: [http('Quorate embedded, local reads', rate, load)] });
+  expect([at(100_001), at(100_000)]).toEqual([[true], [false]]);
+});
+
+test('an idle node may take 95 MiB', () => {
+  const at = (mib: number) =>
+    passed({ quiet: [{ system: 'quorate', idleBytes: mib * 2 ** 20, afterPauseMs: [] }] });
+  expect([at(95), at(96)]).toEqual([[true], [false]]);
 });
 
 test('clients wait after a failure for at most a third of the time of etcd', () => {

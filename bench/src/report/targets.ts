@@ -1,46 +1,16 @@
 import { valueBytes } from '../clusters/cluster.js';
 import type { Figures } from '../figures.js';
-import { type Operation, operations, type Outcome } from '../load/load.js';
-import type { Setup } from '../measures/http.js';
 import { logBatch } from '../plan.js';
 import { median, ratio, uncertainty } from '../stats.js';
+import { comparisonTargets, medianOutcome } from './comparison.js';
 import { coordinationTargets } from './coordination.js';
 import { largeStoreTargets } from './large-store.js';
+import { quietTargets } from './quiet.js';
 import { typedTargets } from './typed.js';
 import { watchScaleTargets } from './watch-scale.js';
 import type { Target } from './target.js';
 import { ttlTargets } from './ttl.js';
 
-interface Comparison {
-  readonly ours: Setup;
-  readonly theirs: Setup;
-  readonly callers: readonly number[];
-  /** Our lowest rate, as a multiple of theirs. */
-  readonly times?: Readonly<Record<Operation, number>>;
-  /** The latency that must not be higher than theirs. */
-  readonly latency?: 'p50' | 'p99';
-}
-
-const client = 'Quorate with quorate/client';
-const twice = { writes: 2, reads: 2 };
-const comparisons: readonly Comparison[] = [
-  {
-    ours: client,
-    theirs: 'etcd with etcd3',
-    callers: [64, 256],
-    times: { writes: 5, reads: 10 },
-    latency: 'p99',
-  },
-  { ours: client, theirs: 'etcd with its Go client', callers: [256], times: twice },
-  { ours: client, theirs: 'hashicorp/raft with wrk', callers: [256], times: twice },
-  { ours: client, theirs: 'etcd with etcd3', callers: [1], latency: 'p50' },
-  {
-    ours: 'Quorate with wrk',
-    theirs: "etcd's gateway with wrk",
-    callers: [64, 256],
-    times: { writes: 2, reads: 1.5 },
-  },
-];
 const minCommandsPerSecond = 60_000;
 const minShareOfPlainFile = 0.7;
 const maxFailoverMs = { median: 150, longest: 600 };
@@ -55,7 +25,8 @@ const maxMemoryGrowth = 0.1;
 /** Returns the targets of all parts that were measured. */
 export function checkTargets(figures: Figures): Target[] {
   return [
-    ...comparedToPeers(figures),
+    ...comparisonTargets(figures),
+    ...quietTargets(figures),
     ...library(figures),
     ...typedTargets(figures),
     ...log(figures),
@@ -69,81 +40,6 @@ export function checkTargets(figures: Figures): Target[] {
     ...largeStoreTargets(figures),
     ...watched(figures),
     ...soak(figures),
-  ];
-}
-
-/** The median of each value over all rounds, and the sum of the errors. */
-export function medianOutcome(rounds: readonly Outcome[]): Outcome {
-  return {
-    rate: median(rounds.map(({ rate }) => rate)),
-    p50: median(rounds.map(({ p50 }) => p50)),
-    p99: median(rounds.map(({ p99 }) => p99)),
-    errors: rounds.reduce((sum, { errors }) => sum + errors, 0),
-  };
-}
-
-/** The results of all rounds; none if this load was not measured. */
-export function roundsOf(
-  { http = [] }: Figures,
-  setup: Setup,
-  operation: Operation,
-  callers: number,
-): readonly Outcome[] {
-  return http.filter(
-    (one) => one.setup === setup && one.operation === operation && one.callers === callers,
-  );
-}
-
-function comparedToPeers(figures: Figures): Target[] {
-  return comparisons.flatMap((comparison) =>
-    comparison.callers.flatMap((callers) =>
-      operations.flatMap((operation) => compared(figures, comparison, operation, callers)),
-    ),
-  );
-}
-
-function compared(
-  figures: Figures,
-  { ours, theirs, times, latency }: Comparison,
-  operation: Operation,
-  callers: number,
-): Target[] {
-  const ourRounds = roundsOf(figures, ours, operation, callers);
-  const theirRounds = roundsOf(figures, theirs, operation, callers);
-  if (ourRounds.length === 0 || theirRounds.length === 0) return [];
-  const [our, their] = [medianOutcome(ourRounds), medianOutcome(theirRounds)];
-  const checks: Omit<Target, 'what'>[] = [];
-  if (times) {
-    const rates = (rounds: readonly Outcome[]) => rounds.map(({ rate }) => rate);
-    const reached = ratio(rates(ourRounds), rates(theirRounds));
-    checks.push({
-      target: `${times[operation]} times`,
-      measured: `${reached.toFixed(2)} times`,
-      passed: reached >= times[operation],
-    });
-  }
-  if (latency) {
-    checks.push({
-      target: `${latency} not higher`,
-      measured: `${latency} ${our[latency].toFixed(2)} against ${their[latency].toFixed(2)} ms`,
-      passed: our[latency] <= their[latency],
-    });
-  }
-  // Errors lower a rate, so a win over a system that had some proves nothing.
-  if (our.errors + their.errors > 0) {
-    checks.push({
-      target: 'no errors',
-      measured: `${our.errors} against ${their.errors} errors`,
-      passed: false,
-    });
-  }
-  return [
-    {
-      what: `${ours} against ${theirs}: ${operation}, ${callers} at a time`,
-      target: checks.map(({ target }) => target).join(', '),
-      measured: checks.map(({ measured }) => measured).join(', '),
-      passed: checks.every(({ passed }) => passed),
-    },
   ];
 }
 

@@ -2,16 +2,19 @@ import type { Figures } from '../figures.js';
 import { operations } from '../load/load.js';
 import { logBatch } from '../plan.js';
 import { median, quantile, spread } from '../stats.js';
+import { medianOutcome, roundsOf } from './comparison.js';
 import { coordinationRows } from './coordination.js';
 import { largeStoreTable } from './large-store.js';
+import { quietTable } from './quiet.js';
 import { table } from './table.js';
-import { checkTargets, medianOutcome, roundsOf } from './targets.js';
+import { checkTargets } from './targets.js';
 
 /** The results as tables in Markdown that are also readable in a terminal. */
 export function report(figures: Figures): string {
   return [
     machine(figures),
     http(figures),
+    quietTable(figures),
     failovers(figures),
     largeStoreTable(figures),
     library(figures),
@@ -30,7 +33,8 @@ function machine({ machine: m, withheld }: Figures): string {
     `${m.cores} cores (${m.cpu}), ${m.memoryGiB} GiB, Node ${m.node}, ` +
     `${m.etcd === null ? 'no etcd' : `etcd ${m.etcd}`}, ` +
     `${m.hashicorp === null ? 'no hashicorp/raft' : `hashicorp/raft ${m.hashicorp}`}, ` +
-    `etcd3 ${m.etcd3}. ` +
+    `${m.nats === null ? 'no NATS' : `NATS ${m.nats}`}, ` +
+    `etcd3 ${m.etcd3}, @nats-io/kv ${m.natsClient}. ` +
     `Disk: ${m.fdatasyncs} fdatasync/s.` +
     (shares.length === 0
       ? ''
@@ -45,10 +49,11 @@ function http(figures: Figures): string {
   const rows = [...lines.values()].map(({ setup, callers }) => {
     const cells = operations.flatMap((operation) => {
       const rounds = roundsOf(figures, setup, operation, callers);
+      if (rounds.length === 0) return ['', '', ''];
       const { rate, p50, p99, errors } = medianOutcome(rounds);
       return [
         errors === 0 ? whole(rate) : `${whole(rate)} (${errors} errors)`,
-        `${p50.toFixed(2)}, ${p99.toFixed(1)}`,
+        `${p50.toFixed(2)}, ${p99.toFixed(p99 < 10 ? 2 : 1)}`,
         `${whole(100 * spread(rounds.map((round) => round.rate)))} %`,
       ];
     });

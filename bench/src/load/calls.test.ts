@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { operations } from './load.js';
-import { measureCalls } from './node-clients.js';
+import { measureCalls } from './calls.js';
 
 test.each(operations)(
   '%s that fail or miss their key add nothing to the rate',

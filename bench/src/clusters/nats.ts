@@ -1,0 +1,84 @@
+import { writeFileSync } from 'node:fs';
+import { mkdtemp } from 'node:fs/promises';
+import { join } from 'node:path';
+import { jetstream } from '@nats-io/jetstream';
+import { Kvm } from '@nats-io/kv';
+import { connect } from '@nats-io/transport-node';
+import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { Child, until } from './child.js';
+import { type Cluster, nodes, value } from './cluster.js';
+import { natsProgram } from './peer-programs.js';
+import { Processes } from './processes.js';
+
+export const natsBucket = 'bench';
+
+interface Member {
+  readonly name: string;
+  /** For clients. */
+  readonly address: string;
+  child: Child;
+}
+
+/** NATS servers that sync each write, with one key-value bucket that has a replica on each. */
+export class NatsCluster extends Processes<Member> implements Cluster {
+  readonly name = 'nats';
+
+  static async start(parent: string): Promise<NatsCluster> {
+    const dir = await mkdtemp(join(parent, 'nats-'));
+    const first = await freePorts(2 * nodes);
+    const routes = Array.from({ length: nodes }, (_, at) => `127.0.0.1:${first + 2 * at + 1}`);
+    const members = routes.map((route, at) => {
+      const [name, address] = [`s${at + 1}`, `127.0.0.1:${first + 2 * at}`];
+      const config = {
+        server_name: name,
+        listen: address,
+        jetstream: { store_dir: join(dir, name), sync_interval: 'always' },
+        cluster: { name: 'bench', listen: route, routes: routes.map((one) => `nats://${one}`) },
+      };
+      writeFileSync(join(dir, `${name}.conf`), JSON.stringify(config, null, 2));
+      return { name, address, child: launch(dir, name) };
+    });
+    const cluster = new NatsCluster(dir, members);
+    await until('NATS to create a bucket', () =>
+      cluster.withBuckets((buckets) => buckets.create(natsBucket, { replicas: nodes })),
+    );
+    return cluster;
+  }
+
+  /** The address of the server that leads the bucket. */
+  leaderAddress(): Promise<string> {
+    return until('a leader of the NATS bucket', () =>
+      this.withBuckets(async (buckets) => {
+        const { streamInfo } = await (await buckets.open(natsBucket)).status();
+        const leader = this.members.find(({ name }) => name === streamInfo.cluster?.leader);
+        return leader?.address ?? null;
+      }),
+    );
+  }
+
+  async writeOnce(): Promise<void> {
+    await this.withBuckets(async (buckets) => (await buckets.open(natsBucket)).put('once', value));
+  }
+
+  restartKilled(): Promise<void> {
+    for (const member of this.members) {
+      if (!member.child.isRunning) member.child = launch(this.dir, member.name);
+    }
+    return Promise.resolve();
+  }
+
+  private async withBuckets<T>(use: (buckets: Kvm) => Promise<T>): Promise<T> {
+    const connection = await connect({ servers: this.members.map(({ address }) => address) });
+    try {
+      // Without a leader, NATS does not answer at all.
+      return await use(new Kvm(jetstream(connection, { timeout: 1000 })));
+    } finally {
+      await connection.close();
+    }
+  }
+}
+
+function launch(dir: string, name: string): Child {
+  if (natsProgram === null) throw new Error('`npm run bench:peers` has not been run');
+  return Child.start(name, natsProgram, ['--config', join(dir, `${name}.conf`)], {});
+}

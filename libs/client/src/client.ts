@@ -92,7 +92,7 @@ export class Client extends ClusterCalls {
     this.#watches = parent
       ? parent.#watches
       : new Watches(router, Math.min(timeoutMs, maxTimeoutMs));
-    this.#updates = parent ? parent.#updates : new UpdateQueues();
+    this.#updates = parent ? parent.#updates : new UpdateQueues(router);
   }
 
   /**

@@ -45,6 +45,7 @@ export class Batcher implements KeySender {
       return;
     }
     this.#unfinished++;
+    call.queuedFor = this.router;
     const queue = this.#queueFor(call);
     if (queue.calls.push(call) === 1) this.soon(() => this.#flush(queue));
   }

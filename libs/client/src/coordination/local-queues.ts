@@ -1,5 +1,5 @@
 import { hasCode, QuorateError } from '../error.js';
-import { Call } from '../routing/call.js';
+import { Call, type KnowsOutage } from '../routing/call.js';
 
 /** Far below the cluster's limit for one lock, which all clients share. Each of these requests also takes a connection. */
 export const maxRequestsForLock = 100;
@@ -12,6 +12,8 @@ interface Queue {
 /** Lets the calls of one client for one lock wait here, in order, while it has enough requests for it in the cluster. */
 export class LocalQueues {
   readonly #byName = new Map<string, Queue>();
+
+  constructor(private readonly router: KnowsOutage) {}
 
   /** @param request gets the part of `waitMs` that is left */
   async run<T>(
@@ -26,6 +28,7 @@ export class LocalQueues {
     else {
       const begun = performance.now();
       const call = new Call<void>({ timeoutMs: waitMs, signal });
+      call.queuedFor = this.router;
       queue.waiting.add(call);
       await call.result.catch((error: unknown) => {
         queue.waiting.delete(call);

@@ -18,13 +18,14 @@ const outageTimeoutMs = 30_000;
 /** Runs work under locks. */
 export class Locks {
   readonly #shared: SharedLeases;
-  readonly #queues = new LocalQueues();
+  readonly #queues: LocalQueues;
 
   constructor(
     private readonly requests: Requests,
     private readonly leases: Leases,
   ) {
-    this.#shared = new SharedLeases(leases);
+    this.#shared = new SharedLeases(leases, requests.router);
+    this.#queues = new LocalQueues(requests.router);
     // No other node can renew the leases.
     requests.onNodeStopped(() => void this.close());
   }

@@ -17,7 +17,7 @@ export class Requests {
 
   constructor(
     private readonly nodes: Nodes,
-    private readonly router: Router,
+    readonly router: Router,
     private readonly timeoutMs: number,
   ) {}
 

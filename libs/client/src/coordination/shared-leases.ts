@@ -1,6 +1,6 @@
 import { maxLeaseLocks } from '@quorate/contract';
 import { hasCode, type QuorateError } from '../error.js';
-import { Call, type CallTerms } from '../routing/call.js';
+import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
 import type { RenewedLease } from './lease.js';
 import type { Leases } from './leases.js';
 
@@ -20,7 +20,10 @@ export class SharedLeases {
   /** By TTL: the callers that wait while another one asks for a lease. */
   readonly #waiting = new Map<number, Set<Call<void>>>();
 
-  constructor(private readonly leases: Leases) {}
+  constructor(
+    private readonly leases: Leases,
+    private readonly router: KnowsOutage,
+  ) {}
 
   /** The caller must give the lease back. */
   async borrow(ttlMs: number, { timeoutMs, signal }: CallTerms): Promise<RenewedLease> {
@@ -32,6 +35,7 @@ export class SharedLeases {
       const waiting = this.#waiting.get(ttlMs);
       if (waiting === undefined) return this.#grant(ttlMs, terms);
       const call = new Call<void>(terms);
+      call.queuedFor = this.router;
       waiting.add(call);
       await call.result.finally(() => waiting.delete(call));
     }

@@ -2,7 +2,7 @@ import type { Client } from '../client.js';
 import { keepTrying } from '../coordination/keep-trying.js';
 import { hasCode, must, QuorateError } from '../error.js';
 import type { UpdateOptions } from '../options.js';
-import { Call, type CallTerms } from '../routing/call.js';
+import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
 
 /** Returns the new value for the present one, which is undefined if there is no such key. It may run several times. */
 export type Update<T> = (value: T | undefined) => T | Promise<T>;
@@ -12,10 +12,13 @@ export class UpdateQueues {
   /** By key: resolves when the latest update and all before it have ended. */
   readonly #ends = new Map<string, Promise<void>>();
 
+  constructor(private readonly router: KnowsOutage) {}
+
   run<T>(key: string, terms: CallTerms, update: (left: CallTerms) => Promise<T>): Promise<T> {
     const deadline = performance.now() + terms.timeoutMs;
     const turn = new Call<null>(terms);
     const earlier = this.#ends.get(key) ?? Promise.resolve();
+    turn.queuedFor = this.router;
     turn.attemptFailed(contended(key));
     void earlier.then(() => turn.resolve(null));
     const result = turn.result.then(() => update({ ...terms, timeoutMs: msUntil(deadline) }));

@@ -15,6 +15,11 @@ export interface CallTerms {
 /** What a request does if it arrives twice: a `read` changes nothing, and an `idempotent-write` does no harm. */
 export type Effect = 'read' | 'idempotent-write' | 'write';
 
+export interface KnowsOutage {
+  /** Why attempts fail at present; null if they do not. */
+  readonly outageCause: QuorateError | null;
+}
+
 /** One call of the user, through all its attempts. It ends exactly once, and knows whether it may have been applied. */
 export class Call<T = unknown> {
   readonly result: Promise<T>;
@@ -27,6 +32,8 @@ export class Call<T = unknown> {
   failure: QuorateError | null = null;
   /** The node of the latest attempt. */
   url: string | null = null;
+  /** For a call that may wait behind other calls. If they wait for the end of an outage, it reports that cause. */
+  queuedFor: KnowsOutage | null = null;
   #effect: Effect = 'read';
   #isWriting = false;
   #settle!: { resolve(value: T): void; reject(error: QuorateError): void };
@@ -90,7 +97,8 @@ export class Call<T = unknown> {
   }
 
   #timeOut(timeoutMs: number): void {
-    const { url, failure } = this;
+    const { url } = this;
+    const failure = (url === null ? this.queuedFor?.outageCause : null) ?? this.failure;
     const message = `No answer from ${url ?? 'any node'} within ${timeoutMs} ms.`;
     this.reject(failure ?? new QuorateError('timeout', message, { retryable: true, url }));
   }

@@ -42,6 +42,10 @@ export class ClusterRouter implements Router {
     this.#outage = new Outage(nodes);
   }
 
+  get outageCause(): QuorateError | null {
+    return this.#outage.cause;
+  }
+
   async deliver<C extends Call>(
     calls: readonly C[],
     target: Target,

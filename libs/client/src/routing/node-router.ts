@@ -4,6 +4,7 @@ import type { Router } from './router.js';
 /** Makes one attempt, always at the same node. */
 export function nodeRouter(node: KnownNode): Router {
   return {
+    outageCause: null,
     async deliver(calls, _target, attempt) {
       const open = calls.filter(({ isOpen }) => isOpen);
       if (open.length === 0) return;

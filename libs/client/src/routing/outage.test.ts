@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import type { Client } from '../client.js';
 import { after, FakeCluster, type Received, refusal, systemError } from '../test/fake-cluster.js';
 import { collect, Stream } from '../test/fake-stream.js';
 
@@ -93,6 +94,16 @@ describe('in a long outage', () => {
     const { db } = await longOutage('there is no leader');
     const error = await after(200, db.set('a', '1', { timeoutMs: 100 }));
     expect(error).toMatchObject({ code: 'no-leader', outcome: 'not-applied' });
+  });
+
+  it.each([
+    ['set', (db: Client, timeoutMs: number) => db.set('a', '1', { timeoutMs })],
+    ['update', (db: Client, timeoutMs: number) => db.update('a', () => 1, { timeoutMs })],
+    ['lock', (db: Client, timeoutMs: number) => db.lock('a', () => 1, { timeoutMs })],
+  ])('a call of %s that waits behind others reports the cause, too', async (_, call) => {
+    const { db } = await longOutage('the nodes wait for a leader');
+    for (let i = 0; i < 5; i++) await after(10, call(db, 20_000));
+    expect(await after(200, call(db, 100))).toMatchObject({ code: 'no-leader' });
   });
 
   it('calls that need no leader do not wait', async () => {

@@ -40,6 +40,10 @@ export class Outage {
     return now - this.#since >= longMs && now - this.#metAt < forgetMs;
   }
 
+  get cause(): QuorateError | null {
+    return performance.now() - this.#metAt < forgetMs ? this.#failure : null;
+  }
+
   /** An attempt has failed for a reason that may pass, or it is late. */
   met(failure: QuorateError | null): void {
     const now = performance.now();

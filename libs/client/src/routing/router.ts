@@ -1,5 +1,5 @@
 import { noticeClosedConnections } from '../http/closed-connections.js';
-import { Call, type CallTerms, type Effect } from './call.js';
+import { Call, type CallTerms, type Effect, type KnowsOutage } from './call.js';
 import type { KnownNode } from './known-node.js';
 import type { Target } from './nodes.js';
 
@@ -13,7 +13,7 @@ export type Attempt<C> = (
 ) => Promise<void>;
 
 /** Decides where calls are sent, and how often. */
-export interface Router {
+export interface Router extends KnowsOutage {
   /** Resolves when all calls have ended. Never rejects. */
   deliver<C extends Call>(calls: readonly C[], target: Target, attempt: Attempt<C>): Promise<void>;
 }

@@ -111,6 +111,11 @@ it('`status` reports nodes behind mapped ports', async () => {
   expect(output.match(/^n\d +[\w-]+ +\d/gm)).toHaveLength(3);
 });
 
+it('`status` says why a member has no answer, and what to do behind a proxy', async () => {
+  const { errors } = await quorateAt(await portFor([leader]), ['status']);
+  expect(errors.match(/^n\d: No answer from .* name a URL for each member/gm)).toHaveLength(2);
+});
+
 it('`members` removes a node, adds it as a learner, and promotes it', async () => {
   const { id, raftPort } = cluster.nodes.find((each) => each !== leader)!;
   const membersAfter = async (...args: string[]) => {

@@ -16,8 +16,15 @@ export async function status(context: Context): Promise<void> {
   );
   const header = ['NODE', 'ROLE', 'TERM', 'COMMITTED', 'APPLIED', 'KEYS', 'ADDRESS', 'QUOTA'];
   await show(context, reports, table(header, reports.map(row)));
-  const advice = reports.flatMap((one) => ('status' in one ? (one.status.memberAdvice ?? []) : []));
-  for (const text of new Set(advice)) context.printError(`${text}\n`);
+  for (const text of new Set(reports.flatMap(adviceOn))) context.printError(`${text}\n`);
+}
+
+function adviceOn(report: Report): string | never[] {
+  if ('status' in report) return report.status.memberAdvice ?? [];
+  return (
+    `${report.member.id}: ${report.error} It may be down, or only out of reach from here. ` +
+    'Behind a proxy or mapped ports, name a URL for each member in --url.'
+  );
 }
 
 function row(report: Report): readonly string[] {

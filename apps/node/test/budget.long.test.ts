@@ -1,9 +1,11 @@
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
 import { constants, setPriority } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
 import fc from 'fast-check';
 import { io } from 'socket.io-client';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { ask, type Habit, habits } from './careless-client.js';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
@@ -18,6 +20,8 @@ const memory = 512 * MIB;
 const seed = Number(process.env.SEED ?? 1);
 /** Bursts that run at the same time. */
 const LANES = 5;
+/** Nearly all that a node admits. One node has them, so that the others have their whole budget for the bursts. */
+const IDLE_WATCHES = 3000;
 
 const expected = new Set([
   'result',
@@ -82,6 +86,21 @@ function send(
   );
 }
 
+async function openIdleWatches({ httpPort }: NodeProcess): Promise<Socket[]> {
+  const sockets: Socket[] = [];
+  onTestFinished(() => sockets.forEach((socket) => socket.destroy()));
+  const open = async () => {
+    while (sockets.length < IDLE_WATCHES) {
+      const socket = connect(httpPort, '127.0.0.1');
+      const prefix = `idle/${sockets.push(socket)}/`;
+      socket.write(`GET /watch?prefix=${prefix} HTTP/1.0\r\nhost: localhost\r\n\r\n`);
+      expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1\.1 200 /);
+    }
+  };
+  await Promise.all(times(50, open));
+  return sockets;
+}
+
 async function metric(node: NodeProcess, name: string): Promise<number> {
   const metrics = await (await node.fetch('/metrics')).text();
   return Number(new RegExp(`^quorate_${name} (.*)`, 'm').exec(metrics)?.[1]);
@@ -108,6 +127,7 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
   const lease = await newLease(leader);
   const { term, quota } = await leader.status();
   expect(quota?.usedBytes).toBeGreaterThan(32 * MIB);
+  const idleWatches = await openIdleWatches(nodes[seed % nodes.length]!);
 
   // Real clients have machines of their own. These must not take the processor from a node.
   setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
@@ -146,6 +166,8 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
   expect(Math.max(...peaks)).toBeLessThan(memory);
   expect([...wrong]).toEqual([]);
   expect(counts['429 overloaded not-applied']).toBeGreaterThan(0);
+  expect(idleWatches.filter(({ readable }) => readable)).toHaveLength(IDLE_WATCHES);
+  for (const socket of idleWatches) socket.destroy();
   for (const node of nodes) {
     expect(await node.status()).toMatchObject({ term, leader: { id: leader.id } });
     await until(`${node.id} has reserved only the connections that are left`, async () => {

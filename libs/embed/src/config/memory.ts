@@ -34,9 +34,10 @@ export function planMemory(memory: Memory, quotaBytes = defaultQuota(memory)): M
   return { ...memory, quotaBytes, budgetBytes: budget(memory), bufferBytes };
 }
 
-/** Half of what a small node has beside its store and the program. The largest request fits into the minimum. */
+/** Most of what a small node has beside its store and the program. The largest request fits into the minimum. */
 function budget({ total, heap }: Memory): number {
-  return Math.max(wholeMebibytes(Math.min(32 * MIB + total / 16, heap / 4)), 48 * MIB);
+  const bytes = Math.min(48 * MIB + (total * 3) / 32, (heap * 3) / 8);
+  return Math.max(wholeMebibytes(bytes), 72 * MIB);
 }
 
 /**

@@ -47,7 +47,7 @@ test('a full budget refuses no tiny request', () => {
 });
 
 test('what a query has found is reserved with all its keys and values', () => {
-  const budget = new NodeBudget(4 * MIB);
+  const budget = new NodeBudget(6 * MIB);
   const page = { items: [{ key: 'k'.repeat(MIB), value: new Uint8Array(MIB) }] };
   expect(kept(new RequestMemory(budget), page)).toBe(page);
   expect(() => kept(new RequestMemory(budget), page)).toThrow(overloaded);
@@ -60,7 +60,7 @@ test('a transaction that writes needs room for the escapes in its answer', () =>
       { type: 'remove', key: 'a' },
     ],
   };
-  const memory = () => new RequestMemory(new NodeBudget(4 * MIB));
+  const memory = () => new RequestMemory(new NodeBudget(6 * MIB));
   expect(() => reserveAnswer(memory(), take, () => 'x'.repeat(MIB))).not.toThrow();
   expect(() => reserveAnswer(memory(), take, () => '\u0001'.repeat(MIB))).toThrow(overloaded);
 });

@@ -3,12 +3,12 @@ import type { Budget } from '../budget/budget.js';
 import { Share } from './share.js';
 
 const MIB = 1024 * 1024;
-/** The objects of a stream. Its connection has a reservation of its own. */
-const STREAM_BYTES = 4 * 1024;
+/** The objects of a stream. Those of its request are part of the reservation of its connection. */
+const STREAM_BYTES = 1024;
 /** A name in a selection and in an index, without its characters. */
-const NAME_BYTES = 160;
-/** A character can be in a string of two-byte characters, and escaped in the URL. */
-const NAME_CHARACTER_BYTES = 4;
+const NAME_BYTES = 112;
+/** A character is in the name and in the URL, where some are escaped. */
+const NAME_CHARACTER_BYTES = 3;
 /** The largest entry fits. */
 const MIN_BACKLOG_BYTES = 4 * MIB;
 /** The largest piece fits. */

@@ -7,7 +7,7 @@ import { installRequestMemory } from '../request-memory.js';
 import { installRawBodies, readBody } from './raw-body.js';
 
 const large = 1024 * 1024;
-const roomForOne = () => new NodeBudget(3 * large);
+const roomForOne = () => new NodeBudget(4 * large);
 
 async function halfOfBodyTo(path: string) {
   const server = Fastify({ forceCloseConnections: true });

@@ -11,15 +11,15 @@ import { holdConnection } from './lasting.guard.js';
 const get = (path: string) => `GET ${path} HTTP/1.1\r\nhost: localhost\r\n\r\n`;
 
 async function serverForFour() {
-  const budget = new NodeBudget(128 * 1024);
+  const budget = new NodeBudget(96 * 1024);
   const guard = new OriginGuard({ hosts: [], origins: [] });
   const server = createAdapter(guard, null, { budget }).getInstance<FastifyInstance>();
   const slow = new EventEmitter();
   server.get('/quick', () => 'done');
   server.get('/health/live', () => 'ok');
-  server.get('/lasting', (_request, reply) => {
+  server.get('/watch', (_request, reply) => {
     if (holdConnection(reply)) reply.hijack().raw.writeHead(200).write('first');
-    else void reply.code(429).send();
+    else void reply.code(429).send('refused by the route');
   });
   server.get('/slow', async () => {
     slow.emit('started');
@@ -71,10 +71,26 @@ it('a connection that waits for its answer is kept, and a new one gets only the 
   expect(await Promise.all(answers)).toEqual([200, 200, 200, 200]);
 });
 
+it('watches that connect together beyond the limit are refused by their route, and only few wait for that', async () => {
+  const { open, slow } = await serverForFour();
+  for (let i = 0; i < 4; i++) {
+    (await open()).write(get('/slow'));
+    await once(slow, 'started');
+  }
+  const silent = allOf(await open());
+  const watches = [];
+  for (let i = 0; i < 16; i++) watches.push(await open());
+  expect(await silent).toMatch(/^HTTP\/1\.1 429 /);
+  for (const watch of watches) {
+    watch.write(get('/watch?key=a'));
+    expect(await allOf(watch)).toMatch(/connection: close.*refused by the route$/is);
+  }
+});
+
 it('streams leave connections to other requests', async () => {
   const { open } = await serverForFour();
   const statuses = [];
-  for (const path of ['/lasting', '/lasting', '/lasting', '/lasting', '/quick']) {
+  for (const path of ['/watch', '/watch', '/watch', '/watch', '/quick']) {
     statuses.push(await statusOf(await open(), get(path)));
   }
   expect(statuses).toEqual([200, 200, 200, 429, 200]);

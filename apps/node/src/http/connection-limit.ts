@@ -7,11 +7,13 @@ import { rawAnswer } from './broken-request.js';
 import { Connection } from './connection.js';
 import type { Descriptors } from './descriptors.js';
 
-/** A socket, its parser, and one tiny request with its answer. */
+/** A socket, its parser, and one tiny request with its answer, or the request of a stream. */
 const PLAIN_BYTES = 16 * 1024;
 const TLS_BYTES = 64 * 1024;
 /** The other connections are left to requests that end soon. */
 const LASTING_SHARE = 3 / 4;
+/** Connections beyond the limit that may send their request, because the form of the refusal depends on it. */
+const MAX_REFUSED = 16;
 
 export const tooManyConnections = new HttpError(
   429,
@@ -40,7 +42,10 @@ export class ConnectionLimit {
   /** By remote address. Nothing else connects a TLS socket with its TCP socket in public. */
   readonly #handshakes = new Map<string, Client>();
   readonly #lasting = new Set<Socket>();
-  readonly #refused = new WeakSet<Socket>();
+  /** Those beyond the limit, by their TCP socket, oldest first. */
+  readonly #refused = new Map<Socket, Client>();
+  /** Their sockets that carry HTTP. */
+  readonly #refusedSockets = new WeakSet<Socket>();
   readonly #isSecure: boolean;
 
   constructor(
@@ -65,16 +70,20 @@ export class ConnectionLimit {
     return Math.min(inMemory, this.descriptors.forClients);
   }
 
-  /** Refuses the request of a connection beyond the limit. A probe still gets its answer, or a busy node would be restarted. */
+  /**
+   * Refuses the request of a connection beyond the limit. A probe still gets its answer, or a busy node would be restarted.
+   * A watch is refused by `hold`, because its route knows the answer that an `EventSource` needs.
+   */
   screen(answer: ServerResponse): void {
     const { socket, url = '' } = answer.req;
-    if (!this.#refused.has(socket)) return;
-    if (url.startsWith('/health/')) answer.shouldKeepAlive = false;
+    if (!this.#refusedSockets.has(socket)) return;
+    if (/^\/(health\/|watch\?)/.test(url)) answer.shouldKeepAlive = false;
     else Connection.of(socket).endWith(refusal);
   }
 
   /** Lets a connection be busy without end, until `release`. Returns false if too many are. */
   hold(socket: Socket): boolean {
+    if (this.#refusedSockets.has(socket)) return false;
     if (this.#lasting.size >= LASTING_SHARE * this.limit) return false;
     this.#lasting.add(socket);
     return true;
@@ -90,7 +99,10 @@ export class ConnectionLimit {
 
   #accept(tcp: Socket): void {
     const client: Client = { socket: null, memory: this.#makeRoom() };
-    this.#clients.set(tcp, client);
+    (client.memory === null ? this.#refused : this.#clients).set(tcp, client);
+    for (const [oldest, refused] of this.#refused) {
+      if (this.#refused.size > MAX_REFUSED) this.#close(oldest, refused);
+    }
     tcp.once('close', () => this.#forget(tcp));
     if (!this.#isSecure) return this.#open(client, tcp);
     const remote = remoteOf(tcp);
@@ -102,10 +114,9 @@ export class ConnectionLimit {
 
   #open(client: Client, socket: Socket): void {
     client.socket = socket;
-    if (client.memory === null) this.#refused.add(socket);
+    if (client.memory === null) this.#refusedSockets.add(socket);
   }
 
-  /** A refused client counts as idle, so the next one replaces it. */
   #makeRoom(): Reservation | null {
     do {
       const memory =
@@ -120,12 +131,8 @@ export class ConnectionLimit {
     let unchecked = this.#clients.size;
     for (const [tcp, client] of this.#clients) {
       if (unchecked-- === 0) break;
-      const { socket } = client;
-      if (socket === null || this.#isIdle(socket)) {
-        // A client that has just sent a request learns that it was not applied.
-        if (socket !== null) Connection.of(socket).endWith(refusal);
-        (socket ?? tcp).destroy();
-        this.#forget(tcp);
+      if (client.socket === null || this.#isIdle(client.socket)) {
+        this.#close(tcp, client);
         return true;
       }
       this.#clients.delete(tcp);
@@ -135,13 +142,20 @@ export class ConnectionLimit {
   }
 
   #isIdle(socket: Socket): boolean {
-    if (this.#refused.has(socket)) return true;
     return !this.#lasting.has(socket) && Connection.of(socket).isIdle;
+  }
+
+  #close(tcp: Socket, { socket }: Client): void {
+    // A client that has just sent a request learns that it was not applied.
+    if (socket !== null) Connection.of(socket).endWith(refusal);
+    (socket ?? tcp).destroy();
+    this.#forget(tcp);
   }
 
   #forget(tcp: Socket): void {
     this.#clients.get(tcp)?.memory?.release();
     this.#clients.delete(tcp);
+    this.#refused.delete(tcp);
   }
 }
 

@@ -13,6 +13,7 @@ export {
   kept,
   overloaded,
   RequestMemory,
+  type Room,
   SMALL_REQUEST_BYTES,
   TINY_REQUEST_BYTES,
 } from './budget/request-memory.js';

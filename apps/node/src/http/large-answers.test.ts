@@ -6,7 +6,7 @@ import Fastify, { type FastifyReply } from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { sendBatchAnswer } from '../batch/send-batch-answer.js';
 import { LargeAnswers } from './large-answers.js';
-import { installRequestMemory } from './request-memory.js';
+import { abandoned, installRequestMemory, withMemory } from './request-memory.js';
 
 /** More bytes than a connection buffers while its client reads nothing. */
 const large = Buffer.alloc(16 * 1024 * 1024, ' ');
@@ -16,6 +16,7 @@ const roomForOne = 2 * large.length;
 async function serve(limitBytes: number, send: (reply: FastifyReply) => unknown) {
   const budget = new NodeBudget(limitBytes);
   const server = Fastify({ forceCloseConnections: true });
+  Object.assign(server.server, { httpAllowHalfOpen: true });
   installRequestMemory(server, budget);
   server.all('/', async (_request, reply) => {
     await send(reply);
@@ -55,6 +56,24 @@ it('a client that does not read loses its connection only when others are refuse
   budget.reserve(Infinity);
   vi.advanceTimersByTime(10_000);
   expect(replies[0]?.raw.destroyed).toBe(true);
+});
+
+it('a large read that has waited for a second is not built for a client that has closed its side', async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  const replies: FastifyReply[] = [];
+  const { ask } = await serve(Infinity, (reply) => replies.push(reply));
+  const client = ask('GET');
+  await vi.waitUntil(() => replies.length > 0, 60_000);
+  const reply = replies[0]!;
+  const { memory } = withMemory(reply.request, {});
+  now += 1001;
+  client.end();
+  await once(reply.request.socket, 'end');
+  expect([memory.take(100), memory.take(100_000)]).toEqual([null, abandoned]);
+  await expect(new LargeAnswers().send(reply, answer)).rejects.toBe(abandoned);
+  expect(withMemory(reply.request, {}).memory.take(100_000)).toBeNull();
 });
 
 it('writes without room get their answers, one at a time', async () => {

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { overloaded, SMALL_REQUEST_BYTES } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { withoutIdleTimeout } from './idle-timeout.js';
-import { memoryOf, whenSent } from './request-memory.js';
+import { abandoned, isAbandoned, memoryOf, whenSent } from './request-memory.js';
 
 /** The pause after encoding an answer is this many times as long as the encoding. */
 const PAUSE_FACTOR = 3;
@@ -25,10 +25,11 @@ export class LargeAnswers {
   /** Until the answer that exceeds the budget has been sent. */
   #excess: Promise<void> | null = null;
 
-  /** @throws HttpError 429 if the budget has no room */
+  /** @throws HttpError 429 if the budget has no room, or the client has given up */
   async send(reply: FastifyReply, answer: Answer): Promise<void> {
     // Another call can end its wait first and start a new pause.
     while (this.#pause !== null && isLarge(answer)) await this.#pause;
+    if (isLarge(answer) && isAbandoned(reply.request)) throw abandoned;
     const json = this.#encode(reply, answer);
     if (!memoryOf(reply.request).resize(json.length)) throw overloaded;
     send(reply, json);

@@ -1,4 +1,11 @@
-import { type NodeBudget, overloaded, RequestMemory, TINY_REQUEST_BYTES } from '@quorate/kv';
+import { errorBody, HttpError } from '@quorate/http';
+import {
+  type NodeBudget,
+  overloaded,
+  RequestMemory,
+  type Room,
+  TINY_REQUEST_BYTES,
+} from '@quorate/kv';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { settingsOf } from './route-settings.js';
 
@@ -9,11 +16,24 @@ declare module 'fastify' {
   interface FastifyRequest {
     /** Set by `memoryOf`. */
     memory: RequestMemory | null;
+    /** When its service was called. Set by `withMemory`. */
+    startedAt: number;
   }
 }
 
 /** A client may take this long for an answer that it can ask for again, while others are refused. */
 const SLOW_ANSWER_MS = 10_000;
+/** A client that has closed its connection looks like one that has closed only its sending side, and still waits. */
+const HALF_CLOSED_MS = 1000;
+
+export const abandoned = new HttpError(
+  429,
+  errorBody(
+    'overloaded',
+    'This read had to wait, and its client has closed its side of the connection. Nothing was changed. Send it again, and keep the connection open.',
+    { retryable: true },
+  ),
+);
 const refusalText = JSON.stringify(overloaded.body);
 
 /** It stays reserved until the route has answered and the answer has left the process, even if the client has gone. */
@@ -21,18 +41,30 @@ export function memoryOf(request: FastifyRequest): RequestMemory {
   return (request.memory ??= new RequestMemory(request.server.budget));
 }
 
-/** The options of a service, with the memory of this request. */
+/** The options of a service, with the memory of this request. A write reserves at once, so only a read can be abandoned. */
 export function withMemory<Options extends object>(
   request: FastifyRequest,
   options: Options,
-): Options & { readonly memory: RequestMemory } {
-  return { ...options, memory: memoryOf(request) };
+): Options & { readonly memory: Room } {
+  const memory = memoryOf(request);
+  request.startedAt = performance.now();
+  const take = (bytes: number) =>
+    memory.bytes + bytes > TINY_REQUEST_BYTES && isAbandoned(request)
+      ? abandoned
+      : memory.take(bytes);
+  return { ...options, memory: { take } };
+}
+
+/** Whether its client has probably given up. A busy node must not spend its time on large answers for such clients. */
+export function isAbandoned({ socket, startedAt }: FastifyRequest): boolean {
+  return performance.now() - startedAt > HALF_CLOSED_MS && !socket.readable;
 }
 
 /** Lets the answer of every route take the place of all that its request had reserved. */
 export function installRequestMemory(server: FastifyInstance, budget: NodeBudget): void {
   server.decorate('budget', budget);
   server.decorateRequest('memory', null);
+  server.decorateRequest('startedAt', Infinity);
   server.addHook('onSend', (request, reply, payload, done) => {
     const bytes = typeof payload === 'string' || Buffer.isBuffer(payload) ? payload.length : 0;
     if (bytes <= TINY_REQUEST_BYTES) {

@@ -31,6 +31,10 @@ export class RequestMemory implements Room {
 
   constructor(private readonly budget: NodeBudget) {}
 
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   take(bytes: number): HttpError | null {
     return this.resize(this.#bytes + bytes) ? null : overloaded;
   }

@@ -21,3 +21,20 @@ it('slow work that is ready together runs in order, in several turns, and keeps 
   expect(seen).toEqual([1, 'heartbeat', 2, 3]);
   expect(results).toMatchObject([{ value: 1 }, { reason: { message: 'wrong' } }, { value: 3 }]);
 });
+
+it('slow work that follows quick work takes turns too', async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  await inTurn(() => new Promise((resolve) => setImmediate(resolve)));
+  await inTurn(() => (now += 50));
+  const seen: unknown[] = [];
+  await Promise.all(
+    [1, 2].map(async (n) => {
+      await inTurn(() => n === 1 && setImmediate(() => seen.push('heartbeat')));
+      now += 50;
+      seen.push(n);
+    }),
+  );
+  expect(seen).toEqual([1, 'heartbeat', 2]);
+});

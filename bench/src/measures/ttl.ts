@@ -7,10 +7,16 @@ import type { TtlPlan } from '../plan.js';
 type Client = ReturnType<typeof connect>;
 
 const ttlMs = 1000;
+const limiterPauseMs = 1050;
 const leaseTtlMs = 3000;
 const hourMs = 3_600_000;
 
 export interface TtlFigures {
+  readonly limited: {
+    readonly users: number;
+    readonly requests: number;
+    readonly refused: number;
+  };
   readonly calm: {
     readonly keysPerSecond: number;
     /** For each key, from its TTL after the write was sent, until a watch at the leader reports its expiry. */
@@ -44,6 +50,8 @@ export async function ttlFigures(
   const db = connect(url, { discover: false, timeoutMs: 60_000 });
   try {
     return {
+      // It also opens the client's session and warms up the nodes, which would otherwise count as lateness.
+      limited: await limited(db, times, 2 * plan.seconds),
       calm: await calm(db, times * plan.keysPerSecond, plan.seconds),
       busy: await busy(db, url, times * plan.openWrites, plan.seconds),
       rewritten: await rewritten(db, cluster, times * plan.keys),
@@ -51,6 +59,20 @@ export async function ttlFigures(
   } finally {
     await db.close();
   }
+}
+
+/** Each user may send one request in a TTL, and pauses a little longer than that. */
+async function limited(db: Client, users: number, requestsEach: number) {
+  let refused = 0;
+  const user = async (_: unknown, n: number) => {
+    await sleep((n * ttlMs) / users);
+    for (let i = 0; i < requestsEach; i++) {
+      if ((await db.increment(`limited/${n}`, { ttlMs })) > 1) refused++;
+      await sleep(limiterPauseMs);
+    }
+  };
+  await Promise.all(Array.from({ length: users }, user));
+  return { users, requests: users * requestsEach, refused };
 }
 
 async function calm(db: Client, keysPerSecond: number, seconds: number) {

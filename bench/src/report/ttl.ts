@@ -9,7 +9,16 @@ const maxPauseMs = 100;
 
 /** The targets of keys with a TTL, for each measured size. */
 export function ttlTargets({ ttl = [] }: Figures): Target[] {
-  return [...ttl.map(calm), ...ttl.map(busy), ...ttl.map(rewritten)];
+  return [limited, calm, busy, rewritten].flatMap((target) => ttl.map(target));
+}
+
+function limited({ limited: { users, requests, refused } }: TtlFigures): Target {
+  return {
+    what: `a limit of one request a second, pauses of 1.05 s; users: ${users}`,
+    target: 'none refused',
+    measured: `${refused} of ${requests} refused`,
+    passed: refused === 0,
+  };
 }
 
 function calm({ calm: { keysPerSecond, lateMs } }: TtlFigures): Target {

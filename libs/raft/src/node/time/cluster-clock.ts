@@ -5,7 +5,7 @@ import { encodeSessionEntry, isTimeEntry } from '../sessions/session-entry.js';
 import { ExpiryPace } from './expiry-pace.js';
 
 /** Deadlines that are this close together share one time entry. A deadline can wait this long to start, and again to end. */
-const minIntervalMs = 10;
+const minIntervalMs = 5;
 /** A restart loses the time since the last time entry. While there are deadlines, this limits the loss. */
 const deadlineIntervalMs = 500;
 /** Sessions and idempotency keys need less precision: a tenth of the shortest TTL, within these bounds. */

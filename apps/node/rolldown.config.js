@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { program } from '../../rolldown.base.js';
+import { lean } from './rolldown.lean.js';
 
 /** Packages that NestJS and Fastify only import for features that a node does not use. */
 const unused = [
@@ -8,15 +8,6 @@ const unused = [
   /^class-(transformer|validator)/,
   /^(file-type|light-my-request|pino)$/,
 ];
-
-/** Imports `file?raw` as text, as Vite does for the tests. */
-const rawImports = {
-  name: 'raw-imports',
-  load: {
-    filter: { id: /\?raw$/ },
-    handler: (id) => ({ code: readFileSync(id.replace('?raw', ''), 'utf8'), moduleType: 'text' }),
-  },
-};
 
 /** Deprecated names under which scripts start a node. */
 const otherEntries = {
@@ -46,21 +37,32 @@ const selfContained = {
   renderChunk: (code) => code.replaceAll('import.meta.url', JSON.stringify('/server.js')),
 };
 
+const node = { ...program, ...lean, input: 'src/main.ts', external: unused };
+
 export default [
   // main.js works without any other file.
   {
-    ...program,
-    input: 'src/main.ts',
-    external: unused,
-    plugins: [...program.plugins, rawImports, otherEntries],
+    ...node,
+    plugins: [...program.plugins, ...lean.plugins, otherEntries],
     output: { ...program.output, codeSplitting: false },
+  },
+  // The same program as `quorate node` runs it. V8 needs much memory to compile one large file, and the process keeps it.
+  {
+    ...node,
+    output: {
+      ...program.output,
+      dir: 'dist/split',
+      strictExecutionOrder: true,
+      codeSplitting: { groups: [{ name: 'part', tags: ['$initial'], maxSize: 400_000 }] },
+    },
   },
   // `quorate/server` has its own Nest, and shares the classes of Quorate with the application.
   {
     ...program,
+    ...lean,
     input: 'src/server.ts',
     external: /^@quorate\/(?!contract|nest)/,
-    plugins: [rawImports, selfContained],
+    plugins: [...lean.plugins, selfContained],
     output: { ...program.output, codeSplitting: false, cleanDir: false, sourcemap: false },
   },
 ];

@@ -61,6 +61,8 @@ const modules = new Map([
 export async function assemble() {
   rmSync(folder, { recursive: true, force: true });
   copy(parts, (path) => !path.endsWith('.map'));
+  // The package needs no second copy of the node in a single file.
+  writeFileSync(join(folder, 'node/dist/main.js'), "import './split/main.js';\n");
   copy(types, (path) => statSync(path).isDirectory() || /(\.d\.ts|LICENSE)$/.test(path));
   await bundleLibraries();
   for (const file of scriptsIn(folder)) {

@@ -5,7 +5,7 @@ import { execute } from './program.js';
 
 /** Relative to this file, the paths are the same in the repository and in the published package. */
 const scripts = {
-  node: fileURLToPath(new URL('../../node/dist/main.js', import.meta.url)),
+  node: fileURLToPath(new URL('../../node/dist/split/main.js', import.meta.url)),
   supervisor: fileURLToPath(new URL('../../supervisor/dist/main.js', import.meta.url)),
 };
 

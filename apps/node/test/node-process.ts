@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { ClusterNode } from './cluster-node.js';
 import { until } from './until.js';
 
-const main = fileURLToPath(new URL('../dist/main.js', import.meta.url));
+const main = fileURLToPath(new URL('../dist/split/main.js', import.meta.url));
 
 export interface Exit {
   readonly code: number | null;

@@ -20,7 +20,7 @@ import { supervisorInfo } from './info.js';
 
 /** The built projects lie beside each other, in the repository and in the package `quorate`. */
 const built = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const nodeScript = built('node/dist/main.js');
+const nodeScript = built('node/dist/split/main.js');
 const pageDirs = { dashboard: built('dashboard/dist'), playground: built('playground/dist') };
 
 const output = outputTo(process.stdout);

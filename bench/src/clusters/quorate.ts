@@ -12,7 +12,7 @@ import { HttpProcesses, type Process } from './http-processes.js';
 const { resolve } = createRequire(import.meta.url);
 /** Options of Node.js that `longestPause` needs. */
 export const pauseMeter = ['--import', new URL('../children/pause-meter.js', import.meta.url).href];
-const main = join(dirname(resolve('@quorate/node/package.json')), 'dist', 'main.js');
+const main = join(dirname(resolve('@quorate/node/package.json')), 'dist/split/main.js');
 
 interface Member extends Process {
   readonly id: string;

@@ -1,15 +1,7 @@
 import { type INestApplication, Injectable } from '@nestjs/common';
-import { DocumentBuilder, type OpenAPIObject, SwaggerModule } from '@nestjs/swagger';
-import { z } from 'zod';
-import { listings } from '../kv/descriptions.js';
-import { readVersion } from '../version.js';
-import { convertSchema } from './convert-schema.js';
+import type { OpenAPIObject } from '@nestjs/swagger';
 
-const description =
-  'A replicated key-value store. Every node takes every request: a follower passes on what only the leader can do. ' +
-  'In an error, `outcome` says whether the change may have been applied. Only a node with `QUORATE_TOKENS_FILE` needs a token.';
-
-/** The OpenAPI document, made from the controllers. It is made at its first use, so that it does not delay the start. */
+/** The OpenAPI document, made from the controllers. It is made at its first use, so that it takes no time or memory before. */
 @Injectable()
 export class ApiDocument {
   #app: INestApplication | null = null;
@@ -19,39 +11,9 @@ export class ApiDocument {
     this.#app = app;
   }
 
-  get document(): OpenAPIObject {
+  async read(): Promise<OpenAPIObject> {
     if (this.#app === null) throw new Error('There is no application to describe yet.');
+    const { createDocument } = await import('./create-document.js');
     return (this.#document ??= createDocument(this.#app));
   }
-}
-
-function createDocument(app: INestApplication): OpenAPIObject {
-  const head = new DocumentBuilder()
-    .setTitle('Quorate')
-    .setDescription(description)
-    .setVersion(readVersion().version)
-    .addServer('.', 'this node')
-    .addBearerAuth({ type: 'http', bearerFormat: 'token' })
-    .addTag('keys')
-    .addTag('short forms', 'They also take their parameters in a form or in JSON.')
-    .build();
-  // An answer with several content types can only refer to its schemas, so they are added here.
-  head.components = { ...head.components, schemas: convertSchema(z.object(listings)).components };
-  // Hundreds of answers have the same schema, and the node sends no heartbeat while it converts them.
-  const converted = new Map<unknown, ReturnType<typeof convertSchema>>();
-  const document = SwaggerModule.createDocument(app, head, {
-    operationIdFactory: (_controller, method) => method,
-    standardSchemaConverter: (schema) => {
-      if (!converted.has(schema)) converted.set(schema, convertSchema(schema as z.ZodType));
-      return converted.get(schema);
-    },
-  });
-  return { ...document, paths: Object.fromEntries(Object.entries(document.paths).map(withName)) };
-}
-
-/** The router's wildcard cannot have a name. */
-function withName<Item>([path, item]: [string, Item]): [string, Item] {
-  const name = path.startsWith('/kv/') ? 'key' : 'name';
-  const named = JSON.stringify(item).replaceAll('"name":"*"', `"name":"${name}"`);
-  return [path.replace('{path}', `{${name}}`), JSON.parse(named) as Item];
 }

@@ -1,8 +1,6 @@
 import { Controller, Get, Header, Query } from '@nestjs/common';
 import { ApiTags, type OpenAPIObject } from '@nestjs/swagger';
 import { NoQuery } from '@quorate/contract';
-import script from 'swagger-ui-dist/swagger-ui-bundle.js?raw';
-import style from 'swagger-ui-dist/swagger-ui.css?raw';
 import { z } from 'zod';
 import { content, Endpoint } from '../http/endpoint.js';
 import { ApiDocument } from './api-document.js';
@@ -23,8 +21,8 @@ export class OpenApiController {
 
   @Get('openapi.json')
   @Endpoint({ summary: 'Read this document', role: 'anyone', answer: z.looseObject({}) })
-  getOpenApi(@Query({ schema: NoQuery }) _query: NoQuery): OpenAPIObject {
-    return this.api.document;
+  getOpenApi(@Query({ schema: NoQuery }) _query: NoQuery): Promise<OpenAPIObject> {
+    return this.api.read();
   }
 
   /** The page can change the cluster, so no other page may show it in a frame. */
@@ -50,14 +48,16 @@ export class OpenApiController {
     answer: content('text/javascript'),
   })
   @Header('content-type', 'text/javascript; charset=utf-8')
-  getDocsScript(@Query({ schema: NoQuery }) _query: NoQuery): Buffer {
-    return (this.#script ??= Buffer.from(script));
+  async getDocsScript(@Query({ schema: NoQuery }) _query: NoQuery): Promise<Buffer> {
+    const script = await import('swagger-ui-dist/swagger-ui-bundle.js?raw');
+    return (this.#script ??= Buffer.from(script.default));
   }
 
   @Get('docs/swagger-ui.css')
   @Endpoint({ summary: "Read the page's style", role: 'anyone', answer: content('text/css') })
   @Header('content-type', 'text/css; charset=utf-8')
-  getDocsStyle(@Query({ schema: NoQuery }) _query: NoQuery): Buffer {
-    return (this.#style ??= Buffer.from(style));
+  async getDocsStyle(@Query({ schema: NoQuery }) _query: NoQuery): Promise<Buffer> {
+    const style = await import('swagger-ui-dist/swagger-ui.css?raw');
+    return (this.#style ??= Buffer.from(style.default));
   }
 }

@@ -1,10 +1,9 @@
 import { type NestInterceptor, UseInterceptors } from '@nestjs/common';
-import { inTurn } from '@quorate/embed/internals';
 import { badRequest, decodePairs, queryOf, type RawQuery } from '@quorate/http';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { decodeUtf8, parseJson } from './json.js';
-import { mediaType, readBody, TEXT_COPIES, unsupportedType } from './raw-body.js';
+import { mediaType, parseBody, unsupportedType } from './raw-body.js';
 
 /** Maximum number of fields in a form, including empty ones. */
 const MAX_PAIRS = 100;
@@ -27,8 +26,7 @@ export function formBody(maxBytes?: number): MethodDecorator {
     async intercept(context, next) {
       const reply = context.switchToHttp().getResponse<FastifyReply<{ Querystring: RawQuery }>>();
       const { request } = reply;
-      const body = await readBody(reply, maxBytes, TEXT_COPIES);
-      const fields = await inTurn(() => fieldsOf(body, mediaType(request)));
+      const fields = await parseBody(reply, (body) => fieldsOf(body, mediaType(request)), maxBytes);
       request.query = queryOf([...Object.entries(request.query), ...fields]);
       return next.handle();
     },

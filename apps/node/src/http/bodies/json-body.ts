@@ -1,8 +1,7 @@
 import { type NestInterceptor, UseInterceptors } from '@nestjs/common';
-import { inTurn } from '@quorate/embed/internals';
 import type { FastifyReply } from 'fastify';
 import { parseJson } from './json.js';
-import { mediaType, readBody, TEXT_COPIES, unsupportedType } from './raw-body.js';
+import { mediaType, parseBody, unsupportedType } from './raw-body.js';
 
 interface JsonLimits {
   /** Default 64 KiB. */
@@ -17,11 +16,11 @@ export function jsonBody({ maxBytes, maxValues }: JsonLimits = {}): MethodDecora
     async intercept(context, next) {
       const reply = context.switchToHttp().getResponse<FastifyReply>();
       const { request } = reply;
-      const bytes = await readBody(reply, maxBytes, TEXT_COPIES);
-      if (mediaType(request) !== 'application/json') {
+      const parse = (bytes: Buffer) => {
+        if (mediaType(request) === 'application/json') return parseJson(bytes, maxValues);
         throw unsupportedType('Send the request as application/json.');
-      }
-      request.body = await inTurn(() => parseJson(bytes, maxValues));
+      };
+      request.body = await parseBody(reply, parse, maxBytes);
       return next.handle();
     },
   } satisfies NestInterceptor);

@@ -8,7 +8,7 @@ import { settingsOf } from '../route-settings.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** Set by `readBody`. */
+    /** Set by `parseBody`, for the audit. */
     rawBody?: Buffer | undefined;
   }
 }
@@ -25,7 +25,7 @@ const MAX_IGNORED_BYTES = 32 * 1024 * 1024;
 /** A body stays in memory until its answer. So does the command that is made from it. */
 const VALUE_COPIES = 2;
 /** JSON or a form also becomes text, and each value in it becomes bytes again. */
-export const TEXT_COPIES = 4;
+const TEXT_COPIES = 4;
 /** The object of a piece. A client can send pieces of one byte. */
 const PIECE_BYTES = 256;
 
@@ -43,12 +43,29 @@ export function installRawBodies(server: FastifyInstance): void {
   });
 }
 
-/** @throws HttpError 413 for a body over the limit, 429 if the budget has no room for so many copies of it */
-export function readBody(
+/** @throws HttpError 413 for a body over the limit, 429 if the budget has no room for it */
+export function readBody({ request }: FastifyReply, limit = DEFAULT_MAX_BYTES): Promise<Buffer> {
+  return receive(request, limit, VALUE_COPIES, (body) =>
+    body.bytes > DEFAULT_MAX_BYTES ? inTurn(() => body.take()) : body.take(),
+  );
+}
+
+/** Like `readBody`, for JSON or a form. Parsing can take milliseconds, so it waits for its turn. */
+export async function parseBody<T>(
   { request }: FastifyReply,
+  parse: (bytes: Buffer) => T,
   limit = DEFAULT_MAX_BYTES,
-  copies = VALUE_COPIES,
-): Promise<Buffer> {
+): Promise<T> {
+  const body = await receive(request, limit, TEXT_COPIES, (whole) => whole);
+  return inTurn(() => parse((request.rawBody = body.take())));
+}
+
+function receive<T>(
+  request: FastifyRequest,
+  limit: number,
+  copies: number,
+  finish: (body: IncomingBody) => T | Promise<T>,
+): Promise<T> {
   const body = new IncomingBody(limit, copies, memoryOf(request));
   return new Promise((resolve, reject) => {
     request.raw.on('data', (piece: Buffer) => {
@@ -57,9 +74,8 @@ export function readBody(
     });
     whenComplete(request.raw, (error) => {
       const refusal = error ?? body.refusal;
-      if (refusal !== null) return reject(refusal);
-      const take = () => (request.rawBody = body.take());
-      resolve(body.bytes > DEFAULT_MAX_BYTES ? inTurn(take) : take());
+      if (refusal === null) resolve(finish(body));
+      else reject(refusal);
     });
   });
 }

@@ -6,9 +6,11 @@ import {
   SessionOpened,
 } from '@quorate/contract';
 import { readFile } from 'node:fs/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
+import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;
@@ -116,6 +118,43 @@ describe('POST /batch', () => {
   it('refuses the gets whose JSON does not fit into the answer, but no write', async () => {
     await run([set('escaped', { value: '\0'.repeat(maxValueBytes) })]);
     expect(await statuses([get('escaped'), get('escaped'), set('a')])).toEqual([200, 413, 200]);
+  });
+
+  it('gives writes of different keys one entry and one watch event, but each its own result', async () => {
+    await until('lists are on', async () => {
+      const [one, other] = await run([set('probe/1'), set('probe/2')], follower);
+      return isDeepStrictEqual(one, other) || null;
+    });
+    const accepted = async () =>
+      Number(
+        /^quorate_proposals_total (\d+)/m.exec(await (await follower.fetch('/metrics')).text())![1],
+      );
+    const before = await accepted();
+    const operations = [
+      set('l/a'),
+      set('l/b', { lease: 1 }),
+      set('l/c', { ttlMs: 600_000 }),
+      set('l/a'),
+    ];
+    const results = await run(operations, follower);
+    const { index } = results[0] as { index: number };
+    expect(results).toMatchObject([
+      { index },
+      { error: { code: 'lease-not-found' } },
+      { index },
+      { index: index + 1 },
+    ]);
+    expect(await accepted()).toBe(before + 4);
+    const watch = await follower.fetch(`/watch?prefix=l/&after=${index - 1}`);
+    let events = '';
+    for await (const text of watch.body!.pipeThrough(new TextDecoderStream())) {
+      events += text;
+      if (/"change".*\n/.test(events)) break;
+    }
+    expect(JSON.parse(/^data: (.*"change".*)$/m.exec(events)![1]!)).toMatchObject({
+      index,
+      changes: [{ key: 'l/a' }, { key: 'l/c' }],
+    });
   });
 
   it('applies a write with an idempotency key once', async () => {

@@ -5,17 +5,17 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { onTestFinished } from 'vitest';
 
-/** The last release without transactions, leases and locks. */
-const commit = '02bbf9fd';
-
 const run = promisify(execFile);
 
-/** The path of that release's node. Builds it, unless `QUORATE_OLDER_CHECKOUT` names a built checkout. */
-export async function olderProgram(): Promise<string> {
-  return resolve(process.env.QUORATE_OLDER_CHECKOUT ?? (await build()), 'apps/node/dist/main.js');
+/** The path of a release's node. Builds it, unless `QUORATE_OLDER_CHECKOUT` names a built checkout. */
+export async function olderProgram(commit: string): Promise<string> {
+  return resolve(
+    process.env.QUORATE_OLDER_CHECKOUT ?? (await build(commit)),
+    'apps/node/dist/main.js',
+  );
 }
 
-async function build(): Promise<string> {
+async function build(commit: string): Promise<string> {
   const dir = await mkdtemp(join(tmpdir(), 'quorate-older-'));
   onTestFinished(() => rm(dir, { recursive: true, force: true }), 600_000);
   // The variables of the npm and Nx that run this test would point the build at this checkout.

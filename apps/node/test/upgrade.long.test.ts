@@ -9,6 +9,9 @@ import { NodeProcess } from './node-process.js';
 import { olderProgram } from './older-program.js';
 import { until } from './until.js';
 
+/** The last release without transactions, leases and locks. */
+const release = '02bbf9fd';
+
 /** Each writer overwrites its own key, and repeats a write at the next node until it has an answer. */
 class Load implements AsyncDisposable {
   readonly counts = [0, 0, 0, 0];
@@ -89,7 +92,7 @@ const logs = (node: NodeProcess, text: RegExp) =>
   until(`${node.id} logs ${text}`, () => text.exec(node.output));
 
 it('a cluster of the last release is upgraded node by node under load, and then refuses that release', async () => {
-  const older = await olderProgram();
+  const older = await olderProgram(release);
   await using cluster = await Cluster.prepare(NodeProcess, 4, { RAFT_TRAILING_ENTRIES: '10' });
   const [n1, n2, n3, stranger] = cluster.nodes as [
     NodeProcess,

@@ -25,13 +25,11 @@ export { writeOptions } from './requests/kv-options.js';
 export { KvService, type ReadOptions, type WriteOptions } from './requests/kv-service.js';
 export { urlOf } from './requests/member-url.js';
 export { leaderOf, raftHttpError, storageHttpError } from './requests/raft-http-error.js';
+export { WriteLists } from './requests/write-lists.js';
 export type { Change, Holder, StoreWatcher } from './store/changes.js';
-export {
-  decodeCommand,
-  encodeCommand,
-  type KvCommand,
-  KvCommandError,
-} from './store/kv-command.js';
+export { KvCommandError } from './store/command-bytes.js';
+export { isKeyCommand, type KeyCommand, keysOf } from './store/key-command.js';
+export { decodeCommand, encodeCommand, type KvCommand } from './store/kv-command.js';
 export type { KvResult } from './store/kv-result.js';
 export { SnapshotReader } from './store/kv-snapshot.js';
 export { KvStateMachine } from './store/kv-state-machine.js';

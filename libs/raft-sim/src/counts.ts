@@ -34,8 +34,10 @@ export interface Counts {
   tornWritesCut: number;
   /** Damaged volumes that refused to open. */
   volumesRefused: number;
-  /** These four are checked only in runs of the key-value store. */
+  /** These five are checked only in runs of the key-value store. */
   transactions: number;
+  /** Entries in which several commands were applied. */
+  lists: number;
   expiries: number;
   lockChanges: number;
   watchEvents: number;
@@ -66,6 +68,7 @@ export function noCounts(): Counts {
     tornWritesCut: 0,
     volumesRefused: 0,
     transactions: 0,
+    lists: 0,
     expiries: 0,
     lockChanges: 0,
     watchEvents: 0,

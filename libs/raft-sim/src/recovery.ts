@@ -31,18 +31,27 @@ export class Recovery {
 
   private async form(): Promise<string | null> {
     const { cluster, administrator } = this;
-    const formed = await this.within(
-      formMs,
-      () =>
-        administrator.isMembershipRestored &&
-        cluster.areAddressesCommitted &&
-        cluster.leader() !== undefined,
-    );
+    const isFormed = () =>
+      administrator.isMembershipRestored &&
+      cluster.areAddressesCommitted &&
+      cluster.leader() !== undefined;
+    let formed = await this.within(formMs, isFormed);
+    // With the smallest limits and a slow disk, a follower copies only a few entries a second.
+    for (let before = Infinity; !formed && this.missingEntries() < before;) {
+      before = this.missingEntries();
+      formed = await this.within(agreeMs, isFormed);
+    }
     if (formed) return null;
     const members = cluster.committed.members.map(
       ({ id, role, incarnation, address }) => `${id} (${incarnation}) ${role} at ${address}`,
     );
-    return `after ${formMs} ms, the leader is ${this.leaderInWords()} and the members are: ${members.join(', ') || 'none'}`;
+    return `after more than ${formMs} ms, the leader is ${this.leaderInWords()} and the members are: ${members.join(', ') || 'none'}`;
+  }
+
+  /** How far all nodes together are behind the longest log. */
+  private missingEntries(): number {
+    const lengths = this.cluster.running().map(({ core }) => core.lastIndex);
+    return lengths.reduce((sum, length) => sum + Math.max(...lengths) - length, 0);
   }
 
   private async serve(): Promise<string | null> {

@@ -32,6 +32,7 @@ export type { Applied } from './node/sessions/applied.js';
 export type { NodeParts } from './node/node-parts.js';
 export { LogView } from './node/log-view.js';
 export type { SimulatedNodeOptions } from './node/options.js';
+export { listsFeature } from './node/sessions/command-list.js';
 export { applyWith } from './node/sessions/command-failure.js';
 export { Replica } from './node/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './node/sessions/session-entry.js';

@@ -65,6 +65,8 @@ describe('states beside the store', () => {
       keptResultsCounted: true,
       configurationApplied: true,
       useKeys: true,
+      listApplied: true,
+      otherEncoding: true,
       opening: true,
       unreadiness: true,
       neverReplayUpTo: true,

@@ -114,6 +114,14 @@ export class NodeMachine implements StateMachine<NodeResult> {
     this.#states.configurationApplied(configuration);
   }
 
+  listApplied(index: number): void {
+    this.store.listApplied(index);
+  }
+
+  otherEncoding(command: Uint8Array): Uint8Array | null {
+    return this.store.otherEncoding(command);
+  }
+
   expired(names: Iterable<string>, at: LogPlace): void {
     this.store.expired(names, at);
   }

@@ -10,12 +10,18 @@ import { errorBody, HttpError } from '@quorate/http';
 import { RaftError, type RaftNode } from '@quorate/raft';
 import { reserve, type Room } from '../budget/request-memory.js';
 import { partsOf } from '../budget/txn-memory.js';
-import { checkKey, valueOf, wellFormed } from '../requests/checks.js';
-import { etagOf, isExpected, isKnown, type RequestHeaders } from '../requests/entity-tags.js';
+import { checkKey, checkLockName, valueOf, wellFormed } from '../requests/checks.js';
 import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
-import { writeOptions } from '../requests/kv-options.js';
-import type { KvService, ReadOptions, RequestOptions } from '../requests/kv-service.js';
+import { checkedKey } from '../requests/kv-options.js';
+import type {
+  KvService,
+  ReadOptions,
+  RequestOptions,
+  WriteOptions,
+} from '../requests/kv-service.js';
 import { raftHttpError } from '../requests/raft-http-error.js';
+import { conditionOf, isMet } from '../store/condition.js';
+import type { Tags } from '../store/json-command.js';
 import type { StoredValue } from '../store/stored-keys.js';
 import { roomForReads, withoutRoom } from './answer-room.js';
 import { noRoom, type Outcome } from './batch-answer.js';
@@ -31,7 +37,7 @@ type Get = Extract<BatchOperation, { type: 'get' }>;
 type KeyWrite = Exclude<BatchOperation, Get> | BatchTouch;
 type Write = KeyWrite | BatchTxn;
 
-/** Many operations in one request. Each write is a log entry of its own, as if it had come alone. */
+/** Many operations in one request. Each has the result that it would have had alone, but writes can share an index. */
 export class BatchService {
   constructor(
     private readonly raft: { readonly node: Pick<RaftNode<unknown>, 'openSession' | 'session'> },
@@ -97,6 +103,7 @@ export class BatchService {
   ): Promise<Outcome[]> {
     const lowest = lowestSequences(writes);
     const refused = withoutRoom(writes, maxBatchBytes, (key) => this.kv.localValueBytes(key));
+    const lists = this.kv.writeLists({ forward });
     return Promise.all(
       writes.map(async (write) => {
         try {
@@ -105,26 +112,35 @@ export class BatchService {
             sequence: write.session.sequence,
             acknowledgedBelow: lowest.get(write.session.id) ?? 1,
           };
-          if (write.type === 'txn') {
-            if (refused.has(write)) return noRoom;
-            const { key } = writeOptions({ forward }, { 'idempotency-key': write.idempotencyKey });
-            const room = partsOf(write).every(({ type }) => type === 'get') ? reads : memory;
-            return await this.kv.transact(
-              write,
-              { forward, key, session, memory: room },
-              checkWriter,
-            );
+          if (write.type !== 'txn') {
+            checkWriter();
+            return await this.change(write, { forward, key: keyOf(write), session, lists });
           }
-          checkWriter();
-          const key = wellFormed('key', write.key);
-          const options = { session, ...writeOptions(queryOf(write, forward), headersOf(write)) };
-          if (write.type === 'set') return await this.kv.set(key, valueOf(write), options);
-          return await this.kv[write.type](key, options);
+          if (refused.has(write)) return noRoom;
+          const room = partsOf(write).every(({ type }) => type === 'get') ? reads : memory;
+          const options = { forward, key: keyOf(write), session, lists, memory: room };
+          return await this.kv.transact(write, options, checkWriter);
         } catch (error) {
           return failureOf(error);
         }
       }),
     );
+  }
+
+  /** @throws HttpError */
+  private change(
+    write: KeyWrite,
+    { forward, key, session, lists }: WriteOptions,
+  ): Promise<Outcome> {
+    const name = wellFormed('key', write.key);
+    const { fence } = write;
+    if (fence !== undefined) checkLockName(fence.lock);
+    const { ttlMs, lease } = write.type === 'remove' ? {} : write;
+    const keepTtl = write.type === 'set' && write.keepTtl;
+    const condition = conditionOf(tagsOf(write.ifMatch), tagsOf(write.ifNoneMatch));
+    const options = { forward, key, session, lists, ttlMs, lease, keepTtl, fence, condition };
+    if (write.type === 'set') return this.kv.set(name, valueOf(write), options);
+    return this.kv[write.type](name, options);
   }
 }
 
@@ -147,33 +163,22 @@ function outcomeOfGet(get: Get, stored: StoredValue | HttpError | undefined): Ou
     return failureOf(error);
   }
   if (stored === undefined) return { status: 404, error: keyNotFound(get.key) };
-  const headers = headersOf(get);
-  if (!isExpected(headers, stored.index)) return failureOf(conditionFailed(get.key, stored.index));
-  if (!isKnown(headers, stored.index)) return stored;
+  const { index } = stored;
+  const [match, noneMatch] = [tagsOf(get.ifMatch), tagsOf(get.ifNoneMatch)];
+  if (!isMet({ match }, index)) return failureOf(conditionFailed(get.key, index));
+  if (isMet({ noneMatch }, index)) return stored;
   return {
     status: 304,
     error: errorBody('not-modified', 'The value is one that ifNoneMatch names.'),
   };
 }
 
-/** The parameters that the write would have alone. */
-function queryOf(write: KeyWrite, forward: boolean) {
-  const { ttlMs, lease } = write.type === 'remove' ? {} : write;
-  const keepTtl = write.type === 'set' && write.keepTtl;
-  return { forward, ttlMs, lease, keepTtl, lock: write.fence?.lock, token: write.fence?.token };
+function keyOf({ idempotencyKey }: Write): string | undefined {
+  return idempotencyKey === undefined ? undefined : checkedKey(idempotencyKey);
 }
 
-/** The headers that the operation would have alone, so that both are checked by the same code. */
-function headersOf(operation: Get | KeyWrite): RequestHeaders {
-  return {
-    'if-match': tagList(operation.ifMatch),
-    'if-none-match': tagList(operation.ifNoneMatch),
-    'idempotency-key': operation.type === 'get' ? undefined : operation.idempotencyKey,
-  };
-}
-
-function tagList(tags: BatchOperation['ifMatch']): string | undefined {
-  return tags === undefined || tags === '*' ? tags : [tags].flat().map(etagOf).join(',');
+function tagsOf(tags: BatchOperation['ifMatch']): Tags | undefined {
+  return typeof tags === 'number' ? [tags] : tags;
 }
 
 /** An unexpected error fails the whole request, with the outcome `unknown`. */

@@ -1,5 +1,5 @@
 import { badRequest } from '@quorate/http';
-import { isMet } from '../store/condition.js';
+import { conditionOf, isMet } from '../store/condition.js';
 import type { Condition, Tags } from '../store/json-command.js';
 
 /** The headers of a request for a key. */
@@ -18,19 +18,11 @@ export function etagOf(index: number): string {
 }
 
 /**
- * Reads `If-Match` and `If-None-Match` of a write (RFC 9110). Uses the form with one index where it can, because every
- * program can apply that.
+ * Reads `If-Match` and `If-None-Match` of a write (RFC 9110).
  * @throws HttpError 400 for an invalid list of entity tags
  */
-export function conditionOf(headers: RequestHeaders): Condition | undefined {
-  const match = tagsIn(headers, 'if-match');
-  const noneMatch = tagsIn(headers, 'if-none-match');
-  if (match === undefined && (noneMatch === undefined || noneMatch === '*')) {
-    return noneMatch && { index: null };
-  }
-  const [index, another] = match === '*' ? [] : (match ?? []);
-  const isOneIndex = index !== undefined && another === undefined && noneMatch === undefined;
-  return isOneIndex ? { index } : { match, noneMatch };
+export function conditionIn(headers: RequestHeaders): Condition | undefined {
+  return conditionOf(tagsIn(headers, 'if-match'), tagsIn(headers, 'if-none-match'));
 }
 
 /** Whether `If-Match` of a read contains the current tag. An invalid header counts as none, as in earlier versions. */

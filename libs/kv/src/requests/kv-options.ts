@@ -1,7 +1,7 @@
 import type { Fence, WrittenLifetime } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import { checkLockName } from './checks.js';
-import { conditionOf, type RequestHeaders } from './entity-tags.js';
+import { conditionIn, type RequestHeaders } from './entity-tags.js';
 import type { RequestOptions, WriteOptions } from './kv-service.js';
 
 const MAX_TRACE = 64;
@@ -25,7 +25,7 @@ export function writeOptions(query: WriteParameters, headers: RequestHeaders): W
     // Node.js joins several headers with this name to one string.
     key: typeof key === 'string' ? checkedKey(key) : undefined,
     trace: typeof trace === 'string' ? checkedTrace(trace) : undefined,
-    condition: conditionOf(headers),
+    condition: conditionIn(headers),
   };
 }
 
@@ -40,7 +40,7 @@ function fenceOf({ lock, token }: WriteParameters): Fence | undefined {
   return { lock, token };
 }
 
-function checkedKey(key: string): string {
+export function checkedKey(key: string): string {
   const bytes = Buffer.byteLength(key);
   if (bytes > 0 && bytes <= MAX_IDEMPOTENCY_KEY) return key;
   const message = `The header Idempotency-Key must have 1 to ${MAX_IDEMPOTENCY_KEY} bytes, but has ${bytes}.`;

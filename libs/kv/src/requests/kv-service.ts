@@ -15,14 +15,17 @@ import {
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
+import { listsFeature } from '@quorate/raft/internals';
 import { kept, reserve, type Room } from '../budget/request-memory.js';
 import { reserveAnswer, txnBytes } from '../budget/txn-memory.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { refusalError } from './refusals.js';
 import { txnCommand } from './txn-command.js';
+import { WriteLists } from './write-lists.js';
 import { isMet } from '../store/condition.js';
 import type { Condition } from '../store/json-command.js';
+import { isKeyCommand, keysOf } from '../store/key-command.js';
 import { encodeCommand, featureOf, keyUpdates, type KvCommand } from '../store/kv-command.js';
 import type {
   ConditionMissed,
@@ -50,7 +53,7 @@ const DEFAULT_STALE_MS = 1000;
 /** Maximum number of attempts for a write whose key must be read first. */
 const MAX_ATTEMPTS = 20;
 
-type KeyCommand = Extract<KvCommand, { key: string }>;
+type KeyWrite = Extract<KvCommand, { key: string }>;
 
 export interface RequestOptions {
   /** Whether this node may forward the request to the leader. */
@@ -64,6 +67,8 @@ export interface WriteOptions extends RequestOptions, WrittenLifetime {
   readonly key?: string | undefined;
   /** Instead of `key`: repeated requests with the same number in this session are applied once. */
   readonly session?: ProposeOptions['session'];
+  /** Lets the write share its log entry with others of its batch. */
+  readonly lists?: WriteLists<KvResult> | undefined;
   /** Name of the write in the trace. */
   readonly trace?: string | undefined;
   /** Nothing is changed unless this condition is true. */
@@ -102,13 +107,19 @@ export class KvService {
     private readonly inTurn = <T>(query: () => T): T | Promise<T> => query(),
   ) {}
 
+  /** For `WriteOptions.lists`. undefined while a member cannot apply lists. */
+  writeLists({ forward }: RequestOptions): WriteLists<KvResult> | undefined {
+    const { node } = this.raft;
+    return node.features.has(listsFeature) ? new WriteLists(node, forward) : undefined;
+  }
+
   async set(key: string, value: Uint8Array, options: WriteOptions): Promise<Written> {
     checkKey(key);
     checkValue(value);
     checkLifetime(options);
     const { ttlMs, lease, fence } = options;
     const keepTtl = options.keepTtl === true || undefined;
-    const command: KeyCommand = { type: 'set', key, value, ttlMs, lease, keepTtl, fence };
+    const command: KeyWrite = { type: 'set', key, value, ttlMs, lease, keepTtl, fence };
     const { index, term } = await this.change(command, options);
     return { index, term };
   }
@@ -118,7 +129,7 @@ export class KvService {
     checkKey(key);
     checkNewLifetime(options);
     const { ttlMs, lease, fence } = options;
-    const command: KeyCommand = { type: 'touch', key, ttlMs, lease, fence };
+    const command: KeyWrite = { type: 'touch', key, ttlMs, lease, fence };
     const { index, term, result } = await this.change(command, options);
     return { index, term, existed: result.existed };
   }
@@ -281,7 +292,7 @@ export class KvService {
   }
 
   /** @throws HttpError 412 if the condition is false */
-  private change(command: KeyCommand, options: WriteOptions): Promise<Proposed<KeyChanged>> {
+  private change(command: KeyWrite, options: WriteOptions): Promise<Proposed<KeyChanged>> {
     const { condition } = options;
     if (condition === undefined) return this.propose(command, options);
     // Each attempt after a read is another command, but a key or sequence number can only be used for one.
@@ -293,7 +304,7 @@ export class KvService {
 
   private async changeIf(
     condition: Condition,
-    command: KeyCommand,
+    command: KeyWrite,
     options: WriteOptions,
   ): Promise<Proposed<KeyChanged>> {
     const change = await this.tryChange({ ...command, condition }, options);
@@ -307,7 +318,7 @@ export class KvService {
    */
   private async changeAfterRead(
     condition: Condition,
-    command: KeyCommand,
+    command: KeyWrite,
     options: WriteOptions,
   ): Promise<Proposed<KeyChanged>> {
     const { key } = command;
@@ -325,7 +336,7 @@ export class KvService {
   }
 
   private async tryChange(
-    command: KeyCommand,
+    command: KeyWrite,
     options: WriteOptions,
   ): Promise<Proposed<KeyChanged> | ConditionMissed> {
     const { index, term, result } = await this.propose<KeyChanged | ConditionMissed>(
@@ -338,28 +349,27 @@ export class KvService {
   /** @throws HttpError if the store refuses the command; RaftError `older-member` if a member could not apply it */
   private propose<Result extends KvResult>(
     command: KvCommand,
-    { forward, key, session, trace }: WriteOptions,
+    options: WriteOptions,
   ): Promise<Proposed<Result>> {
-    const data = encodeCommand(command);
-    const feature = featureOf(data);
-    const propose = (placed?: ProposeOptions['placed']) => {
-      const options = { forward, key, session, placed };
-      return feature === null
-        ? this.raft.node.propose(data, options)
-        : this.proposeWith(feature, data, options);
-    };
-    const proposed = trace === undefined ? propose() : this.trace.traceWrite(trace, propose);
+    const { lists, trace } = options;
+    const data = encodeCommand(command, this.raft.node.features.has(listsFeature));
+    let proposed: Promise<Proposed<KvResult>>;
+    if (lists && isKeyCommand(command)) proposed = lists.propose(data, keysOf(command), options);
+    else if (trace === undefined) proposed = this.proposeAlone(data, options);
+    else proposed = this.trace.traceWrite(trace, (at) => this.proposeAlone(data, options, at));
     return proposed.then(unlessRefused) as Promise<Proposed<Result>>;
   }
 
-  private async proposeWith(
-    feature: string,
+  private proposeAlone(
     data: Uint8Array,
-    options: ProposeOptions,
+    { forward, key, session }: WriteOptions,
+    placed?: ProposeOptions['placed'],
   ): Promise<Proposed<KvResult>> {
     const { node } = this.raft;
-    if (!node.features.has(feature)) await node.features.require(feature, options);
-    return node.propose(data, options);
+    const feature = featureOf(data);
+    const propose = () => node.propose(data, { forward, key, session, placed });
+    if (feature === null || node.features.has(feature)) return propose();
+    return node.features.require(feature, { forward }).then(propose);
   }
 }
 

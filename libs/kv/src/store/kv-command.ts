@@ -1,6 +1,7 @@
-import { CannotApplyError } from '@quorate/raft';
-import { isUtf8 } from '../platform.js';
+import { listsFeature } from '@quorate/raft/internals';
+import { CommandReader, CommandWriter, KvCommandError } from './command-bytes.js';
 import { type Check, JsonCommand, type Operation } from './json-command.js';
+import { isKeyCommand, type KeyCommand, readKeyCommand, writeKeyCommand } from './key-command.js';
 
 /** A change to the store, as it is written to the Raft log. */
 export type KvCommand = JsonCommand;
@@ -12,17 +13,9 @@ export const coordination = 'coordination';
 /** The feature that commands of version 4 need: `touch`, `keepTtl`, and conditions on several tags or on a number. */
 export const keyUpdates = 'key-updates';
 
-/** A command in the log that this program cannot decode. A newer version may be able to. */
-export class KvCommandError extends CannotApplyError {
-  constructor(message: string) {
-    super(message);
-    this.name = 'KvCommandError';
-  }
-}
-
 /**
- * The first byte of a command is its version. Every command is written in the oldest one that can express it. So members
- * with an older program can read it, and a repeated command has the same bytes.
+ * The first byte of a command is its version. Versions 1 and 2 are written whenever they can express a command, because
+ * they are the shortest, and every program reads them.
  */
 const PLAIN = 1;
 /** Has an additional number (u48) after the header: the index of the condition, 0 for none, or the limit. */
@@ -31,12 +24,17 @@ const NUMBERED = 2;
 const IN_JSON = 3;
 /** The same, with a part that came with the feature `key-updates`. */
 const WITH_KEY_UPDATES = 4;
+/** Replaces the JSON of a `KeyCommand` when the feature `command-lists` is on. */
+const BINARY = 5;
 const HEADER_BYTES = 4;
 const NUMBER_BYTES = 6;
 
 const SET = 1;
 const REMOVE = 2;
 const REMOVE_PREFIX = 3;
+
+/** Enough for the key and the options of most writes. */
+const EXPECTED_BYTES = 128;
 
 const noValue = new Uint8Array(0);
 
@@ -49,18 +47,46 @@ interface Parts {
   readonly value: Uint8Array;
 }
 
+/** @param hasLists whether the feature `command-lists` is on */
+export function encodeCommand(command: KvCommand, hasLists = false): Uint8Array {
+  const parts = partsOf(command);
+  if (parts !== null) return encodeParts(parts);
+  return hasLists && isKeyCommand(command) ? encodeBinary(command) : encodeJson(command);
+}
+
+/** The bytes that the command has on the other side of the feature `command-lists`. null if they are the same, or invalid. */
+export function otherEncoding(data: Uint8Array): Uint8Array | null {
+  try {
+    const command = decodeCommand(data);
+    if (data[0] === PLAIN || data[0] === NUMBERED || !isKeyCommand(command)) return null;
+    return data[0] === BINARY ? encodeJson(command) : encodeBinary(command);
+  } catch (error) {
+    // JSON can hold numbers and keys that are too large for version 5.
+    if (error instanceof KvCommandError || error instanceof RangeError) return null;
+    throw error;
+  }
+}
+
+function encodeBinary(command: KeyCommand): Uint8Array {
+  const writer = new CommandWriter(
+    EXPECTED_BYTES + ('value' in command ? command.value.length : 0),
+  );
+  writer.u8(BINARY);
+  writeKeyCommand(writer, command);
+  return writer.written;
+}
+
+function encodeJson(command: KvCommand): Uint8Array {
+  const version = hasKeyUpdates(command) ? WITH_KEY_UPDATES : IN_JSON;
+  // This also checks the command, so that the log gets nothing that would stop the nodes.
+  return Buffer.from(String.fromCodePoint(version) + JSON.stringify(JsonCommand.encode(command)));
+}
+
 /**
  * Versions 1 and 2 are: version u8, operation u8, length of the key u16, in version 2 a number u48, key in UTF-8,
  * value. Integers are little-endian.
  */
-export function encodeCommand(command: KvCommand): Uint8Array {
-  const parts = partsOf(command);
-  if (parts === null) {
-    const version = hasKeyUpdates(command) ? WITH_KEY_UPDATES : IN_JSON;
-    // This also checks the command, so that the log gets nothing that would stop the nodes.
-    return Buffer.from(String.fromCodePoint(version) + JSON.stringify(JsonCommand.encode(command)));
-  }
-  const { operation, key, number, value } = parts;
+function encodeParts({ operation, key, number, value }: Parts): Uint8Array {
   const start = number === null ? HEADER_BYTES : HEADER_BYTES + NUMBER_BYTES;
   const keyBytes = Buffer.byteLength(key);
   const bytes = Buffer.allocUnsafe(start + keyBytes + value.length);
@@ -75,6 +101,7 @@ export function encodeCommand(command: KvCommand): Uint8Array {
 
 /** The feature that must be on before this command is proposed; null if every program can apply it. */
 export function featureOf(encoded: Uint8Array): string | null {
+  if (encoded[0] === BINARY) return listsFeature;
   if (encoded[0] === WITH_KEY_UPDATES) return keyUpdates;
   return encoded[0] === IN_JSON ? coordination : null;
 }
@@ -88,7 +115,7 @@ function hasKeyUpdates(part: KvCommand | Operation | Check): boolean {
   return 'condition' in part && part.condition !== undefined && !('index' in part.condition);
 }
 
-/** null if only JSON can express the command. */
+/** null if versions 1 and 2 cannot express the command. */
 function partsOf(command: KvCommand): Parts | null {
   if ('fence' in command && command.fence !== undefined) return null;
   if (command.type === 'remove-prefix') {
@@ -107,56 +134,48 @@ function partsOf(command: KvCommand): Parts | null {
 
 /**
  * Decodes a command. Its value may be a view of `data`, not a copy.
- * @throws KvCommandError if the bytes are not a command of version 1 to 4
+ * @throws KvCommandError if the bytes are not a command of version 1 to 5
  */
 export function decodeCommand(data: Uint8Array): KvCommand {
-  if (data[0] === IN_JSON || data[0] === WITH_KEY_UPDATES) return decodeJson(data);
-  const { operation, key, number, value } = readParts(data);
+  const reader = new CommandReader(data);
+  const version = data.length === 0 ? 'none' : reader.u8();
+  switch (version) {
+    case PLAIN:
+    case NUMBERED:
+      return decodeParts(reader, version);
+    case IN_JSON:
+    case WITH_KEY_UPDATES:
+      return decodeJson(reader);
+    case BINARY: {
+      const command = readKeyCommand(reader);
+      reader.end();
+      return command;
+    }
+    default:
+      throw new KvCommandError(
+        `a command of version ${version}, but this program can only read versions 1 to ${BINARY}`,
+      );
+  }
+}
+
+function decodeParts(reader: CommandReader, version: number): KvCommand {
+  const operation = reader.u8();
+  const keyBytes = reader.u16();
+  const number = version === NUMBERED ? reader.u48() : null;
+  const key = reader.text(keyBytes);
   if (operation === REMOVE_PREFIX && number !== null) {
     return { type: 'remove-prefix', prefix: key, limit: number };
   }
   const condition = number === null ? undefined : { index: number === 0 ? null : number };
-  if (operation === SET) return { type: 'set', key, value, condition };
+  if (operation === SET) return { type: 'set', key, value: reader.rest(), condition };
   if (operation === REMOVE) return { type: 'remove', key, condition };
   throw new KvCommandError(`a command with the unknown operation ${operation}`);
 }
 
-function decodeJson(data: Uint8Array): KvCommand {
+function decodeJson(reader: CommandReader): KvCommand {
   try {
-    const json = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8', 1);
-    return JsonCommand.parse(JSON.parse(json));
+    return JsonCommand.parse(JSON.parse(reader.rest().toString()));
   } catch {
-    throw new KvCommandError(`a command of version ${data[0]} with an unknown form`);
+    return reader.invalid();
   }
-}
-
-function readParts(data: Uint8Array): Parts {
-  const view = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
-  const start = headerBytesOf(view[0]);
-  if (view.length < start) throw new KvCommandError('an incomplete command');
-  const end = start + view.readUInt16LE(2);
-  if (end > view.length) throw new KvCommandError('an incomplete command');
-  return {
-    operation: view.readUInt8(1),
-    key: decodeKey(view, start, end),
-    number: start === HEADER_BYTES ? null : view.readUIntLE(HEADER_BYTES, NUMBER_BYTES),
-    value: view.subarray(end),
-  };
-}
-
-function headerBytesOf(version: number | undefined): number {
-  if (version === PLAIN) return HEADER_BYTES;
-  if (version === NUMBERED) return HEADER_BYTES + NUMBER_BYTES;
-  throw new KvCommandError(
-    `a command of version ${version ?? 'none'}, but this program can only read versions 1 to 4`,
-  );
-}
-
-function decodeKey(view: Buffer, start: number, end: number): string {
-  const key = view.toString('utf8', start, end);
-  // Invalid bytes become U+FFFD, so only a key with this character needs the slower check.
-  if (key.includes('\ufffd') && !isUtf8(view.subarray(start, end))) {
-    throw new KvCommandError('a command whose key is not valid UTF-8');
-  }
-  return key;
 }

@@ -7,10 +7,11 @@ import {
   type Restoration,
   type StateMachine,
 } from '@quorate/raft';
+import { listsFeature } from '@quorate/raft/internals';
 import { applyCommand } from './apply-command.js';
 import type { Change, Holder, StoreWatcher } from './changes.js';
 import { isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
-import { coordination, decodeCommand, keyUpdates } from './kv-command.js';
+import { coordination, decodeCommand, keyUpdates, otherEncoding } from './kv-command.js';
 import type { KvResult } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { evictionsFeature, leasesFirstFeature } from './leases.js';
@@ -33,7 +34,9 @@ export class KvStateMachine implements StateMachine<KvResult> {
     evictionsFeature,
     keyUpdates,
     leasesFirstFeature,
+    listsFeature,
   ];
+  readonly otherEncoding = otherEncoding;
   readonly deadlines = new Deadlines({
     isUrgent: isLeaseDeadline,
     isOn: () => this.#enabledFeatures.includes(leasesFirstFeature),
@@ -93,13 +96,18 @@ export class KvStateMachine implements StateMachine<KvResult> {
     return this.#store.locks.get(name)?.holder ?? null;
   }
 
-  apply({ index, data }: Command): KvResult {
+  apply({ index, data, isInList }: Command): KvResult {
     const command = decodeCommand(data);
     if (command.type === 'txn') this.counts.transactions++;
     const result = applyCommand(this.#store, command, index);
     if ('quota' in result) this.counts.quotaRefusals++;
-    this.#report(index);
+    if (isInList !== true) this.#report(index);
     return result;
+  }
+
+  /** Watchers get all changes of an entry together, because they resume after an index. */
+  listApplied(index: number): void {
+    this.#report(index);
   }
 
   expired(names: Iterable<string>, { index }: LogPlace): void {

@@ -1,5 +1,7 @@
 import type { KvCommand } from '@quorate/kv';
 
+const NAMED_WRITES = 3;
+
 /** What the field `command` of a log entry does not show. null if it shows everything. */
 export function describeCommand(command: KvCommand): string | null {
   switch (command.type) {
@@ -37,6 +39,20 @@ export function describeCommand(command: KvCommand): string | null {
     case 'set-lock-value':
       return `change the value of the lock '${command.name}'`;
   }
+}
+
+/** Names the first writes of an entry that has several. */
+export function describeList(
+  commands: readonly Uint8Array[],
+  decode: (data: Uint8Array) => KvCommand | null,
+): string {
+  const named = commands.slice(0, NAMED_WRITES).map((data) => {
+    const command = decode(data);
+    if (command?.type === 'txn') return `transaction (${describeBranch(command.success)})`;
+    return command !== null && 'key' in command ? describeBranch([command]) : 'unknown';
+  });
+  const others = commands.length - named.length;
+  return `batch: ${named.join(', ')}${others === 0 ? '' : ` and ${others} more`}`;
 }
 
 function describeBranch([first, ...others]: readonly { type: string; key: string }[]): string {

@@ -56,3 +56,14 @@ it.each<[string, KvCommand]>([
 ])('a command is described as: %s', (text, command) => {
   expect(logEntry(commandEntry(encodeCommand(command))).text).toBe(text);
 });
+
+it('an entry with a list names its first keys', () => {
+  const remove = (key: string) => ({ type: 'remove', key }) as const;
+  const txn: KvCommand = { type: 'txn', checks: [], success: [remove('b')], failure: [] };
+  const commands = [remove('a'), txn, ...['c', 'd', 'e'].map(remove)].map((one) =>
+    encodeCommand(one, true),
+  );
+  expect(logEntry({ ...none, type: 'session', commands }).text).toBe(
+    "batch: remove 'a', transaction (remove 'b'), remove 'c' and 2 more",
+  );
+});

@@ -2,7 +2,7 @@ import type { LogEntry, LogPage } from '@quorate/contract';
 import type { LoggedEntry, RaftNode } from '@quorate/raft';
 import { describeMembers } from '../events/describe-members.js';
 import { decodeCommand, type KvCommand, KvCommandError } from '@quorate/kv';
-import { describeCommand } from './describe-command.js';
+import { describeCommand, describeList } from './describe-command.js';
 import { preview } from './preview.js';
 
 const DEFAULT_LIMIT = 100;
@@ -27,7 +27,8 @@ export function logEntry(entry: LoggedEntry, describeState?: DescribeState): Log
   const { index, term, type, bytes, configuration } = entry;
   const ofState = entry.command && (describeState?.(entry.command) ?? null);
   const command = ofState === null ? entry.command && decoded(entry.command) : null;
-  const text = command === null ? ofState : describeCommand(command);
+  const ofList = entry.commands && describeList(entry.commands, decoded);
+  const text = command === null ? (ofList ?? ofState) : describeCommand(command);
   return {
     index,
     term,

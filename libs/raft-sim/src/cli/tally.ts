@@ -52,6 +52,7 @@ export class Tally {
       ['transactions', counts.transactions],
       ['expired keys and leases', counts.expiries],
       ['changes of locks', counts.lockChanges],
+      ['lists', counts.lists],
       ['watch events', counts.watchEvents],
       ['process starts', counts.starts],
       ['incomplete writes removed', counts.tornWritesCut],

@@ -24,6 +24,7 @@ export class KeyLoad implements Load {
     this.groups = [
       new Clients(cluster, caller, random.fork(), weather.clients),
       new SessionClients(cluster, caller, history, random.fork(), weather.sessionClients),
+      ...(cluster.world.workload?.workload.clients?.(cluster, caller, random.fork()) ?? []),
     ];
   }
 

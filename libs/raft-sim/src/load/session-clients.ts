@@ -1,22 +1,17 @@
-import type { CallOptions, ProposeOptions, RaftError, RaftNode } from '@quorate/raft';
+import type { CallOptions, ProposeOptions, RaftNode } from '@quorate/raft';
 import type { BegunWrite, History } from '../oracles/history.js';
 import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Observation } from '../world/ledger.js';
+import { Attempts, pauseMs } from './attempt.js';
 import type { Caller } from './caller.js';
 import { drawWrite } from './clients.js';
 
-const timeoutMs: Span = [100, 2000];
-const pauseMs: Span = [0, 200];
 const keyedChance = 0.15;
 const maxBurst = 3;
 const maxCommandBytes = 64;
 const maxTries = 8;
-/**
- * Added to the timeout of a call before a client gives up, because the process may have crashed or paused.
- */
-const patienceMs = 200;
 
 export interface SessionClientsOptions {
   readonly count: number;
@@ -25,9 +20,6 @@ export interface SessionClientsOptions {
   readonly ttlMs: number;
   readonly thinkMs: Span;
 }
-
-type Failure = Pick<RaftError, 'code' | 'outcome'>;
-type Attempt<T> = (raft: RaftNode<Observation>, options: CallOptions) => Promise<T>;
 
 interface OpenSession {
   readonly id: number;
@@ -66,19 +58,22 @@ export class SessionClients {
  * it knows the outcome or reaches the limit of attempts.
  */
 class SessionClient {
+  private readonly attempts: Attempts;
   private session: OpenSession | null = null;
   private stopped = false;
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly caller: Caller,
+    caller: Caller,
     private readonly history: History,
     private readonly random: Random,
     private readonly options: SessionClientsOptions,
-  ) {}
+  ) {
+    this.attempts = new Attempts(cluster, caller, random);
+  }
 
   think(): void {
-    this.after(this.options.thinkMs, () => {
+    this.attempts.after(this.options.thinkMs, () => {
       if (!this.stopped) this.act();
     });
   }
@@ -101,18 +96,8 @@ class SessionClient {
   }
 
   private register(): void {
-    const { ttlMs } = this.options;
-    const open: Attempt<{ index: number }> = async (raft, options) => {
-      const session = await raft.openSession({ ...options, ttlMs });
-      // This client numbers its own commands, and sends no keep-alives.
-      session.stop();
-      return { index: session.id };
-    };
-    this.send('register', open, (answer) => {
-      if ('index' in answer) {
-        this.session = { id: answer.index, next: 1, unanswered: new Set() };
-        this.cluster.world.journal.counts.sessionsOpened++;
-      }
+    this.attempts.openSession(this.options.ttlMs, (id) => {
+      if (id !== null) this.session = { id, next: 1, unanswered: new Set() };
       this.think();
     });
   }
@@ -142,7 +127,7 @@ class SessionClient {
         return;
       }
       if (tries > 1) journal.counts.writesRepeated++;
-      this.send(`write ${write.id}, try ${tries}`, propose, (answer) => {
+      this.attempts.send(`write ${write.id}, try ${tries}`, propose, (answer) => {
         if ('index' in answer) {
           history.acknowledged(write, answer.index, answer.result);
           end();
@@ -155,7 +140,7 @@ class SessionClient {
         } else if (answer.code === 'session-expired') {
           if (this.session === session) this.session = null;
           fail();
-        } else this.after(pauseMs, attempt);
+        } else this.attempts.after(pauseMs, attempt);
       });
     };
     attempt();
@@ -177,40 +162,5 @@ class SessionClient {
       once: { session: { id, sequence, acknowledgedBelow } },
       forget: () => unanswered.delete(sequence),
     };
-  }
-
-  /**
-   * Sends one attempt to any node. If the process does not answer in time, the command may have been applied,
-   * or may still be.
-   */
-  private send<T extends { readonly index: number }>(
-    name: string,
-    attempt: Attempt<T>,
-    answered: (answer: T | Failure) => void,
-  ): void {
-    const { random, caller, cluster } = this;
-    const running = cluster.running();
-    if (running.length === 0) {
-      this.after(pauseMs, () => answered({ code: 'no-leader', outcome: 'not-applied' }));
-      return;
-    }
-    const options = { timeoutMs: random.between(timeoutMs), forward: true };
-    let open = true;
-    const once = (answer: T | Failure) => {
-      if (!open) return;
-      open = false;
-      cancel();
-      answered(answer);
-    };
-    const gone = () => once({ code: 'deadline', outcome: 'unknown' });
-    const cancel = cluster.world.timeline.after(options.timeoutMs + patienceMs, gone);
-    const describe = ({ index }: T) => `done at ${index}`;
-    const ends = { describe, resolve: once, reject: once };
-    const process = random.pick(running);
-    caller.call(process, name, options, () => attempt(process.raft, options), ends);
-  }
-
-  private after(span: Span, act: () => void): void {
-    this.cluster.world.timeline.after(this.random.between(span), act);
   }
 }

@@ -43,11 +43,15 @@ export interface WriteRequest {
   readonly type: KeyCommand['action']['type'];
   /** Minimum size of the command. */
   readonly bytes: number;
+  /** The command for the workload, if the client has drawn it itself. */
+  readonly payload?: Uint8Array;
 }
 
 interface Known {
   outcome: Outcome | null;
   index: LogIndex | null;
+  /** Of the state after the write. */
+  digest?: number;
 }
 
 /** Tolerance for staleness limits, because nodes measure them with clocks that may be slow. */
@@ -63,14 +67,17 @@ export class History {
   private readonly writes: Known[] = [];
   /** All calls, except writes that were not applied. */
   private readonly operations = new Map<number, Operation>();
-  /** The digest of the state after each committed command. */
-  private readonly checkpoints = new Map<LogIndex, number>([[0, 0]]);
+  /** The digest of the state after each committed command. An entry can have several. */
+  private readonly checkpoints = new Map<LogIndex, readonly number[]>([[0, [0]]]);
   /** The virtual time at which each command was committed, in log order. */
   private readonly commits: { readonly index: LogIndex; readonly at: number }[] = [];
   private readonly ledger = new Ledger();
   /** Applies the committed log once, with sessions, as the reference for all nodes. */
   private readonly replica = new Replica<Observation>({
-    stateMachine: { apply: (command) => this.commandApplied(command) },
+    stateMachine: {
+      apply: (command) => this.commandApplied(command),
+      raftExtensions: { otherEncoding: (data) => this.workload?.otherEncoding(data) ?? null },
+    },
     tell: () => undefined,
   });
   private readonly lastSeen = new Map<number, Value>();
@@ -90,7 +97,7 @@ export class History {
   }
 
   applied(id: NodeId, checkpoint: Checkpoint): void {
-    if (this.checkpoints.get(checkpoint.index) === checkpoint.digest) return;
+    if (this.checkpoints.get(checkpoint.index)?.includes(checkpoint.digest) === true) return;
     const detail = `the state of ${id} after entry ${checkpoint.index} differs from that of the committed log`;
     this.journal.violate(rules.appliedInOrder, detail);
   }
@@ -99,7 +106,8 @@ export class History {
   private commandApplied(command: Command): Observation {
     const { index, data } = command;
     const observation = this.ledger.apply(command);
-    this.checkpoints.set(index, observation.checkpoint.digest);
+    const { digest } = observation.checkpoint;
+    this.checkpoints.set(index, [...(this.checkpoints.get(index) ?? []), digest]);
     this.commits.push({ index, at: this.journal.now });
     const { id } = decodeCommand(data);
     const write = this.writes[id];
@@ -109,17 +117,18 @@ export class History {
       this.journal.violate(rules.appliedOnce, detail);
     }
     write.index = index;
+    write.digest = digest;
     if (write.outcome === 'not-applied') this.brokenPromise(id, index);
     return observation;
   }
 
   // --- the clients' side ---------------------------------------------------------------------------
 
-  beginWrite({ key, type, bytes }: WriteRequest): BegunWrite {
+  beginWrite({ key, type, bytes, payload }: WriteRequest): BegunWrite {
     const id = this.writes.push({ outcome: null, index: null }) - 1;
     const action = this.actionFor(id, key, type);
     const began = this.begin(key, action);
-    const data = encodeCommand({ id, key, action }, this.workload?.payload(id) ?? bytes);
+    const data = encodeCommand({ id, key, action }, this.workload?.payload(id, payload) ?? bytes);
     return { ...began, id, action, data };
   }
 
@@ -131,7 +140,7 @@ export class History {
     const { id, floor } = write;
     this.journal.counts.writesAcknowledged++;
     const committedAt = this.writes[id]?.index ?? null;
-    if (committedAt !== index || this.checkpoints.get(index) !== observation.checkpoint.digest) {
+    if (committedAt !== index || this.writes[id]?.digest !== observation.checkpoint.digest) {
       const where = committedAt === null ? 'nowhere' : `at ${committedAt}`;
       const detail = `write ${id} is acknowledged at ${index}, but was committed ${where}, or its result is wrong`;
       this.journal.violate(rules.acknowledged, detail);
@@ -166,7 +175,7 @@ export class History {
     const { consistency, minIndex } = needs;
     const isStrong = consistency === 'linearizable' || consistency === 'lease';
     this.journal.counts.readsAnswered++;
-    if (this.checkpoints.get(index) !== digest) {
+    if (this.checkpoints.get(index)?.at(-1) !== digest) {
       const detail = `a read at ${id} saw a state after entry ${index} that never existed`;
       this.journal.violate(rules.linearizable, detail);
     }

@@ -1,4 +1,4 @@
-import type { KvCommand, KvStateMachine } from '@quorate/kv';
+import { isKeyCommand, type KeyCommand, type KvCommand, type KvStateMachine } from '@quorate/kv';
 import type { Random, Span } from '../time/random.js';
 
 export type CommandOf<Type> = Extract<KvCommand, { type: Type }>;
@@ -29,6 +29,15 @@ export class Commands {
       return { type: 'grant-lease', ttlMs: this.random.integer(ttlMs) };
     }
     return this.random.chance(0.5) ? this.onKeys() : this.onLeases();
+  }
+
+  nextOfBatch(): KeyCommand {
+    this.learn();
+    const command = this.onKeys();
+    if (!isKeyCommand(command)) return this.nextOfBatch();
+    // Only commands with different keys share an entry.
+    const isSpread = command.type !== 'txn' && this.random.chance(0.7);
+    return isSpread ? { ...command, key: `c/${this.random.integer([1, 16])}` } : command;
   }
 
   private learn(): void {

@@ -2,6 +2,7 @@ import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import type { Configuration } from '@quorate/raft';
 import { expect, test } from 'vitest';
 import { formatReport, simulate } from '../index.js';
+import { BatchClient } from './batch-client.js';
 import { Commands } from './commands.js';
 import { storeRun } from './store-run.js';
 
@@ -27,6 +28,14 @@ test('under faults, all replicas of a full store count the same and refuse the s
           mostRefusals = Math.max(mostRefusals, machine.counts.quotaRefusals);
           return encodeCommand((commands ??= new Commands(random, machine)).next());
         },
+        clients: (cluster, caller, random) => [
+          new BatchClient(cluster, caller, random, () => ({
+            type: 'set',
+            key: `d/${random.integer([1, 8])}`,
+            value: Buffer.alloc(random.integer([0, 200])),
+            ttlMs: 500,
+          })),
+        ],
       },
     });
     if (report.violation !== null) expect.fail(formatReport(report));

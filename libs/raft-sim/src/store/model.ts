@@ -114,13 +114,13 @@ export class Model {
   }
 
   private transact({ checks, success, failure }: CommandOf<'txn'>): Expected {
-    const before = new Map(this.keys);
+    const before = { keys: new Map(this.keys), effects: [...this.effects] };
     const succeeded = checks.every((check) => this.holds(check));
     const results = (succeeded ? success : failure).map((operation) => this.run(operation));
     const refusal = results.find((result) => 'refused' in result);
     if (refusal === undefined) return { succeeded, results };
-    this.keys = before;
-    this.effects = [];
+    this.keys = before.keys;
+    this.effects = before.effects;
     return refusal;
   }
 

@@ -1,4 +1,11 @@
-import { type Change, decodeCommand, type KvCommand, type KvStateMachine } from '@quorate/kv';
+import {
+  type Change,
+  decodeCommand,
+  isKeyCommand,
+  keysOf,
+  type KvCommand,
+  type KvStateMachine,
+} from '@quorate/kv';
 import { type Rule, rules } from '../oracles/rules.js';
 import { textOf } from '../workload/text-of.js';
 import type { AppliedCommand, Inspector } from '../workload/workload.js';
@@ -38,10 +45,12 @@ export class StoreInspector implements Inspector {
     });
   }
 
-  committed(index: number, command: AppliedCommand | null): void {
+  committed(index: number, commands: readonly AppliedCommand[]): void {
     const { journal } = this.cluster.world;
     this.model.begin(index);
-    const rule = command === null ? this.followExpiry() : this.followCommand(index, command);
+    const rule =
+      commands.map((one) => this.followCommand(index, one)).at(-1) ?? this.followExpiry();
+    if (commands.length > 1) this.checkList(index, commands);
     const { effects } = this.model;
     this.effects[index] = effects;
     journal.counts.lockChanges += effects.filter(({ type }) => type === 'lock').length;
@@ -58,6 +67,17 @@ export class StoreInspector implements Inspector {
     await timeline.runUntil(timeline.now + finishMs, () => journal.violation !== null || isDone());
     if (!hasExpired()) journal.violate(rules.expiresInTime, 'a key or lease never expires');
     else if (!isDone()) journal.violate(rules.watches, 'a watcher never gets the last changes');
+  }
+
+  private checkList(index: number, commands: readonly AppliedCommand[]): void {
+    const { journal } = this.cluster.world;
+    journal.counts.lists++;
+    const keys = commands.flatMap(({ data }) => {
+      const command = decodeCommand(data);
+      return isKeyCommand(command) ? [...new Set(keysOf(command))] : [];
+    });
+    if (new Set(keys).size === keys.length) return;
+    journal.violate(rules.transactions, `two commands of entry ${index} have the same key`);
   }
 
   /** Returns the rule that decides about the entry's changes. */

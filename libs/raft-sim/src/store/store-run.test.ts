@@ -10,8 +10,8 @@ test('the store keeps its guarantees for transactions, expiry, locks and watches
     if (report.violation !== null) expect.fail(formatReport(report));
     addCounts(counts, report.counts);
   }
-  const { transactions, expiries, lockChanges, watchEvents } = counts;
-  expect(Math.min(transactions, expiries, lockChanges, watchEvents)).toBeGreaterThan(20);
+  const { transactions, lists, expiries, lockChanges, watchEvents } = counts;
+  expect(Math.min(transactions, lists, expiries, lockChanges, watchEvents)).toBeGreaterThan(20);
 });
 
 test('the same seed leads to exactly the same run of the store', async () => {

@@ -1,5 +1,6 @@
 import { encodeCommand } from '@quorate/kv';
 import type { SimulationOptions } from '../simulate.js';
+import { BatchClient } from './batch-client.js';
 import { Commands } from './commands.js';
 import { SimStore } from './sim-store.js';
 import { StoreInspector } from './store-inspector.js';
@@ -8,16 +9,21 @@ import { StoreInspector } from './store-inspector.js';
 export function storeRun(
   Store = SimStore,
 ): Pick<SimulationOptions<SimStore>, 'workload' | 'durationMs' | 'weather'> {
-  let commands: Commands | undefined;
+  let commands: Commands;
   return {
     durationMs: 10_000,
     // The cluster forms at once, so that nearly all of the time tests the store.
     weather: { hasInitialMembers: false, faultsFromMs: 500 },
     workload: {
       create: () => new Store(),
-      command: (random, machine) =>
-        encodeCommand((commands ??= new Commands(random, machine)).next()),
-      inspect: (cluster, machine) => new StoreInspector(cluster, machine),
+      command: (random) => encodeCommand(commands.next(), random.chance(0.5)),
+      clients: (cluster, caller, random) => [
+        new BatchClient(cluster, caller, random, () => commands.nextOfBatch()),
+      ],
+      inspect: (cluster, machine, random) => {
+        commands = new Commands(random, machine);
+        return new StoreInspector(cluster, machine);
+      },
     },
   };
 }

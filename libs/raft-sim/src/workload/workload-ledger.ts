@@ -1,7 +1,7 @@
-import type { Command, LogIndex, Restoration, StateMachine } from '@quorate/raft';
+import type { Command, Restoration, StateMachine } from '@quorate/raft';
 import { applyWith } from '@quorate/raft/internals';
 import { rules } from '../oracles/rules.js';
-import { payloadOf } from '../world/command.js';
+import { decodeCommand, payloadOf, withPayload } from '../world/command.js';
 import { Ledger, type Observation } from '../world/ledger.js';
 import { difference, textOf } from './text-of.js';
 import type { WorkloadRun } from './workload-run.js';
@@ -21,8 +21,8 @@ interface Head {
  */
 export class WorkloadLedger extends Ledger {
   readonly machine: StateMachine<unknown>;
-  /** The last command, and the workload's result. */
-  last: { readonly command: Command; readonly result: unknown } | null = null;
+  /** The commands of the last entry that had any, with the workload's results. */
+  last: { readonly command: Command; readonly result: unknown }[] = [];
   private readonly perform: (command: Command) => unknown;
   private isRestored = false;
 
@@ -39,14 +39,20 @@ export class WorkloadLedger extends Ledger {
       sessionEnded: (id, at) => run.withOwnGlobals(() => extensions.sessionEnded?.(id, at)),
       configurationApplied: (configuration) => extensions.configurationApplied?.(configuration),
       keptResultsCounted: (bytes) => extensions.keptResultsCounted?.(bytes),
+      listApplied: (index) => extensions.listApplied?.(index),
+      otherEncoding: (data) => {
+        const other = extensions.otherEncoding?.(payloadOf(data)) ?? null;
+        return other && withPayload(data, other);
+      },
     };
   }
 
   override apply(command: Command): Observation {
     const own = { ...command, data: payloadOf(command.data) };
     const result = this.run.withOwnGlobals(() => this.perform(own));
-    this.last = { command, result };
-    this.compare(command.index, result);
+    if (this.last[0]?.command.index !== command.index) this.last = [];
+    this.last.push({ command, result });
+    this.compare(command, result);
     return super.apply(command);
   }
 
@@ -83,12 +89,13 @@ export class WorkloadLedger extends Ledger {
   }
 
   /** The first replica that applies an entry decides what is expected. */
-  private compare(index: LogIndex, result: unknown): void {
+  private compare({ index, data }: Command, result: unknown): void {
     const { outcomes, journal } = this.run;
     const state = index % stateEvery === 0 ? ` and the state ${this.state()}` : '';
     const outcome = `the result ${textOf(result)}${state}`;
-    const expected = outcomes.get(index) ?? outcome;
-    outcomes.set(index, expected);
+    const place = `${index}/${decodeCommand(data).id}`;
+    const expected = outcomes.get(place) ?? outcome;
+    outcomes.set(place, expected);
     if (outcome === expected) return;
     const [rule, advice] = this.isRestored
       ? [

@@ -31,8 +31,8 @@ class SimReplica extends Replica<Observation> {
 
 /** Runs a workload: draws its commands, and applies the committed log to replicas with which all nodes must agree. */
 export class WorkloadRun {
-  /** What each command has led to, as text. */
-  readonly outcomes = new Map<LogIndex, string>();
+  /** What each command has led to, as text, by its index and its id. */
+  readonly outcomes = new Map<string, string>();
   private readonly globals: Globals;
   private readonly ledger: WorkloadLedger;
   private readonly reference: SimReplica;
@@ -72,7 +72,7 @@ export class WorkloadRun {
   }
 
   start(cluster: Cluster): void {
-    this.inspector = this.workload.inspect?.(cluster, this.ledger.machine);
+    this.inspector = this.workload.inspect?.(cluster, this.ledger.machine, this.random);
   }
 
   async finish(): Promise<void> {
@@ -80,9 +80,13 @@ export class WorkloadRun {
   }
 
   /** The workload's part of the write with this id. */
-  payload(id: number): Uint8Array {
+  payload(id: number, given?: Uint8Array): Uint8Array {
     this.sentAt.set(id, this.journal.now);
-    return this.workload.command(this.random, this.ledger.machine);
+    return given ?? this.workload.command(this.random, this.ledger.machine);
+  }
+
+  otherEncoding(data: Uint8Array): Uint8Array | null {
+    return this.ledger.hooks.otherEncoding?.(data) ?? null;
   }
 
   committed(entries: readonly Entry[]): void {
@@ -114,11 +118,13 @@ export class WorkloadRun {
   }
 
   private report(index: LogIndex): void {
-    const { last } = this.ledger;
-    if (last?.command.index !== index) return this.inspector?.committed(index, null);
-    const { data } = last.command;
-    const sentAt = this.sentAt.get(decodeCommand(data).id) ?? 0;
-    this.inspector?.committed(index, { data: payloadOf(data), result: last.result, sentAt });
+    const commands = this.ledger.last
+      .filter(({ command }) => command.index === index)
+      .map(({ command: { data }, result }) => {
+        const sentAt = this.sentAt.get(decodeCommand(data).id) ?? 0;
+        return { data: payloadOf(data), result, sentAt };
+      });
+    this.inspector?.committed(index, commands);
   }
 
   private followBySnapshots(entry: Entry): void {

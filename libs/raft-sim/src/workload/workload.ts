@@ -1,4 +1,6 @@
 import type { FailureOptions, LogIndex, StateMachine } from '@quorate/raft';
+import type { Caller } from '../load/caller.js';
+import type { Load } from '../load/load.js';
 import type { Program } from '../programs/typed-workload.js';
 import type { Random } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
@@ -22,7 +24,12 @@ export interface Workload<
    * Starts further clients and checks, which use the inside of the simulator.
    * @internal
    */
-  inspect?(cluster: Cluster, machine: Machine): Inspector;
+  inspect?(cluster: Cluster, machine: Machine, random: Random): Inspector;
+  /**
+   * Further clients, which start and stop with the others.
+   * @internal
+   */
+  clients?(cluster: Cluster, caller: Caller, random: Random): Pick<Load, 'start' | 'stop'>[];
   /**
    * Present for typed state, whose clients call actions instead of `command`.
    * @internal
@@ -38,8 +45,8 @@ export interface AppliedCommand {
 }
 
 export interface Inspector {
-  /** An entry was committed and applied. `command` is null if it has none, or repeats one. */
-  committed(index: LogIndex, command: AppliedCommand | null): void;
+  /** An entry was committed and applied. `commands` leaves out repeats. */
+  committed(index: LogIndex, commands: readonly AppliedCommand[]): void;
   /** The last checks, on a cluster that has recovered from all faults. */
   finish(): Promise<void>;
 }

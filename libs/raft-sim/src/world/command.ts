@@ -44,6 +44,10 @@ export function payloadOf(data: Uint8Array): Uint8Array {
   return data.subarray(headerBytes);
 }
 
+export function withPayload(data: Uint8Array, payload: Uint8Array): Uint8Array {
+  return Buffer.concat([data.subarray(0, headerBytes), payload]);
+}
+
 /** u48: the value plus 1; 0 if there is no value. */
 function writeValue(data: Buffer, offset: number, value: Value): void {
   data.writeUIntLE(value === null ? 0 : value + 1, offset, 6);

@@ -12,6 +12,8 @@ export interface LoggedEntry {
   readonly bytes: number;
   /** The command for the state machine, with or without a session or key. null for entries without one. */
   readonly command: Uint8Array | null;
+  /** Instead of `command`, for an entry in which several commands share an index. */
+  readonly commands?: readonly Uint8Array[];
   readonly configuration: Configuration | null;
 }
 
@@ -73,16 +75,20 @@ function toLoggedEntry({ index, term, type, data }: Entry): LoggedEntry {
     term,
     type,
     bytes: data.length,
-    command: commandOf(type, data),
+    ...commandsOf(type, data),
     configuration: type === 'configuration' ? decodeConfiguration(data) : null,
   };
 }
 
-function commandOf(type: EntryType, data: Uint8Array): Uint8Array | null {
-  if (type === 'command') return data;
-  if (type !== 'session') return null;
-  const content = decodeSessionEntry(data);
-  return content?.type === 'command' || content?.type === 'keyed' ? content.data : null;
+function commandsOf(type: EntryType, data: Uint8Array): Pick<LoggedEntry, 'command' | 'commands'> {
+  if (type === 'command') return { command: data };
+  const content = type === 'session' ? decodeSessionEntry(data) : null;
+  if (content?.type === 'list') {
+    return { command: null, commands: content.commands.map((command) => command.data) };
+  }
+  return {
+    command: content?.type === 'command' || content?.type === 'keyed' ? content.data : null,
+  };
 }
 
 function isCount(value: number, most: number): boolean {

@@ -17,6 +17,7 @@ import type {
   RaftNodeOptions,
   ReadOptions,
 } from './options.js';
+import { type CommandList, type ListOutcomes, listsFeature } from './sessions/command-list.js';
 import type { Session, SessionOptions, SessionPlace } from './sessions/session.js';
 import { checkedNeeds, must, type Reconfiguration } from './settings.js';
 import type { ExportOptions } from './snapshots/own-snapshots.js';
@@ -136,6 +137,16 @@ export class RaftNode<Result> implements AsyncDisposable {
    */
   propose(command: Uint8Array, options: ProposeOptions = {}): Promise<Proposed<Result>> {
     return this.parts.caller.propose(command, options);
+  }
+
+  /**
+   * Proposes several commands in one entry. Call it only when the feature `command-lists` is on.
+   * @throws RaftError, if all commands have failed in the same way
+   * @internal
+   */
+  async proposeList(list: CommandList, options: CallOptions = {}): Promise<ListOutcomes<Result>> {
+    must(this.features.has(listsFeature), `the feature ${listsFeature}`, 'on');
+    return this.parts.caller.proposeList(list, options);
   }
 
   /**

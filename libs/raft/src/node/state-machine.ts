@@ -16,6 +16,11 @@ export interface Command {
    * nothing can expire, so do not compute the end of a lease from it: use `RaftExtensions.deadlines`. A node always sets it.
    */
   readonly clusterTimeMs?: number;
+  /**
+   * Its entry may have further commands: see `RaftExtensions.listApplied`.
+   * @internal
+   */
+  readonly isInList?: true;
 }
 
 /** The entry at which a state machine learns of something that is not a command. */
@@ -114,6 +119,20 @@ export interface RaftExtensions<Result = unknown> {
    * @internal
    */
   useKeys?(keys: KeyStore<Result>): void;
+
+  /**
+   * All commands of a list have been applied.
+   * @internal
+   */
+  listApplied?(index: LogIndex): void;
+
+  /**
+   * The same command in its other encoding, or null. Sessions and idempotency keys then recognize a command that is sent
+   * again after an upgrade has changed its bytes. The answer may depend only on the bytes, in all later versions too. It
+   * must not throw.
+   * @internal
+   */
+  otherEncoding?(command: Uint8Array): Uint8Array | null;
 
   /**
    * Reports the latest configuration of the volume, before the node takes part in its cluster. If this throws,

@@ -59,8 +59,8 @@ export class TimedStore {
   }
 
   /** With an idempotency key. */
-  keyed(key: string, command: KvCommand) {
-    const data = encodeSessionEntry({ type: 'keyed', key, data: encodeCommand(command) });
+  keyed(key: string, command: KvCommand, hasLists = false) {
+    const data = encodeSessionEntry({ type: 'keyed', key, data: encodeCommand(command, hasLists) });
     return this.#replica.apply({ index: ++this.index, term: 1, type: 'session', data });
   }
 

@@ -63,6 +63,8 @@ export interface ProposalTerms {
   readonly repeatable?: boolean | undefined;
   /** Called with the index and term of the command each time a leader has appended it. */
   readonly placed?: ProposeOptions['placed'];
+  /** The number of commands, if the entry is a list. */
+  readonly commands?: number | undefined;
 }
 
 /** A command to be committed and applied. */
@@ -70,6 +72,7 @@ export class Proposal<Result> extends BaseCall {
   readonly kind = 'proposal';
   readonly repeatable: boolean;
   readonly placed: ProposalTerms['placed'];
+  readonly commands: number;
   /** The position among all proposals of this node. Determines the order in which they are sent. */
   place = 0;
 
@@ -77,11 +80,12 @@ export class Proposal<Result> extends BaseCall {
     readonly command: NewCommand,
     terms: CallTerms,
     readonly settle: Settle<Proposed<Result>>,
-    { repeatable = false, placed }: ProposalTerms = {},
+    { repeatable = false, placed, commands = 1 }: ProposalTerms = {},
   ) {
     super(terms);
     this.repeatable = repeatable;
     this.placed = placed;
+    this.commands = commands;
   }
 }
 

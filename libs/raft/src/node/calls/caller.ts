@@ -18,6 +18,7 @@ import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
 import { proposeOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock, ProposeOptions } from '../options.js';
+import type { CommandList, ListOutcomes } from '../sessions/command-list.js';
 import { encodeSessionEntry, type SessionEntry } from '../sessions/session-entry.js';
 import { checkCommand, checkCounter, checkKey, checkTimeout, must } from '../settings.js';
 import type { RaftExtensions } from '../state-machine.js';
@@ -68,6 +69,18 @@ export class Caller<Result> {
     });
   }
 
+  async proposeList(list: CommandList, options: CallOptions): Promise<ListOutcomes<Result>> {
+    for (const { data } of list.commands) this.check(data);
+    const data = encodeSessionEntry({ type: 'list', ...list });
+    checkCommand(data);
+    const proposal = { repeatable: list.session !== 0, commands: list.commands.length };
+    const { result } = await new Promise<Proposed<unknown>>((resolve, reject) => {
+      this.append({ type: 'session', data }, this.begin(options), proposal, { resolve, reject });
+    });
+    // `Calls.endList` gives a list this result.
+    return result as ListOutcomes<Result>;
+  }
+
   /** Proposes a command that is applied once. It is sent again after an unknown outcome, until the deadline. */
   appendOnce(entry: SessionEntry, terms: CallTerms): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
@@ -109,12 +122,12 @@ export class Caller<Result> {
   private append(
     command: NewCommand,
     terms: CallTerms,
-    { repeatable, placed }: ProposalTerms,
+    { repeatable, placed, commands }: ProposalTerms,
     settle: Settle<Proposed<Result>>,
   ): void {
     const told = placed && orElse((error) => settle.reject(error), placed);
     const make = (settleOnce: Settle<Proposed<Result>>) =>
-      new Proposal(command, terms, settleOnce, { repeatable, placed: told });
+      new Proposal(command, terms, settleOnce, { repeatable, placed: told, commands });
     this.submit(terms, settle, make);
   }
 

@@ -1,12 +1,12 @@
 import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, NodeId, Term } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
-import type { RaftError } from '../../errors.js';
+import { RaftError } from '../../errors.js';
 import type { Scheduler } from '../clock.js';
 import type { Driver } from '../driver.js';
-import type { Applied } from '../sessions/applied.js';
+import { type Applied, AppliedList } from '../sessions/applied.js';
 import { CommandFailure } from '../sessions/command-failure.js';
-import type { Call, Proposed, Read, Write } from './call.js';
+import type { Call, Placed, Proposed, Read, Write } from './call.js';
 import { OpenCalls } from './open-calls.js';
 import { Orders } from './orders.js';
 import { PlacedWrites } from './placed-writes.js';
@@ -219,12 +219,10 @@ export class Calls<Result> {
 
   /** The entry of this write is applied. */
   settle(write: Write<Result>, applied: Applied<Result>): void {
-    const { failures } = this.driver;
-    if (typeof applied === 'string') {
-      this.fail(write, failures.refusedBySessions(applied, write.inDoubt));
-    } else if (applied.result instanceof CommandFailure) {
-      this.fail(write, failures.commandFailed(applied, applied.result));
-    } else this.succeed(write, applied);
+    const outcome = this.outcomeOf(write, applied);
+    if (outcome instanceof RaftError) this.fail(write, outcome);
+    else if (outcome.result instanceof AppliedList) this.endList(write, outcome, outcome.result);
+    else this.succeed(write, outcome);
   }
 
   // --- ends ----------------------------------------------------------------------------------------
@@ -238,9 +236,27 @@ export class Calls<Result> {
     this.placed.place(write, index, term);
   }
 
-  private succeed(write: Write<Result>, at: Proposed<unknown> | null): void {
+  private outcomeOf(
+    { inDoubt }: Write<Result>,
+    applied: Applied<unknown>,
+  ): Proposed<unknown> | RaftError {
+    const { failures } = this.driver;
+    if (typeof applied === 'string') return failures.refusedBySessions(applied, inDoubt);
+    const { result } = applied;
+    return result instanceof CommandFailure ? failures.commandFailed(applied, result) : applied;
+  }
+
+  private endList(write: Write<Result>, { index, term }: Placed, list: AppliedList): void {
+    if (!write.open) return;
+    const result = list.outcomes.map((applied) => this.outcomeOf(write, applied));
+    const errors = result.filter((outcome) => outcome instanceof RaftError);
+    for (const error of errors) this.driver.meters.failed(write, error, 1);
+    this.succeed(write, { index, term, result }, result.length - errors.length);
+  }
+
+  private succeed(write: Write<Result>, at: Proposed<unknown> | null, commands = 1): void {
     if (!this.open.close(write)) return;
-    this.driver.meters.succeeded(write, this.clock.now());
+    this.driver.meters.succeeded(write, this.clock.now(), commands);
     if (write.kind === 'single') write.settle.resolve(at);
     // The entry with a proposal's index and term is its command, so it has a result.
     else write.settle.resolve(at as Proposed<Result>);
@@ -251,7 +267,7 @@ export class Calls<Result> {
   }
 
   private reject(call: Call<Result>, error: Error): void {
-    this.driver.meters.failed(call, error);
+    this.driver.meters.failed(call, error, call.kind === 'proposal' ? call.commands : 1);
     call.settle.reject(error);
   }
 

@@ -1,6 +1,6 @@
 import { decodeConfiguration } from '../../core/configuration.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
-import type { Applied } from '../sessions/applied.js';
+import { type Applied, AppliedList } from '../sessions/applied.js';
 import type { Driver } from '../driver.js';
 import type { Proposed, Write } from './call.js';
 import type { Calls } from './calls.js';
@@ -39,6 +39,8 @@ export class PlacedWrites<Result> {
   private taken = 0;
   /** The latest applied entries by index, because the leader may report a write's index after it was applied. */
   private readonly recent = new Map<LogIndex, Past<Result>>();
+  /** The number of results in `recent`. A list has many. */
+  private recentResults = 0;
   private lastConfiguration: Past<Result> | null = null;
   /** Changes whose joint configuration is committed. They wait for the final configuration (thesis §4.3). */
   private joint: Write<Result>[] = [];
@@ -78,7 +80,7 @@ export class PlacedWrites<Result> {
   /** The state was replaced by a snapshot that covers all entries up to `index`. */
   restored(index: LogIndex): void {
     this.appliedIndex = index;
-    this.recent.clear();
+    this.forgetRecent();
     this.lastConfiguration = null;
     for (const write of this.joint) this.cover(write);
     this.joint = [];
@@ -90,7 +92,7 @@ export class PlacedWrites<Result> {
 
   /** Removes writes that have already ended. Without `keep`, removes the results of applied entries too. */
   tidy(keep: boolean): void {
-    if (!keep) this.recent.clear();
+    if (!keep) this.forgetRecent();
     this.joint = this.joint.filter(({ open }) => open);
     this.waits = this.waits.slice(this.taken).filter(({ write }) => write.open);
     this.taken = 0;
@@ -146,10 +148,23 @@ export class PlacedWrites<Result> {
 
   private remember(past: Past<Result>): void {
     this.recent.set(past.index, past);
-    if (this.recent.size <= this.driver.tuning.limits.maxWaiting) return;
-    for (const oldest of this.recent.keys()) {
-      this.recent.delete(oldest);
-      return;
+    this.recentResults += resultsOf(past);
+    const { maxWaiting } = this.driver.tuning.limits;
+    if (this.recentResults <= maxWaiting) return;
+    for (const oldest of this.recent.values()) {
+      if (this.recentResults <= maxWaiting || oldest === past) return;
+      this.recent.delete(oldest.index);
+      this.recentResults -= resultsOf(oldest);
     }
   }
+
+  private forgetRecent(): void {
+    this.recent.clear();
+    this.recentResults = 0;
+  }
+}
+
+function resultsOf({ applied }: Past<unknown>): number {
+  if (typeof applied === 'string') return 1;
+  return applied.result instanceof AppliedList ? applied.result.outcomes.length : 1;
 }

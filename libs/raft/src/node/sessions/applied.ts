@@ -15,4 +15,11 @@ export type SessionRefusal =
  * The outcome of a committed entry: index, term and result of the command, or the reason for a refusal. For a
  * command that was sent again, index and result are those of its first attempt.
  */
-export type Applied<Result> = Proposed<Result | CommandFailure | undefined> | SessionRefusal;
+export type Applied<Result> =
+  | Proposed<Result | CommandFailure | AppliedList | undefined>
+  | SessionRefusal;
+
+/** The result of an entry with a `CommandList`. */
+export class AppliedList {
+  constructor(readonly outcomes: readonly Applied<unknown>[]) {}
+}

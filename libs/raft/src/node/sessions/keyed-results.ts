@@ -1,4 +1,4 @@
-import { fingerprintOf, type KeptResult, withResult } from './kept-result.js';
+import { type KeptResult, withResult } from './kept-result.js';
 import type { Proposed } from '../calls/call.js';
 import type { CommandFailure } from './command-failure.js';
 import type { LargeResults } from './large-results.js';
@@ -35,13 +35,6 @@ export class KeyedResults<Result> {
 
   get size(): number {
     return this.byKey.size;
-  }
-
-  /** The result of the first command with this key. null if there was none. */
-  earlierResult(key: string, command: Uint8Array): Proposed<Result> | 'key-reused' | null {
-    const earlier = this.byKey.get(key);
-    if (earlier === undefined) return null;
-    return earlier.fingerprint === fingerprintOf(command) ? earlier.answer : 'key-reused';
   }
 
   find(key: string): KeyedResult<Result> | undefined {

@@ -1,15 +1,15 @@
-import type { LogIndex } from '../../core/entry.js';
+import type { Proposed } from '../calls/call.js';
 
 /** A kept result that counts towards the limit of bytes. */
 export interface LargeResult {
-  readonly index: LogIndex;
+  readonly answer: Proposed<unknown>;
   readonly bytes: number;
   /** The id of its session, or its idempotency key. */
   readonly owner: number | string;
 }
 
-/** The idempotency key of a result, because one entry can have several. For a result in a session, its index. */
-type ResultId = string | LogIndex;
+/** The idempotency key of a result, or the answer that a session keeps. Not the index: one entry can have several results. */
+type ResultId = string | Proposed<unknown>;
 
 /** Counts the bytes of kept results, and names the oldest ones when there are too many. */
 export class LargeResults {
@@ -18,7 +18,7 @@ export class LargeResults {
 
   /** Call this in the order of the log. */
   add(result: LargeResult): void {
-    this.byId.set(typeof result.owner === 'string' ? result.owner : result.index, result);
+    this.byId.set(typeof result.owner === 'string' ? result.owner : result.answer, result);
     this.bytes += result.bytes;
   }
 

@@ -47,6 +47,8 @@ export class Replica<Result> {
         stateMachine.hasImmutableResults === true || answer.result instanceof CommandFailure
           ? answer
           : detached(answer as Proposed<Result>, this.results),
+      otherEncoding: (command) => extensions.otherEncoding?.(command) ?? null,
+      listApplied: (index) => extensions.listApplied?.(index),
       tell: (event) => options.tell(event),
       sessionEnded: (session, at) => extensions.sessionEnded?.(session, at),
       timePassed: (at) =>

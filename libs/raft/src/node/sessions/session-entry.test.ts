@@ -27,6 +27,12 @@ const entry: fc.Arbitrary<SessionEntry> = fc.oneof(
   fc.record({ type: fc.constantFrom('keep-alive', 'close'), session: number }),
   fc.record({ type: fc.constant('time'), elapsedMs: number }),
   fc.record({ type: fc.constant('keyed'), key, data }),
+  fc.record({
+    type: fc.constant('list'),
+    session: number,
+    acknowledgedBelow: fc.constant(1),
+    commands: fc.array(fc.record({ sequence: number, data }), { minLength: 1 }),
+  }),
 );
 
 describe('decodeSessionEntry', () => {

@@ -1,6 +1,7 @@
 import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
 import type { Entry } from '../../core/entry.js';
+import type { CommandList } from './command-list.js';
 import { runKey } from './jobs.js';
 import { pack, packKey, viewOf } from './packing.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from './session-rules.js';
@@ -18,6 +19,7 @@ export type SessionEntry =
       readonly acknowledgedBelow: number;
       readonly data: Uint8Array;
     }
+  | ({ readonly type: 'list' } & CommandList)
   | { readonly type: 'keep-alive'; readonly session: number }
   | { readonly type: 'close'; readonly session: number }
   /** The time that has passed on the leader's clock since the previous entry of this kind. */
@@ -47,7 +49,11 @@ const tags = {
   keyed: 6,
   claim: 7,
   run: 8,
+  list: 9,
 } as const;
+
+/** Each command of a list begins with its sequence number u48 and its length u32. */
+const listedHeadBytes = 10;
 
 /** Format: kind u8, then the fields. Numbers are u48, a key has a length u8 and UTF-8, a command fills the rest. */
 export function encodeSessionEntry(entry: SessionEntry): Buffer {
@@ -59,6 +65,8 @@ export function encodeSessionEntry(entry: SessionEntry): Buffer {
       const { session, sequence, acknowledgedBelow, data } = entry;
       return pack(tag, [session, sequence, acknowledgedBelow], data);
     }
+    case 'list':
+      return encodeList(entry);
     case 'keep-alive':
     case 'close':
       return pack(tag, [entry.session]);
@@ -73,6 +81,20 @@ export function encodeSessionEntry(entry: SessionEntry): Buffer {
     case 'keyed':
       return pack(tag, [], packKey(entry.key), entry.data);
   }
+}
+
+function encodeList({ session, acknowledgedBelow, commands }: CommandList): Buffer {
+  const head = pack(tags.list, [session, acknowledgedBelow]);
+  const size = commands.reduce((sum, { data }) => sum + listedHeadBytes + data.length, head.length);
+  const bytes = Buffer.allocUnsafe(size);
+  let at = head.copy(bytes);
+  for (const { sequence, data } of commands) {
+    at = bytes.writeUIntLE(sequence, at, 6);
+    at = bytes.writeUInt32LE(data.length, at);
+    bytes.set(data, at);
+    at += data.length;
+  }
+  return bytes;
 }
 
 /**
@@ -99,6 +121,8 @@ function read(reader: Reader): SessionEntry | null {
       if (acknowledgedBelow > sequence) return null;
       return { type: 'command', session, sequence, acknowledgedBelow, data: reader.rest() };
     }
+    case tags.list:
+      return readList(reader);
     case tags['keep-alive']:
       return { type: 'keep-alive', session: reader.u48() };
     case tags.close:
@@ -124,6 +148,17 @@ function read(reader: Reader): SessionEntry | null {
     default:
       return null;
   }
+}
+
+function readList(reader: Reader): SessionEntry | null {
+  const [session, acknowledgedBelow] = [reader.u48(), reader.u48()];
+  const commands = [];
+  do {
+    const sequence = reader.u48();
+    if (acknowledgedBelow > sequence) return null;
+    commands.push({ sequence, data: reader.bytes(reader.u32()) });
+  } while (!reader.isAtEnd);
+  return { type: 'list', session, acknowledgedBelow, commands };
 }
 
 export function isTimeEntry({ type, data }: Entry): boolean {

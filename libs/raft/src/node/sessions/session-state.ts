@@ -1,10 +1,5 @@
-import type { Proposed } from '../calls/call.js';
-import type { SessionRefusal } from './applied.js';
-import { fingerprintOf, type KeptResult } from './kept-result.js';
+import type { KeptResult } from './kept-result.js';
 import type { LargeResults } from './large-results.js';
-import type { SessionEntry } from './session-entry.js';
-
-type SessionCommand = Extract<SessionEntry, { type: 'command' }>;
 
 export interface SequencedResult<Result> extends KeptResult<Result> {
   readonly sequence: number;
@@ -42,26 +37,7 @@ export function renew(
   if (acknowledgedBelow <= session.acknowledgedBelow) return;
   session.acknowledgedBelow = acknowledgedBelow;
   for (const { sequence, answer } of session.kept) {
-    if (sequence < acknowledgedBelow) large.release(answer.index);
+    if (sequence < acknowledgedBelow) large.release(answer);
   }
   session.kept = session.kept.filter(({ sequence }) => sequence >= acknowledgedBelow);
-}
-
-/** The outcome of an earlier attempt of this command. null if there was none. */
-export function earlierResult<Result>(
-  { acknowledgedBelow, kept }: SessionState<Result>,
-  { sequence, data }: SessionCommand,
-): Proposed<Result> | SessionRefusal | null {
-  if (sequence < acknowledgedBelow) return 'session-sequence';
-  const earlier = kept.find((result) => result.sequence === sequence);
-  if (earlier === undefined) return null;
-  return earlier.fingerprint === fingerprintOf(data) ? earlier.answer : 'session-sequence';
-}
-
-export function keepResult<Result>(
-  session: SessionState<Result>,
-  { sequence, data }: SessionCommand,
-  answer: Proposed<Result>,
-): void {
-  session.kept.push({ sequence, fingerprint: fingerprintOf(data), answer });
 }

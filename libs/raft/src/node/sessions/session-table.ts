@@ -1,7 +1,7 @@
-import type { Entry } from '../../core/entry.js';
+import type { Entry, LogIndex } from '../../core/entry.js';
 import type { Command, LogPlace } from '../state-machine.js';
 import type { Proposed } from '../calls/call.js';
-import type { Applied } from './applied.js';
+import { type Applied, AppliedList } from './applied.js';
 import { Claims } from './claims.js';
 import { Jobs, runKey } from './jobs.js';
 import { fingerprintOf, type KeptResult, withResult } from './kept-result.js';
@@ -10,20 +10,15 @@ import { type LargeResult, LargeResults } from './large-results.js';
 import { decodeSessionEntry, type SessionEntry } from './session-entry.js';
 import { type SessionEvent, type SessionsStatus } from './session-event.js';
 import { type SessionRules, sessionRules } from './session-rules.js';
-import {
-  copyOf,
-  earlierResult,
-  keepResult,
-  opened,
-  renew,
-  type SessionState,
-} from './session-state.js';
+import { copyOf, opened, renew, type SessionState } from './session-state.js';
 import type { SessionImage } from './session-image.js';
 
 export interface SessionTablePorts<Result> {
   apply(command: Command): Result;
   /** Returns an answer that can be kept, because later commands do not change it. */
   detach(answer: Proposed<Result>): Proposed<Result>;
+  otherEncoding(command: Uint8Array): Uint8Array | null;
+  listApplied(index: LogIndex): void;
   tell(event: SessionEvent): void;
   sessionEnded(session: number, at: LogPlace): void;
   timePassed(at: LogPlace): void;
@@ -35,6 +30,7 @@ export interface SessionTablePorts<Result> {
 
 type EntryOf<Type extends SessionEntry['type']> = Extract<SessionEntry, { type: Type }>;
 type Place = Pick<Entry, 'index' | 'term'>;
+type CommandDraft = Command & { isInList?: true };
 
 /** Cluster time stops here, so that it can always be encoded. Real clusters never reach it. */
 const maxClusterTime = 2 ** 47;
@@ -68,6 +64,8 @@ export class SessionTable<Result> {
         return this.register(place, entry);
       case 'command':
         return this.command(place, entry);
+      case 'list':
+        return this.list(place, entry);
       case 'keep-alive':
         return this.keepAlive(place, entry);
       case 'close':
@@ -135,6 +133,7 @@ export class SessionTable<Result> {
     this.jobs = new Jobs(jobs);
     this.sessionTtlMs = null;
     this.large = new LargeResults();
+    // Results with the same index have the same session, or are all keyed. The sort is stable, so they keep their order.
     const results = [
       ...sessions.flatMap(({ id, kept }) => kept.map(({ answer }) => ({ owner: id, answer }))),
       ...keys.map(({ key, answer }) => ({ owner: key, answer })),
@@ -157,21 +156,49 @@ export class SessionTable<Result> {
     const session = this.sessions.get(entry.session);
     if (session === undefined) return 'session-expired';
     renew(session, this.large, entry.acknowledgedBelow);
-    const earlier = earlierResult(session, entry);
-    if (earlier !== null) return earlier;
-    if (session.kept.length >= this.rules.maxKeptResults) return 'overloaded';
-    const answer = this.perform(place, entry.data, session.id);
-    keepResult(session, entry, answer);
+    return this.once(session, entry.sequence, this.commandAt(place, entry.data, session.id));
+  }
+
+  private list(place: Place, entry: EntryOf<'list'>): Applied<Result> {
+    const session = this.sessions.get(entry.session);
+    if (session !== undefined) renew(session, this.large, entry.acknowledgedBelow);
+    else if (entry.session !== 0) return 'session-expired';
+    const outcomes = entry.commands.map(({ sequence, data }) => {
+      const command = this.commandAt(place, data, session?.id);
+      command.isInList = true;
+      return session === undefined ? this.perform(command) : this.once(session, sequence, command);
+    });
+    this.ports.listApplied(place.index);
+    return { ...place, result: new AppliedList(outcomes) };
+  }
+
+  private once(session: SessionState<Result>, sequence: number, command: Command): Applied<Result> {
+    const { kept } = session;
+    if (sequence < session.acknowledgedBelow) return 'session-sequence';
+    const earlier = kept.find((result) => result.sequence === sequence);
+    if (earlier !== undefined) return this.repeated(earlier, command.data) ?? 'session-sequence';
+    if (kept.length >= this.rules.maxKeptResults) return 'overloaded';
+    const answer = this.perform(command);
+    kept.push({ sequence, fingerprint: fingerprintOf(command.data), answer });
     if (this.countBytes(session.id, answer)) this.dropOldest();
     return answer;
   }
 
   private keyed(place: Place, { key, data }: EntryOf<'keyed'>): Applied<Result> {
-    const earlier = this.keys.earlierResult(key, data);
-    if (earlier !== null) return earlier;
-    const answer = this.perform(place, data);
+    const earlier = this.keys.find(key);
+    if (earlier !== undefined) return this.repeated(earlier, data) ?? 'key-reused';
+    const answer = this.perform(this.commandAt(place, data));
     this.keepKey(key, fingerprintOf(data), answer);
     return answer;
+  }
+
+  /** The first answer; null if it belongs to another command. */
+  private repeated(earlier: KeptResult<Result>, data: Uint8Array): Proposed<Result> | null {
+    const { fingerprint, answer } = earlier;
+    if (fingerprint === fingerprintOf(data)) return answer;
+    // An upgrade between two attempts may have changed the encoding.
+    const other = this.ports.otherEncoding(data);
+    return other !== null && fingerprint === fingerprintOf(other) ? answer : null;
   }
 
   private claim(place: Place, { key, claimant }: Omit<EntryOf<'claim'>, 'type'>): Applied<Result> {
@@ -238,15 +265,15 @@ export class SessionTable<Result> {
     if (session === undefined) return false;
     this.sessions.delete(id);
     this.sessionTtlMs = null;
-    for (const { answer } of session.kept) this.large.release(answer.index);
+    for (const { answer } of session.kept) this.large.release(answer);
     this.ports.sessionEnded(id, { ...place, clusterTimeMs: this.clusterTime });
     return true;
   }
 
   /** Returns whether the result has a size. */
-  private countBytes(owner: LargeResult['owner'], { index, result }: Proposed<Result>): boolean {
-    const bytes = this.ports.resultBytes(result);
-    if (bytes > 0) this.large.add({ index, bytes: Math.ceil(bytes), owner });
+  private countBytes(owner: LargeResult['owner'], answer: Proposed<Result>): boolean {
+    const bytes = this.ports.resultBytes(answer.result);
+    if (bytes > 0) this.large.add({ answer, bytes: Math.ceil(bytes), owner });
     return bytes > 0;
   }
 
@@ -255,22 +282,25 @@ export class SessionTable<Result> {
     for (const oldest of this.large.takeBeyond(this.ports.maxKeptBytes())) this.drop(oldest);
   }
 
-  private drop({ owner, index }: LargeResult): void {
+  private drop({ owner, answer }: LargeResult): void {
     const { droppedResult } = this.ports;
     if (typeof owner === 'string') return this.keys.replaceResult(owner, droppedResult);
     const kept = this.sessions.get(owner)?.kept ?? [];
     for (const [position, one] of kept.entries()) {
-      if (one.answer.index === index) kept[position] = withResult(one, droppedResult);
+      if (one.answer === answer) kept[position] = withResult(one, droppedResult);
     }
   }
 
-  private perform({ index, term }: Place, data: Uint8Array, session?: number): Proposed<Result> {
+  private commandAt({ index, term }: Place, data: Uint8Array, session?: number): CommandDraft {
     const { clusterTimeMs } = this;
     // Without a spread, because V8 is slow at adding properties to a copy.
-    const command =
-      session === undefined
-        ? { index, term, data, clusterTimeMs }
-        : { index, term, data, clusterTimeMs, session };
+    return session === undefined
+      ? { index, term, data, clusterTimeMs }
+      : { index, term, data, clusterTimeMs, session };
+  }
+
+  private perform(command: Command): Proposed<Result> {
+    const { index, term } = command;
     return this.ports.detach({ index, term, result: this.ports.apply(command) });
   }
 }

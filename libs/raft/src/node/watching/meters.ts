@@ -59,10 +59,10 @@ export class Meters {
   // --- calls -----------------------------------------------------------------------------------------
 
   /** Counts a call that waited and got its result. Calls that are answered at once are not passed here. */
-  succeeded(call: Call<unknown>, now: number): void {
+  succeeded(call: Call<unknown>, now: number, commands = 1): void {
     const latency = now - (call.deadline - call.timeoutMs);
     if (call.kind === 'proposal') {
-      this.proposals.accepted++;
+      this.proposals.accepted += commands;
       this.proposals.latency.observe(latency);
     } else if (call.kind === 'read') {
       this.served(call.needs.consistency);
@@ -70,9 +70,13 @@ export class Meters {
     }
   }
 
-  failed(call: Call<unknown>, error: unknown): void {
+  failed(call: Call<unknown>, error: unknown, commands = 1): void {
     if (call.kind === 'single' || !(error instanceof RaftError)) return;
-    count(call.kind === 'proposal' ? this.proposals.failed : this.reads.failed, error.code);
+    count(
+      call.kind === 'proposal' ? this.proposals.failed : this.reads.failed,
+      error.code,
+      commands,
+    );
   }
 
   served(consistency: Consistency): void {
@@ -183,6 +187,6 @@ export class Meters {
   }
 }
 
-function count<Name extends string>(counts: Counts<Name>, name: Name): void {
-  counts[name] = (counts[name] ?? 0) + 1;
+function count<Name extends string>(counts: Counts<Name>, name: Name, by = 1): void {
+  counts[name] = (counts[name] ?? 0) + by;
 }

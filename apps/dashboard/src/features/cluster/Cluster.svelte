@@ -78,7 +78,7 @@
     position: relative;
     display: flex;
     flex-direction: column;
-    min-height: calc(12rem + var(--nodes) * 1.125rem);
+    min-height: calc(10rem + var(--nodes) * 2.125rem);
   }
 
   .guided .ring {
@@ -142,7 +142,7 @@
 
     .ring {
       flex: 1;
-      min-height: 16rem;
+      min-height: max(16rem, 1.25rem + var(--nodes) * 2.75rem);
     }
 
     p {

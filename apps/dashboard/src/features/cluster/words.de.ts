@@ -34,7 +34,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     'Ein Klick verwirft eine Nachricht oder lässt den Timer um einen Knoten ablaufen.',
   node: (id, role, term) => `${id}, ${role}${term === null ? '' : `, Term ${term}`}`,
   term: (term) => `Term ${term}`,
-  commit: (index) => `Commit-Index ${index}`,
+  commit: (index) => `Commit ${integer(index)}`,
   votedFor: (node) => `wählte ${node}`,
   timeLeft: (ms) => `noch ${integer(ms)} ms`,
   messages: 'Nachrichten',
@@ -78,6 +78,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     more: 'Zeichen und frühere Einträge',
     scroll: 'Erster angezeigter Index',
     snapshot: (index) => `Snapshot 1–${integer(index)}`,
+    behind: (entries) => `${integer(entries)} im Rückstand`,
     shortMarks: { configuration: '⚙ Konfig.', joint: '⚙ alt+neu', 'no-op': 'leer', session: '◷' },
     legend: {
       committed: 'committet',

@@ -57,7 +57,7 @@ export const clusterPage = {
   node: (id: string, role: string, term: number | null) =>
     `${id}, ${role}${term === null ? '' : `, term ${term}`}`,
   term: (term: number) => `term ${term}`,
-  commit: (index: string) => `commit index ${index}`,
+  commit: (index: number) => `commit ${integer(index)}`,
   votedFor: (node: string) => `voted for ${node}`,
   timeLeft: (ms: number) => `${integer(ms)} ms left`,
   messages: 'Messages',
@@ -93,6 +93,7 @@ export const clusterPage = {
     more: 'Signs and earlier entries',
     scroll: 'First index shown',
     snapshot: (index: number) => `snapshot 1–${integer(index)}`,
+    behind: (entries: number) => `${integer(entries)} behind`,
     shortMarks: { configuration: '⚙ config', joint: '⚙ joint', 'no-op': 'no-op', session: '◷' },
     legend: {
       committed: 'committed',

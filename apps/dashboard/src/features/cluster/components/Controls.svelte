@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
-  import { integer } from '../../../i18n/notation.js';
   import { useActions, useI18n, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
@@ -39,9 +38,6 @@
         <Glyph shape={shown.shape} />
         <h2><a href={href('nodes', node.id)} title={words.details}>{node.id}</a></h2>
         {i18n.t.cluster.states[shown.word]}
-        {#if node.status}<span class="eyebrow">
-            {words.commit(integer(node.status.commitIndex))}
-          </span>{/if}
       </header>
       <NodeActions node={node.id} />
     </div>
@@ -80,9 +76,5 @@
 
   a {
     color: inherit;
-  }
-
-  span {
-    margin-left: auto;
   }
 </style>

@@ -45,6 +45,7 @@
 
   const words = $derived(i18n.t.clusterPage.log);
   const compacted = $derived(indexes.filter((index) => index < log.first).length);
+  const isBehind = $derived(log.last < end && indexes.every((index) => index > log.last));
   const pointers = $derived(
     (embedding.pointers ?? [])
       .filter((one) => one.kind === 'entry')
@@ -62,8 +63,13 @@
     />
   </div>
 {/if}
+{#if isBehind}
+  <div style:grid-column="2 / -1">
+    <Square state="missing" value={words.behind(end - log.last)} quiet />
+  </div>
+{/if}
 <!-- Keyed by column: under load, all indexes change with each update. -->
-{#each indexes.slice(compacted) as index, column (column)}
+{#each isBehind ? [] : indexes.slice(compacted) as index, column (column)}
   {@const state = cellOf(log, leader, end, index)}
   {@const term = termAt(log, index)}
   {@const content = term === null ? null : contentOf(index, term, log.id)}

@@ -78,6 +78,9 @@
       {#if status}<span>
           <i style:background={termStyle(status.term)}></i>{words.term(status.term)}
         </span>{/if}
+      {#if status && !embedding.guided}
+        <span data-field="commit">{words.commit(status.commitIndex)}</span>
+      {/if}
     </div>
     <div>
       {#if liveness === 'live'}<Votes {node} />{/if}

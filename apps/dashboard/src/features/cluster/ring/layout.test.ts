@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { distance, ringLayout } from './layout.js';
+import { covered, distance, ringLayout } from './layout.js';
 
-/** What the ring gets of a large screen, a small laptop and a phone. */
+/** What a ring of seven gets of a large screen, a small laptop and a phone. */
 const sizes = [
   { width: 970, height: 460 },
-  { width: 650, height: 280 },
-  { width: 364, height: 316 },
+  { width: 650, height: 326 },
+  { width: 364, height: 396 },
 ];
 
 /** Each way to split one to seven nodes, and not to split them. */
@@ -42,3 +42,18 @@ test.each(sizes)(
     }
   },
 );
+
+test.each([3, 4, 5, 6, 7, 8, 9])('no caption of %i nodes covers another, or a node', (count) => {
+  const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+  // The least that the page gives the ring on a phone and on a small laptop.
+  const phone = { width: 364, height: 158 + count * 34 };
+  const laptop = { width: 650, height: Math.max(254, 18 + count * 44) };
+  for (const size of [phone, laptop]) {
+    for (let apart = 0; apart < count; apart++) {
+      const layout = ringLayout(ids, ids.slice(0, apart), size);
+      const areas = [...layout.nodes].map(([id, at]) => covered(layout, id, at));
+      // A corner of a caption may reach into the room around a node.
+      expect(Math.max(...areas), `${apart} apart in ${size.width}`).toBeLessThan(200);
+    }
+  }
+});

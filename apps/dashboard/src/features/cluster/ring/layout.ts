@@ -27,6 +27,8 @@ export interface Layout extends Size {
 const maxAspect = 1.9;
 /** How far each group moves away from the divider, in radii of the ring. */
 const groupOffset = 0.3;
+/** Role, term and commit index. */
+const captionSize: Size = { width: 80, height: 46 };
 
 /** Spreads the nodes over an ellipse. The `separated` ones are to the right of a line, the others to its left. */
 export function ringLayout(
@@ -48,9 +50,13 @@ export function ringLayout(
     return { id, x: x + offset, y, caption: captionSide({ x, y }, offset) };
   });
 
-  const radius = clamp(Math.min(width * 0.7, height) / (ids.length > 5 ? 14 : 11), 17, 36);
+  const radius = clamp(
+    Math.min(width * 0.7, height) / (ids.length > 5 ? 2 * ids.length + 2 : 11),
+    17,
+    36,
+  );
   const margin = (side: NodePosition['caption']) =>
-    radius + (points.some(({ caption }) => caption === side) ? 52 : 20);
+    radius + (points.some(({ caption }) => caption === side) ? captionSize.height + 18 : 20);
   const free = {
     width: Math.max(0, width - 2 * (radius + clamp(width * 0.26, 96, 210))),
     height: Math.max(0, height - margin('above') - margin('below')),
@@ -61,12 +67,54 @@ export function ringLayout(
   const toX = (x: number) => width / 2 + (x - xs.middle) * scaleX;
   const toY = (y: number) => margin('above') + free.height / 2 + (y - ys.middle) * scaleY;
   const nextToDivider = points.slice(left.length - 1, left.length + 1).map(({ x }) => x);
-  return {
+  const nodes = new Map(
+    points.map(({ id, x, y, caption }) => [id, { x: toX(x), y: toY(y), caption }]),
+  );
+  const layout = {
     ...size,
     radius,
-    nodes: new Map(points.map(({ id, x, y, caption }) => [id, { x: toX(x), y: toY(y), caption }])),
+    nodes,
     divider: isSplit ? toX(extent(nextToDivider).middle) : null,
   };
+  // On a crowded ring, a caption moves to the side where it covers least.
+  for (const [id, at] of [...nodes, ...nodes]) {
+    const cost = (caption: NodePosition['caption']) => covered(layout, id, { ...at, caption });
+    const sides = [at.caption, 'left', 'right', 'above', 'below'] as const;
+    nodes.set(id, { ...at, caption: sides.reduce((a, b) => (cost(b) < cost(a) ? b : a)) });
+  }
+  return layout;
+}
+
+/** The area of a caption that is outside the layout, or on other nodes and their captions. */
+export function covered(layout: Layout, id: string, at: NodePosition): number {
+  const { width, height, radius, nodes } = layout;
+  const caption = captionMiddle(at, radius);
+  const shared = (middle: Point, size: Size) => {
+    const length = (axis: 'x' | 'y', side: keyof Size) => {
+      const reach = (size[side] + captionSize[side]) / 2 - Math.abs(middle[axis] - caption[axis]);
+      return clamp(Math.round(reach), 0, Math.min(size[side], captionSize[side]));
+    };
+    return length('x', 'width') * length('y', 'height');
+  };
+  // With room for its timer, and for a line of votes in the caption.
+  const disc = { width: 2 * radius + 12, height: 2 * radius + 24 };
+  let area =
+    captionSize.width * captionSize.height - shared({ x: width / 2, y: height / 2 }, layout);
+  for (const [otherId, other] of nodes) {
+    if (otherId === id) continue;
+    area += shared(other, disc) + shared(captionMiddle(other, radius), captionSize);
+  }
+  return area;
+}
+
+function captionMiddle({ x, y, caption }: NodePosition, radius: number): Point {
+  const [dx, dy] = [radius + 12 + captionSize.width / 2, radius + 10 + captionSize.height / 2];
+  return {
+    above: { x, y: y - dy },
+    below: { x, y: y + dy },
+    left: { x: x - dx, y },
+    right: { x: x + dx, y },
+  }[caption];
 }
 
 function captionSide({ x, y }: Point, offset: number): NodePosition['caption'] {
@@ -104,18 +152,9 @@ export function laneOf({ nodes, radius }: Layout, from: string, to: string): [Po
 
 /** Points on the nodes and their captions, which a label should not cover. */
 export function occupiedPoints({ nodes, radius }: Layout): Point[] {
-  const away = radius + 35;
-  return [...nodes.values()].flatMap(({ x, y, caption }) => {
-    const middle = {
-      above: { x, y: y - away },
-      below: { x, y: y + away },
-      left: { x: x - away, y },
-      right: { x: x + away, y },
-    }[caption];
-    return [{ x, y }, middle].flatMap((point) =>
-      [-radius, 0, radius].map((dy) => ({ ...point, y: point.y + dy })),
-    );
-  });
+  return [...nodes.values()]
+    .flatMap((at) => [at, captionMiddle(at, radius)])
+    .flatMap(({ x, y }) => [-radius, 0, radius].map((dy) => ({ x, y: y + dy })));
 }
 
 export const along = (from: Point, to: Point, share: number): Point => ({

@@ -48,10 +48,12 @@
         ]}{/if}
       {#if availability.critical.includes(id)}<small class="warn">{t.table.critical}</small>{/if}
     </td>
-    <td class={['number detail', { warn: differs.term }]}>
+    <td class={['number', { warn: differs.term }]} data-label={t.rows.term}>
       {differs.term ? '≠ ' : ''}{status?.term ?? t.none}
     </td>
-    <td class="number detail">{status ? integer(status.commitIndex) : t.none}</td>
+    <td class="number" data-label={t.rows.commitIndex}>
+      {status ? integer(status.commitIndex) : t.none}
+    </td>
     <td>
       {#if leader && progress}
         <CatchUpBar
@@ -140,7 +142,7 @@
     width: 33%;
   }
 
-  /* Each row takes two lines, so that its actions stay in sight. The details below the table have the numbers. */
+  /* Each row wraps, so that its actions stay in sight. */
   @container page (max-width: 52rem) {
     thead,
     .detail {
@@ -160,12 +162,26 @@
     }
 
     th,
-    td {
+    td,
+    .number {
       padding: 0;
     }
 
-    td:nth-child(3) {
+    .number::before {
+      content: attr(data-label) ' ';
+      color: var(--ink-faint);
+    }
+
+    td:nth-child(2) {
       flex: 1;
+    }
+
+    td:nth-child(n + 3):not(.number) {
+      order: 1;
+    }
+
+    td:nth-child(3) {
+      flex: 1 0 30%;
       color: var(--ink-soft);
     }
 

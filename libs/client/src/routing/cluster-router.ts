@@ -7,7 +7,9 @@ import type { Attempt, Router } from './router.js';
 
 /** How old the knowledge of the nodes may be while calls succeed. */
 const surveyMs = 2000;
-/** The same while calls fail or are late. */
+/** A call that finds the knowledge too old gets this lead, so that the probes do not slow it down. */
+const surveyDelayMs = 10;
+/** How old it may be while calls fail or are late. */
 const urgentSurveyMs = 40;
 /** How often an unanswered attempt is checked. */
 const checkMs = 50;
@@ -37,6 +39,7 @@ export class ClusterRouter implements Router {
   readonly #deliveries = new Set<Delivery>();
   readonly #outage: Outage;
   #probeWatch: ReturnType<typeof setTimeout> | null = null;
+  #isSurveyPlanned = false;
 
   constructor(private readonly nodes: Nodes) {
     this.#outage = new Outage(nodes);
@@ -54,9 +57,12 @@ export class ClusterRouter implements Router {
     const { nodes } = this;
     const delivery = { calls, target, avoided: new Set<KnownNode>(), limitMs: lostMs };
     this.#deliveries.add(delivery);
-    const survey = this.#survey(surveyMs);
-    // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
-    if (target !== 'first' && nodes.given.length > 1 && !this.#hasReport) await survey;
+    if (this.#hasReport && !this.#outage.isLong) this.#surveySoon();
+    else {
+      const survey = this.#survey(surveyMs);
+      // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
+      if (target !== 'first' && nodes.given.length > 1 && !this.#hasReport) await survey;
+    }
     // Otherwise all new clients would choose the node that answers first.
     if (target === 'spread' && nodes.given.length > 1) await nodes.firstReports(firstReportsMs);
     for (let failures = 0; calls.some(isOpen); failures++) {
@@ -161,6 +167,15 @@ export class ClusterRouter implements Router {
     const failures = this.nodes.given.flatMap(({ failure }) => failure ?? []);
     const main = failures.find(({ code }) => code !== 'unreachable') ?? last;
     return new QuorateError(main.code, failures.map(({ message }) => message).join(' '), main);
+  }
+
+  #surveySoon(): void {
+    if (this.#isSurveyPlanned || this.nodes.hasSurvey(surveyMs)) return;
+    this.#isSurveyPlanned = true;
+    setTimeout(() => {
+      this.#isSurveyPlanned = false;
+      void this.#survey(surveyMs);
+    }, surveyDelayMs);
   }
 
   async #survey(maxAgeMs: number): Promise<void> {

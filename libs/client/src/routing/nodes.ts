@@ -118,12 +118,16 @@ export class Nodes {
     if (node.isOfOtherCluster) throw this.#wrongCluster(node);
   }
 
+  hasSurvey(maxAgeMs: number): boolean {
+    return performance.now() - this.#surveyedAt < maxAgeMs;
+  }
+
   /**
    * Asks all nodes for their status, unless the last survey is younger than `maxAgeMs`. Resolves when a node reports a
    * leader, or when none does. The first survey knows only the given URLs, so a short-lived client uses no others.
    */
   survey(maxAgeMs: number, except?: KnownNode): Promise<void> {
-    if (performance.now() - this.#surveyedAt < maxAgeMs) return this.#survey;
+    if (this.hasSurvey(maxAgeMs)) return this.#survey;
     this.#surveyedAt = performance.now();
     this.#followMembers();
     this.#survey = new Promise((resolve) => {

@@ -13,6 +13,10 @@ export const maxBatchBytes = 8 * 1024 * 1024;
 /** The cluster stores this many results for a session, so a batch can have this many writes in each session. */
 export const maxSessionWrites = 128;
 
+/** The times to live that `POST /sessions` takes. The shortest is the default. */
+export const minSessionTtlMs = 30_000;
+export const maxSessionTtlMs = 60 * 60 * 1000;
+
 /** The entity tags of a condition: the index of the entry that wrote the key, several of them, or `*` for any. */
 const Tags = z.union([Counter, z.array(Counter).min(1).max(100), z.literal('*')]);
 

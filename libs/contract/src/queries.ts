@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { maxSessionTtlMs, minSessionTtlMs } from './batch.js';
 import { maxTtlMs, minLeaseTtlMs } from './leases.js';
 import { maxCounter } from './numbers.js';
 import { oneOf, parameters, text, trueOrFalse, wholeNumber } from './parameters.js';
@@ -61,6 +62,17 @@ export type NoQuery = z.infer<typeof NoQuery>;
 /** Of a route that needs the leader. */
 export const WriteQuery = parameters(forwarded);
 export type WriteQuery = z.infer<typeof WriteQuery>;
+
+/** `POST /sessions` */
+export const SessionQuery = parameters({
+  ttlMs: wholeNumber(minSessionTtlMs, maxSessionTtlMs)
+    .default(minSessionTtlMs)
+    .describe(
+      'How long the session lasts without a write. A cluster with many sessions grants only the default.',
+    ),
+  ...forwarded,
+});
+export type SessionQuery = z.infer<typeof SessionQuery>;
 
 /** `GET /kv/{key}` */
 export const ReadQuery = parameters(reading);

@@ -20,7 +20,13 @@ export {
 export { LeaseService } from './coordination/lease-service.js';
 export { LockService } from './coordination/lock-service.js';
 export type { RequestHeaders } from './requests/entity-tags.js';
-export { encodeKeyList, keyList, txnAnswer, valueAnswer } from './requests/kv-answers.js';
+export {
+  encodeKeyList,
+  foundValue,
+  keyList,
+  txnAnswer,
+  valueAnswer,
+} from './requests/kv-answers.js';
 export { writeOptions } from './requests/kv-options.js';
 export { KvService, type ReadOptions, type WriteOptions } from './requests/kv-service.js';
 export { urlOf } from './requests/member-url.js';

@@ -8,6 +8,7 @@ import {
   ReadQuery,
   SessionOpened,
   SessionPath,
+  SessionQuery,
   WriteQuery,
 } from '@quorate/contract';
 import { BatchService } from '@quorate/kv';
@@ -55,7 +56,7 @@ export class BatchController {
     answer: SessionOpened,
     errors: clusterErrors,
   })
-  openSession(@Query({ schema: WriteQuery }) query: WriteQuery): Promise<SessionOpened> {
+  openSession(@Query({ schema: SessionQuery }) query: SessionQuery): Promise<SessionOpened> {
     return this.batches.openSession(query);
   }
 

@@ -32,7 +32,7 @@ export class Batch {
   ) {}
 
   async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
-    // A request without a body is much cheaper for `fetch`.
+    // A request without a body is cheaper for both sides.
     const isLoneRead = node.isRemote && calls.length === 1 && calls[0]?.operation.type === 'get';
     if (isLoneRead || !node.hasBatch || this.#tooLargeFor.has(node)) {
       return sendSingly(node, signal, calls);
@@ -95,7 +95,7 @@ export class Batch {
   }
 
   /** Returns the calls that have to be sent again at once. */
-  async #send(node: Endpoint, signal: AbortSignal, calls: readonly KeyCall[]): Promise<KeyCall[]> {
+  async #send(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<KeyCall[]> {
     if (calls.length === 0) return [];
     const json = { operations: calls.map(({ operation }) => operation) };
     const request = { method: 'POST', path: '/batch', query: this.query, json } as const;
@@ -105,13 +105,18 @@ export class Batch {
     // The next answer has the room of the calls that have ended. If none has, the router pauses first. It also sends
     // all together if one has another failure, because a batch without that write would end its number.
     const open = calls.filter(({ isOpen }) => isOpen);
-    return open.length < calls.length && open.every(hadNoRoom) ? open : renumbered;
+    const waiting = open.filter(hadNoRoom);
+    // A call that only waits for the room that others took has not failed. At its time limit, it reports a timeout.
+    if (waiting.length < calls.length) for (const call of waiting) call.notHandled();
+    return open.length < calls.length && waiting.length === open.length ? open : renumbered;
   }
 
-  #settle(node: Endpoint, call: KeyCall, result: unknown): 'again' | 'done' {
+  #settle(node: KnownNode, call: KeyCall, result: unknown): 'again' | 'done' {
     const { operation } = call;
     const schema = has(result, 'error') ? BatchFailure : resultSchemas[operation.type];
-    const { data } = schema.safeParse(result);
+    // The node in this process makes these results anew for each call, so they need no check and no copy.
+    const isOwn = !node.isRemote && schema !== BatchFailure && schema !== TxnAnswer;
+    const data = isOwn ? (result as FoundValue | Written | Removed) : schema.safeParse(result).data;
     if (data === undefined) call.attemptFailed(node.notANode(200));
     else if (!('error' in data)) call.resolve(data);
     else if (data.error.code === 'key-not-found') call.resolve(null);

@@ -1,4 +1,5 @@
 import { getEventListeners } from 'node:events';
+import { maxSessionTtlMs } from '@quorate/contract';
 import { describe, expect, it, vi } from 'vitest';
 import { after, errorBody, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 
@@ -74,6 +75,15 @@ describe('calls at the same time', () => {
     expect(await after(0, calls)).toBe('open');
     expect(sizes(cluster)).toEqual([3, 2]);
     expect(await after(1000, calls)).toEqual([done, done, done]);
+  });
+
+  it('report a timeout if their time ends while they wait for room in an answer', async () => {
+    const cluster = new FakeCluster();
+    const noRoom = { status: 413, error: errorBody('answer-too-large', { retryable: true }) };
+    cluster.answer('POST /batch', Response.json({ results: [written, noRoom] }), 'silence');
+    const db = cluster.connect();
+    const calls = Promise.all([db.set('a', '1'), db.get('b', { timeoutMs: 100 })]);
+    expect(await after(100, calls)).toMatchObject({ code: 'timeout', outcome: 'not-applied' });
   });
 
   it('are sent again together if one had no room and an earlier one is in doubt', async () => {
@@ -216,7 +226,46 @@ describe('sessions', () => {
     expect(cluster.to('DELETE /sessions/2')).toHaveLength(0);
     await vi.advanceTimersByTimeAsync(3000);
     expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
+    await vi.advanceTimersByTimeAsync(maxSessionTtlMs);
+    expect(cluster.to('DELETE /sessions/3')).toHaveLength(1);
+    expect(cluster.to('POST /sessions')).toHaveLength(3);
     expect(vi.getTimerCount()).toBe(0);
+  });
+
+  it('are opened ahead, so that a write after a pause is the first request', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    for (const id of [2, 3]) {
+      await after(50 * 60_000, db.set('a', '1'));
+      cluster.received.length = 0;
+      cluster.answer('POST /batch', lost);
+      expect(await after(100, db.set('a', '1'))).toEqual(written);
+      expect(cluster.received[0]?.route).toBe('POST /batch');
+      expect(numbers(cluster)).toEqual(Array(2).fill({ id, sequence: 1 }));
+    }
+  });
+
+  it.each([
+    ['refuses', () => refusal(400, 'bad-request')],
+    ['shortens', () => Response.json({ id: 99, ttlMs: 30_000 })],
+  ])('are opened by the write after a pause if the node %s a long one', async (_, answer) => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ query }) => (query.includes('ttlMs') ? answer() : undefined);
+    const db = cluster.connect();
+    await after(20_000, db.set('a', '1'));
+    expect(await after(0, db.set('a', '1'))).toEqual(written);
+    expect(numbers(cluster)).toMatchObject([{ id: 1 }, { id: 2 }]);
+  });
+
+  it('are closed with the client while one is being opened ahead', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(0, db.set('a', '1'));
+    const answer = Response.json({ id: 99, ttlMs: maxSessionTtlMs });
+    cluster.answer('POST /sessions', new Promise((resolve) => setTimeout(resolve, 5500, answer)));
+    await vi.advanceTimersByTimeAsync(5100);
+    expect(await after(1000, db.close())).toBeUndefined();
+    expect(cluster.received.at(-1)?.route).toBe('DELETE /sessions/99');
   });
 
   it('are not shared by batches in flight, because the later one would end the numbers of the earlier', async () => {

@@ -1,61 +1,107 @@
-import { SessionOpened } from '@quorate/contract';
+import { maxSessionTtlMs, SessionOpened } from '@quorate/contract';
 import type { Endpoint, Schema } from '../http/endpoint.js';
+import type { Query } from '../http/urls.js';
 import type { Nodes } from '../routing/nodes.js';
 
-/** A session that is not used for this time is closed. So none needs keep-alives, and an idle client holds none. */
+/** A session that is not used for this time is closed. So none needs keep-alives, and the cluster drops its results. */
 const idleMs = 5000;
-/** Timers do not run while a process is blocked or suspended. After this time, a session may expire in the next call. */
-const staleMs = 2 * idleMs;
-/** A session that cannot be closed in this time expires instead. */
-const closeTimeoutMs = 1000;
+/** A session is used only while it has this much time left, so that it does not expire during the attempts of a call. */
+const leastLeftMs = 20_000;
+/** For the requests that no call waits for. A session that is not closed in this time expires instead. */
+const backgroundTimeoutMs = 1000;
 const noAnswer: Schema<null> = { safeParse: () => ({ success: true, data: null }) };
 
 /** The cluster applies each sequence number of a session once. One batch at a time may use it. */
 export interface Session {
   readonly id: number;
+  readonly ttlMs: number;
   nextSequence: number;
-  /** When a batch last took it. By the wall clock, which also counts while the machine is suspended. */
+  /** When it was opened, or a batch last took it. By the wall clock, which also counts while the machine is suspended. */
   takenAt: number;
 }
 
-/** The open sessions that no batch is using. */
+/**
+ * The open sessions that no batch is using. When the last one has been idle, a spare with a long time to live replaces
+ * it, so that the next write need not wait for a session. A process that ends soon after its writes never has one.
+ */
 export class SessionPool {
   readonly #idle: { readonly session: Session; readonly timer: ReturnType<typeof setTimeout> }[] =
     [];
+  /** Resolves when the latest spare is in the pool, or has failed. */
+  #opening: Promise<void> = Promise.resolve();
+  #isClosed = false;
 
   constructor(private readonly nodes: Nodes) {}
 
   /**
    * Takes the session that was used last, so that those that are no longer needed stay idle. A stale one is left to its
-   * timer: if it had expired and the first attempt got no answer, the write could not be sent again.
+   * timer, which does not run while a process is blocked or suspended.
+   * If it had expired and the first attempt got no answer, the write could not be sent again.
    */
   async take(node: Endpoint, signal: AbortSignal): Promise<Session> {
     const takenAt = Date.now();
     const idle = this.#idle.at(-1);
-    if (idle !== undefined && Math.abs(takenAt - idle.session.takenAt) < staleMs) {
+    if (idle !== undefined && Math.abs(takenAt - idle.session.takenAt) < usableMs(idle.session)) {
       this.#idle.pop();
       clearTimeout(idle.timer);
       idle.session.takenAt = takenAt;
       return idle.session;
     }
-    const { id } = await node.json({ method: 'POST', path: '/sessions' }, SessionOpened, signal);
-    return { id, nextSequence: 1, takenAt };
+    return open(node, {}, signal);
   }
 
   release(session: Session): void {
-    const timer = setTimeout(() => void this.close(1), idleMs);
+    this.#keep(session, idleMs, () => {
+      void this.#end(session);
+      if (this.#idle.length === 0 && !this.#isClosed) this.#opening = this.#openSpare();
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#opening;
+    await Promise.all([...this.#idle].map(({ session }) => this.#end(session)));
+  }
+
+  async #openSpare(): Promise<void> {
+    const node = this.nodes.best('leader');
+    if (node.mayServeOtherCluster) return;
+    try {
+      const signal = AbortSignal.timeout(backgroundTimeoutMs);
+      const spare = await open(node, { ttlMs: maxSessionTtlMs }, signal);
+      this.#keep(spare, usableMs(spare), () => void this.#end(spare));
+    } catch {
+      // An older node refuses the parameter. The next write then opens its session itself.
+    }
+  }
+
+  #keep(session: Session, ms: number, afterwards: () => void): void {
+    const timer = setTimeout(afterwards, ms);
     // The timer must not keep Node.js alive. In a browser it is a number.
     if (typeof timer === 'object') timer.unref();
     this.#idle.push({ session, timer });
   }
 
-  /** Closes the sessions that have been idle longest, by default all. */
-  async close(count = Infinity): Promise<void> {
-    const closing = this.#idle.splice(0, count).map(({ session, timer }) => {
-      clearTimeout(timer);
-      const request = { method: 'DELETE', path: `/sessions/${session.id}` } as const;
-      return this.nodes.best('leader').json(request, noAnswer, AbortSignal.timeout(closeTimeoutMs));
-    });
-    await Promise.allSettled(closing);
+  /** Takes an idle session out of the pool at once, and closes it. Never rejects. */
+  async #end(session: Session): Promise<void> {
+    const position = this.#idle.findIndex((one) => one.session === session);
+    clearTimeout(this.#idle.splice(position, 1)[0]?.timer);
+    const request = { method: 'DELETE', path: `/sessions/${session.id}` } as const;
+    const signal = AbortSignal.timeout(backgroundTimeoutMs);
+    await this.nodes
+      .best('leader')
+      .json(request, noAnswer, signal)
+      .catch(() => undefined);
   }
+}
+
+async function open(node: Endpoint, query: Query, signal: AbortSignal): Promise<Session> {
+  const takenAt = Date.now();
+  const request = { method: 'POST', path: '/sessions', query } as const;
+  const { id, ttlMs } = await node.json(request, SessionOpened, signal);
+  return { id, ttlMs, nextSequence: 1, takenAt };
+}
+
+function usableMs({ ttlMs }: Session): number {
+  return ttlMs - leastLeftMs;
 }

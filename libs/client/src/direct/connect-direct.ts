@@ -5,6 +5,7 @@ import { Tokens } from '../http/tokens.js';
 import { ClusterRouter } from '../routing/cluster-router.js';
 import { Nodes } from '../routing/nodes.js';
 import { DirectNode, type OwnNode } from './direct-node.js';
+import { DirectReads } from './direct-reads.js';
 
 /** Like `connect` with one URL, so batches, sessions and retries are the same. */
 export function connectDirect(own: OwnNode, timeoutMs?: number): Client {
@@ -15,6 +16,6 @@ export function connectDirect(own: OwnNode, timeoutMs?: number): Client {
     (_url, cluster) => new DirectNode(own, settings, cluster),
   );
   const router = new ClusterRouter(nodes);
-  const keys = new Batcher(router, new SessionPool(nodes), own.soon);
+  const keys = new DirectReads(own, new Batcher(router, new SessionPool(nodes), own.soon));
   return new Client(nodes, router, keys, timeoutMs);
 }

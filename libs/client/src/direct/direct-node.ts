@@ -1,4 +1,4 @@
-import type { BatchFailure } from '@quorate/contract';
+import type { BatchFailure, Consistency, FoundValue } from '@quorate/contract';
 import { asQuorateError, QuorateError } from '../error.js';
 import type { Connection, HttpRequest, Schema } from '../http/endpoint.js';
 import { KnownNode } from '../routing/known-node.js';
@@ -13,9 +13,11 @@ export interface OwnNode {
   readonly stopped: AbortSignal;
   /** Resolves with what the JSON of the answer would contain. */
   answer(request: HttpRequest, signal: AbortSignal): Promise<unknown>;
+  /** A get without a batch; null if there is no such key. */
+  get(key: string, consistency: Consistency): Promise<FoundValue | null>;
   /** For the routes whose answer is a stream. */
   stream(request: HttpRequest, signal: AbortSignal): Promise<Response>;
-  /** The answer of REST for an error of these two; null if the error is unexpected. */
+  /** The answer of REST for an error of `answer` or `stream`; null if the error is unexpected. */
   failureOf(error: unknown): BatchFailure | null;
   /** Runs the task in a later turn of the event loop, also while the timers are fake. */
   readonly soon: (task: () => void) => void;

@@ -52,7 +52,10 @@ export class Scope {
 
   /** A fence has the full name of its lock already, so that it works with every client. */
   withFullKeys(operation: KeyOperation): KeyOperation {
-    if (operation.type !== 'txn') return { ...operation, key: this.full(operation.key) };
+    if (operation.type !== 'txn') {
+      const key = this.full(operation.key);
+      return this.isRoot ? operation : { ...operation, key };
+    }
     if (this.isRoot) return operation;
     const full = <Part extends { key: string }>(part: Part) => ({
       ...part,

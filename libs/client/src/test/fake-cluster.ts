@@ -110,7 +110,10 @@ export class FakeCluster {
     const { node, route, query, operations } = request;
     const written = { index: 1, term: this.term, existed: true };
     if (route === 'GET /status') return this.status(node);
-    if (route === 'POST /sessions') return Response.json({ id: ++this.#sessions, ttlMs: 30_000 });
+    if (route === 'POST /sessions') {
+      const ttlMs = Number(new URLSearchParams(query).get('ttlMs') ?? 30_000);
+      return Response.json({ id: ++this.#sessions, ttlMs });
+    }
     if (/ \/(leases|locks)/.test(route)) {
       const outcome = this.locks.answer(request);
       return Array.isArray(outcome)

@@ -1,7 +1,9 @@
 import type { HttpRequest } from '@quorate/client';
 import { needsServer } from '@quorate/client/internals';
 import {
-  BatchRequest,
+  type BatchRequest,
+  type Consistency,
+  type FoundValue,
   GrantLeaseQuery,
   KeysQuery,
   LeasePath,
@@ -14,11 +16,19 @@ import {
   RemoveKeysQuery,
   RenewalRequest,
   SessionPath,
+  SessionQuery,
   TransferQuery,
   WriteQuery,
 } from '@quorate/contract';
-import { checked } from '@quorate/http';
-import { batchAnswer, keyList, leaderOf, type RequestMemory, writeOptions } from '@quorate/kv';
+import { checked, HttpError } from '@quorate/http';
+import {
+  batchAnswer,
+  foundValue,
+  keyList,
+  leaderOf,
+  type RequestMemory,
+  writeOptions,
+} from '@quorate/kv';
 import type { RaftError } from '@quorate/raft';
 import type { Services } from '../services/services.js';
 import { bytesIn, queryIn, withoutUndefined } from './requests.js';
@@ -26,7 +36,7 @@ import { bytesIn, queryIn, withoutUndefined } from './requests.js';
 const idInPath = /\d+$/;
 
 /**
- * The routes that the methods of the client use, except those with a stream. Calls for one key always come in a batch.
+ * The routes that the methods of the client use, except those with a stream. Calls for one key come in a batch, or to `get`.
  * @throws the errors of the library, and HttpError
  */
 export async function answer(
@@ -39,13 +49,14 @@ export async function answer(
   const id = idInPath.exec(path)?.[0];
   switch (`${method} ${path.replace(idInPath, '*')}`) {
     case 'POST /batch': {
-      const { operations } = checked(json, BatchRequest);
+      // The client has checked each operation, and has made its own copy.
+      const { operations } = json as BatchRequest;
       // The application owns the node, so it may write.
       const options = { ...queryIn(request, ReadQuery), memory };
       return batchAnswer(await batch.run(operations, options, () => undefined));
     }
     case 'POST /sessions':
-      return batch.openSession(queryIn(request, WriteQuery));
+      return batch.openSession(queryIn(request, SessionQuery));
     case 'DELETE /sessions/*':
       return batch.closeSession(checked({ id }, SessionPath).id, queryIn(request, WriteQuery));
     case 'GET /kv': {
@@ -90,6 +101,17 @@ export async function answer(
     default:
       throw needsServer(`${method} ${path}`);
   }
+}
+
+/** It reserves no memory, because the value goes to the application as soon as it is read. */
+export async function get(
+  { kv }: Services,
+  key: string,
+  consistency: Consistency,
+): Promise<FoundValue | null> {
+  const [stored] = await kv.getMany([key], { consistency, forward: true });
+  if (stored instanceof HttpError) throw stored;
+  return stored === undefined ? null : foundValue(stored);
 }
 
 /** Nodes forward reads and writes to each other, but a transfer only over HTTP. */

@@ -40,12 +40,42 @@ describe('the client in the process', () => {
     await db.close();
   });
 
-  it('lets a key expire during a loop of calls that wait for nothing', async () => {
-    const { db } = await open();
-    await db.set('a', '1', { ttlMs: 20 });
-    let calls = 0;
-    while (calls < 100_000 && (await db.count('a', { consistency: 'local' })) > 0) calls++;
-    expect(calls).toBeLessThan(100_000);
+  it.each(['count', 'get'] as const)(
+    'lets a key expire during a loop of local calls of %s',
+    async (call) => {
+      const { db } = await open();
+      await db.set('a', '1', { ttlMs: 20 });
+      let calls = 0;
+      while (calls < 1_000_000 && (await db[call]('a', { consistency: 'local' }))) calls++;
+      expect(calls).toBeLessThan(1_000_000);
+    },
+  );
+
+  it('answers a get without a batch, with the same results and errors', async () => {
+    const { db, batch, node } = await open();
+    const local = { consistency: 'local' } as const;
+    const { index } = await db.set('a', Uint8Array.of(255));
+    const entry = await db.getEntry('a', { minIndex: index });
+    const run = vi.spyOn(batch, 'run');
+    expect([await db.getEntry('a', local), await db.get('b', local)]).toEqual([entry, null]);
+    expect(await db.getEntry('a')).toEqual(entry);
+    expect(run).not.toHaveBeenCalled();
+    await expect(db.get('', local)).rejects.toMatchObject({ code: 'bad-request' });
+    const later = db.get('a', { ...local, minIndex: index + 1 });
+    await db.set('a', '2');
+    expect(await later).toBe('2');
+    await node.close();
+    await expect(db.get('a', local)).rejects.toMatchObject({ code: 'closed' });
+  });
+
+  it('gets a long session only while the cluster has room for many more', async () => {
+    const { batch } = await open();
+    const openLong = () => batch.openSession({ forward: true, ttlMs: 600_000 });
+    expect(await openLong()).toMatchObject({ ttlMs: 600_000 });
+    for (let round = 0; round < 5; round++) {
+      await Promise.all(Array.from({ length: 1000 }, openLong));
+    }
+    expect(await openLong()).toMatchObject({ ttlMs: 30_000 });
   });
 
   it('returns all memory of its calls and watches to the budget', async () => {

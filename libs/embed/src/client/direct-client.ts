@@ -6,7 +6,7 @@ import { raftHttpError, RequestMemory, storageHttpError } from '@quorate/kv';
 import { RaftError, StorageError } from '@quorate/raft';
 import { soon } from '../services/real-timers.js';
 import type { Services } from '../services/services.js';
-import { answer } from './answers.js';
+import { answer, get } from './answers.js';
 import { stream } from './streams.js';
 
 /** A client that calls the services of the node in this process. Close it first, so that it can release its locks. */
@@ -25,6 +25,7 @@ export function ownNode(services: Services): OwnNode {
       const memory = new RequestMemory(services.budget);
       return answer(services, request, signal, memory).finally(() => memory.release());
     },
+    get: (key, consistency) => get(services, key, consistency),
     stream: (request, signal) => stream(services, request, signal),
     failureOf,
     soon,

@@ -4,6 +4,7 @@ import {
   type BatchTouch,
   type BatchTxn,
   maxBatchBytes,
+  minSessionTtlMs,
   type SessionOpened,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
@@ -26,8 +27,8 @@ import type { StoredValue } from '../store/stored-keys.js';
 import { roomForReads, withoutRoom } from './answer-room.js';
 import { noRoom, type Outcome } from './batch-answer.js';
 
-/** Short, because a client that ends without closing its session occupies one of the cluster's 10,000 that long. */
-const SESSION_TTL_MS = 30_000;
+/** A client that ends without closing its session occupies it until it expires. Long ones leave half of the 10,000 free. */
+const MAX_LONG_SESSIONS = 5000;
 
 /** What an operation keeps alive beside its key and value. A write waits for the cluster by itself. */
 const GET_BYTES = 512;
@@ -40,7 +41,9 @@ type Write = KeyWrite | BatchTxn;
 /** Many operations in one request. Each has the result that it would have had alone, but writes can share an index. */
 export class BatchService {
   constructor(
-    private readonly raft: { readonly node: Pick<RaftNode<unknown>, 'openSession' | 'session'> },
+    private readonly raft: {
+      readonly node: Pick<RaftNode<unknown>, 'openSession' | 'session' | 'status'>;
+    },
     private readonly kv: KvService,
   ) {}
 
@@ -69,11 +72,16 @@ export class BatchService {
       .filter((outcome) => outcome !== undefined);
   }
 
-  async openSession({ forward }: RequestOptions): Promise<SessionOpened> {
-    const session = await this.raft.node.openSession({ forward, ttlMs: SESSION_TTL_MS });
+  async openSession({
+    forward,
+    ttlMs: wanted = minSessionTtlMs,
+  }: RequestOptions & { readonly ttlMs?: number }): Promise<SessionOpened> {
+    const { node } = this.raft;
+    const ttlMs = node.status.sessions.count < MAX_LONG_SESSIONS ? wanted : minSessionTtlMs;
+    const session = await node.openSession({ forward, ttlMs });
     // Only the writes of its client may keep the session alive.
     session.stop();
-    return { id: session.id, ttlMs: SESSION_TTL_MS };
+    return { id: session.id, ttlMs };
   }
 
   /** Succeeds even if there is no such session. */

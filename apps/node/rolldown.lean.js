@@ -31,23 +31,9 @@ const rxjsModules = {
   },
 };
 
-/** Nest's loggers create a date format when they are imported, which loads the locale data. A node has its own logger. */
-const lateDateFormats = {
-  name: 'late-date-formats',
-  transform: {
-    filter: { id: /@nestjs.common.services.(console-)?logger\.service\.js$/ },
-    handler(code, id) {
-      const format = /new Intl\.DateTimeFormat\([^)]*\)/;
-      if (!format.test(code)) throw new Error(`${id} has changed. Check if this plugin is needed.`);
-      // The lines stay where they are, so the source map needs no change.
-      return { code: code.replace(format, '{ format: (time) => $&.format(time) }'), map: null };
-    },
-  },
-};
-
 /** Options that keep the memory of an idle node small. The part `quiet` of the benchmark measures it. */
 export const lean = {
-  plugins: [rawImports, rxjsModules, lateDateFormats],
+  plugins: [rawImports, rxjsModules],
   // The routes import only decorators from this package. The rest is loaded for the OpenAPI document.
   treeshake: { moduleSideEffects: [{ test: /@nestjs.swagger/, sideEffects: false }] },
 };

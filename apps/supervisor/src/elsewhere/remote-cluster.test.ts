@@ -47,6 +47,29 @@ it('finds all members through one node, and continues to follow them when that n
   await eventually(() => expect(cluster.urlOf('n3').host).toBe('n3.example:8000'));
 });
 
+it('reaches each node at its own address if the first address is that of a load balancer', async () => {
+  const members: object[] = [];
+  const nodes = [];
+  for (const id of ['n1', 'n2']) {
+    const { url } = await answering(() => ({ id, members }));
+    members.push({ id, url, address: 'a:1', role: 'voter' });
+    nodes.push({ id, url });
+  }
+  const balancer = await answering(() => ({ id: 'n1', members }));
+  const cluster = clusterAt(balancer.url);
+  await cluster.start();
+  expect(cluster.report().elsewhere).toEqual(nodes);
+});
+
+it('keeps the address of a tunnel if a node of another cluster answers at the published one', async () => {
+  const other = await answering(() => ({ id: 'n1', clusterId: 'other', members: [] }));
+  const members = [{ id: 'n1', url: other.url, address: 'a:1', role: 'voter' }];
+  const tunnel = await answering(() => ({ id: 'n1', clusterId: 'wanted', members }));
+  const cluster = clusterAt(tunnel.url);
+  await cluster.start();
+  expect(cluster.report().elsewhere).toEqual([{ id: 'n1', url: tunnel.url }]);
+});
+
 it('reports why it cannot show a cluster', async () => {
   const refusing = await answering(
     () => ({

@@ -1,10 +1,12 @@
 import { connectNode, QuorateError } from '@quorate/client';
-import { type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
+import { type Member, type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
 import type { ClientToken } from '@quorate/http';
 import { SupervisorError } from '../errors.js';
 import type { FleetListener } from '../fleet/fleet.js';
 
-const Status = NodeStatus.pick({ id: true, members: true });
+const Status = NodeStatus.pick({ id: true, members: true, clusterId: true }).partial({
+  clusterId: true,
+});
 
 /** Milliseconds between two questions for the members. */
 const refreshMs = 2000;
@@ -17,6 +19,8 @@ const loopback = /^(localhost|127(\.\d{1,3}){3}|\[::1\])$/;
  */
 export class RemoteCluster {
   #nodes: readonly NodeAddress[] = [];
+  /** The node that is reached only at the first address; null if that may be a load balancer's. */
+  #atFirst: string | null = null;
   #timer: NodeJS.Timeout | undefined;
   readonly #listeners = new Set<FleetListener>();
 
@@ -28,7 +32,13 @@ export class RemoteCluster {
 
   /** @throws SupervisorError if the node at the first address does not answer as a node of Quorate */
   async start(): Promise<void> {
-    this.#nodes = await this.#ask(baseOf(this.first));
+    const first = baseOf(this.first);
+    const { id, clusterId, members } = await statusAt(first, this.token);
+    const published = members.find((member) => member.id === id)?.url ?? null;
+    const direct = published === null ? first : this.#reachable(published);
+    const there = direct === first ? null : await statusAt(direct, this.token).catch(() => null);
+    this.#atFirst = there?.id === id && there.clusterId === clusterId ? null : id;
+    this.#nodes = this.#addresses(members);
     this.#schedule();
   }
 
@@ -66,8 +76,11 @@ export class RemoteCluster {
 
   async #refresh(): Promise<void> {
     for (const url of new Set([baseOf(this.first), ...this.#nodes.map((node) => node.url)])) {
-      const nodes = await this.#ask(url).catch(() => null);
-      if (nodes === null) continue;
+      const status = await statusAt(url, this.token).catch(() => null);
+      if (status === null) continue;
+      if (url === baseOf(this.first) && status.id !== this.#atFirst) this.#atFirst = null;
+      const nodes = this.#addresses(status.members);
+      if (nodes.length === 0) continue;
       const hasChanged = JSON.stringify(nodes) !== JSON.stringify(this.#nodes);
       this.#nodes = nodes;
       if (hasChanged) for (const listener of this.#listeners) listener('state');
@@ -75,10 +88,9 @@ export class RemoteCluster {
     }
   }
 
-  /** The node at this address and the members that it knows, in the order of their ids. */
-  async #ask(url: string): Promise<NodeAddress[]> {
-    const { id, members } = await statusAt(url, this.token);
-    const found = new Map([[id, url]]);
+  /** In the order of their ids. */
+  #addresses(members: readonly Member[]): NodeAddress[] {
+    const found = new Map(this.#atFirst === null ? [] : [[this.#atFirst, baseOf(this.first)]]);
     for (const member of members) {
       if (member.url === null || found.has(member.id)) continue;
       found.set(member.id, this.#reachable(member.url));

@@ -21,6 +21,8 @@ export class FakeStore {
   /** If set, the answer to every request. */
   failure: { readonly status: number; readonly code: string } | null = null;
 
+  /** How an older node, or a cluster with an older member, refuses `keepTtl`. */
+  withoutKeepTtl: 'invalid-request' | 'older-member' | null = null;
   /** Older nodes have none. */
   hasWatches = true;
   /** The open watches. */
@@ -40,6 +42,10 @@ export class FakeStore {
       changes: [{ type: 'set', key, encoding: 'utf8', ...this.#keys.get(key) }],
     });
     return this.#index;
+  }
+
+  remove(key: string): void {
+    this.#keys.delete(key);
   }
 
   /** The TTL or lease of a key's last write. */
@@ -102,7 +108,17 @@ export class FakeStore {
     if (method === 'PUT') {
       const { body } = init;
       const value = typeof body === 'string' ? body : new TextDecoder().decode(body as Uint8Array);
-      return Response.json({ index: this.set(key, value, query), term: 1 });
+      const keepsTtl = query.includes('keepTtl');
+      if (keepsTtl && this.withoutKeepTtl) {
+        const isNode = this.withoutKeepTtl === 'invalid-request';
+        return isNode
+          ? refusal(400, this.withoutKeepTtl, "This route has no parameter 'keepTtl'.")
+          : refusal(503, this.withoutKeepTtl);
+      }
+      return Response.json({
+        index: this.set(key, value, keepsTtl ? stored?.query : query),
+        term: 1,
+      });
     }
     if (method === 'DELETE') {
       this.#index += 1;
@@ -164,7 +180,7 @@ export class FakeStore {
   }
 }
 
-function refusal(status: number, code: string): Response {
-  const body = { code, message: `refused: ${code}`, outcome: 'not-applied', retryable: false };
+function refusal(status: number, code: string, message = `refused: ${code}`): Response {
+  const body = { code, message, outcome: 'not-applied', retryable: false };
   return Response.json({ ...body, leader: null }, { status });
 }

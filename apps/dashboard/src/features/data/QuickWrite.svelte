@@ -7,6 +7,7 @@
   import type { Found } from './logic/kv-request.js';
   import { textOf } from './logic/value-text.js';
   import { useDrafts } from './state/drafts.js';
+  import { KeyWrite } from './state/key-write.svelte.js';
   import { readKey } from './state/kv-api.js';
   import SourceFields from './components/SourceFields.svelte';
   import WriteItem from './components/WriteItem.svelte';
@@ -24,6 +25,7 @@
   let consistency = $state<Consistency>('linearizable');
   /** Shown instead of the latest write. */
   let reading = $state.raw<Promise<Found | null> | null>(null);
+  let latest = $state.raw<KeyWrite | null>(null);
 
   const node = $derived(chooseNode(cluster.present, chosen)?.id);
   const address = $derived(node === undefined ? null : cluster.addressOf(node));
@@ -36,32 +38,43 @@
   /** Enter in the Key field submits the form, so this must change nothing. */
   function read(event: SubmitEvent): void {
     event.preventDefault();
-    if (address) reading = readKey({ address, consistency }, key);
+    if (address) show(key, readKey({ address, consistency }, key));
   }
 
-  /** Replaces only a value that this page has read, so that the write can be undone and the key keeps its expiry. */
-  async function write(): Promise<void> {
-    const [to, typed] = [address, { key, value }];
-    if (to === null || key === '' || whyNot !== null) return;
-    // A local read adds no messages to the ring. If it is outdated, the condition refuses the write.
-    reading = readKey({ address: to, consistency: 'local' }, key);
-    const before = await reading.catch(() => undefined);
-    if (before === undefined) return;
+  function show(name: string, answer: Promise<Found | null>): void {
+    latest = null;
+    const shown: Promise<Found | null> = answer.then((found) => {
+      if (reading === shown) writes.show(name, found);
+      return found;
+    });
+    reading = shown;
+  }
+
+  function write(): void {
+    if (address === null || key === '' || whyNot !== null) return;
     reading = null;
-    const condition = { index: before?.index ?? null };
-    await writes.perform(to, { ...before, ...typed, verb: 'set', condition }, before);
+    latest = new KeyWrite(key, writes.shown(key), writes);
+    latest.draft = value;
+    void latest.save(address);
+  }
+
+  /** The comparison and its words are no part of the first page. */
+  async function loadConflictView() {
+    await i18n.loadPageWords();
+    return (await import('./components/ConflictView.svelte')).default;
   }
 
   function writeOnEnter(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
     event.preventDefault();
-    void write();
+    write();
   }
 </script>
 
 <form
   aria-label={t.form}
   onsubmit={read}
+  oninput={() => (latest = null)}
   autocomplete="off"
   autocapitalize="off"
   spellcheck="false"
@@ -109,6 +122,19 @@
         <p>{found ? t.writtenBy(found.index) : t.noSuchKey}</p>
       {:catch error}
         <p data-field="problem">{i18n.t.failure.explain(problemOf(error, 'read'))}</p>
+      {/await}
+    {:else if latest?.conflict}
+      {@const { theirs } = latest.conflict}
+      {#await loadConflictView() then ConflictView}
+        <ConflictView
+          write={latest}
+          {theirs}
+          isBusy={whyNot !== null}
+          overwrite={() => address && latest?.save(address)}
+          takeTheirs={() => show(key, Promise.resolve(theirs))}
+        />
+      {:catch}
+        <p data-field="problem">{t.conflict}</p>
       {/await}
     {:else if writes.all[0]}
       <WriteItem isCompact write={writes.all[0]} {address} />

@@ -8,32 +8,47 @@ import QuickWrite from './QuickWrite.svelte';
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** Writes `new` over a key with a lease. */
-async function write(beforeWrite?: (store: FakeStore) => unknown): Promise<FakeStore> {
+/** Shows the form for a key with a lease. */
+async function form(): Promise<FakeStore> {
   const store = new FakeStore();
   store.set('k', 'old', '?lease=7');
-  vi.stubGlobal('fetch', (url: string, init: RequestInit) => {
-    if (init.method === 'PUT') beforeWrite?.(store);
-    return store.fetch(url, init);
-  });
+  vi.stubGlobal('fetch', store.fetch);
   renderWith(servicesSeeing(observed()), QuickWrite, {});
   await fireEvent.input(screen.getByLabelText('Key'), { target: { value: 'k' } });
-  await fireEvent.input(screen.getByLabelText('Value'), { target: { value: 'new' } });
-  await fireEvent.keyDown(screen.getByLabelText('Value'), { key: 'Enter' });
   return store;
 }
 
-test('a write and its undo keep the lease of the key', async () => {
-  const store = await write();
-  const undo = await screen.findByText('Undo');
-  expect([store.get('k'), store.lifetimeOf('k')]).toEqual(['new', { lease: '7' }]);
-  await fireEvent.click(undo);
-  await eventually(() => expect(store.get('k')).toBe('old'));
+async function read(): Promise<void> {
+  await fireEvent.submit(screen.getByRole('form'));
+  await screen.findByText('old');
+}
+
+async function write(value: string): Promise<void> {
+  await fireEvent.input(screen.getByLabelText('Value'), { target: { value } });
+  await fireEvent.keyDown(screen.getByLabelText('Value'), { key: 'Enter' });
+}
+
+test('writes and their undo keep the lease of the key, and replace what was shown without a question', async () => {
+  const store = await form();
+  await read();
+  for (const value of ['first', 'second']) {
+    await write(value);
+    await eventually(() => expect(store.get('k')).toBe(value));
+    await screen.findByText('Undo');
+  }
+  await fireEvent.click(screen.getByText('Undo'));
+  await eventually(() => expect(store.get('k')).toBe('first'));
   expect(store.lifetimeOf('k')).toEqual({ lease: '7' });
 });
 
-test('a write replaces only the value that was read before it', async () => {
-  const store = await write((other) => other.set('k', 'theirs'));
-  await screen.findByText(/changed in the meantime/);
-  expect(store.get('k')).toBe('theirs');
+test('a write to a key that exists and was not read asks first, also if it is sent twice', async () => {
+  const store = await form();
+  for (const value of ['first', 'second']) {
+    await write(value);
+    await eventually(() => screen.getByText(value));
+  }
+  expect(store.get('k')).toBe('old');
+  await fireEvent.click(screen.getByText('Overwrite'));
+  await eventually(() => expect(store.get('k')).toBe('second'));
+  expect(store.lifetimeOf('k')).toEqual({ lease: '7' });
 });

@@ -71,16 +71,18 @@ export const data = {
 
   /** Editing. */
   editing: (key: string) => `Edit ${key}`,
-  guarded: 'Only if it has not changed in the meantime',
-  guardedNew: 'Only if the key does not exist yet',
-  unguarded: 'Without this, the last write wins.',
   save: 'Save',
   saveAnyway: 'Save anyway',
   brokenJson: (problem: string) => `The value was JSON, and this text is not: ${problem}`,
   saving: 'Saving…',
   cancel: 'Cancel',
   conflictTheirs: (index: number) => `The current value was written by entry ${integer(index)}.`,
-  conflictGone: 'The key was deleted.',
+  conflictExists: 'The key exists already. Nothing was written.',
+  conflictGone: 'The key has expired or was deleted. Nothing was written.',
+  againWithTtl: (time: string) => `If you create it again, it expires in ${time}.`,
+  againWithLease: (id: number) =>
+    `It can be created again with lease ${id}, unless that has ended.`,
+  createAgain: 'Create it again',
   diff: 'Current value and yours',
   lineTheirs: 'current',
   lineYours: 'yours',
@@ -134,6 +136,7 @@ export const data = {
   units: { seconds: 'seconds', minutes: 'minutes', hours: 'hours', days: 'days' },
   within: (time: string) => `in ${time}`,
   due: 'now',
+  timeUnknown: 'at an unknown time',
 
   /** The whole store. */
   tabs: { keys: 'Keys', leases: 'Leases', locks: 'Locks', states: 'States' },

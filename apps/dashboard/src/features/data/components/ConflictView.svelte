@@ -1,36 +1,49 @@
 <script lang="ts">
-  import type { Conflict } from '../state/key-edit.svelte.js';
+  import { duration } from '../../../i18n/notation.js';
   import { useI18n } from '../../../state/context.js';
+  import type { Found } from '../logic/kv-request.js';
+  import { withLineFeeds } from '../logic/line-ends.js';
+  import { diffValues } from '../logic/value-diff.js';
+  import { textOf } from '../logic/value-text.js';
+  import type { KeyWrite } from '../state/key-write.svelte.js';
 
   interface Props {
-    readonly conflict: Conflict;
+    readonly write: KeyWrite;
+    readonly theirs: Found | null;
     readonly isBusy: boolean;
-    readonly overwrite: () => void;
+    readonly overwrite: () => unknown;
     readonly takeTheirs: () => void;
-    readonly editAgain: () => void;
+    readonly editAgain?: () => void;
   }
-  /** Another client has written the key meanwhile: shows both values and the possible actions. */
-  const { conflict, isBusy, overwrite, takeTheirs, editAgain }: Props = $props();
+  /** The key is not as the user was shown it: shows both values, and asks what to do. */
+  const { write, theirs, isBusy, overwrite, takeTheirs, editAgain }: Props = $props();
 
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
+  const text = $derived(theirs && textOf(theirs.value));
+  const lines = $derived(text === null ? null : diffValues(withLineFeeds(text), write.draft));
+  const { ttlMs, lease } = $derived(write.lifetime);
   const signs = { same: ' ', theirs: '−', yours: '+' };
 </script>
 
 <div class="conflict" data-testid="conflict">
   <p class="reason" role="alert">
-    <b>{i18n.t.write.conflict}</b>
-    {conflict.theirs === null ? t.conflictGone : t.conflictTheirs(conflict.theirs.index)}
+    {#if theirs}
+      <b>{write.base ? i18n.t.write.conflict : t.conflictExists}</b>
+      {t.conflictTheirs(theirs.index)}
+    {:else}
+      <b>{t.conflictGone}</b>
+      {#if lease !== undefined}{t.againWithLease(lease)}
+      {:else if ttlMs !== undefined}{t.againWithTtl(duration(ttlMs))}{/if}
+    {/if}
   </p>
-  {#if conflict.lines === null}
-    <p>{t.noDiff}</p>
-  {:else}
+  {#if lines}
     <!-- Only an element that takes the focus can be scrolled by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="diff" tabindex="0" role="region" aria-label={t.diff}>
       <table>
         <tbody>
-          {#each conflict.lines as line, at (at)}
+          {#each lines as line, at (at)}
             {#if line.kind === 'folded'}
               <tr class="folded"><td colspan="4">⋯ {t.folded(line.lines)}</td></tr>
             {:else}
@@ -55,13 +68,17 @@
     <p class="legend">
       <span class="theirs">− {t.lineTheirs}</span> <span class="yours">+ {t.lineYours}</span>
     </p>
+  {:else if theirs}
+    <p>{t.noDiff}</p>
   {/if}
-  <div class="buttons">
+  <div class="choices">
     <button type="button" class="button danger" disabled={isBusy} onclick={overwrite}>
-      {t.overwrite}
+      {theirs ? t.overwrite : t.createAgain}
     </button>
     <button type="button" class="button" onclick={takeTheirs}>{t.takeTheirs}</button>
-    <button type="button" class="button" onclick={editAgain}>{t.editAgain}</button>
+    {#if editAgain}<button type="button" class="button" onclick={editAgain}>
+        {t.editAgain}
+      </button>{/if}
   </div>
 </div>
 
@@ -72,6 +89,12 @@
     min-width: 0;
   }
 
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+
   .reason {
     padding: var(--space-2) var(--space-3);
     border-left: 3px solid var(--warn);
@@ -79,7 +102,7 @@
   }
 
   .diff {
-    max-height: 24rem;
+    max-height: 30dvh;
     overflow: auto;
     border: 1px solid var(--line);
     border-radius: var(--radius-s);

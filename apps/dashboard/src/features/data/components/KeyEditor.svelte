@@ -33,23 +33,23 @@
   const problem = $derived(edit.problem ? i18n.t.failure.explain(edit.problem) : whyNot());
   const jsonProblem = $derived(edit.jsonProblem);
   const possible = $derived(edit.key !== '' && !edit.isSaving && whyNot() === null);
-  let newValue = $state<HTMLTextAreaElement>();
+  let valueField = $state<HTMLTextAreaElement>();
 
-  async function save(way: 'save' | 'overwrite'): Promise<void> {
+  async function save(): Promise<void> {
     const saved = edit;
-    if (possible && store.source && (await saved[way](store.source))) onend(saved, true);
+    if (possible && store.source && (await saved.save(store.source.address))) onend(saved, true);
   }
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    void save('save');
+    void save();
   }
 
   /** Enter after the name would save the key before it has a value. */
   function continueWithValue(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || event.isComposing) return;
     event.preventDefault();
-    newValue?.focus();
+    valueField?.focus();
   }
 
   function focus(element: HTMLElement): void {
@@ -65,6 +65,7 @@
       <input
         {@attach focus}
         bind:value={edit.key}
+        oninput={() => (edit.base = edit.conflict = null)}
         onkeydown={continueWithValue}
         autocomplete="off"
         autocapitalize="off"
@@ -74,21 +75,22 @@
   {/if}
   {#if edit.conflict}
     <ConflictView
-      conflict={edit.conflict}
+      write={edit}
+      theirs={edit.conflict.theirs}
       isBusy={!possible}
-      overwrite={() => void save('overwrite')}
+      overwrite={save}
       takeTheirs={() => onend(edit, false)}
       editAgain={() => edit.editAgain()}
     />
   {:else}
     <label class="field value">
       {t.value}
-      {#if edit.isNew}
-        <textarea bind:this={newValue} bind:value={edit.draft} rows="8" spellcheck="false"
-        ></textarea>
-      {:else}
-        <textarea {@attach focus} bind:value={edit.draft} rows="8" spellcheck="false"></textarea>
-      {/if}
+      <textarea
+        {@attach edit.isNew ? null : focus}
+        bind:this={valueField}
+        bind:value={edit.draft}
+        rows="8"
+        spellcheck="false"></textarea>
     </label>
     {#if jsonProblem !== null}
       <p class="warning" role="status">{t.brokenJson(jsonProblem)}</p>
@@ -98,12 +100,8 @@
       <label class="field">
         {t.expires}
         <select bind:value={edit.expiry}>
-          {#if edit.base?.expiresAt === undefined}
-            <option value="keep">{t.expiry.never}</option>
-          {:else}
-            <option value="keep">{t.expiry.keep}</option>
-            <option value="never">{t.expiry.never}</option>
-          {/if}
+          {#if !edit.isNew}<option value="keep">{t.expiry.keep}</option>{/if}
+          <option value="never">{t.expiry.never}</option>
           <option value="after">{t.expiry.after}</option>
         </select>
       </label>
@@ -127,27 +125,22 @@
         </label>
       {/if}
     </div>
-    <label class="guard">
-      <input type="checkbox" bind:checked={edit.isGuarded} />
-      {edit.isNew ? t.guardedNew : t.guarded}
-      {#if !edit.isGuarded}<span class="warning">{t.unguarded}</span>{/if}
-    </label>
-    {#if problem}
-      <p
-        class="problem"
-        role="alert"
-        data-field="problem"
-        {@attach (element) => element.scrollIntoView({ block: 'nearest' })}
-      >
-        {problem}
-      </p>
-    {/if}
     <div class="buttons">
       <button class="button primary" disabled={!possible}>
         {edit.isSaving ? t.saving : jsonProblem === null ? t.save : t.saveAnyway}
       </button>
       <button type="button" class="button" onclick={() => onend(edit, false)}>{t.cancel}</button>
     </div>
+  {/if}
+  {#if problem}
+    <p
+      class="problem"
+      role="alert"
+      data-field="problem"
+      {@attach (element) => element.scrollIntoView({ block: 'nearest' })}
+    >
+      {problem}
+    </p>
   {/if}
 </form>
 
@@ -161,19 +154,5 @@
 
   .amount {
     width: 6rem;
-  }
-
-  .guard {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-    min-height: 1.5rem;
-  }
-
-  .guard input {
-    width: 1rem;
-    height: 1rem;
-    accent-color: var(--ink);
   }
 </style>

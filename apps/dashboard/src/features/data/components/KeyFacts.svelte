@@ -36,8 +36,8 @@
   <div>
     <dt>{t.expires}</dt>
     <dd data-field="expiry">
-      {#if found.expiresAt === undefined}{t.expiry.never}{:else}<TimeLeft
-          until={found.expiresAt}
+      {#if found.ttlMs === undefined}{t.expiry.never}{:else}<TimeLeft
+          until={answer.at + found.ttlMs}
         />{/if}
       {#if found.lease !== undefined}· <a
           href={href('data', 'leases', { ...router.params, lease: String(found.lease) })}

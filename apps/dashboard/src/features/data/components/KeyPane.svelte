@@ -55,8 +55,7 @@
   /** Deletes the key only if it still has the value that is shown. */
   function remove(): void {
     if (!store.source || !found) return;
-    const condition = { index: found.index };
-    void writes.perform(store.source.address, { verb: 'remove', key, condition }, found);
+    void writes.perform(store.source.address, { verb: 'remove', key }, found);
   }
 </script>
 

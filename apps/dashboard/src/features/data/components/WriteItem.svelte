@@ -26,7 +26,7 @@
 <div data-testid="write" data-state={problem ? 'failed' : answered ? 'done' : 'requested'}>
   <p class="head">
     <b>{write.isUndo ? `${t.undo}: ${name}` : name}</b>
-    {#if write.undo && address}
+    {#if write.canUndo && address}
       <button
         type="button"
         class="button"

@@ -1,6 +1,6 @@
 import { compareKeys, type KeyTree } from '@quorate/contract';
 import type { Problem } from '../../../api/failure.js';
-import { delimiter, type Expiry } from './kv-request.js';
+import { delimiter } from './kv-request.js';
 
 /** Keys and groups of all branches together. More would make the page slow. */
 export const maxItems = 100_000;
@@ -8,7 +8,11 @@ export const maxItems = 100_000;
 const itemsBefore = 100;
 
 /** A key or group, with the revision of the `LiveStore` at which it was read. */
-export type TreeItem = KeyTree['items'][number] & Expiry & { readonly revision: number };
+export type TreeItem = KeyTree['items'][number] & {
+  /** Page time; only for the countdown that the page shows. */
+  readonly expiresAt?: number;
+  readonly revision: number;
+};
 
 /** The loaded keys and groups directly under a prefix. */
 export class Branch {

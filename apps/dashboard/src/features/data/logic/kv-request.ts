@@ -1,44 +1,40 @@
 import type { Consistency } from '@quorate/contract';
-import { pageTime } from '../../../state/page-clock.js';
 
 /** When a key ends. With neither field, it stays. */
-export interface Expiry {
-  /** Page time. Each renewal of the key's lease moves it. */
-  readonly expiresAt?: number | undefined;
+export interface Lifetime {
+  /** As a node has reported it, or the user has entered it. Only the cluster counts it down. */
+  readonly ttlMs?: number | undefined;
   readonly lease?: number | undefined;
 }
 
-/** What a write stores. */
-export interface Content extends Expiry {
+/** A value that the user was shown: one that was read, or that this page has written. */
+export interface Shown extends Lifetime {
   readonly value: string | Uint8Array<ArrayBuffer>;
+  /** Index of the entry that wrote it. */
+  readonly index: number;
 }
 
 /** A value that was read, and where it comes from. */
-export interface Found extends Content {
+export interface Found extends Shown {
   readonly value: Uint8Array<ArrayBuffer>;
-  /** Index of the entry that wrote it. */
-  readonly index: number;
   /** Index of the entry that first wrote the key, and how often it was written since: 1 at first. */
   readonly createdIndex: number;
   readonly version: number;
 }
 
-/** A write is refused unless the key was last written by the entry at this index; null: unless the key does not exist. */
-export interface Condition {
-  readonly index: number | null;
-}
+export type WriteOperation =
+  | (Omit<Shown, 'index'> & {
+      readonly verb: 'set';
+      readonly key: string;
+      /** The key keeps its TTL or lease, instead of getting the one that is given. */
+      readonly keepTtl?: boolean | undefined;
+    })
+  | { readonly verb: 'remove'; readonly key: string };
 
 /** An operation on one key. */
 export type KeyOperation =
-  | (Content & {
-      readonly verb: 'set';
-      readonly key: string;
-      readonly condition?: Condition | undefined;
-    })
-  | { readonly verb: 'get'; readonly key: string; readonly consistency: Consistency }
-  | { readonly verb: 'remove'; readonly key: string; readonly condition?: Condition | undefined };
-
-export type WriteOperation = Exclude<KeyOperation, { readonly verb: 'get' }>;
+  | WriteOperation
+  | { readonly verb: 'get'; readonly key: string; readonly consistency: Consistency };
 
 interface Page {
   readonly prefix: string;
@@ -61,7 +57,6 @@ export type PrefixOperation =
 export interface KvRequest {
   readonly method: 'PUT' | 'GET' | 'DELETE';
   readonly url: string;
-  readonly headers: Readonly<Record<string, string>>;
   readonly body: string | Uint8Array<ArrayBuffer> | null;
 }
 
@@ -75,19 +70,15 @@ export function requestOf(
 ): KvRequest {
   switch (operation.verb) {
     case 'set': {
-      const { key, value, condition } = operation;
-      const url = keyUrl(base, key, lifetimeOf(operation));
-      return { method: 'PUT', url, headers: conditionHeaders(condition), body: value };
+      const url = keyUrl(base, operation.key, lifetimeOf(operation));
+      return { method: 'PUT', url, body: operation.value };
     }
     case 'get': {
       const { key, consistency } = operation;
       return get(keyUrl(base, key, readLevel(consistency)));
     }
-    case 'remove': {
-      const { key, condition } = operation;
-      const url = keyUrl(base, key);
-      return { method: 'DELETE', url, headers: conditionHeaders(condition), body: null };
-    }
+    case 'remove':
+      return { method: 'DELETE', url: keyUrl(base, operation.key), body: null };
     case 'tree':
       return get(`${base}/kv${query({ ...pageOf(operation), delimiter })}`);
     case 'search':
@@ -99,19 +90,18 @@ export function requestOf(
     case 'remove-prefix': {
       const { prefix } = operation;
       const url = `${base}/kv${query(prefix === '' ? { prefix, all: 'true' } : { prefix })}`;
-      return { method: 'DELETE', url, headers: {}, body: null };
+      return { method: 'DELETE', url, body: null };
     }
   }
 }
 
 /** The same request as a curl command. Binary values are read from a file. */
-export function curlOf({ method, url, headers, body }: KvRequest): string {
+export function curlOf({ method, url, body }: KvRequest): string {
   const isPiped = typeof body === 'string' && body.search(controls) >= 0;
   return [
     ...(isPiped ? ['printf %b', shellQuoted(printfEscaped(body)), '|'] : []),
     'curl',
     ...(method === 'GET' ? [] : ['-X', method]),
-    ...Object.entries(headers).flatMap(([name, value]) => ['-H', shellQuoted(`${name}: ${value}`)]),
     ...(isPiped ? ['--data-binary', '@-'] : bodyOption(body)),
     shellQuoted(url),
   ].join(' ');
@@ -134,7 +124,7 @@ function bodyOption(body: KvRequest['body']): string[] {
   return [body.startsWith('@') ? '--data-raw' : '--data-binary', shellQuoted(body)];
 }
 
-const get = (url: string): KvRequest => ({ method: 'GET', url, headers: {}, body: null });
+const get = (url: string): KvRequest => ({ method: 'GET', url, body: null });
 
 /** Browsers, curl and proxies resolve `.` and `..` in a path, even if they are escaped. Proxies also merge slashes. */
 function keyUrl(
@@ -147,16 +137,11 @@ function keyUrl(
     : `${base}/kv/${encodeURIComponent(key)}${query(parameters)}`;
 }
 
-function lifetimeOf({ lease, expiresAt }: Expiry): Record<string, string> {
+function lifetimeOf({ keepTtl, lease, ttlMs }: Extract<WriteOperation, { verb: 'set' }>) {
+  if (keepTtl === true) return { keepTtl: 'true' };
   if (lease !== undefined) return { lease: String(lease) };
-  if (expiresAt === undefined) return {};
-  return { ttlMs: String(Math.max(1, Math.round(expiresAt - pageTime()))) };
-}
-
-function conditionHeaders(condition: Condition | undefined): Readonly<Record<string, string>> {
-  if (condition === undefined) return {};
-  const { index } = condition;
-  return index === null ? { 'If-None-Match': '*' } : { 'If-Match': `"${index}"` };
+  // A key that is about to expire has 0 left, which a write cannot have.
+  return ttlMs === undefined ? {} : { ttlMs: String(Math.max(1, ttlMs)) };
 }
 
 function pageOf({ prefix, limit, after, consistency }: Page): Record<string, string> {

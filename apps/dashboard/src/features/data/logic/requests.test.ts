@@ -49,15 +49,6 @@ test('a node that calls itself localhost is on the machine that the page came fr
   expect(reachableUrl('http://10.0.0.7:8000', 'localhost')).toBe('http://10.0.0.7:8000');
 });
 
-test('a condition is sent as a header, also in the curl command', () => {
-  const set = { verb: 'set', key: 'k', value: 'v' } as const;
-  const seen = requestOf(base, { ...set, condition: { index: 7 } });
-  expect(seen.headers).toEqual({ 'If-Match': '"7"' });
-  expect(curlOf(seen)).toBe(`curl -X PUT -H 'If-Match: "7"' --data-binary 'v' '${base}/kv/k'`);
-  const none = requestOf(base, { verb: 'remove', key: 'k', condition: { index: null } });
-  expect(none.headers).toEqual({ 'If-None-Match': '*' });
-});
-
 test('keys with a prefix can be listed as a tree, searched and counted', () => {
   const page = { prefix: 'a/', after: null, limit: 5, consistency: 'local' } as const;
   const url = (operation: Parameters<typeof requestOf>[1]) => requestOf(base, operation).url;

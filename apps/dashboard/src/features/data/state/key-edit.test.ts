@@ -26,24 +26,19 @@ test('a draft is written if the key has not changed', async () => {
   const edit = await editOf('k');
   expect(edit.draft).toBe('old');
   edit.draft = 'new';
-  expect(await edit.save(source)).toBe(true);
+  expect(await edit.save(source.address)).toBe(true);
   expect(store.get('k')).toBe('new');
 });
 
-test('a newer value is not overwritten, but compared with the draft', async () => {
+test('a newer value is not overwritten before the user has seen it', async () => {
   store.set('k', 'one\ntwo');
   const edit = await editOf('k');
   edit.draft = 'one\nmine';
   const index = store.set('k', 'one\ntheirs');
-  expect(await edit.save(source)).toBe(false);
+  expect(await edit.save(source.address)).toBe(false);
   expect(store.get('k')).toBe('one\ntheirs');
   expect(edit.conflict?.theirs?.index).toBe(index);
-  expect(edit.conflict?.lines).toMatchObject([
-    { kind: 'same', text: 'one' },
-    { kind: 'theirs', text: 'theirs' },
-    { kind: 'yours', text: 'mine' },
-  ]);
-  expect(await edit.overwrite(source)).toBe(true);
+  expect(await edit.save(source.address)).toBe(true);
   expect(store.get('k')).toBe('one\nmine');
 });
 
@@ -52,11 +47,11 @@ test('overwriting fails if the key has changed again', async () => {
   const edit = await editOf('k');
   edit.draft = 'mine';
   store.set('k', 'second');
-  await edit.save(source);
+  await edit.save(source.address);
   store.set('k', 'third');
-  expect(await edit.overwrite(source)).toBe(false);
+  expect(await edit.save(source.address)).toBe(false);
   expect(store.get('k')).toBe('third');
-  expect(edit.conflict?.lines).toMatchObject([{ text: 'third' }, { text: 'mine' }]);
+  expect(edit.conflict?.theirs?.index).toBe(3);
 });
 
 test('editing again keeps the draft and is based on the newer value', async () => {
@@ -64,20 +59,10 @@ test('editing again keeps the draft and is based on the newer value', async () =
   const edit = await editOf('k');
   edit.draft = 'mine';
   store.set('k', 'theirs');
-  await edit.save(source);
+  await edit.save(source.address);
   edit.editAgain();
   expect(edit).toMatchObject({ conflict: null, draft: 'mine' });
-  expect(await edit.save(source)).toBe(true);
-});
-
-test('without the condition, the last write wins', async () => {
-  store.set('k', 'a');
-  const edit = await editOf('k');
-  edit.draft = 'mine';
-  edit.isGuarded = false;
-  store.set('k', 'theirs');
-  expect(await edit.save(source)).toBe(true);
-  expect(store.get('k')).toBe('mine');
+  expect(await edit.save(source.address)).toBe(true);
 });
 
 test('a new key is written only if it does not exist', async () => {
@@ -85,7 +70,7 @@ test('a new key is written only if it does not exist', async () => {
   edit.key = 'taken';
   edit.draft = 'mine';
   store.set('taken', 'theirs');
-  expect(await edit.save(source)).toBe(false);
+  expect(await edit.save(source.address)).toBe(false);
   expect(store.get('taken')).toBe('theirs');
   expect(edit.conflict).not.toBeNull();
 });
@@ -95,24 +80,39 @@ test('after a failed write, the error is shown and the draft stays', async () =>
   const edit = await editOf('k');
   edit.draft = 'mine';
   store.failure = { status: 503, code: 'no-leader' };
-  expect(await edit.save(source)).toBe(false);
+  expect(await edit.save(source.address)).toBe(false);
   expect(edit).toMatchObject({ draft: 'mine', isSaving: false, problem: { code: 'no-leader' } });
 });
 
-test('undoing a write without the guard restores the value that it overwrote', async () => {
-  store.set('k', 'theirs');
-  const writes = new Writes();
-  const edit = new KeyEdit('k', null, writes);
-  edit.isGuarded = false;
-  await edit.save(source);
-  await writes.undo(writes.all[0]!, source.address);
-  expect(store.get('k')).toBe('theirs');
-});
-
-test('an edit keeps the time that a key has left, unless the user removes it', async () => {
-  store.set('k', 'v', '?ttlMs=86400000');
-  await (await editOf('k')).save(source);
-  expect(Number(store.lifetimeOf('k').ttlMs)).toBeCloseTo(86_400_000, -6);
-  await Object.assign(await editOf('k'), { expiry: 'never' }).save(source);
+test('an edit keeps the TTL that the key has now, unless the user removes it', async () => {
+  store.set('k', 'v', '?ttlMs=5000');
+  await (await editOf('k')).save(source.address);
+  expect(store.lifetimeOf('k')).toEqual({ ttlMs: '5000' });
+  await Object.assign(await editOf('k'), { expiry: 'never' }).save(source.address);
   expect(store.lifetimeOf('k')).toEqual({});
 });
+
+test.each(['invalid-request', 'older-member'] as const)(
+  'where keepTtl is refused with %s, the key gets the TTL or lease that the node reports',
+  async (code) => {
+    store.withoutKeepTtl = code;
+    for (const lifetime of [{ ttlMs: '5000' }, { lease: '7' }, {}]) {
+      store.set('k', 'v', `?${new URLSearchParams(lifetime).toString()}`);
+      expect(await (await editOf('k')).save(source.address)).toBe(true);
+      expect(store.lifetimeOf('k')).toEqual(lifetime);
+    }
+  },
+);
+
+test.each([{ ttlMs: '5000' }, { lease: '7' }])(
+  'a key with %o that is gone is created again only after the question, and then has the same',
+  async (lifetime) => {
+    store.set('k', 'v', `?${new URLSearchParams(lifetime).toString()}`);
+    const edit = await editOf('k');
+    store.remove('k');
+    expect(await edit.save(source.address)).toBe(false);
+    expect([edit.conflict, store.get('k')]).toEqual([{ theirs: null }, null]);
+    expect(await edit.save(source.address)).toBe(true);
+    expect(store.lifetimeOf('k')).toEqual(lifetime);
+  },
+);

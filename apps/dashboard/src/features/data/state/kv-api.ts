@@ -11,7 +11,6 @@ import { backend } from '../../../api/backend.js';
 import { RequestFailure } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-streams.js';
 import { type Answer, type ApiCall, request, requestJson } from '../../../api/request.js';
-import { pageTime } from '../../../state/page-clock.js';
 import {
   type Found,
   type KeyOperation,
@@ -32,15 +31,33 @@ export interface Source {
   readonly consistency: Consistency;
 }
 
-/** @param trace the name of the write in the traces of the nodes */
-export function writeKey(
-  node: Address,
+/**
+ * @param index of the entry that must have written the key last; null: the key must not exist
+ * @param trace the name of the write in the traces of the nodes
+ */
+export async function writeKey(
+  address: Address,
   operation: WriteOperation,
+  index: number | null,
   trace: string,
 ): Promise<Written> {
-  const call = callOf(node, operation);
-  return requestJson({ ...call, headers: { ...call.headers, 'quorate-trace': trace } }, Written);
+  const condition = index === null ? { 'if-none-match': '*' } : { 'if-match': `"${index}"` };
+  const headers = { ...condition, 'quorate-trace': trace };
+  try {
+    return await requestJson({ ...callOf(address, operation), headers }, Written);
+  } catch (error) {
+    if (operation.verb !== 'set' || operation.keepTtl !== true || !lacksKeepTtl(error)) throw error;
+    // The key gets the time that the node reports now, so it expires a little later, and never earlier.
+    const found = await readKey({ address, consistency: 'linearizable' }, operation.key);
+    const again = { ...operation, keepTtl: false, ttlMs: found?.ttlMs, lease: found?.lease };
+    return writeKey(address, again, index, trace);
+  }
 }
+
+/** Whether the node, or another member, is too old for `keepTtl`. */
+const lacksKeepTtl = (error: unknown): boolean =>
+  error instanceof RequestFailure &&
+  (error.body.code === 'older-member' || error.message.includes("no parameter 'keepTtl'"));
 
 /** null if there is no such key. */
 export function readKey({ address, consistency }: Source, key: string): Promise<Found | null> {
@@ -99,7 +116,7 @@ function found({ headers, bytes }: Answer): Found {
     index: number('quorate-index'),
     createdIndex: number('quorate-created-index'),
     version: number('quorate-version'),
-    ...(headers.has('quorate-ttl-ms') && { expiresAt: pageTime() + number('quorate-ttl-ms') }),
+    ...(headers.has('quorate-ttl-ms') && { ttlMs: number('quorate-ttl-ms') }),
     ...(headers.has('quorate-lease') && { lease: number('quorate-lease') }),
   };
 }

@@ -1,12 +1,14 @@
 import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-streams.js';
 import { pageTime } from '../../../state/page-clock.js';
-import { type Content, curlOf, requestOf, type WriteOperation } from '../logic/kv-request.js';
+import { curlOf, requestOf, type Shown, type WriteOperation } from '../logic/kv-request.js';
 import type { FollowedWrite } from '../logic/write-progress.js';
 import { writeKey } from './kv-api.js';
 
 /** Writes that are kept, with the data to undo them. */
 const kept = 8;
+/** Values that a later write may replace without a question. */
+const remembered = 50;
 
 /** One write from this page. */
 export interface Write extends FollowedWrite {
@@ -15,37 +17,53 @@ export interface Write extends FollowedWrite {
   /** Whether it undoes an earlier write. */
   readonly isUndo: boolean;
   readonly problem: Problem | null;
-  /** The operation that restores the previous value and its expiry; null if this write cannot be undone. */
-  readonly undo: WriteOperation | null;
+  /** What the key had; null if it did not exist. */
+  readonly before: Shown | null;
+  readonly canUndo: boolean;
 }
 
 /** Writes from this page. A write counts as done only after the node has answered. */
 export class Writes {
   #all = $state.raw<readonly Write[]>([]);
 
+  /** The latest values that the Cluster page has read, and that this page has written. */
+  #shown: readonly { readonly key: string; readonly value: Shown | null }[] = [];
+
   /** Newest first. */
   get all(): readonly Write[] {
     return this.#all;
   }
 
+  /** null if the user was shown no value of this key. */
+  shown(key: string): Shown | null {
+    return this.#shown.find((one) => one.key === key)?.value ?? null;
+  }
+
+  show(key: string, value: Shown | null): void {
+    this.#shown = [{ key, value }, ...this.#shown].slice(0, remembered);
+  }
+
   /**
-   * @param before what the key had; null if it did not exist
+   * Changes a key only if it is still as in `before`.
    * @returns why it failed; null if it is done
    */
   async perform(
     address: Address,
     operation: WriteOperation,
-    before: Content | null,
+    before: Shown | null,
     isUndo = false,
   ): Promise<Problem | null> {
     // `randomUUID` exists only on pages from localhost or over TLS.
     const trace = `page-${crypto.getRandomValues(new Uint32Array(3)).join('-')}`;
-    const curl = curlOf(requestOf(address.url, { ...operation, condition: undefined }));
-    const pending = { sentAt: pageTime(), answered: null, problem: null, undo: null };
-    this.#all = [{ trace, operation, curl, isUndo, ...pending }, ...this.#all].slice(0, kept);
+    const curl = curlOf(requestOf(address.url, operation));
+    const pending = { sentAt: pageTime(), answered: null, problem: null, canUndo: false };
+    const write = { trace, operation, before, curl, isUndo, ...pending };
+    this.#all = [write, ...this.#all].slice(0, kept);
     try {
-      const answered = { ...(await writeKey(address, operation, trace)), at: pageTime() };
-      this.#update(trace, { answered, undo: inverse(operation, answered.index, before) });
+      const written = await writeKey(address, operation, before?.index ?? null, trace);
+      const answered = { ...written, at: pageTime() };
+      this.#update(trace, { answered, canUndo: true });
+      this.show(operation.key, resultOf({ ...write, answered }));
       return null;
     } catch (error) {
       const problem = problemOf(error, 'change');
@@ -55,12 +73,16 @@ export class Writes {
   }
 
   /** Undoes a write, unless the key has changed since. After any other failure, it can be tried again. */
-  async undo({ trace, operation, undo }: Write, address: Address): Promise<void> {
-    if (undo === null) return;
-    this.#update(trace, { undo: null });
-    const after = operation.verb === 'set' ? operation : null;
-    const problem = await this.perform(address, undo, after, true);
-    if (problem !== null && !isConflict(problem)) this.#update(trace, { undo });
+  async undo(write: Write, address: Address): Promise<void> {
+    const { trace, operation, before } = write;
+    const { key } = operation;
+    const keepTtl = operation.verb === 'set' && operation.keepTtl;
+    const inverse: WriteOperation = before
+      ? { ...before, verb: 'set', key, keepTtl }
+      : { verb: 'remove', key };
+    this.#update(trace, { canUndo: false });
+    const problem = await this.perform(address, inverse, resultOf(write), true);
+    if (problem !== null && !isConflict(problem)) this.#update(trace, { canUndo: true });
   }
 
   #update(trace: string, changes: Partial<Write>): void {
@@ -71,14 +93,6 @@ export class Writes {
 /** Whether nothing was written because another client had changed the key. */
 export const isConflict = (problem: Problem | null) => problem?.code === 'condition-failed';
 
-/** The operation that undoes the write at `index`; null if that changed nothing. */
-function inverse(
-  { verb, key }: WriteOperation,
-  index: number,
-  before: Content | null,
-): WriteOperation | null {
-  // The condition: the key is still as this write left it.
-  const condition = { index: verb === 'remove' ? null : index };
-  if (before !== null) return { ...before, verb: 'set', key, condition };
-  return verb === 'remove' ? null : { verb: 'remove', key, condition };
-}
+/** What a write that is done has left in its key. */
+const resultOf = ({ operation, answered }: Write): Shown | null =>
+  operation.verb === 'set' && answered ? { ...operation, index: answered.index } : null;

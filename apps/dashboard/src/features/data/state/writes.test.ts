@@ -19,14 +19,14 @@ const latest = () => writes.all[0]!;
 test('a write is pending until the node has answered', async () => {
   const done = writes.perform(address, { verb: 'set', key: 'k', value: 'v' }, null);
   expect(latest().answered).toBeNull();
-  expect(latest().undo).toBeNull();
+  expect(latest().canUndo).toBe(false);
   await done;
   expect(latest().answered).toMatchObject({ index: 1, term: 1 });
 });
 
 test('undoing a removal restores the value, unless the key was written again', async () => {
   const index = store.set('k', 'v');
-  await writes.perform(address, { verb: 'remove', key: 'k', condition: { index } }, { value: 'v' });
+  await writes.perform(address, { verb: 'remove', key: 'k' }, { value: 'v', index });
   expect(store.get('k')).toBeNull();
   await writes.undo(latest(), address);
   expect(store.get('k')).toBe('v');
@@ -35,20 +35,24 @@ test('undoing a removal restores the value, unless the key was written again', a
 
 test('an undo does not overwrite a newer value', async () => {
   store.set('k', 'v');
-  await writes.perform(address, { verb: 'remove', key: 'k' }, { value: 'v' });
+  await writes.perform(address, { verb: 'remove', key: 'k' }, { value: 'v', index: 1 });
   store.set('k', 'theirs');
   await writes.undo(latest(), address);
   expect(store.get('k')).toBe('theirs');
   expect(latest()).toMatchObject({
     isUndo: true,
     problem: { code: 'condition-failed' },
-    undo: null,
+    canUndo: false,
   });
 });
 
 test('undoing a write restores the previous value, and the undo can be undone', async () => {
   store.set('k', 'old');
-  await writes.perform(address, { verb: 'set', key: 'k', value: 'new' }, { value: 'old' });
+  await writes.perform(
+    address,
+    { verb: 'set', key: 'k', value: 'new' },
+    { value: 'old', index: 1 },
+  );
   await writes.undo(latest(), address);
   expect(store.get('k')).toBe('old');
   await writes.undo(latest(), address);
@@ -60,7 +64,7 @@ test('a new key is undone by removing it, once', async () => {
   const [write] = writes.all;
   await writes.undo(write!, address);
   expect(store.get('k')).toBeNull();
-  expect(writes.all.find(({ trace }) => trace === write!.trace)?.undo).toBeNull();
+  expect(writes.all.find(({ trace }) => trace === write!.trace)?.canUndo).toBe(false);
 });
 
 test('a failed write shows the error and cannot be undone', async () => {
@@ -68,7 +72,7 @@ test('a failed write shows the error and cannot be undone', async () => {
   await writes.perform(address, { verb: 'set', key: 'k', value: 'v' }, null);
   expect(latest()).toMatchObject({
     problem: { code: 'no-leader', asked: 'change' },
-    undo: null,
+    canUndo: false,
   });
 });
 

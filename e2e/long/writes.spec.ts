@@ -1,0 +1,65 @@
+import type { Cluster } from '../support/cluster.js';
+import type { Dashboard } from '../support/dashboard.js';
+import { expect, test } from '../support/test.js';
+
+const ttlMs = 600_000;
+
+/** Opens the editor of a key with a TTL, and types another value. */
+async function editSession(cluster: Cluster, dashboard: Dashboard): Promise<void> {
+  await cluster.request('n1', 'PUT', `/kv/session?ttlMs=${ttlMs}`, {});
+  await dashboard.goTo('data?key=session');
+  await dashboard.main.getByRole('button', { name: 'Edit', exact: true }).click();
+  await dashboard.main.getByRole('textbox', { name: 'Value' }).fill('"mine"');
+}
+
+async function expectSavedWithItsTtl(cluster: Cluster, { main }: Dashboard): Promise<void> {
+  await expect(main.getByTestId('editor')).toBeHidden();
+  const answer = await cluster.request('n1', 'GET', '/kv/session');
+  expect(await answer.text()).toBe('"mine"');
+  expect(Number(answer.headers.get('quorate-ttl-ms'))).toBeGreaterThan(ttlMs / 2);
+}
+
+test("a saved key keeps its TTL, although the page's clock has run on while the cluster's stood still", async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await page.clock.install();
+  await page.reload();
+  await editSession(cluster, dashboard);
+  await page.clock.fastForward(2 * ttlMs);
+  await dashboard.expectHealthy();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await expectSavedWithItsTtl(cluster, dashboard);
+});
+
+test('a key that expires while it is edited is created again only on request, and with a TTL', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await editSession(cluster, dashboard);
+  await cluster.request('n1', 'POST', '/touch/session?ttlMs=1');
+  await expect.poll(() => cluster.get('n1', 'session')).toBeNull();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.getByTestId('conflict').getByRole('button').first().click();
+  await expectSavedWithItsTtl(cluster, dashboard);
+});
+
+test('on the Cluster page, a write asks before it replaces a value that was not shown', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { keyForm } = dashboard;
+  await cluster.set('n1', 'colour', 'blue');
+  await dashboard.expectHealthy();
+  await expect(await dashboard.get('colour')).toHaveText('blue');
+  await cluster.set('n1', 'colour', 'green');
+  await keyForm.getByRole('textbox', { name: 'Value' }).fill('red');
+  await keyForm.getByRole('button', { name: 'Write', exact: true }).click();
+  await expect(keyForm.getByRole('row', { name: 'green' })).toContainText('current');
+  expect(await cluster.get('n1', 'colour')).toBe('green');
+
+  await keyForm.getByRole('button', { name: 'Overwrite' }).click();
+  await expect.poll(() => cluster.get('n1', 'colour')).toBe('red');
+});

@@ -3,104 +3,57 @@ import {
   LogPage,
   type MemberChanges,
   Probed,
-  type Removed,
   SnapshotTaken,
   Written,
 } from '@quorate/contract';
 import type { Address } from './node-streams.js';
-import { request, requestJson, withNode } from './request.js';
+import { callAt, request, requestJson, withNode } from './request.js';
+
+// Each request rejects with a `RequestFailure`.
 
 /** Longer than the node's own timeout. */
-const slowTimeoutMs = 30_000;
+const slow = { timeoutMs: 30_000 };
 
-const json = (value: unknown) => ({ type: 'application/json', body: JSON.stringify(value) });
+/** Entries of a node's own log. */
+export const readLog = (node: Address, from: number, limit: number) =>
+  requestJson(callAt(node, 'GET', `/log?from=${from}&limit=${limit}`), LogPage);
 
-/**
- * Entries of a node's own log.
- * @throws {RequestFailure}
- */
-export function readLog(node: Address, from: number, limit: number): Promise<LogPage> {
-  const url = `${node.url}/log?from=${from}&limit=${limit}`;
-  return requestJson({ serverName: node.id, method: 'GET', url }, LogPage);
-}
-
-/**
- * One entry of a node's own log; null when it holds none at this index.
- * @throws {RequestFailure}
- */
+/** One entry of a node's own log; null when it holds none at this index. */
 export async function readEntry(node: Address, index: number): Promise<LogEntry | null> {
   const { entries } = await readLog(node, index, 1);
   return entries.find((entry) => entry.index === index) ?? null;
 }
 
-/**
- * Asks a member to change the membership; returns the position of its entry, once committed.
- * @throws {RequestFailure}
- */
-export async function changeMembers(member: Address, changes: MemberChanges): Promise<Written> {
-  const url = `${member.url}/members/changes`;
-  const call = { serverName: member.id, method: 'POST', url, timeoutMs: slowTimeoutMs } as const;
-  return requestJson({ ...call, ...json(changes) }, Written);
-}
+/** Returns the position of the change's entry, once committed. */
+export const changeMembers = (member: Address, changes: MemberChanges) =>
+  requestJson({ ...callAt(member, 'POST', '/members/changes', changes), ...slow }, Written);
 
-/**
- * Asks a node which node answers at a peer address, `host:port`. Nothing changes.
- * @throws {RequestFailure}
- */
-export async function probe(node: Address, address: string): Promise<Probed> {
-  const url = `${node.url}/probe`;
-  return requestJson({ serverName: node.id, method: 'POST', url, ...json({ address }) }, Probed);
-}
+/** Asks a node which node answers at a peer address, `host:port`. Nothing changes. */
+export const probe = (node: Address, address: string) =>
+  requestJson(callAt(node, 'POST', '/probe', { address }), Probed);
 
-/**
- * Makes a blank node the first member of a new cluster.
- * @throws {RequestFailure}
- */
+/** Makes a blank node the first member of a new cluster. */
 export async function bootstrap(node: Address): Promise<void> {
-  await request({ serverName: node.id, method: 'POST', url: `${node.url}/bootstrap` });
+  await request(callAt(node, 'POST', '/bootstrap'));
 }
 
-/**
- * Transfers leadership through any member. Resolves once another node leads.
- * @throws {RequestFailure}
- */
+/** Transfers leadership through any member. Resolves once another node leads. */
 export async function transferLeadership(member: Address, to: string): Promise<void> {
-  const url = `${member.url}/leadership/transfer?${new URLSearchParams({ to }).toString()}`;
-  await request({ serverName: member.id, method: 'POST', url, timeoutMs: slowTimeoutMs });
+  const path = `/leadership/transfer?to=${encodeURIComponent(to)}`;
+  await request({ ...callAt(member, 'POST', path), ...slow });
 }
 
-/**
- * Makes a node start an election now.
- * @throws {RequestFailure}
- */
-export async function forceElection(node: Address): Promise<void> {
-  await request({ serverName: node.id, method: 'POST', url: `${node.url}/election` });
-}
+export const forceElection = (node: Address) => request(callAt(node, 'POST', '/election'));
 
-/**
- * Makes a node take a snapshot; answers once it is durable.
- * @throws {RequestFailure}
- */
-export async function takeSnapshot(node: Address): Promise<SnapshotTaken> {
-  const url = `${node.url}/snapshot`;
-  return requestJson(
-    { serverName: node.id, method: 'POST', url, timeoutMs: slowTimeoutMs },
-    SnapshotTaken,
-  );
-}
+/** Answers once the snapshot is durable. */
+export const takeSnapshot = (node: Address) =>
+  requestJson({ ...callAt(node, 'POST', '/snapshot'), ...slow }, SnapshotTaken);
 
-/**
- * Ends a lease, with its keys and locks.
- * @throws {RequestFailure}
- */
+/** Ends a lease, with its keys and locks. */
 export async function revokeLease(node: Address, lease: number): Promise<void> {
-  await request({ serverName: node.id, method: 'DELETE', url: `${node.url}/leases/${lease}` });
+  await request(callAt(node, 'DELETE', `/leases/${lease}`));
 }
 
-/**
- * Takes a lock from the grant with this token, if that still holds it.
- * @throws {RequestFailure}
- */
-export function evictHolder(node: Address, lock: string, token: number): Promise<Removed> {
-  return withNode(node, (client) => client.unlock(lock, { ifToken: token }));
-}
+/** Takes a lock from the grant with this token, if that still holds it. */
+export const evictHolder = (node: Address, lock: string, token: number) =>
+  withNode(node, (client) => client.unlock(lock, { ifToken: token }));

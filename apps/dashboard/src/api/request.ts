@@ -3,6 +3,7 @@ import { pageTokenHeader } from '@quorate/contract';
 import { backend } from './backend.js';
 import type * as ClientModule from './client.js';
 import { RequestFailure } from './failure.js';
+import type { Address } from './node-streams.js';
 import { nodeToken } from './node-token.js';
 
 const defaultTimeoutMs = 10_000;
@@ -23,11 +24,22 @@ export interface ApiCall {
   readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE';
   readonly url: string;
   readonly body?: string | Uint8Array<ArrayBuffer> | null;
-  /** Content type of the body. Default: raw bytes. */
-  readonly type?: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** Timeout, ms. Default: 10,000. */
   readonly timeoutMs?: number;
+}
+
+export function callAt(
+  server: Address,
+  method: ApiCall['method'],
+  path: string,
+  json?: object,
+): ApiCall {
+  const content = json && {
+    body: JSON.stringify(json),
+    headers: { 'content-type': 'application/json' },
+  };
+  return { serverName: server.id, method, url: server.url + path, ...content };
 }
 
 /** A successful answer that has arrived completely. */
@@ -65,7 +77,7 @@ export function requestJson<T>(call: ApiCall, schema: Schema<T>): Promise<T> {
  * @throws {RequestFailure}
  */
 export function withNode<T>(
-  { id, url }: { readonly id: string; readonly url: string },
+  { id, url }: Address,
   call: (client: Client) => Promise<T>,
 ): Promise<T> {
   return withClient({ serverName: id, method: 'GET', url }, call, new URL(url, location.href).href);
@@ -96,13 +108,12 @@ async function withClient<T>(
   send: (client: Client, request: HttpRequest) => Promise<T>,
   base?: string,
 ): Promise<T> {
-  const { method, body = null, type } = call;
+  const { method, body = null, headers = {} } = call;
   const timeoutMs = backend().isSimulated
     ? simulatedTimeoutMs
     : (call.timeoutMs ?? defaultTimeoutMs);
   const { origin, pathname, search } = new URL(call.url, location.href);
   const token = nodeToken.value;
-  const headers = { ...call.headers, ...(type !== undefined && { 'content-type': type }) };
   const { connectNode } = loaded ?? (await loadClient());
   try {
     const client = connectNode(base ?? origin, { ...clientOptions(origin + pathname), timeoutMs });

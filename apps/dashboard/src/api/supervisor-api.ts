@@ -1,47 +1,30 @@
 import { maxLogLines, NodeLog, NodeProcess, type ProcessAction } from '@quorate/contract';
 import type { MachineCommand } from './backend.js';
-import { request, requestJson } from './request.js';
+import { callAt, request, requestJson } from './request.js';
 
-const serverName = 'The supervisor';
-// The addresses are relative, so that the page works in any folder of a reverse proxy.
+// Each request rejects with a `RequestFailure`.
+
+/** The address is relative, so that the page works in any folder of a reverse proxy. */
+const supervisor = { id: 'The supervisor', url: 'api' };
 /** The supervisor itself gives a node 30 s to start, and a few to stop before that. */
-const slowMs = 45_000;
+const slow = { timeoutMs: 45_000 };
 
-/**
- * Runs an action on the process or the machine of a node.
- * @throws {RequestFailure}
- */
+const pathOf = (id: string) => `/nodes/${encodeURIComponent(id)}`;
+
+/** Runs an action on the process or the machine of a node. */
 export async function actOn(id: string, action: ProcessAction | MachineCommand): Promise<void> {
-  const url = `api/nodes/${encodeURIComponent(id)}/${action}`;
-  await request({ serverName, method: 'POST', url, timeoutMs: slowMs });
+  await request({ ...callAt(supervisor, 'POST', `${pathOf(id)}/${action}`), ...slow });
 }
 
-/**
- * Starts one more node, blank.
- * @throws {RequestFailure}
- */
-export async function addNode(): Promise<NodeProcess> {
-  const json = { type: 'application/json', body: '{}' };
-  return requestJson(
-    { serverName, method: 'POST', url: 'api/nodes', timeoutMs: slowMs, ...json },
-    NodeProcess,
-  );
-}
+/** Starts one more node, blank. */
+export const addNode = () =>
+  requestJson({ ...callAt(supervisor, 'POST', '/nodes', {}), ...slow }, NodeProcess);
 
-/**
- * Forgets a node that is stopped, and deletes its volume.
- * @throws {RequestFailure}
- */
+/** Forgets a node that is stopped, and deletes its volume. */
 export async function forgetNode(id: string): Promise<void> {
-  const url = `api/nodes/${encodeURIComponent(id)}`;
-  await request({ serverName, method: 'DELETE', url, timeoutMs: slowMs });
+  await request({ ...callAt(supervisor, 'DELETE', pathOf(id)), ...slow });
 }
 
-/**
- * All lines of a node that the supervisor keeps, oldest first.
- * @throws {RequestFailure}
- */
-export async function logOf(id: string): Promise<NodeLog> {
-  const url = `api/nodes/${encodeURIComponent(id)}/log?lines=${maxLogLines}`;
-  return requestJson({ serverName, method: 'GET', url }, NodeLog);
-}
+/** All lines of a node that the supervisor keeps, oldest first. */
+export const logOf = (id: string) =>
+  requestJson(callAt(supervisor, 'GET', `${pathOf(id)}/log?lines=${maxLogLines}`), NodeLog);

@@ -1,38 +1,25 @@
 import { Fault, type FaultRequest } from '@quorate/contract';
 import { RequestFailure } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-streams.js';
-import { request, requestJson } from '../../../api/request.js';
+import { callAt, request, requestJson } from '../../../api/request.js';
 
-/**
- * Begins a fault between a node and one of its peers.
- * @throws {RequestFailure}
- */
-export async function injectFault(node: Address, wanted: FaultRequest): Promise<Fault> {
-  const json = { type: 'application/json', body: JSON.stringify(wanted) };
-  return requestJson(
-    { serverName: node.id, method: 'POST', url: `${node.url}/faults`, ...json },
-    Fault,
-  );
-}
+// Each request rejects with a `RequestFailure`.
 
-/**
- * Heals a fault. Succeeds if it is over already.
- * @throws {RequestFailure}
- */
+/** Begins a fault between a node and one of its peers. */
+export const injectFault = (node: Address, wanted: FaultRequest) =>
+  requestJson(callAt(node, 'POST', '/faults', wanted), Fault);
+
+/** Heals a fault. Succeeds if it is over already. */
 export async function healFault(node: Address, id: string): Promise<void> {
-  const url = `${node.url}/faults/${encodeURIComponent(id)}`;
   try {
-    await request({ serverName: node.id, method: 'DELETE', url });
+    await request(callAt(node, 'DELETE', `/faults/${encodeURIComponent(id)}`));
   } catch (error) {
     const over = error instanceof RequestFailure && error.body.code === 'fault-not-found';
     if (!over) throw error;
   }
 }
 
-/**
- * Heals all faults of a node, including those that other pages injected.
- * @throws {RequestFailure}
- */
+/** Heals all faults of a node, including those that other pages injected. */
 export async function healAllFaults(node: Address): Promise<void> {
-  await request({ serverName: node.id, method: 'DELETE', url: `${node.url}/faults` });
+  await request(callAt(node, 'DELETE', '/faults'));
 }

@@ -9,6 +9,7 @@ import { connectNode } from '@quorate/client';
 import { freePorts } from '../../tools/lib/free-ports.mjs';
 import { Dashboard } from '../support/dashboard.js';
 import { pageTest as test } from '../support/page-test.js';
+import { ReverseProxy } from '../support/reverse-proxy.js';
 
 const operator = '3f9c'.repeat(12);
 const reader = '71ad'.repeat(12);
@@ -17,6 +18,7 @@ let dir: string;
 let supervisorUrl: string;
 /** Of a dashboard that connects to the cluster with the reader's token. */
 let url: string;
+let nodePorts: number[];
 
 function start(args: readonly string[], env: NodeJS.ProcessEnv): void {
   const program = createRequire(import.meta.url).resolve('@quorate/supervisor');
@@ -35,10 +37,11 @@ test.beforeAll(async () => {
   const port = await freePorts(8);
   supervisorUrl = `http://127.0.0.1:${port}`;
   url = `http://127.0.0.1:${port + 1}`;
+  nodePorts = [port + 2, port + 3, port + 4];
   const nodeUrl = `http://127.0.0.1:${port + 2}`;
   start(
     [`--data-dir=${dir}`, `--port=${port}`, `--http-port=${port + 2}`, `--raft-port=${port + 5}`],
-    { QUORATE_TOKENS_FILE: tokens, QUORATE_TOKEN: operator },
+    { QUORATE_TOKENS_FILE: tokens, QUORATE_TOKEN: operator, QUORATE_QUOTA: '1MiB' },
   );
   await expect(() => connectNode(nodeUrl, { token: operator }).set('greeting', 'hello')).toPass({
     timeout: 90_000,
@@ -97,4 +100,63 @@ test("a node that is killed elsewhere causes no errors in the browser's console"
   await fetch(`${supervisorUrl}/api/nodes/n3/start`, { method: 'POST' });
   await dashboard.expectHealthy();
   expect(errors).toEqual([]);
+});
+
+test('with a mistyped token the verdict is unknown, also after a reload', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name });
+  const headline = page.getByRole('heading', { level: 1, includeHidden: true });
+  await page.goto(url);
+  await button('Role: reader').click();
+  await button('Use another token').click();
+  await page.getByLabel('Token', { exact: true }).fill(`${operator}x`);
+  await button('Use this token').click();
+  await expect(headline).toHaveText('Unknown: the token was refused.');
+  await page.reload();
+  await expect(headline).toHaveText('Unknown: the token was refused.');
+});
+
+test('the verdict and Why warn of a store that is almost full, and say when it is full', async ({
+  page,
+}) => {
+  const db = connectNode(`${url}/nodes/n1`, { token: operator });
+  const dashboard = new Dashboard(page, url);
+  await dashboard.open();
+  await db.set('large', 'x'.repeat(900_000));
+  await expect(page.getByTestId('verdict')).toContainText('At risk: the store is 85 % full.');
+  await db.set('large', 'x'.repeat(1_045_000));
+  await dashboard.expectHealth('full');
+  await dashboard.banner.getByRole('link', { name: 'The store is full' }).click();
+  await expect(page.getByTestId('answers')).toContainText(/are refused.*Remove keys/s);
+  await db.remove('large');
+  await dashboard.expectHealthy();
+});
+
+test('a load balancer is not taken for one of the nodes behind it', async ({ page }) => {
+  const balancer = await ReverseProxy.start(nodePorts);
+  const port = await freePorts(1);
+  const dashboard = new Dashboard(page, `http://127.0.0.1:${port}`);
+  start([`--connect=${balancer.url}`, `--port=${port}`], { QUORATE_TOKEN: reader });
+  await expect(() => dashboard.open()).toPass({ timeout: 90_000 });
+  for (let load = 0; load < 3; load += 1) {
+    await page.reload();
+    await expect(dashboard.banner.getByTitle('3 of 3 nodes connected')).toBeVisible();
+    await dashboard.expectHealthy();
+  }
+  await balancer.stop();
+});
+
+test('behind a proxy that passes no WebSockets, the verdict is unknown and names that cause', async ({
+  page,
+}) => {
+  const proxy = await ReverseProxy.start(Number(new URL(url).port));
+  const verdict = page.getByTestId('verdict');
+  proxy.refusedSockets = /^\/nodes\//;
+  await page.goto(proxy.url);
+  await expect(verdict).toContainText('Unknown: no WebSocket reaches n1, n2 and n3.');
+  await expect(verdict).not.toContainText('QUORATE_ALLOWED_ORIGINS');
+
+  proxy.refusedSockets = /./;
+  await page.reload();
+  await expect(verdict).toContainText('Unknown: no WebSocket reaches the supervisor.');
+  await proxy.stop();
 });

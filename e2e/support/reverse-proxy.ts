@@ -1,17 +1,28 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, request, type Server } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
-import { pipeline } from 'node:stream';
+import { type Duplex, pipeline } from 'node:stream';
 
 const folder = /^\/quorate/;
 const challenge = 'Basic realm="proxy"';
 
 /** Serves everything of another local server below the path /quorate/, as a web server in front of it does. */
 export class ReverseProxy {
+  /** Paths for which it passes no WebSockets on. */
+  refusedSockets: RegExp | null = null;
+
+  private readonly sockets: Duplex[] = [];
+
   private constructor(private readonly server: Server) {}
 
-  /** @param login `user:password` that each request must have, as with `auth_basic` of nginx */
-  static async start(port: number, login?: string): Promise<ReverseProxy> {
+  /**
+   * @param ports several ones take turns, as behind a load balancer
+   * @param login `user:password` that each request must have, as with `auth_basic` of nginx
+   */
+  static async start(ports: number | readonly number[], login?: string): Promise<ReverseProxy> {
+    const all = [ports].flat();
+    let turn = 0;
+    const nextPort = () => all[turn++ % all.length] ?? 0;
     const isRefused = ({ headers }: IncomingMessage) =>
       login !== undefined && headers.authorization !== `Basic ${btoa(login)}`;
     const pathOf = ({ url = '' }: IncomingMessage) => url.replace(folder, '');
@@ -21,7 +32,13 @@ export class ReverseProxy {
         return;
       }
       const { method, headers } = incoming;
-      const target = { host: '127.0.0.1', port, method, path: pathOf(incoming), headers };
+      const target = {
+        host: '127.0.0.1',
+        port: nextPort(),
+        method,
+        path: pathOf(incoming),
+        headers,
+      };
       const outgoing = request(target, (answer) => {
         response.writeHead(answer.statusCode ?? 502, answer.headers);
         answer.pipe(response);
@@ -29,12 +46,18 @@ export class ReverseProxy {
       outgoing.on('error', () => response.destroy());
       incoming.pipe(outgoing);
     });
+    const proxy = new ReverseProxy(server);
     server.on('upgrade', (incoming, socket) => {
+      proxy.sockets.push(socket);
       if (isRefused(incoming)) {
         socket.end(`HTTP/1.1 401 Unauthorized\r\nwww-authenticate: ${challenge}\r\n\r\n`);
         return;
       }
-      const upstream = connect(port, '127.0.0.1');
+      if (proxy.refusedSockets?.test(pathOf(incoming))) {
+        socket.end('HTTP/1.1 400 Bad Request\r\n\r\n');
+        return;
+      }
+      const upstream = connect(nextPort(), '127.0.0.1');
       const headers = Object.entries(incoming.headers).map(
         ([name, value]) => `${name}: ${String(value)}`,
       );
@@ -43,7 +66,7 @@ export class ReverseProxy {
     });
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
-    return new ReverseProxy(server);
+    return proxy;
   }
 
   get url(): string {
@@ -53,6 +76,7 @@ export class ReverseProxy {
   async stop(): Promise<void> {
     this.server.closeAllConnections();
     this.server.close();
+    for (const socket of this.sockets) socket.destroy();
     await once(this.server, 'close');
   }
 }

@@ -31,15 +31,18 @@ function listen(url: string) {
     log
       .between(-Infinity, Infinity)
       .map((entry) => (entry.kind === 'event' ? entry.event.text : 'gap'));
-  const stream = listenToNode(url, {
-    cursor: () => log.of('n1').cursor,
-    onLink: (link) => heard.links.push(link),
-    onFrame: (one) => heard.frames.push(one),
-    onEvents: (batch: EventBatch) => log.of('n1').accept(batch),
-    onMetrics: () => undefined,
-    onTrace: () => undefined,
-    onGarbage: (problem) => heard.garbage.push(problem),
-  });
+  const stream = listenToNode(
+    { id: 'n1', url },
+    {
+      cursor: () => log.of('n1').cursor,
+      onLink: (link) => heard.links.push(link),
+      onFrame: (one) => heard.frames.push(one),
+      onEvents: (batch: EventBatch) => log.of('n1').accept(batch),
+      onMetrics: () => undefined,
+      onTrace: () => undefined,
+      onGarbage: (problem) => heard.garbage.push(problem),
+    },
+  );
   cleanups.push(stream.close);
   return { heard, texts, stream };
 }
@@ -80,5 +83,14 @@ test('a message that does not match the contract is reported and ignored', async
   await eventually(() => expect(node.resumes).toHaveLength(1));
   node.emit('status', { run: 'a' } as StatusFrame);
   await eventually(() => expect(heard.garbage).toHaveLength(1));
+  expect(heard.frames).toEqual([]);
+});
+
+test("a status of another node at a node's address is not taken for its own", async () => {
+  const node = await fakeNode('a');
+  const { heard } = listen(node.url);
+  await eventually(() => expect(node.resumes).toHaveLength(1));
+  node.emit('status', frame(status('n2')));
+  await eventually(() => expect(heard.links.at(-1)).toBe('closed'));
   expect(heard.frames).toEqual([]);
 });

@@ -7,6 +7,7 @@ import {
   StatusFrame,
   TraceBatch,
 } from '@quorate/contract';
+import type { Address } from './node-streams.js';
 import { openStream, type OnLink } from './stream.js';
 
 /** The part of a contract schema that is needed to read a message. */
@@ -31,23 +32,31 @@ export interface NodeStream {
 }
 
 /** Receives the stream of one node and reconnects until it is closed. */
-export function listenToNode(url: string, listener: NodeListener): NodeStream {
-  const { socket, close } = openStream(url, '/health/live', (link, problem) => {
+export function listenToNode({ id, url }: Address, listener: NodeListener): NodeStream {
+  /** Behind a load balancer, another node may answer. Nothing that it sends is about this one. */
+  let isOtherNode = false;
+  const { socket, close } = openStream(url, '/health/live', (link, problem, refusal) => {
+    isOtherNode = false;
     // The node starts streaming after it has received the last known event.
     if (link === 'open') {
       socket.emit('resume', { ...listener.cursor(), pastMetrics: true });
       socket.emit('trace', true);
     }
-    listener.onLink(link, problem);
+    listener.onLink(link, problem, refusal);
   });
   function hear<T>(name: keyof NodeToClient, schema: Schema<T>, take: (message: T) => void): void {
     socket.on(name, (message: unknown) => {
+      if (isOtherNode) return;
       const read = schema.safeParse(message);
       if (read.success) take(read.data);
       else listener.onGarbage(`it uses another protocol version: ${name} cannot be read`);
     });
   }
-  hear('status', StatusFrame, listener.onFrame);
+  hear('status', StatusFrame, (frame) => {
+    isOtherNode = frame.status.id !== id;
+    if (isOtherNode) listener.onLink('closed', `another node answers at ${url}`, 'other-node');
+    else listener.onFrame(frame);
+  });
   hear('events', EventBatch, listener.onEvents);
   hear('metrics', MetricsSample, (sample) => listener.onMetrics(sample, 0));
   hear('past-metrics', PastMetrics, ({ at, samples }) => {

@@ -10,10 +10,7 @@ export interface Address {
 export class NodeStreams {
   readonly #open = new Map<string, { readonly url: string; readonly stream: NodeStream }>();
 
-  constructor(
-    readonly listener: (id: string) => NodeListener,
-    readonly listen: typeof listenToNode = listenToNode,
-  ) {}
+  constructor(readonly listener: (id: string) => NodeListener) {}
 
   follow(addresses: readonly Address[]): void {
     const wanted = new Map(addresses.map(({ id, url }) => [id, url]));
@@ -24,7 +21,7 @@ export class NodeStreams {
     }
     for (const [id, url] of wanted) {
       if (this.#open.has(id)) continue;
-      this.#open.set(id, { url, stream: this.listen(url, this.listener(id)) });
+      this.#open.set(id, { url, stream: listenToNode({ id, url }, this.listener(id)) });
     }
   }
 }

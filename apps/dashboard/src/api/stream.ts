@@ -1,10 +1,10 @@
 import { probeHeader, SocketAccess } from '@quorate/contract';
-import type { Link } from '../history/cluster/observation.js';
-import { backend, type BackendSocket } from './backend.js';
+import type { Link, Refusal } from '../history/cluster/observation.js';
+import { backend, type BackendSocket, type ConnectError } from './backend.js';
 import { nodeToken } from './node-token.js';
 
 /** Called when a socket opens or closes, with the reason. */
-export type OnLink = (link: Link, problem: string | null) => void;
+export type OnLink = (link: Link, problem: string | null, refusal?: Refusal) => void;
 
 /** Timeout of a probe, ms. */
 const timeoutMs = 2_000;
@@ -35,6 +35,7 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   let waitMs = firstWaitMs;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let closed = false;
+  let wasOpen = false;
 
   async function attempt(): Promise<void> {
     const problem = await whyUnreachable(`${url}${probe}`);
@@ -42,11 +43,19 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
     if (problem === null) socket.connect();
     else lost(problem);
   }
-  function lost(problem: string): void {
+  function lost(problem: string, refusal?: Refusal): void {
     if (closed) return;
-    onLink('closed', problem);
+    onLink('closed', problem, refusal);
     timer = setTimeout(again, waitMs);
     waitMs = Math.min(lastWaitMs, waitMs * 2);
+  }
+  /** A browser does not say why a WebSocket has failed. */
+  async function refusalOf({ data, message }: ConnectError): Promise<Refusal | undefined> {
+    if (data?.code === 'unauthorized') return token === null ? 'no-token' : 'token';
+    // The settings of a server that has accepted this page are right: it is stopping, or busy.
+    if (wasOpen || message === 'timeout') return undefined;
+    if ((await whyUnreachable(`${url}${probe}`, 'cors')) === null) return 'websocket';
+    return (await whyUnreachable(`${url}${probe}`)) === null ? 'origin' : undefined;
   }
   function again(): void {
     clearTimeout(timer);
@@ -61,11 +70,14 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
 
   socket.on('connect', () => {
     waitMs = firstWaitMs;
+    wasOpen = true;
     onLink('open', null);
   });
   socket.on('connect_error', (error) => {
     nodeToken.refused(token, error.data?.code);
-    lost(`no connection to ${url}: ${error.message}`);
+    void refusalOf(error).then((refusal) =>
+      lost(`no connection to ${url}: ${error.message}`, refusal),
+    );
   });
   socket.on('access', (message) => {
     const access = SocketAccess.safeParse(message);
@@ -87,13 +99,14 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   };
 }
 
-/** Any answer is enough. `no-cors` hides its content, and leaves out the header, which only the supervisor reads. */
-async function whyUnreachable(url: string): Promise<string | null> {
+/** Any answer is enough. With `cors`, a server of another origin must also allow this page to read it. */
+async function whyUnreachable(url: string, mode: RequestMode = 'no-cors'): Promise<string | null> {
   try {
     const signal = AbortSignal.timeout(timeoutMs);
-    const mode = new URL(url).origin === window.origin ? 'same-origin' : 'no-cors';
-    const headers = { [probeHeader]: 'on' };
-    const options = { method: 'HEAD', mode, headers, cache: 'no-store', signal } as const;
+    // Only the supervisor reads the header.
+    const own = { mode: 'same-origin', headers: { [probeHeader]: 'on' } } as const;
+    const how = new URL(url).origin === window.origin ? own : { mode };
+    const options = { method: 'HEAD', cache: 'no-store', signal, ...how } as const;
     const answer = await backend().fetch(url, options);
     const isDown = answer.status === badGateway || answer.headers.has(probeHeader);
     return isDown ? `${url} does not answer` : null;

@@ -40,7 +40,7 @@
 {/if}
 {#if access.isRefused}
   <div class="warn">
-    <p>{words.needsToken}</p>
+    <p>{i18n.t.shell.token[access.hasOwnToken ? 'wrong' : 'missing']}</p>
     <button type="button" class="button" onclick={access.ask}>{words.enterToken}</button>
   </div>
 {/if}

@@ -2,49 +2,117 @@
   import { useEmbedding } from '../embedding.js';
   import { href } from '../state/route.js';
   import { questionAbout, questionText } from '../features/why/question.js';
+  import type { Health } from '../history/cluster/verdict.js';
   import { say } from '../i18n/phrases.js';
   import { useCluster, useI18n, useRouter } from '../state/context.js';
-  import HealthMark from './HealthMark.svelte';
 
-  /** The verdict in words, with a link to the reasons if there are any. */
+  /** The verdict as a word or, where there is room, a sentence. It links to the reasons if there are any. */
   const cluster = useCluster();
   const embedding = useEmbedding();
   const i18n = useI18n();
   const router = useRouter();
 
-  const { health, headline } = $derived(cluster.view.verdict);
-  const sentence = $derived(say(i18n.t.verdict.headlines, headline).replace(/\.$/, ''));
-  const question = $derived(questionAbout(health));
+  const { verdict } = $derived(cluster.view);
+  const health = $derived(embedding.alarm ? 'damaged' : verdict.health);
+  const sentence = $derived(
+    embedding.alarm ?? say(i18n.t.verdict.headlines, verdict.headline).replace(/\.$/, ''),
+  );
+  const question = $derived(embedding.alarm ? null : questionAbout(verdict.health));
+  const symbols: Record<Health | 'damaged', { tone: string; path: string }> = {
+    healthy: { tone: 'ok', path: 'M3.5 8.5 6.5 11.5 12.5 4.5' },
+    'at-risk': { tone: 'warn', path: 'M8 2.5 14 13H2ZM8 6.5V9.5M8 11.2V11.4' },
+    'no-leader': { tone: 'crit', path: 'M8 3.5V9M8 12V12.3' },
+    'quorum-lost': { tone: 'crit', path: 'M4 4 12 12M12 4 4 12' },
+    full: { tone: 'crit', path: 'M3.5 3.5H12.5V12.5H3.5ZM3.5 6.5H12.5M3.5 9.5H12.5' },
+    unknown: { tone: 'warn', path: 'M5.5 5.5A2.5 2.5 0 1 1 8 8V9.5M8 12.5V12.7' },
+    damaged: { tone: 'crit', path: 'M9 2 5 8.5H11L7 14' },
+    disconnected: { tone: 'crit', path: 'M2.5 8H6M10 8H13.5M8 3V13' },
+    empty: { tone: 'none', path: 'M3.5 8H12.5' },
+    connecting: { tone: 'none', path: 'M3 8H3.2M8 8H8.2M13 8H13.2' },
+  };
+  const symbol = $derived(symbols[health]);
 </script>
 
-{#if embedding.alarm}
-  <p><HealthMark health="damaged" headline={embedding.alarm} /></p>
-{:else if question}
-  <a
-    href={href(router.page, router.item, { ...router.params, why: questionText(question) })}
-    aria-label={i18n.t.shell.bar.why(sentence)}
-  >
-    <HealthMark {health} headline={sentence} />
-  </a>
-{:else}
-  <p><HealthMark {health} headline={sentence} /></p>
-{/if}
+<svelte:element
+  this={question ? 'a' : 'p'}
+  href={question &&
+    href(router.page, router.item, { ...router.params, why: questionText(question) })}
+  aria-label={question && i18n.t.shell.bar.why(sentence)}
+  class={['pill', symbol.tone]}
+  data-field="health"
+  data-health={health}
+>
+  <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true">
+    <path d={symbol.path} />
+  </svg>
+  <span class="word">{i18n.t.verdict.health[health]}</span>
+  <span class="headline">{sentence}</span>
+</svelte:element>
 
 <style>
-  a,
-  p {
-    flex: 0 1 auto;
-    display: flex;
+  .pill {
+    display: inline-flex;
+    align-items: center;
+    gap: 0.375rem;
     min-width: 0;
-    color: inherit;
-    text-decoration: none;
-  }
-
-  a {
+    min-height: 1.625rem;
+    padding: 0 0.625rem 0 0.5rem;
+    border: 1px solid currentColor;
     border-radius: 999px;
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+    font-weight: 600;
+    text-decoration: none;
+    white-space: nowrap;
   }
 
   a:hover {
     filter: brightness(0.93);
+  }
+
+  svg {
+    flex: none;
+  }
+
+  path {
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+
+  .ok {
+    color: var(--ok);
+  }
+
+  .warn {
+    background: var(--warn-wash);
+    color: var(--warn);
+  }
+
+  .crit {
+    background: var(--crit-wash);
+    color: var(--crit);
+  }
+
+  .word {
+    display: none;
+  }
+
+  .word,
+  .headline {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+
+  @media (max-width: 80rem) {
+    .word {
+      display: inline;
+    }
+
+    .headline {
+      display: none;
+    }
   }
 </style>

@@ -74,7 +74,6 @@ export const shell: Catalogue['shell'] = {
         'Der Supervisor verwendet eine Protokollversion, die diese Seite nicht lesen kann.',
     },
     reload: 'Seite neu laden',
-    needsToken: 'Die Knoten verlangen ein Token.',
     enterToken: 'Token eingeben',
     unprotected: (who) =>
       `Jeder im Netzwerk kann alle Daten von ${list(who)} ändern und löschen und Mitglieder entfernen. Um das zu verhindern, setzen Sie QUORATE_TOKENS_FILE. Wenn es so gewollt ist, setzen Sie QUORATE_INSECURE=on.`,

@@ -104,7 +104,6 @@ export const shell = {
       `${list(who)} ${who.length === 1 ? 'uses' : 'use'} a protocol version that this page cannot read.`,
     supervisorSkew,
     reload: 'Reload the page',
-    needsToken: 'The nodes need a token.',
     enterToken: 'Enter a token',
     unprotected: (who: readonly string[]) =>
       `Everybody in the network can change and delete all data of ${list(who)}, and remove members. To prevent this, set QUORATE_TOKENS_FILE. If it is intended, set QUORATE_INSECURE=on.`,

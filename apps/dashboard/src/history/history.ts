@@ -1,10 +1,10 @@
 import type { MetricsSample, NodeStatus, ProcessList, Resume } from '@quorate/contract';
 import { type ClusterView, viewOf } from './cluster/cluster-view.js';
-import type { Link, Observation } from './cluster/observation.js';
+import type { Observation } from './cluster/observation.js';
 import { FlightLog } from './flights/flight-log.js';
 import { Clocks } from './clocks.js';
 import { EventLog } from './event-log.js';
-import { NodeHistory } from './node-history.js';
+import { NodeHistory, type TimedLink } from './node-history.js';
 import { byId } from './node-order.js';
 import type { Change, HistoryRecord } from './record.js';
 import { Series } from './series.js';
@@ -24,7 +24,7 @@ export interface NodeAddress {
  */
 export class History {
   readonly events = new EventLog();
-  readonly supervisor = new Series<{ readonly t: number; readonly link: Link }>(2_000);
+  readonly supervisor = new Series<Omit<TimedLink, 'problem'>>(2_000);
   readonly processes = new Series<{ readonly t: number; readonly list: ProcessList }>(2_000);
   readonly #nodes = new Map<string, NodeHistory>();
   /** The messages between the nodes, derived from their traces. */
@@ -36,14 +36,16 @@ export class History {
     const { t } = record;
     switch (record.kind) {
       case 'supervisor':
-        this.supervisor.push({ t, link: record.link });
+        this.supervisor.push({ t, link: record.link, refusal: record.refusal });
         return 'state';
       case 'processes':
         this.processes.push({ t, list: record.list });
         return 'state';
-      case 'link':
-        this.of(record.node).links.push({ t, link: record.link, problem: record.problem });
+      case 'link': {
+        const { link, problem, refusal } = record;
+        this.of(record.node).links.push({ t, link, problem, refusal });
         return 'state';
+      }
       case 'frame': {
         this.clocks.note(record.frame);
         const { frames } = this.of(record.node);
@@ -129,6 +131,7 @@ export class History {
     return viewOf({
       at: t,
       supervisor: this.supervisor.at(t)?.link ?? 'connecting',
+      supervisorRefusal: this.supervisor.at(t)?.refusal,
       observations,
       earlier: new Map(
         observations.flatMap(({ id }) => {
@@ -169,6 +172,7 @@ export class History {
         // A member without a server is not starting: it will never report to this page.
         link: link?.link ?? (url === null ? 'closed' : 'connecting'),
         problem: link?.problem ?? null,
+        refusal: link?.refusal,
       };
     });
   }

@@ -1,5 +1,5 @@
 import type { MetricsSample, StatusFrame, TraceRecord } from '@quorate/contract';
-import { type Link, staleAfterMs } from './cluster/observation.js';
+import { type Link, type Refusal, staleAfterMs } from './cluster/observation.js';
 import { LogHistory } from './logs/log-history.js';
 import { Series, type Thin } from './series.js';
 
@@ -15,6 +15,7 @@ export interface TimedLink {
   readonly t: number;
   readonly link: Link;
   readonly problem: string | null;
+  readonly refusal?: Refusal | undefined;
 }
 
 export interface TimedTrace {

@@ -5,18 +5,13 @@ import type {
   StatusFrame,
   TraceBatch,
 } from '@quorate/contract';
-import type { Link } from './cluster/observation.js';
+import type { TimedLink } from './node-history.js';
 
 /** Everything that a page can receive, with its page time. A history consists only of these records. */
 export type HistoryRecord = { readonly t: number } & (
-  | { readonly kind: 'supervisor'; readonly link: Link }
+  | ({ readonly kind: 'supervisor' } & Omit<TimedLink, 'problem'>)
   | { readonly kind: 'processes'; readonly list: ProcessList }
-  | {
-      readonly kind: 'link';
-      readonly node: string;
-      readonly link: Link;
-      readonly problem: string | null;
-    }
+  | ({ readonly kind: 'link'; readonly node: string } & TimedLink)
   | {
       readonly kind: 'frame';
       readonly node: string;

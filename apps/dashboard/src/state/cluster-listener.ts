@@ -40,8 +40,8 @@ export class ClusterListener {
   /** Connects to the supervisor and all nodes, and continues after the last event received. */
   start(): void {
     this.#stopSupervisor ??= listenToSupervisor(this.routes.folder, {
-      onLink: (link) => {
-        this.#take({ t: pageTime(), kind: 'supervisor', link });
+      onLink: (link, _problem, refusal) => {
+        this.#take({ t: pageTime(), kind: 'supervisor', link, refusal });
         this.#followAddresses();
       },
       onProcesses: (list) => {
@@ -93,9 +93,9 @@ export class ClusterListener {
   #listenerFor(node: string): NodeListener {
     return {
       cursor: () => this.history.cursor(node),
-      onLink: (link, problem) => {
+      onLink: (link, problem, refusal) => {
         if (link === 'closed') this.#lost.add(node, this.history.cursor(node));
-        this.#take({ t: pageTime(), kind: 'link', node, link, problem });
+        this.#take({ t: pageTime(), kind: 'link', node, link, problem, refusal });
       },
       onGarbage: (problem) =>
         this.#take({ t: pageTime(), kind: 'link', node, link: 'open', problem }),

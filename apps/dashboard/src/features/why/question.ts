@@ -16,6 +16,8 @@ export function questionAbout(health: Health): Question | null {
   switch (health) {
     case 'healthy':
     case 'at-risk':
+    case 'full':
+    case 'unknown':
       return { kind: 'at-risk' };
     case 'no-leader':
     case 'quorum-lost':

@@ -9,6 +9,7 @@ import {
   livenessOf,
   mayBeRunning,
   type Observation,
+  type Refusal,
 } from './observation.js';
 import { type Topology, topologyOf } from './topology.js';
 import { verdictOf, type Verdict } from './verdict.js';
@@ -61,6 +62,7 @@ export interface ClusterView {
 
 export interface Observed {
   readonly supervisor: Link;
+  readonly supervisorRefusal?: Refusal | undefined;
   readonly observations: readonly Observation[];
   /** Statuses of a moment ago, by id. A node lags if it has not reached the commit index of that time. */
   readonly earlier: ReadonlyMap<string, NodeStatus>;
@@ -113,7 +115,7 @@ export function viewOf(observed: Observed): ClusterView {
     topology,
     availability: availabilityOf(topology),
   };
-  return { ...situation, verdict: verdictOf(situation) };
+  return { ...situation, verdict: verdictOf(situation, observed.supervisorRefusal) };
 }
 
 export const emptyView = viewOf({

@@ -3,6 +3,16 @@ import type { NodeProcess, NodeStatus } from '@quorate/contract';
 /** State of a socket of this page. */
 export type Link = 'connecting' | 'open' | 'closed';
 
+/**
+ * Why a server that answers requests accepts no socket of this page:
+ * - `token`, `no-token`: it does not know the user's token, or there is none
+ * - `origin`: it does not allow the address of this page
+ * - `websocket`: something else, usually a proxy that passes no WebSockets on
+ * - `other-node`: another node answers at its address
+ */
+export const refusals = ['token', 'no-token', 'origin', 'websocket', 'other-node'] as const;
+export type Refusal = (typeof refusals)[number];
+
 /** What this page knows about one node, from the node itself and from the supervisor. */
 export interface Observation {
   readonly id: string;
@@ -21,6 +31,7 @@ export interface Observation {
   readonly link: Link;
   /** Why the socket is not open, or why its messages cannot be read. */
   readonly problem: string | null;
+  readonly refusal?: Refusal | undefined;
 }
 
 /**

@@ -1,8 +1,9 @@
 import type { Way } from '../faults/ways.js';
 import type { ClusterView, NodeView } from './cluster-view.js';
 import { allVoters } from './configuration.js';
-import { exitInWords, type Liveness } from './observation.js';
+import { exitInWords, type Liveness, type Refusal } from './observation.js';
 import type { Majority } from './quorum.js';
+import type { StoreUse } from './store-use.js';
 
 /** The part of a view from which its verdict follows. */
 export type Situation = Omit<ClusterView, 'verdict'>;
@@ -28,13 +29,17 @@ export type Risk =
   | { readonly kind: 'not-following'; readonly node: string; readonly leader: string }
   | { readonly kind: 'broken-links'; readonly links: readonly Way[] }
   | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
-  | { readonly kind: 'few-voters'; readonly voters: number };
+  | { readonly kind: 'few-voters'; readonly voters: number }
+  | StoreUse;
 
 /** A reason for a verdict, or an advice. */
 export type Reason =
   | Risk
   | { readonly kind: 'waiting-for-list' | 'old' | 'start-cluster' | 'add-node' | 'bootstrap' }
-  | { readonly kind: 'start-node' | 'add-voters' | 'joint' }
+  | { readonly kind: 'start-node' | 'add-voters' | 'joint' | 'make-room' | 'allow-proxy' }
+  | { readonly kind: 'lost-if-down'; readonly nodes: readonly string[] }
+  /** What to do about a refusal. */
+  | { readonly kind: 'let-in'; readonly refusal: Refusal }
   | { readonly kind: 'waiting-for'; readonly nodes: readonly string[] }
   | { readonly kind: 'voters-needed'; readonly missing: number }
   | { readonly kind: 'links-needed'; readonly quorum: number }
@@ -51,7 +56,7 @@ export type Reason =
   | { readonly kind: 'no-server'; readonly node: string }
   | { readonly kind: 'newcomer'; readonly node: string }
   /** Other nodes hear it, but this page does not. */
-  | { readonly kind: 'heard-by-peers-only'; readonly node: string; readonly connected: boolean };
+  | { readonly kind: 'heard-by-peers-only'; readonly node: string };
 
 /** The voters that cannot vote or store entries, each with its reason. */
 export function failedVoters({ nodes, configuration, topology }: Situation): Risk[] {
@@ -61,6 +66,10 @@ export function failedVoters({ nodes, configuration, topology }: Situation): Ris
       const node = nodes.find((one) => one.id === id);
       if (!node) return { kind: 'never-reported', node: id };
       if (node.liveness !== 'live') return away(node);
+      // The first status of a new node is blank, and may arrive after the leader has made it a voter.
+      if (node.membership === 'blank' && node.isReconnecting) {
+        return away({ ...node, liveness: 'starting' });
+      }
       if (node.status?.storageFault) return { kind: 'disk', node: id };
       return { kind: node.status?.rolledBack.includes(id) ? 'rolled-back' : 'emptied', node: id };
     });
@@ -112,11 +121,18 @@ export function campaigns({ nodes }: Situation): Reason[] {
 export function notes({ nodes, leadership }: Situation): Reason[] {
   return nodes.flatMap(({ id, url, liveness, membership }): Reason[] => {
     if (leadership.heardByPeers.includes(id)) {
-      if (url === null) return [{ kind: 'no-server', node: id }];
-      return [{ kind: 'heard-by-peers-only', node: id, connected: liveness !== 'unreachable' }];
+      return [{ kind: url === null ? 'no-server' : 'heard-by-peers-only', node: id }];
     }
     if (liveness !== 'live') return [];
     if (membership === 'learner') return [{ kind: 'learner', node: id }];
     return membership === 'blank' ? [{ kind: 'newcomer', node: id }] : [];
   });
+}
+
+/** One advice for each way in which these nodes refuse this page. */
+export function letIn(nodes: readonly NodeView[]): Reason[] {
+  const refusals = nodes.flatMap(({ liveness, refusal }) =>
+    liveness === 'unreachable' && refusal ? [refusal] : [],
+  );
+  return [...new Set(refusals)].map((refusal) => ({ kind: 'let-in', refusal }));
 }

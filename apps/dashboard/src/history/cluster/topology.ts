@@ -91,14 +91,21 @@ function isUsable(node: NodeView, { nodes, configuration, leadership }: Reports)
 }
 
 /** Finds what no injected fault shows, such as a real partition. */
-function failsToReach(node: NodeView, peer: NodeView, { leadership }: Reports): boolean {
+function failsToReach(node: NodeView, peer: NodeView, { nodes, leadership }: Reports): boolean {
   if (node === peer) return false;
   const mustFollow = node.leads && leadership.confirmed && peer.membership === 'voter';
   if (mustFollow && !leadership.agreeing.includes(peer.id)) return true;
-  if (node.liveness !== 'live' || node.isReconnecting || peer.isReconnecting) return false;
-  const connection = node.status?.connections.find(({ id }) => id === peer.id);
-  return connection?.connected === false && connection.error !== null;
+  if (node.isReconnecting || peer.isReconnecting) return false;
+  if (node.liveness === 'live') return hasLost(node, peer);
+  if (peer.liveness === 'live') return hasLost(peer, node);
+  // Neither reports to this page, so a third node must reach both.
+  return nodes.every((one) => one.liveness !== 'live' || hasLost(one, node) || hasLost(one, peer));
 }
+
+const hasLost = ({ status }: NodeView, peer: NodeView): boolean =>
+  status?.connections.some(
+    ({ id, connected, error }) => id === peer.id && !connected && error !== null,
+  ) ?? false;
 
 /** A flapping link counts as cut, except while it connects the leader with a follower. */
 function cutLinks(reports: Reports): Way[] {

@@ -115,15 +115,15 @@ test('a voter that neither this page nor the leader has heard for two seconds do
   });
 });
 
-test('a voter that only the leader hears counts as working, with a hint how to let this page in', () => {
+test('a voter that only the leader hears counts as working, with advice only if it has refused this page', () => {
   const history = observedHistory({ n3: { words: null } });
-  history.take({ t: now, kind: 'link', node: 'n3', link: 'closed', problem: 'websocket error' });
-  const view = history.viewAt(now);
-  const verdict = verdictSaid(view);
+  const closed = { t: now, kind: 'link', node: 'n3', link: 'closed', problem: 'failed' } as const;
+  history.take(closed);
+  const verdict = verdictSaid(history.viewAt(now));
   expect(verdict).toMatchObject({ health: 'healthy', tolerance: 1 });
-  expect(verdict.reasons.join(' ')).toContain('n3 works, but does not accept connections');
-  expect(verdict.reasons.join(' ')).toContain('QUORATE_ALLOWED_ORIGINS');
-  expect(view.leadership.agreeing).toContain('n3');
+  expect(verdict.reasons.at(-1)).toBe('n3 works, but does not report to this page.');
+  history.take({ ...closed, refusal: 'origin' });
+  expect(verdictSaid(history.viewAt(now)).reasons.at(-1)).toContain('QUORATE_ALLOWED_ORIGINS');
 });
 
 test('a voter without a server is no fault while the leader hears it, and never counts as starting', () => {

@@ -1,40 +1,60 @@
 import type { Outage } from './availability.js';
-import { mayBeRunning } from './observation.js';
+import { allVoters } from './configuration.js';
+import { mayBeRunning, type Refusal } from './observation.js';
 import { isQuorum, majorityOf } from './quorum.js';
 import {
   campaigns,
   failedVoters,
   laggingVoters,
+  letIn,
   networkRisks,
   notes,
   type Reason,
   type Risk,
   type Situation,
 } from './reasons.js';
+import { storeUse } from './store-use.js';
 
 /**
  * - `connecting`: no recent data
  * - `disconnected`: neither the supervisor nor any node answers
+ * - `unknown`: nodes that this page cannot see may be a working cluster
  * - `empty`: nodes, but none belongs to a cluster; or no nodes
  * - `quorum-lost`: no node can lead until nodes or links are back
  * - `no-leader`: a leader can be elected, and there is none yet
- * - `at-risk`: works, but a voter or a link does not, or no failure is tolerated
+ * - `full`: commits, but the store refuses writes that add data
+ * - `at-risk`: works, but a voter or a link does not, the store is almost full, or no failure is tolerated
  * - `healthy`: every voter is up and follows, and at least one may fail
  */
 export type Health =
   | 'connecting'
   | 'disconnected'
+  | 'unknown'
   | 'empty'
   | 'quorum-lost'
   | 'no-leader'
+  | 'full'
   | 'at-risk'
   | 'healthy';
 
 /** Headlines of a cluster whose quorum is unknown. */
-type Unknown = 'connecting' | 'starting' | 'late' | 'disconnected' | 'no-nodes' | 'no-cluster';
+type Unknown =
+  | 'connecting'
+  | 'starting'
+  | 'late'
+  | 'disconnected'
+  | 'no-nodes'
+  | 'none-up'
+  | 'no-cluster';
 
 export type Headline =
-  | { readonly kind: Unknown | 'healthy' }
+  | { readonly kind: Unknown | 'healthy' | 'full' }
+  /** `nodes` is null for the supervisor. */
+  | {
+      readonly kind: 'unknown';
+      readonly refusal: Refusal | undefined;
+      readonly nodes: readonly string[] | null;
+    }
   | { readonly kind: 'quorum-lost'; readonly because: Outage }
   | { readonly kind: 'contested'; readonly claimant: string }
   | { readonly kind: 'leader-cut-off'; readonly leader: string }
@@ -55,25 +75,90 @@ export interface Verdict {
   readonly tolerance: number | null;
 }
 
-/** Chooses what to say about the availability of a cluster. */
-export function verdictOf(situation: Situation): Verdict {
-  const unknown = disconnected(situation) ?? empty(situation) ?? late(situation);
+/** Chooses what to say about a cluster. */
+export function verdictOf(situation: Situation, supervisorRefusal?: Refusal): Verdict {
+  const unknown =
+    disconnected(situation, supervisorRefusal) ?? unseen(situation) ?? empty(situation);
   if (unknown) return unknown;
-  const { outage, leader, tolerance } = situation.availability;
-  if (outage) return { ...quorumLost(situation, outage), tolerance };
-  const hasLeader = leader !== null && situation.leadership.confirmed;
-  return { ...(hasLeader ? working(situation) : noLeader(situation)), tolerance };
+  const { availability, leadership, nodes } = situation;
+  const { outage, leader, tolerance } = availability;
+  const hasLeader = leader !== null && leadership.confirmed;
+  const ofRaft = outage
+    ? quorumLost(situation, outage)
+    : hasLeader
+      ? working(situation)
+      : noLeader(situation);
+  const { health, headline, reasons } = withStore(ofRaft, situation);
+  return { health, headline, reasons: [...reasons, ...letIn(nodes)], tolerance };
+}
+
+type Finding = Omit<Verdict, 'tolerance'>;
+
+/** A full store comes before the risks of Raft, and after an outage. One that is almost full comes last. */
+function withStore({ health, headline, reasons }: Finding, { nodes }: Situation): Finding {
+  const use = storeUse(nodes);
+  if (use === null) return { health, headline, reasons };
+  const advice = { kind: 'make-room' } as const;
+  if (use.kind === 'full' && (health === 'healthy' || health === 'at-risk')) {
+    const risks = headline.kind === 'at-risk' ? [headline.because] : [];
+    return {
+      health: 'full',
+      headline: { kind: 'full' },
+      reasons: [use, advice, ...risks, ...reasons],
+    };
+  }
+  return health === 'healthy'
+    ? {
+        health: 'at-risk',
+        headline: { kind: 'at-risk', because: use },
+        reasons: [advice, ...reasons],
+      }
+    : { health, headline, reasons: [...reasons, use, advice] };
 }
 
 function withoutQuorumData(health: Health, kind: Unknown, ...reasons: Reason[]): Verdict {
   return { health, headline: { kind }, reasons, tolerance: null };
 }
 
-function disconnected({ supervisor, nodes }: Situation): Verdict | null {
+function disconnected({ supervisor, nodes }: Situation, refusal?: Refusal): Verdict | null {
   if (supervisor === 'open' || nodes.some(({ liveness }) => liveness === 'live')) return null;
+  if (refusal) {
+    const headline = { kind: 'unknown', refusal, nodes: null } as const;
+    const reasons = [{ kind: 'let-in', refusal }, { kind: 'allow-proxy' }] as const;
+    return { health: 'unknown', headline, reasons, tolerance: null };
+  }
   return supervisor === 'connecting' && nodes.length === 0
     ? withoutQuorumData('connecting', 'connecting', { kind: 'waiting-for-list' })
     : withoutQuorumData('disconnected', 'disconnected', { kind: 'old' }, { kind: 'start-cluster' });
+}
+
+/** Without a confirmed leader, there is no verdict while the nodes that this page cannot see may be a working cluster. */
+function unseen({ nodes, configuration, leadership, topology }: Situation): Verdict | null {
+  const hasMembers = configuration.members.length > 0;
+  const hidden = nodes
+    .filter(({ liveness, process }) => mayBeRunning(liveness) && process?.state !== 'starting')
+    .filter(({ id }) => !hasMembers || allVoters(configuration).includes(id));
+  const ids = hidden.map(({ id }) => id);
+  const mayWork = hasMembers ? isQuorum(configuration.electorate, ids) : ids.length > 0;
+  if (leadership.confirmed || !mayWork) return null;
+  const refusal = hidden.find((node) => node.refusal)?.refusal;
+  // A busy machine or browser delays all reports at once.
+  const isLate = hidden.some(
+    ({ link, process }) => link !== 'closed' || process?.state === 'running',
+  );
+  if (!refusal && isLate && topology.servers.length === 0) {
+    return withoutQuorumData('connecting', hasMembers ? 'late' : 'connecting', {
+      kind: 'waiting-for',
+      nodes: ids,
+    });
+  }
+  const named = hidden.filter((node) => node.refusal === refusal).map(({ id }) => id);
+  return {
+    health: 'unknown',
+    headline: { kind: 'unknown', refusal, nodes: named },
+    reasons: refusal ? letIn(nodes) : [{ kind: 'lost-if-down', nodes: ids }],
+    tolerance: null,
+  };
 }
 
 function empty({ nodes, configuration }: Situation): Verdict | null {
@@ -88,22 +173,10 @@ function empty({ nodes, configuration }: Situation): Verdict | null {
         kind: 'waiting-for',
         nodes: nodes.map(({ id }) => id),
       })
-    : withoutQuorumData('empty', 'no-cluster', { kind: 'start-node' });
+    : withoutQuorumData('unknown', 'none-up', { kind: 'start-node' });
 }
 
-/** A busy machine or browser delays all reports at once. That says nothing about the quorum. */
-function late({ nodes, configuration, topology }: Situation): Verdict | null {
-  const awaited = nodes
-    .filter(
-      ({ liveness, link, process }) =>
-        mayBeRunning(liveness) && (link !== 'closed' || process?.state === 'running'),
-    )
-    .map(({ id }) => id);
-  if (topology.servers.length > 0 || !isQuorum(configuration.electorate, awaited)) return null;
-  return withoutQuorumData('connecting', 'late', { kind: 'waiting-for', nodes: awaited });
-}
-
-function quorumLost(situation: Situation, because: Outage): Omit<Verdict, 'tolerance'> {
+function quorumLost(situation: Situation, because: Outage): Finding {
   const reasons: Reason[] = [
     ...failedVoters(situation),
     ...(because.kind === 'split' ? [] : networkRisks(situation)),
@@ -115,7 +188,7 @@ function quorumLost(situation: Situation, because: Outage): Omit<Verdict, 'toler
   return { health: 'quorum-lost', headline: { kind: 'quorum-lost', because }, reasons };
 }
 
-function noLeader(situation: Situation): Omit<Verdict, 'tolerance'> {
+function noLeader(situation: Situation): Finding {
   const { availability, leadership, topology } = situation;
   const health = 'no-leader';
   const risks = [...failedVoters(situation), ...networkRisks(situation)];
@@ -137,7 +210,7 @@ function noLeader(situation: Situation): Omit<Verdict, 'tolerance'> {
   };
 }
 
-function working(situation: Situation): Omit<Verdict, 'tolerance'> {
+function working(situation: Situation): Finding {
   const [risk, ...others] = [
     ...failedVoters(situation),
     ...networkRisks(situation),

@@ -1,4 +1,5 @@
 import { MetricsSample, NodeEvent, ProcessList, StatusFrame, TraceRecord } from '@quorate/contract';
+import { refusals } from '../cluster/observation.js';
 import type { KeptRecord } from './kept-record.js';
 import { type Fields, isNumber, isObject, isText } from '../shape.js';
 
@@ -7,15 +8,17 @@ interface Schema {
 }
 
 const fits = (schema: Schema, value: unknown) => schema.safeParse(value).success;
-const isLink = (value: unknown) => value === 'connecting' || value === 'open' || value === 'closed';
+const isLink = ({ link, refusal }: Fields) =>
+  (link === 'connecting' || link === 'open' || link === 'closed') &&
+  [undefined, ...refusals].some((one) => one === refusal);
 const isCount = (value: unknown) => isNumber(value) && value > 0;
 const isProblem = (value: unknown) => value === null || isText(value);
 
 /** The required fields of each kind of record, besides its time. */
 const checks: Readonly<Record<KeptRecord['kind'], (record: Fields) => boolean>> = {
-  supervisor: ({ link }) => isLink(link),
+  supervisor: isLink,
   processes: ({ list }) => fits(ProcessList, list),
-  link: ({ node, link, problem }) => isText(node) && isLink(link) && isProblem(problem),
+  link: (record) => isText(record.node) && isLink(record) && isProblem(record.problem),
   frame: ({ node, until }) => isText(node) && (until === undefined || isNumber(until)),
   event: ({ node, run, event }) => isText(node) && isText(run) && fits(NodeEvent, event),
   'event-gap': ({ node, missing }) => isText(node) && isCount(missing),

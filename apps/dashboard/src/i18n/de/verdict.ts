@@ -1,4 +1,5 @@
-import type { Liveness } from '../../history/cluster/observation.js';
+import { sizeText } from '@quorate/contract';
+import type { Liveness, Refusal } from '../../history/cluster/observation.js';
 import type { Outage } from '../../history/cluster/availability.js';
 import type { Catalogue } from '../catalogue.js';
 import { list, needed, shareOfVoters, waysInWords } from './phrases.js';
@@ -14,6 +15,23 @@ const nodeStates: Record<Liveness, string> = {
   unreachable: 'ist nicht erreichbar',
 };
 
+const refused: Record<Refusal, (who: string) => string> = {
+  token: () => 'Das Token wurde abgelehnt',
+  'no-token': () => 'Die Knoten verlangen ein Token',
+  origin: (who) => `Diese Seite darf sich nicht mit ${who} verbinden`,
+  websocket: (who) => `Keine WebSocket-Verbindung mit ${who}`,
+  'other-node': (who) => `Statt ${who} antwortet ein anderer Knoten`,
+};
+
+const letIn: Record<Refusal, string> = {
+  token: 'Geben Sie ein Token ein, das alle Knoten kennen.',
+  'no-token': 'Geben Sie ein Token ein.',
+  origin: 'Starten Sie die Knoten mit QUORATE_ALLOWED_ORIGINS und der Adresse dieser Seite.',
+  websocket: 'Anfragen werden beantwortet, WebSockets nicht. Ihr Proxy muss sie weiterleiten.',
+  'other-node':
+    'Jeder Knoten braucht eine eigene Adresse, nicht die eines Load Balancers: siehe HTTP_ADVERTISE_HOST.',
+};
+
 const verdictReasons: Catalogue['verdict']['reasons'] = {
   away: ({ node, liveness: how, how: why }) =>
     `${node} ${nodeStates[how]}${why === null ? '' : ` (${why})`}.`,
@@ -27,7 +45,7 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
   'cut-off': ({ nodes, from }) =>
     `${list(nodes)} ${verb(nodes, 'ist', 'sind')} von ${list(from)} getrennt.`,
   'broken-links': ({ links }) => `${waysInWords(links)} können keine Nachrichten austauschen.`,
-  'few-voters': ({ voters }) => `nur ${voters} Voter.`,
+  'few-voters': ({ voters }) => `Es gibt nur ${voters} Voter.`,
   joint: () =>
     'Zwei Konfigurationen sind aktiv: Jede Entscheidung braucht eine Mehrheit der bisherigen und der neuen Voter.',
   'links-needed': ({ quorum }) =>
@@ -40,7 +58,7 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
   'add-node': () => 'Fügen Sie einen Knoten hinzu.',
   bootstrap: () =>
     'Kein Knoten gehört zu einem Cluster. Machen Sie einen zum ersten Mitglied und nehmen Sie dann die anderen auf.',
-  'start-node': () => 'Kein Knoten läuft. Starten Sie einen.',
+  'start-node': () => 'Starten Sie einen.',
   'voters-needed': ({ missing }) =>
     `Schreiben ist erst wieder möglich, wenn ${missing === 1 ? 'ein weiterer Voter läuft' : `${missing} weitere Voter laufen`}.`,
   agreement: ({ leader, term, ...share }) =>
@@ -55,10 +73,17 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
       : `${node} bittet in Term ${term} um Stimmen.`,
   behind: ({ node, entries }) => `${node} liegt ${count(entries, 'Eintrag', 'Einträge')} zurück.`,
   learner: ({ node }) => `${node} ist Learner und wird Voter, sobald er aufgeholt hat.`,
-  'heard-by-peers-only': ({ node, connected }) =>
-    connected
-      ? `${node} arbeitet, aber seine Meldungen an diese Seite verspäten sich.`
-      : `${node} arbeitet, nimmt aber keine Verbindung von dieser Seite an. Starten Sie ihn mit QUORATE_ALLOWED_ORIGINS und der Adresse dieser Seite.`,
+  'heard-by-peers-only': ({ node }) => `${node} arbeitet, meldet dieser Seite aber nichts.`,
+  'let-in': ({ refusal }) => letIn[refusal],
+  'allow-proxy': () =>
+    'Tut er das, starten Sie das Dashboard mit QUORATE_ALLOWED_ORIGINS und der Adresse dieser Seite.',
+  'lost-if-down': ({ nodes }) =>
+    `Falls ${list(nodes)} nicht ${verb(nodes, 'läuft', 'laufen')}, ist Schreiben nicht möglich.`,
+  'almost-full': ({ percent }) => `Der Speicher ist zu ${percent} % voll.`,
+  full: ({ limitBytes, freeBytes }) =>
+    `Schreibvorgänge, die ${freeBytes > 0 ? `mehr als ${sizeText(freeBytes)}` : 'Daten'} hinzufügen, werden abgelehnt: Die Quota ist ${sizeText(limitBytes)}.`,
+  'make-room': () =>
+    'Löschen Sie Schlüssel, oder geben Sie jedem Mitglied mehr Arbeitsspeicher oder eine höhere QUORATE_QUOTA.',
   'no-server': ({ node }) =>
     `${node} arbeitet, hat aber keinen Server, der dieser Seite berichtet.`,
   newcomer: ({ node }) => `${node} ist noch kein Mitglied.`,
@@ -79,8 +104,14 @@ const headlines: Catalogue['verdict']['headlines'] = {
   starting: () => 'Die Knoten starten …',
   disconnected: () => 'Nicht verbunden: Weder der Supervisor noch ein Knoten antwortet.',
   'no-nodes': () => 'Keine Knoten.',
+  'none-up': () => 'Kein Knoten läuft.',
   'no-cluster': () => 'Noch kein Cluster.',
   late: () => 'Keine aktuellen Meldungen der Knoten.',
+  unknown: ({ refusal, nodes }) => {
+    const who = nodes ? list(nodes) : 'dem Supervisor';
+    return `Unbekannt: ${refusal ? refused[refusal](who) : `Keine Antwort von ${who}`}.`;
+  },
+  full: () => 'Der Speicher ist voll.',
   'quorum-lost': ({ because }) => `Quorum verloren: ${say(outages, because)}.`,
   'leader-cut-off': ({ leader }) => `Kein arbeitsfähiger Leader: ${leader} erreicht kein Quorum.`,
   contested: ({ claimant }) =>
@@ -98,6 +129,8 @@ export const verdict: Catalogue['verdict'] = {
     healthy: 'In Ordnung',
     damaged: 'Beschädigt',
     'at-risk': 'Gefährdet',
+    full: 'Speicher voll',
+    unknown: 'Unbekannt',
     'no-leader': 'Kein Leader',
     'quorum-lost': 'Quorum verloren',
     disconnected: 'Nicht verbunden',

@@ -1,8 +1,9 @@
+import { sizeText } from '@quorate/contract';
 import type { Outage } from '../../history/cluster/availability.js';
 import type { Majority } from '../../history/cluster/quorum.js';
 import type { Reason } from '../../history/cluster/reasons.js';
 import type { Headline, Health } from '../../history/cluster/verdict.js';
-import type { Liveness } from '../../history/cluster/observation.js';
+import type { Liveness, Refusal } from '../../history/cluster/observation.js';
 import { waysInWords } from './faults-in-words.js';
 import { count, groupList, list, say, type Sentences, verb } from '../phrases.js';
 
@@ -20,11 +21,30 @@ const health: Record<Health | 'damaged', string> = {
   healthy: 'Healthy',
   damaged: 'Damaged',
   'at-risk': 'At risk',
+  full: 'Store full',
+  unknown: 'Unknown',
   'no-leader': 'No leader',
   'quorum-lost': 'Quorum lost',
   disconnected: 'Disconnected',
   empty: 'Empty',
   connecting: 'Connecting',
+};
+
+const refused: Record<Refusal, (who: string) => string> = {
+  token: () => 'the token was refused',
+  'no-token': () => 'the nodes need a token',
+  origin: (who) => `this page may not connect to ${who}`,
+  websocket: (who) => `no WebSocket reaches ${who}`,
+  'other-node': (who) => `another node answers in place of ${who}`,
+};
+
+const letIn: Record<Refusal, string> = {
+  token: 'Enter a token that all nodes know.',
+  'no-token': 'Enter a token.',
+  origin: 'Start the nodes with QUORATE_ALLOWED_ORIGINS set to the address of this page.',
+  websocket: 'Requests are answered, but WebSockets are not. Let your proxy pass them on.',
+  'other-node':
+    'Each node needs an address of its own, not that of a load balancer: see HTTP_ADVERTISE_HOST.',
 };
 
 const reasons: Sentences<Reason> = {
@@ -39,7 +59,8 @@ const reasons: Sentences<Reason> = {
   'cut-off': ({ nodes, from }) =>
     `${list(nodes)} ${verb(nodes, 'is', 'are')} cut off from ${list(from)}.`,
   'broken-links': ({ links }) => `${waysInWords(links)} cannot exchange messages.`,
-  'few-voters': ({ voters }) => `only ${count(voters, 'voter')}.`,
+  'few-voters': ({ voters }) =>
+    `There ${voters === 1 ? 'is' : 'are'} only ${count(voters, 'voter')}.`,
   joint: () =>
     'The configuration is joint: each decision needs a majority of the old and of the new voters.',
   'links-needed': ({ quorum }) => `Nothing can be written until ${quorum} voters reach each other.`,
@@ -50,7 +71,7 @@ const reasons: Sentences<Reason> = {
   'add-node': () => 'Add a node to begin.',
   bootstrap: () =>
     'No node belongs to a cluster. Make one the first member, then join the others to it.',
-  'start-node': () => 'No node is up. Start one.',
+  'start-node': () => 'Start one.',
   'voters-needed': ({ missing }) =>
     `Nothing can be written until ${missing === 1 ? 'one more voter is' : `${missing} more voters are`} back.`,
   agreement: ({ leader, term, ...share }) =>
@@ -64,10 +85,16 @@ const reasons: Sentences<Reason> = {
       : `${node} asks for votes in term ${term}.`,
   behind: ({ node, entries }) => `${node} is ${count(entries, 'entry', 'entries')} behind.`,
   learner: ({ node }) => `${node} is a learner: it becomes a voter once caught up.`,
-  'heard-by-peers-only': ({ node, connected }) =>
-    connected
-      ? `${node} works, but its reports to this page are late.`
-      : `${node} works, but does not accept connections from this page. Start it with QUORATE_ALLOWED_ORIGINS set to the address of this page.`,
+  'heard-by-peers-only': ({ node }) => `${node} works, but does not report to this page.`,
+  'let-in': ({ refusal }) => letIn[refusal],
+  'allow-proxy': () =>
+    'If it does, start the dashboard with QUORATE_ALLOWED_ORIGINS set to the address of this page.',
+  'lost-if-down': ({ nodes }) =>
+    `If ${list(nodes)} ${verb(nodes, 'is', 'are')} down, nothing can be written.`,
+  'almost-full': ({ percent }) => `The store is ${percent} % full.`,
+  full: ({ limitBytes, freeBytes }) =>
+    `Writes that add ${freeBytes > 0 ? `more than ${sizeText(freeBytes)}` : 'data'} are refused: the quota is ${sizeText(limitBytes)}.`,
+  'make-room': () => 'Remove keys, or give every member more memory or a higher QUORATE_QUOTA.',
   'no-server': ({ node }) => `${node} works, but has no server that reports to this page.`,
   newcomer: ({ node }) => `${node} is not a member yet.`,
   'add-voters': () => 'It takes three voters to tolerate the failure of one.',
@@ -87,8 +114,14 @@ const headlines: Sentences<Headline> = {
   starting: () => 'The nodes are starting…',
   disconnected: () => 'Disconnected: neither the supervisor nor any node answers.',
   'no-nodes': () => 'No nodes.',
+  'none-up': () => 'No node is up.',
   'no-cluster': () => 'No cluster yet.',
   late: () => 'No recent reports from the nodes.',
+  unknown: ({ refusal, nodes }) => {
+    const who = nodes ? list(nodes) : 'the supervisor';
+    return `Unknown: ${refusal ? refused[refusal](who) : `no answer from ${who}`}.`;
+  },
+  full: () => 'The store is full.',
   'quorum-lost': ({ because }) => `Quorum lost: ${say(outages, because)}.`,
   'leader-cut-off': ({ leader }) => `No working leader: ${leader} cannot reach a quorum.`,
   contested: ({ claimant }) =>
@@ -98,7 +131,8 @@ const headlines: Sentences<Headline> = {
     return `No leader${why}: ${electing ? 'an election is in progress' : 'an election is due'}.`;
   },
   healthy: () => 'Healthy.',
-  'at-risk': ({ because }) => `At risk: ${say(reasons, because)}`,
+  'at-risk': ({ because }) =>
+    `At risk: ${say(reasons, because).replace(/^The(re)? /, (word) => word.toLowerCase())}`,
 };
 
 const some = ({ working, voters }: Majority, noun = 'voter') =>

@@ -44,11 +44,17 @@
     font-size: clamp(1.0625rem, 2cqi, 1.5rem);
   }
 
-  [data-health='at-risk'] h1 {
+  :is([data-health='at-risk'], [data-health='unknown']) h1 {
     color: var(--warn);
   }
 
-  :is([data-health='quorum-lost'], [data-health='no-leader'], [data-health='disconnected']) h1 {
+  :is(
+      [data-health='quorum-lost'],
+      [data-health='no-leader'],
+      [data-health='full'],
+      [data-health='disconnected']
+    )
+    h1 {
     color: var(--crit);
   }
 

@@ -1,22 +1,22 @@
 <script lang="ts">
   import { type QuotaStatus, sizeText } from '@quorate/contract';
+  import { almostFullFrom } from '../../../history/cluster/store-use.js';
   import { useI18n } from '../../../state/context.js';
 
   const { usedBytes, limitBytes }: QuotaStatus = $props();
 
-  const warnFrom = 0.8;
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
   const share = $derived(limitBytes === null ? 0 : usedBytes / limitBytes);
 </script>
 
-<p class={share >= warnFrom ? 'warning' : 'note'} data-testid="quota" title={t.quotaHint}>
+<p class={share >= almostFullFrom ? 'warning' : 'note'} data-testid="quota" title={t.quotaHint}>
   {#if limitBytes === null}
     {t.stored(sizeText(usedBytes))}
   {:else}
     <span aria-hidden="true" style:--used="{Math.max(2, 100 * share)}%"></span>
     {t.quota(sizeText(usedBytes), sizeText(limitBytes), Math.floor(100 * share))}
-    {#if share >= warnFrom}· {t.quotaHint}{/if}
+    {#if share >= almostFullFrom}· {t.quotaHint}{/if}
   {/if}
 </p>
 

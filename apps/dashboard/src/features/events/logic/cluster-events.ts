@@ -47,6 +47,9 @@ const details: ReadonlySet<string> = new Set<EventType>([
   'vote-received',
 ]);
 
+/** Why a node that is being added founds no cluster. The verdict says that it is not a member yet. */
+const usualWaits = ['listening', 'not-listed', 'not-a-member'];
+
 const aboutStorage: ReadonlySet<string> = new Set<EventType>([
   'storage-fault',
   'disk-stalled',
@@ -207,6 +210,9 @@ function nodeEvent(entry: EventLogEntry): FeedEvent[] {
   if (isEvent(event, ['snapshot-installed'])) {
     return as('snapshot', { kind: event.type, index: event.index });
   }
-  const isDetail = details.has(type) || (isEvent(event, ['transfer-ended']) && event.succeeded);
+  const isDetail =
+    details.has(type) ||
+    (isEvent(event, ['transfer-ended']) && event.succeeded) ||
+    (isEvent(event, ['founding-waits']) && usualWaits.includes(event.why));
   return as(aboutStorage.has(type) ? 'storage' : null, { kind: 'logged', text, isDetail });
 }

@@ -50,6 +50,8 @@ function supportFor(evidence: Evidence, reason: Reason | Outage): Partial<Omit<A
     case 'emptied':
     case 'newcomer':
       return { remedies: [`join:${reason.node}`] };
+    case 'make-room':
+      return { remedies: ['page:data'] };
     case 'learner':
       return { remedies: [`promote:${reason.node}`] };
     case 'disk':

@@ -1,0 +1,25 @@
+import { maxValueBytes } from '@quorate/contract';
+import type { NodeView } from './cluster-view.js';
+
+/** The share of the quota from which the page warns. */
+export const almostFullFrom = 0.8;
+/** A store is never exactly full: it refuses the first write that does not fit. */
+const fullFrom = 0.99;
+
+export type StoreUse =
+  | { readonly kind: 'almost-full'; readonly percent: number }
+  | { readonly kind: 'full'; readonly limitBytes: number; readonly freeBytes: number };
+
+/** As the member that has applied the most reports it; null if there is room, or no quota. */
+export function storeUse(nodes: readonly NodeView[]): StoreUse | null {
+  const [newest] = nodes
+    .filter(({ membership }) => membership === 'voter' || membership === 'learner')
+    .flatMap(({ liveness, status }) => (liveness === 'live' && status?.quota ? [status] : []))
+    .sort((one, other) => other.appliedIndex - one.appliedIndex);
+  const { usedBytes = 0, limitBytes = null } = newest?.quota ?? {};
+  if (limitBytes === null || usedBytes < almostFullFrom * limitBytes) return null;
+  const freeBytes = Math.max(0, limitBytes - usedBytes);
+  return usedBytes >= fullFrom * limitBytes && freeBytes < maxValueBytes
+    ? { kind: 'full', limitBytes, freeBytes }
+    : { kind: 'almost-full', percent: Math.floor((100 * usedBytes) / limitBytes) };
+}

@@ -1,0 +1,34 @@
+import { ClusterPage } from '../support/pages/cluster.js';
+import { expect, test } from '../support/test.js';
+
+test('a restarted node to which the page has not connected yet causes no advice', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await dashboard.expectHealthy();
+  const follower = await dashboard.follower();
+  const { httpPort } = await cluster.node(follower);
+  await page.route(`**:${httpPort}/health/live`, (route) => route.abort());
+  await cluster.act(follower, 'restart');
+  const verdict = page.getByTestId('verdict');
+  await expect(verdict).toContainText(`${follower} works, but`);
+  expect(await verdict.textContent()).not.toContain('QUORATE_');
+});
+
+test('the feed does not tell the user to add a node that the page is adding', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await dashboard.expectHealthy();
+  const hasAdvice = async () =>
+    (await cluster.events('n4')).some(({ text }) => text.includes('Add n4 at a member'));
+  await page.route('**/members/changes', async (route) => {
+    await cluster.until(hasAdvice, 'n4 to log that it is not a member');
+    await route.continue();
+  });
+  await new ClusterPage(page).addNode('n4');
+  await expect(dashboard.main).toContainText('n4 follows');
+  expect(await dashboard.main.textContent()).not.toMatch(/add n4|initial members/i);
+});

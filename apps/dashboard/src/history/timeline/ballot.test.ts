@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { Recorded } from '../../../test/recorded.js';
-import { ballotAt } from './ballot.js';
+import { ballotAt, isCurrent } from './ballot.js';
 
 const voters = ['n1', 'n2', 'n3'];
 const about = { term: 4, preVote: false };
@@ -45,4 +45,16 @@ test('pre-votes are no votes, and those of an older term are none of this one', 
 test('a ballot that is long over is not shown', () => {
   const recorded = election();
   expect(ballotAt(recorded.history, 'n2', voters, recorded.t(2_001), 2_000)).toBeNull();
+});
+
+test('a tally ends with its term, and a won one when its leader steps down', () => {
+  const recorded = election();
+  const [open, won] = [0, 9].map((ms) => ballotAt(recorded.history, 'n2', voters, recorded.t(ms)));
+  assert(open && won);
+  expect(isCurrent(open, { role: 'candidate', term: 4 })).toBe(true);
+  expect(isCurrent(open, { role: 'follower', term: 5 })).toBe(false);
+  expect(isCurrent({ ...open, preVote: true }, { role: 'pre-candidate', term: 3 })).toBe(true);
+  expect(isCurrent({ ...open, preVote: true }, { role: 'follower', term: 4 })).toBe(false);
+  expect(isCurrent(won, { role: 'leader', term: 4 })).toBe(true);
+  expect(isCurrent(won, { role: 'follower', term: 4 })).toBe(false);
 });

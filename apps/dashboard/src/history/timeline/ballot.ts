@@ -1,3 +1,4 @@
+import type { NodeStatus } from '@quorate/contract';
 import type { History } from '../history.js';
 import { timelineOf } from './timeline.js';
 
@@ -46,4 +47,14 @@ export function ballotAt(
   });
   const { term, preVote, votesNeeded: needed, t: startedAt } = round;
   return { candidate, term, preVote, needed, startedAt, votes };
+}
+
+/** Whether a ballot still describes its candidate. It ends with its term, and a won one with the leadership. */
+export function isCurrent(
+  { term, preVote, needed, votes }: Ballot,
+  status: Pick<NodeStatus, 'role' | 'term'>,
+): boolean {
+  const isWon = votes.filter(({ state }) => state === 'granted').length >= needed;
+  // A pre-vote asks about the next term.
+  return term === status.term + Number(preVote) && !(isWon && status.role === 'follower');
 }

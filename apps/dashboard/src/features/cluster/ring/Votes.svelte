@@ -1,7 +1,7 @@
 <script lang="ts">
   import { backend } from '../../../api/backend.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
-  import { ballotAt } from '../../../history/timeline/ballot.js';
+  import { ballotAt, isCurrent } from '../../../history/timeline/ballot.js';
   import { useCluster, useI18n } from '../../../state/context.js';
 
   /** The votes for a node, during its election and shortly afterwards. */
@@ -30,7 +30,8 @@
     if (status.role === 'leader' && isAnnounced && backend().isSimulated) return null;
     const voters = [...new Set(configuration.electorate.flat())];
     const isOver = status.role === 'leader' || status.role === 'follower';
-    return ballotAt(cluster.history, id, voters, at, isOver ? resultMs : undefined);
+    const last = ballotAt(cluster.history, id, voters, at, isOver ? resultMs : undefined);
+    return last && isCurrent(last, status) ? last : null;
   });
 </script>
 

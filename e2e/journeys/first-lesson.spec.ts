@@ -10,7 +10,7 @@ test.beforeAll(async () => {
 
 test.afterAll(() => server.stop());
 
-test('lesson 1 stops at the election, corrects a wrong prediction, and is then marked as finished', async ({
+test('the lesson on elections stops at the deciding vote, corrects a wrong prediction, and is then marked as finished', async ({
   page,
 }) => {
   await page.goto(`${server.url}?lesson=elect-a-leader`);
@@ -20,5 +20,5 @@ test('lesson 1 stops at the election, corrects a wrong prediction, and is then m
   await takeFirstChoice(page, 4);
   await expect(stop(page, 5)).toContainText('a term never has two leaders');
   await button(page, 'Lessons').click();
-  await expect(panel(page).getByRole('link', { name: '1 Elect a leader finished' })).toBeVisible();
+  await expect(panel(page).getByRole('link', { name: '2 Elect a leader finished' })).toBeVisible();
 });

@@ -3,9 +3,13 @@ import { expect, type Page, test } from '@playwright/test';
 import { button, panel, stop, takeFirstChoice } from '../support/pages/lessons.js';
 import { StaticServer } from '../support/static-server.js';
 
-const lessonCount = 16;
+const lessonCount = 18;
+const sequels: Record<number, string> = {
+  1: 'Three nodes keep one value',
+  10: 'Figure 8: the other ending',
+};
 const screens = [
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
   { width: 1024, height: 768 },
   { width: 1440, height: 900 },
 ];
@@ -30,22 +34,59 @@ async function layoutFaults(text: Element): Promise<string[]> {
   // The ring takes its new size in the frame after a resize.
   await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   scrollTo(0, 0);
-  const over = text.getBoundingClientRect();
+  const boxOf = (part: Element) => part.getBoundingClientRect();
+  const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
+  const nameOf = (part: HTMLElement) => part.dataset.testid ?? part.innerText;
+  const overlap = (a: DOMRect, b: DOMRect) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
   const footer = document.querySelector('footer')?.getBoundingClientRect().top ?? innerHeight;
-  const parts = ['ring', 'logs', 'pointer'].flatMap((id) => [
-    ...document.querySelectorAll<HTMLElement>(`[data-testid=${id}]`),
-  ]);
-  return parts.flatMap((part) => {
-    const { left, right, top, bottom } = part.getBoundingClientRect();
-    const isCovered =
-      left < over.right && over.left < right && top < over.bottom && over.top < bottom;
-    const isInSight = left >= 0 && right <= innerWidth && top >= 0 && bottom <= footer;
-    return isCovered || !isInSight ? `${part.dataset.testid} is covered or out of sight` : [];
-  });
+  const isInSight = ({ left, right, top, bottom }: DOMRect) =>
+    left >= 0 && right <= innerWidth && top >= 0 && bottom <= footer;
+
+  const labels = all(
+    '[data-node] button, [data-caption], [data-testid=pointer], [data-testid=client]',
+  );
+  const parts = [...all('[data-testid=ring], [data-testid=logs]'), ...labels];
+  // The last stop asks nothing, so its summary may be below the screen.
+  const needed = text.querySelector('[data-stop]:has(cite) > p') ?? text;
+  return [
+    ...(isInSight(boxOf(needed)) ? [] : ['the text is out of sight']),
+    ...parts
+      .filter((part) => overlap(boxOf(part), boxOf(text)) || !isInSight(boxOf(part)))
+      .map((part) => `${nameOf(part)} is covered or out of sight`),
+    ...labels.flatMap((one, position) =>
+      labels
+        .slice(position + 1)
+        .filter((other) => overlap(boxOf(one), boxOf(other)))
+        .map((other) => `${nameOf(one)} overlaps ${nameOf(other)}`),
+    ),
+  ];
+}
+
+/** Runs in the page. In a term, each node has one vote, and only a node that asks for votes or leads has a tally. */
+function tallyFaults(nodes: Element[]): string[] {
+  const votesInTerm = new Map<string, number>();
+  const faults = [];
+  for (const node of nodes) {
+    const name = node.querySelector('button')?.ariaLabel ?? '';
+    const votes = node.querySelectorAll('.granted').length;
+    if (votes > 0 && name.includes('Follower')) faults.push(`${name} has a tally`);
+    const term = name.replace(/.*, /, '');
+    votesInTerm.set(term, (votesInTerm.get(term) ?? 0) + votes);
+  }
+  for (const [term, votes] of votesInTerm) {
+    if (votes > nodes.length) faults.push(`${votes} votes in ${term}`);
+  }
+  return faults;
 }
 
 async function checkStop(page: Page, name: string): Promise<void> {
-  for (const id of ['ring', 'logs']) await expect(page.getByTestId(id)).toBeVisible();
+  await expect(page.getByTestId('ring')).toBeVisible();
+  await expect(page.getByRole('navigation')).toHaveCount(0);
+  await expect(page.locator('[data-health]')).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: 'What happens' })).toHaveCount(0);
+  expect.soft(await page.locator('[data-node]').evaluateAll(tallyFaults), name).toEqual([]);
   for (const screen of screens) {
     await page.setViewportSize(screen);
     expect.soft(await panel(page).evaluate(layoutFaults), `${name} at ${screen.width}`).toEqual([]);
@@ -69,7 +110,7 @@ async function walk(page: Page, name: string): Promise<void> {
 }
 
 for (let number = 1; number <= lessonCount; number++) {
-  test(`lesson ${number} shows ring and logs at each stop on each screen, and is then marked as finished`, async ({
+  test(`lesson ${number} shows text and picture together at each stop on each screen, and is then marked as finished`, async ({
     page,
   }) => {
     const name = String(number).padStart(2, '0');
@@ -78,9 +119,10 @@ for (let number = 1; number <= lessonCount; number++) {
     await expect(links).toHaveCount(lessonCount);
     await links.nth(number - 1).click();
     await walk(page, name);
-    if (number === 8) {
-      await button(page, 'Next: Figure 8: the other ending').click();
-      await walk(page, `${name}e`);
+    const sequel = sequels[number];
+    if (sequel) {
+      await button(page, `Next: ${sequel}`).click();
+      await walk(page, `${name}b`);
     }
     await button(page, 'Lessons').click();
     await expect(links.filter({ hasText: '✓' })).toHaveText([new RegExp(`^${number} `)]);
@@ -102,18 +144,10 @@ test('a visitor who changes the cluster interrupts the lesson, and can go back t
   await expect(stop(page, 3)).toContainText('Not quite. The answer: No. n2 refuses');
 });
 
-test('a lesson continues after a look at other pages and after a reload, but not on a new cluster', async ({
-  page,
-}) => {
+test('a lesson continues after a reload, but not on a new cluster', async ({ page }) => {
   await page.goto(`${server.url}?lesson=commit-a-write`);
   await expect(stop(page, 0)).toBeVisible();
   await button(page, 'Run').click();
-  await expect(stop(page, 1)).toBeVisible();
-  for (const name of ['Nodes', 'Data', 'Timeline', 'Metrics']) {
-    await page.getByRole('navigation').getByRole('link', { name }).click();
-    await expect(page.getByRole('heading', { level: 1, name })).toBeAttached();
-  }
-  await page.getByRole('navigation').getByRole('link', { name: 'Cluster' }).click();
   await expect(stop(page, 1)).toBeVisible();
   await page.reload();
   await expect(stop(page, 1)).toBeVisible();
@@ -121,8 +155,34 @@ test('a lesson continues after a look at other pages and after a reload, but not
   await button(page, 'New cluster').click();
   await expect(panel(page)).toBeHidden();
   await button(page, 'Lessons').click();
-  await panel(page).getByRole('link', { name: '2 Commit a write', exact: true }).click();
+  await panel(page).getByRole('link', { name: '3 Commit a write', exact: true }).click();
   await expect(stop(page, 0)).toBeVisible();
+});
+
+test('a click on a message shows its fields, and only Drop interrupts the lesson', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?lesson=the-consistency-check&step=2`);
+  await expect(stop(page, 1)).toBeVisible();
+  await page.getByTestId('message-highlight').click({ force: true });
+  const fields = page.getByRole('dialog', { name: 'AppendEntries n1 → n7' });
+  await expect(fields).toContainText(/prevLogIndex\s*10.*prevLogTerm\s*6/);
+  await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  await expect(fields).toBeHidden();
+  await expect(stop(page, 1)).toBeVisible();
+  await page.getByTestId('message-highlight').click({ force: true });
+  await button(page, 'Drop').click();
+  await expect(panel(page)).toContainText('The cluster is yours now');
+});
+
+test('the first lesson draws the client, and the value of each node', async ({ page }) => {
+  await page.goto(`${server.url}?lesson=three-nodes&step=2`);
+  await expect(page.getByTestId('client')).toHaveText('Client write “red” done');
+  await expect(page.locator('[data-caption]')).toHaveText(['red', 'red', 'red']);
+  await expect(page.getByTestId('logs')).toHaveCount(0);
+  await page.goto(`${server.url}?lesson=repeated-write`);
+  await expect(page.getByTestId('logs').getByText('add 1')).toHaveCount(3);
 });
 
 test('a node that crashes before the first stop is shown with its last entry', async ({ page }) => {
@@ -136,7 +196,6 @@ test('the former address and an unknown lesson lead to the list', async ({ page 
   await expect(panel(page).getByRole('link')).toHaveCount(lessonCount);
   await page.goto(`${server.url}?lesson=nope&step=x`);
   await expect(panel(page).getByRole('alert')).toHaveText('There is no lesson “nope”.');
-  await checkStop(page, 'list');
   await expectAccessible(page);
 });
 

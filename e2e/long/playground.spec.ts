@@ -209,6 +209,10 @@ test('clicks on the ring let a timer run out and drop a message', async ({ page 
   // A new message is drawn just outside the timer of its sender.
   const share = (from.radius + 20) / Math.hypot(to.x - from.x, to.y - from.y);
   await page.mouse.click(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share);
+  await page
+    .getByRole('dialog', { name: /^RequestVote/ })
+    .getByRole('button', { name: 'Drop' })
+    .click();
   await button(page, 'Messages').click();
   await expect(button(page, 'Let the timer of n2 run out')).toBeVisible();
   await expect(request).toHaveCount(0);

@@ -11,7 +11,9 @@ test.beforeAll(async () => {
 
 test.afterAll(() => server.stop());
 
-test('in the playground, a click drops a message or lets a timer run out', async ({ page }) => {
+test('in the playground, a message can be dropped from its fields, and a click lets a timer run out', async ({
+  page,
+}) => {
   const first = new ClusterPage(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // This lesson stops with a pointer on a heartbeat, which shows where the canvas has drawn it.
@@ -20,6 +22,7 @@ test('in the playground, a click drops a message or lets a timer run out', async
   const inFlight = page.getByText(/Drop: Heartbeat/);
   await expect(inFlight).toHaveCount(4);
   await page.getByTestId('message-highlight').click({ force: true });
+  await page.getByRole('button', { name: 'Drop', exact: true }).click();
   await expect(inFlight).toHaveCount(3);
 
   await first.node('n3').hover();

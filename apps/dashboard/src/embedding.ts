@@ -1,25 +1,6 @@
 import type { LogEntry, TracedMessage } from '@quorate/contract';
 import { type Component, getContext } from 'svelte';
 
-/** What a pointer points at. */
-export type Target =
-  | { readonly kind: 'node' | 'timer'; readonly node: string }
-  | { readonly kind: 'entry'; readonly node: string; readonly index: number }
-  /** The newest message on this link, or the link if it carries none. `type` is for example `vote-response`. */
-  | {
-      readonly kind: 'message';
-      readonly from: string;
-      readonly to: string;
-      readonly type?: string;
-    };
-
-/** Highlights a part of the ring or the logs. */
-export type Pointer = Target & {
-  /** At most about 35 characters. Without one, the target is only highlighted. */
-  readonly label?: string | undefined;
-  readonly tone?: 'good' | 'bad' | undefined;
-};
-
 /** A message in a simulated network. Times are those of `Backend.now`. */
 export interface MessageInFlight {
   readonly id: number;
@@ -42,6 +23,8 @@ export interface Simulation {
   electionAt(node: string): number | null;
   /** The content of an entry, also of a node that is down; null if unknown. With a planted fault, nodes may disagree. */
   entry(index: number, term: number, node: string): LogEntry | null;
+  /** Shows the fields of a message. */
+  openMessage(id: number): void;
   dropMessage(id: number): void;
   expireTimer(node: string): void;
 }
@@ -52,9 +35,8 @@ export interface Embedding {
   readonly panel?: Component | null;
   /** Replaces the time bar and its shortcuts on all pages. */
   readonly timeBar?: Component;
-  readonly pointers?: readonly Pointer[];
-  /** Hides the controls that change the cluster, and gives their room to the panel. */
-  readonly guided?: boolean;
+  /** Replaces the Cluster page, and hides the navigation and the verdict. */
+  readonly page?: Component | null;
   /** Damage that no node can know of. It replaces the verdict. */
   readonly alarm?: string | null;
   readonly simulation?: Simulation | undefined;

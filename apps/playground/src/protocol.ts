@@ -118,6 +118,8 @@ export type Change = { readonly node: string } & (
 export interface Details {
   readonly messages: readonly MessageInFlight[];
   readonly electionAt: ReadonlyMap<string, number | null>;
+  /** The value that each node has applied. Missing without a script. */
+  readonly values?: ReadonlyMap<string, string | undefined>;
   /** The latest entries of the logs that have changed since the last report. */
   readonly entries: readonly (readonly [key: string, LogEntry])[];
 }

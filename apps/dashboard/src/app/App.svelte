@@ -29,8 +29,10 @@
 
   const verdict = $derived(cluster.view.verdict);
   const t = $derived(i18n.t.shell);
+  const OwnPage = $derived(router.page === 'cluster' ? embedding.page : null);
   /** The page comes first, so that browser tabs can be distinguished. */
   const title = $derived.by(() => {
+    if (OwnPage) return `${t.bar.lessons} · Quorate`;
     const name = router.missing === null ? t.pages[router.page] : t.missing.title;
     const place = router.item === null ? name : `${router.item} · ${name}`;
     return `${place} · ${i18n.t.verdict.health[embedding.alarm ? 'damaged' : verdict.health]} · Quorate`;
@@ -121,13 +123,15 @@
 />
 
 <a class="button skip" href="#main" onclick={skip}>{t.skip}</a>
-<TopBar />
-<p class="hidden-text" role="status" aria-label={t.announcements}>{announcer.message}</p>
+<TopBar isPlain={Boolean(OwnPage)} />
+<p class="hidden-text" role="status" aria-label={t.announcements}>
+  {OwnPage ? '' : announcer.message}
+</p>
 
 <div style:--foot="{footHeight}px">
   <div class={['page', { whole: router.page === 'cluster' }]}>
     <RecordingBanner />
-    <FaultStrip />
+    {#if !OwnPage}<FaultStrip />{/if}
     <Banner />
     <main
       id="main"
@@ -139,6 +143,8 @@
         <h1>{t.missing.title}</h1>
         <p>{t.missing.text(router.missing)}</p>
         <p><a class="button" href={href('cluster')}>{t.missing.toCluster}</a></p>
+      {:else if OwnPage}
+        <OwnPage />
       {:else}
         {#await page}
           <p class="eyebrow">{t.loading}</p>

@@ -10,6 +10,8 @@
   import VerdictPill from './VerdictPill.svelte';
 
   /** The bar above every page: navigation, state of the cluster, search, settings. */
+  const { isPlain = false }: { isPlain?: boolean } = $props();
+
   const cluster = useCluster();
   const i18n = useI18n();
   const overlay = useOverlay();
@@ -31,8 +33,7 @@
     </svg>
     <span>Quorate</span>
   </p>
-  <Navigation />
-  <VerdictPill />
+  {#if !isPlain}<Navigation /><VerdictPill />{/if}
   <!-- The Cluster page itself shows these values. Without a connection, they are unknown. -->
   <p class={['facts', { hidden: router.page === 'cluster' || leadership.term === null }]}>
     <span>{words.term} <b class="mono">{leadership.term}</b></span>

@@ -40,6 +40,7 @@ export function lessonOf(broken: BrokenRule): Lesson {
   const { fault, title, rule, setup, start, moves, violates } = broken;
   const endingIn = (ending: Ending, check: Condition) => ({
     isBreakRaft: true,
+    shows: ['roles', 'terms', 'votes', 'values', 'logs'] as const,
     source: { paper: broken.section },
     steps: [
       start,

@@ -1,5 +1,5 @@
 import { figure8, movesToPanelB, returnAsCandidate } from '../lessons/course/figure-8.js';
-import { atEntry, t } from '../lessons/lesson.js';
+import { atEntry, reader, t, writer } from '../lessons/lesson.js';
 import {
   all,
   committedOn,
@@ -70,9 +70,7 @@ export const commitsWithoutComparing: BrokenRule = {
       t('committed, but different', 'committet, aber verschieden'),
       'bad',
     ),
-    clients: [
-      { state: t('was told: “red” is saved', 'hat gehört: „red“ ist gespeichert'), tone: 'bad' },
-    ],
+    clients: [writer('n1', 'red', 'done')],
   },
   noDamage: {
     goal: all(isGone('red'), not(succeeded('red')), logsAgree),
@@ -123,7 +121,7 @@ export const commitsOldTerm: BrokenRule = {
       ...atEntry(['n1'], 3, t('was committed', 'war committet'), 'bad'),
       ...atEntry(['n3', 'n2'], 3, t('overwritten', 'überschrieben'), 'bad'),
     ],
-    clients: [{ state: t('has read “red”', 'hat „red“ gelesen'), tone: 'bad' }],
+    clients: [reader('n1', 'red')],
   },
   noDamage: {
     goal: failed('read', 'not-found'),
@@ -132,6 +130,6 @@ export const commitsOldTerm: BrokenRule = {
       'Nichts Committetes ist verloren. n5 überschreibt „red“ auch hier, aber n1 hatte es nicht committet, also hat kein Client es gesehen.',
     ),
     pointers: atEntry(['n1'], 3, t('never committed', 'nie committet'), 'good'),
-    clients: [{ state: t('never saw “red”', 'hat „red“ nie gesehen'), tone: 'good' }],
+    clients: [{ node: 'n1', request: t('read', 'lesen'), result: t('no value', 'kein Wert') }],
   },
 };

@@ -1,4 +1,4 @@
-import { atEntry, atNode, type Client, t } from '../lessons/lesson.js';
+import { atEntry, atNode, t, writer } from '../lessons/lesson.js';
 import {
   all,
   campaigns,
@@ -23,9 +23,7 @@ import {
 } from '../scripts/moves.js';
 import type { BrokenRule } from './broken-rule.js';
 
-const told = (tone: Client['tone']): Client[] => [
-  { state: t('was told: “red” is saved', 'hat gehört: „red“ ist gespeichert'), tone },
-];
+const clients = [writer('n1', 'red', 'done')];
 
 /** n3 lacks a committed entry, and is the first candidate after the leader's crash. */
 const outdatedCandidate = {
@@ -39,7 +37,7 @@ const outdatedCandidate = {
       '„red“ ist committet, hat aber n3 nicht erreicht. Jetzt stürzt n1 ab, und n3 bittet als Erster um Stimmen.',
     ),
     pointers: atEntry(['n1', 'n2'], 3, t('committed', 'committet'), 'good'),
-    clients: told('good'),
+    clients,
   },
   moves: [
     crash('n1'),
@@ -55,7 +53,7 @@ const outdatedCandidate = {
       'Nichts ist verloren. n2 hat n3 abgelehnt, also hatte n3 keine Mehrheit. Dann hat n2 gewonnen und „red“ zu n3 kopiert.',
     ),
     pointers: atEntry(['n2', 'n3'], 3, t('“red” is kept', '„red“ bleibt'), 'good'),
-    clients: told('good'),
+    clients,
   },
 } satisfies Partial<BrokenRule>;
 
@@ -86,7 +84,7 @@ export const votesForAnyLog: BrokenRule = {
       atNode('n3', t('elected without “red”', 'ohne „red“ gewählt'), 'bad'),
       ...overwritten,
     ],
-    clients: told('bad'),
+    clients,
   },
 };
 
@@ -109,6 +107,6 @@ export const countsRefusals: BrokenRule = {
       atNode('n3', t('counted “no” as a vote', 'zählte „Nein“ als Stimme'), 'bad'),
       ...overwritten,
     ],
-    clients: told('bad'),
+    clients,
   },
 };

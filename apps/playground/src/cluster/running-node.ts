@@ -23,9 +23,13 @@ import type { Links } from './links.js';
 import type { WatchedNode } from './run.js';
 import type { Setup } from './setup.js';
 
-const dir = '/volume';
-const segmentBytes = 256 * 1024;
-const largeBytes = 32 * 1024;
+/** Where and how a node stores its log. */
+export const volume = {
+  dir: '/volume',
+  segmentBytes: 256 * 1024,
+  largeBytes: 32 * 1024,
+  lock: () => Promise.resolve({ release: () => Promise.resolve() }),
+};
 const historyBytes = 1024 * 1024;
 
 export interface NodeParts {
@@ -74,21 +78,14 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     { historyBytes },
   );
   const transport = new NetworkTransport(address, network, lifetime);
-  const log = new FileLog({
-    dir,
-    files,
-    segmentBytes,
-    largeBytes,
-    newIncarnation: () => newIncarnation(random),
-    lock: () => Promise.resolve({ release: () => Promise.resolve() }),
-  });
+  const log = new FileLog({ ...volume, files, newIncarnation: () => newIncarnation(random) });
   const faulty = faultyTransport(transport, { random: () => random.next() });
   const options: SimulatedNodeOptions<KvResult> = {
     ...parts.setup.nodeOptions,
     id,
     stateMachine: store,
     log: safety.log(id, log),
-    snapshots: new FileSnapshots({ dir: `${dir}/snapshots`, files, retain: 2 }),
+    snapshots: new FileSnapshots({ dir: `${volume.dir}/snapshots`, files, retain: 2 }),
     transport: watched(faulty, parts),
     attributes: { http: url },
     initialMembers: parts.initialMembers,

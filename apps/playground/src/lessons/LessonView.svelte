@@ -3,7 +3,6 @@
   import { usePlayground } from '../page/context.js';
   import { type ScriptProgress, scriptSpeeds } from '../scripts/script.js';
   import { lessonAfter } from './catalogue.js';
-  import Clients from './Clients.svelte';
   import { markFinished } from './finished.js';
   import type { Answer, Language, Lesson } from './lesson.js';
   import Prose from './Prose.svelte';
@@ -45,10 +44,7 @@
   $effect(resetView);
 
   $effect(() => {
-    if (!isAtStop) return undefined;
-    playground.pointers = stop.pointers.map((at) => ({ ...at, label: at.label?.[language] }));
-    if (next === undefined) markFinished(lesson.id);
-    return () => (playground.pointers = []);
+    if (isAtStop && next === undefined) markFinished(lesson.id);
   });
 
   function play(answer?: Answer): void {
@@ -85,7 +81,6 @@
     {#if prediction}<p>{words.predicted(prediction[language])}</p>{/if}
     <button type="button" class="button" onclick={skip}>{words.skip}</button>
   {:else}
-    {#if stop.clients}<Clients clients={stop.clients} {language} />{/if}
     <p>
       {#if prediction?.isRight}
         <strong class="right">{words.right}</strong>

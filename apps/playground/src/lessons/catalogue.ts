@@ -5,7 +5,9 @@ import { commitAWrite } from './course/commit-a-write.js';
 import { cutOff } from './course/cut-off.js';
 import { electALeader } from './course/elect-a-leader.js';
 import { fencingToken } from './course/fencing-token.js';
+import { figure7 } from './course/figure-7.js';
 import { figure8 } from './course/figure-8.js';
+import { oneNode } from './course/one-node.js';
 import { preVote } from './course/pre-vote.js';
 import { repeatedWrite } from './course/repeated-write.js';
 import { replaceTwoNodes } from './course/replace-two-nodes.js';
@@ -20,6 +22,7 @@ import type { Lesson } from './lesson.js';
 
 /** The numbered lessons, in the order in which a visitor should follow them. */
 export const course: readonly Lesson[] = [
+  oneNode,
   electALeader,
   commitAWrite,
   withoutAMajority,
@@ -27,6 +30,7 @@ export const course: readonly Lesson[] = [
   whyNothingIsLost,
   cutOff,
   anEntryIsRemoved,
+  figure7,
   figure8,
   twoOfFour,
   replaceTwoNodes,

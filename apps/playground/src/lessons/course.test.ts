@@ -46,6 +46,23 @@ const terms = (cluster: ScriptedSimulation) =>
   );
 
 const cases: Record<string, Case> = {
+  'one-node': {
+    step: 1,
+    check: ({ replies }) => expect(replies.get('read')?.ok).toBe(false),
+    tooEarly: [crash('n1')],
+    before: 0,
+  },
+  'three-nodes': {
+    step: 2,
+    check: ({ replies }) => expect(replies.get('read')).toEqual({ ok: true, text: 'red' }),
+    tooEarly: [crash('n3')],
+  },
+  'the-consistency-check': {
+    step: 4,
+    check: (cluster) => expect(terms(cluster)).toEqual(Array(7).fill('11144556668')),
+    tooEarly: [timers({ n1: 990, n5: 520 })],
+    before: 1,
+  },
   'elect-a-leader': {
     step: 4,
     check: sees({ type: 'election-won', node: 'n4', term: 3, tally: 3 }),
@@ -197,6 +214,9 @@ describe.each(course.flatMap(partsOf))('the lesson $id', (lesson) => {
           expect(cluster.status(at.node)?.lastIndex ?? Infinity).toBeGreaterThanOrEqual(at.index);
         }
       }
+      for (const { call: name, tone } of lesson.steps[reached]?.clients ?? []) {
+        if (name) expect(cluster.replies.get(name)?.ok === true, name).toBe(tone === 'good');
+      }
       reached++;
     }
     expect(reached).toBe(lesson.steps.length);
@@ -225,6 +245,16 @@ test('figure 8 has the logs of the paper in (a), (b) and (c), after one more fir
     ['', '122', '12', '12', '123'],
     ['1224', '122', '122', '12', ''],
   ]);
+});
+
+test('each stop shows the timers and logs that it points at', () => {
+  const needs = { timer: 'timers', entry: 'logs', node: null, message: null };
+  for (const lesson of catalogue) {
+    for (const { pointers, shows = lesson.shows } of lesson.steps) {
+      const needed = pointers.flatMap(({ kind }) => needs[kind] ?? []);
+      expect(shows, lesson.id).toEqual(expect.arrayContaining(needed));
+    }
+  }
 });
 
 test('each lesson has an address of its own, and each question one right answer', () => {

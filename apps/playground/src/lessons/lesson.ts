@@ -1,4 +1,3 @@
-import type { Pointer, Target } from '@quorate/dashboard/embedding';
 import type { Script, ScriptStep } from '../scripts/script.js';
 
 /** A text in each language. In `seen` and `remember`, `*term*` marks a new word. */
@@ -9,11 +8,16 @@ export interface Text {
 
 export type Language = keyof Text;
 
+/** What a picture can show besides nodes and messages. `votes` are a candidate's tally and a follower's choice. */
+export type Detail = 'roles' | 'terms' | 'timers' | 'votes' | 'values' | 'logs';
+
 /** A script with its explanations. */
 export interface Lesson extends Script {
   /** Its address is `?lesson=ID`. */
   readonly id: string;
   readonly title: Text;
+  /** Only what the lesson needs. */
+  readonly shows: readonly Detail[];
   readonly steps: readonly [start: Stop, ...Step[]];
   /** Shown at the last stop. */
   readonly remember: Text;
@@ -28,9 +32,10 @@ export interface Lesson extends Script {
 export interface Stop extends ScriptStep {
   /** What the visitor sees at the stop. `goal` must check it. */
   readonly seen: Text;
-  readonly pointers: readonly LessonPointer[];
-  /** The ring shows only nodes, so the panel draws the clients. */
+  readonly pointers: readonly Pointer[];
   readonly clients?: readonly Client[];
+  /** Replaces that of the lesson, in this step. */
+  readonly shows?: readonly Detail[];
 }
 
 /** The visitor begins a step with a button, or with a prediction of its result. */
@@ -43,15 +48,33 @@ export interface Question {
 
 export type Answer = Text & { readonly isRight?: true };
 
-type Tone = Pointer['tone'];
+export type Tone = 'good' | 'bad' | undefined;
 
-export type LessonPointer = Target & { readonly label?: Text | undefined; readonly tone?: Tone };
+type Target =
+  | { readonly kind: 'node' | 'timer'; readonly node: string }
+  | { readonly kind: 'entry'; readonly node: string; readonly index: number }
+  /** The newest message on this link. `type` is for example `vote-response`. */
+  | {
+      readonly kind: 'message';
+      readonly from: string;
+      readonly to: string;
+      readonly type?: string;
+    };
 
+/** Highlights a part of the ring or the logs. A label has at most about 35 characters. */
+export type Pointer = Target & { readonly label?: Text | undefined; readonly tone?: Tone };
+
+/** A client on the ring. While its step plays, it is drawn without `result` and `tone`. */
 export interface Client {
   /** Tells several clients apart. */
   readonly name?: string;
-  readonly state: Text;
+  /** The node that it asks, if any. */
+  readonly node?: string;
+  readonly request: Text;
+  readonly result: Text;
   readonly tone?: Tone;
+  /** The name of the script's call. A test checks that it has succeeded exactly if the tone is `good`. */
+  readonly call?: string;
 }
 
 export const t = (en: string, de: string): Text => ({ en, de });
@@ -62,25 +85,39 @@ export const yes = t('Yes', 'Ja');
 
 export const no = t('No', 'Nein');
 
-export function atNode(node: string, label?: Text, tone?: Tone): LessonPointer {
+export const results = {
+  waiting: { result: t('waiting', 'wartet') },
+  done: { result: t('done', 'erledigt'), tone: 'good' },
+  unanswered: { result: t('no answer', 'keine Antwort'), tone: 'bad' },
+} as const;
+
+/** The client of the move `write`. */
+export function writer(node: string, value: string, result: keyof typeof results): Client {
+  const request = t(`write “${value}”`, `„${value}“ schreiben`);
+  return { node, request, call: value, ...results[result] };
+}
+
+/** @param value null if the client has got no answer */
+export function reader(node: string, value: string | null, call = 'read'): Client {
+  const client = { node, request: t('read', 'lesen'), call };
+  if (value === null) return { ...client, ...results.unanswered };
+  return { ...client, result: t(`“${value}”`, `„${value}“`), tone: 'good' };
+}
+
+export function atNode(node: string, label?: Text, tone?: Tone): Pointer {
   return { kind: 'node', node, label, tone };
 }
 
-export function atTimer(node: string, label?: Text): LessonPointer {
+export function atTimer(node: string, label?: Text): Pointer {
   return { kind: 'timer', node, label };
 }
 
-export function atMessage(from: string, to: string, label?: Text, tone?: Tone): LessonPointer {
+export function atMessage(from: string, to: string, label?: Text, tone?: Tone): Pointer {
   return { kind: 'message', from, to, label, tone };
 }
 
 /** The same index in several logs. The last one gets the label. */
-export function atEntry(
-  nodes: string[],
-  index: number,
-  label?: Text,
-  tone?: Tone,
-): LessonPointer[] {
+export function atEntry(nodes: string[], index: number, label?: Text, tone?: Tone): Pointer[] {
   return nodes.map((node, row) => ({
     kind: 'entry',
     node,

@@ -23,11 +23,7 @@
     <h2>{words.welcome.title}</h2>
     <p>{words.welcome.text}</p>
     <div>
-      <button
-        type="button"
-        class="button primary"
-        onclick={() => (playground.lesson = 'elect-a-leader')}
-      >
+      <button type="button" class="button primary" onclick={() => (playground.lesson = 'one-node')}>
         {words.welcome.start}
       </button>
       <button type="button" class="button" onclick={() => (playground.offersLesson = false)}>

@@ -73,6 +73,11 @@
   }
 </script>
 
+{#if playground.simulation?.opened}
+  {#await import('../messages/MessageCard.svelte') then { default: MessageCard }}
+    <MessageCard flight={playground.simulation.opened} />
+  {/await}
+{/if}
 <section aria-label={words.bar}>
   {#if playground.problem}<ProblemLine problem={playground.problem} />{/if}
   <div role="status">

@@ -1,4 +1,4 @@
-import type { Embedding, Pointer } from '@quorate/dashboard/embedding';
+import type { Embedding } from '@quorate/dashboard/embedding';
 import { openPage } from '@quorate/dashboard/page';
 import type { Job } from '@quorate/raft-sim/job';
 import type { Component } from 'svelte';
@@ -6,6 +6,7 @@ import type { LinkProblem } from '../links/link.js';
 import type { Change, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
 import { type ScriptProgress, scriptSpeeds } from '../scripts/script.js';
 import { tellWorker, worker } from './cluster-worker.js';
+import LessonPageLoader from './LessonPageLoader.svelte';
 import SidePanel from './SidePanel.svelte';
 import { SimulationView } from './simulation-view.svelte.js';
 import TimeBar from './TimeBar.svelte';
@@ -28,7 +29,6 @@ export class Playground implements Embedding {
   readonly timeBar: Component = TimeBar;
   /** Missing in a run of the simulator. */
   simulation = $state.raw<SimulationView>();
-  pointers = $state.raw<readonly Pointer[]>([]);
   /** null without a script. */
   progress = $state.raw<ScriptProgress | null>(null);
   /** Milliseconds since the start of the run. */
@@ -73,8 +73,8 @@ export class Playground implements Embedding {
     return this.#opened.script;
   }
 
-  get guided(): boolean {
-    return this.lesson !== null && this.progress?.state !== 'left';
+  get page(): Component | null {
+    return this.lesson !== null && this.progress?.state !== 'left' ? LessonPageLoader : null;
   }
 
   get panel(): Component | null {

@@ -7,6 +7,7 @@ const maxEntries = 10_000;
 /** The messages, timers and entries of one run, as the dashboard draws them. */
 export class SimulationView implements Simulation {
   isStopped = $state(true);
+  #openId = $state<number | null>(null);
   #details = $state.raw<Details | null>(null);
   /** The wrapper is replaced when entries arrive, so that readers are updated. */
   #known = $state.raw({ entries: new Map<string, LogEntry>() });
@@ -28,6 +29,21 @@ export class SimulationView implements Simulation {
 
   get messages(): readonly MessageInFlight[] {
     return this.#details?.messages ?? [];
+  }
+
+  /** The message whose fields are shown, until it arrives. */
+  get opened(): MessageInFlight | undefined {
+    return this.messages.find(({ id }) => id === this.#openId);
+  }
+
+  /** null closes it. */
+  openMessage(id: number | null): void {
+    this.#openId = id;
+  }
+
+  /** See `Details.values`. */
+  value(node: string): string | undefined {
+    return this.#details?.values?.get(node);
   }
 
   electionAt(node: string): number | null {

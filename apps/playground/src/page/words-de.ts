@@ -28,7 +28,7 @@ export const german: Words = {
   repeat: 'Aktionen wiederholen',
   welcome: {
     title: 'Sehen, wie Raft entscheidet',
-    text: 'In diesem Tab laufen echte Knoten. Stoppen Sie die Zeit: Ein Klick verwirft eine Nachricht oder lässt einen Timer ablaufen.',
+    text: 'In diesem Tab laufen echte Knoten. Stoppen Sie die Zeit: Ein Klick öffnet eine Nachricht oder lässt einen Timer ablaufen.',
     start: 'Lektion 1 beginnen',
     skip: 'Jetzt nicht',
   },
@@ -61,10 +61,10 @@ export const german: Words = {
       leader: 'Leader',
     },
     messages: {
-      'vote-request': 'eine Wahlanfrage',
-      'vote-response': 'eine Wahlantwort',
-      'append-request': 'eine Append-Anfrage',
-      'append-response': 'eine Append-Antwort',
+      'vote-request': 'RequestVote',
+      'vote-response': 'eine Antwort auf RequestVote',
+      'append-request': 'AppendEntries',
+      'append-response': 'eine Antwort auf AppendEntries',
       heartbeat: 'einen Heartbeat',
       'heartbeat-response': 'eine Heartbeat-Antwort',
       'snapshot-request': 'einen Teil eines Snapshots',

@@ -25,7 +25,7 @@ export const english = {
   repeat: 'Repeat its actions',
   welcome: {
     title: 'See Raft decide',
-    text: 'Real nodes run in this tab. Stop time, then click a message to drop it, or a timer to let it run out.',
+    text: 'Real nodes run in this tab. Stop time, then click a message to read or drop it, or a timer to let it run out.',
     start: 'Start lesson 1',
     skip: 'Not now',
   },
@@ -57,10 +57,10 @@ export const english = {
       leader: 'the leader',
     },
     messages: {
-      'vote-request': 'a vote request',
-      'vote-response': 'a vote response',
-      'append-request': 'an append request',
-      'append-response': 'an append response',
+      'vote-request': 'RequestVote',
+      'vote-response': 'an answer to RequestVote',
+      'append-request': 'AppendEntries',
+      'append-response': 'an answer to AppendEntries',
       heartbeat: 'a heartbeat',
       'heartbeat-response': 'a heartbeat response',
       'snapshot-request': 'a part of a snapshot',

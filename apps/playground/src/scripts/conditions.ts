@@ -1,3 +1,4 @@
+import type { Message } from '@quorate/raft';
 import type { NodeEvent } from '../cluster/simulation.js';
 import type { Condition } from './script.js';
 import type { ScriptedSimulation } from './scripted-simulation.js';
@@ -37,6 +38,14 @@ export const noLeader: Condition = (cluster) =>
 /** No message is on its way. */
 export const isQuiet: Condition = ({ links }) => links.messages.length === 0;
 
+/** A message with these values is on its way. */
+export function isInFlight(from: string, to: string, expected: Partial<Message>): Condition {
+  return ({ links }) =>
+    links.messages.some(
+      (sent) => matches(sent, { from, to, lostAt: null }) && matches(sent.message, expected),
+    );
+}
+
 /** An event with these values has happened in the present step. */
 export function happened(expected: Partial<NodeEvent>): Condition {
   return ({ eventsOfStep }) => eventsOfStep.some((event) => matches(event, expected));
@@ -68,6 +77,11 @@ export function committedOn(value: string, ...ids: string[]): Condition {
       .filter(({ id, commitIndex }) => indexOf(cluster, id, value) <= commitIndex)
       .map(({ id }) => id)
       .join() === ids.join();
+}
+
+/** These nodes have applied this value last. */
+export function hasValue(value: string, ...ids: string[]): Condition {
+  return (cluster) => ids.every((id) => cluster.value(id) === value);
 }
 
 export const isGone = (value: string) => storedOn(value);

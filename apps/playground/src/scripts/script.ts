@@ -1,5 +1,6 @@
 import type { Setup } from '../cluster/setup.js';
 import type { ScriptedSimulation } from './scripted-simulation.js';
+import type { StoredLogs } from './stored-logs.js';
 
 /** Must depend only on what events change, never on the time itself: otherwise the speed would change the run. */
 export type Condition = (cluster: ScriptedSimulation) => boolean;
@@ -18,6 +19,8 @@ export interface ScriptStep {
 /** What happens to a cluster, from one stop to the next. The first step prepares the cluster. */
 export interface Script {
   readonly setup: Setup;
+  /** What the disks contain at the start. By default they are empty. */
+  readonly logs?: StoredLogs;
   readonly steps: readonly ScriptStep[];
 }
 

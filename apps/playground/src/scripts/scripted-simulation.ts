@@ -4,8 +4,9 @@ import { logPage } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
 import { onlyObserves } from '../cluster/cluster-requests.js';
 import { type NodeEvent, Simulation } from '../cluster/simulation.js';
-import type { ClusterAnswer, ClusterRequest, Intervention } from '../protocol.js';
+import type { ClusterAnswer, ClusterRequest, Details, Intervention } from '../protocol.js';
 import { type Move, type Script, type ScriptProgress, scriptSpeeds } from './script.js';
+import { storeLogs } from './stored-logs.js';
 
 /** A step that needs more of the cluster's time will not reach its goal. */
 const longestStepMs = 10_000;
@@ -56,6 +57,19 @@ export class ScriptedSimulation extends Simulation {
     return raft === undefined ? [] : logPage(raft, {}).entries;
   }
 
+  /** The value of the only key that a script writes. undefined before the node has applied one, and while it is down. */
+  value(id: string): string | undefined {
+    const keys = this.machine(id)?.node?.store.keys;
+    const [key] = keys?.keys() ?? [];
+    const stored = key === undefined ? undefined : keys?.get(key);
+    return stored && Buffer.from(stored.value).toString();
+  }
+
+  override takeDetails(): Details {
+    const values = new Map(this.machines.map(({ id }) => [id, this.value(id)]));
+    return { ...super.takeDetails(), values };
+  }
+
   /** Sends a request as a client, and notes its reply. Never rejects. */
   async call(name: string, request: ClusterRequest): Promise<void> {
     this.replies.delete(name);
@@ -82,6 +96,7 @@ export class ScriptedSimulation extends Simulation {
 
   override async begin(): Promise<void> {
     await this.prepare();
+    if (this.script.logs) await storeLogs(this, this.script.logs);
     await super.begin();
     this.beginStep(0);
   }

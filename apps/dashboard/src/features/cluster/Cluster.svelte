@@ -19,13 +19,13 @@
   const embedding = useEmbedding();
   const i18n = useI18n();
 
-  const { panel: Panel, guided = false, simulation } = $derived(embedding);
+  const { panel: Panel, simulation } = $derived(embedding);
   const { nodes, configuration } = $derived(cluster.view);
   /** A simulation reports all nodes at once, and in the past the trace has each node's own times. */
   const logs = $derived(
     (playhead.isLive && !simulation ? alignedLogs : logsOf)(cluster.history, cluster.view),
   );
-  const hasControls = $derived(!guided && !cluster.recording);
+  const hasControls = $derived(!cluster.recording);
   const draft = $derived(hasControls ? draftOf(router.params, cluster.present) : null);
   const selected = $derived(
     hasControls
@@ -36,8 +36,8 @@
   );
 </script>
 
-<div class={['cluster', { guided }]}>
-  <div class={['verdict', { 'hidden-text': guided }]}><Verdict /></div>
+<div class="cluster">
+  <div class="verdict"><Verdict /></div>
   <div class="column">
     <div class="card ring" style:--nodes={nodes.length}>
       <Ring selected={selected?.id ?? null} {draft} />
@@ -81,10 +81,6 @@
     min-height: calc(10rem + var(--nodes) * 2.125rem);
   }
 
-  .guided .ring {
-    min-height: 15rem;
-  }
-
   .menu {
     position: absolute;
     top: 0;
@@ -101,7 +97,7 @@
   }
 
   /* In one column, the controls stay next to the ring. */
-  .cluster:not(.guided) .logs,
+  .logs,
   .events {
     order: 1;
   }
@@ -117,10 +113,6 @@
       flex: 1;
       grid-template: auto 1fr / minmax(0, 1fr) clamp(19.5rem, 29cqi, 26rem);
       gap: var(--space-3);
-    }
-
-    .guided {
-      grid-template-rows: 1fr;
     }
 
     .verdict {
@@ -147,10 +139,6 @@
 
     p {
       display: block;
-    }
-
-    .guided .panel {
-      padding: var(--space-4);
     }
 
     .events {

@@ -88,23 +88,6 @@ test('the arrow keys move through the logs, and Enter opens an entry', async () 
   expect(router.params).toEqual({ entry: 'n2:10' });
 });
 
-test('a guided page has the labels of its pointers, and no controls', () => {
-  show({
-    guided: true,
-    pointers: [
-      { kind: 'node', node: 'n3', label: 'refuses' },
-      { kind: 'message', from: 'n3', to: 'n2', label: 'the answer' },
-      { kind: 'entry', node: 'n1', index: 11, label: 'only here' },
-    ],
-  });
-  expect(screen.getAllByTestId('pointer').map((label) => label.textContent)).toEqual([
-    'refuses',
-    'the answer',
-    'only here',
-  ]);
-  expect(screen.queryByRole('button', { name: 'Kill n1' })).toBeNull();
-});
-
 test('a stopped simulation shows values and exact timers, and its messages and timers can be ended', async () => {
   const now = recorded().t(0);
   const [dropMessage, expireTimer] = [vi.fn(), vi.fn()];
@@ -125,6 +108,7 @@ test('a stopped simulation shows values and exact timers, and its messages and t
       ],
       electionAt: (node) => (node === 'n3' ? now + 412 : null),
       entry: (index, term) => ({ index, term, type: 'command', bytes: 9, command, text: null }),
+      openMessage: vi.fn(),
       dropMessage,
       expireTimer,
     },

@@ -30,8 +30,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
   selected: 'Gewählter Knoten',
   details: 'Alle Details anzeigen',
   hint: 'Ein Klick wählt einen Knoten oder öffnet eine Nachricht oder einen Eintrag.',
-  simulationHint:
-    'Ein Klick verwirft eine Nachricht oder lässt den Timer um einen Knoten ablaufen.',
+  simulationHint: 'Ein Klick öffnet eine Nachricht oder lässt den Timer um einen Knoten ablaufen.',
   node: (id, role, term) => `${id}, ${role}${term === null ? '' : `, Term ${term}`}`,
   term: (term) => `Term ${term}`,
   commit: (index) => `Commit ${integer(index)}`,

@@ -53,7 +53,8 @@ export const clusterPage = {
   selected: 'Selected node',
   details: 'Show all details',
   hint: 'Click a node to select it, or a message or entry to see its details.',
-  simulationHint: 'Click a message to drop it, or the timer around a node to let it run out.',
+  simulationHint:
+    'Click a message to read or drop it, or the timer around a node to let it run out.',
   node: (id: string, role: string, term: number | null) =>
     `${id}, ${role}${term === null ? '' : `, term ${term}`}`,
   term: (term: number) => `term ${term}`,

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { backend } from '../../api/backend.js';
-  import { useEmbedding } from '../../embedding.js';
   import { partitionOf } from '../../history/faults/partition.js';
   import { activeFaults } from '../../history/faults/active-faults.js';
   import { useActions, useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
@@ -13,7 +12,6 @@
   /** Above every page while an injected fault is in force, so that its effects are not mistaken for a bug. */
   const actions = useActions();
   const cluster = useCluster();
-  const embedding = useEmbedding();
   const i18n = useI18n();
   const injector = useFaultInjector();
   const playhead = usePlayhead();
@@ -44,7 +42,7 @@
   });
 </script>
 
-{#if faults.length > 0 && !embedding.guided}
+{#if faults.length > 0}
   <section aria-label={words.strip.label} data-testid="fault-strip">
     <p>
       <strong>{sentences.join(' ')}</strong>

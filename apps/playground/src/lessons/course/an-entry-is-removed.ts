@@ -23,12 +23,13 @@ import {
   wait,
   write,
 } from '../../scripts/moves.js';
-import { atEntry, atNode, type Lesson, right, t } from '../lesson.js';
+import { atEntry, atNode, type Lesson, right, t, writer } from '../lesson.js';
 
 export const anEntryIsRemoved: Lesson = {
   id: 'an-entry-is-removed',
   title: t('An entry that is not committed', 'Ein Eintrag, der nicht committet ist'),
   setup: paperCluster(3),
+  shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
       moves: [founded, split('n1'), timers({ n2: 520, n3: 880 }), halfway],
@@ -48,6 +49,7 @@ export const anEntryIsRemoved: Lesson = {
         'n1 speichert „red“, aber seine Nachrichten gehen verloren. Der Client wartet.',
       ),
       pointers: atEntry(['n1'], 3, t('only on n1', 'nur auf n1')),
+      clients: [writer('n1', 'red', 'waiting')],
     },
     {
       button: t('Write “blue” on the other side', '„blue“ auf der anderen Seite schreiben'),
@@ -61,6 +63,7 @@ export const anEntryIsRemoved: Lesson = {
         ...atEntry(['n1'], 3, t('conflict', 'Konflikt'), 'bad'),
         ...atEntry(['n2', 'n3'], 3),
       ],
+      clients: [writer('n2', 'blue', 'done')],
     },
     {
       question: t(

@@ -1,6 +1,7 @@
 import {
   all,
   committedOn,
+  hasValue,
   is,
   isWaiting,
   leads,
@@ -16,12 +17,13 @@ import {
   paperCluster,
   write,
 } from '../../scripts/moves.js';
-import { atEntry, atMessage, type Lesson, no, right, t, yes } from '../lesson.js';
+import { atEntry, atMessage, type Lesson, no, right, t, writer, yes } from '../lesson.js';
 
 export const commitAWrite: Lesson = {
   id: 'commit-a-write',
   title: t('Commit a write', 'Einen Wert committen'),
   setup: paperCluster(3),
+  shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
       moves: [founded],
@@ -37,15 +39,15 @@ export const commitAWrite: Lesson = {
       moves: [write('n1', 'red'), halfway],
       goal: all(storedOn('red', 'n1'), isWaiting('red')),
       seen: t(
-        'The leader appends “red” to its log, with the present term, and sends it to the followers. The client has no answer yet.',
-        'Der Leader hängt „red“ mit dem jetzigen Term an sein Log an und sendet es den Followern. Der Client hat noch keine Antwort.',
+        'The leader appends “red” to its log, with the present term, and sends it to the followers in a message called *AppendEntries*. No node has changed its value yet.',
+        'Der Leader hängt „red“ mit dem jetzigen Term an sein Log an und sendet es den Followern in einer Nachricht namens *AppendEntries*. Noch hat kein Knoten seinen Wert geändert.',
       ),
       pointers: [
         ...atEntry(['n1'], 3, t('on 1 of 3', 'auf 1 von 3')),
-        atMessage('n1', 'n2'),
+        atMessage('n1', 'n2', t('AppendEntries', 'AppendEntries')),
         atMessage('n1', 'n3'),
       ],
-      clients: [{ state: t('write “red” → waiting', '„red“ schreiben → wartet') }],
+      clients: [writer('n1', 'red', 'waiting')],
     },
     {
       question: t(
@@ -54,10 +56,15 @@ export const commitAWrite: Lesson = {
       ),
       answers: [right(yes), no],
       moves: [loseEntriesTo('n3')],
-      goal: all(storedOn('red', 'n1', 'n2'), committedOn('red', 'n1'), succeeded('red')),
+      goal: all(
+        storedOn('red', 'n1', 'n2'),
+        committedOn('red', 'n1'),
+        hasValue('red', 'n1'),
+        succeeded('red'),
+      ),
       seen: t(
-        'n2 has confirmed the entry, so a majority stores it. It is *committed*: it will never be lost. So far only n1 knows that, and it answers the client.',
-        'n2 hat den Eintrag bestätigt, also speichert ihn eine Mehrheit. Er ist *committet*: Er geht nie mehr verloren. Das weiß bisher nur n1, und er antwortet dem Client.',
+        'n2 has confirmed the entry, so a majority stores it. It is *committed*: it will never be lost. So far only n1 knows that. It *applies* the entry to its value, and answers the client.',
+        'n2 hat den Eintrag bestätigt, also speichert ihn eine Mehrheit. Er ist *committet*: Er geht nie mehr verloren. Das weiß bisher nur n1. Er *wendet* den Eintrag auf seinen Wert *an* und antwortet dem Client.',
       ),
       pointers: atEntry(
         ['n2', 'n1'],
@@ -65,7 +72,7 @@ export const commitAWrite: Lesson = {
         t('on 2 of 3: committed', 'auf 2 von 3: committet'),
         'good',
       ),
-      clients: [{ state: t('write “red” → done', '„red“ schreiben → erledigt'), tone: 'good' }],
+      clients: [writer('n1', 'red', 'done')],
     },
     {
       question: t('Who sends “red” to n3 again?', 'Wer sendet „red“ noch einmal an n3?'),

@@ -15,6 +15,7 @@ export const cutOff: Lesson = {
   id: 'cut-off',
   title: t('A leader that is cut off', 'Ein abgeschnittener Leader'),
   setup: paperCluster(3),
+  shows: ['roles', 'terms', 'votes'],
   steps: [
     {
       moves: [founded, split('n1'), timers({ n2: 520, n3: 880 }), until(not(isQuiet)), wait(20)],

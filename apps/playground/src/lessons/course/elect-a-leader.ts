@@ -26,6 +26,8 @@ import { atMessage, atNode, atTimer, type Lesson, right, t } from '../lesson.js'
 
 const followers = ['n2', 'n3', 'n4', 'n5'];
 
+const beforeTheElection: Lesson['shows'] = ['roles', 'timers'];
+
 /** By enough to see it. */
 const timersDiffer: Condition = (cluster) => {
   const left = followers.map((id) => cluster.status(id)?.electionInMs ?? 0);
@@ -37,15 +39,17 @@ export const electALeader: Lesson = {
   id: 'elect-a-leader',
   title: t('Elect a leader', 'Einen Leader wählen'),
   setup: paperCluster(5),
+  shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [
     {
       moves: [founded],
       goal: all(leads('n1', 2), ...followers.map((id) => follows(id, 'n1'))),
       seen: t(
-        'Five computers, called *nodes*, keep the same data. Every change goes through the *leader*, n1. The others are *followers*. The arc around each follower is a timer.',
-        'Fünf Computer, *Knoten* genannt, haben dieselben Daten. Jede Änderung geht über den *Leader* n1. Die anderen sind *Follower*. Der Bogen um jeden Follower ist ein Timer.',
+        'How do nodes choose a leader? This cluster has five. n1 leads, and the others are *followers*. The arc around each follower is a timer.',
+        'Wie wählen Knoten einen Leader? Dieser Cluster hat fünf. n1 führt, die anderen sind *Follower*. Der Bogen um jeden Follower ist ein Timer.',
       ),
       pointers: [atTimer('n2', t('election timer', 'Wahl-Timer'))],
+      shows: beforeTheElection,
     },
     {
       button: t('Let time pass', 'Zeit laufen lassen'),
@@ -65,6 +69,7 @@ export const electALeader: Lesson = {
         atMessage('n1', 'n2', t('heartbeat', 'Heartbeat')),
         atTimer('n4', t('random length', 'zufällige Länge')),
       ],
+      shows: beforeTheElection,
     },
     {
       button: t('Crash the leader', 'Leader abstürzen lassen'),
@@ -80,6 +85,7 @@ export const electALeader: Lesson = {
         'Es kommt kein Heartbeat mehr, also laufen die Timer ab.',
       ),
       pointers: followers.map((id) => atTimer(id)),
+      shows: beforeTheElection,
     },
     {
       question: t('Which node will start an election?', 'Welcher Knoten beginnt eine Wahl?'),
@@ -87,10 +93,10 @@ export const electALeader: Lesson = {
       moves: [fastUntil(happened({ type: 'election-started' })), halfway],
       goal: is('n4', { role: 'candidate', term: 3, votedFor: 'n4' }),
       seen: t(
-        'The timer of n4 ran out first. n4 is now a *candidate*: it votes for itself and asks the others. Each election begins a new, numbered *term*. This is term 3.',
-        'Der Timer von n4 lief zuerst ab. n4 ist jetzt *Kandidat*: Er stimmt für sich und fragt die anderen. Jede Wahl beginnt einen neuen, nummerierten *Term*. Dies ist Term 3.',
+        'The timer of n4 ran out first. n4 is now a *candidate*: it votes for itself, and sends *RequestVote* to the others. Each election begins a new, numbered *term*. This is term 3.',
+        'Der Timer von n4 lief zuerst ab. n4 ist jetzt *Kandidat*: Er stimmt für sich und sendet den anderen *RequestVote*. Jede Wahl beginnt einen neuen, nummerierten *Term*. Dies ist Term 3.',
       ),
-      pointers: [atNode('n4', t('timer ran out: “vote for me”', 'Timer abgelaufen: „Wählt mich“'))],
+      pointers: [atNode('n4'), atMessage('n4', 'n2', t('RequestVote', 'RequestVote'))],
     },
     {
       question: t(

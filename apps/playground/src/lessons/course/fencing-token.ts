@@ -1,7 +1,7 @@
 import { all, committedOn, failed, is, logsAgree, succeeded } from '../../scripts/conditions.js';
 import { call, fastUntil, founded, paperCluster, until } from '../../scripts/moves.js';
 import type { Move } from '../../scripts/script.js';
-import { atEntry, type Client, type Lesson, no, right, t, yes } from '../lesson.js';
+import { atEntry, type Client, type Lesson, no, results, right, t, yes } from '../lesson.js';
 
 // The id of a lease and the token of a lock are the indexes of the entries that grant them.
 const a = { lease: 3, token: 5 };
@@ -21,24 +21,34 @@ const granted = (token: number) => all(succeeded('lock', `"token":${token},`), l
 const writeWith = (token: number, value: string) =>
   call(value, 'n1', `PUT /kv/colour?lock=colour&token=${token}`, { body: value });
 
-const holds = (token: number) =>
-  t(`holds the lock, token ${token}`, `hält die Sperre, Token ${token}`);
+const holder = (name: string, token: number): Client => ({
+  name,
+  node: 'n1',
+  request: t('take the lock', 'Sperre nehmen'),
+  result: t(`token ${token}`, `Token ${token}`),
+  tone: 'good',
+});
+
+const writer = (name: string, token: number, value: string) => ({
+  name,
+  node: 'n1',
+  request: t(`“${value}”, token ${token}`, `„${value}“, Token ${token}`),
+  call: value,
+});
 
 const paused: Client = {
   name: 'A',
-  state: t(`paused, with token ${a.token}`, `angehalten, mit Token ${a.token}`),
+  request: t(`has token ${a.token}`, `hat Token ${a.token}`),
+  result: t('paused', 'steht still'),
 };
 
-const wroteBlue: Client = {
-  name: 'B',
-  state: t(`“blue”, token ${b.token} → done`, `„blue“, Token ${b.token} → erledigt`),
-  tone: 'good',
-};
+const wroteBlue: Client = { ...writer('B', b.token, 'blue'), ...results.done };
 
 export const fencingToken: Lesson = {
   id: 'fencing-token',
   title: t('A paused lock holder', 'Eine Sperre, deren Inhaber stillsteht'),
   setup: paperCluster(3),
+  shows: ['roles', 'values', 'logs'],
   steps: [
     {
       moves: [founded, takeLock(a.lease, 1000)],
@@ -48,7 +58,7 @@ export const fencingToken: Lesson = {
         'Client A hat eine Sperre genommen. Er hat dafür eine *Lease*, die er jede Sekunde erneuern muss. Die Nummer des Eintrags, der die Sperre vergab, ist sein *Fencing-Token*.',
       ),
       pointers: atEntry(['n1'], a.token, t(`A: token ${a.token}`, `A: Token ${a.token}`)),
-      clients: [{ name: 'A', state: holds(a.token), tone: 'good' }],
+      clients: [holder('A', a.token)],
     },
     {
       question: t(
@@ -63,7 +73,7 @@ export const fencingToken: Lesson = {
         'Der Leader notiert seine Uhr (◷) im Log, so sehen alle Knoten die Lease ablaufen. B bekommt die Sperre mit einem höheren Token. A weiß davon nichts.',
       ),
       pointers: atEntry(['n1'], b.token, t(`B: token ${b.token}`, `B: Token ${b.token}`), 'good'),
-      clients: [paused, { name: 'B', state: holds(b.token), tone: 'good' }],
+      clients: [paused, holder('B', b.token)],
     },
     {
       button: t('Let B write “blue”', 'B „blue“ schreiben lassen'),
@@ -108,11 +118,7 @@ export const fencingToken: Lesson = {
         'bad',
       ),
       clients: [
-        {
-          name: 'A',
-          state: t(`“red”, token ${a.token} → refused`, `„red“, Token ${a.token} → abgelehnt`),
-          tone: 'bad',
-        },
+        { ...writer('A', a.token, 'red'), result: t('refused', 'abgelehnt'), tone: 'bad' },
         wroteBlue,
       ],
     },

@@ -46,6 +46,8 @@ import {
 /** One entry in a message, so that an old entry can arrive without the no-op of the new leader. */
 const setup = paperCluster(5, { limits: { maxAppendEntries: 1 } });
 
+const shows: Lesson['shows'] = ['roles', 'terms', 'logs'];
+
 /** The candidate has missed a term while it was down. So its first election fails, and it starts one in `term`. */
 export function returnAsCandidate(id: string, term: number): Move[] {
   return [
@@ -115,6 +117,7 @@ const otherEnding: Lesson = {
   id: 'figure-8-other-ending',
   title: t('Figure 8: the other ending', 'Abbildung 8: das andere Ende'),
   setup,
+  shows,
   steps: [
     {
       ...c,
@@ -170,6 +173,7 @@ export const figure8: Lesson = {
   id: 'an-entry-of-an-old-term',
   title: t('Figure 8: an entry of an old term', 'Abbildung 8: ein Eintrag aus altem Term'),
   setup,
+  shows,
   steps: [
     a,
     b,

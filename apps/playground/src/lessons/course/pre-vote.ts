@@ -14,6 +14,7 @@ export const preVote: Lesson = {
   id: 'pre-vote',
   title: t('Ask before an election', 'Vor der Wahl fragen'),
   setup: paperCluster(3, { elections: { preVote: true } }),
+  shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [
     {
       moves: [founded, split('n3'), timers({ n3: 520 }), wait(300)],

@@ -8,7 +8,7 @@ import {
   timers,
   until,
 } from '../../scripts/moves.js';
-import { atEntry, type Lesson, right, t } from '../lesson.js';
+import { atEntry, type Lesson, results, right, t } from '../lesson.js';
 
 const increment = (node: string) =>
   call(`at ${node}`, node, 'POST /txn', {
@@ -16,22 +16,27 @@ const increment = (node: string) =>
     headers: { 'idempotency-key': 'visit-7' },
   });
 
-const request = t('+1, id visit-7', '+1, ID visit-7');
+const client = (node: string) => ({
+  node,
+  request: t('add 1, id visit-7', '1 addieren, ID visit-7'),
+  call: `at ${node}`,
+});
 
 export const repeatedWrite: Lesson = {
   id: 'repeated-write',
   title: t('A write that is sent twice', 'Zweimal gesendet'),
   setup: paperCluster(3),
+  shows: ['roles', 'values', 'logs'],
   steps: [
     {
       moves: [founded, increment('n1')],
       goal: all(is('n2', { durableIndex: 3 }), is('n3', { durableIndex: 3 }), isWaiting('at n1')),
       seen: t(
-        'A client adds 1 to a counter that is 0. It has given its request a unique id. All nodes store the entry, but n1 has not answered yet.',
-        'Ein Client addiert 1 zu einem Zähler, der 0 ist. Er hat seiner Anfrage eine eindeutige ID gegeben. Alle Knoten speichern den Eintrag, aber n1 hat noch nicht geantwortet.',
+        'A client adds 1 to a new counter. It has given its request a unique id. All nodes store the entry, but n1 has not answered yet.',
+        'Ein Client addiert 1 zu einem neuen Zähler. Er hat seiner Anfrage eine eindeutige ID gegeben. Alle Knoten speichern den Eintrag, aber n1 hat noch nicht geantwortet.',
       ),
-      pointers: atEntry(['n1', 'n2', 'n3'], 3, request),
-      clients: [{ state: t('add 1 → waiting', '1 addieren → wartet') }],
+      pointers: atEntry(['n1', 'n2', 'n3'], 3, t('id visit-7', 'ID visit-7')),
+      clients: [{ ...client('n1'), ...results.waiting }],
     },
     {
       button: t('Crash n1', 'n1 abstürzen lassen'),
@@ -42,7 +47,7 @@ export const repeatedWrite: Lesson = {
         'Der neue Leader hat den Eintrag angewendet. Der Client kann das nicht wissen und sendet dieselbe Anfrage noch einmal.',
       ),
       pointers: atEntry(['n2'], 3, t('counter = 1', 'Zähler = 1')),
-      clients: [{ state: t('add 1 → no answer', '1 addieren → keine Antwort'), tone: 'bad' }],
+      clients: [{ ...client('n1'), ...results.unanswered }],
     },
     {
       question: t('What is the counter after that?', 'Wo steht der Zähler danach?'),
@@ -61,9 +66,7 @@ export const repeatedWrite: Lesson = {
         ...atEntry(['n2'], 3),
         ...atEntry(['n2'], 5, t('same id: skipped', 'gleiche ID: übersprungen'), 'good'),
       ],
-      clients: [
-        { state: t('add 1, again → counter = 1', 'erneut 1 addieren → Zähler = 1'), tone: 'good' },
-      ],
+      clients: [{ ...client('n2'), result: t('counter = 1', 'Zähler = 1'), tone: 'good' }],
     },
   ],
   remember: t(

@@ -37,6 +37,7 @@ export const replaceTwoNodes: Lesson = {
   id: 'replace-two-nodes',
   title: t('Replace two of three nodes at once', 'Zwei von drei Knoten zugleich ersetzen'),
   setup: paperCluster(3),
+  shows: ['roles', 'logs'],
   steps: [
     {
       moves: [founded, startNode, startNode, wait(100), change(addLearners)],

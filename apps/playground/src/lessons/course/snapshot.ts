@@ -32,6 +32,7 @@ export const snapshot: Lesson = {
   id: 'snapshot',
   title: t('Catch up by snapshot', 'Mit einem Snapshot aufholen'),
   setup: paperCluster(3, { limits: { trailingEntries: 0 } }),
+  shows: ['roles', 'values', 'logs'],
   steps: [
     {
       moves: [

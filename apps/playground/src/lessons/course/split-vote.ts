@@ -17,6 +17,7 @@ export const splitVote: Lesson = {
   id: 'split-vote',
   title: t('A split vote', 'Geteilte Stimmen'),
   setup: paperCluster(3),
+  shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [
     {
       moves: [founded, crash('n1'), timers({ n2: 640, n3: 644 }), wait(400)],

@@ -17,12 +17,13 @@ import {
   timers,
   until,
 } from '../../scripts/moves.js';
-import { atEntry, atNode, type Lesson, right, t } from '../lesson.js';
+import { atEntry, atNode, type Lesson, reader, results, right, t } from '../lesson.js';
 
 export const staleRead: Lesson = {
   id: 'stale-read',
   title: t('A stale read', 'Einen veralteten Wert lesen'),
   setup: paperCluster(3),
+  shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
       moves: [
@@ -54,12 +55,16 @@ export const staleRead: Lesson = {
         'Dieser Wert ist *veraltet*. Für ein *linearisierbares* Lesen sendet ein Leader zuerst Heartbeats und wartet, bis eine Mehrheit bestätigt, dass er noch führt.',
       ),
       pointers: [
-        atNode('n1', t('answers “red”', 'antwortet „red“'), 'bad'),
         ...atEntry(['n1'], 3, t('stale', 'veraltet'), 'bad'),
         ...atEntry(['n2'], 5, t('current', 'aktuell'), 'good'),
       ],
       clients: [
-        { state: t('local read at n1 → “red”', 'lokal lesen bei n1 → „red“'), tone: 'bad' },
+        {
+          node: 'n1',
+          request: t('local read', 'lokal lesen'),
+          result: t('“red”', '„red“'),
+          tone: 'bad',
+        },
       ],
     },
     {
@@ -75,12 +80,12 @@ export const staleRead: Lesson = {
         'n3 bestätigt n2, und der antwortet „blue“. Kein Knoten bestätigt n1, also gibt er seinen alten Wert nicht heraus.',
       ),
       pointers: [
-        atNode('n1', t('not confirmed: no answer', 'nicht bestätigt: keine Antwort')),
-        atNode('n2', t('confirmed: “blue”', 'bestätigt: „blue“'), 'good'),
+        atNode('n1', t('not confirmed', 'nicht bestätigt')),
+        atNode('n2', t('confirmed', 'bestätigt'), 'good'),
       ],
       clients: [
-        { name: 'A', state: t('read at n1 → waiting', 'lesen bei n1 → wartet') },
-        { name: 'B', state: t('read at n2 → “blue”', 'lesen bei n2 → „blue“'), tone: 'good' },
+        { name: 'A', node: 'n1', request: t('read', 'lesen'), call: 'at n1', ...results.waiting },
+        { name: 'B', ...reader('n2', 'blue', 'at n2') },
       ],
     },
   ],

@@ -18,12 +18,13 @@ import {
   timers,
   until,
 } from '../../scripts/moves.js';
-import { atEntry, type Lesson, right, t } from '../lesson.js';
+import { atEntry, type Lesson, right, t, writer } from '../lesson.js';
 
 export const theLeaderFails: Lesson = {
   id: 'the-leader-fails',
   title: t('The leader fails after a write', 'Der Leader fällt nach dem Schreiben aus'),
   setup: paperCluster(3),
+  shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
       moves: [founded, commit('n1', 'red')],
@@ -33,7 +34,7 @@ export const theLeaderFails: Lesson = {
         'n1 hat „red“ gerade committet und dem Client geantwortet. Die Follower speichern den Eintrag, wissen aber noch nicht, dass er committet ist.',
       ),
       pointers: atEntry(['n1'], 3, t('only n1 knows: committed', 'nur n1 weiß: committet')),
-      clients: [{ state: t('write “red” → done', '„red“ schreiben → erledigt'), tone: 'good' }],
+      clients: [writer('n1', 'red', 'done')],
     },
     {
       question: t(

@@ -20,6 +20,7 @@ export const twoOfFour: Lesson = {
   id: 'two-of-four',
   title: t('Why two of four are not enough', 'Warum zwei von vier nicht reichen'),
   setup: paperCluster(4),
+  shows: ['roles', 'terms', 'votes'],
   steps: [
     {
       moves: [founded, split('n1', 'n2'), timers({ n1: 990, n2: 560, n3: 680, n4: 950 }), halfway],

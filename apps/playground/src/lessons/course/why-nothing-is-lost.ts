@@ -20,7 +20,7 @@ import {
   timers,
   until,
 } from '../../scripts/moves.js';
-import { atEntry, atMessage, atNode, type Lesson, no, right, t, yes } from '../lesson.js';
+import { atEntry, atMessage, atNode, type Lesson, no, right, t, writer, yes } from '../lesson.js';
 
 const refusal = refused('n2', 'n3', 'log-behind');
 
@@ -28,6 +28,7 @@ export const whyNothingIsLost: Lesson = {
   id: 'why-nothing-is-lost',
   title: t('Why a committed entry cannot be lost', 'Warum Committetes nicht verloren geht'),
   setup: paperCluster(3),
+  shows: ['roles', 'terms', 'votes', 'values', 'logs'],
   steps: [
     {
       moves: [founded, crash('n3'), halfway],
@@ -47,6 +48,7 @@ export const whyNothingIsLost: Lesson = {
         '„red“ ist auf n1 und n2 committet. Würde n3 ohne diesen Eintrag Leader, ginge er verloren.',
       ),
       pointers: atEntry(['n1', 'n2'], 3, t('committed without n3', 'ohne n3 committet'), 'good'),
+      clients: [writer('n1', 'red', 'done')],
     },
     {
       button: t('Crash n1, restart n3', 'n1 abstürzen lassen, n3 starten'),
@@ -63,12 +65,11 @@ export const whyNothingIsLost: Lesson = {
         storedOn('red', 'n2'),
       ),
       seen: t(
-        'n3 has kept its log, but not which entries are committed. Its timer ran out first. Its request for a vote names the last entry of its log.',
-        'n3 hat sein Log noch, weiß aber nicht mehr, was committet ist. Sein Timer lief zuerst ab. Seine Bitte um eine Stimme nennt den letzten Eintrag seines Logs.',
+        'n3 has kept its log, but not which entries are committed. Its timer ran out first. Its RequestVote names the last entry of its log.',
+        'n3 hat sein Log noch, weiß aber nicht mehr, was committet ist. Sein Timer lief zuerst ab. Sein RequestVote nennt den letzten Eintrag seines Logs.',
       ),
       pointers: [
-        atMessage('n3', 'n2'),
-        atNode('n3', t('“my log ends at 2”', '„Mein Log endet bei 2“')),
+        atMessage('n3', 'n2', t('“my log ends at 2”', '„Mein Log endet bei 2“')),
         ...atEntry(['n3'], 2),
       ],
     },
@@ -85,8 +86,7 @@ export const whyNothingIsLost: Lesson = {
         'n2 lehnt ab, denn sein Log ist *neuer*. Von zwei Logs ist das neuer, dessen letzter Eintrag den höheren Term hat. Bei gleichem Term, wie hier, ist es das längere.',
       ),
       pointers: [
-        atMessage('n2', 'n3', undefined, 'bad'),
-        atNode('n2', t('“no, my log is newer”', '„Nein, mein Log ist neuer“'), 'bad'),
+        atMessage('n2', 'n3', t('“no, my log is newer”', '„Nein, mein Log ist neuer“'), 'bad'),
         ...atEntry(['n2'], 3, t('newer', 'neuer'), 'good'),
         ...atEntry(['n3'], 2, t('older', 'älter'), 'bad'),
       ],

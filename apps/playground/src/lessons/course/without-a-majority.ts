@@ -21,12 +21,13 @@ import {
   timers,
   write,
 } from '../../scripts/moves.js';
-import { atEntry, atNode, type Lesson, no, right, t, yes } from '../lesson.js';
+import { atEntry, atNode, type Lesson, no, right, t, writer, yes } from '../lesson.js';
 
 export const withoutAMajority: Lesson = {
   id: 'without-a-majority',
   title: t('Without a majority', 'Ohne Mehrheit'),
   setup: paperCluster(3),
+  shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
       moves: [founded, crash('n2'), crash('n3'), halfway],
@@ -58,6 +59,7 @@ export const withoutAMajority: Lesson = {
         atNode('n1', t('stepped down', 'zurückgetreten'), 'bad'),
         ...atEntry(['n1'], 3, t('on 1 of 3: not committed', 'auf 1 von 3: nicht committet'), 'bad'),
       ],
+      clients: [writer('n1', 'red', 'unanswered')],
     },
     {
       question: t('Only n2 comes back. Is that enough?', 'Nur n2 kommt zurück. Reicht das?'),

@@ -1,11 +1,8 @@
 <script lang="ts">
   import type { LogEntry, Progress } from '@quorate/contract';
-  import { useEmbedding } from '../../../embedding.js';
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
   import { useI18n } from '../../../state/context.js';
   import { termStyle } from '../../../ui/palette.js';
-  import PointerLabel from '../components/PointerLabel.svelte';
-  import { toneStyle } from '../components/tone.js';
   import { cellOf, markOf, markSigns, summaryOf } from './log-cells.js';
   import Square from './Square.svelte';
 
@@ -40,27 +37,16 @@
     open,
   }: Props = $props();
 
-  const embedding = useEmbedding();
   const i18n = useI18n();
 
   const words = $derived(i18n.t.clusterPage.log);
   const compacted = $derived(indexes.filter((index) => index < log.first).length);
   const isBehind = $derived(log.last < end && indexes.every((index) => index > log.last));
-  const pointers = $derived(
-    (embedding.pointers ?? [])
-      .filter((one) => one.kind === 'entry')
-      .filter(({ node, index }) => node === log.id && indexes.includes(index)),
-  );
-  const snapshotPointer = $derived(pointers.find(({ index }) => index < log.first));
 </script>
 
 {#if compacted > 0}
   <div style:grid-column="span {compacted}">
-    <Square
-      state="compacted"
-      value={words.snapshot(log.first - 1)}
-      outline={snapshotPointer && toneStyle(snapshotPointer)}
-    />
+    <Square state="compacted" value={words.snapshot(log.first - 1)} />
   </div>
 {/if}
 {#if isBehind}
@@ -74,7 +60,6 @@
   {@const term = termAt(log, index)}
   {@const content = term === null ? null : contentOf(index, term, log.id)}
   {@const mark = markOf(log, index, content)}
-  {@const pointer = pointers.find((one) => one.index === index)}
   <div
     role="presentation"
     class={{
@@ -96,18 +81,9 @@
         : showsValues && content
           ? summaryOf(content)
           : ''}
-      outline={cursor === index ? 'var(--ink)' : pointer && toneStyle(pointer)}
+      outline={cursor === index ? 'var(--ink)' : undefined}
     />
   </div>
-{/each}
-{#each pointers.filter(({ label }) => label) as pointer, at (at)}
-  {@const column = indexes.indexOf(pointer.index)}
-  {@const caret = (column + 1) / (indexes.length + 1)}
-  <p style:grid-column="2 / -1">
-    <span style:left="{((column + 0.5) / indexes.length) * 100}%" style:translate="{-caret * 100}%">
-      <PointerLabel {pointer} {caret} />
-    </span>
-  </p>
 {/each}
 
 <style>
@@ -139,12 +115,5 @@
     position: absolute;
     inset: auto -2px -2px;
     border-top: 2px solid var(--ink-soft);
-  }
-
-  span {
-    position: relative;
-    display: flex;
-    width: fit-content;
-    margin-top: 4px;
   }
 </style>

@@ -35,10 +35,7 @@
 
   const words = $derived(i18n.t.clusterPage.log);
   const { nodes, leadership, at } = $derived(cluster.view);
-  /** Without it, no conflicts or match indexes are drawn: in a lesson, they would give away the result. */
-  const leader = $derived(
-    embedding.guided ? null : (logs.find(({ id }) => id === leadership.leader) ?? null),
-  );
+  const leader = $derived(logs.find(({ id }) => id === leadership.leader) ?? null);
   const progress = $derived(leader ? progressAt(cluster.history.of(leader.id), at) : []);
   const end = $derived(Math.max(0, ...logs.map(({ last }) => last)));
   const showsValues = $derived(end <= shortLog || contents.hasActions);

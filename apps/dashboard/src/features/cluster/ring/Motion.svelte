@@ -14,22 +14,19 @@
   import type { Pen } from '../../../ui/pen.js';
   import { hiddenKinds } from '../hidden-kinds.js';
   import { tracedElectionAt } from './election-timer.js';
-  import {
-    along,
-    clamp,
-    distance,
-    laneOf,
-    type Layout,
-    occupiedPoints,
-    type Point,
-  } from './layout.js';
-  import MessagePointer from './MessagePointer.svelte';
+  import { clamp, distance, laneOf, type Layout, type Point } from './layout.js';
   import { paintMessage, paintStream, paintTimer } from './painter.js';
   import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
   import { linkOf, trafficAt } from './traffic.js';
 
+  interface Props {
+    layout: Layout;
+    links: readonly LinkView[];
+    hasTimers: boolean;
+  }
+
   /** What moves on the ring: messages and election timers. */
-  const { layout, links }: { layout: Layout; links: readonly LinkView[] } = $props();
+  const { layout, links, hasTimers }: Props = $props();
 
   const appearance = useAppearance();
   const cluster = useCluster();
@@ -55,17 +52,6 @@
   const cut = $derived(
     new Set(links.filter(({ state }) => state === 'cut').map(({ from, to }) => linkOf(from, to))),
   );
-  const pointers = $derived(
-    (embedding.pointers ?? []).flatMap((pointer) => {
-      if (pointer.kind !== 'message') return [];
-      const lane = laneOf(layout, pointer.from, pointer.to);
-      const sprite = sprites().findLast(
-        ({ from, to, message: { type } }) =>
-          from === pointer.from && to === pointer.to && type === (pointer.type ?? type),
-      );
-      return lane ? { pointer, at: sprite ?? along(...lane, 0.5) } : [];
-    }),
-  );
 
   const speed = () => (playhead.isLive ? backend().speed : playhead.speed);
   /** Traces arrive in batches, so live messages are drawn a moment late. */
@@ -90,6 +76,7 @@
   }
 
   function timers(): (Point & { id: string; share: number })[] {
+    if (!hasTimers) return [];
     const now = time();
     return cluster.view.nodes.flatMap(({ id, liveness, status }) => {
       const at = layout.nodes.get(id);
@@ -139,15 +126,12 @@
       .sort((a, b) => distanceTo(a) - distanceTo(b))[0]?.id;
     if (typeof id === 'string') return () => router.set({ message: id });
     if (!simulation) return null;
-    if (id !== undefined) return () => simulation.dropMessage(id);
+    if (id !== undefined) return () => simulation.openMessage(id);
     const timer = timers().find((one) => distanceTo(one) < layout.radius + reach);
     return timer ? () => simulation.expireTimer(timer.id) : null;
   }
 </script>
 
-{#each pointers as { pointer, at }, index (index)}
-  <MessagePointer {pointer} {at} obstacles={[...occupiedPoints(layout), ...sprites()]} />
-{/each}
 <div><Canvas {draw} {moving} /></div>
 
 <style>

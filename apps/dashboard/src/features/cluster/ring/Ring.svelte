@@ -1,17 +1,30 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { cubicInOut } from 'svelte/easing';
   import { Tween } from 'svelte/motion';
+  import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { partitionOf } from '../../../history/faults/partition.js';
   import { reachability } from '../../../history/faults/reachability.js';
   import { useAppearance, useCluster, useI18n, useRouter } from '../../../state/context.js';
   import { type Draft, withNodeMoved } from '../../faults/draft.js';
-  import { layoutBetween, type Point, ringLayout } from './layout.js';
+  import { type Layout, layoutBetween, type Point, ringLayout, type Size } from './layout.js';
   import Links from './Links.svelte';
   import Motion from './Motion.svelte';
   import RingNode from './RingNode.svelte';
 
+  interface Props {
+    selected?: string | null;
+    draft?: Draft | null;
+    hasTimers?: boolean;
+    /** Replaces the text beside each node. */
+    caption?: Snippet<[NodeView]>;
+    captionSize?: Size;
+    /** Drawn over the links. */
+    children?: Snippet<[Layout]>;
+  }
+
   /** A click on a node selects it, or moves it to the other side of a planned partition. */
-  const { selected, draft }: { selected: string | null; draft: Draft | null } = $props();
+  const { selected, draft, hasTimers = true, caption, captionSize, children }: Props = $props();
 
   const appearance = useAppearance();
   const cluster = useCluster();
@@ -31,7 +44,7 @@
   const ids = $derived(nodes.map(({ id }) => id).join(' '));
   const separated = $derived((split?.one ?? partitionOf(cluster.view)?.[1] ?? []).join(' '));
   const tween = Tween.of(
-    () => ringLayout(ids.split(' '), separated.split(' '), { width, height }),
+    () => ringLayout(ids.split(' '), separated.split(' '), { width, height }, captionSize),
     {
       duration: (from, to) => (appearance.reducedMotion || from.width !== to.width ? 0 : 350),
       easing: cubicInOut,
@@ -80,6 +93,7 @@
     {/if}
     <Links {layout} {links} planned={draft?.rules ?? []} />
   </svg>
+  {@render children?.(layout)}
   {#each nodes as node (node.id)}
     {@const at = layout.nodes.get(node.id)}
     {#if at}
@@ -87,19 +101,20 @@
         {node}
         {at}
         {layout}
+        {caption}
         selected={split ? split.one.includes(node.id) : node.id === selected}
         onclick={() => router.set(split ? withNodeMoved(split, node.id) : { who: node.id })}
       />
     {/if}
   {/each}
-  <Motion bind:this={motion} {layout} {links} />
+  <Motion bind:this={motion} {layout} {links} {hasTimers} />
 </div>
 
 <style>
   div {
     position: relative;
     flex: 1;
-    min-height: 12.5rem;
+    min-height: var(--ring-height, 12.5rem);
     overflow-x: clip;
   }
 

@@ -1,12 +1,11 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { useEmbedding } from '../../../embedding.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { termStyle } from '../../../ui/palette.js';
-  import PointerLabel from '../components/PointerLabel.svelte';
-  import { toneStyle } from '../components/tone.js';
   import type { Layout, NodePosition } from './layout.js';
   import Votes from './Votes.svelte';
 
@@ -14,11 +13,12 @@
     node: NodeView;
     at: NodePosition;
     layout: Layout;
+    caption: Snippet<[NodeView]> | undefined;
     selected: boolean;
     onclick: () => void;
   }
 
-  const { node, at, layout, selected, onclick }: Props = $props();
+  const { node, at, layout, caption, selected, onclick }: Props = $props();
 
   const cluster = useCluster();
   const embedding = useEmbedding();
@@ -29,11 +29,6 @@
   const { id, status, liveness } = $derived(node);
   const shown = $derived(nodeStateOf(node));
   const role = $derived(i18n.t.cluster.states[shown.word]);
-  const pointers = $derived(
-    (embedding.pointers ?? []).filter(
-      (one) => (one.kind === 'node' || one.kind === 'timer') && one.node === id,
-    ),
-  );
   const votedFor = $derived(
     liveness === 'live' && status?.role === 'follower' && !status.leader ? status.votedFor : null,
   );
@@ -63,7 +58,6 @@
   <button
     type="button"
     class={['disc', shown.shape]}
-    style:--halo={pointers[0] && toneStyle(pointers[0])}
     aria-label={words.node(id, role, status?.term ?? null)}
     aria-pressed={selected}
     title={id}
@@ -72,26 +66,26 @@
     {#if shown.shape !== 'follower'}<Glyph shape={shown.shape} size={layout.radius * 0.56} />{/if}
     <span>{id}</span>
   </button>
-  <div class={['caption', at.caption]}>
-    <div>
-      <b>{role}</b>
-      {#if status}<span>
-          <i style:background={termStyle(status.term)}></i>{words.term(status.term)}
-        </span>{/if}
-      {#if status && !embedding.guided}
-        <span data-field="commit">{words.commit(status.commitIndex)}</span>
-      {/if}
-    </div>
-    <div>
-      {#if liveness === 'live'}<Votes {node} />{/if}
-      {#if votedFor !== null && votedFor !== id}<span>{words.votedFor(votedFor)}</span>{/if}
-      {#if electionAt !== null}
-        <span data-field="timer">
-          {words.timeLeft(Math.max(0, Math.round(electionAt - cluster.view.at)))}
-        </span>
-      {/if}
-    </div>
-    {#each pointers as pointer, index (index)}<PointerLabel {pointer} />{/each}
+  <div class={['caption', at.caption]} data-caption>
+    {#if caption}{@render caption(node)}{:else}
+      <div>
+        <b>{role}</b>
+        {#if status}<span>
+            <i style:background={termStyle(status.term)}></i>{words.term(status.term)}
+          </span>
+          <span data-field="commit">{words.commit(status.commitIndex)}</span>
+        {/if}
+      </div>
+      <div>
+        {#if liveness === 'live'}<Votes {node} />{/if}
+        {#if votedFor !== null && votedFor !== id}<span>{words.votedFor(votedFor)}</span>{/if}
+        {#if electionAt !== null}
+          <span data-field="timer">
+            {words.timeLeft(Math.max(0, Math.round(electionAt - cluster.view.at)))}
+          </span>
+        {/if}
+      </div>
+    {/if}
   </div>
 </div>
 
@@ -107,8 +101,6 @@
   }
 
   .disc {
-    --halo: transparent;
-
     display: grid;
     place-content: center;
     justify-items: center;
@@ -118,7 +110,6 @@
     border: 1.5px dashed var(--gone);
     border-radius: 50%;
     background: var(--surface);
-    box-shadow: 0 0 0 10px color-mix(in oklab, var(--halo) 28%, transparent);
     font: 600 max(12px, var(--size) * 0.5) / 1.1 var(--mono);
     cursor: pointer;
     translate: -50% -50%;

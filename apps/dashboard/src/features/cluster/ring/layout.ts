@@ -3,7 +3,7 @@ export interface Point {
   readonly y: number;
 }
 
-interface Size {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
@@ -17,6 +17,7 @@ export interface NodePosition extends Point {
 export interface Layout extends Size {
   /** Of a node. */
   readonly radius: number;
+  readonly captionSize: Size;
   /** Clockwise. */
   readonly nodes: ReadonlyMap<string, NodePosition>;
   /** The x of the line between two groups; null without a partition. */
@@ -28,13 +29,14 @@ const maxAspect = 1.9;
 /** How far each group moves away from the divider, in radii of the ring. */
 const groupOffset = 0.3;
 /** Role, term and commit index. */
-const captionSize: Size = { width: 80, height: 46 };
+const fullCaption: Size = { width: 80, height: 46 };
 
 /** Spreads the nodes over an ellipse. The `separated` ones are to the right of a line, the others to its left. */
 export function ringLayout(
   ids: readonly string[],
   separated: readonly string[],
   size: Size,
+  captionSize = fullCaption,
 ): Layout {
   const { width, height } = size;
   const left = ids.filter((id) => !separated.includes(id));
@@ -58,7 +60,10 @@ export function ringLayout(
   const margin = (side: NodePosition['caption']) =>
     radius + (points.some(({ caption }) => caption === side) ? captionSize.height + 18 : 20);
   const free = {
-    width: Math.max(0, width - 2 * (radius + clamp(width * 0.26, 96, 210))),
+    width: Math.max(
+      0,
+      width - 2 * (radius + (captionSize.width > 0 ? clamp(width * 0.26, 96, 210) : 20)),
+    ),
     height: Math.max(0, height - margin('above') - margin('below')),
   };
   const [xs, ys] = [extent(points.map(({ x }) => x)), extent(points.map(({ y }) => y))];
@@ -73,6 +78,7 @@ export function ringLayout(
   const layout = {
     ...size,
     radius,
+    captionSize,
     nodes,
     divider: isSplit ? toX(extent(nextToDivider).middle) : null,
   };
@@ -87,8 +93,8 @@ export function ringLayout(
 
 /** The area of a caption that is outside the layout, or on other nodes and their captions. */
 export function covered(layout: Layout, id: string, at: NodePosition): number {
-  const { width, height, radius, nodes } = layout;
-  const caption = captionMiddle(at, radius);
+  const { width, height, radius, captionSize, nodes } = layout;
+  const caption = captionMiddle(at, layout);
   const shared = (middle: Point, size: Size) => {
     const length = (axis: 'x' | 'y', side: keyof Size) => {
       const reach = (size[side] + captionSize[side]) / 2 - Math.abs(middle[axis] - caption[axis]);
@@ -102,12 +108,12 @@ export function covered(layout: Layout, id: string, at: NodePosition): number {
     captionSize.width * captionSize.height - shared({ x: width / 2, y: height / 2 }, layout);
   for (const [otherId, other] of nodes) {
     if (otherId === id) continue;
-    area += shared(other, disc) + shared(captionMiddle(other, radius), captionSize);
+    area += shared(other, disc) + shared(captionMiddle(other, layout), captionSize);
   }
   return area;
 }
 
-function captionMiddle({ x, y, caption }: NodePosition, radius: number): Point {
+function captionMiddle({ x, y, caption }: NodePosition, { radius, captionSize }: Layout): Point {
   const [dx, dy] = [radius + 12 + captionSize.width / 2, radius + 10 + captionSize.height / 2];
   return {
     above: { x, y: y - dy },
@@ -148,13 +154,6 @@ export function laneOf({ nodes, radius }: Layout, from: string, to: string): [Po
     y: y + ((b.x - a.x) / length) * 7,
   });
   return [toRight(along(a, b, inset)), toRight(along(a, b, 1 - inset))];
-}
-
-/** Points on the nodes and their captions, which a label should not cover. */
-export function occupiedPoints({ nodes, radius }: Layout): Point[] {
-  return [...nodes.values()]
-    .flatMap((at) => [at, captionMiddle(at, radius)])
-    .flatMap(({ x, y }) => [-radius, 0, radius].map((dy) => ({ x, y: y + dy })));
 }
 
 export const along = (from: Point, to: Point, share: number): Point => ({

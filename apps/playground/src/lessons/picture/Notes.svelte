@@ -1,0 +1,187 @@
+<script lang="ts">
+  import {
+    along,
+    distance,
+    type Layout,
+    type Point,
+    positionOf,
+    simulatedSprites,
+  } from '@quorate/dashboard/cluster-parts';
+  import { useCluster, useI18n } from '@quorate/dashboard/parts';
+  import { usePlayground } from '../../page/context.js';
+  import { startTime } from '../../protocol.js';
+  import type { Client, Pointer } from '../lesson.js';
+  import ClientNote from './ClientNote.svelte';
+  import { colourOfTone } from './colours.js';
+  import Label from './Label.svelte';
+  import { type Box, boxesAlong, nearestIn, placeNote } from './placing.js';
+
+  interface Props {
+    layout: Layout;
+    pointers: readonly Pointer[];
+    clients: readonly Client[];
+    isAtStop: boolean;
+  }
+
+  /** The clients, highlights and labels of a lesson on the ring, each where it covers nothing. */
+  const { layout, pointers, clients, isAtStop }: Props = $props();
+
+  const playground = usePlayground();
+  const cluster = useCluster();
+  const i18n = useI18n();
+
+  const messageRadius = 14;
+
+  let layer: HTMLElement;
+  let places = $state.raw<readonly Box[]>([]);
+
+  const nodeRadius = $derived(layout.radius + 7);
+  const messages = $derived(
+    isAtStop
+      ? simulatedSprites(playground.simulation?.messages ?? [], startTime + playground.elapsedMs)
+          .map((sprite) => ({ ...sprite, at: positionOf(sprite, layout, true) }))
+          .flatMap(({ at, ...sprite }) => (at ? { ...sprite, ...at } : []))
+      : [],
+  );
+  const highlights = $derived(
+    pointers.flatMap((pointer) => {
+      const at = targetOf(pointer);
+      const radius = pointer.kind === 'message' ? messageRadius : nodeRadius;
+      return at ? { pointer, at, radius, colour: colourOfTone(pointer.tone) } : [];
+    }),
+  );
+  /** Clients come first, because they need more room. */
+  const notes = $derived([
+    ...clients.map((client) => ({
+      client,
+      at: layout.nodes.get(client.node ?? '') ?? { x: 0, y: 0 },
+      radius: nodeRadius,
+      gap: client.node ? nodeRadius + Math.max(28, layout.width / 9) : 0,
+      colour: client.node ? 'var(--ink-soft)' : 'none',
+    })),
+    ...highlights
+      .filter(({ pointer }) => pointer.label)
+      .map((one) => ({ ...one, gap: one.radius + 12 })),
+  ]);
+
+  function targetOf(pointer: Pointer): Point | undefined {
+    if (pointer.kind === 'entry') return undefined;
+    if (pointer.kind !== 'message') return layout.nodes.get(pointer.node);
+    return messages.findLast(
+      ({ from, to, message: { type } }) =>
+        from === pointer.from && to === pointer.to && type === (pointer.type ?? type),
+    );
+  }
+
+  /** The nodes, their captions, the messages, the line of a partition and the ring's menu. */
+  function boxesOnRing(): Box[] {
+    const { divider, height } = layout;
+    const origin = layer.getBoundingClientRect();
+    const captions = [...(layer.parentElement?.querySelectorAll('[data-caption]') ?? [])];
+    return [
+      ...captions.map((caption) => {
+        const { x, y, width, height } = caption.getBoundingClientRect();
+        return { x: x + width / 2 - origin.x, y: y + height / 2 - origin.y, width, height };
+      }),
+      ...[...layout.nodes.values()].map((at) => ({
+        ...at,
+        width: 2 * nodeRadius,
+        height: 2 * nodeRadius,
+      })),
+      ...messages.map(({ x, y }) => ({ x, y, width: 44, height: 20 })),
+      ...(divider === null ? [] : [{ x: divider, y: height / 2, width: 2, height }]),
+      { x: layout.width - 20, y: 15, width: 30, height: 24 },
+    ];
+  }
+
+  function pointsOnLinks(): Point[] {
+    const nodes = [...layout.nodes.values()];
+    return nodes.flatMap((from, position) =>
+      nodes
+        .slice(position + 1)
+        .flatMap((to) => [0.2, 0.35, 0.5, 0.65, 0.8].map((share) => along(from, to, share))),
+    );
+  }
+
+  // The sizes of captions and notes are known only after they were drawn.
+  $effect(() => {
+    void [cluster.view, i18n.language];
+    const around = { ...layout, boxes: boxesOnRing(), points: pointsOnLinks() };
+    const elements = layer.querySelectorAll('.note');
+    places = notes.map(({ at, gap }, position) => {
+      const size = elements[position]?.getBoundingClientRect() ?? { width: 0, height: 0 };
+      const place = placeNote(size, at, gap, around);
+      around.boxes.push(place, ...boxesAlong(at, nearestIn(place, at), 8));
+      return place;
+    });
+  });
+</script>
+
+<div class="layer" bind:this={layer}>
+  <svg aria-hidden="true">
+    <marker
+      id="request-tip"
+      viewBox="0 0 6 6"
+      refX="5"
+      refY="3"
+      markerWidth="6"
+      markerHeight="6"
+      orient="auto"
+    >
+      <path d="M0 0 6 3 0 6" fill="var(--ink-soft)" />
+    </marker>
+    {#each highlights as { pointer, at, radius, colour }, position (position)}
+      <circle
+        data-testid="{pointer.kind}-highlight"
+        cx={at.x}
+        cy={at.y}
+        r={radius + 3}
+        fill={colour}
+      />
+    {/each}
+    {#each notes as note, position (position)}
+      {@const place = places[position]}
+      {#if place && note.colour !== 'none'}
+        {@const start = nearestIn(place, note.at)}
+        {@const tip = along(note.at, start, note.radius / Math.max(1, distance(note.at, start)))}
+        <path
+          d="M{start.x} {start.y} {tip.x} {tip.y}"
+          stroke={note.colour}
+          stroke-width="1.5"
+          marker-end={'client' in note ? 'url(#request-tip)' : null}
+        />
+      {/if}
+    {/each}
+  </svg>
+  {#each notes as note, position (position)}
+    <div class="note" style:left="{places[position]?.x}px" style:top="{places[position]?.y}px">
+      {#if 'client' in note}
+        <ClientNote client={note.client} {isAtStop} />
+      {:else}
+        <Label pointer={note.pointer} />
+      {/if}
+    </div>
+  {/each}
+</div>
+
+<style>
+  .layer,
+  svg {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+    pointer-events: none;
+  }
+
+  circle {
+    opacity: 0.24;
+  }
+
+  .note {
+    position: absolute;
+    display: flex;
+    width: max-content;
+    max-width: clamp(7.25rem, 14cqi, 12rem);
+    translate: -50% -50%;
+  }
+</style>

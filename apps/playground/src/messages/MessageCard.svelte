@@ -1,0 +1,123 @@
+<script lang="ts">
+  import type { MessageInFlight } from '@quorate/dashboard/embedding';
+  import { Icon, useI18n } from '@quorate/dashboard/parts';
+  import { untrack } from 'svelte';
+  import { t } from '../lessons/lesson.js';
+  import { usePlayground } from '../page/context.js';
+  import { inPaperWords } from './message-fields.js';
+
+  /** The fields of a message that was clicked. Time stands still meanwhile. */
+  const { flight }: { flight: MessageInFlight } = $props();
+
+  const playground = usePlayground();
+  const i18n = useI18n();
+
+  const words = {
+    drop: t('Drop', 'Verwerfen'),
+    lost: t('This message is lost.', 'Diese Nachricht geht verloren.'),
+    interrupts: t('That interrupts the lesson.', 'Das unterbricht die Lektion.'),
+  };
+
+  const { language } = $derived(i18n);
+  const { name, fields } = $derived(inPaperWords(flight.message));
+
+  let wasRunning = false;
+
+  function stopTime(card: HTMLElement): void {
+    wasRunning = untrack(() => !playground.isPaused);
+    playground.setSpeed(0);
+    card.focus({ preventScroll: true });
+  }
+
+  function close(): void {
+    if (wasRunning) playground.setSpeed(playground.speed);
+    playground.simulation?.openMessage(null);
+  }
+
+  function drop(): void {
+    playground.simulation?.dropMessage(flight.id);
+    close();
+  }
+</script>
+
+<svelte:document onkeydown={({ key }) => key === 'Escape' && close()} />
+
+<div class="card" role="dialog" tabindex="-1" aria-labelledby="message-name" {@attach stopTime}>
+  <div class="row">
+    <h2 id="message-name">{name[language]} <span>{flight.from} → {flight.to}</span></h2>
+    <button type="button" class="button icon" aria-label={playground.words.close} onclick={close}>
+      <Icon name="close" />
+    </button>
+  </div>
+  <table>
+    <tbody>
+      {#each fields as { name, value, meaning } (name)}
+        <tr>
+          <th scope="row" class="mono">{name}</th>
+          <td class="mono value">{value}</td>
+          <td>{meaning?.[language]}</td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  <p class="row">
+    {#if flight.lostAt === null}
+      <button type="button" class="button" onclick={drop}>{words.drop[language]}</button>
+      {#if playground.page}{words.interrupts[language]}{/if}
+    {:else}
+      {words.lost[language]}
+    {/if}
+  </p>
+</div>
+
+<style>
+  .card {
+    position: fixed;
+    right: var(--space-1);
+    bottom: calc(var(--foot) + var(--space-1));
+    display: grid;
+    gap: var(--space-2);
+    width: min(26rem, 100vw - 2 * var(--space-1));
+    padding: var(--space-3);
+    border-color: var(--control-line);
+    box-shadow: var(--shadow);
+    outline: none;
+  }
+
+  @media (width > 47rem) {
+    .card {
+      right: var(--space-5);
+      bottom: calc(var(--foot) + var(--space-4));
+    }
+  }
+
+  .row {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+
+  h2 {
+    margin-right: auto;
+  }
+
+  span {
+    font-weight: 400;
+    white-space: nowrap;
+  }
+
+  th,
+  td {
+    padding: 0.125rem var(--space-2) 0.125rem 0;
+    color: var(--ink-soft);
+    font-weight: 400;
+    text-align: left;
+    vertical-align: baseline;
+  }
+
+  .value {
+    color: var(--ink);
+    font-weight: 600;
+    white-space: nowrap;
+  }
+</style>

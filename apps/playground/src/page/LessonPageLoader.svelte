@@ -1,0 +1,3 @@
+{#await import('../lessons/LessonPage.svelte') then { default: LessonPage }}
+  <LessonPage />
+{/await}

@@ -16,6 +16,7 @@ export * from './queries.js';
 export * from './requests.js';
 export * from './size-text.js';
 export * from './states.js';
+export * from './store-effects.js';
 export * from './supervisor.js';
 export * from './trace.js';
 export * from './txn.js';

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Index, Term } from './numbers.js';
+import { StoreEffect } from './store-effects.js';
 
 /**
  * A message between nodes, without the data of its entries. Further fields depend on the type; their values
@@ -79,6 +80,8 @@ export const TraceRecord = z.discriminatedUnion('kind', [
     durable: Index,
     commit: Index,
     applied: Index,
+    /** Of the entries that were applied since the previous mark. Missing if there are none. */
+    effects: z.array(StoreEffect).optional(),
   }),
   /** Index and term of a write that had the header `Quorate-Trace`. */
   z.object({ kind: z.literal('placed'), at, trace: z.string(), index: Index, term: Term }),

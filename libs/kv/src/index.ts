@@ -32,7 +32,7 @@ export { KvService, type ReadOptions, type WriteOptions } from './requests/kv-se
 export { urlOf } from './requests/member-url.js';
 export { leaderOf, raftHttpError, storageHttpError } from './requests/raft-http-error.js';
 export { WriteLists } from './requests/write-lists.js';
-export type { Change, Holder, StoreWatcher } from './store/changes.js';
+export type { Change, EndedLease, Holder, StoreWatcher } from './store/changes.js';
 export { KvCommandError } from './store/command-bytes.js';
 export { isKeyCommand, type KeyCommand, keysOf } from './store/key-command.js';
 export { decodeCommand, encodeCommand, type KvCommand } from './store/kv-command.js';

@@ -97,7 +97,7 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
       safety.core(id, parts.createCore(withFixedTimeouts(coreOptions, parts))),
   };
   const raft = await RaftNode.open(options);
-  const trace = new TraceService(raft, run);
+  const trace = new TraceService(raft, run, store);
   const { faults } = faulty;
   return {
     run,

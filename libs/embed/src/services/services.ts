@@ -55,7 +55,7 @@ export function createServices(
 ): Services {
   const raft = { node };
   const run = randomUUID();
-  const trace = new TraceService(node, run);
+  const trace = new TraceService(node, run, store);
   const kv = new KvService(raft, store, trace, config.timing, inTurn);
   const budget = new NodeBudget(config.memory.budgetBytes);
   const locks = new LockService(raft, kv, store, budget.streams);

@@ -177,6 +177,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
       this.deadlines,
       {
         changed: (change) => void this.#changes.push(change),
+        leaseEnded: (lease) => this.#watchers.leaseEnded(lease),
         decided: (request) => this.lockWaits.wake(request),
       },
       this.#quota,

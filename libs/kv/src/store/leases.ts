@@ -111,10 +111,12 @@ export class Leases {
     return lease && this.recordsEvictions() ? { lastEviction: lease.lastEviction ?? 0 } : {};
   }
 
-  /** The caller removes its keys and its requests for locks. */
-  delete(id: number): void {
-    if (this.#byId.delete(id)) this.#deadlineNameLength -= leaseDeadline(id).length;
+  /** Returns whether it existed. The caller removes its keys and its requests for locks. */
+  delete(id: number): boolean {
+    const existed = this.#byId.delete(id);
+    if (existed) this.#deadlineNameLength -= leaseDeadline(id).length;
     this.deadlines.delete(leaseDeadline(id));
+    return existed;
   }
 
   bind(key: string, id: number): void {

@@ -111,9 +111,14 @@ export class Store {
   /** Removes the leases with their keys and their requests for locks. */
   endLeases(ids: readonly number[], type: 'remove' | 'expire', index: number): void {
     // All end first, so that no lock passes from one of them to another.
-    for (const id of ids) this.leases.delete(id);
-    for (const id of ids) {
-      for (const key of this.leases.keysOf(id)) this.remove(key, type);
+    const ended = ids.filter((id) => this.leases.delete(id));
+    for (const id of ended) {
+      const keys = this.leases.keysOf(id);
+      const locks = this.locks
+        .namesOf(id)
+        .filter((name) => this.locks.get(name)?.holder.lease === id);
+      this.effects.leaseEnded({ id, hasExpired: type === 'expire', keys, locks });
+      for (const key of keys) this.remove(key, type);
       this.locks.releaseAll(id, index);
     }
   }

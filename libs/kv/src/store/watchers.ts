@@ -1,5 +1,5 @@
 import type { Selection } from '@quorate/contract';
-import type { Change, StoreWatcher } from './changes.js';
+import type { Change, EndedLease, StoreWatcher } from './changes.js';
 import { type Group, membersOf, SelectionIndex } from './selection-index.js';
 
 /** Passes each change to the watchers that select it. */
@@ -24,6 +24,10 @@ export class Watchers implements StoreWatcher {
     for (const [watcher, selected] of this.#byWatcher(changes)) {
       if (members.has(watcher)) watcher.applied(index, selected);
     }
+  }
+
+  leaseEnded(lease: EndedLease): void {
+    for (const watcher of this.#ofEverything) watcher.leaseEnded?.(lease);
   }
 
   replaced(): void {

@@ -1,23 +1,29 @@
+import type { TraceRecord } from '@quorate/contract';
+import type { KvStateMachine } from '@quorate/kv';
 import type { LostMessage, Message, RaftNode, Received, Tap } from '@quorate/raft';
 import { LogTrace } from './log-trace.js';
 import { MessageTrace } from './message-trace.js';
+import { StoreTrace } from './store-trace.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceRing } from './trace-ring.js';
 
-/** Records the messages and the log of this node for dashboards. Does no work while there are no readers. */
+/** Records the messages, the log and the store of this node for dashboards. Does no work while there are no readers. */
 export class TraceService implements Tap {
   readonly #ring = new TraceRing();
   readonly #log: LogTrace;
   readonly #messages: MessageTrace;
+  readonly #store = new StoreTrace();
   readonly #readers = new Set<TraceReader>();
   #endTap: (() => void) | null = null;
+  #endWatch: (() => void) | undefined;
 
   /** @param run id of this run of the node */
   constructor(
     private readonly node: Pick<RaftNode<unknown>, 'marks' | 'log' | 'traffic' | 'tap'>,
     private readonly run: string,
+    private readonly machine?: Pick<KvStateMachine, 'watch'>,
   ) {
-    this.#log = new LogTrace(node, (record) => this.#ring.push(record));
+    this.#log = new LogTrace(node, (record) => this.#ring.push(this.#withEffects(record)));
     // Changes of the log that happened before a message come before it in the trace.
     this.#messages = new MessageTrace(node, (record) => {
       this.#log.recordChanges(record.at);
@@ -34,6 +40,7 @@ export class TraceService implements Tap {
     if (this.#endTap === null) this.#messages.begin();
     else this.#log.recordChanges(performance.now());
     this.#endTap ??= this.node.tap(this);
+    this.#endWatch ??= this.machine?.watch(this.#store);
     const reader = new TraceReader({
       run: this.run,
       start: this.#log.current(),
@@ -84,11 +91,20 @@ export class TraceService implements Tap {
     this.#log.changed();
   }
 
+  #withEffects(record: TraceRecord): TraceRecord {
+    if (record.kind !== 'mark') return record;
+    const effects = this.#store.take();
+    return effects.length === 0 ? record : { ...record, effects };
+  }
+
   #closed(reader: TraceReader): void {
     this.#readers.delete(reader);
     if (this.#readers.size > 0) return;
     this.#endTap?.();
     this.#endTap = null;
+    this.#endWatch?.();
+    this.#endWatch = undefined;
+    this.#store.take();
     this.#ring.clear();
   }
 }

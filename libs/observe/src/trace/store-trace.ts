@@ -1,0 +1,74 @@
+import { mergedEffect, type NameSample, nameSample, type StoreEffect } from '@quorate/contract';
+import type { Change, EndedLease, Holder, StoreWatcher } from '@quorate/kv';
+import { preview } from '../status/preview.js';
+
+const MAX_NAME_LENGTH = 80;
+
+/** Collects what the applied entries do to the store. Keeps one effect of each type, however many entries there are. */
+export class StoreTrace implements StoreWatcher {
+  readonly #effects = new Map<StoreEffect['type'], StoreEffect>();
+  /** Keys that the present entry removes with their lease, whose effect names them. */
+  readonly #leaseKeys = new Set<string>();
+
+  /** The effects since the previous call. */
+  take(): StoreEffect[] {
+    const effects = [...this.#effects.values()];
+    this.#effects.clear();
+    return effects;
+  }
+
+  leaseEnded({ id, hasExpired, keys, locks }: EndedLease): void {
+    for (const key of keys) this.#leaseKeys.add(key);
+    this.#add({
+      type: hasExpired ? 'lease-expired' : 'lease-revoked',
+      names: sample([String(id)]),
+      keys: sample(keys),
+      locks: sample(locks),
+    });
+  }
+
+  applied(index: number, changes: readonly Change[]): void {
+    const keys: Record<Exclude<Change['type'], 'lock'>, string[]> = {
+      set: [],
+      remove: [],
+      expire: [],
+    };
+    for (const change of changes) {
+      if (change.type === 'lock') this.#lockChanged(change.name, change.holder, index);
+      else if (!this.#leaseKeys.delete(change.key)) keys[change.type].push(change.key);
+    }
+    for (const type of ['set', 'remove', 'expire'] as const) {
+      if (keys[type].length > 0) this.#add({ type, names: sample(keys[type]) });
+    }
+  }
+
+  replaced(): void {
+    // A snapshot has an event of its own.
+  }
+
+  #lockChanged(name: string, holder: Holder | null, index: number): void {
+    const names = sample([name]);
+    if (holder === null) this.#add({ type: 'unlock', names });
+    // A holder with an older token has only changed its value.
+    else if (holder.token === index) {
+      const text = typeof holder.value === 'string' ? holder.value : preview(holder.value);
+      this.#add({ type: 'lock', names, holder: { lease: holder.lease, value: text && cut(text) } });
+    }
+  }
+
+  /** The latest effect comes last: a lock that is released and taken again must not read as free. */
+  #add(effect: StoreEffect): void {
+    const known = this.#effects.get(effect.type);
+    this.#effects.delete(effect.type);
+    this.#effects.set(effect.type, known ? mergedEffect(known, effect) : effect);
+  }
+}
+
+function sample(names: readonly string[]): NameSample {
+  const { first, more } = nameSample(names);
+  return { first: first.map(cut), more };
+}
+
+function cut(text: string): string {
+  return text.length > MAX_NAME_LENGTH ? `${text.slice(0, MAX_NAME_LENGTH)}…` : text;
+}

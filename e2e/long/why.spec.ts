@@ -38,7 +38,7 @@ test('a leader change is explained by the killed leader, with a link to that mom
   await cluster.act(first, 'kill');
   await dashboard.leaderAfter(first);
   await dashboard.goTo('cluster?why=change');
-  await expect(answer(dashboard)).toContainText(`the process of ${first} was killed (SIGKILL)`);
+  await expect(answer(dashboard)).toContainText(`the process of ${first} was killed`);
   await answer(dashboard)
     .getByRole('link', { name: /^\d\d:/ })
     .first()

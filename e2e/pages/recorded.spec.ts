@@ -65,7 +65,7 @@ test('Timeline of a recording: the election with its votes, and the leaders over
     .getByRole('row')
     .filter({ hasText: `${first.leader} closed its connection` });
   await expect(row).toContainText(`${second.term}${second.leader}`);
-  await expect(row).toContainText('2 of 2 needed');
+  await expect(row).toContainText('2 votes, 2 needed');
   await expect(row).toContainText('elected');
   await row.getByRole('button', { name: /^Votes for/ }).click();
   await expect(elections.getByRole('listitem').filter({ hasText: third }).first()).toContainText(

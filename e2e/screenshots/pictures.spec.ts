@@ -18,7 +18,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     const leader = await dashboard.leader();
     await cluster.set(leader, 'greeting', 'hello');
     await cluster.set(leader, 'colour', 'red');
-    await expect(first.logs.getByTitle(/applied$/).filter({ hasText: 'red' })).toHaveCount(5);
+    await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'red' })).toHaveCount(5);
     await cluster.act(leader, 'kill');
     const next = await dashboard.leaderAfter(leader);
     await cluster.set(next, 'colour', 'blue');
@@ -27,7 +27,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await page.getByRole('textbox', { name: 'Key', exact: true }).fill('city');
     await page.getByRole('textbox', { name: 'Value' }).fill('Lima');
     await first.button('Write').click();
-    await expect(first.logs.getByTitle(/applied$/).filter({ hasText: 'Lima' })).toHaveCount(5);
+    await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'Lima' })).toHaveCount(5);
     await picture(page, 'dashboard');
   });
 
@@ -35,7 +35,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     const leader = await dashboard.leader();
     await first.split();
     await cluster.set(await dashboard.leaderAfter(leader), 'colour', 'green');
-    await expect(first.logs.getByTitle(/applied$/).filter({ hasText: 'green' })).toHaveCount(3);
+    await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'green' })).toHaveCount(3);
     await expect(first.node(leader)).toHaveAccessibleName(/Pre-candidate/);
     await picture(page, 'partition');
     await dashboard.goTo('cluster?why=change');

@@ -48,7 +48,7 @@ class NodeToken {
 export const nodeToken = new NodeToken();
 
 /** Reading `sessionStorage` throws in browsers that forbid storage. */
-function tabStorage(): Storage | null {
+export function tabStorage(): Storage | null {
   try {
     return window.sessionStorage;
   } catch {

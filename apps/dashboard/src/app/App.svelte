@@ -15,6 +15,7 @@
   import { languageOf } from '../i18n/catalogue.js';
   import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
+  import { clusterName } from './shown-name.js';
   import { useEmbedding } from '../embedding.js';
   import { browserStorage } from '../state/preferences.svelte.js';
 
@@ -35,7 +36,9 @@
     if (OwnPage) return `${t.bar.lessons} · Quorate`;
     const name = router.missing === null ? t.pages[router.page] : t.missing.title;
     const place = router.item === null ? name : `${router.item} · ${name}`;
-    return `${place} · ${i18n.t.verdict.health[embedding.alarm ? 'damaged' : verdict.health]} · Quorate`;
+    const shown = backend().isSimulated ? t.bar.simulation : clusterName(cluster);
+    const health = i18n.t.verdict.health[embedding.alarm ? 'damaged' : verdict.health];
+    return [place, shown, health, 'Quorate'].filter(Boolean).join(' · ');
   });
   // Do not load the page again when only the parameters of its address change.
   const pageName = $derived(router.page);

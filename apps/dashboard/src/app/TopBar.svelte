@@ -1,11 +1,14 @@
 <script lang="ts">
   import { backend } from '../api/backend.js';
+  import { tabStorage } from '../api/node-token.js';
   import { lessonsUrl } from '../state/route.js';
   import { useCluster, useI18n, useOverlay, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
   import Keys from '../ui/Keys.svelte';
+  import Brand from './Brand.svelte';
   import Connection from './Connection.svelte';
   import Navigation from './Navigation.svelte';
+  import { wayBackKey } from './shown-name.js';
   import TokenMenu from './TokenMenu.svelte';
   import VerdictPill from './VerdictPill.svelte';
 
@@ -18,21 +21,13 @@
   const router = useRouter();
   const words = $derived(i18n.t.shell.bar);
   const verdictWords = $derived(i18n.t.verdict);
-  const { leadership, configuration, verdict } = $derived(cluster.view);
+  const { leadership, verdict } = $derived(cluster.view);
   const { isSimulated } = backend();
   const onMac = /Mac|iPhone|iPad/.test(navigator.platform);
 </script>
 
 <header>
-  <p class="brand" title={configuration.clusterId && words.cluster(configuration.clusterId)}>
-    <svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true">
-      <path d="M5.5 16 11 5.5" stroke="var(--leader)" stroke-width="2" />
-      <circle cx="11" cy="5.5" r="3.5" fill="var(--leader)" />
-      <circle cx="5.5" cy="16" r="3.5" fill="var(--leader)" />
-      <circle cx="16.5" cy="16" r="2.8" fill="none" stroke="var(--gone)" stroke-width="1.5" />
-    </svg>
-    <span>Quorate</span>
-  </p>
+  <Brand />
   {#if !isPlain}<Navigation /><VerdictPill />{/if}
   <!-- The Cluster page itself shows these values. Without a connection, they are unknown. -->
   <p class={['facts', { hidden: router.page === 'cluster' || leadership.term === null }]}>
@@ -49,7 +44,12 @@
   <div class="tools">
     <TokenMenu />
     {#if !isSimulated && !cluster.runsElsewhere}
-      <a class="button lessons" href={lessonsUrl} aria-label={words.lessons}>
+      <a
+        class="button lessons"
+        href={lessonsUrl}
+        aria-label={words.lessons}
+        onclick={() => tabStorage()?.setItem(wayBackKey, location.href)}
+      >
         <Icon name="lessons" size={15} /><span>{words.lessons}</span>
       </a>
     {/if}
@@ -99,15 +99,6 @@
     white-space: nowrap;
   }
 
-  .brand {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-l);
-    font-weight: 650;
-    letter-spacing: -0.015em;
-  }
-
   .facts {
     display: flex;
     gap: var(--space-4);
@@ -148,7 +139,6 @@
       padding-inline: var(--space-3);
     }
 
-    .brand span,
     .help {
       display: none;
     }

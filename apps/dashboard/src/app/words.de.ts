@@ -37,6 +37,8 @@ export const shell: Catalogue['shell'] = {
   },
   bar: {
     cluster: (id) => `Cluster ${id}`,
+    simulation: 'Simulation',
+    back: 'Zu Ihrem Cluster',
     why: (health) => `${health}: warum?`,
     term: 'Term',
     leader: 'Leader',

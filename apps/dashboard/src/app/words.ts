@@ -72,6 +72,8 @@ export const shell = {
   },
   bar: {
     cluster: (id: string) => `Cluster ${id}`,
+    simulation: 'Simulation',
+    back: 'To your cluster',
     why: (health: string) => `${health}: why?`,
     term: 'term',
     leader: 'leader',

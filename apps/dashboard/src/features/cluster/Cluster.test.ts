@@ -53,6 +53,7 @@ test('the ring shows role, term and votes of the nodes', () => {
     'n2, Candidate, term 4',
     'n3, Follower, term 3',
   ]);
+  expect(ring.getAllByText('commit 10')).toHaveLength(3);
   expect(ring.getByRole('img', { name: 'Votes: 1 of 2 needed' })).toBeTruthy();
 });
 
@@ -113,7 +114,7 @@ test('a stopped simulation shows values and exact timers, and its messages and t
       expireTimer,
     },
   });
-  expect(screen.getByTitle(/^n1, entry 11,/).textContent).toContain('red');
+  expect(screen.getByTitle(/^n1, entry 11,/).textContent).toContain('colour=red');
   expect(screen.getByText('412 ms left')).toBeTruthy();
   await fireEvent.click(button('Drop: Vote n2 → n1'));
   await fireEvent.click(button('Let the timer of n3 run out'));

@@ -75,7 +75,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     title: 'Logs',
     follow: 'Neueste anzeigen',
     more: 'Zeichen und frühere Einträge',
-    scroll: 'Erster angezeigter Index',
+    scroll: 'Letzter angezeigter Index',
     snapshot: (index) => `Snapshot 1–${integer(index)}`,
     behind: (entries) => `${integer(entries)} im Rückstand`,
     shortMarks: { configuration: '⚙ Konfig.', joint: '⚙ alt+neu', 'no-op': 'leer', session: '◷' },
@@ -91,7 +91,7 @@ export const clusterPage: Catalogue['clusterPage'] = {
     cells: entryStates,
     marks: {
       configuration: 'eine Konfiguration der Mitglieder',
-      session: 'die Uhr des Leaders oder die Sitzung eines Clients',
+      session: 'die Uhr des Leaders, Sitzungen und verlängerte Leases, zusammengefasst',
       joint: 'eine gemeinsame Konfiguration aus alten und neuen Mitgliedern',
       'no-op': 'der leere Eintrag, mit dem der Term eines Leaders beginnt',
     },

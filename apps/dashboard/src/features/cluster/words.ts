@@ -43,7 +43,7 @@ const cells: Record<LogCell, string> = {
 
 const marks: Record<NonNullable<EntryMark>, string> = {
   configuration: 'a membership configuration',
-  session: 'the leader’s clock, or a client’s session',
+  session: 'the leader’s clock, sessions and renewed leases, folded',
   joint: 'a joint configuration of old and new members',
   'no-op': 'the empty entry that begins a leader’s term',
 };
@@ -92,7 +92,7 @@ export const clusterPage = {
     title: 'Logs',
     follow: 'Follow latest',
     more: 'Signs and earlier entries',
-    scroll: 'First index shown',
+    scroll: 'Last index shown',
     snapshot: (index: number) => `snapshot 1–${integer(index)}`,
     behind: (entries: number) => `${integer(entries)} behind`,
     shortMarks: { configuration: '⚙ config', joint: '⚙ joint', 'no-op': 'no-op', session: '◷' },

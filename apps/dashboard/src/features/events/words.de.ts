@@ -1,3 +1,4 @@
+import type { NameSample, StoreEffect } from '@quorate/contract';
 import type { Way } from '../../history/faults/ways.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { effectInWords, list, waysInWords } from '../../i18n/de/phrases.js';
@@ -39,19 +40,43 @@ const they = (nodes: readonly string[], one: string, many = one.replace(/e?t$/, 
 const entries = ({ from, to }: Entries) =>
   from === to ? `Eintrag ${integer(from)}` : `die Einträge ${integer(from)} bis ${integer(to)}`;
 
-function network(links: readonly Way[]): string {
+export function where(links: readonly Way[]): string {
   const sides = sidesOf(links);
-  return `Das Netz ${sides ? `zwischen ${groupList(sides, 'und')}` : `auf ${waysInWords(links)}`}`;
+  return sides ? `zwischen ${groupList(sides, 'und')}` : `auf ${waysInWords(links)}`;
+}
+
+function named(noun: 'Schlüssel' | 'Lock' | 'Lease', { first, more }: NameSample): string {
+  const names = first.map((name) => (noun === 'Lease' ? name : `„${name}“`));
+  return `${noun === 'Schlüssel' ? noun : verb(first, noun, `${noun}s`)} ${list(more === 0 ? names : [...names, `${integer(more)} weitere`])}`;
+}
+
+function storeChange({ type, names, holder, keys, locks }: StoreEffect): string {
+  const form = (one: string, many: string) => verb(names.first, one, many);
+  const [wird, expires] = [form('wird', 'werden'), form('läuft ab', 'laufen ab')];
+  if (type === 'set') return `${named('Schlüssel', names)} ${wird} geschrieben.`;
+  if (type === 'remove') return `${named('Schlüssel', names)} ${wird} gelöscht.`;
+  if (type === 'expire') return `${named('Schlüssel', names)} ${expires}.`;
+  if (type === 'unlock') return `${named('Lock', names)} ${form('ist', 'sind')} frei.`;
+  if (type === 'lock') {
+    if (!holder) return `${named('Lock', names)} ${form('wechselt', 'wechseln')} den Inhaber.`;
+    return `${named('Lock', names)} geht an ${holder.value ? `„${holder.value}“ mit ` : ''}Lease ${holder.lease}.`;
+  }
+  const lost = [
+    keys?.first.length && named('Schlüssel', keys),
+    locks?.first.length && named('Lock', locks),
+  ].filter((part) => typeof part === 'string');
+  const ends = type === 'lease-expired' ? expires : `${wird} widerrufen`;
+  return `${named('Lease', names)} ${ends}${lost.length === 0 ? '' : `, und damit ${list(lost)}`}.`;
 }
 
 const sentences: Catalogue['events']['sentences'] = {
   process: ({ nodes, what, how }) =>
     `${what === 'crashed' ? they(nodes, 'ist', 'sind') : they(nodes, 'wurde', 'wurden')} ${processChanges[what]}${how === null ? '' : ` (${how})`}.`,
   fault: ({ links, effect, owner }) =>
-    `${network(links)} ${effect.type === 'cut' ? 'ist getrennt' : `ist gestört: ${effectInWords(effect)}`}${owner === null ? '' : ` (von ${owner})`}.`,
-  healed: ({ links }) => `${network(links)} ist wieder in Ordnung.`,
-  disconnected: ({ links }) => `${network(links)} hat keine Verbindung mehr.`,
-  reconnected: ({ links }) => `${network(links)} ist wieder verbunden.`,
+    `Das Netz ${where(links)} ${effect.type === 'cut' ? 'ist getrennt' : `ist gestört: ${effectInWords(effect)}`}${owner === null ? '' : ` (von ${owner})`}.`,
+  healed: ({ links }) => `Das Netz ${where(links)} ist wieder in Ordnung.`,
+  disconnected: ({ links }) => `Das Netz ${where(links)} hat keine Verbindung mehr.`,
+  reconnected: ({ links }) => `Das Netz ${where(links)} ist wieder verbunden.`,
   timeout({ nodes, leader, cause, preVote }) {
     const asks = preVote
       ? ` und ${verb(nodes, 'fragt', 'fragen')}, ob eine Wahl zu gewinnen wäre`
@@ -85,6 +110,7 @@ const sentences: Catalogue['events']['sentences'] = {
     `${they(it.nodes, 'entfernt')} ${entries(it)}: Das Log des Leaders weicht dort ab.`,
   committed: (it) =>
     `${it.joint ? 'Mehrheiten der bisherigen und der neuen Voter haben' : 'Eine Mehrheit hat'} ${entries(it)}: ${they(it.nodes, 'committet')} ${it.from === it.to ? 'ihn' : 'sie'}.`,
+  effect: ({ effect }) => storeChange(effect),
   members({ added, removed, promoted, demoted, joint }) {
     const changes = [
       [added, 'aufgenommen'],

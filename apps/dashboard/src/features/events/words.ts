@@ -1,3 +1,4 @@
+import type { NameSample, StoreEffect } from '@quorate/contract';
 import type { Way } from '../../history/faults/ways.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
 import { integer } from '../../i18n/notation.js';
@@ -30,9 +31,33 @@ const they = (nodes: readonly string[], many: string, one = `${many}s`) =>
 const entries = ({ from, to }: Entries) =>
   from === to ? `entry ${integer(from)}` : `entries ${integer(from)} to ${integer(to)}`;
 
-function where(links: readonly Way[]): string {
+export function where(links: readonly Way[]): string {
   const sides = sidesOf(links);
   return sides ? `between ${groupList(sides)}` : `on ${waysInWords(links)}`;
+}
+
+/** `key “a”`, `keys “a”, “b”, “c” and 2 more` */
+function named(noun: string, { first, more }: NameSample): string {
+  const names = first.map((name) => (noun === 'Lease' ? name : `“${name}”`));
+  return `${verb(first, noun, `${noun}s`)} ${list(more === 0 ? names : [...names, `${integer(more)} more`])}`;
+}
+
+function storeChange({ type, names, holder, keys, locks }: StoreEffect): string {
+  const [is, s] = [verb(names.first, 'is', 'are'), verb(names.first, 's', '')];
+  if (type === 'set') return `${named('Key', names)} ${is} written.`;
+  if (type === 'remove') return `${named('Key', names)} ${is} deleted.`;
+  if (type === 'expire') return `${named('Key', names)} expire${s}.`;
+  if (type === 'unlock') return `${named('Lock', names)} ${is} free.`;
+  if (type === 'lock') {
+    if (!holder) return `${named('Lock', names)} change${s} hands.`;
+    return `${named('Lock', names)} passes to ${holder.value ? `“${holder.value}” with ` : ''}lease ${holder.lease}.`;
+  }
+  const lost = [
+    keys?.first.length && named('key', keys),
+    locks?.first.length && named('lock', locks),
+  ].filter((part) => typeof part === 'string');
+  const ends = type === 'lease-expired' ? `expire${s}` : `${is} revoked`;
+  return `${named('Lease', names)} ${ends}${lost.length === 0 ? '' : `, and with ${verb(names.first, 'it', 'them')} ${list(lost)}`}.`;
 }
 
 const sentences: Sentences<Statement> = {
@@ -77,6 +102,7 @@ const sentences: Sentences<Statement> = {
   truncated: (it) => `${they(it.nodes, 'remove')} ${entries(it)}: the leader's log differs there.`,
   committed: (it) =>
     `${it.joint ? 'Majorities of the old and the new voters have' : 'A majority has'} ${entries(it)}: ${they(it.nodes, 'commit')} ${it.from === it.to ? 'it' : 'them'}.`,
+  effect: ({ effect }) => storeChange(effect),
   members({ added, removed, promoted, demoted, joint }) {
     const changes = [
       [added, 'join', 'joins'],

@@ -3,11 +3,11 @@
   import { backend } from '../../api/backend.js';
   import { useActions, useCluster, useI18n, useRouter } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
-  import FaultSettings from './components/FaultSettings.svelte';
   import LinkEditor from './components/LinkEditor.svelte';
   import { type Draft, noDraft } from './draft.js';
   import { applyId, draftName } from './fault-actions.js';
   import { place } from './logic/plan.js';
+  import { ttls, useFaultInjector } from './state/injector.svelte.js';
 
   /** A fault before it is applied, and what it would do to the cluster. */
   const { draft }: { draft: Draft } = $props();
@@ -15,6 +15,7 @@
   const actions = useActions();
   const cluster = useCluster();
   const i18n = useI18n();
+  const injector = useFaultInjector();
   const router = useRouter();
 
   const words = $derived(i18n.t.faults);
@@ -51,7 +52,14 @@
         )}
       </p>
     {/each}
-    {#if !backend().isSimulated}<FaultSettings />{/if}
+    {#if !backend().isSimulated}
+      <label class="field">
+        {words.settings.ttl}
+        <select bind:value={injector.ttl}>
+          {#each ttls as ttl (ttl)}<option value={ttl}>{words.settings.ttls(ttl)}</option>{/each}
+        </select>
+      </label>
+    {/if}
   {:else}
     <p class="problem">{words.off}</p>
   {/if}

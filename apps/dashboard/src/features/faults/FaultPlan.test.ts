@@ -52,7 +52,6 @@ test('selected nodes are separated from the others after a preview', async () =>
   expect(plan().getByText(/n1 leads now and will be cut off/)).toBeTruthy();
   expect(asked).toEqual([]);
 
-  services.injector.owner = 'ann';
   await fireEvent.click(button(/^Apply/));
   await settled();
   expect(asked.map(({ url, body }) => [url, (body as { peer: string }).peer])).toEqual([
@@ -63,7 +62,7 @@ test('selected nodes are separated from the others after a preview', async () =>
   ]);
   expect(asked[0]).toMatchObject({
     method: 'POST',
-    body: { direction: 'out', effect: { type: 'cut' }, owner: 'ann', ttlMs: 60_000 },
+    body: { direction: 'out', effect: { type: 'cut' }, owner: 'the dashboard', ttlMs: 60_000 },
   });
   // A fault is in force only once a node reports it.
   await eventually(() => expect(services.router.params.side).toBeUndefined());

@@ -79,9 +79,6 @@ export const faults: Catalogue['faults'] = {
     asLink: (way, it, both) => `${way.from} ${both ? '↔' : '→'} ${way.to} ${effectInWords(it)}`,
   },
   settings: {
-    owner: 'Ihr Name',
-    ownerExample: 'optional',
-    ownerHint: 'Wird anderen neben Ihren Störungen angezeigt. In diesem Browser gespeichert.',
     ttl: 'Endet automatisch nach',
     ttls: (seconds) => (seconds < 60 ? `${seconds} s` : `${seconds / 60} min`),
   },

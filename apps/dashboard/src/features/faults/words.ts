@@ -61,9 +61,6 @@ export const faults = {
     bothWays: 'both ways',
   },
   settings: {
-    owner: 'Your name',
-    ownerExample: 'optional',
-    ownerHint: 'Shown to others beside your faults. Stored in this browser.',
     ttl: 'Heals automatically after',
     ttls: (seconds: number) => (seconds < 60 ? `${seconds} s` : `${seconds / 60} min`),
   },

@@ -4,7 +4,6 @@
   import ChangeMembers from '../members/ChangeMembers.svelte';
   import QuorumSummary from '../members/QuorumSummary.svelte';
   import RequestList from '../members/RequestList.svelte';
-  import Comparison from './components/Comparison.svelte';
   import NodePage from './components/NodePage.svelte';
   import NodeTable from './components/NodeTable.svelte';
 
@@ -56,7 +55,6 @@
     {:else}
       <NodeTable {nodes} />
       <RequestList />
-      <Comparison {nodes} />
     {/if}
   </div>
   {#if router.params.add !== undefined}

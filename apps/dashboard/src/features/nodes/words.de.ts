@@ -105,8 +105,6 @@ export const nodes: Catalogue['nodes'] = {
   notConnected: (peer, error) =>
     `Keine Verbindung zu ${peer}${error === null ? '.' : `: ${error}`}`,
   details: 'Details',
-  onlyDifferences: 'Nur Unterschiede',
-  nothingVaries: 'Keine Unterschiede zwischen den laufenden Knoten.',
   differs: 'weicht vom Leader ab',
   ahead: (by) => `${by} vor dem Leader`,
   behind: (by) => `${by} hinter dem Leader`,

@@ -113,8 +113,6 @@ export const nodes = {
   notConnected: (peer: string, error: string | null) =>
     `No connection to ${peer}${error === null ? '.' : `: ${error}`}`,
   details: 'Details',
-  onlyDifferences: 'Only differences',
-  nothingVaries: 'No differences between the nodes that are up.',
   differs: 'differs from the leader',
   ahead: (by: string) => `${by} ahead of the leader`,
   behind: (by: string) => `${by} behind the leader`,

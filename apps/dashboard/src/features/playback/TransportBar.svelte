@@ -62,15 +62,17 @@
       {@render control('back')}
       {@render control(playhead.playing ? 'pause' : 'play')}
       {@render control('step')}
-      <label>
-        {words.speed}
-        <select bind:value={playhead.speed}>
-          {#each speeds as speed (speed)}
-            <option value={speed}>{words.speedOf(speed)}</option>
-          {/each}
-        </select>
-      </label>
-      <div class="time"><TimeField /></div>
+      {#if !playhead.isLive}
+        <label>
+          {words.speed}
+          <select class="button" bind:value={playhead.speed}>
+            {#each speeds as speed (speed)}
+              <option value={speed}>{words.speedOf(speed)}</option>
+            {/each}
+          </select>
+        </label>
+        <div><TimeField /></div>
+      {/if}
       <button
         type="button"
         class={['button', 'live', { on: playhead.isLive }]}
@@ -122,14 +124,6 @@
     font-size: var(--text-s);
   }
 
-  select {
-    min-height: 1.875rem;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-s);
-    background: var(--inset);
-    font-size: var(--text-s);
-  }
-
   .live {
     font-weight: 650;
     letter-spacing: 0.04em;
@@ -177,7 +171,6 @@
     }
 
     /* One row until the user goes to the past. */
-    .present :is(label, .time),
     .present.ring .range {
       display: none;
     }

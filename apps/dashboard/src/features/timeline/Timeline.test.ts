@@ -28,7 +28,7 @@ test('an election shows candidate, trigger and result; opened, it shows every vo
   const row = rows.find(({ textContent }) => !textContent.includes('not elected'))!;
   expect(row.textContent).toContain(leader);
   expect(row.textContent).toContain(`${killed} closed its connection`);
-  expect(row.textContent).toMatch(/2 of 2 needed/);
+  expect(row.textContent).toMatch(/2 votes, 2 needed/);
   await fireEvent.click(within(row).getByRole('button', { name: /^Votes for/ }));
   expect(table.getByText(/^Pre-vote for term/)).toBeTruthy();
   expect(table.getByText(/^Vote of term/)).toBeTruthy();

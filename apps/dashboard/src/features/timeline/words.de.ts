@@ -1,5 +1,6 @@
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { duration, integer, latency } from '../../i18n/notation.js';
+import { count } from '../../i18n/phrases.js';
 
 export const timeline: Catalogue['timeline'] = {
   kinds: {
@@ -46,7 +47,9 @@ export const timeline: Catalogue['timeline'] = {
       undecided: 'keine Entscheidung',
       open: 'läuft',
     },
-    tally: (granted, needed) => `${granted} von ${needed} nötigen`,
+    preVote: (term) => `Pre-Vote für ${term}`,
+    tally: (preVote, granted, needed) =>
+      `${preVote ? count(granted, 'Pre-Vote') : count(granted, 'Stimme', 'Stimmen')}, ${needed} nötig`,
     causes: {
       timeout: (leader) => `kein Heartbeat von ${leader ?? 'einem Leader'}`,
       disconnected: (leader) => `${leader ?? 'der Leader'} hat die Verbindung geschlossen`,

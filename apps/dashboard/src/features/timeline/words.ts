@@ -1,6 +1,7 @@
 import type { Topic } from '../events/topics.js';
 import type { Outcome } from '../../history/timeline/elections.js';
 import { duration, integer, latency } from '../../i18n/notation.js';
+import { count } from '../../i18n/phrases.js';
 
 const kinds: Record<Topic, string> = {
   election: 'Elections',
@@ -52,7 +53,9 @@ export const timeline = {
     took: 'Took',
     outcome: 'Outcome',
     outcomes,
-    tally: (granted: number, needed: number) => `${granted} of ${needed} needed`,
+    preVote: (term: number) => `pre-vote for ${term}`,
+    tally: (preVote: boolean, granted: number, needed: number) =>
+      `${count(granted, preVote ? 'pre-vote' : 'vote')}, ${needed} needed`,
     causes: {
       timeout: (leader: string | null) =>
         leader ? `no heartbeat from ${leader}` : 'no heartbeat from a leader',

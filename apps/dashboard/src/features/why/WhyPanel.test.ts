@@ -19,7 +19,7 @@ const answers = () => [...screen.getByTestId('answers').children] as HTMLElement
 test('an answer has a sentence, evidence with its time, and suggested actions', () => {
   show('at-risk', new Story().process(4_000, process('n2', killed)));
   const [answer] = answers();
-  expect(answer?.textContent).toContain('n2 is down (SIGKILL).');
+  expect(answer?.textContent).toContain('n2 is down.');
   expect(within(answer!).getByRole('button', { name: 'Start n2' })).toBeTruthy();
   const moment = within(answer!).getByRole('link', { name: /^\d\d:/ });
   const address = new URLSearchParams(moment.getAttribute('href')?.split('?')[1]);

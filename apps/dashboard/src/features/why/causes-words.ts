@@ -5,7 +5,7 @@ import type { FaultSpan } from '../../history/timeline/faults.js';
 import { duration, integer } from '../../i18n/notation.js';
 import { count, list, say, type Sentences } from '../../i18n/phrases.js';
 import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
-import { events } from '../events/words.js';
+import { events, where } from '../events/words.js';
 import { verdict } from '../../i18n/en/verdict.js';
 
 const disks = {
@@ -80,8 +80,7 @@ export const causes: Sentences<Cause> = {
     `${won(it)}, because the process of ${old(it)} ${it.what === 'crashed' ? it.what : `was ${it.what}`}${it.how === null ? '' : ` (${it.how})`}.`,
   'stepped-down': (it) =>
     `${won(it)}, because ${old(it)} stepped down: ${events.stepDowns[it.reason] ?? it.reason}.`,
-  'cut-off': (it) =>
-    `${won(it)}, because of injected faults between ${old(it)} and the others${by(it.faults)}.`,
+  'cut-off': (it) => `${won(it)}, because of injected faults ${where(it.links)}${by(it.faults)}.`,
   'loop-stall': (it) =>
     `${won(it)}, because the process of ${old(it)} was blocked for ${duration(it.ms)}.`,
   'connection-closed': (it) =>

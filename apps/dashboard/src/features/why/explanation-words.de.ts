@@ -3,7 +3,7 @@ import type { Refusal } from './logic/refused.js';
 import type { FaultSpan } from '../../history/timeline/faults.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { list, waysInWords, effectInWords } from '../../i18n/de/phrases.js';
-import { events, processChanges } from '../events/words.de.js';
+import { events, processChanges, where } from '../events/words.de.js';
 import { verdict } from '../../i18n/de/verdict.js';
 import { integer, duration } from '../../i18n/notation.js';
 import { say, count } from '../../i18n/phrases.js';
@@ -93,7 +93,7 @@ const causes: Catalogue['explanations']['causes'] = {
   'stepped-down': (it) =>
     `${wonBy(it)}, weil ${it.before ?? 'der Leader'} zurückgetreten ist: ${events.stepDowns[it.reason] ?? it.reason}.`,
   'cut-off': (it) =>
-    `${wonBy(it)}, wegen erzeugter Störungen zwischen ${formerLeader(it)} und den anderen${byOwners(it.faults)}.`,
+    `${wonBy(it)}, wegen erzeugter Störungen ${where(it.links)}${byOwners(it.faults)}.`,
   'loop-stall': (it) =>
     `${wonBy(it)}, weil der Prozess von ${formerLeader(it)} ${duration(it.ms)} blockiert war.`,
   'connection-closed': (it) =>

@@ -15,10 +15,7 @@ test('without a change, nothing is announced', () => {
 
 test('an exit and its effect on the cluster are announced', () => {
   const after = observed({ n3: { process: process('n3', killed) } });
-  expect(said(observed(), after)).toEqual([
-    'n3 is down (SIGKILL).',
-    'At risk: n3 is down (SIGKILL).',
-  ]);
+  expect(said(observed(), after)).toEqual(['n3 is down.', 'At risk: n3 is down.']);
 });
 
 test('a new leader is announced when a quorum agrees, not earlier', () => {

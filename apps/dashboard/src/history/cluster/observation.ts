@@ -69,8 +69,8 @@ export function livenessOf(seen: Observation, supervisor: Link, now: number): Li
 export const mayBeRunning = (liveness: Liveness): boolean =>
   liveness === 'silent' || liveness === 'unreachable' || liveness === 'starting';
 
-/** How a process ended, for example `SIGKILL` or `exit 1`; null if it runs, or if unknown. */
+/** How a process ended, for example `SIGABRT` or `exit 1`; null if it runs, was killed, or if unknown. */
 export function exitInWords(process: NodeProcess): string | null {
-  if (process.exitSignal) return process.exitSignal;
+  if (process.exitSignal) return process.exitSignal === 'SIGKILL' ? null : process.exitSignal;
   return process.exitCode === null ? null : `exit ${process.exitCode}`;
 }

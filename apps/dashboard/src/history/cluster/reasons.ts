@@ -14,7 +14,7 @@ export type Risk =
       readonly kind: 'away';
       readonly node: string;
       readonly liveness: Liveness;
-      /** For example `SIGKILL`; null if unknown. */
+      /** For example `exit 1`; null if unknown. */
       readonly how: string | null;
     }
   | { readonly kind: 'never-reported'; readonly node: string }

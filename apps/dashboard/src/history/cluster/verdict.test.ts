@@ -31,7 +31,7 @@ test('a dead follower puts the cluster at risk, and the reason names it and its 
   const verdict = verdictSaid(observed({ n3: dead('n3') }));
   expect(verdict).toMatchObject({
     health: 'at-risk',
-    headline: 'At risk: n3 is down (SIGKILL).',
+    headline: 'At risk: n3 is down.',
     tolerance: 0,
   });
 });
@@ -42,7 +42,7 @@ test("after the leader's exit, there is no leader at once, and an election is du
   const verdict = verdictSaid(view);
   expect(leadership.leader).toBeNull();
   expect(verdict.health).toBe('no-leader');
-  expect(verdict.headline).toBe('No leader because n1 is down (SIGKILL): an election is due.');
+  expect(verdict.headline).toBe('No leader because n1 is down: an election is due.');
 });
 
 test('a candidate means that an election is in progress', () => {
@@ -70,7 +70,7 @@ test('with too few voters, the quorum is lost, even if a node reports that it le
     tolerance: -1,
   });
   expect(verdict.reasons).toEqual([
-    'n2 is down (SIGKILL).',
+    'n2 is down.',
     'n3 is paused.',
     'Nothing can be written until one more voter is back.',
   ]);
@@ -165,7 +165,7 @@ test('five voters with one down are at risk, and tolerate one more failure', () 
   );
   expect(verdict).toMatchObject({
     health: 'at-risk',
-    headline: 'At risk: n5 is down (SIGKILL).',
+    headline: 'At risk: n5 is down.',
     tolerance: 1,
   });
 });

@@ -1,4 +1,4 @@
-/** Owner of a fault that was injected without a name. */
+/** Owner of a fault that a dashboard has injected. */
 export const anonymous = 'the dashboard';
 
 /** The name of the user who injected a fault; null if there is none. */

@@ -95,7 +95,11 @@ function sourcesOf(history: History, span: Span): Source[] {
         atItsBeginning(node.frames, { ...span, from: span.from - laggingAfterMs }),
         (item) => ({ kind: 'frame', node: node.id, ...item }),
       ),
-      source(within(node.trace, span), (item) => ({ kind: 'trace', node: node.id, ...item })),
+      source(within(node.trace, span), ({ t, run, record }) => {
+        // A recording holds no keys or values.
+        const kept = record.kind === 'mark' ? { ...record, effects: undefined } : record;
+        return { kind: 'trace', node: node.id, t, run, record: kept };
+      }),
       source(within(node.traceGaps, span), (item) => {
         return { kind: 'trace-gap', node: node.id, ...item };
       }),

@@ -58,7 +58,7 @@ function seenBySupervisor(history: History, events: readonly ReportedEvent[]): P
         node,
         t: Math.min(t, (effect ?? Infinity) - instantMs),
         what,
-        how: died && how !== what ? how : null,
+        how: died && how !== what && how !== 'SIGKILL' ? how : null,
       });
     }
   }

@@ -5,13 +5,13 @@
   import Square from './Square.svelte';
 
   interface Props {
-    /** The first visible index, and its value when the end of the logs is visible. */
-    from: number;
-    tail: number;
-    scrollTo: (from: number) => void;
+    /** The last visible index, and the last one of any log. */
+    last: number;
+    end: number;
+    scrollTo: (last: number) => void;
   }
 
-  const { from, tail, scrollTo }: Props = $props();
+  const { last, end, scrollTo }: Props = $props();
 
   const i18n = useI18n();
   const words = $derived(i18n.t.clusterPage.log);
@@ -19,28 +19,28 @@
 
 <header>
   <h2>{words.title}</h2>
-  {#if from < tail}
-    <button type="button" class="button" onclick={() => scrollTo(tail)}>{words.follow}</button>
+  {#if last < end}
+    <button type="button" class="button" onclick={() => scrollTo(end)}>{words.follow}</button>
   {:else}
     <p><Square state="committed" />{words.legend.committed}</p>
     <p><Square state="uncommitted" />{words.cells.uncommitted}</p>
   {/if}
   <Menu name={words.more}>
     <div>
-      {#if tail > 1}
+      {#if end > 1}
         <label class="field">
           {words.jump}
           <input
             type="number"
             min="1"
-            onchange={(event) => scrollTo(Math.round(event.currentTarget.valueAsNumber) || tail)}
+            onchange={(event) => scrollTo(Math.round(event.currentTarget.valueAsNumber) || end)}
           />
         </label>
         <input
           type="range"
           min="1"
-          max={tail}
-          value={from}
+          max={end}
+          value={last}
           aria-label={words.scroll}
           oninput={(event) => scrollTo(event.currentTarget.valueAsNumber)}
         />

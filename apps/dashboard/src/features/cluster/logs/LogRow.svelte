@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { LogEntry, Progress } from '@quorate/contract';
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
+  import { integer } from '../../../i18n/notation.js';
   import { useI18n } from '../../../state/context.js';
   import { termStyle } from '../../../ui/palette.js';
-  import { cellOf, markOf, markSigns, summaryOf } from './log-cells.js';
+  import { cellOf, type EntryMark, markOf, markSigns, summaryOf } from './log-cells.js';
+  import { type Column, contains } from './log-columns.js';
   import Square from './Square.svelte';
 
   interface Props {
@@ -11,12 +13,11 @@
     leader: NodeLog | null;
     /** What the leader knows about this log. */
     progress: Progress | undefined;
-    indexes: readonly number[];
+    columns: readonly Column[];
     /** The last index of any log. */
     end: number;
     /** The index that the keyboard is at. */
     cursor: number | null;
-    showsValues: boolean;
     /** Whether a square has room for words beside its term and sign. */
     hasWords: boolean;
     contentOf: (index: number, term: number, node: string) => LogEntry | null;
@@ -24,24 +25,24 @@
   }
 
   /** The squares of one log, as items of the parent's grid. */
-  const {
-    log,
-    leader,
-    progress,
-    indexes,
-    end,
-    cursor,
-    showsValues,
-    hasWords,
-    contentOf,
-    open,
-  }: Props = $props();
+  const { log, leader, progress, columns, end, cursor, hasWords, contentOf, open }: Props =
+    $props();
 
   const i18n = useI18n();
 
   const words = $derived(i18n.t.clusterPage.log);
-  const compacted = $derived(indexes.filter((index) => index < log.first).length);
-  const isBehind = $derived(log.last < end && indexes.every((index) => index > log.last));
+  const compacted = $derived(columns.filter(({ to }) => to < log.first).length);
+  const missing = $derived(columns.filter(({ from }) => from > log.last && from <= end));
+  const isBehind = $derived(missing.length > 1);
+  const shown = $derived(
+    columns.slice(compacted).filter(({ from }) => !isBehind || from <= log.last),
+  );
+
+  function labelOf(entries: number, mark: EntryMark, content: LogEntry | null): string {
+    if (entries > 1) return `${markSigns.session} ×${integer(entries)}`;
+    if (mark) return (hasWords ? words.shortMarks : markSigns)[mark];
+    return content ? summaryOf(content) : '';
+  }
 </script>
 
 {#if compacted > 0}
@@ -49,42 +50,44 @@
     <Square state="compacted" value={words.snapshot(log.first - 1)} />
   </div>
 {/if}
-{#if isBehind}
-  <div style:grid-column="2 / -1">
-    <Square state="missing" value={words.behind(end - log.last)} quiet />
-  </div>
-{/if}
 <!-- Keyed by column: under load, all indexes change with each update. -->
-{#each isBehind ? [] : indexes.slice(compacted) as index, column (column)}
+{#each shown as column, at (at)}
+  {@const index = Math.max(column.from, Math.min(column.to, log.last))}
   {@const state = cellOf(log, leader, end, index)}
   {@const term = termAt(log, index)}
   {@const content = term === null ? null : contentOf(index, term, log.id)}
   {@const mark = markOf(log, index, content)}
+  {@const title = [words.cell(log.id, index, term, state), content?.command?.key, content?.text]}
   <div
     role="presentation"
     class={{
-      match: progress?.match === index,
+      match: contains(column, progress?.match),
       next: progress?.next === index && progress.match !== index - 1,
       saved: index <= log.snapshot,
     }}
-    title={[words.cell(log.id, index, term, state), content?.text].join('\n').trim()}
+    title={index > column.from ? words.marks.session : title.filter(Boolean).join('\n')}
     data-entry="{log.id}:{index}"
     onclick={() => open(index)}
   >
     <Square
       {state}
-      quiet={mark !== null}
+      quiet={mark !== null || index > column.from}
       term={hasWords && term !== null ? i18n.t.clusterPage.term(term) : term}
       colour={term === null ? undefined : termStyle(term)}
-      value={mark
-        ? (hasWords ? words.shortMarks : markSigns)[mark]
-        : showsValues && content
-          ? summaryOf(content)
-          : ''}
-      outline={cursor === index ? 'var(--ink)' : undefined}
+      value={labelOf(index - column.from + 1, mark, content)}
+      outline={contains(column, cursor) ? 'var(--ink)' : undefined}
     />
   </div>
 {/each}
+{#if isBehind}
+  <div style:grid-column="span {missing.length}">
+    <Square
+      state="missing"
+      value={words.behind(end - log.last)}
+      outline={cursor !== null && cursor > log.last ? 'var(--ink)' : undefined}
+    />
+  </div>
+{/if}
 
 <style>
   div {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { readLog } from '../../../api/node-api.js';
   import { useEmbedding } from '../../../embedding.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
@@ -7,8 +8,9 @@
   import { useCluster, useI18n, useRouter } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { clamp } from '../ring/layout.js';
-  import { EntryContents } from './entry-contents.svelte.js';
-  import { cellOf } from './log-cells.js';
+  import { assumedEntries, EntryContents } from './entry-contents.svelte.js';
+  import { cellOf, keepsTime } from './log-cells.js';
+  import { columnsOf, contains } from './log-columns.js';
   import LogHeader from './LogHeader.svelte';
   import LogRow from './LogRow.svelte';
   import { progressAt } from './progress-at.js';
@@ -22,14 +24,14 @@
   const contents = new EntryContents();
 
   /** Widths in px: of the nodes' names, and of a square. */
-  const widths = { name: 40, small: 32, medium: 52, large: 72 };
-  /** Logs up to this length show their values. Those of an application always do, to name its actions. */
-  const shortLog = 40;
+  const widths = { name: 40, square: 92 };
+  /** The entries before a fold are read in pages of this size, because they are likely to extend it. */
+  const foldPage = 200;
   /** Contents are read once the visible entries have stayed this long, so a busy cluster gets no requests, ms. */
   const readAfterMs = 300;
 
   let width = $state(0);
-  /** The first visible index; null while the latest entry is followed. */
+  /** The last visible index; null while the latest entry is followed. */
   let scrolledTo = $state<number | null>(null);
   let cursor = $state.raw<{ row: number; index: number } | null>(null);
 
@@ -38,22 +40,10 @@
   const leader = $derived(logs.find(({ id }) => id === leadership.leader) ?? null);
   const progress = $derived(leader ? progressAt(cluster.history.of(leader.id), at) : []);
   const end = $derived(Math.max(0, ...logs.map(({ last }) => last)));
-  const showsValues = $derived(end <= shortLog || contents.hasActions);
-  const isLarge = $derived(showsValues && logs.length <= 5);
-  const fitting = (square: number) => Math.floor((width - widths.name) / square);
-  const columns = $derived(
-    Math.max(
-      5,
-      contents.hasActions
-        ? fitting(widths.large)
-        : showsValues
-          ? clamp(end, fitting(widths.large), Math.max(8, fitting(widths.medium)))
-          : fitting(widths.small),
-    ),
-  );
-  const tail = $derived(Math.max(1, end - columns + 1));
-  const from = $derived(Math.min(scrolledTo ?? tail, tail));
-  const indexes = $derived(Array.from({ length: columns }, (_, column) => from + column));
+  const isLarge = $derived(logs.length <= 5);
+  const count = $derived(Math.max(4, Math.floor((width - widths.name) / widths.square)));
+  const last = $derived(Math.min(scrolledTo ?? end, end));
+  const columns = $derived(columnsOf(logs, last, count, foldStart));
   const announcement = $derived.by(() => {
     const log = cursor && logs[cursor.row];
     if (!cursor || !log) return '';
@@ -67,31 +57,54 @@
   const contentOf = (index: number, term: number, node: string) =>
     cluster.recording ? null : (embedding.simulation ?? contents).entry(index, term, node);
 
+  function foldStart(log: NodeLog, index: number): number {
+    const term = termAt(log, index);
+    if (term === null || cluster.recording) return index + 1;
+    if (!embedding.simulation) return contents.foldStart(index, term);
+    let from = index + 1;
+    for (; from > log.first; from--) {
+      const entry = contentOf(from - 1, term, log.id);
+      if (!entry || !keepsTime(entry)) break;
+    }
+    return from;
+  }
+
   /** The first visible entry without content that a running node can be asked for. */
   const { unreadNode, unreadIndex } = $derived.by(() => {
     for (const log of embedding.simulation ? [] : logs.filter(({ id }) => cluster.isLive(id))) {
-      const index = indexes.find((one) => {
-        const term = termAt(log, one);
-        return term !== null && !contents.entry(one, term);
-      });
-      if (index !== undefined) return { unreadNode: log.id, unreadIndex: index };
+      for (const { to } of columns) {
+        const term = termAt(log, to);
+        if (term === null || contents.entry(to, term)) continue;
+        return { unreadNode: log.id, unreadIndex: to };
+      }
     }
     return { unreadNode: null, unreadIndex: 0 };
   });
 
+  /** A single new entry must not restart the wait, or a few writes a second would prevent every read. */
+  const unreadPage = $derived(Math.floor(unreadIndex / count));
+
   $effect(() => {
-    const [id, index] = [unreadNode, unreadIndex];
-    const node = id !== null && untrack(() => cluster.addressOf(id));
-    if (!node) return;
-    const timer = setTimeout(
-      () => void contents.read(node, index, columns),
-      untrack(() => end) <= shortLog ? 0 : readAfterMs,
-    );
-    return () => clearTimeout(timer);
+    const [id] = [unreadNode, unreadPage, contents.version];
+    return id === null ? undefined : untrack(() => readAround(id, unreadIndex));
   });
 
+  /** Returns a function that cancels the read. Without its content, an entry is drawn with its term alone. */
+  function readAround(id: string, index: number): () => void {
+    const node = cluster.addressOf(id);
+    const fold = columns.find(({ from, to }) => from < to && index <= to);
+    const before = fold && index < fold.from ? foldPage : assumedEntries;
+    const read = async () => {
+      const from = Math.max(1, index - before);
+      const page = node && (await readLog(node, from, before + 2 * count).catch(() => null));
+      if (page) contents.add(page.entries);
+    };
+    const timer = setTimeout(() => void read(), fold || end <= count ? 0 : readAfterMs);
+    return () => clearTimeout(timer);
+  }
+
   function scrollTo(index: number): void {
-    scrolledTo = index >= tail ? null : Math.max(1, index);
+    scrolledTo = index >= end ? null : Math.max(1, index);
   }
 
   function open(log: NodeLog | undefined, index: number): void {
@@ -100,18 +113,19 @@
 
   function moveTo(row: number, index: number): void {
     cursor = { row: clamp(row, 0, logs.length - 1), index: clamp(index, 1, end) };
-    scrollTo(clamp(from, cursor.index - columns + 1, cursor.index));
+    if (!columns.some((column) => contains(column, cursor?.index))) scrollTo(cursor.index);
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    const { row, index } = cursor ?? { row: 0, index: Math.min(end, from + columns - 1) };
+    const { row, index } = cursor ?? { row: 0, index: last };
+    const { from = index, to = index } = columns.find((one) => contains(one, index)) ?? {};
     const steps: Record<string, () => void> = {
-      ArrowLeft: () => moveTo(row, index - 1),
-      ArrowRight: () => moveTo(row, index + 1),
+      ArrowLeft: () => moveTo(row, from - 1),
+      ArrowRight: () => moveTo(row, to + 1),
       ArrowUp: () => moveTo(row - 1, index),
       ArrowDown: () => moveTo(row + 1, index),
-      PageUp: () => moveTo(row, index - columns),
-      PageDown: () => moveTo(row, index + columns),
+      PageUp: () => moveTo(row, from - count),
+      PageDown: () => moveTo(row, to + count),
       Home: () => moveTo(row, 1),
       End: () => moveTo(row, end),
       Enter: () => open(logs[row], index),
@@ -125,12 +139,13 @@
   function onwheel(event: WheelEvent): void {
     if (Math.abs(event.deltaX) <= Math.abs(event.deltaY)) return;
     event.preventDefault();
-    scrollTo(from + Math.sign(event.deltaX) * Math.ceil(Math.abs(event.deltaX) / widths.small));
+    const steps = Math.min(count - 1, Math.ceil(Math.abs(event.deltaX) / widths.square));
+    scrollTo(event.deltaX > 0 ? last + steps : Math.min(last, columns.at(-1 - steps)?.to ?? 1));
   }
 </script>
 
 <section class="card" aria-label={words.title} data-testid="logs">
-  <LogHeader {from} {tail} {scrollTo} />
+  <LogHeader {last} {end} {scrollTo} />
   <!-- A single stop in the Tab order. The arrow keys move from entry to entry. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div
@@ -139,15 +154,15 @@
     aria-label={words.region}
     class={{ large: isLarge }}
     style:--rows={logs.length}
-    style:--columns={columns}
+    style:--columns={count}
     bind:clientWidth={width}
     {onkeydown}
     {onwheel}
     onblur={() => (cursor = null)}
   >
     <small></small>
-    {#each indexes as index, column (column)}
-      <small>{end < 1_000 || index % 5 === 0 ? integer(index) : ''}</small>
+    {#each columns as { from, to }, at (at)}
+      <small>{integer(from)}{from < to ? '…' : ''}</small>
     {/each}
     {#each logs as log, row (log.id)}
       {@const node = nodes.find(({ id }) => id === log.id)}
@@ -157,10 +172,9 @@
       <LogRow
         {log}
         {leader}
-        {indexes}
+        {columns}
         {end}
-        {showsValues}
-        hasWords={isLarge && columns <= fitting(widths.medium)}
+        hasWords={isLarge}
         {contentOf}
         progress={progress.find(({ id }) => id === log.id)}
         cursor={cursor?.row === row ? cursor.index : null}

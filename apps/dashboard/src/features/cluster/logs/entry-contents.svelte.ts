@@ -1,25 +1,50 @@
 import type { LogEntry } from '@quorate/contract';
-import type { Address } from '../../../api/node-streams.js';
-import { readLog } from '../../../api/node-api.js';
-import { actionsOf } from './log-cells.js';
+import { keepsTime } from './log-cells.js';
+import { type Column, contains } from './log-columns.js';
 
 const capacity = 1_000;
+/** This many unread entries count as part of the fold before them. Otherwise each new one would shift all columns. */
+export const assumedEntries = 12;
+
+/** One entry stands for a whole fold. */
+type Known = Column & { readonly entry: LogEntry };
 
 /** The contents of the entries that the page has shown. Index and term identify an entry on all nodes (paper §5.3). */
 export class EntryContents {
-  #entries = $state.raw<readonly LogEntry[]>([]);
-  /** Whether an entry of a named state has been read. */
-  hasActions = $state(false);
+  #known = $state.raw<readonly Known[]>([]);
+
+  /** Counts the reads that have added something. */
+  version = $state(0);
 
   entry(index: number, term: number): LogEntry | null {
-    return this.#entries.findLast((entry) => entry.index === index && entry.term === term) ?? null;
+    return find(this.#known, index, term)?.entry ?? null;
   }
 
-  /** Never rejects: without its content, an entry is drawn with its term alone. */
-  async read(node: Address, from: number, limit: number): Promise<void> {
-    const page = await readLog(node, from, limit).catch(() => null);
-    if (page === null) return;
-    this.#entries = [...this.#entries, ...page.entries].slice(-capacity);
-    this.hasActions ||= page.entries.some(({ text }) => actionsOf(text) !== null);
+  /** See `FoldStart`. */
+  foldStart(index: number, term: number): number {
+    for (let at = index; at >= index - assumedEntries; at--) {
+      const known = find(this.#known, at, term);
+      if (known) return keepsTime(known.entry) ? known.from : index + 1;
+    }
+    return index + 1;
+  }
+
+  add(entries: readonly LogEntry[]): void {
+    let all = this.#known;
+    for (const entry of entries) {
+      const { index, term } = entry;
+      if (find(all, index, term)) continue;
+      const [before, after] = [index - 1, index + 1]
+        .map((at) => find(all, at, term))
+        .map((known) => (known && keepsTime(known.entry) && keepsTime(entry) ? known : null));
+      const added = { from: before?.from ?? index, to: after?.to ?? index, entry };
+      all = [...all.filter((known) => known !== before && known !== after), added];
+    }
+    if (all === this.#known) return;
+    this.#known = all.slice(-capacity);
+    this.version++;
   }
 }
+
+const find = (all: readonly Known[], index: number, term: number) =>
+  all.findLast((known) => contains(known, index) && known.entry.term === term);

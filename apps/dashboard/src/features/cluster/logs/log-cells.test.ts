@@ -79,8 +79,12 @@ test('a write in a session is shown as a command, and not as the clock', () => {
 test.each([
   ['stock: add (2 times), take', 'add (2 times), take'],
   ['locks: releaseSeat', 'releaseSeat'],
-  ["transaction: set 'a'", 'txn'],
-  ["acquire the lock 'a: b' with lease 7", 'lock'],
+  ["transaction: set 'a'", 'a'],
+  [
+    "batch: set 'a', transaction (remove 'b'), set 'users/12345/name' and 2 more",
+    'a, b, …12345/name, …',
+  ],
+  ["acquire the lock 'a: b' with lease 7", 'lock a: b'],
 ])('the square of the entry "%s" shows "%s"', (text, summary) => {
   expect(summaryOf({ index: 9, term: 3, type: 'session', bytes: 1, command: null, text })).toBe(
     summary,

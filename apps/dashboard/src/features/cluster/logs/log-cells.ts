@@ -42,16 +42,32 @@ export function markOf(log: NodeLog, index: number, content: LogEntry | null = n
   return type ?? (beginsTerm(log, index) ? 'no-op' : null);
 }
 
-/** The actions in an entry of a named state; null for other entries. A node describes it as `stock: reserve`. */
-export function actionsOf(text: string | null): string | null {
-  return /^(?!transaction:)[\w.-]+: (.*)/.exec(text ?? '')?.[1] ?? null;
+/** Whether an entry only keeps time or sessions: the leader's clock, or the renewal of a lease. */
+export function keepsTime({ type, command, text }: LogEntry): boolean {
+  return text === null ? type === 'session' && command === null : text.startsWith('renew lease ');
 }
 
-/** What fits into the square of a command: its value, or what it is about. */
+/** Characters of a key that fit into a square. Keys of one folder differ at their end. */
+const keyLength = 11;
+
+const shortened = (key: string) => (key.length > keyLength ? `…${key.slice(1 - keyLength)}` : key);
+
+/** What fits into the square of a command: its keys and value, or what it is about. */
 export function summaryOf({ type, command, text }: LogEntry): string {
   if (command) {
-    return command.operation === 'set' ? (command.preview ?? command.key) : `−${command.key}`;
+    const { operation, preview } = command;
+    const key = shortened(command.key);
+    if (operation !== 'set') return `−${key}`;
+    return preview === null ? key : `${key}=${preview}`;
   }
-  if (text?.startsWith('transaction')) return 'txn';
-  return actionsOf(text) ?? /release|lock|lease/.exec(text ?? '')?.[0] ?? type;
+  if (text === null) return type;
+  const names = Array.from(text.matchAll(/'(.*?)'(?=[,;) ]|$)/g), ([, name = '']) =>
+    shortened(name),
+  );
+  if (/^(transaction|batch): /.test(text) && names.length > 0) {
+    return [...new Set(names)].join(', ') + (text.includes(' more') ? ', …' : '');
+  }
+  // A node describes an entry of a named state as `stock: reserve`.
+  const actions = /^[\w.-]+: (.*)/.exec(text)?.[1];
+  return actions ?? [/touch|release|revoke|lock|lease/.exec(text)?.[0] ?? type, ...names].join(' ');
 }

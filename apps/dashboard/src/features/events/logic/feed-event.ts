@@ -1,4 +1,4 @@
-import type { FaultEffect } from '@quorate/contract';
+import type { FaultEffect, StoreEffect } from '@quorate/contract';
 import type { Way } from '../../../history/faults/ways.js';
 import type { MemberChanges } from '../../../history/timeline/memberships.js';
 import type { ProcessEvent } from '../../../history/timeline/process-events.js';
@@ -30,6 +30,7 @@ export type EventContent = Readonly<
   | ({ kind: 'caught-up' } & Entries)
   | ({ kind: 'truncated' } & Entries)
   | ({ kind: 'committed'; joint: boolean } & Entries)
+  | { kind: 'effect'; effect: StoreEffect }
   | ({ kind: 'members'; joint: boolean } & MemberChanges)
   | { kind: 'joint-ended' }
   | { kind: 'snapshot-taken' }

@@ -72,6 +72,7 @@ function matches(event: FeedEvent, { span, nodes, topics, withDetails }: FeedFil
  */
 const lastKinds: readonly EventContent['kind'][] = [
   'committed',
+  'effect',
   'stored',
   'caught-up',
   'healed',

@@ -1,3 +1,4 @@
+import { mergedEffect } from '@quorate/contract';
 import type { Way } from '../../../history/faults/ways.js';
 import type { EventContent, FeedEvent } from './feed-event.js';
 
@@ -45,11 +46,14 @@ function foldRepeats(events: readonly FeedEvent[]): FeedLine[] {
     // Otherwise a former leader would join the other followers in a line from before it stepped down.
     if (content.kind === 'stepped-down' && lastsUntil <= t) open.clear();
     const text = JSON.stringify(content);
-    let line = open.get(text);
+    // A key that is written, removed and written again has three lines. So has a lock that returns to its holder.
+    const subject = content.kind === 'effect' ? content.effect.names.first.join() : text;
+    let line = open.get(subject);
+    if (line?.content.kind === 'effect' && JSON.stringify(line.content) !== text) line = undefined;
     if (!line || t - line.lastAt > foldsWithinMs(line, line === lines.at(-1))) {
       if (turningPoints.has(content.kind)) open.clear();
       line = { key, t, content, counts: new Map(), links: [], lastAt: t, lastsUntil };
-      open.set(text, line);
+      open.set(subject, line);
       lines.push(line);
     }
     line.counts.set(node, links.length > 0 ? 1 : (line.counts.get(node) ?? 0) + 1);
@@ -78,6 +82,14 @@ function foldBursts(lines: readonly FeedLine[]): FeedLine[] {
     first.lastAt = last.lastAt;
     if ('from' in first.content && 'to' in last.content) {
       first.content = { ...first.content, to: last.content.to };
+    } else if (first.content.kind === 'effect') {
+      const effects = others.flatMap(({ content }) =>
+        content.kind === 'effect' ? content.effect : [],
+      );
+      first.content = {
+        kind: 'effect',
+        effect: effects.reduce(mergedEffect, first.content.effect),
+      };
     } else {
       first.content = last.content;
       for (const node of first.counts.keys()) first.counts.set(node, others.length + 1);
@@ -86,17 +98,18 @@ function foldBursts(lines: readonly FeedLine[]): FeedLine[] {
   return lines.filter((line) => !folded.has(line));
 }
 
-/** Lines in quick succession that differ only in their entries or their term. */
+/** Lines in quick succession that differ only in their entries, their term or the names in the store. */
 function burstsOf(lines: readonly FeedLine[]): FeedLine[][] {
   const bursts: FeedLine[][] = [];
   const open = new Map<string, FeedLine[]>();
   for (const line of lines) {
     const { content, counts, t } = line;
     if (turningPoints.has(content.kind)) open.clear();
-    if (!('from' in content || 'term' in content)) continue;
+    if (!('from' in content || 'term' in content || content.kind === 'effect')) continue;
     const nodes = content.kind === 'stored' ? [] : [...counts.keys()].sort();
     const vote = content.kind === 'vote' ? [content.candidate, content.refusal] : [];
-    const subject = [content.kind, ...nodes, ...vote].join();
+    const kind = content.kind === 'effect' ? content.effect.type : content.kind;
+    const subject = [kind, ...nodes, ...vote].join();
     let burst = open.get(subject);
     if (!burst || t - (burst.at(-1)?.t ?? t) > burstMs) {
       burst = [];

@@ -5,6 +5,7 @@ import { Series } from '../../../history/series.js';
 import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import type { EventContent, Entries, FeedEvent } from './feed-event.js';
+import { StoreEffects } from './store-effects.js';
 
 /** Entries that a node has added to its log, or knows to be committed. */
 interface LogChange extends Entries {
@@ -19,6 +20,7 @@ const mostPerSecond = 24;
 
 /** Collects the latest changes of a node's log. Reads each record of its trace once. */
 class LogChanges {
+  readonly effects = new StoreEffects();
   readonly #changes = new Series<LogChange>(400);
   /** Records read, including those that the trace has removed since. */
   #read = 0;
@@ -36,6 +38,7 @@ class LogChanges {
         this.#add({ t, kind: 'added', from, to, term });
       } else if (record.kind === 'mark') {
         this.#add({ t, kind: 'committed', from: this.#commit + 1, to: record.commit });
+        for (const effect of record.effects ?? []) this.effects.add(t, effect);
         this.#last = record.last;
         this.#commit = record.commit;
       }
@@ -61,16 +64,17 @@ function lastIndexAtStart(history: History, id: string, run: string): number {
 
 const readers = new WeakMap<NodeHistory, LogChanges>();
 
-/** The entries that a node has lately appended, received and committed. */
+/** The entries that a node has lately appended, received and committed, and what those of a leader did to the store. */
 export function logEvents(history: History, node: NodeHistory): FeedEvent[] {
   const reader = readers.get(node) ?? new LogChanges();
   readers.set(node, reader);
   const { tenures, memberships } = timelineOf(history);
   const own = tenures.filter((tenure) => tenure.node === node.id);
   const returns = returnsOf(history, node.id);
+  const leadsAt = (t: number) => own.some(({ from, to }) => from <= t && t < (to ?? Infinity));
 
   function contentOf({ t, kind, from, to }: LogChange): EventContent | null {
-    const leads = own.some((tenure) => tenure.from <= t && t < (tenure.to ?? Infinity));
+    const leads = leadsAt(t);
     if (kind === 'committed') {
       const joint = memberships.some((one) => one.joint && from <= one.index && one.index <= to);
       return leads ? { kind, from, to, joint } : null;
@@ -80,12 +84,18 @@ export function logEvents(history: History, node: NodeHistory): FeedEvent[] {
     return { kind: from <= missed ? 'caught-up' : 'stored', from, to };
   }
 
-  return reader.of(history, node).flatMap((change) => {
+  const changes = reader.of(history, node).flatMap((change): FeedEvent[] => {
     const t = causedAt(history, node.id, change);
     const content = contentOf({ ...change, t });
     const key = `${node.id}/${change.kind}/${change.from}/${change.t}`;
     return content ? [{ key, t, node: node.id, topic: 'log', content }] : [];
   });
+  const effects = reader.effects.all().flatMap(({ t, seq, effect }): FeedEvent[] => {
+    const key = `${node.id}/effect/${seq}`;
+    const content = { kind: 'effect', effect } as const;
+    return leadsAt(t) ? [{ key, t, node: node.id, topic: 'log', content }] : [];
+  });
+  return [...changes, ...effects];
 }
 
 /** The events of one step of a node can have times up to this much later than its trace, ms. */

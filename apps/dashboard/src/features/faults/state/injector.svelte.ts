@@ -14,7 +14,6 @@ import type { SettingsStorage } from '../../../state/preferences.svelte.js';
 export const ttls = [10, 30, 60, 300, 900] as const;
 const defaultTtl = 60;
 const longestTtlMs = 3_600_000;
-const maxOwner = 64;
 
 interface ClusterAccess {
   readonly present: ClusterView;
@@ -29,14 +28,12 @@ export class FaultInjector {
   #pending = $state.raw<readonly string[]>([]);
   /** Why the last action failed; null if it did not. */
   problem = $state.raw<Problem | null>(null);
-  #owner = $state('');
   #ttl = $state<number>(defaultTtl);
 
   constructor(
     readonly cluster: ClusterAccess,
     readonly storage: SettingsStorage | null,
   ) {
-    this.#owner = storage?.getItem('quorate.owner') ?? '';
     const ttl = Number(storage?.getItem('quorate.fault-ttl'));
     this.#ttl = ttls.find((one) => one === ttl) ?? defaultTtl;
   }
@@ -44,16 +41,6 @@ export class FaultInjector {
   /** Whether the action with this id is running. */
   isPending(id: string): boolean {
     return this.#pending.includes(id);
-  }
-
-  /** The user's name, shown to others beside the faults of this page. */
-  get owner(): string {
-    return this.#owner;
-  }
-
-  set owner(name: string) {
-    this.#owner = name.slice(0, maxOwner);
-    this.storage?.setItem('quorate.owner', this.#owner);
   }
 
   /** Seconds until faults of this page heal automatically. */
@@ -69,13 +56,12 @@ export class FaultInjector {
   /** Injects faults. A new fault replaces the earlier one of the same link. */
   async inject(id: string, rules: readonly LinkRule[]): Promise<void> {
     const view = this.cluster.present;
-    const owner = this.#owner.trim() || anonymous;
     const ttlMs = backend().isSimulated ? longestTtlMs : this.#ttl * 1_000;
     const replaced = activeFaults(view).filter(({ ways }) =>
       ways.every((way) => rules.some((rule) => isSameWay(rule, way))),
     );
     const injections = place(rules, view).placements.map(({ node, request }) =>
-      this.#at(node, (address) => injectFault(address, { ...request, owner, ttlMs })),
+      this.#at(node, (address) => injectFault(address, { ...request, owner: anonymous, ttlMs })),
     );
     await this.#track(id, injections);
     // Heal the replaced faults only after all new ones are in force.

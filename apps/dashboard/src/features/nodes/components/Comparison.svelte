@@ -2,20 +2,18 @@
   import { backend } from '../../../api/backend.js';
   import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { integer } from '../../../i18n/notation.js';
-  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { useCluster, useI18n } from '../../../state/context.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
-  import Glyph from '../../../ui/Glyph.svelte';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
-  import { type Cell, compare, onlyDifferences } from '../logic/compare.js';
+  import { type Cell, compare } from '../logic/compare.js';
   import { factsOf } from '../logic/node-facts.js';
   import { figureInWords } from './figure-words.js';
 
-  /** All values of these nodes, side by side. Differences from the leader are marked. */
+  /** All values of a node beside the leader's. Differences are marked. */
   const { nodes }: { nodes: readonly NodeView[] } = $props();
 
   const cluster = useCluster();
   const i18n = useI18n();
-  const router = useRouter();
   const t = $derived(i18n.t.nodes);
   const hiddenSections = backend().isSimulated ? ['process', 'resources'] : [];
   const { view } = $derived(cluster);
@@ -23,7 +21,6 @@
     factsOf({ ...view, nodes }, (id) => cluster.history.metricsAt(id, view.at)),
   );
   const all = $derived(compare(facts).filter(({ id }) => !hiddenSections.includes(id)));
-  const isFiltered = $derived(router.params.only === 'varied');
 </script>
 
 {#snippet difference({ by }: Cell)}
@@ -37,14 +34,6 @@
 <section aria-labelledby="details-title" style:--nodes={nodes.length}>
   <header>
     <h2 id="details-title">{t.details}</h2>
-    <label>
-      <input
-        type="checkbox"
-        checked={isFiltered}
-        onchange={() => router.set({ only: isFiltered ? null : 'varied' })}
-      />
-      {t.onlyDifferences}
-    </label>
     <CopyButton
       text={JSON.stringify({ at: view.at, nodes: facts }, null, 2)}
       name={t.copy}
@@ -52,7 +41,7 @@
     />
   </header>
   <div class="sections">
-    {#each isFiltered ? onlyDifferences(all) : all as section (section.id)}
+    {#each all as section (section.id)}
       <div class="card">
         <ScrollArea name={t.sections[section.id]}>
           <table>
@@ -60,11 +49,7 @@
               <tr>
                 <th scope="col">{t.sections[section.id]}</th>
                 {#each nodes as { id, leads } (id)}
-                  <th scope="col" class="mono">
-                    <span class="node">
-                      {#if leads}<Glyph shape="leader" size={12} />{/if}{id}
-                    </span>
-                  </th>
+                  <th scope="col" class="mono">{id}{leads ? ` (${t.states.leader})` : ''}</th>
                 {/each}
               </tr>
             </thead>
@@ -89,8 +74,6 @@
           </table>
         </ScrollArea>
       </div>
-    {:else}
-      <p>{t.nothingVaries}</p>
     {/each}
   </div>
 </section>
@@ -106,13 +89,6 @@
 
   h2 {
     flex: 1;
-  }
-
-  label,
-  .node {
-    display: flex;
-    align-items: center;
-    gap: var(--space-1);
   }
 
   .sections {

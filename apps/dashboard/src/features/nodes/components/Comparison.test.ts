@@ -1,4 +1,4 @@
-import { fireEvent, screen, within } from '@testing-library/svelte';
+import { screen, within } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
 import { renderWith, servicesSeeing } from '../../../../test/services.js';
 import { status } from '../../../../test/fixtures.js';
@@ -25,18 +25,4 @@ test('each node has a column', () => {
 test('a value that differs from that of the leader is marked by a sign and in words', () => {
   show(differing);
   expect(cells(/^Term/)).toEqual(['3', '4 ≠ (differs from the leader)', '3']);
-});
-
-test('only the rows that differ can be asked for, and the address keeps it', async () => {
-  show(differing);
-  await fireEvent.click(screen.getByRole('checkbox', { name: 'Only differences' }));
-  expect(screen.queryByRole('row', { name: /^Commit index/ })).toBeNull();
-  expect(row(/^Term/)).toBeTruthy();
-  expect(location.hash).toBe('#/nodes?only=varied');
-});
-
-test('the filter says when nothing differs', async () => {
-  show();
-  await fireEvent.click(screen.getByRole('checkbox', { name: 'Only differences' }));
-  expect(screen.getByText('No differences between the nodes that are up.')).toBeTruthy();
 });

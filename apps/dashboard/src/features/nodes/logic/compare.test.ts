@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { blank, frame, killed, leading, process, status } from '../../../../test/fixtures.js';
 import { now, observed, observedHistory, type Seen } from '../../../../test/observed.js';
-import { compare, onlyDifferences, type ComparedRow } from './compare.js';
+import { compare, type ComparedRow } from './compare.js';
 import type { RowId } from './sections.js';
 import { factsOf } from './node-facts.js';
 
@@ -15,20 +15,23 @@ function row(id: RowId, seen: Record<string, Seen> = {}): ComparedRow {
     .find((one) => one.id === id)!;
 }
 
+const differing = (seen: Record<string, Seen> = {}) =>
+  compared(seen).flatMap(({ rows }) =>
+    rows.flatMap(({ cells }) => cells.filter((one) => one.differs)),
+  );
 const values = ({ cells }: ComparedRow) => cells.map(({ figure }) => figure?.value ?? null);
 const marked = ({ cells }: ComparedRow) =>
   cells.filter((cell) => cell.isProblem).map(({ node }) => node);
 
 test('in a healthy cluster, no values are marked as different', () => {
-  expect(onlyDifferences(compared())).toEqual([]);
+  expect(differing()).toEqual([]);
   expect(values(row('vote'))).toEqual(['n1', 'n1', 'n1']);
   expect(values(row('pid'))).toEqual([4000, 4001, 4002]);
   expect(values(row('voters'))).toEqual(Array(3).fill('n1, n2, n3'));
 });
 
-test("highlights values that differ from the leader's, and their row", () => {
+test("highlights values that differ from the leader's", () => {
   const term = row('term', { n2: { words: status('n2', { term: 4 }) } });
-  expect(term.varied).toBe(true);
   expect(marked(term)).toEqual(['n2']);
 });
 
@@ -50,16 +53,15 @@ test('the last values of a silent node are shown, but not compared', () => {
   const words = status('n2', { term: 2 });
   const term = row('term', { n2: { words, process: process('n2', killed), ageMs: 9_000 } });
   expect(values(term)).toEqual([3, 2, 3]);
-  expect(term.varied).toBe(false);
+  expect(marked(term)).toEqual([]);
 });
 
 test('a blank node has nothing to compare', () => {
-  expect(onlyDifferences(compared({ n4: { words: blank('n4') } }))).toEqual([]);
+  expect(differing({ n4: { words: blank('n4') } })).toEqual([]);
 });
 
-test('without a leader, a row shows that nodes differ, but marks no single value', () => {
+test('without a leader, no value is marked', () => {
   const term = row('term', { n1: { words: status('n1', { term: 5 }) } });
-  expect(term.varied).toBe(true);
   expect(marked(term)).toEqual([]);
 });
 

@@ -18,8 +18,6 @@ export interface Cell {
 export interface ComparedRow {
   readonly id: RowId;
   readonly cells: readonly Cell[];
-  /** Whether the nodes differ, in a row where this matters. */
-  readonly varied: boolean;
 }
 
 export interface ComparedSection {
@@ -27,14 +25,15 @@ export interface ComparedSection {
   readonly rows: readonly ComparedRow[];
 }
 
-/** Compares the nodes. Without a leader, rows can differ, but no single value is marked. */
+/** Compares the nodes with the leader, if it is one of them. Leaves out the rows without any value. */
 export function compare(nodes: readonly NodeFacts[]): ComparedSection[] {
   const leader = nodes.find(({ node }) => node.leads) ?? null;
-  const compared = sections.map(({ id, rows }) => ({
-    id,
-    rows: rows.map((row: Row<RowId>) => comparedRow(row, nodes, leader)),
-  }));
-  return withRows(compared, ({ cells }) => cells.some(({ figure }) => figure !== null));
+  return sections.flatMap(({ id, rows: all }) => {
+    const rows = all
+      .map((row: Row<RowId>) => comparedRow(row, nodes, leader))
+      .filter(({ cells }) => cells.some(({ figure }) => figure !== null));
+    return rows.length === 0 ? [] : { id, rows };
+  });
 }
 
 function comparedRow(
@@ -61,8 +60,7 @@ function comparedRow(
       isProblem: differs && (expectation === 'agree' || facts.node.differs.lagging),
     };
   });
-  const values = new Set(compared.flatMap((facts) => read(facts) ?? []));
-  return { id, cells, varied: values.size > 1 };
+  return { id, cells };
 }
 
 /** Values of a silent node are outdated, and a blank node has none. */
@@ -78,18 +76,4 @@ function distance(figure: Figure, reference: Figure): number {
   return typeof figure.value === 'number' && typeof reference.value === 'number'
     ? figure.value - reference.value
     : 0;
-}
-
-/** The rows in which nodes differ, without sections that have none. */
-export function onlyDifferences(compared: readonly ComparedSection[]): ComparedSection[] {
-  return withRows(compared, ({ varied }) => varied);
-}
-
-function withRows(
-  compared: readonly ComparedSection[],
-  isKept: (row: ComparedRow) => boolean,
-): ComparedSection[] {
-  return compared
-    .map(({ id, rows }) => ({ id, rows: rows.filter(isKept) }))
-    .filter(({ rows }) => rows.length > 0);
 }

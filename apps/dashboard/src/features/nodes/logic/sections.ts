@@ -114,7 +114,12 @@ export const sections = [
         ({ uptimeMs, metrics }) => uptimeMs ?? metrics?.process.uptimeMs,
       ),
       row('restarts', 'number', 'own', ({ node }) => node.process?.restarts),
-      row('exit', 'name', 'own', ({ node }) => node.process && exitInWords(node.process)),
+      row(
+        'exit',
+        'name',
+        'own',
+        ({ node }) => node.process && (node.process.exitSignal ?? exitInWords(node.process)),
+      ),
       row('url', 'name', 'own', ({ node }) => node.url),
       row('raftPort', 'identifier', 'own', ({ node }) => node.process?.raftPort),
       row('version', 'name', 'agree', ({ metrics }) => metrics?.process.version),

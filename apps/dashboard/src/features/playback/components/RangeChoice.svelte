@@ -15,6 +15,7 @@
 
 <div>
   <select
+    class="button"
     aria-label={words.follow}
     value={value?.toString() ?? ''}
     onchange={({ currentTarget }) => choose(currentTarget.value)}
@@ -41,11 +42,6 @@
   }
 
   select {
-    min-height: 1.875rem;
     max-width: 9rem;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-s);
-    background: var(--inset);
-    font-size: var(--text-s);
   }
 </style>

@@ -28,7 +28,7 @@
 </script>
 
 <input
-  class="mono"
+  class="button mono"
   type="text"
   size="12"
   aria-label={i18n.t.time.at}
@@ -49,12 +49,7 @@
 <style>
   input {
     width: 7.5rem;
-    min-height: 1.875rem;
-    padding: 0 0.375rem;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-s);
-    background: var(--inset);
-    font-size: var(--text-s);
+    cursor: text;
   }
 
   input[aria-invalid='true'] {

@@ -39,13 +39,17 @@
       </button>
       <TimeLink t={election.t} />
     </td>
-    <td class="mono"><i style:background={termStyle(election.term)}></i>{election.term}</td>
+    <td>
+      <i style:background={last?.preVote ? null : termStyle(election.term)}></i>{last?.preVote
+        ? words.preVote(election.term)
+        : election.term}
+    </td>
     <td class="mono">{election.candidate}</td>
     <td class={election.outcome}>
       {words.outcomes[election.outcome]}{times > 1 ? ` ×${times}` : ''}
     </td>
     <td class="cause">{cause(election.lastLeader)}</td>
-    <td>{last ? words.tally(granted, last.votesNeeded) : '–'}</td>
+    <td>{last ? words.tally(last.preVote, granted, last.votesNeeded) : '–'}</td>
     <td>{election.until === null ? '–' : latency(election.until - election.t)}</td>
   </tr>
   {#if open}

@@ -9,8 +9,9 @@ interface Repeated {
 export function withoutRepeats(elections: readonly Election[]): Repeated[] {
   const rows = new Map<string, Repeated>();
   for (const election of elections) {
-    const { candidate, term, outcome } = election;
-    const key = [candidate, term, outcome === 'open' ? 'undecided' : outcome].join();
+    const { candidate, term, outcome, rounds } = election;
+    const isVote = rounds.some(({ preVote }) => !preVote);
+    const key = [candidate, term, isVote, outcome === 'open' ? 'undecided' : outcome].join();
     const row = rows.get(key) ?? { election, times: 0 };
     row.times += 1;
     rows.set(key, row);

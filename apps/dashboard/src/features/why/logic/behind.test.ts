@@ -36,7 +36,7 @@ test('there is no explanation for an unknown node', () => {
 test('a dead or paused node is explained by its process event, with an action that brings it back', () => {
   expect(ask(cluster().process(4_000, process('n3', killed)))).toMatchObject([
     {
-      cause: { reason: { liveness: 'dead', how: 'SIGKILL' } },
+      cause: { reason: { liveness: 'dead', how: null } },
       proofs: [{ kind: 'process', node: 'n3', t: now - 4_000 }],
       remedies: ['start:n3'],
     },

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { killed, leading, process, status } from '../../../../test/fixtures.js';
 import { sample } from '../../../../test/heard.js';
 import { Story } from '../../../../test/story.js';
+import { say } from '../../../i18n/phrases.js';
+import { causes } from '../causes-words.js';
 import type { Answer } from './answer.js';
 import { explainWhy } from './explain.js';
 
@@ -50,7 +52,7 @@ test('the first election has no previous leader', () => {
 test('a killed leader is the cause, with time and signal', () => {
   const story = succession((one) => one.process(3_200, process('n1', killed)));
   const answer = ask(story);
-  expect(answer?.cause).toEqual({ kind: 'process', ...change, what: 'killed', how: 'SIGKILL' });
+  expect(answer?.cause).toEqual({ kind: 'process', ...change, what: 'killed', how: null });
   expect(answer?.proofs.map(({ kind, node }) => `${kind} ${node}`)).toEqual([
     'process n1',
     'event n2',
@@ -85,6 +87,16 @@ test('faults between the old leader and the others are the cause, with their eve
   const answer = ask(succession((one) => one.happens(6_000, 'n1', 'fault-injected', injected)));
   expect(answer?.cause).toMatchObject({ kind: 'cut-off', ...change, faults: [{ owner: 'ann' }] });
   expect(answer?.proofs[0]).toMatchObject({ kind: 'fault', node: 'n1' });
+});
+
+test('a partition is named by its groups, also where they do not touch the old leader', () => {
+  const story = succession((one) => {
+    for (const [at, pair] of ['n1 n2', 'n1 n3', 'n4 n2', 'n4 n3'].entries()) {
+      const [node = '', peer] = pair.split(' ');
+      one.happens(6_000 - at, node, 'fault-injected', { ...injected, id: pair, peer });
+    }
+  });
+  expect(say(causes, ask(story)!.cause)).toContain('between n1, n4 and n2, n3');
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import { waysOf } from '../../../history/faults/active-faults.js';
+import type { Way } from '../../../history/faults/ways.js';
 import type { Election } from '../../../history/timeline/elections.js';
 import type { FaultSpan } from '../../../history/timeline/faults.js';
 import type { ProcessEvent } from '../../../history/timeline/process-events.js';
@@ -12,7 +13,7 @@ type Trigger =
   | { kind: 'asked' }
   | { kind: 'process'; what: ProcessEvent['what']; how: string | null }
   | { kind: 'stepped-down'; reason: string }
-  | { kind: 'cut-off'; faults: readonly FaultSpan[] }
+  | { kind: 'cut-off'; faults: readonly FaultSpan[]; links: readonly Way[] }
   | { kind: 'loop-stall'; ms: number }
   | { kind: 'connection-closed' }
   | { kind: 'silence'; electionMs: readonly [number, number] | null };
@@ -73,10 +74,13 @@ function triggerOf(
   }
   const stepDown = evidence.between(['stepped-down'], since, until ?? t, leader).at(-1);
   const lostAt = Math.min(t, stepDown?.t ?? t);
-  const faults = timeline.faults
-    .filter(({ node, peer }) => node === leader || peer === leader)
-    .filter(({ from, to }) => from <= lostAt && lostAt < (to ?? Infinity));
-  if (faults.length > 0) return [{ kind: 'cut-off', faults }, ...faults.map(faultProof)];
+  const all = timeline.faults.filter(({ from, to }) => from <= lostAt && lostAt < (to ?? Infinity));
+  const faults = all.filter(({ node, peer }) => node === leader || peer === leader);
+  if (faults.length > 0) {
+    // The groups of a partition follow only from all of its links.
+    const links = all.flatMap((fault) => waysOf(fault.node, fault));
+    return [{ kind: 'cut-off', faults, links }, ...faults.map(faultProof)];
+  }
   // A higher term is not a cause: it follows from the election that is explained here.
   if (stepDown && stepDown.event.reason !== 'higher-term') {
     return [{ kind: 'stepped-down', reason: stepDown.event.reason }, proofOf(stepDown)];

@@ -8,7 +8,7 @@ test('a recording of a real cluster tells that the leader was killed, and how an
   const [answer, ...others] = explainWhy({ kind: 'change' }, history, history.viewAt(Infinity));
   expect(others).toEqual([]);
   expect(answer?.cause).toMatchObject({ kind: 'process', before: 'n1', what: 'killed' });
-  expect(answer?.proofs.at(0)).toMatchObject({ kind: 'process', node: 'n1', how: 'SIGKILL' });
+  expect(answer?.proofs.at(0)).toMatchObject({ kind: 'process', node: 'n1', how: null });
   expect(answer?.proofs.at(-1)).toMatchObject({ kind: 'event' });
 });
 

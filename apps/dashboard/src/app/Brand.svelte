@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { backend } from '../api/backend.js';
+  import { tabStorage } from '../api/node-token.js';
+  import { useCluster, useI18n } from '../state/context.js';
+  import { clusterName, wayBackKey } from './shown-name.js';
+
+  /** Names what the page shows, so that nobody mistakes a simulation or another cluster for their own. */
+  const cluster = useCluster();
+  const i18n = useI18n();
+  const words = $derived(i18n.t.shell.bar);
+  const { isSimulated } = backend();
+  const back = isSimulated && tabStorage()?.getItem(wayBackKey);
+  const { clusterId } = $derived(cluster.view.configuration);
+</script>
+
+<p class={{ simulated: isSimulated }} title={clusterId && words.cluster(clusterId)}>
+  <svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true">
+    <path d="M5.5 16 11 5.5" stroke="var(--leader)" stroke-width="2" />
+    <circle cx="11" cy="5.5" r="3.5" fill="var(--leader)" />
+    <circle cx="5.5" cy="16" r="3.5" fill="var(--leader)" />
+    <circle cx="16.5" cy="16" r="2.8" fill="none" stroke="var(--gone)" stroke-width="1.5" />
+  </svg>
+  <b>{isSimulated ? words.simulation : 'Quorate'}</b>
+  {#if back}
+    <a href={back}>{words.back}</a>
+  {:else if !isSimulated}
+    <small>{clusterName(cluster)}</small>
+  {/if}
+</p>
+
+<style>
+  p {
+    display: grid;
+    grid-template-columns: auto minmax(0, auto);
+    align-items: center;
+    column-gap: var(--space-2);
+    min-width: 5.5rem;
+    line-height: 1.15;
+  }
+
+  svg {
+    grid-row: span 2;
+  }
+
+  b {
+    font-size: var(--text-l);
+    font-weight: 650;
+  }
+
+  b:last-child {
+    grid-row: span 2;
+  }
+
+  a,
+  small {
+    max-width: 12rem;
+    overflow: hidden;
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+    text-overflow: ellipsis;
+  }
+
+  .simulated {
+    flex: none;
+    padding: 2px var(--space-2);
+    border: 1.5px dashed var(--ink-soft);
+    border-radius: var(--radius-s);
+  }
+</style>

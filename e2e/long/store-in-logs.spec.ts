@@ -1,0 +1,35 @@
+import { ClusterPage } from '../support/pages/cluster.js';
+import { expect, test } from '../support/test.js';
+
+test('a key with a TTL pushes no write out of sight, and the feed names keys', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { page } = dashboard;
+  await page.setViewportSize({ width: 390, height: 664 });
+  await dashboard.expectHealthy();
+  const leader = await dashboard.leader();
+  await cluster.request(leader, 'PUT', '/kv/session?ttlMs=600000', {});
+  await cluster.set(leader, 'alice', '1');
+  const { logs } = new ClusterPage(page);
+  await expect(dashboard.main).toContainText('Key “alice” is written.');
+  await expect(logs).toContainText(/◷ ×\d\d/);
+  await page.reload();
+  await expect(logs.getByText('alice=1')).toHaveCount(3);
+});
+
+test('the bar names the cluster or the simulation, and leads back', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { page, banner } = dashboard;
+  await dashboard.expectHealthy();
+  const name = (await cluster.status('n1'))!.clusterId!.slice(0, 8);
+  await expect(banner).toContainText(name);
+  await dashboard.goTo('nodes');
+  await banner.getByRole('link', { name: 'Lessons' }).click();
+  await expect(banner).toContainText('Simulation');
+  await expect(page).toHaveTitle(/Simulation/);
+  await banner.getByRole('link', { name: 'To your cluster' }).click();
+  await expect(page).toHaveTitle(new RegExp(`^Nodes · ${name}`));
+});

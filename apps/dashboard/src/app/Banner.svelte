@@ -30,35 +30,41 @@
   });
 </script>
 
-{#if view.verdict.health === 'disconnected'}
-  <section class="crit" aria-label={i18n.t.verdict.health.disconnected}>
-    <p><b>{words.old(age)}</b> {words.again}</p>
-    <button type="button" class="button" onclick={cluster.retry}>
-      <Icon name="retry" size={15} />{words.retry}
-    </button>
-  </section>
-{/if}
-{#if access.isRefused}
-  <div class="warn">
-    <p>{i18n.t.shell.token[access.hasOwnToken ? 'wrong' : 'missing']}</p>
-    <button type="button" class="button" onclick={access.ask}>{words.enterToken}</button>
-  </div>
-{/if}
-{#if unprotected.length > 0}
-  <div class="warn"><p>{words.unprotected(unprotected)}</p></div>
-{/if}
-{#if openToPeers.length > 0}
-  <div class="warn"><p>{words.openPeerPort(openToPeers)}</p></div>
-{/if}
-{#if skews.length > 0}
-  <div class="warn">
-    <p>{skews.join(' ')}</p>
-    <button type="button" class="button" onclick={() => location.reload()}>{words.reload}</button>
-  </div>
-{/if}
+<section aria-label={words.warnings}>
+  {#if view.verdict.health === 'disconnected'}
+    <div class="crit">
+      <p><b>{words.old(age)}</b> {words.again}</p>
+      <button type="button" class="button" onclick={cluster.retry}>
+        <Icon name="retry" size={15} />{words.retry}
+      </button>
+    </div>
+  {/if}
+  {#if access.isRefused}
+    <div class="warn">
+      <p>{i18n.t.shell.token[access.hasOwnToken ? 'wrong' : 'missing']}</p>
+      <button type="button" class="button" onclick={access.ask}>{words.enterToken}</button>
+    </div>
+  {/if}
+  {#if unprotected.length > 0}
+    <div class="warn"><p>{words.unprotected(unprotected)}</p></div>
+  {/if}
+  {#if openToPeers.length > 0}
+    <div class="warn"><p>{words.openPeerPort(openToPeers)}</p></div>
+  {/if}
+  {#if skews.length > 0}
+    <div class="warn">
+      <p>{skews.join(' ')}</p>
+      <button type="button" class="button" onclick={() => location.reload()}>{words.reload}</button>
+    </div>
+  {/if}
+</section>
 
 <style>
-  :is(section, div) {
+  section:not(:has(div)) {
+    display: none;
+  }
+
+  div {
     display: flex;
     flex-wrap: wrap;
     align-items: center;

@@ -81,6 +81,7 @@ export const shell: Catalogue['shell'] = {
       `Jeder im Netzwerk kann alle Daten von ${list(who)} ändern und löschen und Mitglieder entfernen. Um das zu verhindern, setzen Sie QUORATE_TOKENS_FILE. Wenn es so gewollt ist, setzen Sie QUORATE_INSECURE=on.`,
     openPeerPort: (who) =>
       `Der Peer-Port von ${list(who)} hat kein TLS. Wer ihn erreicht, kann ohne Token alle Daten lesen und ändern. Der Befehl quorate init erstellt die Zertifikate.`,
+    warnings: 'Warnungen',
     notices: 'Hinweise',
     dismiss: 'Ausblenden',
   },

@@ -111,6 +111,7 @@ export const shell = {
       `Everybody in the network can change and delete all data of ${list(who)}, and remove members. To prevent this, set QUORATE_TOKENS_FILE. If it is intended, set QUORATE_INSECURE=on.`,
     openPeerPort: (who: readonly string[]) =>
       `The peer port of ${list(who)} has no TLS. Everybody who reaches it can read and change all data without a token. The command quorate init creates the certificates.`,
+    warnings: 'Warnings',
     notices: 'Notices',
     dismiss: 'Dismiss',
   },

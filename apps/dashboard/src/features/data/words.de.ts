@@ -11,7 +11,7 @@ export const data: Catalogue['data'] = {
   pastNote: 'Die Seite zeigt die jetzigen Schlüssel: Der Verlauf enthält keine Werte.',
 
   tree: (node) => `Schlüssel auf ${node}`,
-  noNode: 'Kein Knoten läuft.',
+  noNode: 'Kein Knoten antwortet.',
   reading: 'Wird gelesen …',
   full: (held) =>
     `Die ersten ${integer(held)} Schlüssel werden angezeigt. Suchen Sie, um andere zu finden.`,

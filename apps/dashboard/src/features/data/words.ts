@@ -22,7 +22,7 @@ export const data = {
 
   /** The tree. */
   tree: (node: string) => `Keys at ${node}`,
-  noNode: 'No node is up.',
+  noNode: 'No node answers.',
   reading: 'Reading…',
   full: (held: number) => `The first ${integer(held)} keys are shown. Search to find others.`,
   noKeys: 'No keys yet.',

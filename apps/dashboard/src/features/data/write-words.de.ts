@@ -23,7 +23,7 @@ export const write: Catalogue['write'] = {
   write: 'Schreiben',
   read: 'Lesen',
   node: 'Senden an',
-  noNode: 'keiner läuft',
+  noNode: 'keiner antwortet',
   leader: 'Leader',
   consistency: 'Konsistenz',
   levels: {

@@ -24,7 +24,7 @@ export const write = {
   write: 'Write',
   read: 'Read',
   node: 'Send to',
-  noNode: 'none is up',
+  noNode: 'none answers',
   leader: 'leader',
   consistency: 'Consistency',
   levels: {

@@ -26,7 +26,11 @@
   const signs = { same: ' ', theirs: '−', yours: '+' };
 </script>
 
-<div class="conflict" data-testid="conflict">
+<div
+  class="conflict"
+  data-testid="conflict"
+  {@attach (element) => element.scrollIntoView({ block: 'nearest' })}
+>
   <p class="reason" role="alert">
     {#if theirs}
       <b>{write.base ? i18n.t.write.conflict : t.conflictExists}</b>
@@ -72,7 +76,12 @@
     <p>{t.noDiff}</p>
   {/if}
   <div class="choices">
-    <button type="button" class="button danger" disabled={isBusy} onclick={overwrite}>
+    <button
+      type="button"
+      class={['button', theirs ? 'danger' : 'primary']}
+      disabled={isBusy}
+      onclick={overwrite}
+    >
       {theirs ? t.overwrite : t.createAgain}
     </button>
     <button type="button" class="button" onclick={takeTheirs}>{t.takeTheirs}</button>
@@ -87,6 +96,8 @@
     display: grid;
     gap: var(--space-3);
     min-width: 0;
+    /* The time bar covers the bottom of the page. */
+    scroll-margin-bottom: calc(var(--foot) + var(--space-3));
   }
 
   .choices {

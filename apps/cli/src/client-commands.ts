@@ -6,9 +6,10 @@ import { exportKeys } from './commands/export.js';
 import { importKeys } from './commands/import.js';
 import { get, list, remove, set } from './commands/keys.js';
 import { addMember, listMembers, promoteMember, removeMember } from './commands/members.js';
+import { usage } from './commands/usage.js';
 import { watch } from './commands/watch.js';
 import type { Context } from './context.js';
-import { indexIn } from './option-values.js';
+import { indexIn, topIn } from './option-values.js';
 import { fenceOption, leaseOption, ttlOption } from './write-options.js';
 
 /** Makes an action that runs a command with a client. The command gets its arguments, and then its options. */
@@ -83,6 +84,11 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     .command('list [prefix]')
     .description('print all keys with the prefix, and their values')
     .action(withClient(list));
+  program
+    .command('usage [prefix]')
+    .description('print what fills the store: the largest folders and keys')
+    .option('--top <number>', 'how many of each, up to 100 (default: 10)', topIn)
+    .action(withClient(usage));
   program
     .command('watch [prefix...]')
     .description('print all keys with the prefixes, and then each change')

@@ -47,6 +47,12 @@ export function wholeNumberIn(text: string): number {
   throw new InvalidArgumentError('Give a whole number.');
 }
 
+export function topIn(text: string): number {
+  const number = wholeNumberIn(text);
+  if (number >= 1 && number <= 100) return number;
+  throw new InvalidArgumentError('Give a number from 1 to 100.');
+}
+
 export function fenceIn(text: string): Fence {
   const [, lock, token] = /^(.+):(\d+)\s*$/s.exec(text) ?? [];
   if (lock !== undefined) return { lock, token: Number(token) };

@@ -47,6 +47,25 @@ function locking(args: string, commands: string) {
   };
 }
 
+it('`usage` prints the largest folders and keys, and the parts of the quota', async () => {
+  await quorate('set size/a:1', 'x'.repeat(2000));
+  await quorate('set size/b/1 small');
+  expect((await quorate('usage size/ --top 1')).output.split('\n')).toEqual([
+    'size/: 2.1 KiB in 2 keys',
+    '',
+    'SIZE      KEYS  FOLDER',
+    '2 KiB     1     size/a:',
+    '61 bytes  1     (other keys)',
+    '',
+    'SIZE   KEY',
+    '2 KiB  size/a:1',
+    '',
+  ]);
+  expect((await quorate('usage')).output).toMatch(/kept results\n.* in all, of a quota of /);
+  expect(JSON.parse((await quorate('usage size/ --json')).output)).toMatchObject({ keys: 2 });
+  expect(await quorate('usage --top 101')).toMatchObject({ code: 2 });
+});
+
 it('`export` and `import` keep the time left, also of a key on a lease', async () => {
   const lease = (await quorate('leases grant 1h')).output.trim();
   await quorate('set timed/a 1 --ttl 7d');

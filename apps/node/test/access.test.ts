@@ -62,6 +62,8 @@ const neededRoles: Readonly<Record<string, Methods>> = {
 
   '/kv': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
   '/kv/*': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
+  '/folders': { GET: 'reader' },
+  '/usage': { GET: 'reader' },
   '/watch': { GET: 'reader' },
   '/get': { GET: 'reader', POST: 'reader' },
   '/set': { GET: 'writer', POST: 'writer' },

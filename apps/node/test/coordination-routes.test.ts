@@ -151,6 +151,12 @@ it('reads name the lease of a key, and revoking it removes its keys for good', a
     items: [{ id: lease }],
     next: lease,
   });
+  expect(await success(n1.fetch(`/leases?after=${lease - 1}&contents=true`))).toMatchObject({
+    items: [{ contents: { keys: ['bound/a', 'bound/b'] } }, { contents: { keyCount: 0 } }],
+  });
+  expect(await success(n1.fetch('/folders?prefix=bound/'))).toMatchObject({
+    items: [timed, timed],
+  });
   const renew = () => send(n2, `POST /leases/${lease}/renew`, null, { 'idempotency-key': 'r' });
   await success(renew());
   expect(await success(send(n2, `DELETE /leases/${lease}`))).toMatchObject({ existed: true });

@@ -54,6 +54,16 @@ export const KeyList = z.object({
 });
 export type KeyList = z.infer<typeof KeyList>;
 
+/** A key in a listing of a folder. `bytes` is the size of its value. */
+export const TreeKey = z.object({
+  kind: z.literal('key'),
+  key: z.string(),
+  bytes: z.number().int(),
+  index: z.number().int(),
+  ttlMs: KeyValue.shape.ttlMs,
+  lease: KeyValue.shape.lease,
+});
+
 /**
  * `GET /kv?prefix=&delimiter=/&after=&limit=`: lists keys like the files of a folder. Keys that have a
  * further delimiter after the prefix are combined into groups. Contains sizes instead of values.
@@ -63,14 +73,7 @@ export const KeyTree = z.object({
   items: z.array(
     z.discriminatedUnion('kind', [
       z.object({ kind: z.literal('group'), prefix: z.string() }),
-      z.object({
-        kind: z.literal('key'),
-        key: z.string(),
-        bytes: z.number().int(),
-        index: z.number().int(),
-        ttlMs: KeyValue.shape.ttlMs,
-        lease: KeyValue.shape.lease,
-      }),
+      TreeKey,
     ]),
   ),
   next: z.string().nullable(),

@@ -59,8 +59,28 @@ export const LeaseSummary = z.object({
 });
 export type LeaseSummary = z.infer<typeof LeaseSummary>;
 
+/** The numbers of a lease's keys and requests for locks, and up to three of each. */
+export const LeaseContents = z.object({
+  keyCount: z.int(),
+  keys: z.array(z.string()),
+  lockCount: z.int(),
+  locks: z.array(
+    z.object({
+      name: z.string(),
+      /** Otherwise the lease waits for it. */
+      isHeld: z.boolean(),
+      /** The first 80 characters of the request's value, which usually names its client. Empty unless it is text. */
+      holder: z.string(),
+    }),
+  ),
+});
+export type LeaseContents = z.infer<typeof LeaseContents>;
+
 /** `GET /leases`, oldest first. */
-export const LeaseList = z.object({ items: z.array(LeaseSummary), next: Counter.nullable() });
+export const LeaseList = z.object({
+  items: z.array(LeaseSummary.extend({ contents: LeaseContents.optional() })),
+  next: Counter.nullable(),
+});
 export type LeaseList = z.infer<typeof LeaseList>;
 
 /** `GET /leases/{id}` */

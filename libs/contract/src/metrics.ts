@@ -15,6 +15,23 @@ export const MetricsSample = z.object({
   /** Proposals of this node's clients per second: applied (`rate`) and failed. */
   writes: z.object({ rate: z.number(), failed: z.number(), latency: Quantiles }),
   reads: z.object({ rate: z.number(), failed: z.number(), latency: Quantiles }),
+  /** Older nodes leave it out. */
+  store: z
+    .object({
+      keys: z.number().int(),
+      /** Of the quota. */
+      usedBytes: z.number(),
+      leases: z.number().int(),
+      locks: z.number().int(),
+      lockWaiters: z.number().int(),
+      /** Open streams of this node. */
+      watches: z.number().int(),
+      /** Entries per second that the full store has refused. Every node counts them when it applies them. */
+      quotaRefusals: z.number(),
+      /** Requests, streams and connections per second for which this node had no memory. */
+      budgetRefusals: z.number(),
+    })
+    .optional(),
   log: z.object({
     /** Entries per second. */
     committed: z.number(),

@@ -118,6 +118,23 @@ export const KeysQuery = parameters({ key: key.exactOptional(), ...listing, ...r
   );
 export type KeysQuery = z.infer<typeof KeysQuery>;
 
+/** `GET /folders` */
+export const FoldersQuery = parameters({
+  prefix,
+  after: listing.after,
+  limit: listing.limit,
+  ...reading,
+});
+export type FoldersQuery = z.infer<typeof FoldersQuery>;
+
+/** `GET /usage` */
+export const UsageQuery = parameters({
+  prefix,
+  limit: wholeNumber(1, 100).exactOptional().describe('Maximum length of each list. Default 10.'),
+  ...reading,
+});
+export type UsageQuery = z.infer<typeof UsageQuery>;
+
 /** `DELETE /kv` */
 export const RemoveKeysQuery = parameters({
   key: key.exactOptional(),
@@ -162,6 +179,7 @@ export type GrantLeaseQuery = z.infer<typeof GrantLeaseQuery>;
 export const LeasesQuery = parameters({
   after: counter.exactOptional().describe('`next` of the previous page.'),
   limit: listing.limit,
+  contents: trueOrFalse().exactOptional().describe('Names some keys and locks of each lease.'),
   ...reading,
 });
 export type LeasesQuery = z.infer<typeof LeasesQuery>;

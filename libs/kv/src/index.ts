@@ -41,6 +41,7 @@ export { SnapshotReader } from './store/kv-snapshot.js';
 export { KvStateMachine } from './store/kv-state-machine.js';
 export { quotaAttributes } from './store/quota.js';
 export type { StoredValue } from './store/stored-keys.js';
+export { UsageService } from './usage/usage-service.js';
 export { endText, retryText } from './watch/event-text.js';
 export type { WatchSink } from './watch/sender.js';
 export { type Watch, WatchHub, watchTickMs } from './watch/watch-hub.js';

@@ -9,4 +9,5 @@ export { KeySubscription } from './viewers/key-subscription.js';
 export { MetricsHistory } from './viewers/metrics-history.js';
 export { MetricsSampler } from './viewers/metrics-sampler.js';
 export { StatusFrames } from './viewers/status-frames.js';
+export { storeMetrics } from './viewers/store-metrics.js';
 export { Viewer } from './viewers/viewer.js';

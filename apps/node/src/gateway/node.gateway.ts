@@ -7,7 +7,7 @@ import {
   WebSocketServer,
 } from '@nestjs/websockets';
 import { type ClientToNode, maxKeyBytes, type NodeToClient, Resume } from '@quorate/contract';
-import { Log } from '@quorate/embed/internals';
+import { Log, Watches } from '@quorate/embed/internals';
 import type { Server } from 'socket.io';
 import { z } from 'zod';
 import { ClusterService } from '../cluster/cluster.service.js';
@@ -18,6 +18,7 @@ import {
   MetricsHistory,
   MetricsSampler,
   StatusFrames,
+  storeMetrics,
   TraceService,
   Viewer,
 } from '@quorate/observe';
@@ -59,12 +60,16 @@ export class NodeGateway
     private readonly machine: KvStateMachine,
     private readonly log: Log,
     private readonly budget: NodeBudget,
+    private readonly watches: Watches,
   ) {
     this.#frames = new StatusFrames(events.run, machineClock());
   }
 
   onApplicationBootstrap(): void {
-    const read = () => this.raft.node.metrics();
+    const read = () => ({
+      ...this.raft.node.metrics(),
+      store: storeMetrics(this.machine, this.watches.hub, this.budget),
+    });
     const sampler = new MetricsSampler(this.events.run, read, this.#process, performance.now());
     this.#metrics = new MetricsHistory({
       next: (now) => this.log.attempt('sampling the metrics', () => sampler.next(now)),

@@ -2,6 +2,7 @@ import {
   BatchRequest,
   FaultRequest,
   DeleteQuery,
+  FoldersQuery,
   KeysQuery,
   LogQuery,
   MemberChanges,
@@ -16,6 +17,7 @@ import {
   TouchKeyQuery,
   TouchQuery,
   TransferQuery,
+  UsageQuery,
   WriteKeyQuery,
   WriteQuery,
 } from '@quorate/contract';
@@ -38,7 +40,7 @@ export class NodeRequests {
 
   /** @throws the errors of the library, and HttpError */
   async answer(node: RunningNode, request: ClusterRequest): Promise<ClusterAnswer> {
-    const { kv, batches, membership, leadership } = servicesOf(node);
+    const { kv, usage, batches, membership, leadership } = servicesOf(node);
     const { faults, raft } = node;
     const { method, headers } = request;
     const [path = ''] = request.path.split('?', 1);
@@ -62,6 +64,10 @@ export class NodeRequests {
           'more' in found ? { ...json(null), body: encodeKeyList(found) } : json(found);
         return { ...answer, headers: { ...answer.headers, ...read } };
       }
+      case 'GET /folders':
+        return json(await usage.folder(queryIn(request, FoldersQuery)));
+      case 'GET /usage':
+        return json(await usage.usage(queryIn(request, UsageQuery)));
       case 'PUT /kv':
       case 'POST /kv': {
         const query = queryIn(request, WriteKeyQuery);

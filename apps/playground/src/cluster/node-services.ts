@@ -1,5 +1,5 @@
 import { LeadershipService, MembershipService } from '@quorate/admin';
-import { BatchService, KvService, LeaseService, LockService } from '@quorate/kv';
+import { BatchService, KvService, LeaseService, LockService, UsageService } from '@quorate/kv';
 import type { RunningNode } from './running-node.js';
 
 export type NodeServices = ReturnType<typeof createServices>;
@@ -19,6 +19,7 @@ function createServices(node: RunningNode) {
   return {
     kv,
     batches: new BatchService({ node: raft }, kv),
+    usage: new UsageService(kv, store),
     leases: new LeaseService(kv, store),
     locks: new LockService({ node: raft }, kv, store),
     membership: new MembershipService(raft),

@@ -1,6 +1,6 @@
 import { type EventBatch, type Resume, WatchQuery } from '@quorate/contract';
 import { type Watch, watchRequest } from '@quorate/kv';
-import { eventBatch, MetricsSampler, StatusFrames, Viewer } from '@quorate/observe';
+import { eventBatch, MetricsSampler, StatusFrames, storeMetrics, Viewer } from '@quorate/observe';
 import { version } from '../../package.json';
 import { queryIn } from './messages.js';
 import type { WatchedNode } from './run.js';
@@ -21,7 +21,8 @@ export class NodeSocket {
     const { run, raft } = node;
     // All nodes share the clock of the simulation.
     this.frames = new StatusFrames(run, { machine: 'simulation', origin: 0 });
-    this.metrics = new MetricsSampler(run, () => raft.metrics(), noProcess, performance.now());
+    const read = () => ({ ...raft.metrics(), store: storeMetrics(node.store, node.watches) });
+    this.metrics = new MetricsSampler(run, read, noProcess, performance.now());
   }
 
   /** Whether the page has asked for the state of the node. */

@@ -21,6 +21,7 @@ import { refusalError } from '../requests/refusals.js';
 import { type KeyChanged, type LeaseExtended, refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import type { Lease } from '../store/leases.js';
+import { leaseContents } from '../store/queries/lease-contents.js';
 
 /** A renewal that waits for the cluster. */
 const RENEWAL_BYTES = 2048;
@@ -78,10 +79,12 @@ export class LeaseService {
   list(query: LeasesQuery & ReadOptions): Promise<LeaseList> {
     const { after = 0, limit = DEFAULT_PAGE } = query;
     return this.kv.read(() => {
-      const items: LeaseSummary[] = [];
-      for (const lease of this.machine.store.leases.after(after)) {
+      const { store } = this.machine;
+      const items: LeaseList['items'] = [];
+      for (const lease of store.leases.after(after)) {
         if (items.length === limit) return { items, next: items.at(-1)?.id ?? null };
-        items.push(this.summary(lease));
+        const contents = query.contents === true && { contents: leaseContents(store, lease.id) };
+        items.push({ ...this.summary(lease), ...contents });
       }
       return { items, next: null };
     }, query);

@@ -66,7 +66,12 @@ export class Leases {
   }
 
   keysOf(id: number): string[] {
-    return [...(this.#keysOfLease.get(id) ?? [])].sort(compareKeys);
+    return [...this.unorderedKeysOf(id)].sort(compareKeys);
+  }
+
+  /** The order differs between nodes. */
+  unorderedKeysOf(id: number): ReadonlySet<string> {
+    return this.#keysOfLease.get(id) ?? new Set();
   }
 
   /** Why the lease cannot take this many further keys; null if it can. */

@@ -1,4 +1,4 @@
-import type { Lifetime } from '@quorate/contract';
+import type { Lifetime, QuotaParts } from '@quorate/contract';
 import type { Deadlines } from '@quorate/raft';
 import { KEY_OVERHEAD, keyCost, LEASE_COST, lifetimeCost } from './costs.js';
 import { keyDeadline } from './deadline-names.js';
@@ -42,6 +42,14 @@ export class Store {
     return keyBytes + ttlBytes + leases.bytes + locks.bytes + otherBytes;
   }
 
+  get usedParts(): QuotaParts {
+    const leases = LEASE_COST * this.leases.size;
+    const locks = this.locks.bytes;
+    const { stateBytes: states, countedResultBytes: results } = this.quota;
+    const keys = this.usedBytes - leases - locks - states - results;
+    return { keys, leases, locks, states, results };
+  }
+
   /** null if the store has room. A change that adds nothing is allowed even above the limit. */
   refusalOfGrowth(added: number): Refusal | null {
     const used = this.usedBytes;
@@ -69,6 +77,12 @@ export class Store {
   get(key: string): TimedValue | undefined {
     const stored = this.keys.get(key);
     return stored && this.withLifetime(key, stored);
+  }
+
+  /** Whether a key has a TTL or a lease. */
+  expires(key: string): boolean {
+    if (this.deadlines.size === 0) return false;
+    return this.deadlines.has(keyDeadline(key)) || this.leases.leaseOf(key) !== undefined;
   }
 
   withLifetime<Value extends object>(key: string, stored: Value): Value & Lifetime {

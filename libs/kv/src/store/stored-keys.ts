@@ -62,6 +62,15 @@ export class KeysView {
     }
   }
 
+  /** Each key with the bytes of key and value together. It copies no value. */
+  *sizes(first = ''): Generator<readonly [key: string, bytes: number], void, undefined> {
+    for (const address of this.index.from(sortKeyOf(first))) {
+      const buffer = this.buffers.at(address);
+      const at = offsetOf(address);
+      yield [readKey(buffer, at), recordEnd(buffer, at) - at - HEADER_BYTES];
+    }
+  }
+
   /** The records as a snapshot has them. They are the store's own memory, so copy each in the same turn. */
   *records(): Generator<Buffer, void, undefined> {
     for (const address of this.index.from('')) {

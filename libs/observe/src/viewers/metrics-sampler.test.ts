@@ -1,7 +1,6 @@
 import { MetricsSample } from '@quorate/contract';
-import type { RaftMetrics } from '@quorate/raft';
 import { expect, it } from 'vitest';
-import { MetricsSampler } from './metrics-sampler.js';
+import { MetricsSampler, type NodeMetrics } from './metrics-sampler.js';
 
 const process = { pid: 7, version: '1', uptimeMs: 0, rssBytes: 0, heapBytes: 0, cpu: 0 };
 const meter = {
@@ -19,8 +18,18 @@ const histogram = (...counts: readonly number[]) => ({
 });
 const quiet = histogram(0, 0, 0, 0);
 
-function metrics(accepted: number, latency = quiet, heartbeats = 0): RaftMetrics {
+function metrics(accepted: number, latency = quiet, heartbeats = 0): NodeMetrics {
   return {
+    store: {
+      keys: accepted,
+      usedBytes: 0,
+      leases: 0,
+      locks: 0,
+      lockWaiters: 0,
+      watches: 0,
+      quotaRefusals: heartbeats,
+      budgetRefusals: 2 * heartbeats,
+    },
     proposals: { accepted, failed: {}, latency },
     reads: { served: {}, failed: {}, latency: quiet },
     log: {
@@ -60,6 +69,7 @@ it('once per second, a sample has the rates of the last period and the current q
     at: 2000,
     overMs: 2000,
     writes: { rate: 25, failed: 0 },
+    store: { keys: 150, quotaRefusals: 10, budgetRefusals: 20 },
     log: { committed: 25 },
     sent: { heartbeat: 10 },
     queues: { openCalls: 4, heldMessages: 5, unapplied: 6 },

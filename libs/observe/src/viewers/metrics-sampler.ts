@@ -1,8 +1,11 @@
 import type { MetricsSample } from '@quorate/contract';
 import type { RaftMetrics, Tally } from '@quorate/raft';
 import { difference, quantiles } from './histogram-difference.js';
+import type { StoreMetrics } from './store-metrics.js';
 
 const INTERVAL_MS = 1000;
+
+export type NodeMetrics = RaftMetrics & { readonly store: StoreMetrics };
 
 /** Measures the process of the node between two readings. */
 export interface ProcessMeter {
@@ -12,12 +15,12 @@ export interface ProcessMeter {
 
 /** Creates a sample of the node's metrics at most once a second. */
 export class MetricsSampler {
-  #before: RaftMetrics;
+  #before: NodeMetrics;
   #at: number;
 
   constructor(
     private readonly run: string,
-    private readonly read: () => RaftMetrics,
+    private readonly read: () => NodeMetrics,
     private readonly process: ProcessMeter,
     now: number,
   ) {
@@ -53,9 +56,9 @@ export class MetricsSampler {
   }
 }
 
-type Changes = Pick<MetricsSample, 'writes' | 'reads' | 'log' | 'sent' | 'received'>;
+type Changes = Pick<MetricsSample, 'writes' | 'reads' | 'store' | 'log' | 'sent' | 'received'>;
 
-function changes(before: RaftMetrics, after: RaftMetrics, seconds: number): Changes {
+function changes(before: NodeMetrics, after: NodeMetrics, seconds: number): Changes {
   const rate = (now: number, then: number) => (now - then) / seconds;
   const rates = (now: Tally<string>, then: Tally<string>) => {
     return Object.fromEntries(
@@ -73,6 +76,11 @@ function changes(before: RaftMetrics, after: RaftMetrics, seconds: number): Chan
       rate: rate(total(after.reads.served), total(before.reads.served)),
       failed: rate(total(after.reads.failed), total(before.reads.failed)),
       latency: quantiles(difference(after.reads.latency, before.reads.latency)),
+    },
+    store: {
+      ...after.store,
+      quotaRefusals: rate(after.store.quotaRefusals, before.store.quotaRefusals),
+      budgetRefusals: rate(after.store.budgetRefusals, before.store.budgetRefusals),
     },
     log: {
       committed: rate(after.log.committed, before.log.committed),

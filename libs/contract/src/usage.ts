@@ -1,0 +1,41 @@
+import { z } from 'zod';
+import { TreeKey } from './kv.js';
+
+/** A number of keys, and what they count towards the quota with their TTLs and bindings to leases. */
+const size = { keys: z.int(), usedBytes: z.int() };
+
+export const Folder = z.object({ prefix: z.string(), ...size });
+export type Folder = z.infer<typeof Folder>;
+
+/** `GET /folders`: first the folders directly under a prefix, then the keys. Both are in key order. */
+export const FolderPage = z.object({
+  items: z.array(
+    z.discriminatedUnion('kind', [Folder.extend({ kind: z.literal('group') }), TreeKey]),
+  ),
+  next: z.string().nullable(),
+  /** How many keys the node has visited for this page. Wait longer before you repeat a costly request. */
+  visitedKeys: z.int(),
+});
+export type FolderPage = z.infer<typeof FolderPage>;
+
+/** The bytes of the whole store, which add up to the used quota. */
+export const QuotaParts = z.object({
+  keys: z.int(),
+  leases: z.int(),
+  locks: z.int(),
+  states: z.int(),
+  /** Idempotency keys, and the kept results of transactions. */
+  results: z.int(),
+});
+export type QuotaParts = z.infer<typeof QuotaParts>;
+
+/** `GET /usage`: what fills a prefix. The lists begin with the largest. */
+export const Usage = z.object({
+  ...size,
+  /** Of those directly under the prefix. */
+  largestFolders: z.array(Folder),
+  /** Of all with the prefix, also in folders. */
+  largestKeys: z.array(z.object({ key: z.string(), usedBytes: z.int() })),
+  quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable(), parts: QuotaParts }),
+});
+export type Usage = z.infer<typeof Usage>;

@@ -1,0 +1,30 @@
+import type { LeaseContents } from '@quorate/contract';
+import type { LockRequest } from '../locks.js';
+import type { Store } from '../store.js';
+import { toJson } from '../stored-bytes.js';
+
+const MAX_LOCKS = 3;
+const holderPart = /^.{0,80}/su;
+
+/** Reads only the keys and locks that it names, so that a page of full leases is quick. */
+export function leaseContents(store: Store, id: number): LeaseContents {
+  const keys = store.leases.unorderedKeysOf(id);
+  const [first, second, third] = keys;
+  const requests = store.locks.requestsOf(id);
+  return {
+    keyCount: keys.size,
+    keys: [first, second, third].filter((key) => key !== undefined),
+    lockCount: requests.length,
+    locks: requests.slice(0, MAX_LOCKS).map((request) => describeRequest(store, request)),
+  };
+}
+
+function describeRequest({ locks }: Store, { name, lease, request }: LockRequest) {
+  const lock = locks.get(name);
+  const own = [lock?.holder, ...(lock?.waiters ?? [])].find(
+    (one) => one?.lease === lease && one.request === request,
+  );
+  const { value, encoding } = toJson(own?.value ?? '');
+  const holder = encoding === 'utf8' ? (holderPart.exec(value)?.[0] ?? '') : '';
+  return { name, isHeld: own === lock?.holder, holder };
+}

@@ -79,7 +79,7 @@ test('deleting many keys must be confirmed by typing their number', async ({
   await Promise.all(keys.map((key) => cluster.set('n1', key, 'one of many')));
   await cluster.set('n1', 'many', 'not one of them');
   await dashboard.goTo('data?prefix=many%2F');
-  await main.getByRole('button', { name: 'Delete all keys…' }).click();
+  await main.getByRole('button', { name: 'Delete all keys in many/…' }).click();
 
   const dialog = page.getByRole('dialog', { name: 'Delete all keys in many/' });
   const confirm = dialog.getByRole('button', { name: 'Delete 101 keys' });

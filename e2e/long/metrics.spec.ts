@@ -6,7 +6,9 @@ test('the charts show a write from before the page was loaded', async ({ page, c
   const dashboard = new Dashboard(page, cluster.url);
   await dashboard.open();
   await dashboard.goTo('metrics');
-  const chart = page.getByRole('img', { name: /^Write latency: n1 \S+, at most \d/ });
+  const chart = page.getByRole('img', {
+    name: /^Write latency: Highest of all nodes \S+, at most \d/,
+  });
   await expect(chart).toBeVisible();
   await page.reload();
   await expect(chart).toBeVisible();

@@ -1,4 +1,11 @@
-import { compareKeys, type KeyTree } from '@quorate/contract';
+import {
+  compareInFolder,
+  compareKeys,
+  type FolderPage,
+  folderOf,
+  type KeyTree,
+  type Usage,
+} from '@quorate/contract';
 import { status } from './fixtures.js';
 
 interface Stored {
@@ -25,6 +32,8 @@ export class FakeStore {
   withoutKeepTtl: 'invalid-request' | 'older-member' | null = null;
   /** Older nodes have none. */
   hasWatches = true;
+  /** Older nodes have neither `/folders` nor `/usage`. */
+  hasFolders = true;
   /** The open watches. */
   readonly watches = new Set<ReadableStreamDefaultController<Uint8Array>>();
 
@@ -69,6 +78,11 @@ export class FakeStore {
     if (this.failure) return Promise.resolve(refusal(this.failure.status, this.failure.code));
     if (key === '/status') {
       return Promise.resolve(Response.json(status('n1', { appliedIndex: this.#index })));
+    }
+    if (key === '/folders' || key === '/usage') {
+      const query = Object.fromEntries(url.searchParams);
+      const answer = key === '/usage' ? this.#usage(query) : this.#folder(query);
+      return Promise.resolve(this.hasFolders ? Response.json(answer) : refusal(404, 'not-found'));
     }
     if (key === '/watch') return Promise.resolve(this.#watch());
     return Promise.resolve(
@@ -138,7 +152,7 @@ export class FakeStore {
   }
 
   #many(method: string, query: Record<string, string>): Response {
-    const { prefix = '', after = '', contains, count } = query;
+    const { prefix = '', after = '', contains = '', count, delimiter } = query;
     const keys = [...this.#keys.keys()].filter((key) => key.startsWith(prefix)).sort(compareKeys);
     if (method === 'DELETE') {
       for (const key of keys.slice(0, this.pageSize)) this.#keys.delete(key);
@@ -147,13 +161,51 @@ export class FakeStore {
       return Response.json({ index: this.#index, term: 1, removed, more: keys.length > removed });
     }
     if (count !== undefined) return Response.json({ keys: keys.length });
-    if (contains === undefined) return Response.json(this.#tree(keys, prefix, after));
+    if (delimiter !== undefined) return Response.json(this.#tree(keys, prefix, after));
     const behind = keys.filter((key) => compareKeys(key, after) > 0);
     const looked = behind.slice(0, this.pageSize);
     return Response.json({
       items: looked.filter((key) => key.includes(contains)).map((key) => this.#item(key)),
       next: behind.length > looked.length ? looked.at(-1) : null,
     });
+  }
+
+  /** Each key counts 100 bytes. */
+  #children(prefix: string): [string, FolderPage['items'][number]][] {
+    const keys = [...this.#keys.keys()].filter((key) => key.startsWith(prefix));
+    const names = [...new Set(keys.map((key) => folderOf(key, prefix) ?? key))];
+    return names
+      .sort((a, b) => compareInFolder(a, b, prefix))
+      .map((name) => {
+        if (folderOf(name, prefix) === null) return [name, { kind: 'key', ...this.#item(name) }];
+        const { length } = keys.filter((key) => key.startsWith(name));
+        return [name, { kind: 'group', prefix: name, keys: length, usedBytes: 100 * length }];
+      });
+  }
+
+  #folder({ prefix = '', after }: Record<string, string>): FolderPage {
+    const rest = this.#children(prefix).filter(
+      ([name]) => after === undefined || compareInFolder(name, after, prefix) > 0,
+    );
+    const items = rest.slice(0, this.pageSize).map(([, item]) => item);
+    const next = rest.length > items.length ? (rest[items.length - 1]?.[0] ?? null) : null;
+    return { items, next, visitedKeys: 0 };
+  }
+
+  /** Its lists are not sorted. */
+  #usage({ prefix = '' }: Record<string, string>): Usage {
+    const keys = [...this.#keys.keys()].filter((key) => key.startsWith(prefix));
+    const usedBytes = 100 * keys.length;
+    const parts = { keys: usedBytes, leases: 0, locks: 0, states: 50, results: 0 };
+    return {
+      keys: keys.length,
+      usedBytes,
+      largestFolders: this.#children(prefix).flatMap(([, item]) =>
+        item.kind === 'group' ? item : [],
+      ),
+      largestKeys: keys.slice(0, 1).map((key) => ({ key, usedBytes: 100 })),
+      quota: { usedBytes: usedBytes + 50, limitBytes: null, parts },
+    };
   }
 
   #tree(keys: readonly string[], prefix: string, after: string): KeyTree {

@@ -19,6 +19,16 @@ export function sample(changes: Partial<MetricsSample> = {}): MetricsSample {
     overMs: 1_000,
     writes: { rate: 100, failed: 0, latency: quantiles },
     reads: { rate: 10, failed: 0, latency: quantiles },
+    store: {
+      keys: 3,
+      usedBytes: 300,
+      leases: 0,
+      locks: 0,
+      lockWaiters: 0,
+      watches: 0,
+      quotaRefusals: 0,
+      budgetRefusals: 0,
+    },
     log: {
       committed: 100,
       applied: 100,

@@ -4,12 +4,15 @@
   /** Toggle buttons that select some of several options. No selection means all. */
   const {
     label,
+    noneLabel,
     options,
     nameOf = (option) => option,
     chosen,
     choose,
   }: {
     label: string;
+    /** Default: All. */
+    noneLabel?: string;
     options: readonly string[];
     nameOf?: (option: string) => string;
     chosen: readonly string[] | null;
@@ -29,7 +32,7 @@
 
 <div role="group" aria-label={label}>
   <button type="button" aria-pressed={chosen === null} onclick={() => choose(null)}>
-    {i18n.t.shell.all}
+    {noneLabel ?? i18n.t.shell.all}
   </button>
   {#each options as option (option)}
     <button

@@ -171,20 +171,28 @@
       color: inherit;
     }
 
-    .rows tbody tr {
-      border-top: 1px solid var(--line);
+    .split {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      align-items: start;
+      gap: var(--space-3);
     }
 
-    .rows :is(th, td) {
-      padding: 0.375rem;
-      text-align: left;
+    :where(.tall) {
+      display: flex;
+      flex-direction: column;
+      height: 50dvh;
+      overflow: auto;
     }
 
-    .rows thead th {
-      color: var(--ink-faint);
-      font-size: var(--text-s);
-      font-weight: 400;
-      overflow-wrap: normal;
+    @media (min-width: 60rem) {
+      .split {
+        grid-template-columns: minmax(18rem, var(--first, 3fr)) minmax(0, 2fr);
+      }
+
+      :where(.tall) {
+        height: max(24rem, 100dvh - var(--bar) - 11.5rem);
+      }
     }
   }
 </style>

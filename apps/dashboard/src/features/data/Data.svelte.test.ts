@@ -47,11 +47,38 @@ const activeRow = () => {
 
 test('the tree shows groups and keys, and a click opens a group', async () => {
   await open('#/data');
-  await eventually(() => expect(rows()[0]).toBe('config/ 2 keys'));
+  await eventually(() => expect(rows()[0]).toBe('config/ 2 keys · 200 bytes'));
   await fireEvent.click(screen.getAllByRole('treeitem')[0]!);
   await screen.findByText('motd');
   expect(screen.getAllByRole('treeitem')[0]?.getAttribute('aria-expanded')).toBe('true');
   await eventually(() => expect(services.router.params.prefix).toBe('config/'));
+});
+
+test('folders come first, also those that end with a colon', async () => {
+  store.set('a', '');
+  store.set('session:1', '');
+  store.pageSize = 2;
+  await open('#/data');
+  const names = () => rows().map((row) => row.split(/\s/)[0]);
+  await eventually(() => expect(names()).toEqual(['config/', 'session:', 'a', 'greeting']));
+
+  store.hasFolders = false;
+  await fireEvent.change(screen.getByLabelText('Read from'), { target: { value: 'n3' } });
+  await eventually(() => expect(names()).toEqual(['a', 'config/', 'greeting', 'session:1']));
+  await screen.findByText('5 keys');
+});
+
+test('the sizes add up to the quota, and lead to the largest folders and keys', async () => {
+  await open('#/data');
+  const cells = async (name: string) =>
+    [...(await screen.findByRole('table', { name })).querySelectorAll('th, th + td')]
+      .map((cell) => cell.textContent.trim())
+      .join();
+  expect(await cells('Largest folders')).toBe('config/,200 bytes,Other keys,100 bytes');
+  expect(await cells('The 350 bytes in the quota')).toBe('Keys,300 bytes,States,50 bytes');
+  expect(screen.getByRole('link', { name: 'config/motd' }).getAttribute('href')).toBe(
+    '#/data?key=config%2Fmotd',
+  );
 });
 
 test('the tree can be used by keyboard', async () => {
@@ -131,7 +158,7 @@ test('deleting many keys needs their number as a confirmation', async () => {
   for (let i = 0; i < 101; i++) store.set(`many/${i}`, '');
   await open('#/data?prefix=many%2F');
   store.pageSize = 60;
-  await fireEvent.click(button('Delete all keys…'));
+  await fireEvent.click(button('Delete all keys in many/…'));
   const number = await screen.findByLabelText('Type 101 to confirm');
   expect(button('Delete 101 keys').disabled).toBe(true);
   await fireEvent.input(number, { target: { value: '101' } });
@@ -201,7 +228,9 @@ test('only the visible rows of 50,000 keys are rendered', async () => {
   const items = Array.from({ length: 50_000 }, (_, i) => {
     return { kind: 'key', key: `k${String(i).padStart(5, '0')}`, bytes: 1, index: 1 };
   });
-  vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ items, next: null, keys: 50_000 })));
+  vi.stubGlobal('fetch', () =>
+    Promise.resolve(Response.json({ items, next: null, visitedKeys: 50_000 })),
+  );
   await open('#/data');
   expect(screen.getAllByRole('treeitem').length).toBeLessThan(60);
   await press('End');
@@ -221,7 +250,7 @@ test('the watch updates the tree, the counts and the open key, and closes while 
     store.set('greeting', `value ${count}`);
     store.set(`config/${count}`, '');
     store.set(`key ${count}`, '');
-    for (const text of [`value ${count}`, `${count} keys`, `key ${count}`]) {
+    for (const text of [`value ${count}`, `${count} keys · ${count}00 bytes`, `key ${count}`]) {
       await screen.findByText(text);
     }
   }

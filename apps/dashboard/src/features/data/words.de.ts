@@ -78,7 +78,17 @@ export const data: Catalogue['data'] = {
   editAgain: 'Weiter bearbeiten',
 
   keyCount: (number) => keyCount(number),
-  removeGroup: 'Alle Schlüssel löschen …',
+  largestFolders: 'Größte Ordner',
+  otherKeys: 'Andere Schlüssel',
+  largestKeys: 'Größte Schlüssel',
+  quotaTitle: (used) => `Belegt sind ${used}`,
+  quotaParts: {
+    keys: 'Schlüssel',
+    leases: 'Leases',
+    locks: 'Sperren',
+    states: 'Zustände',
+    results: 'Ergebnisse',
+  },
   removeTitle: (prefix) =>
     prefix === '' ? 'Alle Schlüssel löschen' : `Alle Schlüssel in ${prefix} löschen`,
   removeCount: (number) =>
@@ -129,8 +139,7 @@ export const data: Catalogue['data'] = {
   timeUnknown: 'zu unbekannter Zeit',
 
   tabs: { keys: 'Schlüssel', leases: 'Leases', locks: 'Sperren', states: 'Zustände' },
-  groupHint:
-    'Wählen Sie einen Schlüssel, um seinen Wert zu sehen. Änderungen erscheinen von selbst.',
+  groupHint: 'Jeder Schlüssel zählt mit Wert, Name, Ablauf und weiteren 48 Bytes.',
   stored: (used) => `${used} gespeichert`,
   quota: (used, limit, percent) => `Kontingent: ${used} von ${limit} (${percent} %)`,
   quotaHint: 'Ein voller Speicher nimmt keine weiteren Daten an.',
@@ -139,11 +148,13 @@ export const data: Catalogue['data'] = {
     'Dieser Knoten kennt keine Leases und Sperren. Aktualisieren Sie ihn, oder wählen Sie einen anderen.',
   previous: 'Zurück',
   next: 'Weiter',
-  leaseColumn: 'Lease',
+  leaseColumns: ['Lease', 'Schlüssel und Sperren', 'Läuft ab'],
+  lockUse: (isHeld, holder) =>
+    `Sperre, ${isHeld ? 'gehalten' : 'erwartet'}${holder && ` von ${holder}`}`,
   lease: (id) => `Lease ${id}`,
   noLeases: 'Kein Client hat eine Lease.',
   leasesHint:
-    'Ein Client erneuert seine Lease, solange er läuft. Mit ihr enden ihre Schlüssel und Sperren. Wählen Sie eine Lease, um diese zu sehen.',
+    'Ein Client erneuert seine Lease, solange er läuft. Mit ihr enden ihre Schlüssel und Sperren. Wählen Sie eine Lease, um alle zu sehen oder sie zu widerrufen.',
   leaseEnded: 'Diese Lease ist beendet, oder es gab sie nie.',
   withoutRenewal: 'Ohne Erneuerung endet sie',
   leaseLocks: 'Sperren, die sie hält oder auf die sie wartet',

@@ -94,7 +94,17 @@ export const data = {
 
   /** A group, or all keys. */
   keyCount: (number: number) => keys(number),
-  removeGroup: 'Delete all keys…',
+  largestFolders: 'Largest folders',
+  otherKeys: 'Other keys',
+  largestKeys: 'Largest keys',
+  quotaTitle: (used: string) => `The ${used} in the quota`,
+  quotaParts: {
+    keys: 'Keys',
+    leases: 'Leases',
+    locks: 'Locks',
+    states: 'States',
+    results: 'Kept results',
+  },
   removeTitle: (prefix: string) =>
     prefix === '' ? 'Delete all keys' : `Delete all keys in ${prefix}`,
   removeCount: (number: number) =>
@@ -140,7 +150,7 @@ export const data = {
 
   /** The whole store. */
   tabs: { keys: 'Keys', leases: 'Leases', locks: 'Locks', states: 'States' },
-  groupHint: 'Select a key to see its value. Changes appear as they happen.',
+  groupHint: 'Sizes as the quota counts them: value, name, expiry and 48 bytes for each key.',
   stored: (used: string) => `${used} stored`,
   quota: (used: string, limit: string, percent: number) =>
     `Quota: ${used} of ${limit} (${percent} %)`,
@@ -150,11 +160,13 @@ export const data = {
   olderNode: 'This node has no leases or locks. Upgrade it, or read from another node.',
   previous: 'Previous',
   next: 'Next',
-  leaseColumn: 'Lease',
+  leaseColumns: ['Lease', 'Keys and locks', 'Expires'],
+  lockUse: (isHeld: boolean, holder: string) =>
+    `lock, ${isHeld ? 'held' : 'awaited'}${holder && ` by ${holder}`}`,
   lease: (id: number) => `Lease ${id}`,
   noLeases: 'No client has a lease.',
   leasesHint:
-    'A client renews its lease while it runs. When the lease ends, its keys are deleted and its locks are released. Select a lease to see them.',
+    'A client renews its lease while it runs. When the lease ends, its keys are deleted and its locks are released. Select a lease to see all, or to revoke it.',
   leaseEnded: 'This lease has ended, or has never existed.',
   withoutRenewal: 'Unless it is renewed, it expires',
   leaseLocks: 'Locks that it holds or waits for',

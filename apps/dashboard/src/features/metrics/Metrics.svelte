@@ -11,7 +11,7 @@
   import { timelineOf } from '../../history/timeline/timeline.js';
   import MetricChart from './components/MetricChart.svelte';
 
-  /** A chart for each metric, with a line for each node. */
+  /** A chart for each metric, with a line for the cluster and for each chosen node. */
   const cluster = useCluster();
   const i18n = useI18n();
   const range = useTimeRange();
@@ -51,16 +51,7 @@
     const periods = leaderPeriodsOf(timelineOf(untrack(() => cluster.history)), span);
     return times.map((t) => periods.findLast((period) => period.from <= t)?.leader ?? null);
   });
-  const all = $derived.by(() => {
-    const history = untrack(() => cluster.history);
-    const selection = { quantile, message } as const;
-    return new Map(
-      shown.map((measure) => [
-        measure,
-        curvesOf(history, measure, chosen ?? order, times, selection),
-      ]),
-    );
-  });
+  const all = $derived(allCurves(chosen ?? []));
   const messages = $derived.by(() => {
     const samples = [...cluster.history.nodes.values()].map(({ metrics }) => metrics.at(to));
     const types = samples.flatMap((one) => (one ? Object.keys(one.sample.sent) : []));
@@ -72,17 +63,23 @@
     ),
   );
 
+  function allCurves(nodes: readonly string[]) {
+    const history = untrack(() => cluster.history);
+    const [period, selection] = [{ times, leaders }, { quantile, message } as const];
+    return new Map(shown.map((one) => [one, curvesOf(history, one, nodes, period, selection)]));
+  }
+
   function save(): void {
     const name = `quorate-metrics-${new Date(to).toISOString().slice(0, 19)}.csv`;
-    download(new Blob([csvOf(all)], { type: 'text/csv' }), name);
+    download(new Blob([csvOf(allCurves(chosen ?? order))], { type: 'text/csv' }), name);
   }
 </script>
 
 <header>
   <h1>{i18n.t.shell.pages.metrics}</h1>
   <div class="tools">
-    <label>
-      <span>{words.quantile}</span>
+    <label class="field">
+      {words.quantile}
       <select
         value={quantile}
         onchange={({ currentTarget: { value } }) =>
@@ -93,8 +90,8 @@
         {/each}
       </select>
     </label>
-    <label>
-      <span>{words.messages}</span>
+    <label class="field">
+      {words.messages}
       <select
         value={message ?? ''}
         onchange={({ currentTarget: { value } }) =>
@@ -121,6 +118,7 @@
 <div class="filter">
   <Filter
     label={words.nodes}
+    noneLabel={words.onlyCluster}
     options={order}
     {chosen}
     choose={(names: string | null) => router.set({ of: names })}
@@ -135,6 +133,7 @@
 {:else}
   <div class="charts">
     {#each [...all] as [measure, curves] (measure)}
+      {#if measure === 'size' || measure === 'committed'}<h2>{words.sections[measure]}</h2>{/if}
       <MetricChart {measure} {curves} {span} {leaders} nodes={order} />
     {/each}
   </div>
@@ -174,19 +173,8 @@
   }
 
   label {
-    display: flex;
+    grid-auto-flow: column;
     align-items: center;
-    gap: var(--space-1);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
-
-  select {
-    min-height: 1.875rem;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-s);
-    background: var(--inset);
-    color: var(--ink);
   }
 
   .button[aria-pressed='true'] {
@@ -197,6 +185,10 @@
 
   .prometheus {
     margin-top: var(--space-3);
+  }
+
+  h2 {
+    grid-column: 1 / -1;
   }
 
   .note {

@@ -16,9 +16,9 @@ afterEach(() => window.history.replaceState(null, '', '#/'));
 
 test('each measure is a chart that says its figures in words', () => {
   const charts = screen.getAllByRole('img').map((chart) => chart.getAttribute('aria-label'));
-  expect(charts).toHaveLength(15);
-  expect(charts[0]).toMatch(/^Entries committed: n1 [\d.–]+, at most [\d.–]+; n2 .*; n3 /);
-  expect(charts.some((name) => /^Memory: n1 \d+(\.\d+)?, at most/.test(name ?? ''))).toBe(true);
+  expect(charts).toHaveLength(23);
+  expect(charts[0]).toMatch(/^Size in the quota: Cluster [\d.–]+, at most [\d.–]+$/);
+  expect(charts).toContainEqual(expect.stringMatching(/^Memory: Highest of all nodes \d/));
 });
 
 test('the same stands in a table, and the address remembers it', async () => {
@@ -26,12 +26,14 @@ test('the same stands in a table, and the address remembers it', async () => {
   expect(services.router.params.as).toBe('table');
   expect(screen.queryAllByRole('img')).toEqual([]);
   const rows = within(screen.getByRole('table')).getAllByRole('row');
-  expect(rows).toHaveLength(1 + 15 * 3);
+  expect(rows).toHaveLength(1 + 23);
 });
 
-test('one node can be selected', async () => {
+test('a node gets a line of its own on request', async () => {
   await fireEvent.click(screen.getByRole('button', { name: 'n2' }));
-  expect(screen.getAllByRole('img')[0]?.getAttribute('aria-label')).not.toContain('n1');
+  expect(screen.getAllByRole('img')[0]?.getAttribute('aria-label')).toMatch(
+    /: Cluster [^;]*; n2 [^;]*$/,
+  );
   expect(services.router.params.of).toBe('n2');
 });
 
@@ -43,6 +45,6 @@ test('the figures are saved as CSV', async () => {
   });
   await fireEvent.click(screen.getByRole('button', { name: 'Save as CSV' }));
   const [head, first] = (await saved!.text()).split('\r\n');
-  expect(head).toMatch(/^time,committed n1,committed n2,committed n3,writes n1/);
+  expect(head).toMatch(/^time,size \(cluster\),size n1,size n2,size n3,keys /);
   expect(first).toMatch(/^20\d\d-\d\d-\d\dT/);
 });

@@ -1,27 +1,61 @@
 <script lang="ts">
+  import { QuotaParts, sizeText } from '@quorate/contract';
   import { useI18n } from '../../../state/context.js';
+  import { groupsAround } from '../logic/branch.js';
+  import { readUsage, restMsAfterVisiting } from '../state/listings.js';
+  import { LiveRead } from '../state/live-read.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
-  import KeyCount from './KeyCount.svelte';
   import PaneHead from './PaneHead.svelte';
   import RemovalDialog from './RemovalDialog.svelte';
+  import SizeTable from './SizeTable.svelte';
 
   interface Props {
     /** Empty for all keys. */
     readonly prefix: string;
     readonly go: (target: { readonly prefix?: string }) => void;
   }
+  /** What fills a group, or the whole store. */
   const { prefix, go }: Props = $props();
 
+  const partNames = QuotaParts.keyof().options;
+  const minRestMs = 500;
+  const store = useLiveStore();
   const whyNot = useWhyNot();
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
   let isRemoving = $state(false);
+
+  const read = new LiveRead(
+    // The quota also changes without a key.
+    () => store.revisionOf(groupsAround(prefix).at(-1) ?? '') + (prefix ? 0 : store.logRevision),
+    (source) => readUsage({ ...source, consistency: 'local' }, prefix),
+    (_tookMs, { keys }) => minRestMs + restMsAfterVisiting(keys),
+  );
+  const usage = $derived(read.problem ? undefined : read.answer?.value);
 </script>
 
 <article class="pane" aria-labelledby="key-title" data-testid="group">
   <PaneHead name={prefix} {go} />
-  <b data-field="count"><KeyCount {prefix} /></b>
+  <p class="total">
+    <span data-field="count">{usage ? t.keyCount(usage.keys) : '…'}</span>
+    {#if usage?.usedBytes}· {sizeText(usage.usedBytes)}{/if}
+  </p>
   <p class="note">{whyNot() ?? t.groupHint}</p>
+  {#if usage?.quota}
+    {@const { largestFolders = [], largestKeys = [], usedBytes = 0, quota } = usage}
+    {@const rest = largestFolders.reduce((left, folder) => left - folder.usedBytes, usedBytes)}
+    {@const others = { label: t.otherKeys, usedBytes: rest < usedBytes ? rest : 0 }}
+    {#if prefix === '' && quota.usedBytes > quota.parts.keys}
+      {@const parts = partNames.map((name) => ({
+        label: t.quotaParts[name],
+        usedBytes: quota.parts[name],
+      }))}
+      <SizeTable title={t.quotaTitle(sizeText(quota.usedBytes))} total={quota.usedBytes} {parts} />
+    {/if}
+    <SizeTable title={t.largestFolders} total={usedBytes} parts={[...largestFolders, others]} />
+    <SizeTable title={t.largestKeys} total={usedBytes} parts={largestKeys} />
+  {/if}
   <p>
     <button
       type="button"
@@ -29,7 +63,7 @@
       disabled={whyNot() !== null}
       onclick={() => (isRemoving = true)}
     >
-      {t.removeGroup}
+      {t.removeTitle(prefix)}…
     </button>
   </p>
 </article>
@@ -37,7 +71,7 @@
 {#if isRemoving}<RemovalDialog {prefix} onclose={() => (isRemoving = false)} />{/if}
 
 <style>
-  b {
+  .total {
     font-size: var(--text-xl);
     font-weight: 600;
   }

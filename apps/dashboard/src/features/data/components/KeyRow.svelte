@@ -5,7 +5,6 @@
   import type { Row } from '../logic/tree-rows.js';
   import type { KeyBrowser } from '../state/key-browser.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
-  import KeyCount from './KeyCount.svelte';
   import TimeLeft from './TimeLeft.svelte';
 
   const { row, browser }: { row: Row; browser: KeyBrowser | null } = $props();
@@ -27,9 +26,9 @@
 
 {#if row.kind === 'group'}
   <span class="label group">{row.label}</span>
-  <span class="facts">
-    {#key row.prefix}<KeyCount prefix={row.prefix} />{/key}
-  </span>
+  {#if row.keys !== undefined && row.usedBytes !== undefined}
+    <span class="facts">{words.keyCount(row.keys)} · {sizeText(row.usedBytes)}</span>
+  {/if}
 {:else if row.kind === 'key'}
   <span class="label">{row.label}</span>
   {#if row.lease !== undefined}

@@ -55,8 +55,10 @@
 </script>
 
 <div class={['split', { detail: key !== null || edit !== null }]}>
-  <div class="keys card"><KeysPanel {key} {prefix} {go} newKey={() => startEdit(prefix)} /></div>
-  <div class="card">
+  <div class="keys card tall">
+    <KeysPanel {key} {prefix} {go} newKey={() => startEdit(prefix)} />
+  </div>
+  <div class="shown card tall">
     {#key edit ?? (key === null ? groupId(prefix) : keyId(key))}
       {#if edit}
         <KeyEditor {edit} onend={endEdit} />
@@ -80,16 +82,7 @@
 
 <style>
   .split {
-    display: grid;
-    grid-template: minmax(0, 1fr) / minmax(18rem, 2fr) minmax(0, 3fr);
-    gap: var(--space-3);
-    height: max(24rem, 100dvh - var(--bar) - 11.5rem);
-  }
-
-  .card {
-    display: flex;
-    flex-direction: column;
-    overflow: auto;
+    --first: 1.33fr;
   }
 
   section {
@@ -97,14 +90,9 @@
     border-top: 1px solid var(--line);
   }
 
-  @media (max-width: 60rem) {
-    .split {
-      grid-template: none / minmax(0, 1fr);
+  @media (width < 60rem) {
+    .split .shown {
       height: auto;
-    }
-
-    .keys {
-      height: 50dvh;
     }
 
     /* On a narrow screen, show either the tree or the selected key. */

@@ -1,12 +1,14 @@
 <script lang="ts">
-  import { LeaseList, type LeaseSummary } from '@quorate/contract';
+  import type { LeaseList } from '@quorate/contract';
   import { duration } from '../../../i18n/notation.js';
   import { useI18n, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
-  import { readJson, type Source } from '../state/kv-api.js';
+  import { readLeases } from '../state/listings.js';
   import LeasePane from './LeasePane.svelte';
   import PagedTable from './PagedTable.svelte';
   import TimeLeft from './TimeLeft.svelte';
+
+  type Lease = LeaseList['items'][number];
 
   const router = useRouter();
   const i18n = useI18n();
@@ -14,24 +16,41 @@
   const selected = $derived(Number(router.params.lease) || null);
 </script>
 
+{#snippet more(count = 0, named: readonly unknown[] = [])}
+  {#if count > named.length}<p class="note">{t.andMore(count - named.length)}</p>{/if}
+{/snippet}
+
 <div class="split">
   <div class="card pane">
     <PagedTable
       name={t.tabs.leases}
-      columns={[t.leaseColumn, t.ttl, t.expires]}
-      read={(source: Source, after: string) => readJson(source, '/leases', LeaseList, { after })}
-      idOf={({ id }: LeaseSummary) => id}
+      columns={t.leaseColumns}
+      read={readLeases}
+      idOf={({ id }: Lease) => id}
       empty={t.noLeases}
     >
-      {#snippet row({ id, ttlMs, remainingMs }: LeaseSummary, at: number)}
+      {#snippet row({ id, ttlMs, remainingMs, contents }: Lease, at: number)}
         <tr class:selected={id === selected}>
           <th scope="row">
             <a href={href('data', 'leases', { ...router.params, lease: String(id) })}>
               {t.lease(id)}
             </a>
           </th>
-          <td>{duration(ttlMs)}</td>
-          <td><TimeLeft until={at + remainingMs} /></td>
+          <td>
+            {#each contents?.keys ?? [] as key (key)}<p class="mono">{key}</p>{/each}
+            {@render more(contents?.keyCount, contents?.keys)}
+            {#each contents?.locks ?? [] as { name, isHeld, holder }, position (position)}
+              <p>
+                <span class="mono">{name}</span>
+                <span class="note">{t.lockUse(isHeld, holder)}</span>
+              </p>
+            {/each}
+            {@render more(contents?.lockCount, contents?.locks)}
+          </td>
+          <td>
+            <TimeLeft until={at + remainingMs} />
+            <p class="eyebrow">TTL {duration(ttlMs)}</p>
+          </td>
         </tr>
       {/snippet}
     </PagedTable>
@@ -46,10 +65,9 @@
 </div>
 
 <style>
-  .split {
-    display: grid;
-    align-items: start;
-    gap: var(--space-3);
+  th,
+  td:last-child {
+    white-space: nowrap;
   }
 
   .selected {
@@ -66,10 +84,6 @@
   }
 
   @media (min-width: 60rem) {
-    .split {
-      grid-template-columns: 2fr 3fr;
-    }
-
     .details {
       grid-column: 2;
     }

@@ -114,14 +114,7 @@
     max-width: 24rem;
   }
 
-  th,
-  td {
-    vertical-align: baseline;
-  }
-
   ol {
-    margin: 0;
-    padding: 0;
     line-height: 1.5rem;
     list-style: decimal inside;
   }

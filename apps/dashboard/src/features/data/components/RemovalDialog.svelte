@@ -1,8 +1,9 @@
 <script lang="ts">
+  import { KeyCount, KeySearch } from '@quorate/contract';
   import { backend } from '../../../api/backend.js';
   import { useI18n } from '../../../state/context.js';
   import { Job } from '../state/job.svelte.js';
-  import { countKeys, removePrefix, searchKeys, type Source } from '../state/kv-api.js';
+  import { readJson, removePrefix, type Source } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
@@ -19,19 +20,11 @@
   const extent = new LiveRead(
     () => 0,
     async ({ address }) => {
-      const consistency = isSimulated ? 'local' : 'linearizable';
-      const { items } = await searchKeys(address, {
-        verb: 'search',
-        prefix,
-        text: '',
-        after: null,
-        limit: 8,
-        consistency,
-      });
-      return {
-        keys: items.map(({ key }) => key),
-        total: await countKeys({ address, consistency }, prefix),
-      };
+      const source = { address, consistency: isSimulated ? 'local' : 'linearizable' } as const;
+      const first = { prefix, keysOnly: 'true', limit: '8' };
+      const { items } = await readJson(source, '/kv', KeySearch, first);
+      const count = await readJson(source, '/kv', KeyCount, { prefix, count: 'true' });
+      return { keys: items.map(({ key }) => key), total: count.keys };
     },
   );
   const total = $derived(extent.answer?.value.total ?? 0);

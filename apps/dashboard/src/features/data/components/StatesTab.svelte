@@ -41,7 +41,7 @@
   <p class="card pane note">{problem || answer ? t.noStates : t.reading}</p>
 {:else}
   <div class="split">
-    <div class="card states">
+    <div class="card tall">
       <Tree
         bind:this={tree}
         name={t.stateTree(store.source?.address.id ?? '')}
@@ -66,26 +66,3 @@
     </div>
   </div>
 {/if}
-
-<style>
-  .split {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
-
-  .states {
-    height: 50dvh;
-    overflow: hidden;
-  }
-
-  @media (min-width: 60rem) {
-    .split {
-      grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    }
-
-    .states {
-      height: max(24rem, 100dvh - var(--bar) - 11.5rem);
-    }
-  }
-</style>

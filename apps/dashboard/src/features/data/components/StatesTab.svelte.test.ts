@@ -93,7 +93,7 @@ test('an open branch follows its state, and nothing else is read again', async (
   states = { other, stock: { index: 11, root: { items: { apple: 2 }, closed: { a: 2 } } } };
   view.nodes[0]!.status!.appliedIndex += 1;
   await row(/^apple ?: 2/);
-  expect(new Set(asked)).toEqual(new Set(['list', 'stock', 'stock/items']));
+  await eventually(() => expect(new Set(asked)).toEqual(new Set(['list', 'stock', 'stock/items'])));
 });
 
 test('the keyboard leads through the pages of a branch', async () => {

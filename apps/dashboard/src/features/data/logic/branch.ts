@@ -1,6 +1,11 @@
-import { compareKeys, type KeyTree } from '@quorate/contract';
+import {
+  compareInFolder,
+  compareKeys,
+  type Folder,
+  folderOf,
+  type KeyTree,
+} from '@quorate/contract';
 import type { Problem } from '../../../api/failure.js';
-import { delimiter } from './kv-request.js';
 
 /** Keys and groups of all branches together. More would make the page slow. */
 export const maxItems = 100_000;
@@ -8,15 +13,15 @@ export const maxItems = 100_000;
 const itemsBefore = 100;
 
 /** A key or group, with the revision of the `LiveStore` at which it was read. */
-export type TreeItem = KeyTree['items'][number] & {
-  /** Page time; only for the countdown that the page shows. */
-  readonly expiresAt?: number;
-  readonly revision: number;
-};
+export type TreeItem = KeyTree['items'][number] &
+  Partial<Folder> & {
+    /** Page time; only for the countdown that the page shows. */
+    readonly expiresAt?: number;
+    readonly revision: number;
+  };
 
 /** The loaded keys and groups directly under a prefix. */
 export class Branch {
-  /** In the order of their names. */
   items: readonly TreeItem[] = [];
   /** The next page begins after this; null if there is none. */
   next: string | null = '';
@@ -24,6 +29,9 @@ export class Branch {
   revision = -1;
   /** Why the latest read failed. */
   problem: Problem | null = null;
+
+  /** Otherwise the items are in key order, as from a search or an older node. */
+  #hasFoldersFirst = false;
 
   constructor(readonly prefix: string) {}
 
@@ -43,7 +51,16 @@ export class Branch {
   }
 
   /** Replaces the items that a page covers: those after `after`, up to `next`. */
-  replace(after: string, items: readonly TreeItem[], next: string | null): void {
+  replace(
+    after: string,
+    items: readonly TreeItem[],
+    next: string | null,
+    hasFoldersFirst = false,
+  ): void {
+    if (hasFoldersFirst !== this.#hasFoldersFirst) {
+      [this.#hasFoldersFirst, this.items, this.next] = [hasFoldersFirst, [], ''];
+      if (after !== '') return;
+    }
     const following = next === null ? [] : this.items.slice(this.#countUpTo(next));
     this.items = this.items.slice(0, this.#countUpTo(after)).concat(items, following);
     if (following.length === 0) this.next = next;
@@ -51,12 +68,13 @@ export class Branch {
 
   /** The position of a name, or where it would be inserted. */
   find(name: string): { readonly at: number; readonly there: TreeItem | null } {
+    const compare = this.#hasFoldersFirst && name !== '' ? compareInFolder : compareKeys;
     let low = 0;
     let high = this.items.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       const item = this.items[middle];
-      if (item !== undefined && compareKeys(nameOf(item), name) < 0) low = middle + 1;
+      if (item !== undefined && compare(nameOf(item), name, this.prefix) < 0) low = middle + 1;
       else high = middle;
     }
     const item = this.items[low];
@@ -73,8 +91,11 @@ export function nameOf(item: TreeItem): string {
   return item.kind === 'group' ? item.prefix : item.key;
 }
 
-/** The groups that contain a key or group, itself included: `a/` and `a/b/` for both `a/b/` and `a/b/c`. */
+/** The groups that contain a key or group, itself included: `a/` and `a/b:` for both `a/b:` and `a/b:c`. */
 export function groupsAround(name: string): string[] {
-  const parts = name.split(delimiter);
-  return parts.slice(0, -1).map((_, at) => parts.slice(0, at + 1).join(delimiter) + delimiter);
+  const groups: string[] = [];
+  for (let group = folderOf(name, ''); group !== null; group = folderOf(name, group)) {
+    groups.push(group);
+  }
+  return groups;
 }

@@ -36,23 +36,11 @@ export type KeyOperation =
   | WriteOperation
   | { readonly verb: 'get'; readonly key: string; readonly consistency: Consistency };
 
-interface Page {
+/** Removes keys with a prefix. */
+export interface PrefixOperation {
+  readonly verb: 'remove-prefix';
   readonly prefix: string;
-  /** The page begins after this key; null for the first page. */
-  readonly after: string | null;
-  readonly limit: number;
-  readonly consistency: Consistency;
 }
-
-/** One page of the keys of one node: as a tree, or those with a text in them. */
-export type PageOperation =
-  | ({ readonly verb: 'tree' } & Page)
-  | ({ readonly verb: 'search'; readonly text: string } & Page);
-
-/** An operation on all keys with a prefix. */
-export type PrefixOperation =
-  | { readonly verb: 'count'; readonly prefix: string; readonly consistency: Consistency }
-  | { readonly verb: 'remove-prefix'; readonly prefix: string };
 
 export interface KvRequest {
   readonly method: 'PUT' | 'GET' | 'DELETE';
@@ -60,14 +48,8 @@ export interface KvRequest {
   readonly body: string | Uint8Array<ArrayBuffer> | null;
 }
 
-/** Separates the groups in a key. */
-export const delimiter = '/';
-
 /** @param base origin of the node, as `http://localhost:8000` */
-export function requestOf(
-  base: string,
-  operation: KeyOperation | PageOperation | PrefixOperation,
-): KvRequest {
+export function requestOf(base: string, operation: KeyOperation | PrefixOperation): KvRequest {
   switch (operation.verb) {
     case 'set': {
       const url = keyUrl(base, operation.key, lifetimeOf(operation));
@@ -75,18 +57,11 @@ export function requestOf(
     }
     case 'get': {
       const { key, consistency } = operation;
-      return get(keyUrl(base, key, readLevel(consistency)));
+      const url = keyUrl(base, key, consistency === 'linearizable' ? {} : { consistency });
+      return { method: 'GET', url, body: null };
     }
     case 'remove':
       return { method: 'DELETE', url: keyUrl(base, operation.key), body: null };
-    case 'tree':
-      return get(`${base}/kv${query({ ...pageOf(operation), delimiter })}`);
-    case 'search':
-      return get(`${base}/kv${query({ ...pageOf(operation), contains: operation.text })}`);
-    case 'count': {
-      const { prefix, consistency } = operation;
-      return get(`${base}/kv${query({ prefix, count: 'true', ...readLevel(consistency) })}`);
-    }
     case 'remove-prefix': {
       const { prefix } = operation;
       const url = `${base}/kv${query(prefix === '' ? { prefix, all: 'true' } : { prefix })}`;
@@ -124,8 +99,6 @@ function bodyOption(body: KvRequest['body']): string[] {
   return [body.startsWith('@') ? '--data-raw' : '--data-binary', shellQuoted(body)];
 }
 
-const get = (url: string): KvRequest => ({ method: 'GET', url, body: null });
-
 /** Browsers, curl and proxies resolve `.` and `..` in a path, even if they are escaped. Proxies also merge slashes. */
 function keyUrl(
   base: string,
@@ -143,19 +116,6 @@ function lifetimeOf({ keepTtl, lease, ttlMs }: Extract<WriteOperation, { verb: '
   // A key that is about to expire has 0 left, which a write cannot have.
   return ttlMs === undefined ? {} : { ttlMs: String(Math.max(1, ttlMs)) };
 }
-
-function pageOf({ prefix, limit, after, consistency }: Page): Record<string, string> {
-  return {
-    ...(prefix === '' ? {} : { prefix }),
-    limit: String(limit),
-    ...(after === null ? {} : { after }),
-    ...readLevel(consistency),
-  };
-}
-
-/** The default level is left out. */
-const readLevel = (consistency: Consistency): Record<string, string> =>
-  consistency === 'linearizable' ? {} : { consistency };
 
 function query(parameters: Record<string, string>): string {
   const pairs = Object.entries(parameters).map(

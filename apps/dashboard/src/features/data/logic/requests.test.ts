@@ -49,24 +49,14 @@ test('a node that calls itself localhost is on the machine that the page came fr
   expect(reachableUrl('http://10.0.0.7:8000', 'localhost')).toBe('http://10.0.0.7:8000');
 });
 
-test('keys with a prefix can be listed as a tree, searched and counted', () => {
-  const page = { prefix: 'a/', after: null, limit: 5, consistency: 'local' } as const;
-  const url = (operation: Parameters<typeof requestOf>[1]) => requestOf(base, operation).url;
-  expect(url({ verb: 'tree', ...page })).toBe(
-    `${base}/kv?prefix=a%2F&limit=5&consistency=local&delimiter=%2F`,
-  );
-  expect(url({ verb: 'tree', ...page, prefix: '', after: 'a/1' })).toBe(
-    `${base}/kv?limit=5&after=a%2F1&consistency=local&delimiter=%2F`,
-  );
-  expect(url({ verb: 'search', text: 'ü', ...page })).toContain('&contains=%C3%BC');
-  expect(url({ verb: 'count', prefix: '', consistency: 'local' })).toBe(
-    `${base}/kv?prefix=&count=true&consistency=local`,
-  );
+test('keys with a prefix can be removed', () => {
   expect(requestOf(base, { verb: 'remove-prefix', prefix: 'a/' })).toMatchObject({
     method: 'DELETE',
     url: `${base}/kv?prefix=a%2F`,
   });
-  expect(url({ verb: 'remove-prefix', prefix: '' })).toBe(`${base}/kv?prefix=&all=true`);
+  expect(requestOf(base, { verb: 'remove-prefix', prefix: '' }).url).toBe(
+    `${base}/kv?prefix=&all=true`,
+  );
 });
 
 test.each([

@@ -3,17 +3,20 @@ import { type Problem, problemOf } from '../../../api/failure.js';
 import { pageTime } from '../../../state/page-clock.js';
 import { Branch, groupsAround } from '../logic/branch.js';
 import { TreeRows } from '../logic/tree-rows.js';
-import { listTree, type Source } from './kv-api.js';
+import type { Source } from './kv-api.js';
+import { readFolder, restMsAfterVisiting } from './listings.js';
 import type { LiveStore } from './live-store.svelte.js';
 
 /** Keys and groups that one request asks for. */
-const limit = 500;
+const limit = '500';
 
 /** The keys of one node as a tree. Only pages with a visible row are read, and read again after a change. */
 export class KeyBrowser {
   readonly #branches = new SvelteMap([['', new Branch('')]]);
   /** Where each branch is being read. */
   readonly #reading = new WeakMap<Branch, Source>();
+  /** Where a branch was costly to read. For a while, only its next page is read there. */
+  readonly #resting = new SvelteMap<Branch, Source>();
   rows = $state.raw(TreeRows.of(this.#branches));
   /** Why the root could not be read. Keys that were read earlier stay. */
   problem = $state.raw<Problem | null>(null);
@@ -52,15 +55,15 @@ export class KeyBrowser {
     const branch = this.#branches.get(prefix);
     if (!source || !branch || this.#reading.get(branch) === source) return;
     const after = branch.pageFor(at, revision);
-    if (after === null || (isFull && after === branch.next)) return;
+    if (after === null) return;
+    if (after === branch.next ? isFull : this.#resting.get(branch) === source) return;
     void this.#read(source, branch, after, revision);
   }
 
   async #read(source: Source, branch: Branch, after: string, revision: number): Promise<void> {
     this.#reading.set(branch, source);
-    const { address, consistency } = source;
-    const page = { prefix: branch.prefix, after: after === '' ? null : after, limit, consistency };
-    const [result] = await Promise.allSettled([listTree(address, { verb: 'tree', ...page })]);
+    const query = { prefix: branch.prefix, after, limit };
+    const [result] = await Promise.allSettled([readFolder(source, query)]);
     if (this.#reading.get(branch) !== source) return;
     this.#reading.delete(branch);
     branch.revision = revision;
@@ -70,7 +73,10 @@ export class KeyBrowser {
         const ttlMs = item.kind === 'key' ? item.ttlMs : undefined;
         return { ...item, revision, ...(ttlMs !== undefined && { expiresAt: pageTime() + ttlMs }) };
       });
-      branch.replace(after, items, result.value.next);
+      const visitedKeys = 'visitedKeys' in result.value ? result.value.visitedKeys : null;
+      branch.replace(after, items, result.value.next, visitedKeys !== null);
+      this.#resting.set(branch, source);
+      setTimeout(() => this.#resting.delete(branch), restMsAfterVisiting(visitedKeys ?? 0));
     }
     if (branch.prefix === '') this.problem = branch.problem;
     this.rows = TreeRows.of(this.#branches);

@@ -1,5 +1,5 @@
-import type { KeySearch as Found } from '@quorate/contract';
-import { searchKeys, type Source } from './kv-api.js';
+import { KeySearch as Found } from '@quorate/contract';
+import { readJson, type Source } from './kv-api.js';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import { TreeRows } from '../logic/tree-rows.js';
 
@@ -50,7 +50,6 @@ export class KeySearch {
   async #search(enough: number): Promise<void> {
     if (this.#asked === null) return;
     const { source, text } = this.#asked;
-    const { address, consistency } = source;
     this.#turn += 1;
     const turn = this.#turn;
     this.#state = 'searching';
@@ -58,8 +57,8 @@ export class KeySearch {
     try {
       do {
         const limit = Math.min(hitsAtOnce, enough - this.#items.length);
-        const operation = { verb: 'search', prefix: '', text, after: this.#next, limit } as const;
-        const { items, next } = await searchKeys(address, { ...operation, consistency });
+        const query = { contains: text, after: this.#next ?? '', limit: String(limit) };
+        const { items, next } = await readJson(source, '/kv', Found, query);
         if (turn !== this.#turn) return;
         this.#items = [...this.#items, ...items];
         this.#next = next;

@@ -1,12 +1,5 @@
 import type { Schema } from '@quorate/client';
-import {
-  type Consistency,
-  KeyCount,
-  KeySearch,
-  KeyTree,
-  PrefixRemoved,
-  Written,
-} from '@quorate/contract';
+import { type Consistency, PrefixRemoved, Written } from '@quorate/contract';
 import { backend } from '../../../api/backend.js';
 import { RequestFailure } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-streams.js';
@@ -14,7 +7,6 @@ import { type Answer, type ApiCall, request, requestJson } from '../../../api/re
 import {
   type Found,
   type KeyOperation,
-  type PageOperation,
   type PrefixOperation,
   requestOf,
   type WriteOperation,
@@ -61,20 +53,10 @@ const lacksKeepTtl = (error: unknown): boolean =>
 
 /** null if there is no such key. */
 export function readKey({ address, consistency }: Source, key: string): Promise<Found | null> {
-  return request(callOf(address, { verb: 'get', key, consistency })).then(found, noneIfMissing);
-}
-
-export function listTree(node: Address, operation: PageOperation): Promise<KeyTree> {
-  return requestJson(callOf(node, operation), KeyTree);
-}
-
-export function searchKeys(node: Address, operation: PageOperation): Promise<KeySearch> {
-  return requestJson(callOf(node, operation), KeySearch);
-}
-
-export async function countKeys({ address, consistency }: Source, prefix: string): Promise<number> {
-  return (await requestJson(callOf(address, { verb: 'count', prefix, consistency }), KeyCount))
-    .keys;
+  return request(callOf(address, { verb: 'get', key, consistency })).then(
+    found,
+    onCode('key-not-found', () => null),
+  );
 }
 
 /** Deletes the keys with a prefix in several requests. After each, yields how many are deleted. */
@@ -89,7 +71,7 @@ export async function* removePrefix(node: Address, prefix: string): AsyncGenerat
   }
 }
 
-/** Reads leases, locks or states. An empty parameter is left out. */
+/** An empty parameter is left out. */
 export function readJson<T>(
   { address, consistency }: Source,
   path: string,
@@ -101,10 +83,7 @@ export function readJson<T>(
   return requestJson({ serverName: address.id, method: 'GET', url }, schema);
 }
 
-function callOf(
-  { id, url }: Address,
-  operation: KeyOperation | PageOperation | PrefixOperation,
-): ApiCall {
+function callOf({ id, url }: Address, operation: KeyOperation | PrefixOperation): ApiCall {
   const timeout = backend().speed < 1 && { timeoutMs: slowMotionTimeoutMs };
   return { serverName: id, ...requestOf(url, operation), ...timeout };
 }
@@ -121,8 +100,10 @@ function found({ headers, bytes }: Answer): Found {
   };
 }
 
-/** Only this code means that the key does not exist. Other 404s are about the route. */
-function noneIfMissing(error: unknown): null {
-  if (error instanceof RequestFailure && error.body.code === 'key-not-found') return null;
-  throw error;
+/** Handles the failures with one code, and passes on all others. */
+export function onCode<T>(code: string, instead: () => T) {
+  return (error: unknown): T => {
+    if (error instanceof RequestFailure && error.body.code === code) return instead();
+    throw error;
+  };
 }

@@ -4,8 +4,6 @@ import { pageTime } from '../../../state/page-clock.js';
 import type { Source } from './kv-api.js';
 import { useLiveStore } from './live-store.svelte.js';
 
-export const maxRestMs = 3_000;
-
 export interface Answer<T> {
   readonly value: T;
   readonly source: Source;
@@ -22,11 +20,11 @@ export class LiveRead<T> {
   #last: { readonly source: Source; readonly revision: unknown } | null = null;
   #isBusy = $state(false);
 
-  /** @param restMsAfter how long it waits after an answer that took this long */
+  /** @param restMsAfter how long it waits after an answer */
   constructor(
     revisionOf: () => number | string,
     private readonly read: (source: Source) => Promise<T>,
-    private readonly restMsAfter = (_tookMs: number) => 0,
+    private readonly restMsAfter = (_tookMs: number, _value: T) => 0,
   ) {
     const store = useLiveStore();
     $effect(() => {
@@ -47,7 +45,7 @@ export class LiveRead<T> {
     if (result.status === 'fulfilled') {
       const tookMs = performance.now() - start;
       this.answer = { value: result.value, source, at: pageTime(), tookMs };
-      const restMs = Math.min(this.restMsAfter(tookMs), maxRestMs);
+      const restMs = this.restMsAfter(tookMs, result.value);
       await new Promise((resolve) => setTimeout(resolve, restMs));
     }
     if (attempt === this.#last) this.#isBusy = false;

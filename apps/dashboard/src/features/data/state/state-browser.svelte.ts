@@ -1,23 +1,21 @@
 import { StateLevel, StateList } from '@quorate/contract';
 import { SvelteMap } from 'svelte/reactivity';
-import { type Problem, problemOf, RequestFailure } from '../../../api/failure.js';
+import { type Problem, problemOf } from '../../../api/failure.js';
 import { idOf, type Page, pageSize, type Place, stateRows } from '../logic/state-rows.js';
-import { readJson, type Source } from './kv-api.js';
-import { LiveRead, maxRestMs } from './live-read.svelte.js';
+import { onCode, readJson, type Source } from './kv-api.js';
+import { LiveRead } from './live-read.svelte.js';
 import { useLiveStore } from './live-store.svelte.js';
 
+const maxRestMs = 3_000;
 const minRestMs = 250;
 /** A node lists all fields of an object for each page, which takes long for a large one. */
-export const restMsAfter = (tookMs: number) => Math.max(minRestMs, 5 * tookMs);
+export const restMsAfter = (tookMs: number) => Math.min(Math.max(minRestMs, 5 * tookMs), maxRestMs);
 
 /** null if the state has nothing there. */
 export function readLevel(source: Source, { state, path }: Place, start: number, limit: number) {
   const query = { path, start: String(start), limit: String(limit) };
   return readJson(source, `/states/${encodeURIComponent(state)}`, StateLevel, query).catch(
-    (error: unknown) => {
-      if (error instanceof RequestFailure && error.body.code === 'state-not-found') return null;
-      throw error;
-    },
+    onCode('state-not-found', () => null),
   );
 }
 
@@ -91,7 +89,7 @@ export class StateBrowser {
     );
     if (this.#requests.get(id) !== request) return;
     this.#pages.set(id, page);
-    const restMs = page.problem ? 0 : Math.min(restMsAfter(performance.now() - began), maxRestMs);
+    const restMs = page.problem ? 0 : restMsAfter(performance.now() - began);
     await new Promise((resolve) => setTimeout(resolve, restMs));
     if (this.#requests.get(id) === request) this.#requests.set(id, { wanted, isBusy: false });
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Curves, summariesOf } from '../logic/curves.js';
+  import { clusterLine, type Curves, summariesOf } from '../logic/curves.js';
   import { definitions, type Measure } from '../logic/measures.js';
   import { useI18n } from '../../../state/context.js';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
@@ -15,29 +15,27 @@
 
 <div class="card">
   <ScrollArea name={words.table}>
-    <table>
+    <table class="rows">
       <thead>
         <tr>
           <th scope="col">{i18n.t.shell.pages.metrics}</th>
           <th scope="col">{words.node}</th>
-          <th scope="col">{words.now}</th>
-          <th scope="col">{words.lowest}</th>
-          <th scope="col">{words.median}</th>
-          <th scope="col">{words.highest}</th>
+          {#each figures as figure (figure)}<th scope="col">{words[figure]}</th>{/each}
         </tr>
       </thead>
       {#each [...all] as [measure, curves] (measure)}
-        {@const unit = definitions[measure].unit}
+        {@const { unit } = curves}
+        {@const cluster = words.combinations[definitions[measure].combination]}
         {@const rows = summariesOf(curves)}
         <tbody>
           {#each rows as row, at (row.node)}
             <tr>
               {#if at === 0}
                 <th scope="rowgroup" rowspan={rows.length}>
-                  {words.names[measure]} <small>{words.units[unit]}</small>
+                  {words.names[measure]} <span class="eyebrow">{words.units[unit]}</span>
                 </th>
               {/if}
-              <th scope="row" class="mono">{row.node}</th>
+              <th scope="row">{row.node === clusterLine ? cluster : row.node}</th>
               {#each figures as figure (figure)}
                 <td class="mono">{figureText(row[figure], unit)}</td>
               {/each}
@@ -56,28 +54,12 @@
 
   th,
   td {
-    padding: 0.1875rem var(--space-3) 0.1875rem 0;
     font-weight: 400;
-    text-align: right;
-    vertical-align: top;
     white-space: nowrap;
   }
 
-  th {
-    text-align: left;
-  }
-
-  thead th,
-  small {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
-  }
-
+  td,
   thead th:nth-child(n + 3) {
     text-align: right;
-  }
-
-  tbody {
-    border-top: 1px solid var(--line);
   }
 </style>

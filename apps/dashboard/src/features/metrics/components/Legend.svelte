@@ -20,8 +20,9 @@
 
 <style>
   ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(5.5rem, 1fr));
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--space-3);
     padding: var(--space-1);
     color: var(--ink-soft);
     font-size: var(--text-s);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import 'uplot/dist/uPlot.min.css';
-  import { type Curves, summariesOf } from '../logic/curves.js';
+  import { clusterLine, type Curves, summariesOf } from '../logic/curves.js';
   import { definitions, type Measure } from '../logic/measures.js';
   import type { Span } from '../../../history/recording/kept-record.js';
   import { useAppearance, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
@@ -10,7 +10,7 @@
   import { dashesOf } from './dashes.js';
   import Legend from './Legend.svelte';
 
-  /** One measure of all nodes over time, with a text for screen readers. */
+  /** One measure over time, with a text for screen readers. */
   interface Props {
     measure: Measure;
     curves: Curves;
@@ -27,15 +27,17 @@
   const playhead = usePlayhead();
   const range = useTimeRange();
   const words = $derived(i18n.t.metrics);
-  const unit = $derived(definitions[measure].unit);
+  const unit = $derived(curves.unit);
+  const nameOf = (line: string) =>
+    line === clusterLine ? words.combinations[definitions[measure].combination] : line;
   const figures = $derived(
     summariesOf(curves).map(({ node, last, highest }) =>
-      words.figures(node, figureText(last, unit), figureText(highest, unit)),
+      words.figures(nameOf(node), figureText(last, unit), figureText(highest, unit)),
     ),
   );
   const lines = $derived(
     [...curves.byNode].map(([name, of]) => ({
-      name,
+      name: nameOf(name),
       figures: of.map((figure) => (figure === null ? null : scaled(figure, unit))),
       dash: dashesOf(name, nodes),
       leads: leaders.map((leader) => leader === name),
@@ -74,7 +76,7 @@
 <figure class="card">
   <figcaption>
     <b>{words.names[measure]}</b>
-    <span>{words.units[unit]}</span>
+    <span class="eyebrow">{words.units[unit]}</span>
   </figcaption>
   <div
     class="plot"
@@ -100,11 +102,6 @@
 
   b {
     font-weight: 600;
-  }
-
-  span {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
   }
 
   .plot {

@@ -28,6 +28,7 @@ export interface ChartEvents {
 }
 
 const height = 132;
+const short = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
 /** A shorter drag counts as a click, px. */
 const dragFrom = 4;
 
@@ -105,11 +106,16 @@ export class Chart {
           incrs: tickSteps,
           values: (_plot, times) => times.map(timeOfDay),
         },
-        { ...axis, size: 46, space: 28 },
+        {
+          ...axis,
+          size: 46,
+          space: 28,
+          values: (_plot, all) => all.map((one) => short.format(one)),
+        },
       ],
       series: [
         {},
-        ...lines.map((line) => seriesOf(line, palette['ink-soft'], 1.25)),
+        ...lines.map((line) => seriesOf(line, palette['ink-soft'], line.dash.length ? 1.25 : 2)),
         ...lines.map((line) => seriesOf(line, palette.leader, 2)),
       ],
       cursor: {

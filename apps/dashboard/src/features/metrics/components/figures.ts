@@ -2,7 +2,7 @@ import type { Unit } from '../logic/measures.js';
 import { integer } from '../../../i18n/notation.js';
 
 /** Size of one displayed unit in the unit of the samples. */
-const scales: Partial<Record<Unit, number>> = { bytes: 1024 * 1024, share: 0.01 };
+const scales: Partial<Record<Unit, number>> = { kib: 1024, mib: 1024 * 1024, share: 0.01 };
 
 export function scaled(figure: number, unit: Unit): number {
   return figure / (scales[unit] ?? 1);

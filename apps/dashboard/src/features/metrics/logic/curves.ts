@@ -1,14 +1,31 @@
-import type { MetricsSample } from '@quorate/contract';
-import type { NodeHistory } from '../../../history/node-history.js';
+import type { NodeHistory, TimedMetrics } from '../../../history/node-history.js';
 import type { History } from '../../../history/history.js';
 import type { Span } from '../../../history/recording/kept-record.js';
 import { quantile } from '../../../history/quantile.js';
-import { type Selection, definitions, type Measure } from './measures.js';
+import {
+  type Combination,
+  definitions,
+  type Measure,
+  measuresOfLog,
+  type Selection,
+  sum,
+  type Unit,
+} from './measures.js';
 
-/** One metric of several nodes at the same times; null where there is no sample. */
+/** The name of the line for the whole cluster. No node can have it. */
+export const clusterLine = '(cluster)';
+
+/** One metric of the cluster and of some nodes at the same times; null where there is no sample. */
 export interface Curves {
+  readonly unit: Unit;
   readonly times: readonly number[];
   readonly byNode: ReadonlyMap<string, readonly (number | null)[]>;
+}
+
+export interface Period {
+  readonly times: readonly number[];
+  /** At each of the times. */
+  readonly leaders: readonly (string | null)[];
 }
 
 /** Interval between samples, ms. */
@@ -22,35 +39,60 @@ export function timesOf({ from, to }: Span, most: number): number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => (first + at) * step);
 }
 
-/** Each node's value at each time: the latest sample since the previous time. */
+/** The line of the cluster, and those of `nodes`. A node's value is its latest sample since the previous time. */
 export function curvesOf(
   history: History,
   measure: Measure,
   nodes: readonly string[],
-  times: readonly number[],
+  { times, leaders }: Period,
   selection: Selection,
 ): Curves {
+  const { unit, combination, read } = definitions[measure];
   const step = Math.max(sampleMs, (times[1] ?? 0) - (times[0] ?? 0));
-  function figureAt(node: string, t: number): number | null {
+  function figureAt(node: string, t: number, at: number): number | null {
     if (measure === 'lag') return lagAt(history, node, t);
-    const sample = sampleAt(history.of(node), t, step);
-    return sample && definitions[measure].read(sample, selection);
+    const isOfLog = measuresOfLog.includes(measure);
+    if (isOfLog && leaders[at] !== node) return null;
+    const found = sampleAt(history.of(node), t, step);
+    if (found === null || (isOfLog && hasJustWon(history.of(node), found))) return null;
+    return read(found.sample, selection) ?? null;
   }
+  const cluster = times.map((t, at) => {
+    const leader = leaders[at] ?? null;
+    const own = combination === 'leader' && leader !== null ? figureAt(leader, t, at) : null;
+    const all = own === null ? history.ids.flatMap((node) => figureAt(node, t, at) ?? []) : [own];
+    return all.length === 0 ? null : combine(combination, all);
+  });
+  const lines = nodes.map((node) => [node, times.map((t, at) => figureAt(node, t, at))] as const);
+  const isSmall = unit === 'mib' && cluster.every((bytes) => (bytes ?? 0) < 2 ** 20);
   return {
+    unit: isSmall ? 'kib' : unit,
     times,
-    byNode: new Map(nodes.map((node) => [node, times.map((t) => figureAt(node, t))])),
+    byNode: new Map([[clusterLine, cluster], ...lines]),
   };
 }
 
-function sampleAt({ metrics }: NodeHistory, t: number, step: number): MetricsSample | null {
+/** Without a figure of the leader, the median stands for it. */
+function combine(combination: Combination, figures: readonly number[]): number | null {
+  if (combination === 'sum') return sum(figures);
+  return quantile(figures, combination === 'highest' ? 1 : 0.5);
+}
+
+/** A new leader may commit a whole log at once, for example after a restart of all nodes. */
+function hasJustWon({ metrics }: NodeHistory, { t, sample }: TimedMetrics): boolean {
+  const before = metrics.at(t - 1);
+  return before?.sample.run !== sample.run || before.sample.elections.won !== sample.elections.won;
+}
+
+function sampleAt({ metrics }: NodeHistory, t: number, step: number): TimedMetrics | null {
   const next = metrics.all()[metrics.countUntil(t)];
   // A node without a client takes a sample only every few seconds.
   if (next && next.sample.overMs > 2 * sampleMs && t > next.t - next.sample.overMs) {
-    return next.sample;
+    return next;
   }
   const found = metrics.at(t);
   // Allow an interval more, because samples do not arrive exactly once a second.
-  return found && t - found.t < step + sampleMs ? found.sample : null;
+  return found && t - found.t < step + sampleMs ? found : null;
 }
 
 /** Without a frame for this long, a node's lag is unknown, ms. */

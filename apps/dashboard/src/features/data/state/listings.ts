@@ -1,0 +1,24 @@
+import { FolderPage, KeyCount, KeyTree, LeaseList, Usage } from '@quorate/contract';
+import { onCode, readJson, type Source } from './kv-api.js';
+
+// Reads that an older node refuses, each with what that node can answer instead.
+
+/** The pause before a node is asked to visit this many keys again: many times what that takes. */
+export const restMsAfterVisiting = (keys: number) => keys / 50;
+
+export function readFolder(source: Source, query: Readonly<Record<string, string>>) {
+  return readJson(source, '/folders', FolderPage, query).catch(
+    onCode('not-found', () => readJson(source, '/kv', KeyTree, { ...query, delimiter: '/' })),
+  );
+}
+
+export function readUsage(source: Source, prefix: string): Promise<KeyCount & Partial<Usage>> {
+  return readJson(source, '/usage', Usage, { prefix }).catch(
+    onCode('not-found', () => readJson(source, '/kv', KeyCount, { prefix, count: 'true' })),
+  );
+}
+
+export function readLeases(source: Source, after: string): Promise<LeaseList> {
+  const read = (contents: string) => readJson(source, '/leases', LeaseList, { after, contents });
+  return read('true').catch(onCode('bad-request', () => read('')));
+}

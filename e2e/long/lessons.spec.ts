@@ -130,6 +130,21 @@ for (let number = 1; number <= lessonCount; number++) {
   });
 }
 
+test('each run of Break Raft ends on a picture without overlapping labels', async ({ page }) => {
+  for (const fault of [
+    'forgets-its-vote',
+    'leads-on-in-a-later-term',
+    'votes-for-any-log',
+    'takes-refusals-for-votes',
+    'spreads-its-whole-commit',
+    'counts-older-terms',
+  ]) {
+    await page.goto(`${server.url}?lesson=${fault}&step=2`);
+    await expect(stop(page, 1)).toBeVisible();
+    await checkStop(page, fault);
+  }
+});
+
 test('a visitor who changes the cluster interrupts the lesson, and can go back to it', async ({
   page,
 }) => {

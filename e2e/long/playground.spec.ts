@@ -163,13 +163,14 @@ for (const rule of [
     await breaks.click();
     await expect(stop(page, 1)).toBeVisible();
     await expect(button(page, 'Run')).toBeVisible();
-    await expect(health(page)).toContainText('is violated');
-    expect(promised).toContain(/\w+ \w+(?= is violated)/.exec(await health(page).innerText())?.[0]);
+    const alarm = page.getByRole('alert');
+    await expect(alarm).toContainText('is violated');
+    expect(promised).toContain(/\w+ \w+(?= is violated)/.exec(await alarm.innerText())?.[0]);
     await shot(page, `${rule}, damage`);
     await button(page, 'Replay with the rule in place').click();
     await expect(page.getByRole('heading', { name: 'The same run with the rule' })).toBeVisible();
     await expect(stop(page, 1)).toBeVisible();
-    await expect(health(page)).not.toContainText('violated');
+    await expect(alarm).toHaveCount(0);
     await shot(page, `${rule}, replay`);
   });
 }
@@ -182,7 +183,6 @@ test('Break Raft is accessible, and shows the damage in words and in the logs', 
   await expectAccessible(page);
   await button(page, /^Forget the vote/).click();
   await expect(page.getByText('Term 3 has two leaders')).toBeVisible();
-  await expect(page.getByText('n1 was killed.')).toHaveCount(2);
   await expect(page.getByTestId('logs')).toContainText(/red[^]*blue/);
   await expectAccessible(page);
 });

@@ -44,7 +44,7 @@
       <div class="nodes">
         <Ring
           hasTimers={shows.includes('timers')}
-          captionSize={{ width: lines && 72, height: lines * 15 }}
+          captionSize={{ width: lines && 72, height: lines * 17 }}
         >
           {#snippet caption(node)}<Caption {node} {shows} />{/snippet}
           {#snippet children(layout)}<Notes {layout} {pointers} {clients} {isAtStop} />{/snippet}
@@ -126,7 +126,7 @@
       --bar: 0px;
     }
 
-    :global(:root:has(.lesson-page.open) header:has(> .brand)) {
+    :global(#app:has(.lesson-page.open) > header) {
       display: none;
     }
 

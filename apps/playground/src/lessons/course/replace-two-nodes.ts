@@ -59,7 +59,7 @@ export const replaceTwoNodes: Lesson = {
         'So n1 first appends an entry that names both groups: the old voters and the new ones. This state is called *joint consensus*.',
         'Deshalb hängt n1 zuerst einen Eintrag an, der beide Gruppen nennt: die alten Voter und die neuen. Dieser Zustand heißt *Joint Consensus*.',
       ),
-      pointers: atEntry(['n1'], 4, t('old and new voters', 'alte und neue Voter')),
+      pointers: atEntry(['n1'], 4),
     },
     {
       question: t(

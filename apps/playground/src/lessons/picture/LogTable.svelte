@@ -205,6 +205,11 @@
       row-gap: 2px;
     }
 
+    /* Two lines fit into the lowest entry. */
+    .entry :global(b) {
+      line-height: 1.05;
+    }
+
     h2 {
       font-size: var(--text-s);
     }

@@ -134,7 +134,7 @@
 
     .ring {
       flex: 1;
-      min-height: max(16rem, 1.25rem + var(--nodes) * 2.75rem);
+      min-height: max(16rem, var(--nodes) * 4rem - 10rem);
     }
 
     p {

@@ -47,7 +47,7 @@ test.each([3, 4, 5, 6, 7, 8, 9])('no caption of %i nodes covers another, or a no
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   // The least that the page gives the ring on a phone and on a small laptop.
   const phone = { width: 364, height: 158 + count * 34 };
-  const laptop = { width: 650, height: Math.max(254, 18 + count * 44) };
+  const laptop = { width: 650, height: Math.max(254, count * 64 - 162) };
   for (const size of [phone, laptop]) {
     for (let apart = 0; apart < count; apart++) {
       const layout = ringLayout(ids, ids.slice(0, apart), size);

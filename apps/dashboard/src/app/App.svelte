@@ -33,7 +33,7 @@
   const OwnPage = $derived(router.page === 'cluster' ? embedding.page : null);
   /** The page comes first, so that browser tabs can be distinguished. */
   const title = $derived.by(() => {
-    if (OwnPage) return `${t.bar.lessons} · Quorate`;
+    if (OwnPage) return `${t.bar.lessons} · ${t.bar.simulation} · Quorate`;
     const name = router.missing === null ? t.pages[router.page] : t.missing.title;
     const place = router.item === null ? name : `${router.item} · ${name}`;
     const shown = backend().isSimulated ? t.bar.simulation : clusterName(cluster);

@@ -40,23 +40,25 @@ export function readAndWrite<T>(
 ): Promise<T> {
   must(typeof change === 'function', 'Pass the change as a function that returns the new value.');
   const deadline = performance.now() + terms.timeoutMs;
-  let conflict: QuorateError | undefined;
+  // Not a variable: the minifier of webpack 5.114 takes that for a constant, and writes invalid code.
+  const last: { conflict?: QuorateError } = {};
   const attempt = async ({ signal, timeoutMs }: CallTerms) => {
     const entry = await db.getEntry(key, { signal, timeoutMs });
     const value = await change(entry?.json() as T | undefined);
     // A write without time for its answer would leave the outcome unknown.
-    if (performance.now() >= deadline) throw conflict ?? tooSlow(key);
+    if (performance.now() >= deadline) throw last.conflict ?? tooSlow(key);
     const write = { ttlMs, lease, keepTtl, fence, ifIndex: entry?.index ?? null };
     try {
       await db.setJson(key, value, { ...write, signal, timeoutMs: msUntil(deadline) });
       return value;
     } catch (error) {
       if (!hasCode(error, 'condition-failed')) throw error;
-      throw (conflict = contended(key));
+      last.conflict = contended(key);
+      throw last.conflict;
     }
   };
   // An error of `change` ends the update, whatever its code.
-  return keepTrying(terms, attempt, (error) => error !== undefined && error === conflict);
+  return keepTrying(terms, attempt, (error) => error !== undefined && error === last.conflict);
 }
 
 function msUntil(deadline: number): number {

@@ -113,9 +113,7 @@ export class Endpoint {
   /** The error for an answer that no node sends: that of another server, or of a proxy in front of a node. */
   notANode(status: number): QuorateError {
     const { url } = this;
-    const isRedirect = status >= 300 && status < 400;
-    const advice = isRedirect ? ' It is a redirect: use the URL that it leads to.' : '';
-    const message = `The answer from ${url} (status ${status}) is not from a node.${advice}`;
+    const message = `The answer from ${url} (status ${status}) is not from a node.${adviceOn(status)}`;
     return new QuorateError('not-a-node', message, {
       about: sizeStatuses.has(status) ? 'call' : 'node',
       outcome: 'unknown',
@@ -131,6 +129,11 @@ export class Endpoint {
     if (!/^\d+$/.test(text)) throw this.notANode(status);
     return Number(text);
   }
+}
+
+function adviceOn(status: number): string {
+  if (status >= 300 && status < 400) return ' It is a redirect: use the URL that it leads to.';
+  return status === 413 ? " A proxy limits the size of a request's body: raise that limit." : '';
 }
 
 /** undefined if the text is not JSON. */

@@ -1,9 +1,10 @@
-import { once } from 'node:events';
+import { getEventListeners, once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { connectNode } from '../connect.js';
+import { ownTransport } from './own-transport.js';
 
 const written = { index: 1, term: 1 };
 const found = { 'Quorate-Index': 3, 'quorate-created-index': 2, 'quorate-version': 1 };
@@ -40,6 +41,17 @@ it('a call in Node.js uses the global dispatcher directly, also one that is set 
   expect(requests).toMatchObject([{ path: '/staging/kv?key=a' }]);
   // `fetch` would add this header.
   expect(requests[0]?.headers).not.toHaveProperty('sec-fetch-mode');
+});
+
+it('many requests can share a signal without a warning of Node.js', async () => {
+  const { url } = await serve((_, response) => response.end());
+  recordRequests();
+  const { signal } = new AbortController();
+  const request = { method: 'GET', headers: {}, body: null, signal, redirect: 'manual' } as const;
+  const answers = Array.from({ length: 16 }, () => ownTransport(url, request));
+  expect(getEventListeners(signal, 'abort')).toHaveLength(1);
+  await Promise.all(answers);
+  expect(getEventListeners(signal, 'abort')).toHaveLength(0);
 });
 
 it('a call uses a global fetch that was replaced, for as long as it is', async () => {

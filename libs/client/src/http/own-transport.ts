@@ -1,3 +1,4 @@
+import { onAbort } from '../routing/on-abort.js';
 import type { Answer, Outgoing, Transport } from './transport.js';
 
 /** Version 1 of the interface of undici, which the `fetch` of Node.js sends its requests through. */
@@ -43,11 +44,10 @@ function dispatch(dispatcher: Dispatcher, url: string, request: Outgoing): Promi
     const { origin, pathname, search } = new URL(url);
     const answer = new WholeAnswer();
     let cancel: (() => void) | undefined;
-    const abort = () => {
+    const stopListening = onAbort(signal, () => {
       reject(signal.reason as Error);
       cancel?.();
-    };
-    signal.addEventListener('abort', abort);
+    });
     dispatcher.dispatch(
       { origin, path: pathname + search, method, headers: { ...usualHeaders, ...headers }, body },
       {
@@ -66,11 +66,11 @@ function dispatch(dispatcher: Dispatcher, url: string, request: Outgoing): Promi
           return true;
         },
         onComplete() {
-          signal.removeEventListener('abort', abort);
+          stopListening();
           resolve(answer);
         },
         onError(cause) {
-          signal.removeEventListener('abort', abort);
+          stopListening();
           reject(new TypeError('fetch failed', { cause }));
         },
       },

@@ -15,13 +15,13 @@ export function servicesOf(node: RunningNode): NodeServices {
 
 function createServices(node: RunningNode) {
   const { raft, store, trace } = node;
-  const kv = new KvService({ node: raft }, store, trace, raft.status.timing);
+  const kv = new KvService(raft, store, trace, raft.status.timing);
   return {
     kv,
-    batches: new BatchService({ node: raft }, kv),
+    batches: new BatchService(raft, kv),
     usage: new UsageService(kv, store),
     leases: new LeaseService(kv, store),
-    locks: new LockService({ node: raft }, kv, store),
+    locks: new LockService(raft, kv, store),
     membership: new MembershipService(raft),
     leadership: new LeadershipService(raft, () => node.status),
   };

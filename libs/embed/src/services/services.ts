@@ -53,12 +53,11 @@ export function createServices(
   config: Pick<Config, 'timing' | 'memory'>,
   host: ServicesHost = {},
 ): Services {
-  const raft = { node };
   const run = randomUUID();
   const trace = new TraceService(node, run, store);
-  const kv = new KvService(raft, store, trace, config.timing, inTurn);
+  const kv = new KvService(node, store, trace, config.timing, inTurn);
   const budget = new NodeBudget(config.memory.budgetBytes);
-  const locks = new LockService(raft, kv, store, budget.streams);
+  const locks = new LockService(node, kv, store, budget.streams);
   const watches = new Watches(node, store, budget, config);
   const status = () => ({ ...statusOf(node, store), ...host.status?.() });
   const control = new AbortController();
@@ -76,7 +75,7 @@ export function createServices(
     budget,
     trace,
     kv,
-    batch: new BatchService(raft, kv),
+    batch: new BatchService(node, kv),
     leases: new LeaseService(kv, store, budget),
     locks,
     watches,

@@ -41,9 +41,7 @@ type Write = KeyWrite | BatchTxn;
 /** Many operations in one request. Each has the result that it would have had alone, but writes can share an index. */
 export class BatchService {
   constructor(
-    private readonly raft: {
-      readonly node: Pick<RaftNode<unknown>, 'openSession' | 'session' | 'status'>;
-    },
+    private readonly node: Pick<RaftNode<unknown>, 'openSession' | 'session' | 'status'>,
     private readonly kv: KvService,
   ) {}
 
@@ -76,7 +74,7 @@ export class BatchService {
     forward,
     ttlMs: wanted = minSessionTtlMs,
   }: RequestOptions & { readonly ttlMs?: number }): Promise<SessionOpened> {
-    const { node } = this.raft;
+    const { node } = this;
     const ttlMs = node.status.sessions.count < MAX_LONG_SESSIONS ? wanted : minSessionTtlMs;
     const session = await node.openSession({ forward, ttlMs });
     // Only the writes of its client may keep the session alive.
@@ -86,7 +84,7 @@ export class BatchService {
 
   /** Succeeds even if there is no such session. */
   closeSession(id: number, { forward }: RequestOptions): Promise<void> {
-    return this.raft.node.session({ id, nextSequence: 1 }).close({ forward });
+    return this.node.session({ id, nextSequence: 1 }).close({ forward });
   }
 
   private async readAll(gets: readonly Get[], options: ReadOptions): Promise<Outcome[]> {

@@ -12,12 +12,7 @@ async function oneWaiting(isAbandoned = () => false) {
   const store = new TimedStore();
   for (const lease of [store.lease(), store.lease()]) store.acquire(lease);
   const kv: Pick<KvService, 'read' | 'write'> = { read: vi.fn(), write: vi.fn() };
-  const service = new LockService(
-    { node: { unreadiness: null } },
-    kv,
-    store.machine,
-    new Budget(3000),
-  );
+  const service = new LockService({ unreadiness: null }, kv, store.machine, new Budget(3000));
   const query = { lease: 2, request: 1, forward: true };
   const acquire = () =>
     service.acquire('job', text(''), query, isAbandoned).catch((error: unknown) => error);
@@ -47,8 +42,8 @@ it('a node without room for a wait still grants a lock that needs none', async (
   const store = new TimedStore();
   const lease = store.lease();
   const write = vi.fn().mockImplementation(() => store.acquire(lease));
-  const raft = { node: { unreadiness: null } };
-  const service = new LockService(raft, { read: vi.fn(), write }, store.machine, new Budget(0));
+  const node = { unreadiness: null };
+  const service = new LockService(node, { read: vi.fn(), write }, store.machine, new Budget(0));
   const query = { lease, request: 1, forward: true };
   expect(await service.acquire('job', text(''), query, () => false)).toMatchObject({ lease });
 });

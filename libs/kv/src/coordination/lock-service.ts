@@ -46,7 +46,7 @@ export class LockService {
   #isClosed = false;
 
   constructor(
-    private readonly raft: { readonly node: Pick<RaftNode<unknown>, 'unreadiness'> },
+    private readonly node: Pick<RaftNode<unknown>, 'unreadiness'>,
     private readonly kv: Pick<KvService, 'read' | 'write'>,
     private readonly machine: KvStateMachine,
     private readonly budget = new Budget(Infinity),
@@ -164,7 +164,7 @@ export class LockService {
         throw stillWaiting(409, 'lock-waiting', `The lock '${wanted.name}' has another holder`);
       }
       if (this.#isClosed) throw stillWaiting(503, 'stopped', 'This node is stopping');
-      if (this.raft.node.unreadiness === null) readyAt = now;
+      if (this.node.unreadiness === null) readyAt = now;
       if (now - readyAt >= MAX_UNREADY_MS) {
         throw stillWaiting(503, 'no-leader', 'This node does not keep up with a leader');
       }

@@ -95,12 +95,9 @@ interface WriteTracer {
 
 /** Reads and writes of the key-value store, with the checks and errors of the REST interface. */
 export class KvService {
-  /**
-   * @param raft has the Raft node, which is opened later
-   * @param inTurn may run a query of many keys later. Its state is then only more recent.
-   */
+  /** @param inTurn may run a query of many keys later. Its state is then only more recent. */
   constructor(
-    private readonly raft: { readonly node: RaftNode<KvResult> },
+    private readonly node: RaftNode<KvResult>,
     private readonly machine: KvStateMachine,
     private readonly trace: WriteTracer,
     private readonly timing: Pick<Timing, 'heartbeatMs'>,
@@ -109,7 +106,7 @@ export class KvService {
 
   /** For `WriteOptions.lists`. undefined while a member cannot apply lists. */
   writeLists({ forward }: RequestOptions): WriteLists<KvResult> | undefined {
-    const { node } = this.raft;
+    const { node } = this;
     return node.features.has(listsFeature) ? new WriteLists(node, forward) : undefined;
   }
 
@@ -176,7 +173,7 @@ export class KvService {
       reserveAnswer(options.memory, request, (key) => this.machine.store.get(key)?.value ?? '');
       return this.write<TxnDone>(txn, options);
     }
-    const { node } = this.raft;
+    const { node } = this;
     const query = () => {
       const { appliedIndex: index, term } = node.status;
       const result = transact(this.machine.store, txn, index);
@@ -268,7 +265,7 @@ export class KvService {
 
   /** Call this inside a read. A watch that starts after this index misses no change. */
   private readHeaders(): Listing['headers'] {
-    return { 'quorate-read-index': String(this.raft.node.marks.applied) };
+    return { 'quorate-read-index': String(this.node.marks.applied) };
   }
 
   /** @param query returns plain data, which is reserved in `options.memory` */
@@ -283,7 +280,7 @@ export class KvService {
   private readUnreserved<T>(query: () => T, options: ReadOptions): Promise<T> {
     const { forward, consistency, maxStaleMs = DEFAULT_STALE_MS, minIndex = 0 } = options;
     const isNarrow = consistency === 'bounded' && maxStaleMs < 2 * this.timing.heartbeatMs;
-    return this.raft.node.read(query, {
+    return this.node.read(query, {
       forward,
       maxStaleMs,
       minIndex,
@@ -297,7 +294,7 @@ export class KvService {
     if (condition === undefined) return this.propose(command, options);
     // Each attempt after a read is another command, but a key or sequence number can only be used for one.
     const isAppliedOnce = options.key !== undefined || options.session !== undefined;
-    return 'index' in condition || isAppliedOnce || this.raft.node.features.has(keyUpdates)
+    return 'index' in condition || isAppliedOnce || this.node.features.has(keyUpdates)
       ? this.changeIf(condition, command, options)
       : this.changeAfterRead(condition, command, options);
   }
@@ -324,7 +321,7 @@ export class KvService {
     const { key } = command;
     const { forward } = options;
     const index = () => this.machine.keys.get(key)?.index ?? null;
-    let found = await this.raft.node.read(index, { forward, consistency: 'linearizable' });
+    let found = await this.node.read(index, { forward, consistency: 'linearizable' });
     for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
       if (!isMet(condition, found)) throw conditionFailed(key, found);
       const change = await this.tryChange({ ...command, condition: { index: found } }, options);
@@ -352,7 +349,7 @@ export class KvService {
     options: WriteOptions,
   ): Promise<Proposed<Result>> {
     const { lists, trace } = options;
-    const data = encodeCommand(command, this.raft.node.features.has(listsFeature));
+    const data = encodeCommand(command, this.node.features.has(listsFeature));
     let proposed: Promise<Proposed<KvResult>>;
     if (lists && isKeyCommand(command)) proposed = lists.propose(data, keysOf(command), options);
     else if (trace === undefined) proposed = this.proposeAlone(data, options);
@@ -365,7 +362,7 @@ export class KvService {
     { forward, key, session }: WriteOptions,
     placed?: ProposeOptions['placed'],
   ): Promise<Proposed<KvResult>> {
-    const { node } = this.raft;
+    const { node } = this;
     const feature = featureOf(data);
     const propose = () => node.propose(data, { forward, key, session, placed });
     if (feature === null || node.features.has(feature)) return propose();

@@ -127,7 +127,10 @@ it.each([100, 10])(
 it.each(['leader', 'follower'])(
   'a snapshot of many pieces arrives if the %s runs an earlier release',
   async (older) => {
-    const { leader, follower, load, current } = await distantCluster(100, await olderProgram());
+    const { leader, follower, load, current } = await distantCluster(
+      100,
+      await olderProgram('02bbf9fd'),
+    );
     await follower.stop();
     await load.writes(70 * MB);
     await load.end();

@@ -19,12 +19,12 @@ export async function status(context: Context): Promise<void> {
   for (const text of new Set(reports.flatMap(adviceOn))) context.printError(`${text}\n`);
 }
 
-function adviceOn(report: Report): string | never[] {
+function adviceOn(report: Report): readonly string[] {
   if ('status' in report) return report.status.memberAdvice ?? [];
-  return (
+  return [
     `${report.member.id}: ${report.error} It may be down, or only out of reach from here. ` +
-    'Behind a proxy or mapped ports, name a URL for each member in --url.'
-  );
+      'Behind a proxy or mapped ports, name a URL for each member in --url.',
+  ];
 }
 
 function row(report: Report): readonly string[] {

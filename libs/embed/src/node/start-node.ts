@@ -64,6 +64,9 @@ export async function startNode(
     return { ...opened, close };
   } catch (error) {
     await close();
+    // If the node has stopped by itself meanwhile, this rejects with the cause, of which the error is only a result.
+    const opened = await opening?.catch(() => undefined);
+    await opened?.node.closed;
     throw error;
   }
 }

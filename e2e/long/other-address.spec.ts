@@ -24,7 +24,7 @@ test('the dashboard works in a folder of a reverse proxy, although the browser c
   const follower = await dashboard.follower();
   await cluster.set('n1', 'greeting', 'hello');
   await dashboard.goTo('data');
-  await expect(dashboard.main.getByText('greeting')).toBeVisible();
+  await expect(dashboard.main.getByRole('tree').getByText('greeting')).toBeVisible();
   await dashboard.openNode(follower);
   const panel = dashboard.panel(follower);
   await panel.getByRole('button', { name: `Kill ${follower}` }).click();
@@ -49,7 +49,7 @@ test('a dashboard can show a cluster that runs elsewhere, given the address of o
   await dashboard.open();
   await dashboard.expectHealthy((await cluster.leader()) ?? '');
   await dashboard.goTo('data');
-  await expect(dashboard.main.getByText('greeting')).toBeVisible();
+  await expect(dashboard.main.getByRole('tree').getByText('greeting')).toBeVisible();
   await page.goto(`http://localhost:${port}/#/overview`);
   await cluster.act('n3', 'kill');
   await dashboard.expectHealth('at-risk');

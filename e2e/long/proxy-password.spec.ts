@@ -46,7 +46,7 @@ test("behind a proxy with a password, the dashboard uses the supervisor's token"
   const dashboard = new Dashboard(page, proxy.url);
   await dashboard.open();
   await dashboard.goTo('data');
-  await expect(dashboard.main.getByText('greeting')).toBeVisible();
+  await expect(dashboard.main.getByRole('tree').getByText('greeting')).toBeVisible();
 });
 
 test('behind a proxy with a password, the dashboard uses a token that its user enters', async ({
@@ -60,6 +60,6 @@ test('behind a proxy with a password, the dashboard uses a token that its user e
   await page.getByLabel('Token', { exact: true }).fill(token);
   await page.getByRole('button', { name: 'Use this token' }).click();
   await dashboard.goTo('data');
-  await expect(dashboard.main.getByText('greeting')).toBeVisible();
+  await expect(dashboard.main.getByRole('tree').getByText('greeting')).toBeVisible();
   expect(statuses).not.toContain(401);
 });

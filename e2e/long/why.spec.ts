@@ -57,7 +57,8 @@ test('a leader change is explained by injected faults, with the name of who inje
   await dashboard.leaderAfter(first);
   await dashboard.goTo('cluster?why=change');
   await expect(answer(dashboard)).toHaveAttribute('data-cause', 'cut-off');
-  await expect(answer(dashboard)).toContainText('because of injected faults between');
+  await expect(answer(dashboard)).toContainText(`because of injected faults on ${first} → `);
+  await expect(answer(dashboard)).toContainText('(by a test)');
 });
 
 test('a lagging follower is explained by a fault, and healing the fault lets it catch up', async ({

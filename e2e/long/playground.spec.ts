@@ -226,6 +226,9 @@ test('the cluster grows to seven nodes, and every page shows it', async ({ page 
   await page.getByLabel('Key', { exact: true }).fill('colour');
   await button(page, 'Write').click();
   for (const id of ['n4', 'n5', 'n6', 'n7']) await new ClusterPage(page).addNode(id);
+  // Metrics lists a node from its first sample on, which needs time to pass.
+  await page.getByRole('navigation').getByRole('link', { name: 'Metrics' }).click();
+  await expect(page.locator('main[data-page=metrics]')).toContainText('n7');
   await stopTime(page);
   for (const name of ['Nodes', 'Data', 'Timeline', 'Metrics', 'Cluster']) {
     await page.getByRole('navigation').getByRole('link', { name }).click();

@@ -14,7 +14,7 @@ it('a node that stops while it starts reports why it has stopped', async () => {
     },
   };
   const logger = { info: String, warn: String, error: String };
-  await expect(embed({ inMemory: true, server: server as Server, logger })).rejects.toThrow(
+  await expect(embed({ inMemory: true, server, logger })).rejects.toThrow(
     /a command of version 31.*RAFT_SKIP_COMMANDS=/,
   );
 });

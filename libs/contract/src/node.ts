@@ -65,6 +65,24 @@ export const QuotaStatus = z.object({
 });
 export type QuotaStatus = z.infer<typeof QuotaStatus>;
 
+/** The tokens of another member, compared with those of this node: the tokens, and their roles, names and limits. */
+export const TokenCheck = z.object({
+  id: z.string(),
+  /** `none`: it has no tokens file. `unknown`: it has an older program, or this node does not reach its HTTP port. */
+  tokens: z.enum(['same', 'different', 'none', 'unknown']),
+});
+export type TokenCheck = z.infer<typeof TokenCheck>;
+
+const CurvePoint = z.string().regex(/^[\da-f]{64}$/);
+
+/** Random points of a curve, from which only the node that has asked learns whether the tokens are equal. */
+export const TokenAnswer = z.object({ yours: CurvePoint, mine: CurvePoint });
+export type TokenAnswer = z.infer<typeof TokenAnswer>;
+
+/** Answer of `GET /tokens/comparison`. `answer` is null on a node without tokens. */
+export const TokenComparison = z.object({ id: z.string(), answer: TokenAnswer.nullable() });
+export type TokenComparison = z.infer<typeof TokenComparison>;
+
 /** The state of a node as the node itself sees it: answer of `GET /status`, and part of each status frame. */
 export const NodeStatus = z.object({
   id: z.string(),
@@ -124,7 +142,11 @@ export const NodeStatus = z.object({
   isPeerPortOpen: z.boolean().optional(),
   /** What to do where `RAFT_INITIAL_MEMBERS` of this node differs from the members. Missing likewise. */
   memberAdvice: z.array(z.string()).optional(),
-  /** Missing likewise. */
+  /** Why this node is not ready, as `GET /health/ready` says it; null if it is ready. Missing likewise. */
+  unreadiness: z.string().nullable().optional(),
+  /** One for each other member, a few seconds old. Missing likewise, and on a node without tokens. */
+  tokenChecks: z.array(TokenCheck).optional(),
+  /** Missing in the status of an older node. */
   quota: QuotaStatus.optional(),
   /**
    * The cluster in which the data began: this one, unless it was restored or recovered. null if that is not known.

@@ -59,6 +59,14 @@ const setting = {
 export const NoQuery = parameters(local);
 export type NoQuery = z.infer<typeof NoQuery>;
 
+export const TokenQuery = parameters({
+  ...local,
+  question: text('is not 64 hexadecimal digits')
+    .regex(/^[\da-f]{64}$/)
+    .describe('A random multiple of the point that stands for the tokens of the asking node.'),
+});
+export type TokenQuery = z.infer<typeof TokenQuery>;
+
 /** Of a route that needs the leader. */
 export const WriteQuery = parameters(forwarded);
 export type WriteQuery = z.infer<typeof WriteQuery>;

@@ -1,5 +1,6 @@
 import { type DynamicModule, Module } from '@nestjs/common';
 import type { OpenNode, Surroundings } from '@quorate/embed/internals';
+import { AccessController } from './access/access.controller.js';
 import type { Tokens } from './access/tokens.js';
 import { BatchModule } from './batch/batch.module.js';
 import { ClusterModule } from './cluster/cluster.module.js';
@@ -46,7 +47,7 @@ export class AppModule {
         MetricsModule,
         OpenApiModule,
       ],
-      controllers: [NoRouteController],
+      controllers: [AccessController, NoRouteController],
       providers: [AllowedMethods],
     };
   }

@@ -86,6 +86,7 @@ const neededRoles: Readonly<Record<string, Methods>> = {
   '/sessions/:id': { DELETE: 'writer' },
 
   '/status': { GET: 'reader' },
+  '/access': { GET: 'reader' },
   '/version': { GET: 'reader' },
   '/metrics': { GET: 'reader' },
   '/log': { GET: 'reader' },
@@ -286,9 +287,15 @@ describe('a socket', () => {
       new Promise((resolve) => {
         socket.on('access', resolve).emit('resume', { run: null, seq: 0 });
       });
-    expect(await accessOf(connect({}, as('reader-token')))).toEqual({ role: 'reader' });
+    expect(await accessOf(connect({}, as('reader-token')))).toEqual({
+      name: 'reader-name',
+      role: 'reader',
+      limits: null,
+    });
     expect(await accessOf(connect({ token: 'writer-token' }, as('reader-token')))).toEqual({
+      name: 'writer-name',
       role: 'writer',
+      limits: null,
     });
   });
 

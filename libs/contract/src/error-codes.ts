@@ -20,6 +20,7 @@ export const errorKinds = {
   unauthorized: { about: 'call', status: 401 },
   'needs-writer': { about: 'call', status: 403 },
   'needs-operator': { about: 'call', status: 403 },
+  'outside-limits': { about: 'call', status: 403 },
   'not-found': { about: 'call', status: 404 },
   'method-not-allowed': { about: 'call', status: 405 },
   'payload-too-large': { about: 'call', status: 413 },

@@ -1,3 +1,4 @@
+export * from './access.js';
 export * from './answer-keys.js';
 export * from './batch.js';
 export * from './error.js';

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { SocketAccess } from './access.js';
 import { Leader } from './error.js';
 import { Fault } from './faults.js';
 import type { MetricsSample, PastMetrics } from './metrics.js';
@@ -265,11 +266,3 @@ export interface ClientToNode {
   /** Subscribes to changes of keys with this prefix, at most four messages per second; null to stop. */
   keys: (prefix: string | null) => void;
 }
-
-/** What the owner of a token may do. Each role includes the ones before it. */
-export const AccessRole = z.enum(['reader', 'writer', 'operator']);
-export type AccessRole = z.infer<typeof AccessRole>;
-
-/** The role of the token with which a socket has connected. */
-export const SocketAccess = z.object({ role: AccessRole });
-export type SocketAccess = z.infer<typeof SocketAccess>;

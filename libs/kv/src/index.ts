@@ -19,6 +19,7 @@ export {
 } from './budget/request-memory.js';
 export { LeaseService } from './coordination/lease-service.js';
 export { LockService } from './coordination/lock-service.js';
+export { type Caller, outsideLimits } from './requests/caller.js';
 export type { RequestHeaders } from './requests/entity-tags.js';
 export {
   encodeKeyList,

@@ -5,8 +5,8 @@ import { readTextFile } from '@quorate/http';
 import { expect, it, onTestFinished } from 'vitest';
 import { digestOf, parseTokens } from './parse-tokens.js';
 
-const alice = { role: 'operator', name: 'alice', digest: digestOf('3f9c') };
-const bob = { role: 'reader', name: 'bob of support', digest: digestOf('77aa') };
+const alice = { role: 'operator', name: 'alice', limits: null, digest: digestOf('3f9c') };
+const bob = { role: 'reader', name: 'bob of support', limits: null, digest: digestOf('77aa') };
 
 it('reads a role, a token and a name from each line, and ignores comments', () => {
   const text = '# all people\n\noperator 3f9c alice # laptop\n  reader\t77aa  bob of support  \n';

@@ -1,8 +1,11 @@
 import { hash } from 'node:crypto';
+import type { Limits } from '@quorate/contract';
+import type { Caller } from '@quorate/kv';
+import { checkLimitedLine, takeLimits } from './parse-limits.js';
 import { type Role, roles } from './roles.js';
 import { doubtAbout, hidesLine } from './token-doubts.js';
 
-export interface Token {
+export interface Token extends Caller {
   readonly role: Role;
   /** Who uses the token; `line 3` if the name in the file may be a secret. */
   readonly name: string;
@@ -10,7 +13,7 @@ export interface Token {
   readonly digest: Buffer;
 }
 
-interface Line extends Pick<Token, 'role' | 'name'> {
+interface Line extends Pick<Token, 'role' | 'name' | 'limits'> {
   readonly number: number;
   readonly token: string;
 }
@@ -24,21 +27,23 @@ export function digestOf(token: string): Buffer {
 }
 
 /**
- * Reads one token from each line: `role token name`. Ignores empty lines and comments, which begin with `#`.
+ * Reads one token from each line: `role token name`, where limits can take the place of the role.
+ * Ignores empty lines and comments, which begin with `#`.
  * @param warn gets a message for each line that is valid, but probably not what its author meant
  * @throws Error that names the wrong line. It never contains a word of that line, which could be the token
  */
 export function parseTokens(text: string, warn?: (message: string) => void): readonly Token[] {
   const lines = new Map<string, Line>();
   for (const [index, whole] of text.split(/\r\n|\r|\n/).entries()) {
-    const words = whole.replace(/(^|\s)#.*$/, '');
-    if (hidesLine(whole.slice(words.length))) {
+    const { limits, rest } = takeLimits(whole, index + 1, warn);
+    const words = rest.replace(/(^|\s)#.*$/, '');
+    if (hidesLine(rest.slice(words.length))) {
       warn?.(
         `line ${index + 1} seems to lack a line end after its comment. A token in a comment is not valid`,
       );
     }
-    if (words.trim() === '') continue;
-    const line = parseLine(words.trim(), index + 1);
+    if (limits === null && words.trim() === '') continue;
+    const line = parseLine(words.match(/\S+/g) ?? [], limits, index + 1);
     const earlier = lines.get(line.token);
     if (earlier !== undefined) {
       throw new Error(`line ${line.number} has the same token as line ${earlier.number}`);
@@ -49,22 +54,30 @@ export function parseTokens(text: string, warn?: (message: string) => void): rea
   if (lines.size > MAX_TOKENS) throw new Error(`it has more than ${MAX_TOKENS} tokens`);
 
   const tokens = new Set(lines.keys());
-  return [...lines.values()].map(({ number, role, token, name }) => {
+  return [...lines.values()].map(({ number, role, token, name, limits }) => {
     const doubt = doubtAbout(token, name, tokens);
+    // The name of a limited token owns leases, so the number of its line cannot replace it.
+    if (limits !== null && doubt?.nameMayBeSecret) {
+      throw new Error(`line ${number} ${doubt.text}. Use a random token and a plain name`);
+    }
     if (doubt !== null) warn?.(`line ${number} ${doubt.text}`);
     return {
       role,
       name: doubt?.nameMayBeSecret ? `line ${number}` : name,
+      limits,
       digest: digestOf(token),
     };
   });
 }
 
-function parseLine(line: string, number: number): Line {
-  const [first = '', token, ...name] = line.split(/\s+/);
+function parseLine(words: readonly string[], limits: Limits | null, number: number): Line {
+  if (limits !== null) checkLimitedLine(words, number);
+  const [first = '', token, ...name] = limits === null ? words : [roleOf(limits), ...words];
   const role = roles.find((each) => each === first.toLowerCase());
   if (role === undefined) {
-    throw new Error(`line ${number} does not begin with ${roles.join(', ')}. ${example}`);
+    throw new Error(
+      `line ${number} does not begin with ${roles.join(', ')}, or a limit such as writer:team-a/. ${example}`,
+    );
   }
   if (token === undefined) throw new Error(`line ${number} has no token. ${example}`);
   if (!/^[\x21-\x7e]+$/.test(token)) {
@@ -73,5 +86,9 @@ function parseLine(line: string, number: number): Line {
     );
   }
   if (name.length === 0) throw new Error(`line ${number} has no name after the token. ${example}`);
-  return { number, role, token, name: name.join(' ') };
+  return { number, role, token, name: name.join(' '), limits };
+}
+
+function roleOf({ write }: Limits): Role {
+  return write.length > 0 ? 'writer' : 'reader';
 }

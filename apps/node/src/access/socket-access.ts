@@ -1,6 +1,6 @@
-import type { SocketAccess } from '@quorate/contract';
 import { errorBody } from '@quorate/http';
 import type { Server, Socket } from 'socket.io';
+import { accessOf } from './caller.js';
 import type { Token } from './parse-tokens.js';
 import type { Tokens } from './tokens.js';
 
@@ -23,7 +23,7 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
 function checkAgain(socket: Socket, tokens: Tokens): void {
   const token = tokenOf(socket, tokens);
   if (token === null) socket.disconnect(true);
-  else socket.emit('access', { role: token.role } satisfies SocketAccess);
+  else socket.emit('access', accessOf(token));
 }
 
 /** A proxy can only add a header, and browsers can only send `auth`. */

@@ -10,7 +10,9 @@ const MIN_TOKEN_LENGTH = 16;
 /** @param tokens all tokens of the file */
 export function doubtAbout(token: string, name: string, tokens: ReadonlySet<string>): Doubt | null {
   const text = doubtAboutName(token, name, tokens);
-  const texts = [text, doubtAboutToken(token)].filter((each) => each !== null);
+  const texts = [doubtAboutLimits(token, name), text, doubtAboutToken(token)].filter(
+    (each) => each !== null,
+  );
   return texts.length === 0
     ? null
     : { text: texts.join('. It also '), nameMayBeSecret: text !== null };
@@ -18,11 +20,24 @@ export function doubtAbout(token: string, name: string, tokens: ReadonlySet<stri
 
 /** Whether a line was appended to a comment that had no line end. `#reader …` is a token that was switched off. */
 export function hidesLine(comment: string): boolean {
-  return /[^\s#](reader|writer|operator)\s+\S{16,}\s+\S/i.test(comment);
+  return /[^\s#](reader|writer|operator)(:\S+)?\s+\S{16,}\s+\S/i.test(comment);
+}
+
+/** Whether a word of a token or a name was probably meant to limit the token. */
+export function looksLikeLimit(word: string): boolean {
+  const isNamed = /^\W*(read(er)?|writer?|prefix(es)?|limits?)[:=]|^:/i.test(word);
+  // A random token in base64 can end with a slash.
+  return isNamed || (/[/:*]["',)\]]*$/.test(word) && !looksRandom(word));
+}
+
+function doubtAboutLimits(token: string, name: string): string | null {
+  return [token, ...name.split(' ')].some(looksLikeLimit)
+    ? 'seems to have a prefix after its role, where it limits nothing: THIS TOKEN CAN USE EVERY KEY. Join role and prefix with a colon, as in: writer:team-a/ 3f9c0a… team-a'
+    : null;
 }
 
 function doubtAboutName(token: string, name: string, tokens: ReadonlySet<string>): string | null {
-  if (/(reader|writer|operator) \S+ \S/i.test(name)) {
+  if (/(reader|writer|operator)(:\S+)? \S+ \S/i.test(name)) {
     return 'looks like two lines without a line end between them. Only the first token is valid';
   }
   const hasToken = name.split(' ').some((word) => tokens.has(word) || looksRandom(word));

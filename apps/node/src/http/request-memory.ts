@@ -1,5 +1,6 @@
 import { errorBody, HttpError } from '@quorate/http';
 import {
+  type Caller,
   type NodeBudget,
   overloaded,
   RequestMemory,
@@ -41,18 +42,18 @@ export function memoryOf(request: FastifyRequest): RequestMemory {
   return (request.memory ??= new RequestMemory(request.server.budget));
 }
 
-/** The options of a service, with the memory of this request. A write reserves at once, so only a read can be abandoned. */
+/** The options of a service, with the caller and the memory of this request. A write reserves at once, so only a read can be abandoned. */
 export function withMemory<Options extends object>(
   request: FastifyRequest,
   options: Options,
-): Options & { readonly memory: Room } {
+): Options & { readonly caller: Caller | undefined; readonly memory: Room } {
   const memory = memoryOf(request);
   request.startedAt = performance.now();
   const take = (bytes: number) =>
     memory.bytes + bytes > TINY_REQUEST_BYTES && isAbandoned(request)
       ? abandoned
       : memory.take(bytes);
-  return { ...options, memory: { take } };
+  return { ...options, caller: request.token, memory: { take } };
 }
 
 /** Whether its client has probably given up. A busy node must not spend its time on large answers for such clients. */

@@ -103,7 +103,7 @@ export class BatchService {
 
   private writeAll(
     writes: readonly Write[],
-    { forward, memory }: RequestOptions,
+    { forward, caller, memory }: RequestOptions,
     checkWriter: () => void,
     reads: Room,
   ): Promise<Outcome[]> {
@@ -120,11 +120,11 @@ export class BatchService {
           };
           if (write.type !== 'txn') {
             checkWriter();
-            return await this.change(write, { forward, key: keyOf(write), session, lists });
+            return await this.change(write, { forward, caller, key: keyOf(write), session, lists });
           }
           if (refused.has(write)) return noRoom;
           const room = partsOf(write).every(({ type }) => type === 'get') ? reads : memory;
-          const options = { forward, key: keyOf(write), session, lists, memory: room };
+          const options = { forward, caller, key: keyOf(write), session, lists, memory: room };
           return await this.kv.transact(write, options, checkWriter);
         } catch (error) {
           return failureOf(error);
@@ -136,7 +136,7 @@ export class BatchService {
   /** @throws HttpError */
   private change(
     write: KeyWrite,
-    { forward, key, session, lists }: WriteOptions,
+    { forward, caller, key, session, lists }: WriteOptions,
   ): Promise<Outcome> {
     const name = wellFormed('key', write.key);
     const { fence } = write;
@@ -144,7 +144,18 @@ export class BatchService {
     const { ttlMs, lease } = write.type === 'remove' ? {} : write;
     const keepTtl = write.type === 'set' && write.keepTtl;
     const condition = conditionOf(tagsOf(write.ifMatch), tagsOf(write.ifNoneMatch));
-    const options = { forward, key, session, lists, ttlMs, lease, keepTtl, fence, condition };
+    const options = {
+      forward,
+      caller,
+      key,
+      session,
+      lists,
+      ttlMs,
+      lease,
+      keepTtl,
+      fence,
+      condition,
+    };
     if (write.type === 'set') return this.kv.set(name, valueOf(write), options);
     return this.kv[write.type](name, options);
   }

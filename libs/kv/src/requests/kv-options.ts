@@ -14,10 +14,11 @@ interface WriteParameters extends RequestOptions, WrittenLifetime {
 
 /** Reads the parameters, and the headers `Idempotency-Key`, `Quorate-Trace`, `If-Match` and `If-None-Match`. */
 export function writeOptions(query: WriteParameters, headers: RequestHeaders): WriteOptions {
-  const { forward, ttlMs, lease, keepTtl } = query;
+  const { forward, caller, ttlMs, lease, keepTtl } = query;
   const { 'idempotency-key': key, 'quorate-trace': trace } = headers;
   return {
     forward,
+    caller,
     ttlMs,
     lease,
     keepTtl,

@@ -18,6 +18,7 @@ import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { listsFeature } from '@quorate/raft/internals';
 import { kept, reserve, type Room } from '../budget/request-memory.js';
 import { reserveAnswer, txnBytes } from '../budget/txn-memory.js';
+import type { Caller } from './caller.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { refusalError } from './refusals.js';
@@ -58,6 +59,8 @@ type KeyWrite = Extract<KvCommand, { key: string }>;
 export interface RequestOptions {
   /** Whether this node may forward the request to the leader. */
   readonly forward: boolean;
+  /** undefined on a node without tokens, and for the client in the node's process. */
+  readonly caller?: Caller | undefined;
   /** Where the request reserves what it reads. Without room, it fails before it has changed anything. */
   readonly memory?: Room | undefined;
 }

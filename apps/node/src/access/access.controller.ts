@@ -1,0 +1,21 @@
+import { Controller, Get, Header, Query, Req } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { Access, NoQuery } from '@quorate/contract';
+import type { FastifyRequest } from 'fastify';
+import { Endpoint } from '../http/endpoint.js';
+import { accessOf } from './caller.js';
+
+@ApiTags('node')
+@Controller('access')
+export class AccessController {
+  @Get()
+  @Endpoint({
+    summary: 'Read the name, the role and the limits of your token',
+    role: 'reader',
+    answer: Access,
+  })
+  @Header('cache-control', 'no-store')
+  getAccess(@Query({ schema: NoQuery }) _query: NoQuery, @Req() request: FastifyRequest): Access {
+    return accessOf(request.token);
+  }
+}

@@ -1,0 +1,112 @@
+import { compareKeys, type Limits, maxKeyBytes } from '@quorate/contract';
+import { looksLikeLimit } from './token-doubts.js';
+
+// Limits take the place of the role, so that a release without them refuses the line.
+// No message has a word of the line, which could be the token.
+
+/** Each key of a request is compared with all of them. */
+const MAX_PREFIXES = 100;
+const example = 'For example: writer:team-a/ reader:shared/ 3f9c0a… team-a';
+const limit = /^\s*(reader|writer|operator):("(?:[^"\\]|\\.)*"(?!\S)|\S*)/i;
+
+/** What a prefix without quotes cannot have, because its author probably meant something else. */
+const slips: readonly (readonly [RegExp, string])[] = [
+  [/["'`“”„‘’]/, 'a wrong quote. Only double quotes around the whole prefix count'],
+  [/[,;|]|(reader|writer):/i, 'a list. Give each prefix a word of its own, with its role'],
+  [/[*?^[\]]/, 'a pattern. Only the beginning of a key is compared'],
+  [/[$<>{}]|%\w+%/, 'a variable or placeholder, which is not replaced'],
+  [/\\|%[\da-f]{2}/i, 'an escape, which is not decoded'],
+];
+
+/**
+ * Reads the words `reader:PREFIX` and `writer:PREFIX` at the beginning of a line.
+ * @throws Error that names the line and the cause
+ */
+export function takeLimits(
+  line: string,
+  number: number,
+  warn?: (message: string) => void,
+): { readonly limits: Limits | null; readonly rest: string } {
+  const read: string[] = [];
+  const write: string[] = [];
+  let rest = line;
+  for (let match; (match = limit.exec(rest)) !== null; rest = rest.slice(match[0].length)) {
+    const [, role = '', written = ''] = match;
+    const where = `prefix ${read.length + 1} in line ${number}`;
+    if (/operator/i.test(role)) {
+      throw new Error(
+        `line ${number} limits an operator, who could still read all keys in a backup. Only reader and writer can have limits`,
+      );
+    }
+    if (read.length === MAX_PREFIXES) {
+      throw new Error(`line ${number} has more than ${MAX_PREFIXES} prefixes`);
+    }
+    const prefix = prefixOf(written, where);
+    if (/[\p{L}\p{N}]$/u.test(written)) {
+      warn?.(
+        `${where} does not end with a separator, so it also covers longer names, as 'app' covers 'apple/'. End it with /, or with * if you mean that`,
+      );
+    }
+    read.push(prefix);
+    if (/writer/i.test(role)) write.push(prefix);
+  }
+  const limits = read.length === 0 ? null : { read: shortest(read), write: shortest(write) };
+  return { limits, rest };
+}
+
+/** @param words those after the limits */
+export function checkLimitedLine(words: readonly string[], number: number): void {
+  if (/^(reader|writer|operator)$/i.test(words[0] ?? '')) {
+    throw new Error(
+      `line ${number} has a role without a prefix after its limits. To read every key, write reader:*`,
+    );
+  }
+  if (words.some(looksLikeLimit)) {
+    throw new Error(
+      `line ${number} has a token or a name that looks like a prefix. Write each prefix with its role before the token, and one with spaces in double quotes. ${example}`,
+    );
+  }
+}
+
+function prefixOf(written: string, where: string): string {
+  if (written === '' || written === '""') {
+    throw new Error(
+      `${where} is empty. Write it directly after the colon, or * for every key. ${example}`,
+    );
+  }
+  const isQuoted = /^".*"$/s.test(written);
+  const prefix = isQuoted ? unquoted(written, where) : written.replace(/\*$/, '');
+  const slip = isQuoted ? undefined : slips.find(([pattern]) => pattern.test(prefix));
+  if (slip !== undefined) {
+    throw new Error(
+      `${where} seems to have ${slip[1]}. If the keys have such characters, put the prefix in double quotes, as in JSON`,
+    );
+  }
+  if (isQuoted && written.endsWith('*"')) {
+    throw new Error(
+      `${where} ends with * inside its quotes. Leave it out, or write \\u002a if the keys have it`,
+    );
+  }
+  if (/[\p{Surrogate}\uFFFD]/u.test(prefix)) {
+    throw new Error(`${where} has a broken character. Save the file as UTF-8`);
+  }
+  if (Buffer.byteLength(prefix) > maxKeyBytes) {
+    throw new Error(`${where} is longer than a key can be: ${maxKeyBytes} bytes`);
+  }
+  return prefix;
+}
+
+function unquoted(written: string, where: string): string {
+  try {
+    return JSON.parse(written) as string;
+  } catch {
+    throw new Error(`${where} is not a string of JSON. Write \\" for a quote and \\\\ for \\`);
+  }
+}
+
+/** Sorted, and without those that another one covers. */
+function shortest(prefixes: readonly string[]): string[] {
+  return [...new Set(prefixes)]
+    .filter((prefix) => !prefixes.some((other) => other !== prefix && prefix.startsWith(other)))
+    .toSorted(compareKeys);
+}

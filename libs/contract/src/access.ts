@@ -1,0 +1,27 @@
+import { z } from 'zod';
+
+/** What the owner of a token may do. Each role includes the ones before it. */
+export const AccessRole = z.enum(['reader', 'writer', 'operator']);
+export type AccessRole = z.infer<typeof AccessRole>;
+
+/** The prefixes of the keys, locks and states that a token may use. The empty prefix stands for all. */
+export const Limits = z.object({
+  /** Includes what it may write. Sorted, and no prefix begins with another. */
+  read: z.array(z.string()),
+  /** Sorted, and no prefix begins with another. Empty for a reader. */
+  write: z.array(z.string()),
+});
+export type Limits = z.infer<typeof Limits>;
+
+/** What the sender of a request may do. A node without tokens gives no name, the role `operator`, and no limits. */
+export const Access = z.object({
+  name: z.string().nullable(),
+  role: AccessRole,
+  /** null if the token has none. */
+  limits: Limits.nullable(),
+});
+export type Access = z.infer<typeof Access>;
+
+/** What the token of a socket may do. An older node sends only the role. */
+export const SocketAccess = Access.partial({ name: true, limits: true });
+export type SocketAccess = z.infer<typeof SocketAccess>;

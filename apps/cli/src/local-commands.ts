@@ -33,7 +33,8 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     .option('--host <address>', 'address to listen on, for a container (default: 127.0.0.1)')
     .option('--port <number>', 'port of the dashboard on this machine (default: 8080)');
   dashboard.action(({ connect }: { connect?: string }) => {
-    const [first = ''] = program.opts<{ url: readonly string[] }>().url;
+    const { url, lastUrls = url } = program.opts<{ url: string[]; lastUrls?: string[] }>();
+    const [first = ''] = lastUrls;
     const address = connect === undefined ? [`--connect=${first}`] : [];
     return run('supervisor', [...address, ...tokenFile(), ...optionsOf(dashboard)]);
   });

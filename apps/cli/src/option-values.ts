@@ -1,45 +1,38 @@
 import { type Fence, maxTtlMs } from '@quorate/contract';
+import { durationIn, unquoted } from '@quorate/http';
 import { InvalidArgumentError } from 'commander';
 
-const unitsMs: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: 3_600_000,
-  d: 86_400_000,
-};
 const maxDurationMs = 24 * 3_600_000;
 
 /** Accepts addresses without a protocol, for example `n1:8000`. */
 export function urlsIn(list: string): readonly string[] {
-  return list.split(',').map((each) => {
-    const url = /^https?:\/\//i.test(each.trim()) ? each.trim() : `http://${each.trim()}`;
-    if (URL.canParse(url)) return url;
-    throw new InvalidArgumentError(`'${each}' is not an address such as http://n1:8000.`);
+  // An empty list is an error, because it may come from a shell variable that is not set.
+  const items = unquoted(list).match(/[^\s,]+/g) ?? [''];
+  return items.map(unquoted).map((item) => {
+    const url = /^https?:\/\//i.test(item) ? item : `http://${item}`;
+    // `URL` would read another or a mistyped protocol as a host, and allows `=` and `;` in one.
+    const isMistyped = /^https?:\/\/(\w+:\/|https?\/\/|[^/@]*[=;][^/@]*(\/|$))/i.test(url);
+    if (URL.canParse(url) && !isMistyped) return url;
+    throw new InvalidArgumentError(
+      `'${item}' is not an address such as http://n1:8000. Separate several by commas.`,
+    );
   });
 }
 
-/** A number without a unit means seconds. */
-function durationIn(text: string): number {
-  const [, amount, unit = 's'] =
-    /^(\d*\.?\d+) *(ms|s|m|h|d)?$/.exec(text.trim().toLowerCase()) ?? [];
-  return Math.round(Number(amount) * Number(unitsMs[unit]));
-}
-
 export function millisecondsIn(text: string): number {
-  const ms = durationIn(text);
+  const ms = durationIn(text, 's');
   if (ms >= 1 && ms <= maxDurationMs) return ms;
-  throw new InvalidArgumentError('Give a time from 1ms to 24h, such as 500ms, 30s or 2m.');
+  throw new InvalidArgumentError('Give a time from 1ms to 24h, such as 500ms, 2.5s or 1h30m.');
 }
 
 export function ttlIn(text: string): number {
-  const ms = durationIn(text);
+  const ms = durationIn(text, 's');
   if (ms >= 1 && ms <= maxTtlMs) return ms;
-  throw new InvalidArgumentError('Give a time from 1ms to 365d, such as 30s, 2m or 12h.');
+  throw new InvalidArgumentError('Give a time from 1ms to 365d, such as 30s, 1h30m or 7d.');
 }
 
 export function waitIn(text: string): number {
-  return durationIn(text) === 0 ? 0 : millisecondsIn(text);
+  return durationIn(text, 's') === 0 ? 0 : millisecondsIn(text);
 }
 
 export function wholeNumberIn(text: string): number {

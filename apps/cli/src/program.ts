@@ -11,7 +11,9 @@ import { exitCodeOf, exitCodes, messageOf } from './errors.js';
 import { addInitCommand } from './init/init-command.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
 import { checkSeparator } from './lock/check-separator.js';
+import { urlsOfOneCluster } from './one-cluster.js';
 import { millisecondsIn, urlsIn } from './option-values.js';
+import { handleRepeatedOptions } from './repeated-options.js';
 
 /** Everything that the commands need from the process. Tests replace it. */
 export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
@@ -27,6 +29,8 @@ Exit codes: 0 done, 1 failed and nothing was changed, 2 invalid arguments, 3 key
 
 interface GlobalOptions {
   readonly url: readonly string[];
+  /** Those of the last `--url` on the command line. */
+  readonly lastUrls?: readonly string[];
   readonly tokenFile?: string;
   /** In milliseconds. */
   readonly timeout?: number;
@@ -53,7 +57,9 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
     writeOut: (text) => (help += text),
     writeErr: (text) => io.printError(text),
   });
-  const withClient = withClientOf(program, io);
+  program.on('option:url', (list: string) => program.setOptionValue('lastUrls', urlsIn(list)));
+  const warn = (text: string) => io.printError(`quorate: warning: ${text}\n`);
+  const withClient = withClientOf(program, io, warn);
   addClientCommands(program, withClient);
   addCoordinationCommands(program, withClient);
   const printer = () => ({ ...io, json: program.opts<GlobalOptions>().json ?? false });
@@ -68,6 +74,7 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
     code = await io.run(which, itsArgs);
   });
   addCompletionCommand(program, (text) => io.print(text));
+  handleRepeatedOptions(program, warn);
 
   checkSeparator(program, args, (text) => io.printError(text));
   try {
@@ -107,16 +114,19 @@ function rootCommand(): Command {
     .showHelpAfterError('Use --help for the list of commands and options.');
 }
 
-function withClientOf(program: Command, io: ProcessIo): WithClient {
+function withClientOf(program: Command, io: ProcessIo, warn: (text: string) => void): WithClient {
   return (command, defaultTimeoutMs = 15_000) =>
     async (...args) => {
       const {
         url,
+        lastUrls = url,
         tokenFile,
         timeout = defaultTimeoutMs,
         json = false,
       } = program.opts<GlobalOptions>();
-      const client = connect(url, { token: followedToken(tokenFile), timeoutMs: timeout });
+      const token = followedToken(tokenFile);
+      const urls = await urlsOfOneCluster(url, lastUrls, token, warn);
+      const client = connect(urls, { token, timeoutMs: timeout });
       try {
         await command({ ...io, client, json }, ...args);
       } finally {

@@ -71,6 +71,7 @@ it.each([
   [2, 'start --node 3'],
   [2, 'get first --timeout soon'],
   [2, 'get first --timeout 0'],
+  [0, 'get first --timeout 1min30s'],
   [0, 'get first --timeout 30'],
   [2, 'set first 2 --if-index one'],
   [2, 'set first 2 --if-index 1 --if-absent'],
@@ -103,6 +104,57 @@ it('the error names QUORATE_URL when no node answers', async () => {
 it('a request goes to the next address when a node is down', async () => {
   const outcome = await quorate(['get', 'first'], { urls: `localhost:1,${url}` });
   expect(outcome).toMatchObject({ code: 0, output: '1' });
+});
+
+it.each(['X,', ' localhost:1  X\r', '"localhost:1, X"', `"localhost:1",'X'`])(
+  'the addresses can be written as %j',
+  async (form) => {
+    const urls = form.replace('X', url);
+    expect(await quorate(['get', 'first'], { urls })).toMatchObject({ code: 0, output: '1' });
+  },
+);
+
+it.each(['', 'tcp://localhost:1', 'http:/localhost:1', 'n1=localhost:1', 'localhost;localhost:1'])(
+  '%j is refused as an address',
+  async (urls) => {
+    const errors = containing('is not an address');
+    expect(await quorate(['get', 'first'], { urls })).toMatchObject({ code: 2, errors });
+  },
+);
+
+describe('a repeated option', () => {
+  const getAt = (...urls: string[]) =>
+    quorate(['get', 'first', ...urls.flatMap((each) => ['--url', each])]);
+
+  it('adds to the list of --url', async () => {
+    expect(await getAt(url, 'localhost:1')).toMatchObject({ code: 0, output: '1' });
+    expect(await getAt('localhost:1', url)).toMatchObject({ code: 0, errors: '' });
+  });
+
+  it('overrides a --url of another cluster, with a warning', async () => {
+    const status = (await (await fetch(`${url}/status`)).json()) as object;
+    const other = await serving((request, response) => {
+      if (request.url === '/status') response.end(JSON.stringify({ ...status, clusterId: 'c2' }));
+      else refuse(response, 404, 'key-not-found');
+    });
+    const errors = containing('different clusters');
+    expect(await getAt(url, other)).toMatchObject({ code: 3, errors });
+    expect(await getAt(other, url)).toMatchObject({ code: 0, errors });
+  });
+
+  it('adds to the list of --members', async () => {
+    const lists = ['--members', 'n1=a', '--members', 'n2=b'];
+    const { output } = await quorate(['init', '--json', '--dir', emptyFolder(), ...lists]);
+    expect(JSON.parse(output)).toMatchObject({ nodes: [{ id: 'n1' }, { id: 'n2' }] });
+  });
+
+  it('keeps the last of different single values, with a warning', async () => {
+    const args = 'start --nodes 3 --nodes 5 --port 1 --port 1 --fresh --fresh';
+    expect(await quorate(args.split(' '))).toMatchObject({
+      runs: [['supervisor', '--nodes=5', '--fresh', '--port=1']],
+      errors: 'quorate: warning: --nodes is given more than once. Only its last value counts.\n',
+    });
+  });
 });
 
 it('an answer of another server is an error, and never a value', async () => {
@@ -147,6 +199,7 @@ it.each([
   ['--nodes 5', 'supervisor --nodes=5'],
   ['start --nodes 5 --fresh', 'supervisor --nodes=5 --fresh'],
   ['dashboard --url n1:80 --port 81', 'supervisor --connect=http://n1:80 --port=81'],
+  ['dashboard --url n1:80 --url n2:80', 'supervisor --connect=http://n2:80'],
   ['start --token-file a', 'supervisor --token-file=a'],
   ['node --help', 'node --help'],
   ['restore a --address n1:9000', 'node restore --address=n1:9000 -- a'],

@@ -71,7 +71,9 @@ describe('readConfig', () => {
     ['RAFT_SNAPSHOT_ENTRIES', '0'],
     ['RAFT_TRAILING_ENTRIES', 'all'],
     ['RAFT_AUTOPILOT', 'maybe'],
-    ['RAFT_AUTOPILOT_DEAD_AFTER_MS', '1h'],
+    ['RAFT_AUTOPILOT_DEAD_AFTER_MS', '1h30'],
+    ['RAFT_HEARTBEAT_MS', '1.000'],
+    ['RAFT_ELECTION_MS', '500-1s'],
     ['RAFT_AUTOPILOT_MIN_VOTERS', '0'],
     ['RAFT_TLS_CA_FILE', ''],
     ['QUORATE_CHAOS', 'yes'],
@@ -206,6 +208,8 @@ describe('a value', () => {
     QUORATE_ALLOWED_HOSTS: 'a.example,b.example',
     QUORATE_ALLOWED_ORIGINS: 'https://a.example',
     LOG_LEVEL: 'warn',
+    RAFT_HEARTBEAT_MS: '200',
+    RAFT_ELECTION_MS: '1000-2000',
   };
 
   it.each(['X\r', ' X ', '"X"', "'X'\r", 'X # why', '"X" # why\r'])(
@@ -220,6 +224,9 @@ describe('a value', () => {
 
   it.each([
     ['HTTP_HOST', 'n2.example.'],
+    ['RAFT_HEARTBEAT_MS', '0.2s'],
+    ['RAFT_ELECTION_MS', '1000ms - 2s'],
+    ['RAFT_ELECTION_MS', '1–2 s'],
     ['RAFT_INITIAL_MEMBERS', 'n1=n1.example.:9000'],
     ['QUORATE_TOKENS_FILE', '"~/tokens"'],
     ['QUORATE_ALLOWED_HOSTS', '"a.example.","b.example"'],

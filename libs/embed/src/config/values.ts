@@ -1,5 +1,12 @@
 import { existsSync } from 'node:fs';
-import { meantPath, originIn, plainValue, unquoted, withoutFinalDot } from '@quorate/http';
+import {
+  durationIn,
+  meantPath,
+  originIn,
+  plainValue,
+  unquoted,
+  withoutFinalDot,
+} from '@quorate/http';
 import { z } from 'zod';
 import { isHost } from './address.js';
 
@@ -28,20 +35,30 @@ export const Switch = z.stringbool({
   error: 'must be on, off, true or false',
 });
 
+/** A fraction needs a unit, because `1.000` may mean a thousand and `0.5` half a second. */
+function millisecondsIn(text: string): number {
+  return /^\d*\.\d+$/.test(text) ? NaN : durationIn(text, 'ms');
+}
+
 export const Milliseconds = z
   .string()
-  .regex(/^[1-9]\d{0,8}$/, 'must be a whole number of milliseconds')
-  .transform(Number);
+  .transform(millisecondsIn)
+  .refine(
+    (ms) => ms >= 1 && ms < 1e9,
+    'must be a whole number of milliseconds, or a time up to 11d such as 2.5s or 1h30m',
+  );
 
 export const MillisecondRange = z
   .string()
-  .regex(
-    /^[1-9]\d{0,6}-[1-9]\d{0,6}$/,
-    'must be two whole numbers of milliseconds, for example 500-1000',
-  )
   .transform((text): [number, number] => {
-    const [min = 0, max = 0] = text.split('-').map(Number);
-    return [min, max];
+    const [, min = '', max = ''] = /^([^-–]*)[-–]([^-–]*)$/.exec(text) ?? [];
+    // In `1-2s`, the unit is that of both numbers.
+    const unit = /^[\d. ]+$/.test(min) ? (/[a-z]*$/i.exec(max)?.[0] ?? '') : '';
+    return [millisecondsIn(min.trim() + unit), millisecondsIn(max.trim())];
+  })
+  .refine((range) => range.every((ms) => ms >= 1 && ms < 1e7), {
+    error: 'must be two times, for example 500-1000 in milliseconds, or 1s-2s',
+    abort: true,
   })
   .refine(([min, max]) => min < max, 'must have the lower number first, for example 500-1000');
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { SocketAccess } from './access.js';
-import { Leader } from './error.js';
+import { type ErrorBody, Leader } from './error.js';
 import { Fault } from './faults.js';
 import type { MetricsSample, PastMetrics } from './metrics.js';
 import { Index, Term } from './numbers.js';
@@ -257,6 +257,8 @@ export interface NodeToClient {
   keys: (changed: KeysChanged) => void;
   /** Sent by a node with tokens: after `resume`, and when its tokens have changed. */
   access: (access: SocketAccess) => void;
+  /** The answer to a message that the limits of the token do not allow. The message has no effect. */
+  refused: (refusal: { event: string; error: ErrorBody }) => void;
 }
 export interface ClientToNode {
   /** Starts the stream of status, events and metrics. The node sends nothing before this message. */

@@ -12,6 +12,7 @@ export class AccessController {
   @Endpoint({
     summary: 'Read the name, the role and the limits of your token',
     role: 'reader',
+    limited: 'allowed',
     answer: Access,
   })
   @Header('cache-control', 'no-store')

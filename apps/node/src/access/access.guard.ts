@@ -4,6 +4,7 @@ import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyRequest } from 'fastify';
 import type { AllowedMethods } from '../http/allowed-methods.js';
 import type { Audit } from './audit.js';
+import { ForLimited, notForLimited } from './limited.js';
 import type { Token } from './parse-tokens.js';
 import { checkRole, isChanging, NeedsRole, type Role } from './roles.js';
 import type { Tokens } from './tokens.js';
@@ -41,6 +42,7 @@ export class AccessGuard implements CanActivate {
     request.senderAddress = request.ip;
     try {
       this.checkSender(request, needed);
+      if (request.token?.limits && needed !== 'anyone') this.checkLimited(context);
     } catch (error) {
       // Strangers must not be able to fill the log.
       if (request.token !== undefined) this.audit.recordFailure(request, error);
@@ -61,6 +63,11 @@ export class AccessGuard implements CanActivate {
     if (this.tokens === null || needed === 'anyone') return;
     if (request.token === undefined) throw unauthorized(request);
     checkRole(request.token, needed);
+  }
+
+  private checkLimited(context: ExecutionContext): void {
+    const use = this.reflector.get(ForLimited, context.getHandler()) ?? 'refused';
+    if (use === 'refused') throw notForLimited;
   }
 }
 

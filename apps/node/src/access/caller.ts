@@ -1,5 +1,5 @@
 import type { Access } from '@quorate/contract';
-import type { Caller } from '@quorate/kv';
+import { type Caller, type WriteOptions, writeOptions } from '@quorate/kv';
 import type { FastifyRequest } from 'fastify';
 import type { Token } from './parse-tokens.js';
 
@@ -9,6 +9,14 @@ export function withCaller<Options extends object>(
   options: Options,
 ): Options & { readonly caller: Caller | undefined } {
   return { ...options, caller: request.token };
+}
+
+/** The options of a write, from the sender, the parameters and the headers of its request. */
+export function writeOptionsOf(
+  request: FastifyRequest,
+  query: Parameters<typeof writeOptions>[0],
+): WriteOptions {
+  return writeOptions(withCaller(request, query), request.headers);
 }
 
 /** @param token undefined on a node without tokens */

@@ -1,10 +1,26 @@
-import { errorBody } from '@quorate/http';
+import type { ClientToNode } from '@quorate/contract';
+import { errorBody, HttpError } from '@quorate/http';
+import { checkRead, mayRead } from '@quorate/kv';
 import type { Server, Socket } from 'socket.io';
+import { isFlooded } from '../gateway/node-socket.js';
 import { accessOf } from './caller.js';
+import { notForLimited } from './limited.js';
 import type { Token } from './parse-tokens.js';
 import type { Tokens } from './tokens.js';
 
-/** Accepts only sockets with a token, reports its role, and closes a socket when its token has been removed. */
+/** Throws an HttpError if a limited token may not send this message. */
+type Check = (token: Token, message: unknown) => void;
+
+/** An event without a check is refused. */
+const checks: Readonly<Record<keyof ClientToNode, Check>> = {
+  // The status, the events and the metrics name no key.
+  resume: () => undefined,
+  trace: (_token, on) => on === false || refuse(),
+  keys: (token, prefix) =>
+    prefix === null || checkRead(token, typeof prefix === 'string' ? prefix : ''),
+};
+
+/** Accepts only sockets with a token, reports what it may do, and keeps it within its limits. */
 export function installSocketAccess(server: Server, tokens: Tokens): void {
   server.use((socket, next) => {
     if (tokenOf(socket, tokens) !== null) {
@@ -14,16 +30,57 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
     const message = 'This node needs a token. Send a valid one as `auth.token` of socket.io.';
     next(Object.assign(new Error(message), { data: errorBody('unauthorized', message) }));
   });
-  server.on('connection', (socket) => socket.on('resume', () => checkAgain(socket, tokens)));
+
+  const known = new WeakMap<Socket, Token>();
+  /** Closes the socket if its token was withdrawn or narrowed. That ends all its subscriptions. */
+  const presentToken = (socket: Socket): Token | null => {
+    const token = tokenOf(socket, tokens);
+    if (token !== null && readsAllOf(token, known.get(socket) ?? token)) {
+      known.set(socket, token);
+      return token;
+    }
+    socket.disconnect(true);
+    return null;
+  };
+  const report = (socket: Socket) => {
+    const token = presentToken(socket);
+    if (token !== null) socket.emit('access', accessOf(token));
+  };
+
+  server.on('connection', (socket) => {
+    socket.use(([event, message], next) => {
+      const token = presentToken(socket);
+      if (token !== null && isAccepted(socket, token, event, message)) next();
+    });
+    socket.on('resume', () => report(socket));
+  });
   tokens.onChange(() => {
-    for (const socket of server.sockets.sockets.values()) checkAgain(socket, tokens);
+    for (const socket of server.sockets.sockets.values()) report(socket);
   });
 }
 
-function checkAgain(socket: Socket, tokens: Tokens): void {
-  const token = tokenOf(socket, tokens);
-  if (token === null) socket.disconnect(true);
-  else socket.emit('access', accessOf(token));
+/** Answers a refused message with the event `refused`. */
+function isAccepted(socket: Socket, token: Token, event: string, message: unknown): boolean {
+  if (token.limits === null) return true;
+  const check = Object.entries(checks).find(([name]) => name === event)?.[1] ?? refuse;
+  try {
+    check(token, message);
+    return true;
+  } catch (error) {
+    if (!(error instanceof HttpError)) throw error;
+    if (isFlooded(socket)) socket.disconnect(true);
+    else socket.emit('refused', { event, error: error.body });
+    return false;
+  }
+}
+
+function refuse(): never {
+  throw notForLimited;
+}
+
+function readsAllOf(token: Token, { limits }: Token): boolean {
+  if (limits === null) return token.limits === null;
+  return limits.read.every((prefix) => mayRead(token, prefix));
 }
 
 /** A proxy can only add a header, and browsers can only send `auth`. */

@@ -34,6 +34,7 @@ export class BatchController {
   @Endpoint({
     summary: 'Read, write and remove many keys. Each write needs the role writer',
     role: 'reader',
+    limited: 'checked',
     body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 20 * maxBatchOperations }),
     answer: BatchAnswer,
   })
@@ -53,6 +54,7 @@ export class BatchController {
   @Endpoint({
     summary: 'Open a session, in which the writes of a batch can be sent again',
     role: 'writer',
+    limited: 'checked',
     answer: SessionOpened,
     errors: clusterErrors,
   })
@@ -64,6 +66,7 @@ export class BatchController {
   @Endpoint({
     summary: 'Close a session',
     role: 'writer',
+    limited: 'checked',
     status: 204,
     answer: ApiNoContentResponse({ description: 'The session no longer exists.' }),
     errors: clusterErrors,

@@ -15,6 +15,7 @@ export class ClusterController {
   @Endpoint({
     summary: 'Read what this node knows about itself',
     role: 'reader',
+    limited: 'allowed',
     answer: NodeStatus,
   })
   getStatus(@Query({ schema: NoQuery }) _query: NoQuery): NodeStatus {
@@ -25,6 +26,7 @@ export class ClusterController {
   @Endpoint({
     summary: 'Read the versions of Quorate and Node.js',
     role: 'reader',
+    limited: 'allowed',
     answer: NodeVersion,
   })
   getVersion(@Query({ schema: NoQuery }) _query: NoQuery): NodeVersion {

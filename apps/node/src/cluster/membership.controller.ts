@@ -35,6 +35,7 @@ export class MembershipController {
   @Endpoint({
     summary: "Read the latest configuration in this node's log",
     role: 'reader',
+    limited: 'allowed',
     answer: MemberList,
   })
   listMembers(@Query({ schema: NoQuery }) _query: NoQuery): MemberList {
@@ -115,6 +116,7 @@ export class MembershipController {
   @Endpoint({
     summary: 'Read what the autopilot would do about failed members',
     role: 'reader',
+    limited: 'allowed',
     answer: AutopilotStatus,
   })
   getAutopilot(@Query({ schema: NoQuery }) _query: NoQuery): AutopilotStatus {

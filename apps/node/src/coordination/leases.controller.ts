@@ -31,6 +31,7 @@ export class LeasesController {
   @Endpoint({
     summary: 'Get a new lease',
     role: 'writer',
+    limited: 'checked',
     body: formBody(),
     answer: LeaseGranted,
     errors: [507],
@@ -44,7 +45,13 @@ export class LeasesController {
   }
 
   @Get()
-  @Endpoint({ summary: 'List leases', role: 'reader', answer: LeaseList, errors: clusterErrors })
+  @Endpoint({
+    summary: 'List leases',
+    role: 'reader',
+    limited: 'checked',
+    answer: LeaseList,
+    errors: clusterErrors,
+  })
   listLeases(
     @Query({ schema: LeasesQuery }) query: LeasesQuery,
     @Req() request: FastifyRequest,
@@ -56,6 +63,7 @@ export class LeasesController {
   @Endpoint({
     summary: 'Read a lease with its keys and locks',
     role: 'reader',
+    limited: 'checked',
     answer: LeaseDetails,
     errors: [404, ...clusterErrors],
   })
@@ -71,6 +79,7 @@ export class LeasesController {
   @Endpoint({
     summary: 'Start the TTL of a lease again',
     role: 'writer',
+    limited: 'checked',
     answer: LeaseGranted,
     errors: [404, ...clusterErrors],
   })
@@ -85,6 +94,7 @@ export class LeasesController {
   @Endpoint({
     summary: 'Renew several leases, and list their requests for locks',
     role: 'writer',
+    limited: 'checked',
     body: jsonBody(),
     answer: RenewalList,
     errors: clusterErrors,
@@ -100,6 +110,7 @@ export class LeasesController {
   @Endpoint({
     summary: 'End a lease, remove its keys and release its locks',
     role: 'writer',
+    limited: 'checked',
     answer: Removed,
     errors: clusterErrors,
   })

@@ -20,6 +20,7 @@ import {
 } from '@quorate/contract';
 import { LockService } from '@quorate/kv';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { withCaller } from '../access/caller.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { Endpoint } from '../http/endpoint.js';
 import { withoutIdleTimeout } from '../http/idle-timeout.js';
@@ -39,7 +40,13 @@ export class LocksController {
   constructor(private readonly locks: LockService) {}
 
   @Get('locks')
-  @Endpoint({ summary: 'List held locks', role: 'reader', answer: LockList, errors: clusterErrors })
+  @Endpoint({
+    summary: 'List held locks',
+    role: 'reader',
+    limited: 'checked',
+    answer: LockList,
+    errors: clusterErrors,
+  })
   listLocks(
     @Query({ schema: LocksQuery }) query: LocksQuery,
     @Req() request: FastifyRequest,
@@ -48,7 +55,13 @@ export class LocksController {
   }
 
   @Get('locks/*')
-  @Endpoint({ summary: 'Read a lock', role: 'reader', answer: Lock, errors: [404, ...errors] })
+  @Endpoint({
+    summary: 'Read a lock',
+    role: 'reader',
+    limited: 'checked',
+    answer: Lock,
+    errors: [404, ...errors],
+  })
   @ApiName()
   getLock(
     @Param('*') name: string,
@@ -62,6 +75,7 @@ export class LocksController {
   @Endpoint({
     summary: 'Wait for a lock. A repeated request keeps its place',
     role: 'writer',
+    limited: 'checked',
     body,
     answer: LockHolder,
     errors: [404, 507, ...errors],
@@ -77,7 +91,13 @@ export class LocksController {
     const isAbandoned = () => !request.socket.readable;
     return withoutIdleTimeout(
       request,
-      this.locks.acquire(name, value, query, isAbandoned, holdConnection(reply)),
+      this.locks.acquire(
+        name,
+        value,
+        withCaller(request, query),
+        isAbandoned,
+        holdConnection(reply),
+      ),
     );
   }
 
@@ -85,6 +105,7 @@ export class LocksController {
   @Endpoint({
     summary: "Change a lock's value",
     role: 'writer',
+    limited: 'checked',
     body,
     answer: Written,
     errors: [507, ...errors],
@@ -94,14 +115,16 @@ export class LocksController {
     @Param('*') name: string,
     @Value() value: Uint8Array,
     @Query({ schema: LockValueQuery }) query: LockValueQuery,
+    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.locks.setValue(name, value, query);
+    return this.locks.setValue(name, value, withCaller(request, query));
   }
 
   @Delete('locks/*')
   @Endpoint({
     summary: 'Release a lock, or stop waiting',
     role: 'writer',
+    limited: 'checked',
     answer: LockReleased,
     errors,
   })
@@ -109,8 +132,9 @@ export class LocksController {
   releaseLock(
     @Param('*') name: string,
     @Query({ schema: ReleaseQuery }) query: ReleaseQuery,
+    @Req() request: FastifyRequest,
   ): Promise<LockReleased> {
-    return this.locks.release(name, query);
+    return this.locks.release(name, withCaller(request, query));
   }
 
   @Delete('lock-holders/*')
@@ -119,14 +143,16 @@ export class LocksController {
   evictHolder(
     @Param('*') name: string,
     @Query({ schema: EvictQuery }) query: EvictQuery,
+    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.locks.evict(name, query);
+    return this.locks.evict(name, withCaller(request, query));
   }
 
   @Post('locks')
   @Endpoint({
     summary: 'Wait for the lock in the query',
     role: 'writer',
+    limited: 'checked',
     body,
     answer: LockHolder,
     errors: [404, 507, ...errors],
@@ -143,6 +169,7 @@ export class LocksController {
   @Endpoint({
     summary: 'Change the value of the lock in the query',
     role: 'writer',
+    limited: 'checked',
     body,
     answer: Written,
     errors: [507, ...errors],
@@ -150,21 +177,24 @@ export class LocksController {
   setNamedLockValue(
     @Value() value: Uint8Array,
     @Query({ schema: NamedLockValueQuery }) query: NamedLockValueQuery,
+    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.setLockValue(query.name, value, query);
+    return this.setLockValue(query.name, value, query, request);
   }
 
   @Delete('locks')
   @Endpoint({
     summary: 'Release the lock in the query',
     role: 'writer',
+    limited: 'checked',
     answer: LockReleased,
     errors,
   })
   releaseNamedLock(
     @Query({ schema: NamedReleaseQuery }) query: NamedReleaseQuery,
+    @Req() request: FastifyRequest,
   ): Promise<LockReleased> {
-    return this.releaseLock(query.name, query);
+    return this.releaseLock(query.name, query, request);
   }
 
   @Delete('lock-holders')
@@ -174,7 +204,10 @@ export class LocksController {
     answer: Removed,
     errors,
   })
-  evictNamedHolder(@Query({ schema: NamedEvictQuery }) query: NamedEvictQuery): Promise<Removed> {
-    return this.evictHolder(query.name, query);
+  evictNamedHolder(
+    @Query({ schema: NamedEvictQuery }) query: NamedEvictQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Removed> {
+    return this.evictHolder(query.name, query, request);
   }
 }

@@ -34,6 +34,7 @@ export class TxnController {
   @Endpoint({
     summary: 'Check, read and change several keys at one index. A write needs the role writer',
     role: 'reader',
+    limited: 'checked',
     body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 40 * maxTxnOperations }),
     answer: TxnAnswer,
     errors: [404, 507],

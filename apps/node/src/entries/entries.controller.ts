@@ -16,7 +16,12 @@ export class EntriesController {
   constructor(@Inject(RaftService) private readonly raft: RaftService) {}
 
   @Get()
-  @Endpoint({ summary: "Read this node's log, committed or not", role: 'reader', answer: LogPage })
+  @Endpoint({
+    summary: "Read this node's log, committed or not",
+    role: 'reader',
+    limited: 'refused',
+    answer: LogPage,
+  })
   @Header('cache-control', 'no-store')
   async getLog(
     @Query({ schema: LogQuery }) query: LogQuery,

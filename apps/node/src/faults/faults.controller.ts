@@ -11,7 +11,13 @@ export class FaultsController {
   constructor(private readonly faults: FaultsService) {}
 
   @Get()
-  @Endpoint({ summary: 'List the active faults', role: 'reader', answer: FaultList, errors: [404] })
+  @Endpoint({
+    summary: 'List the active faults',
+    role: 'reader',
+    limited: 'allowed',
+    answer: FaultList,
+    errors: [404],
+  })
   listFaults(@Query({ schema: NoQuery }) _query: NoQuery): FaultList {
     return this.faults.list();
   }

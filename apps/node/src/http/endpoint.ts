@@ -3,15 +3,19 @@ import { RouteConfig } from '@nestjs/platform-fastify';
 import { ApiBearerAuth, ApiExtension, ApiOperation, ApiResponse } from '@nestjs/swagger';
 import type { z } from 'zod';
 import { AuditInterceptor } from '../access/audit.interceptor.js';
-import { isChanging, NeedsRole, type Role } from '../access/roles.js';
+import { ForLimited, type LimitedUse, limitedUses } from '../access/limited.js';
+import { isChanging, NeedsRole } from '../access/roles.js';
 import { ApiErrors, type ErrorStatus } from './api-errors.js';
 import { lastingGuard } from './lasting.guard.js';
 import type { RouteSettings } from './route-settings.js';
 
+/** Who may use a route. Requests to a route of operators are written to the log. */
+type Users =
+  | { readonly role: 'reader' | 'writer'; readonly limited: LimitedUse }
+  | { readonly role: 'operator' | 'anyone'; readonly limited?: never };
+
 export interface EndpointOptions {
   readonly summary: string;
-  /** Requests to a route of operators are written to the log. */
-  readonly role: Role | 'anyone';
   /** How the body is read, for example `jsonBody()`. By default, a body is discarded. */
   readonly body?: MethodDecorator;
   /** The schema of a JSON answer, or the description of another one, for example `content('text/plain')`. */
@@ -25,14 +29,17 @@ export interface EndpointOptions {
 }
 
 /** Declares a route to the guard, the audit and the OpenAPI document. The guard refuses a route without it. */
-export function Endpoint(options: EndpointOptions): MethodDecorator {
-  const { summary, role, body, answer, status = 200, errors = [] } = options;
+export function Endpoint(options: EndpointOptions & Users): MethodDecorator {
+  const { summary, role, limited, body, answer, status = 200, errors = [] } = options;
   const settings: RouteSettings = { changesState: isChanging(role), takesBody: body !== undefined };
   const decorators: MethodDecorator[] = [
     NeedsRole(role),
     RouteConfig(settings),
     HttpCode(status),
-    ApiOperation({ summary, description: `Role: ${role}.` }),
+    ApiOperation({
+      summary,
+      description: `Role: ${role}.${limited ? ` ${limitedUses[limited]}` : ''}`,
+    }),
     ApiExtension('x-role', role),
     typeof answer === 'function'
       ? answer
@@ -40,6 +47,9 @@ export function Endpoint(options: EndpointOptions): MethodDecorator {
     ApiErrors(400, 403, 408, 429, 431, ...errors),
   ];
   if (role !== 'anyone') decorators.push(ApiBearerAuth(), ApiErrors(401));
+  if (limited !== undefined) {
+    decorators.push(ForLimited(limited), ApiExtension('x-limited', limited));
+  }
   if (options.lasts === true) decorators.push(UseGuards(lastingGuard));
   // In this order, the audit also logs a request whose body is refused.
   if (role === 'operator') decorators.push(UseInterceptors(AuditInterceptor));

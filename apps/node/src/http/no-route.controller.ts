@@ -1,6 +1,7 @@
 import { All, Controller, Req } from '@nestjs/common';
 import { ApiExcludeController } from '@nestjs/swagger';
 import type { FastifyRequest } from 'fastify';
+import { ForLimited } from '../access/limited.js';
 import { NeedsRole } from '../access/roles.js';
 import { AllowedMethods, anyPath } from './allowed-methods.js';
 
@@ -12,6 +13,7 @@ export class NoRouteController {
 
   @All(anyPath)
   @NeedsRole('reader')
+  @ForLimited('allowed')
   refuse(@Req() request: FastifyRequest): never {
     throw this.methods.refusal(request);
   }

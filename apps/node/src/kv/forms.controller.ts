@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Headers, Post, Query, Res } from '@nestjs/common';
+import { Controller, Delete, Get, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import {
   GetQuery,
@@ -9,8 +9,9 @@ import {
   SetQuery,
   Written,
 } from '@quorate/contract';
-import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
-import type { FastifyReply } from 'fastify';
+import { KvService } from '@quorate/kv';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { writeOptionsOf } from '../access/caller.js';
 import { formBody } from '../http/bodies/form-body.js';
 import { Endpoint } from '../http/endpoint.js';
 import { withMemory } from '../http/request-memory.js';
@@ -30,6 +31,7 @@ export class FormsController {
   @Endpoint({
     summary: 'Write a key',
     role: 'writer',
+    limited: 'checked',
     body: formWithValue,
     answer: Written,
     errors: [507],
@@ -37,15 +39,16 @@ export class FormsController {
   @ApiWrite()
   setByPost(
     @Query({ schema: SetQuery }) query: SetQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.kv.set(query.key, Buffer.from(query.value), writeOptions(query, headers));
+    return this.kv.set(query.key, Buffer.from(query.value), writeOptionsOf(request, query));
   }
 
   @Get('set')
   @Endpoint({
     summary: 'Write a key',
     role: 'writer',
+    limited: 'checked',
     body: formWithValue,
     answer: Written,
     errors: [507],
@@ -53,13 +56,19 @@ export class FormsController {
   @ApiWrite()
   setByGet(
     @Query({ schema: SetQuery }) query: SetQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.setByPost(query, headers);
+    return this.setByPost(query, request);
   }
 
   @Post('get')
-  @Endpoint({ summary: 'Read a key', role: 'reader', body: formBody(), answer: storedValue })
+  @Endpoint({
+    summary: 'Read a key',
+    role: 'reader',
+    limited: 'checked',
+    body: formBody(),
+    answer: storedValue,
+  })
   @ApiRead()
   async getByPost(
     @Query({ schema: GetQuery }) query: GetQuery,
@@ -69,7 +78,13 @@ export class FormsController {
   }
 
   @Get('get')
-  @Endpoint({ summary: 'Read a key', role: 'reader', body: formBody(), answer: storedValue })
+  @Endpoint({
+    summary: 'Read a key',
+    role: 'reader',
+    limited: 'checked',
+    body: formBody(),
+    answer: storedValue,
+  })
   @ApiRead()
   getByGet(
     @Query({ schema: GetQuery }) query: GetQuery,
@@ -79,32 +94,50 @@ export class FormsController {
   }
 
   @Post('remove')
-  @Endpoint({ summary: 'Remove a key', role: 'writer', body: formBody(), answer: Removed })
+  @Endpoint({
+    summary: 'Remove a key',
+    role: 'writer',
+    limited: 'checked',
+    body: formBody(),
+    answer: Removed,
+  })
   @ApiWrite()
   removeByPost(
     @Query({ schema: RemoveQuery }) query: RemoveQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.kv.remove(query.key, writeOptions(query, headers));
+    return this.kv.remove(query.key, writeOptionsOf(request, query));
   }
 
   @Get('remove')
-  @Endpoint({ summary: 'Remove a key', role: 'writer', body: formBody(), answer: Removed })
+  @Endpoint({
+    summary: 'Remove a key',
+    role: 'writer',
+    limited: 'checked',
+    body: formBody(),
+    answer: Removed,
+  })
   @ApiWrite()
   removeByGet(
     @Query({ schema: RemoveQuery }) query: RemoveQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.removeByPost(query, headers);
+    return this.removeByPost(query, request);
   }
 
   @Delete('remove')
-  @Endpoint({ summary: 'Remove a key', role: 'writer', body: formBody(), answer: Removed })
+  @Endpoint({
+    summary: 'Remove a key',
+    role: 'writer',
+    limited: 'checked',
+    body: formBody(),
+    answer: Removed,
+  })
   @ApiWrite()
   removeByDelete(
     @Query({ schema: RemoveQuery }) query: RemoveQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.removeByPost(query, headers);
+    return this.removeByPost(query, request);
   }
 }

@@ -1,8 +1,9 @@
-import { Controller, Delete, Get, Headers, Param, Post, Put, Query, Res } from '@nestjs/common';
+import { Controller, Delete, Get, Param, Post, Put, Query, Req, Res } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
 import { DeleteQuery, PutQuery, ReadQuery, Removed, Written } from '@quorate/contract';
-import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
-import type { FastifyReply } from 'fastify';
+import { KvService } from '@quorate/kv';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { writeOptionsOf } from '../access/caller.js';
 import { Endpoint } from '../http/endpoint.js';
 import { withMemory } from '../http/request-memory.js';
 import { ApiRead, ApiWrite, keyInPath, storedValue } from './descriptions.js';
@@ -16,7 +17,7 @@ export class KeyController {
   constructor(private readonly kv: KvService) {}
 
   @Get('*')
-  @Endpoint({ summary: 'Read a key', role: 'reader', answer: storedValue })
+  @Endpoint({ summary: 'Read a key', role: 'reader', limited: 'checked', answer: storedValue })
   @ApiRead()
   async getKey(
     @Param('*') key: string,
@@ -30,6 +31,7 @@ export class KeyController {
   @Endpoint({
     summary: 'Write a key',
     role: 'writer',
+    limited: 'checked',
     body: valueBody,
     answer: Written,
     errors: [507],
@@ -39,15 +41,16 @@ export class KeyController {
     @Param('*') key: string,
     @Value() value: Uint8Array,
     @Query({ schema: PutQuery }) query: PutQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.kv.set(key, value, writeOptions(query, headers));
+    return this.kv.set(key, value, writeOptionsOf(request, query));
   }
 
   @Post('*')
   @Endpoint({
     summary: 'Write a key with curl -d',
     role: 'writer',
+    limited: 'checked',
     body: valueBody,
     answer: Written,
     errors: [507],
@@ -57,19 +60,19 @@ export class KeyController {
     @Param('*') key: string,
     @Value() value: Uint8Array,
     @Query({ schema: PutQuery }) query: PutQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.setKey(key, value, query, headers);
+    return this.setKey(key, value, query, request);
   }
 
   @Delete('*')
-  @Endpoint({ summary: 'Remove a key', role: 'writer', answer: Removed })
+  @Endpoint({ summary: 'Remove a key', role: 'writer', limited: 'checked', answer: Removed })
   @ApiWrite()
   removeKey(
     @Param('*') key: string,
     @Query({ schema: DeleteQuery }) query: DeleteQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.kv.remove(key, writeOptions(query, headers));
+    return this.kv.remove(key, writeOptionsOf(request, query));
   }
 }

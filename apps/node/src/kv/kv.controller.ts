@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Headers, Post, Put, Query, Res } from '@nestjs/common';
+import { Controller, Delete, Get, Post, Put, Query, Req, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import {
   KeysQuery,
@@ -9,9 +9,10 @@ import {
   Written,
 } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import { bytesIn, encodeKeyList, KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
-import type { FastifyReply } from 'fastify';
+import { bytesIn, encodeKeyList, KvService } from '@quorate/kv';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
+import { writeOptionsOf } from '../access/caller.js';
 import { Endpoint } from '../http/endpoint.js';
 import { LargeAnswers } from '../http/large-answers.js';
 import { withMemory } from '../http/request-memory.js';
@@ -33,7 +34,12 @@ export class KvController {
   ) {}
 
   @Get()
-  @Endpoint({ summary: 'List, search or count keys', role: 'reader', answer: keysOrValue })
+  @Endpoint({
+    summary: 'List, search or count keys',
+    role: 'reader',
+    limited: 'checked',
+    answer: keysOrValue,
+  })
   @ApiRead()
   async listKeys(
     @Query({ schema: KeysQuery }) query: KeysQuery,
@@ -54,6 +60,7 @@ export class KvController {
   @Endpoint({
     summary: 'Write the key in the query',
     role: 'writer',
+    limited: 'checked',
     body: valueBody,
     answer: Written,
     errors: [507],
@@ -62,15 +69,16 @@ export class KvController {
   setNamedKey(
     @Value() value: Uint8Array,
     @Query({ schema: WriteKeyQuery }) query: WriteKeyQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.kv.set(query.key, value, writeOptions(query, headers));
+    return this.kv.set(query.key, value, writeOptionsOf(request, query));
   }
 
   @Post()
   @Endpoint({
     summary: 'Write the key in the query with curl -d',
     role: 'writer',
+    limited: 'checked',
     body: valueBody,
     answer: Written,
     errors: [507],
@@ -79,24 +87,25 @@ export class KvController {
   setNamedKeyByPost(
     @Value() value: Uint8Array,
     @Query({ schema: WriteKeyQuery }) query: WriteKeyQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.setNamedKey(value, query, headers);
+    return this.setNamedKey(value, query, request);
   }
 
   @Delete()
   @Endpoint({
     summary: 'Remove up to 1,000 keys',
     role: 'writer',
+    limited: 'checked',
     answer: PrefixRemoved.or(Removed),
   })
   @ApiWrite()
   removeKeys(
     @Query({ schema: RemoveKeysQuery }) query: RemoveKeysQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Removed | PrefixRemoved> {
-    const options = writeOptions(query, headers);
+    const options = writeOptionsOf(request, query);
     if (query.prefix === '' && query.all !== true) {
       void reply.header('deprecation', EMPTY_PREFIX_DEPRECATED);
       this.log.warn(
@@ -104,6 +113,6 @@ export class KvController {
       );
     }
     const removal = this.kv.removeSelected(query, options);
-    return query.key === undefined ? this.audit.record(reply.request, removal) : removal;
+    return query.key === undefined ? this.audit.record(request, removal) : removal;
   }
 }

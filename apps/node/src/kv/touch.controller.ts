@@ -1,7 +1,9 @@
-import { Controller, Headers, Param, Post, Query } from '@nestjs/common';
+import { Controller, Param, Post, Query, Req } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
 import { Touched, TouchKeyQuery, TouchQuery } from '@quorate/contract';
-import { KvService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import { KvService } from '@quorate/kv';
+import type { FastifyRequest } from 'fastify';
+import { writeOptionsOf } from '../access/caller.js';
 import { Endpoint } from '../http/endpoint.js';
 import { ApiWrite, keyInPath } from './descriptions.js';
 
@@ -15,6 +17,7 @@ export class TouchController {
   @Endpoint({
     summary: 'Give a key a new TTL or lease',
     role: 'writer',
+    limited: 'checked',
     answer: Touched,
     errors: [507],
   })
@@ -23,23 +26,24 @@ export class TouchController {
   touchKey(
     @Param('*') key: string,
     @Query({ schema: TouchQuery }) query: TouchQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Touched> {
-    return this.kv.touch(key, writeOptions(query, headers));
+    return this.kv.touch(key, writeOptionsOf(request, query));
   }
 
   @Post()
   @Endpoint({
     summary: 'Give the key in the query a new TTL or lease',
     role: 'writer',
+    limited: 'checked',
     answer: Touched,
     errors: [507],
   })
   @ApiWrite()
   touchNamedKey(
     @Query({ schema: TouchKeyQuery }) query: TouchKeyQuery,
-    @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<Touched> {
-    return this.touchKey(query.key, query, headers);
+    return this.touchKey(query.key, query, request);
   }
 }

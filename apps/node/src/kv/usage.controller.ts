@@ -20,6 +20,7 @@ export class UsageController {
   @Endpoint({
     summary: 'Find the largest folders and keys',
     role: 'reader',
+    limited: 'checked',
     answer: Usage,
     errors: clusterErrors,
   })
@@ -35,6 +36,7 @@ export class UsageController {
   @Endpoint({
     summary: 'List the folders under a prefix with their sizes, and then its keys',
     role: 'reader',
+    limited: 'checked',
     answer: FolderPage,
     errors: clusterErrors,
   })

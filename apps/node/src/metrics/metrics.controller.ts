@@ -39,6 +39,7 @@ export class MetricsController {
   @Endpoint({
     summary: 'Read the metrics for Prometheus',
     role: 'reader',
+    limited: 'allowed',
     answer: content('text/plain'),
   })
   @Header('content-type', Exposition.contentType)

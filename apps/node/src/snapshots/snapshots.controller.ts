@@ -61,6 +61,7 @@ export class SnapshotsController {
   @Endpoint({
     summary: "Download this node's latest snapshot",
     role: 'reader',
+    limited: 'refused',
     lasts: true,
     answer: snapshotFile,
     errors: [503, 504],
@@ -84,6 +85,7 @@ export class SnapshotsController {
   @Endpoint({
     summary: 'Download a backup with every write that was acknowledged before',
     role: 'reader',
+    limited: 'refused',
     lasts: true,
     answer: snapshotFile,
     errors: clusterErrors,

@@ -3,7 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import { ReadQuery, StateLevel, StateList, StatePath, StateQuery } from '@quorate/contract';
 import { NodeMachine } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
-import { KvService } from '@quorate/kv';
+import { checkRead, KvService, mayRead } from '@quorate/kv';
 import type { FastifyRequest } from 'fastify';
 import { clusterErrors } from '../http/api-errors.js';
 import { Endpoint } from '../http/endpoint.js';
@@ -22,12 +22,20 @@ export class StatesController {
   @Endpoint({
     summary: 'List the named states of applications',
     role: 'reader',
+    limited: 'checked',
     answer: StateList,
     errors: clusterErrors,
   })
   @Header('cache-control', 'no-store')
-  listStates(@Query({ schema: ReadQuery }) query: ReadQuery): Promise<StateList> {
-    const list = () => ({ items: this.machine.states.map(({ root: _, ...summary }) => summary) });
+  listStates(
+    @Query({ schema: ReadQuery }) query: ReadQuery,
+    @Req() { token }: FastifyRequest,
+  ): Promise<StateList> {
+    const list = () => ({
+      items: this.machine.states
+        .filter(({ name }) => mayRead(token, name))
+        .map(({ root: _, ...summary }) => summary),
+    });
     return this.kv.read(list, query);
   }
 
@@ -35,6 +43,7 @@ export class StatesController {
   @Endpoint({
     summary: 'Read one value of a state, with a page of its children',
     role: 'reader',
+    limited: 'checked',
     answer: StateLevel,
     errors: [404, ...clusterErrors],
   })
@@ -44,6 +53,7 @@ export class StatesController {
     @Query({ schema: StateQuery }) query: StateQuery,
     @Req() request: FastifyRequest,
   ): Promise<StateLevel> {
+    checkRead(request.token, name);
     return this.kv.read(
       () => {
         const state = this.machine.states.find((one) => one.name === name);

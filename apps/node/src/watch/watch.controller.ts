@@ -18,6 +18,7 @@ export class WatchController {
   @Endpoint({
     summary: 'Follow keys and locks as the server-sent events reset, change, progress and end',
     role: 'reader',
+    limited: 'checked',
     lasts: true,
     answer: content('text/event-stream'),
     errors: [413, ...clusterErrors],

@@ -1,18 +1,23 @@
 import type { ServerResponse } from 'node:http';
 import { Inject, Injectable } from '@nestjs/common';
-import type { WatchQuery } from '@quorate/contract';
+import { namesOf, type WatchQuery } from '@quorate/contract';
 import { Watches } from '@quorate/embed/internals';
-import type { Watch, WatchHub } from '@quorate/kv';
+import { checkRead, mayRead, type Watch, type WatchHub } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
 import { Tokens } from '../access/tokens.js';
 import { EventStream } from './event-stream.js';
 
-/** Connects the streams of this node with their responses, and ends them when their token is withdrawn. */
+/** The header `Authorization` of a stream, and the prefixes, keys and locks that it selects. */
+interface Asked {
+  readonly authorization: string | undefined;
+  readonly names: readonly string[];
+}
+
+/** Connects the streams of this node with their responses, and ends them when their token is withdrawn or narrowed. */
 @Injectable()
 export class WatchService {
   readonly hub: WatchHub;
-  /** The header `Authorization` of each open stream. */
-  readonly #open = new Map<Watch, string | undefined>();
+  readonly #open = new Map<Watch, Asked>();
 
   constructor(
     private readonly watches: Watches,
@@ -20,7 +25,7 @@ export class WatchService {
   ) {
     this.hub = watches.hub;
     tokens?.onChange(() => {
-      for (const watch of this.#open.keys()) this.#checkToken(watch);
+      for (const [watch, asked] of this.#open) this.#checkToken(watch, asked);
     });
   }
 
@@ -30,6 +35,9 @@ export class WatchService {
     lastEventId: string | undefined,
     reply: FastifyReply,
   ): Promise<void> {
+    const { token, headers } = reply.request;
+    const asked = { authorization: headers.authorization, names: namesOf(query) };
+    for (const name of asked.names) checkRead(token, name);
     const request = await this.watches.prepare(query, lastEventId);
     const stream = new EventStream(reply);
     if (stream.isGone) {
@@ -37,11 +45,11 @@ export class WatchService {
       return;
     }
     const watch = this.hub.open(request, stream);
-    this.#open.set(watch, reply.request.headers.authorization);
+    this.#open.set(watch, asked);
     stream.start(() => watch.drained());
     this.#follow(reply.raw, watch);
-    // It may have been withdrawn during the read.
-    this.#checkToken(watch);
+    // It may have changed during the read.
+    this.#checkToken(watch, asked);
   }
 
   #follow(response: ServerResponse, watch: Watch): void {
@@ -51,7 +59,9 @@ export class WatchService {
     });
   }
 
-  #checkToken(watch: Watch): void {
-    if (this.tokens?.inHeader(this.#open.get(watch)) === null) watch.end('unauthorized');
+  #checkToken(watch: Watch, { authorization, names }: Asked): void {
+    const token = this.tokens?.inHeader(authorization);
+    if (token === null) watch.end('unauthorized');
+    else if (!names.every((name) => mayRead(token, name))) watch.end('outside-limits');
   }
 }

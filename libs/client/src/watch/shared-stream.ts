@@ -13,6 +13,8 @@ export interface StreamOwner {
   readonly timeoutMs: number;
   /** A stream has started or closed. */
   changed(): void;
+  /** Gives a subscription that has left its stream a new one. */
+  attach(subscription: Subscription): void;
 }
 
 /**
@@ -24,6 +26,8 @@ export class SharedStream {
   readonly #closed = new AbortController();
   /** Attempts since the last event. */
   #failures = 0;
+  /** Whether the latest request was for several subscriptions. */
+  #wasShared = false;
 
   /** @param clusterId of the latest event; null until the stream has started */
   constructor(
@@ -56,6 +60,7 @@ export class SharedStream {
   async #follow(signal: AbortSignal): Promise<never> {
     const { router, timeoutMs } = this.owner;
     const all = [...this.subscriptions];
+    this.#wasShared = all.length > 1;
     const after = all.map(({ cursor }) => cursor).reduce(lower);
     const query = { ...unionOf(all), after: after === null ? undefined : cursorText(after) };
     const way = { target: 'spread', effect: 'read' } as const;
@@ -95,11 +100,16 @@ export class SharedStream {
   #lost(error: QuorateError): void {
     for (const subscription of this.subscriptions) {
       // Without any answer so far, the URLs may be wrong. Waiting would only hide that.
-      if (isPassing(error) && subscription.wasConnected) subscription.disconnected(error);
-      else {
-        subscription.fail(error);
-        this.remove(subscription);
+      if (isPassing(error) && subscription.wasConnected) {
+        subscription.disconnected(error);
+        continue;
       }
+      this.remove(subscription);
+      // A node refuses the whole stream for one name, which must not end the other watches.
+      if (error.code === 'outside-limits' && this.#wasShared) {
+        subscription.startsAlone = subscription.isDetached = true;
+        this.owner.attach(subscription);
+      } else subscription.fail(error);
     }
   }
 }

@@ -21,6 +21,8 @@ export class Subscription {
   wasConnected = false;
   /** Whether it needs a stream: at first, and after its queue was full. */
   isDetached = true;
+  /** Whether it must start on a stream of its own, which shows whether the token allows it. */
+  startsAlone = false;
   isEnded = false;
   #failure: Error | null = null;
   #queue: WatchEvent[] = [];

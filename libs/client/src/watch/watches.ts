@@ -35,7 +35,7 @@ export class Watches implements StreamOwner {
     this.#all.add(subscription);
     try {
       for (;;) {
-        this.#attach(subscription);
+        this.attach(subscription);
         const events = await subscription.take();
         if (events === null) return;
         yield events;
@@ -63,7 +63,7 @@ export class Watches implements StreamOwner {
     });
   }
 
-  #attach(subscription: Subscription): void {
+  attach(subscription: Subscription): void {
     if (!subscription.isDetached || subscription.isEnded) return;
     subscription.isDetached = false;
     this.#waiting.add(subscription);
@@ -92,6 +92,7 @@ export class Watches implements StreamOwner {
     let { selection } = first;
     for (const next of this.#waiting) {
       if (startOf(next) !== startOf(first)) continue;
+      if (next !== first && (first.startsAlone || next.startsAlone)) continue;
       selection = unionOf([{ selection }, next]);
       if (!fitsOneStream(selection)) break;
       group.push(next);

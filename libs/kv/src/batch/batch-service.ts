@@ -20,6 +20,7 @@ import type {
   RequestOptions,
   WriteOptions,
 } from '../requests/kv-service.js';
+import { checkRead } from '../requests/limits.js';
 import { raftHttpError } from '../requests/raft-http-error.js';
 import { conditionOf, isMet } from '../store/condition.js';
 import type { Tags } from '../store/json-command.js';
@@ -94,7 +95,7 @@ export class BatchService {
         gets.map(({ key }) => key),
         options,
       );
-      return gets.map((get, i) => outcomeOfGet(get, values[i]));
+      return gets.map((get, i) => outcomeOfGet(get, values[i], options));
     } catch (error) {
       const failure = failureOf(error);
       return gets.map(() => failure);
@@ -108,7 +109,9 @@ export class BatchService {
     reads: Room,
   ): Promise<Outcome[]> {
     const lowest = lowestSequences(writes);
-    const refused = withoutRoom(writes, maxBatchBytes, (key) => this.kv.localValueBytes(key));
+    const refused = withoutRoom(writes, maxBatchBytes, (key) =>
+      this.kv.localValueBytes(key, caller),
+    );
     const lists = this.kv.writeLists({ forward });
     return Promise.all(
       writes.map(async (write) => {
@@ -172,10 +175,15 @@ function lowestSequences(writes: readonly Write[]): Map<number, number> {
   return lowest;
 }
 
-function outcomeOfGet(get: Get, stored: StoredValue | HttpError | undefined): Outcome {
+function outcomeOfGet(
+  get: Get,
+  stored: StoredValue | HttpError | undefined,
+  { caller }: RequestOptions,
+): Outcome {
   if (stored instanceof HttpError) return failureOf(stored);
   try {
     checkKey(wellFormed('key', get.key));
+    checkRead(caller, get.key);
   } catch (error) {
     return failureOf(error);
   }

@@ -17,6 +17,7 @@ import {
   type RequestOptions,
   type WriteOptions,
 } from '../requests/kv-service.js';
+import { mayRead } from '../requests/limits.js';
 import { refusalError } from '../requests/refusals.js';
 import { type KeyChanged, type LeaseExtended, refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
@@ -72,18 +73,26 @@ export class LeaseService {
       const { leases, locks } = this.machine.store;
       const lease = leases.alive(id);
       if (lease === undefined) throw refusalError(refusal('lease-not-found', id));
-      return { ...this.summary(lease), keys: leases.keysOf(id), locks: locks.namesOf(id) };
+      const isShown = (name: string) => mayRead(options.caller, name);
+      return {
+        ...this.summary(lease),
+        keys: leases.keysOf(id).filter(isShown),
+        locks: locks.namesOf(id).filter(isShown),
+      };
     }, options);
   }
 
   list(query: LeasesQuery & ReadOptions): Promise<LeaseList> {
-    const { after = 0, limit = DEFAULT_PAGE } = query;
+    const { after = 0, limit = DEFAULT_PAGE, caller } = query;
+    const isShown = caller?.limits ? (name: string) => mayRead(caller, name) : undefined;
     return this.kv.read(() => {
       const { store } = this.machine;
       const items: LeaseList['items'] = [];
       for (const lease of store.leases.after(after)) {
         if (items.length === limit) return { items, next: items.at(-1)?.id ?? null };
-        const contents = query.contents === true && { contents: leaseContents(store, lease.id) };
+        const contents = query.contents === true && {
+          contents: leaseContents(store, lease.id, isShown),
+        };
         items.push({ ...this.summary(lease), ...contents });
       }
       return { items, next: null };

@@ -19,7 +19,13 @@ import { Budget } from '../budget/budget.js';
 import { overloaded } from '../budget/request-memory.js';
 import { checkLockName, checkValue } from '../requests/checks.js';
 import { lockHolder } from '../requests/kv-answers.js';
-import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
+import {
+  DEFAULT_PAGE,
+  type KvService,
+  type ReadOptions,
+  type RequestOptions,
+} from '../requests/kv-service.js';
+import { checkCommand, checkRead } from '../requests/limits.js';
 import { refusalError } from '../requests/refusals.js';
 import { type KeyChanged, refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
@@ -60,18 +66,21 @@ export class LockService {
   async acquire(
     name: string,
     value: Uint8Array,
-    { lease, request, waitMs = Infinity, forward }: AcquireQuery,
+    { lease, request, waitMs = Infinity, forward, caller }: AcquireQuery & RequestOptions,
     isAbandoned: () => boolean,
     mayWait = true,
   ): Promise<LockHolder> {
     checkLockName(name);
     checkValue(value, maxLockValueBytes);
     const wanted = { name, lease, request };
+    const command = { type: 'acquire', ...wanted, value, waits: waitMs > 0 } as const;
+    // The refusal for lack of room shows whether the lock is held.
+    checkCommand(caller, command);
     const memory = mayWait ? this.budget.reserve(WAIT_BYTES + value.length) : null;
     if (memory === null && waitMs > 0 && this.hasOtherHolder(wanted)) throw overloaded;
     const end = performance.now() + (memory === null ? 0 : waitMs);
     try {
-      await this.kv.write({ type: 'acquire', ...wanted, value, waits: waitMs > 0 }, { forward });
+      await this.kv.write(command, { forward, caller });
       return await this.granted(wanted, end, isAbandoned);
     } finally {
       memory?.release();
@@ -79,32 +88,42 @@ export class LockService {
   }
 
   /** Releases the lock or leaves its queue. Succeeds even if the request has ended. */
-  async release(name: string, { lease, request, forward }: ReleaseQuery): Promise<LockReleased> {
+  async release(
+    name: string,
+    { lease, request, forward, caller }: ReleaseQuery & RequestOptions,
+  ): Promise<LockReleased> {
     checkLockName(name);
-    return this.kv.write<KeyChanged>({ type: 'release', name, lease, request }, { forward });
+    return this.kv.write<KeyChanged>(
+      { type: 'release', name, lease, request },
+      { forward, caller },
+    );
   }
 
   /** Takes the lock from its holder. */
-  async evict(name: string, { token, forward }: EvictQuery): Promise<Removed> {
+  async evict(
+    name: string,
+    { token, forward, caller }: EvictQuery & RequestOptions,
+  ): Promise<Removed> {
     checkLockName(name);
-    return this.kv.write<KeyChanged>({ type: 'evict', name, token }, { forward });
+    return this.kv.write<KeyChanged>({ type: 'evict', name, token }, { forward, caller });
   }
 
   async setValue(
     name: string,
     value: Uint8Array,
-    { token, forward }: LockValueQuery,
+    { token, forward, caller }: LockValueQuery & RequestOptions,
   ): Promise<Written> {
     checkLockName(name);
     checkValue(value, maxLockValueBytes);
     const command = { type: 'set-lock-value', name, token, value } as const;
-    const { index, term } = await this.kv.write(command, { forward });
+    const { index, term } = await this.kv.write(command, { forward, caller });
     return { index, term };
   }
 
   /** @throws HttpError 404 */
   async get(name: string, options: ReadOptions): Promise<Lock> {
     checkLockName(name);
+    checkRead(options.caller, name);
     return this.kv.read(() => {
       const lock = this.machine.store.locks.get(name);
       if (lock !== undefined) return lockAnswer(name, lock);
@@ -112,8 +131,9 @@ export class LockService {
     }, options);
   }
 
-  list(query: LocksQuery & ReadOptions): Promise<LockList> {
+  async list(query: LocksQuery & ReadOptions): Promise<LockList> {
     const { prefix = '', after = '', limit = DEFAULT_PAGE } = query;
+    checkRead(query.caller, prefix);
     const start = compareKeys(after, prefix) > 0 ? after : prefix;
     return this.kv.read(() => {
       const items: Lock[] = [];

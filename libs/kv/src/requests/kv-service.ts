@@ -21,6 +21,7 @@ import { reserveAnswer, txnBytes } from '../budget/txn-memory.js';
 import type { Caller } from './caller.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
+import { checkCommand, checkRead, mayRead } from './limits.js';
 import { refusalError } from './refusals.js';
 import { txnCommand } from './txn-command.js';
 import { WriteLists } from './write-lists.js';
@@ -171,8 +172,10 @@ export class KvService {
   ): Promise<Written & TxnDone> {
     reserve(options.memory, txnBytes(request));
     const txn = txnCommand(request);
-    if (!isReadOnly(txn)) {
-      checkWriter();
+    const isWrite = !isReadOnly(txn);
+    if (isWrite) checkWriter();
+    checkCommand(options.caller, txn);
+    if (isWrite) {
       reserveAnswer(options.memory, request, (key) => this.machine.store.get(key)?.value ?? '');
       return this.write<TxnDone>(txn, options);
     }
@@ -196,6 +199,7 @@ export class KvService {
     options: WriteOptions,
   ): Promise<Written & Result> {
     if (options.condition !== undefined) throw badRequest('A condition needs a single key.');
+    checkCommand(options.caller, command);
     const { index, term, result } = await this.propose<Result>(command, options);
     return { index, term, ...result };
   }
@@ -203,6 +207,7 @@ export class KvService {
   /** @throws HttpError 404 if the key does not exist */
   async get(key: string, options: ReadOptions): Promise<TimedValue> {
     checkKey(key);
+    checkRead(options.caller, key);
     return this.read(() => {
       const stored = this.machine.store.get(key);
       if (stored !== undefined) return stored;
@@ -210,13 +215,17 @@ export class KvService {
     }, options);
   }
 
-  /** Reads all keys from the same state. A key that does not exist gives undefined, and one without room its refusal. */
+  /**
+   * Reads all keys from the same state. A key that does not exist or that the caller may not read gives undefined, and
+   * one without room its refusal.
+   */
   async getMany(
     keys: readonly string[],
     options: ReadOptions,
   ): Promise<(TimedValue | HttpError | undefined)[]> {
     let refusal: HttpError | null = null;
     const get = (key: string) => {
+      if (!mayRead(options.caller, key)) return undefined;
       // Reading copies the value, which is in vain once the budget is full.
       if (refusal?.status === 429) return refusal;
       const stored = this.machine.store.get(key);
@@ -226,15 +235,16 @@ export class KvService {
     return this.readUnreserved(() => this.inTurn(() => keys.map(get)), options);
   }
 
-  /** The size of a value at this node, which may be behind the leader. 0 if there is no such key. */
-  localValueBytes(key: string): number {
-    return this.machine.store.get(key)?.value.length ?? 0;
+  /** The size of a value at this node, which may be behind the leader. 0 if the caller can read no such key. */
+  localValueBytes(key: string, caller: Caller | undefined): number {
+    return mayRead(caller, key) ? (this.machine.store.get(key)?.value.length ?? 0) : 0;
   }
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
   async find(query: KeysQuery & RequestOptions): Promise<Listing> {
     const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter } = query;
     const contains = query.contains ?? (query.keysOnly === true ? '' : undefined);
+    checkRead(query.caller, prefix);
     if (query.count === true) return this.count(prefix, query);
     const range = { prefix, after, limit };
     const list = () => {
@@ -293,6 +303,7 @@ export class KvService {
 
   /** @throws HttpError 412 if the condition is false */
   private change(command: KeyWrite, options: WriteOptions): Promise<Proposed<KeyChanged>> {
+    checkCommand(options.caller, command);
     const { condition } = options;
     if (condition === undefined) return this.propose(command, options);
     // Each attempt after a read is another command, but a key or sequence number can only be used for one.

@@ -8,6 +8,7 @@ import {
 import { reserve } from '../budget/request-memory.js';
 import { nextTurn } from '../platform.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
+import { checkRead } from '../requests/limits.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import { findLargest } from '../store/queries/find-largest.js';
 import { listFolder } from '../store/queries/list-folder.js';
@@ -29,13 +30,13 @@ export class UsageService {
 
   async usage(query: UsageQuery & ReadOptions): Promise<Usage> {
     const { prefix = '', limit = DEFAULT_LARGEST } = query;
-    const largest = await findLargest(await this.#startWalk(limit, query), prefix, limit);
+    const largest = await findLargest(await this.#startWalk(prefix, limit, query), prefix, limit);
     return { ...largest, quota: { ...this.machine.quota, parts: this.machine.store.usedParts } };
   }
 
   async folder(query: FoldersQuery & ReadOptions): Promise<FolderPage> {
     const { prefix = '', after = null, limit = DEFAULT_PAGE } = query;
-    const walk = await this.#startWalk(limit, query);
+    const walk = await this.#startWalk(prefix, limit, query);
     const { folders, keys, ...page } = await listFolder(walk, { prefix, after, limit });
     const groups = folders.map((folder) => ({ kind: 'group', ...folder }) as const);
     return { items: [...groups, ...keys.flatMap((key) => this.#itemOf(key))], ...page };
@@ -51,7 +52,8 @@ export class UsageService {
   }
 
   /** Resolves when the store is as fresh as the options demand. */
-  async #startWalk(limit: number, options: ReadOptions): Promise<Walk> {
+  async #startWalk(prefix: string, limit: number, options: ReadOptions): Promise<Walk> {
+    checkRead(options.caller, prefix);
     reserve(options.memory, Math.min(this.machine.quota.usedBytes, ITEM_BYTES * limit));
     await this.kv.read(() => null, options);
     return walkOf(this.machine, async () => {

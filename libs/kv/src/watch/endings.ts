@@ -1,4 +1,4 @@
-import type { ErrorBody } from '@quorate/contract';
+import { type ErrorBody, errorKinds } from '@quorate/contract';
 import { errorBody } from '@quorate/http';
 
 const messages = {
@@ -10,11 +10,13 @@ const messages = {
     'This node has lost contact with the majority. Resume after the last event at another node.',
   stopped: 'This node is stopping. Resume after the last event at another node.',
   unauthorized: 'The token was withdrawn. Resume after the last event with a valid one.',
+  'outside-limits':
+    'The limits of the token have changed, and no longer include all that this stream selects.',
 };
 
 /** Why a node ends a stream. */
 export type Ending = keyof typeof messages;
 
 export function endingError(ending: Ending): ErrorBody {
-  return errorBody(ending, messages[ending], { retryable: ending !== 'unauthorized' });
+  return errorBody(ending, messages[ending], { retryable: errorKinds[ending].about !== 'call' });
 }

@@ -58,6 +58,7 @@ export class WatchHub {
     stale: 0,
     stopped: 0,
     unauthorized: 0,
+    'outside-limits': 0,
   };
 
   /**

@@ -6,11 +6,16 @@ import { toJson } from '../stored-bytes.js';
 const MAX_LOCKS = 3;
 const holderPart = /^.{0,80}/su;
 
-/** Reads only the keys and locks that it names, so that a page of full leases is quick. */
-export function leaseContents(store: Store, id: number): LeaseContents {
-  const keys = store.leases.unorderedKeysOf(id);
+/** Without `isShown`, it reads only the keys and locks that it names, so that a page of full leases is quick. */
+export function leaseContents(
+  store: Store,
+  id: number,
+  isShown?: (name: string) => boolean,
+): LeaseContents {
+  const all = store.leases.unorderedKeysOf(id);
+  const keys = isShown === undefined ? all : new Set([...all].filter(isShown));
   const [first, second, third] = keys;
-  const requests = store.locks.requestsOf(id);
+  const requests = store.locks.requestsOf(id).filter(({ name }) => isShown?.(name) ?? true);
   return {
     keyCount: keys.size,
     keys: [first, second, third].filter((key) => key !== undefined),

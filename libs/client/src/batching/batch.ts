@@ -23,8 +23,6 @@ const resultSchemas = { get: FoundValue, set: Written, remove: Removed, txn: Txn
  */
 export class Batch {
   readonly #sessions = new Map<number, Session>();
-  /** Nodes that have refused the size of this batch. Other batches still go there with their sessions. */
-  readonly #tooLargeFor = new Set<KnownNode>();
 
   constructor(
     private readonly pool: SessionPool,
@@ -34,19 +32,9 @@ export class Batch {
   async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
     // A request without a body is cheaper for both sides.
     const isLoneRead = node.isRemote && calls.length === 1 && calls[0]?.operation.type === 'get';
-    if (isLoneRead || !node.hasBatch || this.#tooLargeFor.has(node)) {
-      return sendSingly(node, signal, calls);
-    }
+    if (isLoneRead || !node.hasBatch) return sendSingly(node, signal, calls);
     try {
-      let unsent = calls;
-      while (unsent.length > 0) {
-        await this.#number(node, signal, unsent);
-        unsent = await this.#send(
-          node,
-          signal,
-          unsent.filter(({ isOpen }) => isOpen),
-        );
-      }
+      await this.#sendInParts(node, signal, calls);
     } catch (error) {
       const failure = error as QuorateError;
       // A node refuses the whole batch if it does not know one field. The other calls are sent again without these.
@@ -54,10 +42,7 @@ export class Batch {
         ({ isOpen, operation }) =>
           failure.code === 'bad-request' && isOpen && needsKeyUpdates(operation),
       );
-      // An older node refuses a body above 64 KiB before it looks for the route. A proxy may refuse a value in
-      // base64 that it accepts as plain bytes.
-      if (failure.status === 413) this.#tooLargeFor.add(node);
-      else if (failure.code === 'not-found') node.foundNoBatch();
+      if (failure.code === 'not-found') node.foundNoBatch();
       else if (unknown.length === 0) throw failure;
       for (const call of calls) call.notHandled();
       for (const call of unknown) call.reject(olderNode(failure));
@@ -67,6 +52,38 @@ export class Batch {
   /** Call this when all calls have ended. */
   releaseSessions(): void {
     for (const session of this.#sessions.values()) this.pool.release(session);
+  }
+
+  /**
+   * Sends the calls together or, if their size is refused, in halves that keep their sessions. An older node refuses a
+   * body above 64 KiB before it looks for the route.
+   */
+  async #sendInParts(
+    node: KnownNode,
+    signal: AbortSignal,
+    calls: readonly KeyCall[],
+  ): Promise<void> {
+    let unsent = calls;
+    try {
+      while (unsent.length > 0) {
+        await this.#number(node, signal, unsent);
+        unsent = await this.#send(
+          node,
+          signal,
+          unsent.filter(({ isOpen }) => isOpen),
+        );
+      }
+    } catch (error) {
+      if ((error as QuorateError).status !== 413) throw error;
+      for (const call of unsent) call.notHandled();
+      // A proxy may refuse a value in base64 that it accepts as plain bytes.
+      if (unsent.length === 1) return sendSingly(node, signal, unsent);
+      const first = unsent.slice(0, unsent.length >> 1);
+      await this.#sendInParts(node, signal, first);
+      // The second half would end the numbers of writes that may have to be sent again.
+      if (first.some(({ isOpen }) => isOpen)) return;
+      await this.#sendInParts(node, signal, unsent.slice(first.length));
+    }
   }
 
   /** Gives each write that has none a session and a sequence number. */

@@ -173,6 +173,19 @@ describe('a write', () => {
     expect(cluster.to('PUT /kv')).toMatchObject([{ query: '?key=large' }]);
   });
 
+  it('keeps its number when a proxy refuses the size of its batch', async () => {
+    const cluster = new FakeCluster();
+    const tooLarge = () => new Response('', { status: 413 });
+    const error = errorBody('deadline', { outcome: 'unknown', retryable: true });
+    const inDoubt = Response.json({ results: [{ status: 504, error }] });
+    cluster.answer('POST /batch', tooLarge(), inDoubt, tooLarge());
+    const db = cluster.connect('http://n2', { discover: false });
+    const calls = Promise.all([db.set('a', '1'), db.set('b', '1')]);
+    expect(await after(1000, calls)).toEqual([written, written]);
+    expect(sizes(cluster)).toEqual([2, 1, 2, 1, 1]);
+    expect(numbers(cluster).map((number) => number?.sequence)).toEqual([1, 2, 1, 1, 2, 1, 2]);
+  });
+
   it('is sent only once if the cluster has no room for a session', async () => {
     const cluster = new FakeCluster();
     cluster.intercept = ({ route }) =>

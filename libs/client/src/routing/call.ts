@@ -100,7 +100,13 @@ export class Call<T = unknown> {
     const { url } = this;
     const failure = (url === null ? this.queuedFor?.outageCause : null) ?? this.failure;
     const message = `No answer from ${url ?? 'any node'} within ${timeoutMs} ms.`;
-    this.reject(failure ?? new QuorateError('timeout', message, { retryable: true, url }));
+    if (failure === null) {
+      this.reject(new QuorateError('timeout', message, { retryable: true, url }));
+    } else if (failure.code === 'unreachable' && failure.status === null) {
+      // Its message names at most the time of one attempt.
+      const total = `${failure.message} The call has waited ${timeoutMs} ms in all.`;
+      this.reject(new QuorateError(failure.code, total, failure));
+    } else this.reject(failure);
   }
 
   #abort(signal: AbortSignal): void {

@@ -70,6 +70,15 @@ describe('the client', () => {
     expect(await after(2000, call)).toBe('a');
   });
 
+  it('names the whole wait of a call whose attempts got no answer', async () => {
+    const cluster = new FakeCluster();
+    const db = await inUse(cluster);
+    cluster.intercept = () => 'silence';
+    expect(await after(9000, db.get('a', { timeoutMs: 9000 }))).toMatchObject({
+      message: expect.stringContaining('has waited 9000 ms in all') as string,
+    });
+  });
+
   it('notices a lost connection just as soon after many refusals', async () => {
     const cluster = new FakeCluster();
     const db = await inUse(cluster);

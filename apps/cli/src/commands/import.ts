@@ -1,5 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { BadLine, checkImport, maxImportBytes, writeImport } from '@quorate/client/transfer';
+import { meantPath } from '@quorate/http';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { keyCount } from '../output/key-count.js';
@@ -20,7 +21,7 @@ export async function importKeys(context: Context, file = '-'): Promise<void> {
 
 async function readAndCheck(context: Context, file: string) {
   context.progress('checking the input');
-  const source = file === '-' ? context.input() : createReadStream(file);
+  const source = file === '-' ? context.input() : createReadStream(meantPath(file));
   const bytes = await readAll(source, maxImportBytes, 'Import it in parts.');
   try {
     return checkImport(bytes);

@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import type { IncrementOptions, OperationResult, Transaction } from '@quorate/client';
 import { decodeText, printable } from '@quorate/client/transfer';
 import { maxBatchBytes } from '@quorate/contract';
+import { meantPath } from '@quorate/http';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { readAll } from '../read-all.js';
@@ -18,7 +19,7 @@ export async function increment(
 
 /** Runs the transaction in a file, or in standard input. */
 export async function txn(context: Context, file = '-'): Promise<void> {
-  const source = file === '-' ? context.input() : createReadStream(file);
+  const source = file === '-' ? context.input() : createReadStream(meantPath(file));
   const bytes = await readAll(source, maxBatchBytes, 'Use smaller transactions.');
   const answer = await context.client.txn(parse(bytes));
   const heading = `entry ${answer.index} ran "${answer.succeeded ? 'then' : 'else'}"`;

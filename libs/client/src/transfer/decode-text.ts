@@ -10,7 +10,7 @@ export function decodeText(bytes: Uint8Array): string {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
     const [valid = ''] = new TextDecoder(encoding).decode(bytes).split('\uFFFD', 1);
-    const problem = `it is not text in ${encoding}. Save the file as UTF-8, not compressed. For a backup, use \`quorate restore\``;
+    const problem = `it is not text in ${encoding}. Save the file as UTF-8, not compressed`;
     throw new BadLine(valid.split('\n').length, problem);
   }
 }

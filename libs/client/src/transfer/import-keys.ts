@@ -1,6 +1,7 @@
 import type { Client } from '../client.js';
 import { decodeText } from './decode-text.js';
 import { type Item, itemsIn } from './items.js';
+import { refuseSnapshot } from './snapshots.js';
 
 /** The input is held as one string, and V8 has none of 512 MiB. */
 export const maxImportBytes = 500 * 2 ** 20;
@@ -17,6 +18,7 @@ export interface CheckedImport {
 
 /** Reads a whole input, so that a bad line is found before anything is written. @throws BadLine */
 export function checkImport(bytes: Uint8Array): CheckedImport {
+  refuseSnapshot(bytes);
   const text = decodeText(bytes);
   const warnings = new Set<string>();
   const items = itemsIn(text, warnings);

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { describe, expect } from 'vitest';
 import { fc, runs, test } from '../../../../vitest.properties.js';
 import { decodeValue } from '../keys/values.js';
 import { jsonOf } from './text.js';
 import { BadLine } from './bad-line.js';
 import { decodeText } from './decode-text.js';
+import { checkImport } from './import-keys.js';
 import { itemsIn } from './items.js';
 
 /** The output of etcdctl 3.4 and Consul 1.7. */
@@ -16,6 +18,21 @@ const own = `{"key":"own/bytes","value":"AP8NCg==","encoding":"base64"}
 {"key":"own/empty","value":""}
 {"key":"own/grüße","value":"héllo","encoding":"utf8","index":4,"createdIndex":4,"version":1}
 `;
+
+type Pair = { key: string; value?: string };
+const etcdPairs = (JSON.parse(etcd) as { kvs: Pair[] }).kvs.map(pairOf);
+const consulPairs = (JSON.parse(consul) as Pair[]).map(pairOf);
+const consulAnswer = consulPairs.map(({ key, value }) => ({
+  LockIndex: 0,
+  Key: key,
+  Flags: 0,
+  Value: value || null,
+  ModifyIndex: 7,
+}));
+
+function pairOf({ key, value = '' }: Pair) {
+  return { key, value };
+}
 
 const read = (input: string | Uint8Array, warnings?: Set<string>) => [
   ...itemsIn(decodeText(Buffer.from(input)), warnings),
@@ -30,6 +47,7 @@ describe.each([
   ['consul', 'consul', consul],
   ['consul | jq -c', 'consul', JSON.stringify(JSON.parse(consul))],
   ['consul | jq -c .[]', 'consul', asLines(JSON.parse(consul))],
+  ["Consul's HTTP answer", 'consul', JSON.stringify(consulAnswer, null, 4)],
 ])('reads %s', (_, prefix, text) => {
   test.each([
     ['as it is', text],
@@ -67,6 +85,8 @@ test.each([
   ['line 1: "encoding" must be', own.replace('base64', 'hex')],
   ['line 1: the field "encodng" is unknown', own.replace('encoding', 'encodng')],
   ['line 1: entry 1: the value may be text or base64', '[{"key":"a","value":"test"}]'],
+  ['line 1: entry 1: the keys look like base64', jsonOf(etcdPairs)],
+  ['line 1: entry 1: if it is from Consul', '[{"Key":"a","Value":"test"}]'],
   ['line 12: entry 3: "value" is not base64', consul.replace('aMOp', 'a b')],
   ['line 10: it is not valid JSON', consul.replace('""', 'none')],
   ['line 1: entry 1: "key" is not text', etcd.replace('ZXRj', '////')],
@@ -86,6 +106,34 @@ test.each([
   expect([...warnings]).toEqual([expect.stringContaining(word)]);
 });
 
+test.each([
+  ['etcd', etcdPairs],
+  ['Consul', consulPairs.slice(1)],
+])('reads pairs that were cut from an export of %s as text, with a warning', (source, pairs) => {
+  const warnings = new Set<string>();
+  expect(read(asLines(pairs), warnings).map(({ key }) => key)).toEqual(pairs.map(({ key }) => key));
+  expect([...warnings]).toEqual([expect.stringContaining(source)]);
+});
+
+test.each([
+  ['words', ['user', 'name', 'mode', 'password', 'true'].map((key) => ({ key, value: key }))],
+  [
+    'numbers',
+    Array.from({ length: 900 }, (_, n) => ({ key: `${1000 + n}`, value: `${1000 + n}` })),
+  ],
+  ['lines with an encoding', etcdPairs.map((pair) => ({ ...pair, encoding: 'utf8' }))],
+])('does not take %s for base64', (_, pairs) => {
+  expect(checkImport(Buffer.from(asLines(pairs))).warnings).toEqual([]);
+});
+
+test.each([
+  ['etcdctl get', Buffer.from('00000000000000000400000000000000edda0ced02000000', 'hex')],
+  ['gunzip', gzipSync(own)],
+  ['quorate restore', Buffer.from('QSNAPSH\n\x01')],
+])('names `%s` as the way to the keys of a file that needs it', (advice, bytes) => {
+  expect(() => checkImport(bytes)).toThrow(advice);
+});
+
 test.prop([fc.string({ unit: 'binary', minLength: 1 }), fc.string({ unit: 'binary' })])(
   'reads any text as it was exported',
   (key, value) => {
@@ -95,7 +143,7 @@ test.prop([fc.string({ unit: 'binary', minLength: 1 }), fc.string({ unit: 'binar
 
 const edited = fc
   .tuple(
-    fc.constantFrom(own, etcd, consul),
+    fc.constantFrom(own, etcd, consul, jsonOf(consulAnswer), asLines(etcdPairs), jsonOf(etcdPairs)),
     fc.nat(400),
     fc.nat(20),
     fc.oneof(fc.json(), fc.string()),

@@ -1,8 +1,9 @@
 import type { z } from 'zod';
 import { jsonOf } from './text.js';
 import { BadLine } from './bad-line.js';
+import { Base64Hints, cutFromEtcd, isEncodedText } from './base64-hints.js';
 import { documentsIn, type JsonDocument } from './documents.js';
-import { ConsulRecord, EtcdRecord, OwnRecord } from './records.js';
+import { ConsulAnswerRecord, ConsulRecord, EtcdRecord, type Fields, OwnRecord } from './records.js';
 
 export interface Item {
   readonly key: string;
@@ -10,15 +11,16 @@ export interface Item {
   readonly ttlMs?: number | undefined;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
 type Located = readonly [record: unknown, path: (string | number)[]];
 
 /**
- * The keys and values in the output of `quorate export`, `consul kv export` or `etcdctl get -w json`.
+ * The keys and values in the output of `quorate export`, `consul kv export` or `etcdctl get -w json`, or in
+ * the HTTP answers of Consul and etcd.
  * @param warnings receives what the import will lack
  * @throws BadLine
  */
 export function* itemsIn(text: string, warnings = new Set<string>()): Generator<Item> {
+  const hints = new Base64Hints();
   for (const document of documentsIn(text)) {
     for (const [record, path] of recordsIn(document, warnings)) {
       const bad = (problem: string) => {
@@ -28,18 +30,18 @@ export function* itemsIn(text: string, warnings = new Set<string>()): Generator<
       if (!isObject(record)) throw bad('it is not an object such as {"key":"a","value":"1"}');
       const format: z.ZodType<Item> | null =
         path[0] === 'kvs' ? EtcdRecord : formatOf(record, path.length > 0);
-      if (format === null) {
-        throw bad('the value may be text or base64. Add "encoding":"utf8" or "encoding":"base64"');
-      }
+      if (format === null) throw bad(whyUnclear(record));
       const item = format.safeParse(record);
       if (!item.success) throw bad(item.error.issues.map(describe).join('; '));
-      if (record.flags) warnings.add("Consul's flags are not imported.");
+      if (format === OwnRecord && !('encoding' in record)) hints.add(record);
+      if (record.flags || record.Flags) warnings.add("Consul's flags are not imported.");
       if (record.lease && format === EtcdRecord) {
         warnings.add("etcd's leases are not imported: their keys will not expire.");
       }
       yield { key: item.data.key, value: item.data.value, ttlMs: item.data.ttlMs };
     }
   }
+  if (hints.warning !== null) warnings.add(hints.warning);
 }
 
 function recordsIn(document: JsonDocument, warnings: Set<string>): Located[] {
@@ -67,7 +69,17 @@ function formatOf(record: Fields, isInArray: boolean): z.ZodType<Item> | null {
   if ('encoding' in record) return OwnRecord;
   if ('mod_revision' in record) return EtcdRecord;
   if ('flags' in record) return ConsulRecord;
+  if ('Key' in record && ('Flags' in record || 'ModifyIndex' in record)) return ConsulAnswerRecord;
   return isInArray ? null : OwnRecord;
+}
+
+function whyUnclear(record: Fields): string {
+  if ('Key' in record) {
+    return 'if it is from Consul, keep its field "Flags". Otherwise, write "key" and "value" in lower case';
+  }
+  if (!('key' in record)) return '"key" is missing';
+  const advice = 'the value may be text or base64. Add "encoding":"utf8" or "encoding":"base64"';
+  return isEncodedText(record.key) ? `${cutFromEtcd}. Otherwise, ${advice}` : advice;
 }
 
 function describe(issue: z.core.$ZodIssue): string {

@@ -4,6 +4,8 @@ import { decodeValue, encodeValue } from '../keys/values.js';
 
 // One key with its value, in each format that can be imported. A message continues the name of its field.
 
+export type Fields = Readonly<Record<string, unknown>>;
+
 const Text = z
   .string({
     error: ({ input }) =>
@@ -57,6 +59,11 @@ export const OwnRecord = z.discriminatedUnion(
 );
 
 export const ConsulRecord = z.object({ key: keyIn(Utf8), value: valueIn(Base64) });
+
+/** An entry in the answer to Consul's `GET /v1/kv`, where an empty value is null. */
+export const ConsulAnswerRecord = z
+  .object({ Key: keyIn(Utf8), Value: valueIn(Base64).nullable() })
+  .transform(({ Key, Value }) => ({ key: Key, value: Value ?? new Uint8Array() }));
 
 /** etcd leaves an empty value out. */
 export const EtcdRecord = z.object({ key: keyIn(Base64), value: valueIn(Base64).prefault('') });

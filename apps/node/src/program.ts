@@ -4,13 +4,12 @@ import {
   describeStartFailure,
   describeStop,
   Log,
-  readConfig,
   startNode,
   toLines,
 } from '@quorate/embed/internals';
 import { LineOutput } from '@quorate/http';
 import { RaftError } from '@quorate/raft';
-import { splitConfigOption, variablesIn } from './config/config-file.js';
+import { readNodeConfig, splitConfigOption } from './config/config-file.js';
 import { help } from './config/help.js';
 import { offlineCommand, type OfflineCommand } from './offline/command.js';
 import { keepingOwner } from './offline/volume-owner.js';
@@ -28,6 +27,8 @@ export async function main(commandLine: readonly string[]): Promise<void> {
   const command = offlineCommand(args);
   if (args[0] === '--help' || args[0] === '-h') {
     print(help());
+  } else if (splitConfigOption(args).file !== null) {
+    refuse('--config is given more than once. A node reads one file: put all settings into it.');
   } else if (command !== null) {
     await perform(command, readConfigOrExit(file));
   } else if (args.length > 0) {
@@ -87,8 +88,7 @@ function print(text: string): void {
 
 function readConfigOrExit(file: string | null): Config {
   try {
-    const variables = { ...(file !== null && variablesIn(file)), ...process.env };
-    return readConfig(variables, process.stdout.isTTY);
+    return readNodeConfig(file, process.env, process.stdout.isTTY);
   } catch (error) {
     if (error instanceof ConfigError) return refuse(error.message);
     throw error;

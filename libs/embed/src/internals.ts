@@ -4,6 +4,7 @@ export { addressOf, isHost } from './config/address.js';
 export { type Config, ConfigError, type Endpoint, readConfig } from './config/config.js';
 export { Environment } from './config/environment.js';
 export type { MemoryPlan } from './config/memory.js';
+export { shortenedNames } from './config/unknown-variables.js';
 export { onFileChange } from './files/on-file-change.js';
 export { Log } from './log/log.js';
 export { toLines } from './log/sinks.js';

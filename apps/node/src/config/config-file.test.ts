@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { splitConfigOption, variablesIn } from './config-file.js';
+import { readNodeConfig, splitConfigOption, variablesIn } from './config-file.js';
 
 function fileWith(content: string | Buffer): string {
   const dir = mkdtempSync(join(tmpdir(), 'quorate-config-'));
@@ -39,4 +39,23 @@ it.each([
   ['--config', null, '--config'],
 ])('the arguments "%s" name the file %s', (line, file, rest) => {
   expect(splitConfigOption(line.split(' '))).toEqual({ file, args: rest.split(' ') });
+});
+
+it.each([
+  ['HTTP_PORT=1', /^HTTP_PORT is not a setting.* mean HTTP_SERVER_PORT\?$/],
+  ['TOKENS_FILE=t', /^TOKENS_FILE is not a setting.* mean QUORATE_TOKENS_FILE\?$/],
+  ['log_level=warn', /mean LOG_LEVEL\?$/],
+  ['HTTP_HOTS=a', /mean HTTP_HOST\?$/],
+  ['TZ=UTC', /^TZ is not a setting and has no effect\.$/],
+  ['LOG_LEVEL=warn\nLOG_LEVEL=info', /line 2: LOG_LEVEL is set more than once/],
+])('warns about the line without effect in %j', (content, warning) => {
+  const { warnings } = readNodeConfig(fileWith(content), {}, false);
+  expect(warnings).toEqual([expect.stringMatching(warning)]);
+});
+
+it('warns about a shortened name in the environment, unless its setting is set too', () => {
+  const warningsOf = (env: NodeJS.ProcessEnv) => readNodeConfig(null, env, false).warnings;
+  const env = { HTTP_PORT: '1', TOKENS_FILE: 't', HOST: 'a', TZ: 'UTC' };
+  expect(warningsOf(env).map((text) => text.split(' ')[0])).toEqual(['HTTP_PORT', 'TOKENS_FILE']);
+  expect(warningsOf({ ...env, HTTP_SERVER_PORT: '2', QUORATE_TOKENS_FILE: 't' })).toEqual([]);
 });

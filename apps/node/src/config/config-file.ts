@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { parseArgs, parseEnv } from 'node:util';
-import { ConfigError } from '@quorate/embed/internals';
+import { type Config, ConfigError, readConfig, shortenedNames } from '@quorate/embed/internals';
 import { meantPath, readTextFile } from '@quorate/http';
 
 /** Takes `--config FILE` out of the arguments. */
@@ -22,10 +22,29 @@ export function splitConfigOption(args: readonly string[]) {
 }
 
 /**
+ * Reads the settings of `quorate node`. The environment overrides the file.
+ * @throws ConfigError
+ */
+export function readNodeConfig(
+  file: string | null,
+  env: NodeJS.ProcessEnv,
+  terminal: boolean,
+): Config {
+  const warnings: string[] = [];
+  const ofFile = file === null ? {} : variablesIn(file, warnings);
+  const variables = { ...ofFile, ...env };
+  const config = readConfig(variables, terminal, [
+    ...Object.keys(ofFile),
+    ...shortenedNames(variables),
+  ]);
+  return { ...config, warnings: [...warnings, ...config.warnings] };
+}
+
+/**
  * Reads lines of `NAME=value`. Paths are relative to the file, so its folder can be copied anywhere.
  * @throws ConfigError for any other line, which may be meant to protect the node. It does not quote the line
  */
-export function variablesIn(file: string): Record<string, string> {
+export function variablesIn(file: string, warnings: string[] = []): Record<string, string> {
   const variables: Record<string, string> = {};
   for (const [index, line] of linesOf(file).entries()) {
     if (line === '' || line.startsWith('#')) continue;
@@ -37,6 +56,9 @@ export function variablesIn(file: string): Record<string, string> {
     }
     const { value = '' } = parseEnv(`value=${text}\n`) as { value?: string };
     const isPath = /_(FILE|DIR)$/.test(name) && /^[^~]/.test(value);
+    if (Object.hasOwn(variables, name)) {
+      warnings.push(`${place}: ${name} is set more than once. Only its last value counts.`);
+    }
     variables[name] = isPath ? resolve(dirname(file), value) : value;
   }
   if (Object.keys(variables).length === 0) {

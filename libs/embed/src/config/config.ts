@@ -81,10 +81,15 @@ export interface TlsFiles {
 /**
  * Reads the configuration of a node.
  * @param terminal whether the log is written to a terminal
+ * @param meant names that get a warning if they are no settings, although they lack Quorate's prefixes
  * @throws ConfigError naming each wrong variable with the reason
  */
-export function readConfig(env: NodeJS.ProcessEnv, terminal: boolean): Config {
-  const unknown = unknownVariables(env);
+export function readConfig(
+  env: NodeJS.ProcessEnv,
+  terminal: boolean,
+  meant: readonly string[] = [],
+): Config {
+  const unknown = unknownVariables(env, meant);
   // Compiling the schema takes longer than using it once.
   const parsed = Environment.safeParse(plainValues(env), { jitless: true });
   if (!parsed.success) {

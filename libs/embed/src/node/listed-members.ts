@@ -10,9 +10,16 @@ const checkIntervalMs = 1000;
  */
 export function memberAdvice(
   listed: readonly InitialMember[],
-  { configuration: { members } }: Pick<RaftStatus, 'configuration'>,
+  { id: own, configuration: { members } }: Pick<RaftStatus, 'id' | 'configuration'>,
 ): string[] {
-  if (listed.length === 0 || members.length === 0) return [];
+  if (listed.length === 0) return [];
+  if (members.length === 0) {
+    if (listed.some(({ id }) => id === own)) return [];
+    const ids = listed.map(({ id }) => id).join(', ');
+    return [
+      `RAFT_NODE_ID is ${own}, but RAFT_INITIAL_MEMBERS has only ${ids}. So this node waits until it is added with \`quorate members add\`. If it should found the cluster with them, correct its id or the list.`,
+    ];
+  }
   const missing = listed.filter(({ id }) => !members.some((member) => member.id === id));
   const unlisted = members.filter(({ id }) => !listed.some((member) => member.id === id));
   return [
@@ -37,8 +44,9 @@ export function logMemberAdvice(
   let logged: readonly string[] = [];
   const timer = setInterval(() => {
     // A node that is catching up passes through members of the past.
-    if (node.unreadiness !== null) return;
-    const advice = memberAdvice(listed, node.status);
+    const { status } = node;
+    if (node.unreadiness !== null && status.configuration.members.length > 0) return;
+    const advice = memberAdvice(listed, status);
     for (const text of advice) if (!logged.includes(text)) log.warn(text);
     logged = advice;
   }, checkIntervalMs).unref();

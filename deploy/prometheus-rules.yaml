@@ -92,6 +92,13 @@ groups:
         annotations:
           summary: The nodes have had different versions for a day.
           description: Complete the upgrade.
+      - alert: QuorateTokensDiffer
+        expr: max(quorate_peer_tokens_differ{job="quorate"}) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The members have different tokens, so a withdrawn token may still work.
+          description: '`quorate status` names the members. Copy the right tokens file to all of them.'
       - alert: QuorateCertificateExpires
         expr: quorate_certificate_expiry_seconds{job="quorate"} - time() < 30 * 86400
         labels: { severity: warning }

@@ -33,6 +33,7 @@ const healthy: Series = {
   'n1 quorate_snapshots_failed_total attempt="take"': '1',
   'n1 quorate_http_requests_total route="/health/ready",status="5xx"': '0+60',
   'n1 quorate_build_info version="1"': '1',
+  'n1 quorate_peer_tokens_differ peer="n2"': '0',
   'n1 quorate_certificate_expiry_seconds certificate="https"': `${32 * 86_400}`,
 };
 
@@ -53,6 +54,7 @@ const cases: [alerts: string[], changed: Series][] = [
   [[], { 'n1 quorate_quota_limit_bytes': '0' }],
   [['SnapshotsFail'], { 'n1 quorate_snapshots_failed_total attempt="take"': '0+1' }],
   [['RequestsFail'], { 'n1 quorate_http_requests_total route="/kv/*",status="5xx"': '0+60' }],
+  [['TokensDiffer'], { 'n1 quorate_peer_tokens_differ peer="n2"': '1' }],
   [['DifferentVersions'], { 'n2 quorate_build_info version="2"': '1' }],
   [
     ['CertificateExpires'],

@@ -59,6 +59,7 @@ type Methods = Readonly<Record<string, Role | 'anyone'>>;
 const neededRoles: Readonly<Record<string, Methods>> = {
   '/health/live': { GET: 'anyone' },
   '/health/ready': { GET: 'anyone' },
+  '/tokens/comparison': { GET: 'anyone' },
 
   '/kv': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
   '/kv/*': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
@@ -118,7 +119,8 @@ describe('every route', () => {
 
   it.each(requests)('$method $route needs the role $needed', async ({ method, route, needed }) => {
     if (needed === 'anyone') {
-      await success(toRoute(route, method, {}));
+      const query = route === '/tokens/comparison' ? `?question=${'0'.repeat(64)}` : '';
+      await success(toRoute(route + query, method, {}));
       return;
     }
     await failure(toRoute(route, method, {}), 401, 'unauthorized');
@@ -272,6 +274,12 @@ it('a node with tokens reports a peer port without TLS in its log and its status
   });
   expect(open.output).toMatch(/WARN .* the peer port \d+ has no TLS/);
   expect(await open.status()).toMatchObject({ isPeerPortOpen: true, isUnprotected: false });
+});
+
+it('members with one tokens file report that their tokens are the same', async () => {
+  await expect
+    .poll(async () => (await node.status()).tokenChecks, { timeout: 20_000 })
+    .toEqual([{ id: 'n2', tokens: 'same' }]);
 });
 
 describe('a socket', () => {

@@ -2,6 +2,7 @@ import { type Member, type NodeStatus, sizeText } from '@quorate/contract';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { table } from '../output/table.js';
+import { tokenAdvice } from '../output/token-advice.js';
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (
@@ -9,18 +10,46 @@ type Report = { readonly member: Member } & (
   | { readonly error: string }
 );
 
-/** Prints the status of each member, as reported by the member itself. */
+/** Prints the status of each member, as reported by the member itself. Fails without a cluster or a leader. */
 export async function status(context: Context): Promise<void> {
   const reports = (await context.client.memberStatuses()).map((report): Report =>
     'error' in report ? { member: report.member, error: messageOf(report.error) } : report,
   );
+  if (reports.length === 0) {
+    throw new CommandError(exitCodes.failed, whyWaiting(await context.client.status()));
+  }
   const header = ['NODE', 'ROLE', 'TERM', 'COMMITTED', 'APPLIED', 'KEYS', 'ADDRESS', 'QUOTA'];
   await show(context, reports, table(header, reports.map(row)));
-  for (const text of new Set(reports.flatMap(adviceOn))) context.printError(`${text}\n`);
+  const statuses = reports.flatMap((report) => ('status' in report ? [report.status] : []));
+  const advice = new Set([...reports.flatMap(adviceOn), ...tokenAdvice(statuses)]);
+  for (const text of advice) context.printError(`${text}\n`);
+  if (statuses.every(({ leader }) => leader === null)) {
+    throw new CommandError(exitCodes.failed, whyNoLeader(statuses, reports));
+  }
+}
+
+/** For a node without members. */
+function whyWaiting({ id, unreadiness }: NodeStatus): string {
+  const alone = `${id} belongs to no cluster yet.`;
+  // Only a node with a list of initial members knows more.
+  if (unreadiness && unreadiness !== alone) return unreadiness;
+  return `${alone} It waits for the others in its RAFT_INITIAL_MEMBERS. Without that list, add it at a node of its cluster: quorate members add ${id} HOST:PORT`;
+}
+
+function whyNoLeader(statuses: readonly NodeStatus[], reports: readonly Report[]): string {
+  const silent = reports.filter((report) => 'error' in report).map(({ member }) => member.id);
+  return [
+    'No member that has answered knows a leader. A majority of the voters must run and reach each other.',
+    ...(silent.length > 0 ? [`No answer from ${silent.join(', ')}.`] : []),
+    ...statuses.flatMap(({ unreadiness }) => unreadiness ?? []),
+  ].join(' ');
 }
 
 function adviceOn(report: Report): readonly string[] {
-  if ('status' in report) return report.status.memberAdvice ?? [];
+  if ('status' in report) {
+    const { members, memberAdvice = [] } = report.status;
+    return members.length === 0 ? [whyWaiting(report.status)] : memberAdvice;
+  }
   return [
     `${report.member.id}: ${report.error} It may be down, or only out of reach from here. ` +
       'Behind a proxy or mapped ports, name a URL for each member in --url.',

@@ -2,10 +2,12 @@ import { timingSafeEqual } from 'node:crypto';
 import { type Log, onFileChange } from '@quorate/embed/internals';
 import { decodeText, readSecretFile } from '@quorate/http';
 import { digestOf, parseTokens, type Token } from './parse-tokens.js';
+import { pointOf } from './token-equality.js';
 
 /** The tokens in `QUORATE_TOKENS_FILE`. Follows changes of the file. */
 export class Tokens {
   #tokens: readonly Token[];
+  #point: string;
   readonly #listeners: (() => void)[] = [];
 
   /**
@@ -18,7 +20,13 @@ export class Tokens {
     ended: AbortSignal,
   ) {
     this.#tokens = read(path, log);
+    this.#point = pointOf(this.#tokens);
     onFileChange([path], () => this.reload(), ended);
+  }
+
+  /** For the comparison with the tokens of another node. Never show it. */
+  get point(): string {
+    return this.#point;
   }
 
   /** Finds the token in a header `Authorization: Bearer …`. */
@@ -48,6 +56,7 @@ export class Tokens {
       this.log.error(`${(error as Error).message}. The tokens from before the change stay valid.`);
       return;
     }
+    this.#point = pointOf(this.#tokens);
     this.log.info(`QUORATE_TOKENS_FILE has changed: ${this.#tokens.length} tokens are valid now`);
     for (const listener of this.#listeners) listener();
   }

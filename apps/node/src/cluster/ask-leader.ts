@@ -1,11 +1,10 @@
-import http, { type IncomingMessage } from 'node:http';
-import https, { type RequestOptions } from 'node:https';
-import { json } from 'node:stream/consumers';
+import type { RequestOptions } from 'node:https';
 import { ErrorBody, type NodeStatus } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { RaftError } from '@quorate/raft';
 import { z } from 'zod';
 import { raftHttpError } from '@quorate/kv';
+import { type Answer, askNode } from './ask-node.js';
 
 /** A leadership transfer ends within an election timeout, with or without success. */
 const TIMEOUT_MS = 15_000;
@@ -43,11 +42,8 @@ export async function askLeaderToTransfer(
   const query = new URLSearchParams({ forward: 'false', ...(to !== undefined && { to }) });
   let answer: Answer;
   try {
-    answer = await ask(`${url}/leadership/transfer?${query.toString()}`, {
-      method: 'POST',
-      headers,
-      ...(isSignedByCa && { ca }),
-    });
+    const options = { method: 'POST', headers, ...(isSignedByCa && { ca }) };
+    answer = await askNode(`${url}/leadership/transfer?${query.toString()}`, options, TIMEOUT_MS);
   } catch (cause) {
     const message = `The leader ${id} did not answer. It may have transferred its leadership. Check who leads before you try again.`;
     const details = { outcome: 'unknown', retryable: true } as const;
@@ -65,26 +61,9 @@ async function isNodeAt(
   options: RequestOptions,
 ): Promise<boolean> {
   try {
-    const status = Identity.parse((await ask(`${url}/status`, options)).body);
+    const status = Identity.parse((await askNode(`${url}/status`, options, TIMEOUT_MS)).body);
     return status.id === id && status.clusterId === clusterId;
   } catch {
     return false;
   }
-}
-
-interface Answer {
-  readonly status: number;
-  readonly body: unknown;
-}
-
-/** `fetch` has no option for an authority. */
-async function ask(url: string, options: RequestOptions): Promise<Answer> {
-  const { request } = url.startsWith('https:') ? https : http;
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-    request(url, { ...options, agent: false, signal }, resolve)
-      .on('error', reject)
-      .end();
-  });
-  return { status: answer.statusCode ?? 502, body: await json(answer) };
 }

@@ -1,15 +1,26 @@
 import { Controller, Get, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { Healthy, NodeStatus, NodeVersion, NoQuery } from '@quorate/contract';
+import {
+  Healthy,
+  NodeStatus,
+  NodeVersion,
+  NoQuery,
+  TokenComparison,
+  TokenQuery,
+} from '@quorate/contract';
 import { Endpoint } from '../http/endpoint.js';
 import { readVersion } from '../version.js';
 import { ClusterService } from './cluster.service.js';
+import { TokenChecks } from './token-checks.js';
 
 /** Status and health of this node. */
 @ApiTags('node')
 @Controller()
 export class ClusterController {
-  constructor(private readonly cluster: ClusterService) {}
+  constructor(
+    private readonly cluster: ClusterService,
+    private readonly tokenChecks: TokenChecks,
+  ) {}
 
   @Get('status')
   @Endpoint({
@@ -31,6 +42,17 @@ export class ClusterController {
   })
   getVersion(@Query({ schema: NoQuery }) _query: NoQuery): NodeVersion {
     return readVersion();
+  }
+
+  /** A member whose tokens differ may have none that this node knows. */
+  @Get('tokens/comparison')
+  @Endpoint({
+    summary: 'For other members: compare tokens without showing them',
+    role: 'anyone',
+    answer: TokenComparison,
+  })
+  compareTokens(@Query({ schema: TokenQuery }) { question }: TokenQuery): TokenComparison {
+    return this.tokenChecks.answer(question);
   }
 
   @Get('health/live')

@@ -4,6 +4,7 @@ import type { Config, OpenNode } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { CONFIG } from '../config/config.module.js';
 import { OPEN_NODE } from '../host/host.module.js';
+import { TokenChecks } from './token-checks.js';
 
 /** Status and readiness of this node. */
 @Injectable()
@@ -11,10 +12,13 @@ export class ClusterService {
   constructor(
     @Inject(OPEN_NODE) private readonly open: OpenNode,
     @Inject(CONFIG) private readonly config: Config,
+    private readonly tokenChecks: TokenChecks,
   ) {}
 
   get status(): NodeStatus {
-    return this.open.status();
+    const status = this.open.status();
+    const { unreadiness } = this.open.node;
+    return { ...status, unreadiness, tokenChecks: this.tokenChecks.of(status) };
   }
 
   /** What the autopilot of this node would do now about members that have failed. */

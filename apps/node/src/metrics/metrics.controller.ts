@@ -5,6 +5,7 @@ import { Certificates, type Config } from '@quorate/embed/internals';
 import { KvStateMachine } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import type { FastifyRequest } from 'fastify';
+import { ClusterService } from '../cluster/cluster.service.js';
 import { CONFIG } from '../config/config.module.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { WatchService } from '../watch/watch.service.js';
@@ -16,6 +17,7 @@ import { processExposition } from './process-exposition.js';
 import { quotaExposition } from './quota-exposition.js';
 import { raftExposition } from './raft-exposition.js';
 import { RequestCounter } from './request-counter.js';
+import { tokenExposition } from './token-exposition.js';
 import { VolumeSpace } from './volume-space.js';
 import { watchExposition } from './watch-exposition.js';
 
@@ -26,6 +28,7 @@ export class MetricsController {
 
   constructor(
     @Inject(RaftService) private readonly raft: RaftService,
+    private readonly cluster: ClusterService,
     private readonly machine: KvStateMachine,
     private readonly certificates: Certificates,
     private readonly requests: RequestCounter,
@@ -59,6 +62,7 @@ export class MetricsController {
       this.requests.exposition(),
       watchExposition(this.watches.hub),
       certificateExposition(this.certificates),
+      tokenExposition(this.cluster.status.tokenChecks),
     ].join('');
   }
 }

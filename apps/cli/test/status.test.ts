@@ -1,0 +1,46 @@
+import { expect, it, vi } from 'vitest';
+import { Cluster } from '../../node/test/cluster.js';
+import { HostedNode } from '../../node/test/hosted-node.js';
+import { tokenAdvice } from '../src/output/token-advice.js';
+import { containing } from './fixtures.js';
+import { quorateAt } from './quorate.js';
+
+const eventually = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 20_000 });
+
+it('`status` fails at a node that waits, and names the missing founder or the way to add it', async () => {
+  await using cluster = await Cluster.prepare(HostedNode, 3);
+  const [n1, n2, n3] = cluster.nodes as [HostedNode, HostedNode, HostedNode];
+  const founders = [n1, n2].map(({ id, raftPort }) => `${id}=127.0.0.1:${raftPort}`).join();
+  await Promise.all([n1.start({ RAFT_INITIAL_MEMBERS: founders }), n3.start()]);
+  await eventually(async () => {
+    const outcome = await quorateAt(n1.url, ['status']);
+    expect(outcome).toMatchObject({ code: 1, output: '', errors: containing('n2') });
+  });
+  expect(await quorateAt(n3.url, ['status'])).toMatchObject({
+    code: 1,
+    errors: containing('quorate members add n3'),
+  });
+});
+
+it('`status` prints its table and fails without a leader, and names the silent members', async () => {
+  await using cluster = await Cluster.start(HostedNode, 2);
+  const [n1, n2] = cluster.nodes as [HostedNode, HostedNode];
+  await Promise.all([n1.stop(), n2.stop()]);
+  await n1.start();
+  expect(await quorateAt(n1.url, ['status', '--timeout=500ms'])).toMatchObject({
+    code: 1,
+    output: containing('no answer'),
+    errors: containing('No answer from n2. n1 knows no leader.'),
+  });
+});
+
+it('a difference of tokens is named once, and an unknown result not at all', () => {
+  const differs = (id: string) => ({ id, tokens: 'different' }) as const;
+  const advice = tokenAdvice([
+    { id: 'n1', tokenChecks: [differs('n2'), { id: 'n4', tokens: 'unknown' }] },
+    { id: 'n2', tokenChecks: [differs('n1'), differs('n3')] },
+    { id: 'n3', tokenChecks: [differs('n2')] },
+    { id: 'n4' },
+  ]);
+  expect(advice).toEqual([containing('n2 has other tokens than n1, n3,')]);
+});

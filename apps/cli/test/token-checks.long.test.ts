@@ -1,0 +1,54 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { Cluster } from '../../node/test/cluster.js';
+import { HostedNode } from '../../node/test/hosted-node.js';
+import { containing, emptyFolder } from './fixtures.js';
+import { quorateAt } from './quorate.js';
+
+const eventually = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 20_000 });
+
+it('`status` and the metrics name a member with other tokens, and one without any', async () => {
+  const authorization = 'Bearer shared';
+  class GuardedNode extends HostedNode {
+    override fetch(path: string, init?: RequestInit): Promise<Response> {
+      return super.fetch(path, { ...init, headers: { authorization } });
+    }
+  }
+  const folder = emptyFolder();
+  const fileWith = (name: string, token: string) => {
+    writeFileSync(join(folder, name), `operator shared ops\nwriter ${token} billing\n`);
+    return join(folder, name);
+  };
+  const env = { QUORATE_TOKENS_FILE: fileWith('tokens', 'new') };
+  await using cluster = await Cluster.start(GuardedNode, 4, env);
+  const [n1, n2, n3, n4] = cluster.nodes as [HostedNode, HostedNode, HostedNode, HostedNode];
+  const restart = async (node: HostedNode, more = {}) => {
+    await node.stop();
+    await node.start(more);
+  };
+  await restart(n2, { QUORATE_TOKENS_FILE: fileWith('forgotten', 'old') });
+  await restart(n3, { QUORATE_TOKENS_FILE: undefined });
+  // A node compares at its start, so the test need not wait for the next round.
+  await restart(n1);
+
+  writeFileSync(join(folder, 'token'), 'shared');
+  await eventually(async () => {
+    const { errors, code } = await quorateAt(n4.url, ['status', `--token-file=${folder}/token`]);
+    expect(code).toBe(0);
+    expect(errors.split('\n')).toEqual([
+      containing('n2 has other tokens than n1, n4,'),
+      containing('n3 has no tokens'),
+      '',
+    ]);
+  });
+  const differences = async () =>
+    (await (await n1.fetch('/metrics')).text()).match(/(?<=^quorate_peer_tokens_differ).*/gm);
+  expect(await differences()).toEqual(['{peer="n2"} 1', '{peer="n3"} 1', '{peer="n4"} 0']);
+
+  await n2.stop();
+  await restart(n1);
+  await eventually(async () => {
+    expect(await differences()).toEqual(['{peer="n3"} 1', '{peer="n4"} 0']);
+  });
+});

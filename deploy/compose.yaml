@@ -17,22 +17,28 @@ x-files: &files
   read_only: true
   bind: { create_host_path: false }
 
+# The link in a node's folder leads out of its container.
+x-tokens: &tokens { <<: *files, source: ./quorate-cluster/tokens, target: /etc/quorate-tokens }
+
 services:
   n1:
     <<: *service
     command: [--config, /etc/quorate/node.env]
+    environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens }
     ports: ['127.0.0.1:8000:8000']
-    volumes: ['n1:/data', { <<: *files, source: ./quorate-cluster/n1 }]
+    volumes: ['n1:/data', { <<: *files, source: ./quorate-cluster/n1 }, *tokens]
   n2:
     <<: *service
     command: [--config, /etc/quorate/node.env]
+    environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens }
     ports: ['127.0.0.1:8001:8000']
-    volumes: ['n2:/data', { <<: *files, source: ./quorate-cluster/n2 }]
+    volumes: ['n2:/data', { <<: *files, source: ./quorate-cluster/n2 }, *tokens]
   n3:
     <<: *service
     command: [--config, /etc/quorate/node.env]
+    environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens }
     ports: ['127.0.0.1:8002:8000']
-    volumes: ['n3:/data', { <<: *files, source: ./quorate-cluster/n3 }]
+    volumes: ['n3:/data', { <<: *files, source: ./quorate-cluster/n3 }, *tokens]
   dashboard:
     <<: *service
     entrypoint: [quorate, dashboard]

@@ -1,31 +1,62 @@
 import { readdirSync } from 'node:fs';
+import { basename } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually, type Host } from './hosts/host.js';
 import { Network } from './hosts/network.js';
 import { Commands, pathOf } from './shipped.js';
 
+interface NodeStatus {
+  readonly members: readonly { id: string; role: string }[];
+  readonly keys: number;
+}
+
 const folder = '../docs/operations';
 const docs = new Commands(...readdirSync(pathOf(folder)).map((page) => `${folder}/${page}`));
 const curl = 'curl -s --cacert quorate-cluster/ca.pem';
 
-let admin: Host, n1: Host, n2: Host, n3: Host, n4: Host;
+let admin: Host, n1: Host, n2: Host, n3: Host, n4: Host, n5: Host;
+/** What the cluster must have after each step. */
+let members: Host[];
+let data: Record<string, string>;
+let withdrawn: string[];
+/** The data of the first backup. */
+let first: typeof data;
 
-it('each command of the operations pages works as written, from the installed package', async () => {
-  await using network = new Network();
-  const machine = (id: string) => network.add(id, `${id}.example`);
-  admin = machine('admin');
-  [n1, n2, n3, n4] = [machine('n1'), machine('n2'), machine('n3'), machine('n4')];
-  await Promise.all([admin, n1, n2, n3, n4].map((host) => host.install()));
+it(
+  'a cluster lives through its life with each command of the operations pages, from the installed package',
+  { timeout: 1_800_000 },
+  async () => {
+    await using network = new Network();
+    const machine = (id: string, ...names: string[]) => network.add(id, `${id}.example`, ...names);
+    admin = machine('admin');
+    [n1, n2, n3] = [machine('n1'), machine('n2', 'db.example'), machine('n3')];
+    [n4, n5] = [machine('n4'), machine('n5')];
+    await Promise.all([admin, n1, n2, n3, n4, n5].map((host) => host.install()));
+    [members, data, withdrawn] = [[n1, n2, n3], {}, []];
 
-  await setUp();
-  await refuseStrangers();
-  await changeTokensAndCertificates();
-  await upgrade();
-  await backUpAndRestore();
-  await replaceMachine();
-  await recover();
-  expect([...docs.unused]).toEqual([]);
-});
+    for (const step of [
+      setUp,
+      refuseStrangers,
+      addTokens,
+      upgrade,
+      backUp,
+      replaceMachine,
+      replaceTokens,
+      replaceAuthority,
+      rebuildNode,
+      renewCertificates,
+      addBalancer,
+      retireFounder,
+      loseEverything,
+      restoreFirstBackup,
+      recover,
+    ]) {
+      await step();
+      await check(step.name);
+    }
+    expect([...docs.unused]).toEqual([]);
+  },
+);
 
 it('a running cluster keeps its data when it gets TLS and tokens, and records its new addresses', async () => {
   await using network = new Network();
@@ -34,7 +65,7 @@ it('a running cluster keeps its data when it gets TLS and tokens, and records it
   await Promise.all(nodes.map((node) => node.install()));
   await admin.run(docs.with('init --members'));
   for (const node of nodes) {
-    admin.copy(`quorate-cluster/${node.name}`, node, '/etc/quorate');
+    await install(node);
     node.start('grep -v _FILE /etc/quorate/node.env > open.env; quorate node --config open.env');
   }
   await eventually(() => admin.run('quorate set greeting hello --url n1.example:8000'));
@@ -46,9 +77,39 @@ it('a running cluster keeps its data when it gets TLS and tokens, and records it
   );
 });
 
+/** Each member has the data, accepts exactly today's tokens, and lists the members. Then writes a key for the step. */
+async function check(step: string) {
+  await ready(...members);
+  const valid = (await admin.run('cat quorate-cluster/*.token')).trim().split('\n');
+  for (const node of members) {
+    const asks = [...valid, ...withdrawn].map(
+      (token) =>
+        `${curl} -o /dev/null -w '%{http_code} ' -H 'Authorization: Bearer ${token}' ${urlOf(node)}/kv/team-a/none`,
+    );
+    await eventually(async () =>
+      expect(await admin.run(asks.join('\n')), `${step}: tokens of ${node.name}`).toBe(
+        '404 '.repeat(valid.length) + '401 '.repeat(withdrawn.length),
+      ),
+    );
+    await eventually(async () => {
+      const status = JSON.parse(await operator(`${urlOf(node)}/status`)) as NodeStatus;
+      expect(status.members.map(({ id, role }) => `${id} ${role}`).toSorted(), step).toEqual(
+        members.map(({ name }) => `${name} voter`),
+      );
+      expect(status.keys, step).toBe(Object.keys(data).length + 1);
+    });
+    const values = Object.keys(data).map((key) => `${urlOf(node)}/kv/${key}`);
+    expect(await operator(`-w '\\n' ${urlOf(node)}/kv/greeting ${values.join(' ')}`), step).toBe(
+      ['hello', ...Object.values(data), ''].join('\n'),
+    );
+  }
+  await operator(`-f -X PUT -d ${step} ${urlOf(members[0]!)}/kv/steps/${step}`);
+  data[`steps/${step}`] = step;
+}
+
 async function setUp() {
   await admin.run(docs.with('init --members'));
-  for (const node of [n1, n2, n3]) admin.copy(`quorate-cluster/${node.name}`, node, '/etc/quorate');
+  await install(n1, n2, n3);
   await start(n1, n2, n3);
   await ready(n1, n2, n3);
   expect(await admin.run(docs.with('client.sh'))).toContain('leader');
@@ -82,20 +143,10 @@ async function refuseStrangers() {
   await ready(n3);
 }
 
-async function changeTokensAndCertificates() {
-  await admin.run(docs.with('openssl rand'));
-  admin.copy('quorate-cluster/tokens', n1, '/etc/quorate/tokens');
-  expect(await eventually(() => admin.run(docs.with('Bearer')))).toBe('hello');
-
-  await admin.run(docs.with('--renew'));
-  for (const node of [n1, n2, n3]) {
-    const { name } = node;
-    for (const file of [`${name}.pem`, `${name}.key`]) {
-      admin.copy(`quorate-cluster/${name}/${file}`, node, `/etc/quorate/${file}`);
-    }
-  }
-  await admin.run('openssl x509 -in quorate-cluster/n1/n1.pem -noout -pubkey > renewed.pem');
-  await admin.reaches(`${urlOf(n1)}/health/ready --pinnedpubkey renewed.pem`);
+async function addTokens() {
+  await admin.run(docs.with('billing.token) billing'));
+  for (const node of members) admin.copy('quorate-cluster/tokens', node, '/etc/quorate/tokens');
+  expect(await eventually(() => admin.run(docs.with('/kv/greeting')))).toBe('hello');
 }
 
 async function upgrade() {
@@ -109,36 +160,147 @@ async function upgrade() {
   await admin.run(docs.with('/health/ready'));
 }
 
-async function backUpAndRestore() {
-  await admin.operate(docs.with('quorate snapshot'));
-  await admin.operate('quorate set greeting later');
-  await empty(n1, n2, n3);
-  admin.copy('backup.snapshot', n2);
-  await n2.run(docs.with('quorate restore'));
-  await start(n1, n2, n3);
-  await ready(n1, n2, n3);
-  expect(await operator(`${urlOf(n3)}/kv/greeting`)).toBe('hello');
+async function backUp() {
+  await admin.operate(docs.with('quorate snapshot backup.snapshot'));
+  await admin.run('mv backup.snapshot first.snapshot');
+  first = { ...data };
 }
 
 async function replaceMachine() {
   await n3.stop('SIGKILL');
-  await admin.run(docs.with('init --add'));
-  admin.copy('quorate-cluster/n4', n4, '/etc/quorate');
-  await start(n4);
-  await admin.operate(docs.with('members add n4'));
-  await ready(n4);
-  expect(await admin.operate(docs.with('members remove'))).toMatch(/n4 +voter/);
+  members = [n1, n2];
+  await admin.run(docs.with('init --add n4').replace('example', 'exmaple'));
+  await admin.run(docs.with('--move'));
+  await join(n4);
+  await follow(docs.with('--retire'));
+  expect(await admin.run('ls quorate-cluster')).not.toContain('n3');
+}
+
+async function replaceTokens() {
+  withdrawn = (await admin.run('cat quorate-cluster/*.token')).trim().split('\n');
+  await follow(docs.with('--replace-tokens'));
+  await eventually(() => operator(`-f ${urlOf(n1)}/status`));
+  await admin.run(`${curl} -f -H 'Authorization: Bearer ${withdrawn[0]}' ${urlOf(n1)}/kv/greeting`);
+  await follow(docs.with('--withdraw-tokens'));
+}
+
+async function replaceAuthority() {
+  await admin.run('cp quorate-cluster/ca.pem old-ca.pem');
+  for (const step of ['1', '2', '3']) {
+    await follow(docs.with('--replace-authority').replace('1', step));
+    await usesCertificates();
+    await check(`authority${step}`);
+  }
+  await expect(admin.run(`curl -sS --cacert old-ca.pem ${urlOf(n1)}`)).rejects.toThrow(
+    'certificate',
+  );
+  // The retired machine still has its volume and its files.
+  n3.start(docs.with('quorate node'));
+  await eventually(() => expect(n3.log).toMatch(/n[12].*certificate/));
+  await n3.stop();
+}
+
+/** The folder has moved, and a token was withdrawn with an editor. */
+async function rebuildNode() {
+  await admin.run(`mv quorate-cluster elsewhere; quorate init --update --dir elsewhere
+    mv elsewhere quorate-cluster; ${docs.with('--update')}`);
+  withdrawn.push((await admin.run('cat quorate-cluster/billing.token')).trim());
+  await admin.run('sed -i /billing/d quorate-cluster/tokens; rm quorate-cluster/billing.token');
+  for (const node of [n1, n4]) admin.copy('quorate-cluster/tokens', node, '/etc/quorate/tokens');
+  await rebuild(n2);
+  await start(n2);
+}
+
+async function renewCertificates() {
+  await follow(docs.with('--renew'));
+  await usesCertificates();
+}
+
+async function addBalancer() {
+  await follow(docs.with('--add-names'));
+  expect(await operator('https://db.example:8000/kv/greeting')).toBe('hello');
+}
+
+async function retireFounder() {
+  await admin.run(docs.with('init --add n4').replaceAll('n4', 'n5'));
+  await join(n5);
+  members = [n2, n4, n5];
+  await follow(docs.with('--retire').replaceAll('n3', 'n1'));
+  await n1.stop();
+  expect(await admin.operate('quorate status 2>&1')).not.toContain('RAFT_INITIAL_MEMBERS');
+}
+
+async function loseEverything() {
+  await admin.operate(docs.with('quorate snapshot backup.snapshot'));
+  expect(await restore('backup.snapshot')).not.toContain('other members');
+}
+
+async function restoreFirstBackup() {
+  expect(await restore('first.snapshot')).toContain('other members: n1, n2, n3');
+  data = first;
 }
 
 async function recover() {
-  await empty(n2, n4);
-  await n1.stop();
-  expect(await n1.run(docs.with(/recover --config \S+\n/))).toContain('Nothing was changed');
-  await n1.run(docs.with('--reason'));
-  await start(n1, n2);
+  await empty(n2, n5);
+  await n4.stop();
+  expect(await n4.run(docs.with(/recover --config \S+\n/))).toContain('Nothing was changed');
+  await n4.run(docs.with('--reason'));
+  await start(n4, n2);
   await admin.operate(docs.with('members add n2'));
-  await ready(n1, n2);
-  expect(await operator(`${urlOf(n2)}/kv/greeting`)).toBe('hello');
+  members = [n2, n4];
+  // Without the last of the first nodes, only the cluster knows that a remaining one has the data.
+  await admin.operate('cp -r quorate-cluster trial; quorate init --dir trial --retire n2');
+}
+
+async function restore(file: string): Promise<string> {
+  await rebuild(...members);
+  admin.copy(file, n4, 'backup.snapshot');
+  const report = await n4.run(docs.with('quorate restore'));
+  await start(...members);
+  return report;
+}
+
+async function join(node: Host) {
+  await install(node);
+  await start(node);
+  await admin.operate(docs.with('members add n4').replaceAll('n4', node.name));
+  await ready(node);
+  members.push(node);
+}
+
+/** Runs `init`, and copies and restarts as its output says. */
+async function follow(command: string) {
+  const output = await admin.operate(command);
+  for (const node of members) {
+    const files = new RegExp(`(?<=^  ).*(?= to ${node.name}.example$)`, 'm').exec(output)![0];
+    for (const file of files.split(' ')) {
+      await admin.send(`quorate-cluster/${file}`, node, `/etc/quorate/${basename(file)}`);
+    }
+  }
+  for (const node of /restart the nodes/i.test(output) ? members : []) {
+    await node.stop();
+    await start(node);
+    await ready(node);
+  }
+}
+
+async function usesCertificates() {
+  for (const node of members) {
+    const file = `quorate-cluster/${node.name}/${node.name}.pem`;
+    await admin.run(`openssl x509 -in ${file} -noout -pubkey > expected.pem`);
+    await admin.reaches(`${urlOf(node)}/health/ready --pinnedpubkey expected.pem`);
+  }
+}
+
+async function install(...nodes: Host[]) {
+  for (const node of nodes) await admin.send(`quorate-cluster/${node.name}`, node, '/etc/quorate');
+}
+
+/** The machines lose their disks, and get their files from the folder. */
+async function rebuild(...nodes: Host[]) {
+  await Promise.all(nodes.map((node) => node.stop('SIGKILL')));
+  for (const node of nodes) await node.run('rm -r /etc/quorate /var/lib/quorate');
+  await install(...nodes);
 }
 
 const urlOf = ({ name }: Host) => `https://${name}.example:8000`;

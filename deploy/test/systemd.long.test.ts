@@ -26,7 +26,7 @@ it("the unit's command serves as the service's user, also after root has restore
   await using network = new Network();
   const host = network.add('n1.example');
   await host.install();
-  await host.run('quorate init --members n1=n1.example; cp -r quorate-cluster/n1 /etc/quorate');
+  await host.run('quorate init --members n1=n1.example; cp -rL quorate-cluster/n1 /etc/quorate');
   await host.run(new Commands('README.md').with('groupadd'));
   const uid = 61_234;
   const state = `/var/lib/${setting('StateDirectory')}`;

@@ -63,7 +63,7 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   addClientCommands(program, withClient);
   addCoordinationCommands(program, withClient);
   const printer = () => ({ ...io, json: program.opts<GlobalOptions>().json ?? false });
-  addInitCommand(program, printer);
+  addInitCommand(program, printer, withClient);
   program
     .command('verify <file>')
     .description('check a backup, and print its index and number of keys')

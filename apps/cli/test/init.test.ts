@@ -1,41 +1,14 @@
 import { execFileSync } from 'node:child_process';
-import { createPrivateKey, X509Certificate } from 'node:crypto';
-import {
-  appendFileSync,
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, cpSync, existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { CommandError } from '../src/errors.js';
 import { newPlan } from '../src/init/plan.js';
 import { nodeSettings } from '../src/init/settings.js';
-import { quorateAt } from './quorate.js';
+import { certificateOf, dir, init, textOf, useFolder } from './init-folder.js';
 
-let dir: string;
-beforeEach(() => {
-  const parent = mkdtempSync(join(tmpdir(), 'quorate-init-'));
-  dir = join(parent, "it's a $cluster");
-  return () => rmSync(parent, { recursive: true });
-});
-
-const init = (...args: string[]) => quorateAt('unused.invalid', ['init', '--dir', dir, ...args]);
-const textOf = (name: string) => readFileSync(join(dir, name), 'utf8');
-
-function certificateOf(id: string): X509Certificate {
-  const certificate = new X509Certificate(textOf(`${id}/${id}.pem`));
-  expect(certificate.verify(new X509Certificate(textOf('ca.pem')).publicKey)).toBe(true);
-  expect(certificate.checkPrivateKey(createPrivateKey(textOf(`${id}/${id}.key`)))).toBe(true);
-  expect(certificate.checkHost(id)).toBe(id);
-  return certificate;
-}
+beforeEach(useFolder);
 
 it('issues each node a certificate for its id and its hosts only', async () => {
   await init('--members', 'n1=a.example,N_2=10.0.0.2,3=[fd00::3]:9100', '--names', 'db.example');
@@ -67,11 +40,9 @@ it('never replaces an authority or the settings of a node', async () => {
   const [before, { serialNumber }] = [kept(), certificateOf('n1')];
   expect((await init('--members', 'n1=a')).code).toBe(1);
   expect((await init('--add', 'n1=b')).code).toBe(2);
-  expect((await init('--add', 'n2=b')).code).toBe(0);
   expect((await init('--renew')).code).toBe(0);
   expect(kept()).toEqual(before);
   expect(certificateOf('n1').serialNumber).not.toBe(serialNumber);
-  expect(textOf('n2/node.env')).toContain('RAFT_INITIAL_MEMBERS=n1=a:9000\n');
 });
 
 it('renews nothing with a key that does not belong to the authority', async () => {

@@ -6,7 +6,7 @@ import { execute } from '../src/program.js';
 /** The built program, for tests that need a process. */
 export const script = fileURLToPath(new URL('../bin/quorate.js', import.meta.url));
 
-interface Outcome {
+export interface Outcome {
   readonly code: number;
   /** One character for each byte. */
   readonly output: string;

@@ -87,6 +87,20 @@ describe('a snapshot', () => {
     expect(again.output).toContain('already contains data');
   });
 
+  it('names the listed nodes that a restore waits for, and the other members of the backup', async () => {
+    await using cluster = await Cluster.prepare(HostedNode, 2);
+    const [old, next] = cluster.nodes as [HostedNode, HostedNode];
+    await old.start({ RAFT_BOOTSTRAP: 'true' });
+    await leads(old);
+    const file = `${old.volumeDir}.snapshot`;
+    await writeFile(file, new Uint8Array(await (await old.fetch('/snapshot')).arrayBuffer()));
+    const own = readConfig(next.environment(), false);
+    const initialMembers = ['n2', 'n3'].map((id) => ({ id, address: `${id}:9000` }));
+    expect(await offlineCommand(['restore', file])!({ ...own, initialMembers }, log)).toMatch(
+      /backup: n2, n3\..*other members: n1\..*--retire/s,
+    );
+  });
+
   it('cannot be restored if its file is incomplete or invalid, and the attempt leaves nothing behind', async () => {
     await using cluster = await Cluster.prepare(HostedNode, 2);
     const [old, next] = cluster.nodes as [HostedNode, HostedNode];

@@ -52,6 +52,12 @@ export class Host {
     cpSync(this.path(file), to.path(target), { recursive: true });
   }
 
+  /** Copies a file or a folder as `scp -r` does, which follows links. */
+  async send(file: string, to: Host, target: string): Promise<void> {
+    await this.run(`rm -rf /tmp/sent; cp -rL ${file} /tmp/sent`);
+    this.copy('/tmp/sent', to, target);
+  }
+
   async install(): Promise<void> {
     const file = inject('packageFile');
     cpSync(file, this.path(basename(file)));

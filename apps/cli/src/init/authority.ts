@@ -1,6 +1,6 @@
 // The certificate library needs this first.
 import 'reflect-metadata';
-import { createPrivateKey, KeyObject, subtle, X509Certificate } from 'node:crypto';
+import { createPrivateKey, createPublicKey, KeyObject, subtle, X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import * as x509 from '@peculiar/x509';
 import { messageOf } from '../errors.js';
@@ -64,18 +64,46 @@ export async function issue(
   return inPem(cert, KeyObject.from(keys.privateKey));
 }
 
-async function signingKeyOf({ cert, key }: Identity) {
+/** Whether the authority has issued the certificate, and the key belongs to it. */
+export function isIssuedBy(authority: Identity, { cert, key }: Identity): boolean {
+  return hasKey(cert, key) && new X509Certificate(cert).verify(createPublicKey(authority.key));
+}
+
+/**
+ * The authority that has this key.
+ * @param trusted the text of `ca.pem`, which has several certificates while the authority is replaced
+ */
+export function authorityIn(trusted: string, key: string): Identity {
+  const cert = certificatesIn(trusted).find((each) => hasKey(each, key));
+  return cert === undefined ? cannotSign('they do not belong together') : { cert, key };
+}
+
+export function certificatesIn(text: string): string[] {
+  const found = text.match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs) ?? [];
+  return found.map((cert) => `${cert}\n`);
+}
+
+/** False if one of them is damaged. */
+export function hasKey(cert: string, key: string): boolean {
   try {
-    const privateKey = createPrivateKey(key);
-    const certificate = new X509Certificate(cert);
-    if (!certificate.checkPrivateKey(privateKey)) throw new Error('they do not belong together');
-    if (Date.parse(certificate.validTo) < Date.now()) throw new Error('the authority has expired');
-    const bytes = privateKey.export({ type: 'pkcs8', format: 'der' });
-    return await subtle.importKey('pkcs8', bytes, algorithm, false, ['sign']);
-  } catch (cause) {
-    const message = `ca.pem and ca.key cannot sign a certificate: ${messageOf(cause)}. Nothing was changed.`;
-    throw new Error(message, { cause });
+    return new X509Certificate(cert).checkPrivateKey(createPrivateKey(key));
+  } catch {
+    return false;
   }
+}
+
+function signingKeyOf({ cert, key }: Identity) {
+  if (Date.parse(new X509Certificate(cert).validTo) < Date.now()) {
+    cannotSign('the authority has expired. --replace-authority makes a new one');
+  }
+  const bytes = createPrivateKey(key).export({ type: 'pkcs8', format: 'der' });
+  return subtle
+    .importKey('pkcs8', bytes, algorithm, false, ['sign'])
+    .catch((error: unknown) => cannotSign(messageOf(error)));
+}
+
+function cannotSign(reason: string): never {
+  throw new Error(`ca.pem and ca.key cannot sign a certificate: ${reason}. Nothing was changed.`);
 }
 
 /** Begins a day ago, for machines whose clock is behind. */

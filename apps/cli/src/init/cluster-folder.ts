@@ -1,118 +1,147 @@
-import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { readTextFile } from '@quorate/http';
+import { existsSync, readdirSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { CommandError, exitCodes, messageOf } from '../errors.js';
-import { createAuthority, type Identity, issue } from './authority.js';
-import { hostsOf, Plan, type PlannedNode, withNodes } from './plan.js';
-import { clientSettings, nodeSettings } from './settings.js';
+import { messageOf } from '../errors.js';
+import { createAuthority } from './authority.js';
+import { Draft } from './draft.js';
+import { hostsIn } from './lists.js';
+import { type Change, filesOf, updateCertificate, updateSettings } from './node-folder.js';
+import { changedPlan, findNode, noPlan, Plan, type PlanChanges } from './plan.js';
+import { replaceAuthority } from './replace-authority.js';
+import { clientSettings } from './settings.js';
+import { compareCopy, linkTokens } from './token-copies.js';
+import { createTokens, replaceTokens, updateTokenFiles, withdrawTokens } from './tokens-file.js';
 
-interface Cluster {
-  readonly plan: Plan;
-  readonly authority: Identity;
-  /** The text of the tokens file. */
-  readonly tokens: string;
+// `cluster.json`, `tokens` and the authority are the facts. Each run changes them first, and then makes all other files fit.
+
+export interface FolderChanges extends PlanChanges {
+  readonly renew?: true;
+  readonly update?: true;
+  readonly replaceTokens?: string;
+  readonly withdrawTokens?: true;
+  readonly replaceAuthority?: string;
 }
 
-type File = readonly [path: string, text: string];
+/** What a run has done, together with the interrupted runs before it. */
+export interface Outcome extends Change {
+  /** By the id of a node, the files that its machine needs. */
+  readonly files: ReadonlyMap<string, readonly string[]>;
+  /** Where the tokens are whose old ones are still valid. */
+  readonly newTokens: readonly string[];
+  readonly warnings: readonly string[];
+}
 
-const tokenNames = { operator: 'admin', writer: 'app', reader: 'monitoring' };
+const planFile = 'cluster.json';
+/** Exists until a run is complete, and has the plan from before it. */
+const unfinishedFile = '.unfinished';
 
-/** Writes an authority, tokens, and a folder for each node. Returns the nodes. */
-export async function createFolder(dir: string, plan: Plan): Promise<PlannedNode[]> {
-  if (existsSync(dir) && readdirSync(dir).length > 0) {
+/** Writes an authority, tokens, and a folder for each node. */
+export async function createFolder(dir: string, plan: Plan): Promise<Outcome> {
+  const draft = new Draft(dir);
+  const present = planIn(draft, planFile);
+  const isEmpty = !existsSync(dir) || readdirSync(dir).every((name) => name.endsWith('.partial'));
+  const isRepeated =
+    planIn(draft, unfinishedFile)?.nodes.length === 0 && isDeepStrictEqual(present ?? plan, plan);
+  if (!isEmpty && !isRepeated) {
     throw new Error(
-      `${dir} is not empty. Nothing was changed. Use --add or --renew for its cluster, or --dir for another one.`,
+      `${dir} is not empty. Nothing was changed. Use --add, --move or --update for its cluster, or --dir for another one.`,
     );
   }
-  const authority = await createAuthority();
-  const files: File[] = [
-    ['.gitignore', '*\n'],
-    ['ca.pem', authority.cert],
-    ['ca.key', authority.key],
-  ];
-  let tokens = '';
-  for (const [role, name] of Object.entries(tokenNames)) {
-    const token = randomBytes(24).toString('hex');
-    tokens += `${role} ${token} ${name}\n`;
-    files.push([`${role}.token`, `${token}\n`]);
+  draft.write(unfinishedFile, textOf(noPlan));
+  draft.write('.gitignore', '*\n');
+  if (present === null) {
+    const { cert, key } = await createAuthority();
+    draft.write('ca.pem', cert);
+    draft.write('ca.key', key);
+    createTokens(draft);
   }
-  const forNodes = await newNodeFiles(dir, { plan, authority, tokens }, plan.nodes);
-  write(dir, [...files, ['tokens', tokens], ...forNodes]);
-  return plan.nodes;
+  return finish(draft, { before: noPlan, after: plan }, {}, []);
 }
 
-/** Writes a folder for each node of the list. Returns these nodes. */
-export async function addNodes(dir: string, list: string): Promise<PlannedNode[]> {
-  const cluster = read(dir);
-  const plan = withNodes(cluster.plan, list);
-  const added = plan.nodes.slice(cluster.plan.nodes.length);
-  write(dir, await newNodeFiles(dir, { ...cluster, plan }, added));
-  return added;
+/** @param check may refuse the new plan */
+export async function changeFolder(
+  dir: string,
+  changes: FolderChanges,
+  check: (change: Change) => Promise<void>,
+): Promise<Outcome> {
+  const draft = new Draft(dir);
+  const present = parsePlan(draft, planFile);
+  const after = changedPlan(present, changes);
+  await check({ before: present, after });
+  const before = planIn(draft, unfinishedFile) ?? present;
+  draft.write(unfinishedFile, textOf(before));
+
+  const warnings = present.nodes.flatMap(({ id }) => compareCopy(draft, id));
+  for (const name of hostsIn(changes.removeNames ?? '')) {
+    if (!before.names.includes(name)) warnings.push(`The cluster has no name ${name} to remove.`);
+  }
+  if (changes.replaceTokens !== undefined) replaceTokens(draft, changes.replaceTokens);
+  if (changes.withdrawTokens) {
+    updateTokenFiles(draft);
+    withdrawTokens(draft);
+  }
+  if (changes.replaceAuthority !== undefined) {
+    warnings.push(...(await replaceAuthority(draft, changes.replaceAuthority)));
+  }
+  return finish(draft, { before, after }, changes, warnings);
 }
 
-/** Gives each node a new key and certificate, and leaves its settings. Returns the nodes. */
-export async function renewCertificates(dir: string): Promise<PlannedNode[]> {
-  const cluster = read(dir);
-  write(dir, await credentials(cluster, cluster.plan.nodes));
-  return cluster.plan.nodes;
-}
+async function finish(
+  draft: Draft,
+  change: Change,
+  { renew, update }: FolderChanges,
+  earlierWarnings: readonly string[],
+): Promise<Outcome> {
+  const { before, after } = change;
+  const warnings = [...earlierWarnings];
+  const wasInterrupted = existsSync(draft.pathOf(unfinishedFile));
+  draft.write(planFile, textOf(after));
+  draft.write('client.sh', clientSettings(draft.dir, after));
+  const newTokens = updateTokenFiles(draft);
 
-async function newNodeFiles(dir: string, cluster: Cluster, nodes: PlannedNode[]): Promise<File[]> {
-  const { plan } = cluster;
-  return [
-    ...(await credentials(cluster, nodes)),
-    ...nodes.map((node): File => [`${node.id}/node.env`, nodeSettings(node, plan)]),
-    ['client.sh', clientSettings(dir, plan)],
-    // Last, so that --add can be repeated after a failure.
-    ['cluster.json', `${JSON.stringify(plan, null, 2)}\n`],
-  ];
-}
-
-async function credentials({ plan, authority, tokens }: Cluster, nodes: PlannedNode[]) {
-  const files: File[] = [];
-  for (const node of nodes) {
+  const files = new Map<string, readonly string[]>();
+  let hasCopies = false;
+  for (const node of after.nodes) {
     const { id } = node;
-    const { cert, key } = await issue(authority, id, hostsOf(node, plan));
-    files.push(
-      [`${id}/${id}.pem`, cert],
-      [`${id}/${id}.key`, key],
-      [`${id}/ca.pem`, authority.cert],
-      [`${id}/tokens`, tokens],
+    await updateCertificate(draft, node, change, renew === true);
+    warnings.push(...updateSettings(draft, node, change, update === true));
+    if (linkTokens(draft, id, update !== true)) hasCopies = true;
+    const isNeeded = (file: string) =>
+      wasInterrupted ||
+      draft.isChanged(`${id}/${file}`) ||
+      (file === 'tokens' && draft.isChanged(file));
+    files.set(id, filesOf(id).filter(isNeeded));
+  }
+  if (hasCopies) {
+    warnings.push(
+      "The nodes' folders have copies of tokens, which miss your later changes. `quorate init --update` turns them into links. With Compose, first take the compose.yaml of this version.",
     );
   }
-  return files;
+  for (const { id } of before.nodes.filter((node) => findNode(after, node.id) === undefined)) {
+    for (const file of filesOf(id)) draft.remove(`${id}/${file}`);
+  }
+  draft.remove(unfinishedFile);
+  draft.commit();
+  return { ...change, files, newTokens, warnings };
 }
 
-function read(dir: string): Cluster {
-  const textOf = (name: string) => readTextFile(join(dir, name));
+function planIn(draft: Draft, name: string): Plan | null {
+  return draft.find(name) === null ? null : parsePlan(draft, name);
+}
+
+function parsePlan(draft: Draft, name: string): Plan {
+  const text = draft.read(name);
   try {
-    return {
-      plan: Plan.parse(JSON.parse(textOf('cluster.json'))),
-      authority: { cert: textOf('ca.pem'), key: textOf('ca.key') },
-      tokens: textOf('tokens'),
-    };
+    return Plan.parse(JSON.parse(text));
   } catch (cause) {
     const reason = cause instanceof z.ZodError ? z.prettifyError(cause) : messageOf(cause);
     throw new Error(
-      `Cannot read the cluster of ${join(dir, 'cluster.json')}: ${reason}. Nothing was changed. --dir names the folder that --members has written.`,
+      `Cannot read the cluster of ${draft.pathOf(name)}: ${reason}. Nothing was changed.`,
       { cause },
     );
   }
 }
 
-/** Existing files keep the owner and the mode that the user has given them. */
-function write(dir: string, files: readonly File[]): void {
-  mkdirSync(dir, { recursive: true, mode: 0o700 });
-  try {
-    for (const [name, text] of files) {
-      const path = join(dir, name);
-      mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-      writeFileSync(path, text, { mode: 0o600, flush: true });
-    }
-  } catch (cause) {
-    const message = `${messageOf(cause)}. ${dir} may have only some of the new files. Remove the cause, and repeat the command.`;
-    throw new CommandError(exitCodes.unknownOutcome, message, { cause });
-  }
+function textOf(plan: Plan): string {
+  return `${JSON.stringify(plan, null, 2)}\n`;
 }

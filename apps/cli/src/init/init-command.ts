@@ -1,82 +1,90 @@
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
+import type { Member } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
 import { type Command, Option } from 'commander';
+import type { WithClient } from '../client-commands.js';
 import { type Printer, showChange } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
-import { addressOf, newPlan, type PlannedNode } from './plan.js';
-import { shellWord } from './settings.js';
+import type { FolderChanges } from './cluster-folder.js';
+import { checkKeepsMember } from './last-founder.js';
+import { refuse } from './lists.js';
+import { stepsAfterChange, stepsAfterCreation } from './next-steps.js';
+import { findNode, newPlan } from './plan.js';
 
-interface InitOptions {
+interface InitOptions extends FolderChanges {
   readonly members?: string;
   readonly names?: string;
-  readonly add?: string;
-  readonly renew?: true;
   readonly dir: string;
 }
 
 const example = 'n1=host1,n2=host2,n3=host3';
 
-export function addInitCommand(program: Command, printer: () => Printer): void {
-  program
+export function addInitCommand(
+  program: Command,
+  printer: () => Printer,
+  withClient: WithClient,
+): void {
+  const command = program
     .command('init')
     .description('write certificates, tokens and settings for the nodes of a cluster')
     .option(
       '--members <list>',
       `the nodes of a new cluster: ${example}; host:port sets a peer port`,
     )
-    .option('--names <hosts>', 'further host names that clients use, such as a load balancer')
-    .addOption(
-      new Option('--add <list>', 'write the files of more nodes').conflicts(['members', 'names']),
-    )
-    .addOption(
-      new Option('--renew', 'issue new certificates').conflicts(['members', 'names', 'add']),
-    )
+    .option('--names <hosts>', 'further host names of a new cluster, such as a load balancer');
+  for (const option of [
+    new Option('--add <list>', 'write the files of more nodes'),
+    new Option('--retire <ids>', 'delete the files of nodes, and take them out of the list'),
+    new Option('--move <list>', 'give nodes another host or peer port: n2=host'),
+    new Option('--add-names <hosts>', 'add host names that clients use'),
+    new Option('--remove-names <hosts>', 'remove such names'),
+    new Option('--renew', 'issue new certificates'),
+    new Option('--replace-tokens <list>', 'add a new token beside each of these names, or: all'),
+    new Option('--withdraw-tokens', 'remove the replaced tokens').conflicts('replaceTokens'),
+    new Option('--replace-authority <step>', 'one step to a new authority').choices([
+      '1',
+      '2',
+      '3',
+    ]),
+    new Option('--update', 'mend a folder that was moved, or written by an earlier version'),
+  ]) {
+    command.addOption(option.conflicts(['members', 'names']));
+  }
+  command
     .option('--dir <folder>', 'where the files are', 'quorate-cluster')
-    .action((options: InitOptions) => init(printer(), options));
+    .action((options: InitOptions) => init(printer(), options, withClient));
 }
 
-async function init(printer: Printer, options: InitOptions): Promise<void> {
+async function init(printer: Printer, options: InitOptions, withClient: WithClient): Promise<void> {
   // The other commands start faster without the certificate library.
-  const { addNodes, createFolder, renewCertificates } = await import('./cluster-folder.js');
-  const dir = resolve(meantPath(options.dir));
-  const report = (nodes: PlannedNode[], lines: string[]) =>
-    showChange(printer, { dir, nodes }, lines.join('\n'));
+  const { changeFolder, createFolder } = await import('./cluster-folder.js');
+  const { members, names, dir: typedDir, ...changes } = options;
+  const dir = resolve(meantPath(typedDir));
 
-  if (options.members !== undefined) {
-    const nodes = await createFolder(dir, newPlan(options.members, options.names ?? ''));
-    return report(nodes, [
-      `Wrote ${dir}. Keep it secret: it has the tokens and the key of the authority.`,
-      ...startSteps(nodes),
-      'When all nodes run:',
-      `  . ${shellWord(join(dir, 'client.sh'))}`,
-      '  quorate status',
-    ]);
+  if (members !== undefined) {
+    const { nodes } = (await createFolder(dir, newPlan(members, names ?? ''))).after;
+    return showChange(printer, { dir, nodes }, stepsAfterCreation(dir, nodes).join('\n'));
   }
-  if (options.add !== undefined) {
-    const nodes = await addNodes(dir, options.add);
-    return report(nodes, [
-      `Added to ${dir}.`,
-      ...startSteps(nodes),
-      'Then:',
-      ...nodes.map(
-        ({ id, host, raftPort }) =>
-          `  quorate members add ${id} ${shellWord(addressOf(host, raftPort))}`,
-      ),
-    ]);
+  if (names !== undefined) refuse('--names needs --members. Use --add-names for a present cluster');
+  if (Object.keys(changes).length === 0) {
+    throw new CommandError(exitCodes.usage, `Name the nodes: quorate init --members ${example}`);
   }
-  if (options.renew) {
-    const nodes = await renewCertificates(dir);
-    return report(nodes, [
-      `Renewed the certificates in ${dir}. Copy them to the nodes, which need no restart:`,
-      ...nodes.map(({ id, host }) => `  ${id}/${id}.pem and ${id}/${id}.key to ${host}`),
-    ]);
-  }
-  throw new CommandError(exitCodes.usage, `Name the nodes: quorate init --members ${example}`);
+
+  const outcome = await changeFolder(dir, changes, (change) =>
+    checkKeepsMember(change, () => membersOf(withClient)),
+  );
+  const { before, after, files, warnings } = outcome;
+  for (const text of warnings) printer.printError(`quorate: warning: ${text}\n`);
+  const added = after.nodes.filter(({ id }) => findNode(before, id) === undefined);
+  const nodes = changes.add === undefined ? after.nodes : added;
+  const result = { dir, nodes, files: Object.fromEntries(files) };
+  return showChange(printer, result, stepsAfterChange(dir, outcome, changes).join('\n'));
 }
 
-function startSteps(nodes: readonly PlannedNode[]): string[] {
-  return [
-    "Copy each node's folder to its machine, and start it:",
-    ...nodes.map(({ id, host }) => `  quorate node --config ${id}/node.env    # on ${host}`),
-  ];
+async function membersOf(withClient: WithClient): Promise<readonly Member[]> {
+  let members: readonly Member[] = [];
+  await withClient(async ({ client }) => {
+    ({ members } = await client.members());
+  })();
+  return members;
 }

@@ -1,7 +1,10 @@
 import { isIP } from 'node:net';
 import { nodeIdPattern } from '@quorate/contract';
 import { z } from 'zod';
-import { CommandError, exitCodes } from '../errors.js';
+import { hostsIn, idsIn, type ListedNode, nodesIn, refuse, someItemsOf } from './lists.js';
+
+export const firstHttpPort = 8000;
+const firstRaftPort = 9000;
 
 /** A node's id names its folder, beside the other files of the cluster. */
 const fileName = /^[.-]|^(ca|tokens)$|\.(json|key|pem|sh|token)$/i;
@@ -25,41 +28,66 @@ const PlannedNode = z.object({
   host: Host,
   raftPort: Port,
   httpPort: Port,
-  /** Whether the node is in RAFT_INITIAL_MEMBERS. */
+  /** Whether the node is one of those that have founded the cluster. */
   initial: z.boolean(),
 });
 export type PlannedNode = z.infer<typeof PlannedNode>;
 
-/** What `cluster.json` keeps for later nodes and certificates. */
-export const Plan = z.object({
-  version: z.literal(1),
+const Current = z.object({
+  version: z.literal(2),
+  /** The present members. */
   nodes: z.array(PlannedNode),
   /** Further host names of all nodes, such as that of a load balancer. */
   names: z.array(Host),
+  /** The ids of former members. */
+  retired: z.array(PlannedNode.shape.id),
 });
-export type Plan = z.infer<typeof Plan>;
+export type Plan = z.infer<typeof Current>;
 
-export function newPlan(members: string, names: string): Plan {
-  const hosts = itemsOf(names).map((name) => checked(Host, plainHost(name), name));
-  return withNodes({ version: 1, nodes: [], names: hosts }, members);
+/** The content of `cluster.json`, in any version. */
+export const Plan = z
+  .discriminatedUnion(
+    'version',
+    [Current, Current.omit({ retired: true }).extend({ version: z.literal(1) })],
+    'unknown version: a newer release may have written it',
+  )
+  .transform((plan): Plan => (plan.version === 1 ? { ...plan, version: 2, retired: [] } : plan));
+
+export const noPlan: Plan = { version: 2, nodes: [], names: [], retired: [] };
+
+/** Lists as they were typed. A change that the plan has already is no error, so a command can be repeated. */
+export interface PlanChanges {
+  readonly add?: string;
+  readonly move?: string;
+  readonly retire?: string;
+  readonly addNames?: string;
+  readonly removeNames?: string;
 }
 
-/** Adds the nodes of a list such as `n1=host1,n2=host2:9001`. Nodes on one host get consecutive ports. */
-export function withNodes(plan: Plan, list: string): Plan {
-  const items = itemsOf(list);
-  if (items.length === 0) refuse('The list names no node');
-  const nodes = [...plan.nodes];
-  for (const item of items) {
-    const { id, host, port } = partsOf(item);
-    const earlier = nodes.filter((node) => node.host === host).length;
-    const ports = { raftPort: port ?? 9000 + earlier, httpPort: 8000 + earlier };
-    nodes.push(
-      checked(PlannedNode, { id, host, ...ports, initial: plan.nodes.length === 0 }, item),
-    );
-  }
-  const result = { ...plan, nodes };
-  checkDistinct(result);
-  return result;
+export function newPlan(members: string, names: string): Plan {
+  const named = hostsIn(names).reduce(withName, noPlan);
+  const plan = nodesIn(members).reduce((each, node) => withNode(each, node, true), named);
+  checkDistinct(plan);
+  return plan;
+}
+
+export function changedPlan(before: Plan, changes: PlanChanges): Plan {
+  const { add, move, retire, addNames, removeNames } = changes;
+  const namesIn = (list: string) => someItemsOf(list, 'host').flatMap(hostsIn);
+  let plan = before;
+  // Before --retire: until it is removed, the old node may still use its ports and its volume.
+  if (add !== undefined) plan = nodesIn(add).reduce(withAdded, plan);
+  if (retire !== undefined) plan = idsIn(retire).reduce(withRetired, plan);
+  if (move !== undefined) plan = nodesIn(move).reduce(withMoved, plan);
+  if (removeNames !== undefined) plan = namesIn(removeNames).reduce(withoutName, plan);
+  if (addNames !== undefined) plan = namesIn(addNames).reduce(withName, plan);
+  if (plan.nodes.length === 0) refuse('The cluster would have no node');
+  checkDistinct(plan);
+  return plan;
+}
+
+export function findNode({ nodes }: Plan, id: string): PlannedNode | undefined {
+  return nodes.find((node) => isSameId(node.id, id));
 }
 
 /** The hosts in a node's certificate. The local ones serve tunnels and published ports. */
@@ -71,19 +99,66 @@ export function addressOf(host: string, port: number): string {
   return `${isIP(host) === 6 ? `[${host}]` : host}:${port}`;
 }
 
-function itemsOf(list: string): string[] {
-  return list.replaceAll(/\s*=\s*/g, '=').match(/[^\s,;"']+/g) ?? [];
+export function peerAddressOf({ host, raftPort }: PlannedNode): string {
+  return addressOf(host, raftPort);
 }
 
-function partsOf(item: string) {
-  const [, id, address = ''] = /^([^=]+)=(?:\w+:\/\/)?(.+?)\/?$/.exec(item) ?? [];
-  if (id === undefined) refuse(`'${item}' is not like n1=host1 or n1=host1:9000`);
-  const [, host = address, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(address) ?? [];
-  return { id, host: plainHost(host), port: port === undefined ? null : Number(port) };
+/** Nodes on one host get consecutive ports. */
+function withNode(plan: Plan, { id, host, port, typed }: ListedNode, initial: boolean): Plan {
+  const neighbours = plan.nodes.filter((node) => node.host === host);
+  let place = 0;
+  while (neighbours.some(({ httpPort }) => httpPort === firstHttpPort + place)) place++;
+  const ports = { raftPort: port ?? firstRaftPort + place, httpPort: firstHttpPort + place };
+  const node = checked(PlannedNode, { id, host, ...ports, initial }, typed);
+  return { ...plan, nodes: [...plan.nodes, node] };
 }
 
-function plainHost(text: string): string {
-  return text.toLowerCase().replaceAll(/^\[|[\].]$/g, '');
+function withAdded(plan: Plan, listed: ListedNode): Plan {
+  const { id, host, port } = listed;
+  if (isRetired(plan, id)) {
+    refuse(
+      `${id} is retired. Give a new node a new id. If ${id} was retired by mistake, first take it out of "retired" in cluster.json`,
+    );
+  }
+  const node = findNode(plan, id);
+  if (node === undefined) return withNode(plan, listed, false);
+  if (node.host === host && node.raftPort === (port ?? node.raftPort)) return plan;
+  refuse(`${node.id} exists already, at ${peerAddressOf(node)}. --move changes its address`);
+}
+
+function withRetired(plan: Plan, id: string): Plan {
+  if (isRetired(plan, id)) return plan;
+  const node = presentNode(plan, id);
+  const nodes = plan.nodes.filter((each) => each !== node);
+  return { ...plan, nodes, retired: [...plan.retired, node.id] };
+}
+
+function withMoved(plan: Plan, { id, host, port, typed }: ListedNode): Plan {
+  const node = presentNode(plan, id);
+  const moved = checked(PlannedNode, { ...node, host, raftPort: port ?? node.raftPort }, typed);
+  return { ...plan, nodes: plan.nodes.map((each) => (each === node ? moved : each)) };
+}
+
+function withName(plan: Plan, name: string): Plan {
+  return { ...plan, names: [...new Set([...plan.names, checked(Host, name, name)])] };
+}
+
+function withoutName(plan: Plan, name: string): Plan {
+  return { ...plan, names: plan.names.filter((each) => each !== name) };
+}
+
+function presentNode(plan: Plan, id: string): PlannedNode {
+  const ids = plan.nodes.map((node) => node.id).join(', ');
+  return findNode(plan, id) ?? refuse(`There is no node ${id}. The nodes are ${ids}`);
+}
+
+function isRetired({ retired }: Plan, id: string): boolean {
+  return retired.some((each) => isSameId(each, id));
+}
+
+/** Some file systems do not tell `n1` from `N1`. */
+function isSameId(one: string, other: string): boolean {
+  return one.toLowerCase() === other.toLowerCase();
 }
 
 function checkDistinct(plan: Plan): void {
@@ -91,7 +166,7 @@ function checkDistinct(plan: Plan): void {
   for (const node of plan.nodes) {
     const name = node.id.toLowerCase();
     for (const other of plan.nodes.filter((each) => each !== node)) {
-      if (other.id.toLowerCase() === name) refuse(`Two nodes would have the id ${node.id}`);
+      if (isSameId(other.id, name)) refuse(`Two nodes would have the id ${node.id}`);
       if (hostsOf(other, plan).includes(name)) {
         refuse(`${node.id} is also a host name of ${other.id}, which could then act as that node`);
       }
@@ -109,8 +184,4 @@ function checkDistinct(plan: Plan): void {
 function checked<T>(schema: z.ZodType<T>, value: T, typed: string): T {
   const [issue] = schema.safeParse(value).error?.issues ?? [];
   return issue === undefined ? value : refuse(`'${typed}': ${issue.message}`);
-}
-
-function refuse(reason: string): never {
-  throw new CommandError(exitCodes.usage, `${reason}. Nothing was changed.`);
 }

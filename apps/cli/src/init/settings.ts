@@ -1,23 +1,16 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
-import { addressOf, type Plan, type PlannedNode } from './plan.js';
+import { parseEnv } from 'node:util';
+import { addressOf, firstHttpPort, peerAddressOf, type Plan, type PlannedNode } from './plan.js';
 
-/** The file for `quorate node --config`. */
-export function nodeSettings(node: PlannedNode, { nodes, names }: Plan): string {
-  const { id, host } = node;
-  const members = nodes
-    .filter(({ initial }) => initial)
-    .map((each) => `${each.id}=${addressOf(each.host, each.raftPort)}`);
-  const isFirstOnHost = nodes.find((each) => each.host === host) === node;
-  // A listed node takes its host from the list, so that a move changes one line.
-  const advertised = node.initial
-    ? ''
-    : `RAFT_ADVERTISE_HOST=${host}\nHTTP_ADVERTISE_HOST=${host}\n`;
+/** The file for `quorate node --config`. A node takes its own host from the list. */
+export function nodeSettings(node: PlannedNode, plan: Plan): string {
+  const { id, host, httpPort } = node;
   return `# quorate node --help explains these settings. Paths are relative to this file.
 RAFT_NODE_ID=${id}
-RAFT_INITIAL_MEMBERS=${members.join(',')}
-RAFT_VOLUME_DIR=/var/lib/quorate${isFirstOnHost ? '' : `-${id}`}
-${advertised}
+RAFT_INITIAL_MEMBERS=${memberList(plan)}
+RAFT_VOLUME_DIR=/var/lib/quorate${httpPort === firstHttpPort ? '' : `-${id}`}
+
 RAFT_HOST=${listenHost(host)}
 RAFT_SERVER_PORT=${node.raftPort}
 RAFT_TLS_CA_FILE=ca.pem
@@ -25,12 +18,46 @@ RAFT_TLS_CERT_FILE=${id}.pem
 RAFT_TLS_KEY_FILE=${id}.key
 
 HTTP_HOST=${listenHost(host)}
-HTTP_SERVER_PORT=${node.httpPort}
-QUORATE_ALLOWED_HOSTS=${names.join(',')}
+HTTP_SERVER_PORT=${httpPort}
+QUORATE_ALLOWED_HOSTS=${plan.names.join(',')}
 QUORATE_TLS_CERT_FILE=${id}.pem
 QUORATE_TLS_KEY_FILE=${id}.key
 QUORATE_TOKENS_FILE=tokens
 `;
+}
+
+export function memberList({ nodes }: Plan): string {
+  return nodes.map((node) => `${node.id}=${peerAddressOf(node)}`).join(',');
+}
+
+/** The variables that a change of the plan can affect, apart from the list. Plans of version 1 wrote the first two. */
+export function followingVariables({ host, raftPort }: PlannedNode, { names }: Plan) {
+  return new Map([
+    ['RAFT_ADVERTISE_HOST', host],
+    ['HTTP_ADVERTISE_HOST', host],
+    ['RAFT_HOST', listenHost(host)],
+    ['HTTP_HOST', listenHost(host)],
+    ['RAFT_SERVER_PORT', String(raftPort)],
+    ['QUORATE_ALLOWED_HOSTS', names.join(',')],
+  ]);
+}
+
+/** The value of a variable in the text of a `node.env`. As for the node, its last line counts. */
+export function variableIn(text: string, name: string): string | undefined {
+  const line = text.match(linesOf(name))?.at(-1);
+  return line === undefined ? undefined : parseEnv(`value=${line.replace(/.*?=\s*/, '')}\n`).value;
+}
+
+/** Leaves all other lines as they are. */
+export function withVariable(text: string, name: string, value: string): string {
+  const present = variableIn(text, name);
+  if (present === value) return text;
+  const line = `${name}=${value}`;
+  return present === undefined ? `${text.trimEnd()}\n${line}\n` : text.replace(linesOf(name), line);
+}
+
+function linesOf(name: string): RegExp {
+  return new RegExp(`^[ \\t]*(export[ \\t]+)?${name}[ \\t]*=.*`, 'gm');
 }
 
 /** A script that lets `quorate` commands in a shell use the cluster as its operator. */

@@ -18,11 +18,22 @@ export async function restore(config: Config, file: string, address?: string): P
   });
   const text =
     config.initialMembers.length > 1
-      ? `${config.id} has the data from ${file}.\n` +
-        `Start all nodes of RAFT_INITIAL_MEMBERS, each with an empty volume or with this backup. They form one new cluster.\n`
+      ? `${config.id} has the data from ${file}.\n${listedSteps(config, restored.formerMembers)}`
       : `${config.id} is the first member of a new cluster, at ${restored.address}, with the data from ${file}.\n` +
         `Start this node. Then join nodes with empty volumes to it.\n`;
   return { facts: { id: config.id, ...restored }, text };
+}
+
+/** The list decides who founds the cluster. A node in it that no longer exists would keep all others waiting. */
+function listedSteps({ initialMembers }: Config, formerMembers: readonly string[]): string {
+  const listed = initialMembers.map(({ id }) => id);
+  const differs = listed.toSorted().join() !== formerMembers.toSorted().join();
+  return [
+    `Start all nodes of RAFT_INITIAL_MEMBERS, each with an empty volume or with this backup: ${listed.join(', ')}. They form one new cluster when all of them run.`,
+    ...(differs ? [`The backup was taken with other members: ${formerMembers.join(', ')}.`] : []),
+    'If the list does not name the present machines, correct it on all nodes first. `quorate init` does that with --add, --retire, --move or --update. The restore need not be repeated.',
+    '',
+  ].join('\n');
 }
 
 /** Opens the file only when it is read. An earlier error would not reach a caller and would end the process. */

@@ -32,6 +32,8 @@ export interface RestoreOptions extends OwnAddress {
 export interface RestoredVolume {
   /** The address of the node in the new cluster's configuration, `host:port`. */
   readonly address: string;
+  /** The members of the old cluster when the snapshot was taken. The new cluster does not depend on them. */
+  readonly formerMembers: readonly NodeId[];
 }
 
 /**
@@ -65,7 +67,7 @@ export async function restoreVolume(options: RestoreOptions): Promise<RestoredVo
     await snapshots.save({ ...base, configuration }, chunks);
     const hardState = { term: base.term, votedFor: null };
     await log.write([{ id: 0, hardState, base, commit: base.index, entries: [] }]);
-    return { address };
+    return { address, formerMembers: backup.configuration.members.map((member) => member.id) };
   } finally {
     await Promise.allSettled([snapshots.close(), log.close()]);
   }

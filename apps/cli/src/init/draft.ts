@@ -1,0 +1,115 @@
+import {
+  chmodSync,
+  chownSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { readTextFile } from '@quorate/http';
+import { CommandError, exitCodes, messageOf } from '../errors.js';
+
+/** Changes of a folder. They are collected first, so that a refusal changes nothing. */
+export class Draft {
+  /** null: the file is removed. */
+  readonly #texts = new Map<string, string | null>();
+  readonly #steps: (() => void)[] = [];
+
+  constructor(readonly dir: string) {}
+
+  pathOf(name: string): string {
+    return join(this.dir, name);
+  }
+
+  /** The text of a file with the changes so far; null if there is no such file. */
+  find(name: string): string | null {
+    const text = this.#texts.get(name);
+    if (text !== undefined) return text;
+    return existsSync(this.pathOf(name)) ? readTextFile(this.pathOf(name)) : null;
+  }
+
+  read(name: string): string {
+    const text = this.find(name);
+    if (text !== null) return text;
+    throw new Error(
+      `${this.pathOf(name)} is missing. Nothing was changed. --dir names the folder that --members has written.`,
+    );
+  }
+
+  isChanged(name: string): boolean {
+    return this.#texts.has(name);
+  }
+
+  write(name: string, text: string): void {
+    if (this.find(name) === text) return;
+    this.#texts.set(name, text);
+    this.#steps.push(() => replace(this.pathOf(name), text));
+  }
+
+  /** Makes `name` a symbolic link. On a system that has none, it becomes a copy. */
+  link(name: string, target: string): void {
+    const [path, text] = [this.pathOf(name), this.read(target)];
+    if (this.find(name) !== text) this.#texts.set(name, text);
+    this.#steps.push(() => {
+      const partial = partialOf(path);
+      try {
+        symlinkSync(this.pathOf(target), partial);
+      } catch {
+        writeFileSync(partial, text, { mode: 0o600, flush: true });
+      }
+      renameSync(partial, path);
+    });
+  }
+
+  /** Also removes its folder, if that is empty then. */
+  remove(name: string): void {
+    const path = this.pathOf(name);
+    this.#texts.set(name, null);
+    this.#steps.push(() => {
+      if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return;
+      rmSync(path);
+      if (readdirSync(dirname(path)).length === 0) rmdirSync(dirname(path));
+    });
+  }
+
+  /** Makes the changes in their order. Each file has its old or its new text at every moment. */
+  commit(): void {
+    try {
+      for (const step of this.#steps) step();
+    } catch (cause) {
+      const message = `${messageOf(cause)}. ${this.dir} may have only some of the new files. Remove the cause, and repeat the command.`;
+      throw new CommandError(exitCodes.unknownOutcome, message, { cause });
+    }
+  }
+}
+
+/** An existing file keeps the owner and the mode that the user has given it. */
+function replace(path: string, text: string): void {
+  const old = statSync(path, { throwIfNoEntry: false });
+  const target = old === undefined ? path : realpathSync(path);
+  const partial = partialOf(target);
+  writeFileSync(partial, text, { mode: 0o600, flush: true });
+  if (old !== undefined) {
+    const { uid, gid } = statSync(partial);
+    // Only root can give a file away.
+    if (uid === 0 || gid !== old.gid) chownSync(partial, uid === 0 ? old.uid : uid, old.gid);
+    chmodSync(partial, old.mode);
+  }
+  renameSync(partial, target);
+}
+
+/** Prepares a free name beside the file. */
+function partialOf(path: string): string {
+  const partial = join(dirname(path), `.${basename(path)}.partial`);
+  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  rmSync(partial, { force: true });
+  return partial;
+}

@@ -1,0 +1,87 @@
+import { join } from 'node:path';
+import type { FolderChanges, Outcome } from './cluster-folder.js';
+import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
+import { shellWord } from './settings.js';
+
+const afterAuthorityStep: Readonly<Record<string, string>> = {
+  1: 'Give the new ca.pem to all clients. When they and all nodes have it: quorate init --replace-authority 2',
+  2: 'When all nodes have their new certificates: quorate init --replace-authority 3',
+  3: 'Give the new ca.pem to all clients. Restart the nodes one at a time, which ends connections with old certificates.',
+};
+
+export function stepsAfterCreation(dir: string, nodes: readonly PlannedNode[]): string[] {
+  return [
+    `Wrote ${dir}. Keep it secret: it has the tokens and the key of the authority.`,
+    ...startSteps(nodes),
+    'When all nodes run:',
+    `  . ${shellWord(join(dir, 'client.sh'))}`,
+    '  quorate status',
+  ];
+}
+
+/** What the operator has to do, in its order. `init` itself changes only the folder. */
+export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderChanges): string[] {
+  const { before, after, newTokens } = outcome;
+  if (before.nodes.length === 0) return stepsAfterCreation(dir, after.nodes);
+  const authorityStep = afterAuthorityStep[changes.replaceAuthority ?? ''];
+  const added = after.nodes.filter(({ id }) => findNode(before, id) === undefined);
+  const retired = before.nodes.filter(({ id }) => findNode(after, id) === undefined);
+  const steps = [
+    ...startSteps(added),
+    ...section('Change the members, unless you have done that:', [
+      ...added.map((node) => `quorate members add ${node.id} ${shellWord(peerAddressOf(node))}`),
+      ...retired.map(({ id }) => `quorate members remove ${id}`),
+    ]),
+    ...copySteps(outcome),
+    ...section(
+      'When all nodes have the file tokens, give the clients these new tokens. Then run: quorate init --withdraw-tokens',
+      newTokens,
+    ),
+    ...(authorityStep === undefined ? [] : [authorityStep]),
+    ...section(
+      'A retired machine has all tokens, and a valid certificate. Stop its node. Unless you erase its disk, replace them:',
+      retired.length > 0
+        ? ['quorate init --replace-tokens all', 'quorate init --replace-authority 1']
+        : [],
+    ),
+  ];
+  return steps.length > 0
+    ? [`Updated ${dir}.`, ...steps]
+    : [`No node needs new files from ${dir}.`];
+}
+
+function startSteps(nodes: readonly PlannedNode[]): string[] {
+  return section(
+    "Copy each node's folder to its machine (tokens is a link: use scp -r, cp -rL or rsync -rL), and start it:",
+    nodes.map(({ id, host }) => `quorate node --config ${id}/node.env    # on ${host}`),
+  );
+}
+
+function copySteps({ before, after, files }: Outcome): string[] {
+  const copies: string[] = [];
+  const moves: string[] = [];
+  let needsRestart = false;
+  for (const { id, host } of after.nodes) {
+    const [old, names = []] = [findNode(before, id), files.get(id)];
+    if (old === undefined || names.length === 0) continue;
+    copies.push(`${names.map((name) => `${id}/${name}`).join(' ')} to ${host}`);
+    if (old.host !== host) moves.push(`${id} from ${old.host} to ${host}`);
+    if (names.includes('node.env')) needsRestart = true;
+  }
+  return [
+    ...section(
+      'If it has run at its old host, stop it there, and take its files and its volume along:',
+      moves,
+    ),
+    ...section(
+      needsRestart
+        ? 'Copy these files, and restart the nodes one at a time:'
+        : 'Copy these files. The nodes need no restart to read them:',
+      copies,
+    ),
+  ];
+}
+
+function section(heading: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)];
+}

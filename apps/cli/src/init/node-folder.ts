@@ -1,0 +1,77 @@
+import { authorityIn, isIssuedBy, issue } from './authority.js';
+import type { Draft } from './draft.js';
+import { findNode, hostsOf, type Plan, type PlannedNode } from './plan.js';
+import {
+  followingVariables,
+  memberList,
+  nodeSettings,
+  variableIn,
+  withVariable,
+} from './settings.js';
+
+export interface Change {
+  readonly before: Plan;
+  readonly after: Plan;
+}
+
+export function filesOf(id: string): string[] {
+  return ['node.env', `${id}.pem`, `${id}.key`, 'ca.pem', 'tokens'];
+}
+
+/** Issues a certificate if `renew` says so, or if the present one does not fit. */
+export async function updateCertificate(
+  draft: Draft,
+  node: PlannedNode,
+  { before, after }: Change,
+  renew: boolean,
+): Promise<void> {
+  const { id } = node;
+  const [certFile, keyFile] = [`${id}/${id}.pem`, `${id}/${id}.key`];
+  const trusted = draft.read('ca.pem');
+  const authority = authorityIn(trusted, draft.read('ca.key'));
+  draft.write(`${id}/ca.pem`, trusted);
+
+  const hosts = hostsOf(node, after);
+  const old = findNode(before, id);
+  const hasSameHosts = old !== undefined && hostsOf(old, before).join() === hosts.join();
+  const present = { cert: draft.find(certFile) ?? '', key: draft.find(keyFile) ?? '' };
+  if (!renew && hasSameHosts && isIssuedBy(authority, present)) return;
+  const { cert, key } = await issue(authority, id, hosts);
+  draft.write(certFile, cert);
+  draft.write(keyFile, key);
+}
+
+/**
+ * Changes only the lines of `node.env` that the change affects. A value that the user has chosen stays, except for the list.
+ * @param setsList whether to set the list even if the change leaves it as it is
+ * @returns warnings about the values that stay
+ */
+export function updateSettings(
+  draft: Draft,
+  node: PlannedNode,
+  { before, after }: Change,
+  setsList: boolean,
+): string[] {
+  const file = `${node.id}/node.env`;
+  const old = findNode(before, node.id);
+  let text = draft.find(file);
+  if (text === null || old === undefined) {
+    draft.write(file, nodeSettings(node, after));
+    return [];
+  }
+  if (setsList || memberList(before) !== memberList(after)) {
+    text = withVariable(text, 'RAFT_INITIAL_MEMBERS', memberList(after));
+  }
+  const warnings: string[] = [];
+  const oldValues = followingVariables(old, before);
+  for (const [name, value] of followingVariables(node, after)) {
+    const [present, oldValue] = [variableIn(text, name), oldValues.get(name)];
+    if (value === oldValue || value === present) continue;
+    if (present === oldValue) text = withVariable(text, name, value);
+    else if (present !== undefined || !name.includes('ADVERTISE')) {
+      warnings.push(`${file} keeps your own ${name}. Check it: init would set it to '${value}'.`);
+    }
+  }
+  draft.write(file, text);
+  return warnings;
+}

@@ -1,0 +1,36 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { quorateAt } from './quorate.js';
+
+/** The folder of `quorate init` in the running test. */
+export let dir: string;
+
+/** For `beforeEach`. */
+export function useFolder(): () => void {
+  const parent = mkdtempSync(join(tmpdir(), 'quorate-init-'));
+  dir = join(parent, "it's a $cluster");
+  return () => rmSync(parent, { recursive: true });
+}
+
+export const init = (...args: string[]) =>
+  quorateAt('unused.invalid', ['init', '--dir', dir, ...args]);
+export const pathOf = (name: string) => join(dir, name);
+export const textOf = (name: string) => readFileSync(pathOf(name), 'utf8');
+
+/** The text of each file, by its name. */
+export function allFiles(): Record<string, string> {
+  const names = readdirSync(dir, { recursive: true, encoding: 'utf8' });
+  const files = names.filter((name) => statSync(pathOf(name)).isFile());
+  return Object.fromEntries(files.map((name) => [name, textOf(name)]));
+}
+
+export function certificateOf(id: string): X509Certificate {
+  const certificate = new X509Certificate(textOf(`${id}/${id}.pem`));
+  expect(certificate.verify(new X509Certificate(textOf('ca.pem')).publicKey)).toBe(true);
+  expect(certificate.checkPrivateKey(createPrivateKey(textOf(`${id}/${id}.key`)))).toBe(true);
+  expect(certificate.checkHost(id)).toBe(id);
+  return certificate;
+}

@@ -1,12 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type OutputOptions } from 'rolldown';
-import { expect, it, onTestFinished } from 'vitest';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
 import { program, Replica, until } from './replica.js';
 
 const install = exampleInstaller();
+let project: string;
+beforeAll(() => void (project = install(11, 6)));
 
 /** Nest loads these only if an application uses them. */
 const optional = /^(@nestjs\/(microservices|websockets)|class-(validator|transformer))/;
@@ -15,7 +18,6 @@ const optional = /^(@nestjs\/(microservices|websockets)|class-(validator|transfo
 const minifiers: NonNullable<OutputOptions['minify']>[] = [true, { compress: false }, false];
 
 it('as bundles that are minified in different ways, replicas of the example share their stock and double no run', async () => {
-  const project = install(11, 6);
   const input = join(project, 'program.js');
   writeFileSync(input, program);
   const port = await freePorts(9);
@@ -48,4 +50,23 @@ it('as bundles that are minified in different ways, replicas of the example shar
   await until(() => runs().length >= before + 10);
   await Promise.all(replicas.map((replica) => replica.end('SIGTERM')));
   expect(runs()).toEqual([...new Set(runs())]);
+});
+
+it('the client loads after webpack has minified it', () => {
+  // The minifier of this version has written invalid code for `update`.
+  run(
+    'npm',
+    ['install', '--loglevel=error', '--prefer-offline', '--no-audit', 'webpack@5.114.3'],
+    project,
+  );
+  writeFileSync(
+    join(project, 'client.mjs'),
+    `import { Client } from 'quorate/client'; console.log(typeof Client.prototype.update);`,
+  );
+  const pack = `require('webpack')(
+    { mode: 'production', target: 'node', entry: './client.mjs', output: { filename: 'client.cjs' } },
+    (error, stats) => console.log(error ?? stats.toString('errors-only')),
+  )`;
+  expect(run(process.execPath, ['-e', pack], project).trim()).toBe('');
+  expect(run(process.execPath, ['dist/client.cjs'], project)).toBe('function\n');
 });

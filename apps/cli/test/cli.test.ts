@@ -168,6 +168,14 @@ it('an answer of another server is an error, and never a value', async () => {
   expect(await readdir(dir)).not.toContain(file);
 });
 
+it('`usage` says that a node without its route needs an upgrade', async () => {
+  const urls = await serving((_, response) => refuse(response, 404, 'not-found'));
+  expect(await quorate(['usage'], { urls })).toMatchObject({
+    code: 1,
+    errors: containing('Upgrade'),
+  });
+});
+
 it('reads --token-file again after a refusal, so a command outlasts a rotation', async () => {
   const file = join(emptyFolder(), 'token');
   await writeFile(file, 'old\n');

@@ -28,6 +28,10 @@ it.each(['', 'operator 3f9c alice'])('refuses a file with %j, and does not repea
   expect(read).not.toThrow('3f9c');
 });
 
+it('says that a file is empty', () => {
+  expect(() => clientToken(fileWith('\n'))).toThrow('is empty');
+});
+
 it('finds a file below ~, and names one that is missing', () => {
   vi.stubEnv('HOME', dirname(fileWith('3f9c')));
   expect(clientToken('~/token.txt')).toBe('3f9c');

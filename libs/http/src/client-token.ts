@@ -35,6 +35,7 @@ export function clientToken(file: string | undefined): string | null {
   if (token === '' && file === undefined) return null;
   if (/^[\x21-\x7e]+$/.test(token)) return token;
   const source = file === undefined ? 'QUORATE_TOKEN' : `The file ${file}`;
+  if (token === '') throw new Error(`${source} is empty. It must contain only a token.`);
   throw new Error(`${source} must contain only a token, without its role and name.`);
 }
 

@@ -1,6 +1,7 @@
 import { printable } from '@quorate/client/transfer';
 import { QuotaParts, sizeText, Usage } from '@quorate/contract';
 import { type Context, show } from '../context.js';
+import { CommandError, exitCodes, hasCode } from '../errors.js';
 import { keyCount } from '../output/key-count.js';
 import { table } from '../output/table.js';
 
@@ -18,7 +19,12 @@ export async function usage(
   { top }: { top?: number } = {},
 ): Promise<void> {
   const request = { path: '/usage', query: { prefix, limit: top } };
-  const found = await context.client.request(request, Usage);
+  const found = await context.client.request(request, Usage).catch((cause: unknown) => {
+    if (!hasCode(cause, 'not-found')) throw cause;
+    const message =
+      'The node does not report its usage. Upgrade all members, or check the path in --url.';
+    throw new CommandError(exitCodes.failed, message, { cause });
+  });
   const total = `${printable(prefix)}: ${sizeText(found.usedBytes)} in ${keyCount(found.keys)}`;
   const sections = [prefix === '' ? quotaTable(found) : total];
   if (found.largestFolders.length > 0) sections.push(folderTable(found));

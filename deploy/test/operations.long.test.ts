@@ -37,7 +37,8 @@ it(
     for (const step of [
       setUp,
       refuseStrangers,
-      addTokens,
+      addToken,
+      addTeam,
       upgrade,
       backUp,
       replaceMachine,
@@ -98,6 +99,9 @@ async function check(step: string) {
       );
       expect(status.keys, step).toBe(Object.keys(data).length + 1);
     });
+    if ('team-a/key' in data) {
+      expect(await team(`${urlOf(node)}/kv/greeting`), step).toContain('outside-limits');
+    }
     const values = Object.keys(data).map((key) => `${urlOf(node)}/kv/${key}`);
     expect(await operator(`-w '\\n' ${urlOf(node)}/kv/greeting ${values.join(' ')}`), step).toBe(
       ['hello', ...Object.values(data), ''].join('\n'),
@@ -143,10 +147,18 @@ async function refuseStrangers() {
   await ready(n3);
 }
 
-async function addTokens() {
+async function addToken() {
   await admin.run(docs.with('billing.token) billing'));
   for (const node of members) admin.copy('quorate-cluster/tokens', node, '/etc/quorate/tokens');
   expect(await eventually(() => admin.run(docs.with('/kv/greeting')))).toBe('hello');
+}
+
+async function addTeam() {
+  const lines = docs.with('billing.token) billing').replaceAll('billing', 'team-a');
+  await admin.run(lines.replace('"writer ', '"writer:team-a/ '));
+  for (const node of members) admin.copy('quorate-cluster/tokens', node, '/etc/quorate/tokens');
+  await eventually(() => team(`-f -X PUT -d ours ${urlOf(n2)}/kv/team-a/key`));
+  data['team-a/key'] = 'ours';
 }
 
 async function upgrade() {
@@ -306,6 +318,8 @@ async function rebuild(...nodes: Host[]) {
 const urlOf = ({ name }: Host) => `https://${name}.example:8000`;
 const operator = (args: string) =>
   admin.operate(`${curl} -H "Authorization: Bearer $QUORATE_TOKEN" ${args}`);
+const team = (args: string) =>
+  admin.run(`${curl} -H "Authorization: Bearer $(cat quorate-cluster/team-a.token)" ${args}`);
 
 async function start(...nodes: Host[]) {
   for (const node of nodes) node.start(docs.with('quorate node'));

@@ -10,6 +10,13 @@ x-service: &service # Without `image`, each service gets its own name for the sa
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']
 
+x-node: &node
+  <<: *service
+  command: [--config, /etc/quorate/node.env]
+  environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens }
+  # The quota of the store follows this limit: see docs/operations/memory.md.
+  mem_limit: 2g
+
 # A missing source is an error. Otherwise Docker would create an empty directory.
 x-files: &files
   type: bind
@@ -22,21 +29,15 @@ x-tokens: &tokens { <<: *files, source: ./quorate-cluster/tokens, target: /etc/q
 
 services:
   n1:
-    <<: *service
-    command: [--config, /etc/quorate/node.env]
-    environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens }
+    <<: *node
     ports: ['127.0.0.1:8000:8000']
     volumes: ['n1:/data', { <<: *files, source: ./quorate-cluster/n1 }, *tokens]
   n2:
-    <<: *service
-    command: [--config, /etc/quorate/node.env]
-    environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens }
+    <<: *node
     ports: ['127.0.0.1:8001:8000']
     volumes: ['n2:/data', { <<: *files, source: ./quorate-cluster/n2 }, *tokens]
   n3:
-    <<: *service
-    command: [--config, /etc/quorate/node.env]
-    environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens }
+    <<: *node
     ports: ['127.0.0.1:8002:8000']
     volumes: ['n3:/data', { <<: *files, source: ./quorate-cluster/n3 }, *tokens]
   dashboard:

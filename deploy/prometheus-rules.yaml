@@ -78,6 +78,14 @@ groups:
         annotations:
           summary: 'A snapshot failed at {{ $labels.instance }} ({{ $labels.attempt }}).'
           description: The node tries again. Until it succeeds, the log grows. Its own log says why it failed.
+      - alert: QuorateBackupOld
+        # Also fires if there has never been one, or if a wrong clock has dated it far ahead.
+        expr: abs(time() - max(quorate_last_backup_seconds{job="quorate"})) > 26 * 3600
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: No verified backup was recorded in the last 26 hours.
+          description: Read the log of the job that runs `quorate snapshot --record`, or set that job up.
       - alert: QuorateRequestsFail
         expr: sum by (route) (rate(quorate_http_requests_total{job="quorate",status="5xx",route!="/health/ready"}[5m])) > 0.1
         for: 5m

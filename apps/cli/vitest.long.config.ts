@@ -1,6 +1,11 @@
 import { defineConfig } from 'vitest/config';
 
-/** The installation from a git URL, which takes minutes: `npm run test:long`. */
+/** Tests that take long, such as the installation from a git URL: `npm run test:long`. */
 export default defineConfig({
-  test: { include: ['test/**/*.long.test.ts'], testTimeout: 600_000, hookTimeout: 600_000 },
+  test: {
+    deps: { interopDefault: false },
+    include: ['test/**/*.long.test.ts'],
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+  },
 });

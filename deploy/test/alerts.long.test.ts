@@ -32,6 +32,8 @@ const healthy: Series = {
   'n1 quorate_quota_limit_bytes': '100',
   'n1 quorate_snapshots_failed_total attempt="take"': '1',
   'n1 quorate_http_requests_total route="/health/ready",status="5xx"': '0+60',
+  'n1 quorate_last_backup_seconds': `${2 * 3600}`,
+  'n2 quorate_last_backup_seconds': '0',
   'n1 quorate_build_info version="1"': '1',
   'n1 quorate_peer_tokens_differ peer="n2"': '0',
   'n1 quorate_certificate_expiry_seconds certificate="https"': `${32 * 86_400}`,
@@ -53,6 +55,9 @@ const cases: [alerts: string[], changed: Series][] = [
   [['StoreAlmostFull'], { 'n1 quorate_quota_used_bytes': '80' }],
   [[], { 'n1 quorate_quota_limit_bytes': '0' }],
   [['SnapshotsFail'], { 'n1 quorate_snapshots_failed_total attempt="take"': '0+1' }],
+  [['BackupOld'], { 'n1 quorate_last_backup_seconds': '0' }],
+  [['BackupOld'], { 'n1 quorate_last_backup_seconds': '60' }],
+  [['BackupOld'], { 'n1 quorate_last_backup_seconds': `${365 * 86_400}` }],
   [['RequestsFail'], { 'n1 quorate_http_requests_total route="/kv/*",status="5xx"': '0+60' }],
   [['TokensDiffer'], { 'n1 quorate_peer_tokens_differ peer="n2"': '1' }],
   [['DifferentVersions'], { 'n2 quorate_build_info version="2"': '1' }],
@@ -74,7 +79,7 @@ it.each(cases)('exactly the alerts %j fire after a day of %j', (alerts, changed)
     promql_expr_test: [
       {
         expr: 'group by (alertname) (ALERTS{alertstate="firing"})',
-        eval_time: '25h',
+        eval_time: '27h',
         exp_samples: alerts.map((name) => ({ labels: `{alertname="Quorate${name}"}`, value: 1 })),
       },
     ],
@@ -92,6 +97,6 @@ function inputOf([name, value]: [string, string]) {
   const [instance, metric, labels = ''] = name.split(' ');
   return {
     series: `${metric}{job="quorate",instance="${instance}",${labels}}`,
-    values: value === 'absent' ? '_' : `${value}x1500`,
+    values: value === 'absent' ? '_' : `${value}x1620`,
   };
 }

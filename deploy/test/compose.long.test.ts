@@ -9,6 +9,7 @@ import { Commands, textOf } from './shipped.js';
 interface Service {
   readonly entrypoint?: string[];
   readonly command: string[];
+  readonly mem_limit?: string;
   readonly environment?: Record<string, string>;
   readonly volumes: (string | { source: string; target: string })[];
 }
@@ -16,6 +17,11 @@ interface Service {
 const { services } = parse(textOf('compose.yaml'), { merge: true }) as {
   services: Record<string, Service>;
 };
+
+it('each node has the memory that a pod has', () => {
+  expect(textOf('kubernetes.yaml')).toContain('limits: { memory: 2Gi }');
+  for (const name of ['n1', 'n2', 'n3']) expect(services[name]?.mem_limit).toBe('2g');
+});
 
 it('the services of compose.yaml form a healthy cluster, which their dashboard can only read', async () => {
   await using network = new Network();
@@ -39,6 +45,10 @@ it('the services of compose.yaml form a healthy cluster, which their dashboard c
   await Promise.all(['n2', 'n3'].map(start));
   await eventually(() => n1.run(image.healthcheck, image));
   await admin.operate('quorate set greeting hello');
+  await eventually(async () => {
+    const status = await admin.operate('quorate status --json');
+    expect(status.match(/"tokens":"same"/g)).toHaveLength(6);
+  });
   expect(await n1.run('ls /data')).toContain('snapshots');
 
   const page = `http://${(await start('dashboard')).address}:8080`;

@@ -9,6 +9,7 @@ import { Commands, textOf } from './shipped.js';
 type Probe = 'startupProbe' | 'livenessProbe' | 'readinessProbe';
 type Container = Record<Probe, { httpGet: { path: string; scheme?: string } }> & {
   image: string;
+  command?: string[];
   env: { name: string; value?: string; valueFrom?: { fieldRef: { fieldPath: string } } }[];
   volumeMounts: { name: string; mountPath: string }[];
 };
@@ -27,6 +28,11 @@ function specOf(kind: string, file = 'kubernetes.yaml'): unknown {
 const readme = new Commands('README.md');
 const nodePod = (specOf('StatefulSet') as { template: { spec: Pod } }).template.spec;
 const restorePod = specOf('Pod', 'kubernetes-restore.yaml') as Pod;
+const backupPod = (
+  specOf('CronJob', 'kubernetes-backup.yaml') as {
+    jobTemplate: { spec: { template: { spec: Pod } } };
+  }
+).jobTemplate.spec.template.spec;
 const [container] = nodePod.containers;
 const serviceNames = ['', '.default', '.default.svc', '.default.svc.cluster.local'].map(
   (suffix) => `quorate-client${suffix}`,
@@ -47,15 +53,29 @@ function optionsOf({ containers, securityContext }: Pod, podName: string): RunOp
   return { user: `${securityContext.runAsUser}:${securityContext.fsGroup}`, env };
 }
 
-async function startPod(admin: Host, pod: Host): Promise<void> {
-  const [{ name, secret }] = nodePod.volumes;
-  const { mountPath } = container.volumeMounts.find((mount) => mount.name === name)!;
-  const [listFiles] = readme.with('create secret').split('\n');
-  for (const file of (await admin.run(`${listFiles}; printf %s "$files"`)).split(',')) {
-    admin.copy(file, pod, `${mountPath}/${basename(file)}`);
-  }
-  const { fsGroup } = nodePod.securityContext;
+/** @param files separated by commas */
+async function mountSecret(admin: Host, files: string, pod: Host, spec: Pod): Promise<void> {
+  const [{ name, secret }] = spec.volumes;
+  const { mountPath } = spec.containers[0].volumeMounts.find((mount) => mount.name === name)!;
+  for (const file of files.split(',')) admin.copy(file, pod, `${mountPath}/${basename(file)}`);
+  const { fsGroup } = spec.securityContext;
   await pod.run(`cd ${mountPath}; chgrp ${fsGroup} *; chmod ${secret.defaultMode.toString(8)} *`);
+}
+
+/** Runs the pod of the CronJob, and returns the file that it has saved. */
+async function runBackupJob(admin: Host, pod: Host): Promise<string> {
+  const [, files = ''] = /--from-file (\S+)/.exec(readme.with('generic quorate-backup'))!;
+  await mountSecret(admin, files, pod, backupPod);
+  const [{ command = [], volumeMounts }] = backupPod.containers;
+  const { mountPath } = volumeMounts.find(({ name }) => name === 'backups')!;
+  await pod.run(`install -d -m 2770 -g ${backupPod.securityContext.fsGroup} ${mountPath}`);
+  await pod.run(command, optionsOf(backupPod, pod.name));
+  return (await pod.run(`ls ${mountPath}/*`)).trim();
+}
+
+async function startPod(admin: Host, pod: Host): Promise<void> {
+  const [listFiles] = readme.with('--from-file "$files"').split('\n');
+  await mountSecret(admin, await admin.run(`${listFiles}; printf %s "$files"`), pod, nodePod);
   pod.start(image.entrypoint, optionsOf(nodePod, pod.name));
   await eventually(() => probe(admin, pod, 'startupProbe'));
 }
@@ -73,14 +93,15 @@ it('all pods start and get their names before any of them is ready', () => {
 
 it('the pods name the image of this version', () => {
   const { version } = JSON.parse(textOf('../package.json')) as { version: string };
-  for (const { containers } of [nodePod, restorePod]) {
+  for (const { containers } of [nodePod, restorePod, backupPod]) {
     expect(containers[0].image).toBe(`quorate-node:${version}`);
   }
 });
 
-it('the pods form a cluster under each name of the service, take a fourth node, and restore a backup', async () => {
+it('the pods form a cluster under each name of the service, take a fourth node, and restore a backup of the CronJob', async () => {
   await using network = new Network();
   const admin = network.add('admin');
+  const job = network.add('quorate-backup');
   const pods = [0, 1, 2, 3].map((n) =>
     network.add(`quorate-${n}`, `quorate-${n}.quorate`, ...(n === 1 ? serviceNames : [])),
   );
@@ -92,7 +113,7 @@ it('the pods form a cluster under each name of the service, take a fourth node, 
         await eventually(() => probe(admin, pod, 'readinessProbe'));
       }),
     );
-  await Promise.all([admin, ...pods].map(installImage));
+  await Promise.all([admin, job, ...pods].map(installImage));
   await admin.run(readme.with('--names'));
   await startThree();
   for (const name of serviceNames) await admin.reaches(`https://${name}:8000/health/ready`);
@@ -104,7 +125,9 @@ it('the pods form a cluster under each name of the service, take a fourth node, 
   await admin.operate(readme.with('members add'));
   await eventually(() => probe(admin, fourth, 'readinessProbe'));
 
-  await admin.operate('quorate set a saved; quorate snapshot backup.snapshot; quorate set a later');
+  await admin.operate('quorate set a saved');
+  job.copy(await runBackupJob(admin, job), admin, 'backup.snapshot');
+  await admin.operate('quorate get quorate/last-backup; quorate set a later');
   await Promise.all(pods.map((pod) => pod.stop()));
   await Promise.all(pods.map((pod) => pod.run('find /data -mindepth 1 -delete')));
   const steps = readme.with('kubernetes-restore.yaml');
@@ -115,4 +138,6 @@ it('the pods form a cluster under each name of the service, take a fourth node, 
   await first.run(command, options);
   await startThree();
   expect(await admin.operate('quorate get a')).toBe('saved');
+  await runBackupJob(admin, job);
+  expect(job.log).toContain('backups of other clusters: 1');
 });

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { Network } from './hosts/network.js';
 import { Commands, pathOf, textOf } from './shipped.js';
 
-const setting = (name: string) =>
-  new RegExp(`(?<=^${name}=).*`, 'm').exec(textOf('quorate.service'))![0];
+const setting = (name: string, unit = 'quorate.service') =>
+  new RegExp(`(?<=^${name}=).*`, 'm').exec(textOf(unit))![0];
 
 /** Runs its arguments under the filter of RestrictAddressFamilies. */
 const restricted = `
@@ -16,11 +16,14 @@ for family in set(range(64)) - allowed:
 rules.load()
 os.execv(sys.argv[1], sys.argv[1:])`;
 
-it('systemd accepts each line of the unit', () => {
-  const { status, stderr } = spawnSync('systemd-analyze', ['verify', pathOf('quorate.service')]);
-  expect(String(stderr)).not.toContain('quorate.service');
-  expect(status).toBe(0);
-});
+it.each(['quorate.service', 'quorate-backup.service', 'quorate-backup.timer'])(
+  'systemd accepts each line of %s',
+  (unit) => {
+    const { status, stderr } = spawnSync('systemd-analyze', ['verify', pathOf(unit)]);
+    expect(String(stderr)).not.toContain(unit);
+    expect(status).toBe(0);
+  },
+);
 
 it("the unit's command serves as the service's user, also after root has restored or recovered its volume", async () => {
   await using network = new Network();
@@ -51,4 +54,29 @@ it("the unit's command serves as the service's user, also after root has restore
     expect(await host.run(`find ${state}/ ! -uid ${uid}`)).toBe('');
     expect(await whileServing('quorate get a')).toBe('saved');
   }
+});
+
+it("the backup unit's command saves and records a backup as the service's user, and keeps it on a full disk", async () => {
+  const ofUnit = (name: string) => setting(name, 'quorate-backup.service');
+  await using network = new Network();
+  const host = network.add('n1.example');
+  await host.install();
+  await host.run('quorate init --members n1=n1.example; cp -rL quorate-cluster/n1 /etc/quorate');
+  host.start(setting('ExecStart').split(' '));
+  await host.reaches('https://n1.example:8000/health/ready');
+  await host.operate(new Commands('README.md').with('/etc/quorate-backup/env'));
+
+  const folder = `/var/lib/${ofUnit('StateDirectory')}`;
+  const variables = `${ofUnit('Environment')} $(cat ${ofUnit('EnvironmentFile')})`;
+  const job = `env ${variables} setpriv --reuid 61235 --regid 61235 --clear-groups ${ofUnit('ExecStart')}`;
+  // A mount ends with the command that has made it.
+  const output = await host.run(`
+    mkdir /var/private; ln -s /var/private ${folder}
+    mount -t tmpfs -o size=64k,uid=61235,mode=${ofUnit('StateDirectoryMode')} tmpfs /var/private
+    ${job}
+    yes > ${folder}/filler || true
+    ${job} 2>&1 || echo "exit code $?"
+    ls -A ${folder}/`);
+  expect(output).toMatch(/Free some space.*\nexit code 1\nfiller\nquorate-\S+\.snapshot\n$/);
+  expect(await host.operate('quorate get quorate/last-backup')).toMatch(/^\d{4}-/);
 });

@@ -9,7 +9,7 @@ import { addMember, listMembers, promoteMember, removeMember } from './commands/
 import { usage } from './commands/usage.js';
 import { watch } from './commands/watch.js';
 import type { Context } from './context.js';
-import { indexIn, topIn } from './option-values.js';
+import { indexIn, keepIn, topIn } from './option-values.js';
 import { fenceOption, leaseOption, ttlOption } from './write-options.js';
 
 /** Makes an action that runs a command with a client. The command gets its arguments, and then its options. */
@@ -50,7 +50,14 @@ export function addClientCommands(program: Command, withClient: WithClient): voi
   program
     .command('snapshot <file>')
     .description('save a backup with every write that was acknowledged until now')
-    .option('--stale', 'save what a node has, also without a quorum')
+    .option('--keep <number>', '<file> is a folder: add a dated backup, and keep this many', keepIn)
+    .option('--record', 'write its time into the cluster, for the alert; needs the role writer')
+    .addOption(
+      new Option('--stale', 'save what a node has, also without a quorum').conflicts([
+        'keep',
+        'record',
+      ]),
+    )
     .action(withClient(snapshot, snapshotTimeoutMs));
 }
 

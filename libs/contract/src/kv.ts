@@ -97,3 +97,6 @@ export type KeyCount = z.infer<typeof KeyCount>;
 /** `DELETE /kv?prefix=`: removes at most 1,000 keys. Repeat the request while `more` is true. */
 export const PrefixRemoved = Written.extend({ removed: z.number().int(), more: z.boolean() });
 export type PrefixRemoved = z.infer<typeof PrefixRemoved>;
+
+/** `quorate snapshot --record` writes the time of a verified backup into this key, in ISO 8601. Nodes export it as a metric. */
+export const lastBackupKey = 'quorate/last-backup';

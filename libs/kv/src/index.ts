@@ -42,6 +42,7 @@ export type { KvResult } from './store/kv-result.js';
 export { SnapshotReader } from './store/kv-snapshot.js';
 export { KvStateMachine } from './store/kv-state-machine.js';
 export { quotaAttributes } from './store/quota.js';
+export { bytesOf } from './store/stored-bytes.js';
 export type { StoredValue } from './store/stored-keys.js';
 export { UsageService } from './usage/usage-service.js';
 export { endText, retryText } from './watch/event-text.js';

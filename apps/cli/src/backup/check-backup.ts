@@ -16,6 +16,6 @@ export async function checkBackup(path: string, name = path) {
     finish: () => store.finish(),
   };
   const all = checkStates(ofStore, (state) => states.push(state));
-  const { index, term } = await readBackup(createReadStream(path), all, name);
-  return { index, term, keys, ...(states.length > 0 && { states }) };
+  const { index, term, configuration } = await readBackup(createReadStream(path), all, name);
+  return { content: { index, term, keys, ...(states.length > 0 && { states }) }, configuration };
 }

@@ -1,44 +1,105 @@
 import { createWriteStream } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '@quorate/client';
 import { type BackupDownload, downloadBackup } from '@quorate/client/transfer';
+import { lastBackupKey } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
+import { createFolder, datedName, removeOldBackups } from '../backup/backup-folder.js';
 import { checkBackup } from '../backup/check-backup.js';
-import { createFile } from '../backup/create-file.js';
+import { createFile, refuseExisting } from '../backup/create-file.js';
 import { type Context, type Printer, show, showChange } from '../context.js';
-import { CommandError, exitCodes, messageOf } from '../errors.js';
+import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
 import { keyCount } from '../output/key-count.js';
+
+interface SnapshotOptions {
+  readonly stale?: boolean;
+  /** Makes the target a folder. */
+  readonly keep?: number;
+  readonly record?: boolean;
+}
 
 /** Saves a backup with every write that was acknowledged before, or with `stale` whatever a node has. */
 export async function snapshot(
   context: Context,
-  file: string,
-  { stale = false }: { stale?: boolean },
+  target: string,
+  { stale = false, keep, record = false }: SnapshotOptions,
 ): Promise<void> {
-  const saved = await createFile(meantPath(file), async (partial) => {
-    context.progress('waiting for the snapshot');
-    const backup = await downloadBackup(context.client, stale);
-    await pipeline(
-      withProgress(context, backup),
-      createWriteStream(partial, { flags: 'r+', flush: true }),
-    );
-    return checkBackup(partial, 'the download');
-  }).catch((cause: unknown) => {
-    const advice =
-      !stale && mayLackQuorum(cause) ? ' Without a quorum, --stale saves what a node has.' : '';
-    throw new CommandError(
-      exitCodes.failed,
-      `${file} was not saved: ${messageOf(cause)}${advice}`,
-      { cause },
-    );
+  const began = new Date();
+  const saving =
+    keep === undefined
+      ? saveAs(context, meantPath(target), stale)
+      : saveInto(context, meantPath(target), began);
+  const { path, content } = await saving.catch((cause: unknown) => {
+    const what = keep === undefined ? target : `A backup in ${target}`;
+    const message = `${what} was not saved: ${messageOf(cause)}${adviceOn(cause, stale)}`;
+    throw new CommandError(exitCodes.failed, message, { cause });
   });
+  const file = keep === undefined ? target : path;
+  const failed = (step: string) => (cause: unknown) => {
+    const message = `${file} was saved, but ${step} has failed: ${messageOf(cause)}`;
+    throw new CommandError(exitCodes.unknownOutcome, message, { cause });
+  };
+  const removed =
+    keep === undefined
+      ? undefined
+      : await removeOld(context, path, keep).catch(failed('removing older backups'));
+  if (record) {
+    await context.client.set(lastBackupKey, began.toISOString()).catch(failed('--record'));
+  }
+
   const caveat = stale ? ' (it may lack the latest writes)' : '';
-  const text = `saved the state up to entry ${saved.index} in ${file}${caveat}`;
-  await showChange(context, { file, ...saved }, text);
+  const lines = [
+    `saved the state up to entry ${content.index} in ${file}${caveat}`,
+    ...(removed ?? []).map((name) => `removed ${name}`),
+  ];
+  await showChange(context, { file, ...content, removed }, lines.join('\n'));
+}
+
+async function saveAs(context: Context, path: string, stale: boolean) {
+  await refuseExisting(path);
+  return createFile(dirname(path), async (partial) => {
+    const { content } = await download(context, partial, stale);
+    await refuseExisting(path);
+    return { path, content };
+  });
+}
+
+async function saveInto(context: Context, folder: string, time: Date) {
+  await createFolder(folder);
+  return createFile(folder, async (partial) => {
+    const { content, configuration } = await download(context, partial, false);
+    // The backup of an older node does not name its cluster.
+    const first = configuration.firstClusterId ?? (await context.client.status()).clusterId;
+    // A restored cluster counts as another one: its backups must not replace those with the data that it has lost.
+    const origin = `${first} ${configuration.replacedAt ?? 0}`;
+    return { path: join(folder, datedName(time, origin, content.index)), content };
+  });
+}
+
+async function download(context: Context, partial: string, stale: boolean) {
+  context.progress('waiting for the snapshot');
+  const backup = await downloadBackup(context.client, stale);
+  await pipeline(
+    withProgress(context, backup),
+    createWriteStream(partial, { flags: 'r+', flush: true }),
+  );
+  return checkBackup(partial, 'the download');
+}
+
+async function removeOld(printer: Printer, newest: string, keep: number): Promise<string[]> {
+  const folder = dirname(newest);
+  const { removed, ofOtherClusters } = await removeOldBackups(folder, basename(newest), keep);
+  if (ofOtherClusters > 0) {
+    printer.printError(
+      `${folder} also has backups of other clusters: ${ofOtherClusters}. This cluster was founded, restored or recovered separately. They stay until you remove them.\n`,
+    );
+  }
+  return removed;
 }
 
 export async function verify(printer: Printer, file: string): Promise<void> {
-  const found = await checkBackup(meantPath(file));
+  const { content: found } = await checkBackup(meantPath(file));
   const states = (found.states ?? []).map((name) =>
     name === null ? 'a state without a name' : `the state '${name}'`,
   );
@@ -59,6 +120,15 @@ async function* withProgress(
     printer.progress(`received ${megabytes(received)}${total}`);
     yield chunk;
   }
+}
+
+function adviceOn(error: unknown, stale: boolean): string {
+  if (hasCode(error, 'ENOSPC')) {
+    return '. Free some space: no backup is removed before the new one is complete.';
+  }
+  return !stale && mayLackQuorum(error)
+    ? ' Without a quorum, --stale saves what a node has in a single file.'
+    : '';
 }
 
 function mayLackQuorum(error: unknown): boolean {

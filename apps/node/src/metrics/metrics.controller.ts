@@ -9,6 +9,7 @@ import { ClusterService } from '../cluster/cluster.service.js';
 import { CONFIG } from '../config/config.module.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { WatchService } from '../watch/watch.service.js';
+import { backupExposition } from './backup-exposition.js';
 import { budgetExposition } from './budget-exposition.js';
 import { certificateExposition } from './certificate-exposition.js';
 import { coordinationExposition } from './coordination-exposition.js';
@@ -57,6 +58,7 @@ export class MetricsController {
       raftExposition(node, this.machine.size),
       coordinationExposition(this.machine, node.features),
       quotaExposition(this.machine, this.config.memory),
+      backupExposition(this.machine),
       budgetExposition(request.server),
       processExposition(space),
       this.requests.exposition(),

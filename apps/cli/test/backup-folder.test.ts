@@ -1,0 +1,135 @@
+import { randomUUID } from 'node:crypto';
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, join } from 'node:path';
+import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { Cluster } from '../../node/test/cluster.js';
+import { HostedNode } from '../../node/test/hosted-node.js';
+import { containing, emptyFolder, passOn, refuse, serving } from './fixtures.js';
+import { quorateAt } from './quorate.js';
+
+let node: HostedNode;
+
+beforeAll(async () => {
+  const cluster = await Cluster.start(HostedNode, 1);
+  node = cluster.nodes[0]!;
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+/** Changes the store, saves a backup, and returns its name. */
+async function save(folder: string, keep: number, { url } = node): Promise<string> {
+  await quorateAt(url, ['set', 'a', '1']);
+  const { code, output } = await quorateAt(url, ['snapshot', folder, `--keep=${keep}`, '--json']);
+  expect(code).toBe(0);
+  return basename((JSON.parse(output) as { file: string }).file);
+}
+
+const namesIn = (folder: string) => new Set(readdirSync(folder));
+
+it('`--keep` creates the folder, and keeps the latest backups also if the clock is set back', async () => {
+  const folder = join(emptyFolder(), 'backups');
+  vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  const names: string[] = [];
+  for (const year of [2033, 2032, 2031, 2030]) {
+    vi.setSystemTime(`${year}-01-31T03:00:00Z`);
+    names.push(await save(folder, 2));
+  }
+  expect(names[3]).toMatch(/^quorate-20300131T03\d{4}Z-\w{8}-\d+\.snapshot$/);
+  expect(namesIn(folder)).toEqual(new Set(names.slice(2)));
+});
+
+it('`--keep` removes no foreign file, and no backup of another cluster', async () => {
+  const folder = emptyFolder();
+  const old = await save(folder, 1);
+  await using founded = await Cluster.start(HostedNode, 1);
+  const first = await save(folder, 1, founded.nodes[0]);
+  const [link, directory] = [first.replace(/\d+\./, '0.'), first.replace(/\d+\./, '1.')];
+  const files = ['notes', `${first}.gz`, `copy-${first}`];
+  for (const name of files) writeFileSync(join(folder, name), '');
+  symlinkSync('notes', join(folder, link));
+  mkdirSync(join(folder, directory));
+  const second = await save(folder, 1, founded.nodes[0]);
+  expect(namesIn(folder)).toEqual(new Set([old, second, link, directory, ...files]));
+  const { errors } = await quorateAt(node.url, ['snapshot', folder, '--keep=1']);
+  expect(errors).toContain('backups of other clusters: 1');
+});
+
+it('runs at the same time all succeed, and leave a whole backup', async () => {
+  const folder = emptyFolder();
+  await Promise.all([1, 2, 3, 4].map(() => save(folder, 1)));
+  const [name = ''] = readdirSync(folder);
+  expect(await quorateAt(node.url, ['verify', join(folder, name)])).toMatchObject({ code: 0 });
+});
+
+it('a damaged download removes and records nothing', async () => {
+  const folder = emptyFolder();
+  const good = await save(folder, 1);
+  const damaged = readFileSync(join(folder, good)).subarray(0, -1);
+  const methods = new Set<string | undefined>();
+  const proxy = await serving((request, response) => {
+    methods.add(request.method);
+    const headers = { 'quorate-index': 99, 'quorate-term': 1, 'content-length': damaged.length };
+    if (request.url!.startsWith('/backup')) response.writeHead(200, headers).end(damaged);
+    else passOn(request, response, node.url);
+  });
+  const outcome = await quorateAt(proxy, ['snapshot', folder, '--keep=1', '--record']);
+  expect(outcome).toMatchObject({ code: 1 });
+  expect([readdirSync(folder), ...methods]).toEqual([[good], 'GET']);
+});
+
+it('the partial file of a killed run is removed, and that of a running one is not', async () => {
+  const folder = emptyFolder();
+  const partialOfAge = (hours: number) => {
+    const name = `.quorate-${randomUUID()}.partial`;
+    const time = new Date(Date.now() - hours * 3_600_000);
+    writeFileSync(join(folder, name), '');
+    utimesSync(join(folder, name), time, time);
+    return name;
+  };
+  const [running] = [0, 1, -1].map(partialOfAge);
+  const saved = await save(folder, 1);
+  expect(namesIn(folder)).toEqual(new Set([running, saved]));
+});
+
+it.each(['--keep=0', '--keep=-1', '--keep=1 --stale', '--record --stale'])(
+  '`snapshot %s` is refused',
+  async (options) => {
+    const outcome = await quorateAt(node.url, ['snapshot', emptyFolder(), ...options.split(' ')]);
+    expect(outcome).toMatchObject({ code: 2 });
+  },
+);
+
+it('a backup that cannot be recorded is kept, and the exit code is 5', async () => {
+  const folder = emptyFolder();
+  const proxy = await serving((request, response) => {
+    if (request.method !== 'GET') refuse(response, 403, 'needs-writer');
+    else if (request.url !== '/status') passOn(request, response, node.url);
+    else refuse(response, 404, 'not-found');
+  });
+  expect(await quorateAt(proxy, ['snapshot', folder, '--keep=1', '--record'])).toMatchObject({
+    code: 5,
+    errors: containing('was saved'),
+  });
+  expect(readdirSync(folder)).toHaveLength(1);
+});
+
+it('the metric has the time of the last recorded backup, also after a restart, and 0 before the first', async () => {
+  const recordedMs = async () => {
+    await quorateAt(node.url, ['health']);
+    const text = await (await node.fetch('/metrics')).text();
+    return Math.round(1000 * Number(/^quorate_last_backup_seconds (.*)/m.exec(text)?.[1]));
+  };
+  expect(await recordedMs()).toBe(0);
+  const before = Date.now();
+  await quorateAt(node.url, ['snapshot', join(emptyFolder(), 'backup'), '--record']);
+  await node.stop();
+  await node.start();
+  expect(await recordedMs()).toBeGreaterThanOrEqual(before);
+});

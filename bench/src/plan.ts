@@ -2,6 +2,8 @@
 export interface Plan {
   readonly rounds: number;
   readonly seconds: number;
+  /** How long a single caller uses each client before the rounds of the part `http`. */
+  readonly warmUpSeconds: number;
   /** Keys from which the loads choose. */
   readonly loadKeys: number;
   /** Rounds of the part `log`. */
@@ -40,6 +42,7 @@ export const logBatch = 128;
 export const fullPlan: Plan = {
   rounds: 3,
   seconds: 3,
+  warmUpSeconds: 20,
   loadKeys: 100_000,
   logRounds: 7,
   libraryRounds: 5,
@@ -61,6 +64,7 @@ export const quickPlan: Plan = {
   ...fullPlan,
   rounds: 1,
   seconds: 1,
+  warmUpSeconds: 0,
   loadKeys: 10_000,
   logRounds: 1,
   libraryRounds: 1,

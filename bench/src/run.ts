@@ -19,7 +19,7 @@ import { rawSyncs, threadedSyncs } from './measures/disk.js';
 import { failoverMs } from './measures/failover.js';
 import { fanOut } from './measures/fan-out.js';
 import { handOvers, lockers } from './measures/hand-overs.js';
-import { type Compared, type HttpFigure, httpRound, prepare } from './measures/http.js';
+import { type Compared, type HttpFigure, httpRound, prepare, warmUp } from './measures/http.js';
 import { idleWatches } from './measures/idle-watches.js';
 import { largeStore } from './measures/large-store.js';
 import { libraryRates } from './measures/library.js';
@@ -123,6 +123,8 @@ export class Run {
     });
     const figures: HttpFigure[] = [];
     await sideBySide(starts, async (clusters) => {
+      this.printProgress('warming up all systems');
+      await warmUp(clusters, this.plan);
       for (let round = 1; round <= rounds; round++) {
         await httpRound(clusters, this.plan, (figure) => {
           const { setup, callers, operation, rate } = figure;

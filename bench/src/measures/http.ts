@@ -44,13 +44,24 @@ export async function prepare(cluster: Compared, keys: number): Promise<void> {
   await (await cluster.leader()).request({ type: 'fill', keys }, 'done');
 }
 
+/**
+ * Node.js optimizes a function after thousands of calls, and a batch calls the functions of a request only once.
+ * Without this, a single caller would measure the compiler, in Quorate's nodes and in the clients of all systems.
+ */
+export async function warmUp(clusters: readonly Compared[], plan: Plan): Promise<void> {
+  if (plan.warmUpSeconds === 0) return;
+  for (const operation of operations) {
+    const load = { operation, callers: 1, seconds: plan.warmUpSeconds, keys: plan.loadKeys };
+    for (const cluster of clusters) await measure(cluster, load, () => undefined);
+  }
+}
+
 /** One round: measures each number of callers on all of these paused clusters before the next number. */
 export async function httpRound(
   clusters: readonly Compared[],
   plan: Plan,
   onFigure: (figure: HttpFigure) => void,
 ): Promise<void> {
-  // Many callers first: a single one would take long to get the code of a Node.js client optimized.
   for (const callers of [256, 8, 1]) {
     for (const operation of operations) {
       const load = { operation, callers, seconds: plan.seconds, keys: plan.loadKeys };

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { fakeFleet, startAll } from '../test/fixtures.js';
 import type { NodeProcess } from './fleet/node-process.js';
 import { form } from './formation.js';
@@ -58,4 +58,11 @@ it('fails for new nodes if one of them does not run, because that one might hold
 it('fails when no node runs', async () => {
   const { fleet, init } = await fleetOf(1);
   await expect(form({ fleet, ...init })).rejects.toThrow('No node runs');
+});
+
+it('asks a running node again if it has missed the first request for its status', async () => {
+  const { fleet, init } = await fleetOf(1);
+  await startAll(fleet);
+  vi.spyOn(fleet.nodes[0]!.client, 'status').mockResolvedValueOnce(null);
+  expect((await form({ fleet, ...init })).id).toBe('n1');
 });

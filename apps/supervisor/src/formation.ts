@@ -55,11 +55,14 @@ class Formation {
     return (await this.#leader()).node;
   }
 
-  /** Waits until every node has answered or ended. */
+  /** Waits until every node has started or ended. On a busy machine, a running node can miss a request for its status. */
   async #firstAnswers(): Promise<Answer[]> {
     while (this.#fleet.nodes.some(({ state }) => state === 'starting')) await this.#pause();
-    const answers = await this.#ask();
-    if (answers.length > 0) return answers;
+    while (this.#fleet.nodes.some(({ state }) => state === 'running')) {
+      const answers = await this.#ask();
+      if (answers.length > 0) return answers;
+      await this.#pause();
+    }
     throw failure('No node runs: there is nothing to supervise.');
   }
 

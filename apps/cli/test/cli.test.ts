@@ -126,9 +126,22 @@ describe('a repeated option', () => {
   const getAt = (...urls: string[]) =>
     quorate(['get', 'first', ...urls.flatMap((each) => ['--url', each])]);
 
-  it('adds to the list of --url', async () => {
-    expect(await getAt(url, 'localhost:1')).toMatchObject({ code: 0, output: '1' });
-    expect(await getAt('localhost:1', url)).toMatchObject({ code: 0, errors: '' });
+  it('adds to the list of --url, whichever member is down', async () => {
+    const status = (await (await fetch(`${url}/status`)).json()) as { members: object[] };
+    const down = { id: 'down', address: 'localhost:2', role: 'voter', url: 'http://localhost:1' };
+    const withDown = JSON.stringify({ ...status, members: [...status.members, down] });
+    const up = await serving((request, response) => {
+      if (request.url === '/status') response.end(withDown);
+      else passOn(request, response, url);
+    });
+    expect(await getAt(up, 'localhost:1')).toMatchObject({ code: 0, output: '1', errors: '' });
+    expect(await getAt('localhost:1', up)).toMatchObject({ code: 0, output: '1', errors: '' });
+  });
+
+  it('never falls back to the cluster that a later --url overrides', async () => {
+    const args = ['set', 'overridden', '1', '--url', url, '--url', 'localhost:1', '--timeout', '1'];
+    expect(await quorate(args)).toMatchObject({ code: 1, errors: containing('another cluster') });
+    expect(await quorate(['get', 'overridden'])).toMatchObject({ code: 3 });
   });
 
   it('overrides a --url of another cluster, with a warning', async () => {
@@ -137,7 +150,7 @@ describe('a repeated option', () => {
       if (request.url === '/status') response.end(JSON.stringify({ ...status, clusterId: 'c2' }));
       else refuse(response, 404, 'key-not-found');
     });
-    const errors = containing('different clusters');
+    const errors = containing('another cluster');
     expect(await getAt(url, other)).toMatchObject({ code: 3, errors });
     expect(await getAt(other, url)).toMatchObject({ code: 0, errors });
   });

@@ -1,5 +1,5 @@
 // The parts of the Cluster page, from which an embedding can make a page of its own.
-export { cellOf, markOf } from './features/cluster/logs/log-cells.js';
+export { cellOf, markOf, summaryOf } from './features/cluster/logs/log-cells.js';
 export { default as Square } from './features/cluster/logs/Square.svelte';
 export { along, clamp, distance, type Layout, type Point } from './features/cluster/ring/layout.js';
 export { default as Majorities } from './features/cluster/ring/Majorities.svelte';

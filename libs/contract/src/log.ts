@@ -18,6 +18,17 @@ export const LogEntry = z.object({
     .nullable(),
   /** Describes the members of a configuration entry, or what `command` cannot show of a command. */
   text: z.string().nullable(),
+  /** What a command without `command` is about. Older nodes do not report it. */
+  subject: z
+    .object({
+      /** Such as `txn`, `batch`, `touch`, `acquire`, `renew-lease` or `state`. Later versions can add some. */
+      kind: z.string(),
+      /** The first keys, the lock, or the actions of a named state. */
+      names: z.array(z.string()),
+      /** Whether it has further keys. */
+      more: z.boolean(),
+    })
+    .optional(),
 });
 export type LogEntry = z.infer<typeof LogEntry>;
 

@@ -1,7 +1,5 @@
 import type { KvCommand } from '@quorate/kv';
 
-const NAMED_WRITES = 3;
-
 /** What the field `command` of a log entry does not show. null if it shows everything. */
 export function describeCommand(command: KvCommand): string | null {
   switch (command.type) {
@@ -42,16 +40,12 @@ export function describeCommand(command: KvCommand): string | null {
 }
 
 /** Names the first writes of an entry that has several. */
-export function describeList(
-  commands: readonly Uint8Array[],
-  decode: (data: Uint8Array) => KvCommand | null,
-): string {
-  const named = commands.slice(0, NAMED_WRITES).map((data) => {
-    const command = decode(data);
+export function describeList(first: readonly (KvCommand | null)[], count: number): string {
+  const named = first.map((command) => {
     if (command?.type === 'txn') return `transaction (${describeBranch(command.success)})`;
     return command !== null && 'key' in command ? describeBranch([command]) : 'unknown';
   });
-  const others = commands.length - named.length;
+  const others = count - named.length;
   return `batch: ${named.join(', ')}${others === 0 ? '' : ` and ${others} more`}`;
 }
 

@@ -67,3 +67,28 @@ it('an entry with a list names its first keys', () => {
     "batch: remove 'a', transaction (remove 'b'), remove 'c' and 2 more",
   );
 });
+
+it('an entry without a single write has its kind and its first names as fields', () => {
+  const remove = (key: string) => ({ type: 'remove', key }) as const;
+  const txn = (...keys: string[]): KvCommand => ({
+    type: 'txn',
+    checks: [],
+    success: keys.map(remove),
+    failure: [],
+  });
+  const commands = [remove('a'), txn('a', "b', "), remove('a'), remove('c')];
+  const entries: LoggedEntry[] = [
+    { ...none, type: 'session', commands: commands.map((one) => encodeCommand(one, true)) },
+    commandEntry(encodeCommand(txn('a', 'b', 'c', 'd'))),
+    commandEntry(encodeCommand({ type: 'release', name: 'job', lease: 7, request: 1 })),
+    commandEntry(encodeCommand({ type: 'renew-lease', lease: 7 })),
+  ];
+  expect(entries.map((entry) => logEntry(entry).subject)).toEqual([
+    { kind: 'batch', names: ['a', "b', "], more: true },
+    { kind: 'txn', names: ['a', 'b', 'c'], more: true },
+    { kind: 'release', names: ['job'], more: false },
+    { kind: 'renew-lease', names: [], more: false },
+  ]);
+  const ofState = logEntry(commandEntry(Buffer.of(9)), () => 'stock: add, take');
+  expect(ofState.subject).toEqual({ kind: 'state', names: ['add, take'], more: false });
+});

@@ -4,10 +4,13 @@ import { describeMembers } from '../events/describe-members.js';
 import { decodeCommand, type KvCommand, KvCommandError } from '@quorate/kv';
 import { describeCommand, describeList } from './describe-command.js';
 import { preview } from './preview.js';
+import { subjectOf } from './subject.js';
 
 const DEFAULT_LIMIT = 100;
+/** Commands of a list that are decoded. */
+const NAMED_WRITES = 3;
 
-/** Describes a command of a named state. The playground has none, and does not load their code. */
+/** Describes a command of a named state as `name: actions`. The playground has none, and does not load their code. */
 type DescribeState = (command: Uint8Array) => string | null;
 
 /** The entries of a node's log, committed or not. Without `from`, the latest ones. */
@@ -24,19 +27,34 @@ export function logPage(
 
 /** Converts a log entry for REST, and decodes its command. */
 export function logEntry(entry: LoggedEntry, describeState?: DescribeState): LogEntry {
-  const { index, term, type, bytes, configuration } = entry;
-  const ofState = entry.command && (describeState?.(entry.command) ?? null);
-  const command = ofState === null ? entry.command && decoded(entry.command) : null;
-  const ofList = entry.commands && describeList(entry.commands, decoded);
-  const text = command === null ? (ofList ?? ofState) : describeCommand(command);
-  return {
-    index,
-    term,
-    type: type === 'noop' ? 'no-op' : type,
-    bytes,
-    command: command && keyOperation(command),
-    text: configuration === null ? text : describeMembers(configuration),
-  };
+  const { index, term, type, bytes } = entry;
+  const blank = { command: null, text: null };
+  const content = contentOf(entry, describeState);
+  return { index, term, type: type === 'noop' ? 'no-op' : type, bytes, ...blank, ...content };
+}
+
+function contentOf(
+  { configuration, commands, command: data }: LoggedEntry,
+  describeState?: DescribeState,
+): Partial<LogEntry> {
+  if (configuration) return { text: describeMembers(configuration) };
+  if (commands) {
+    const first = commands.slice(0, NAMED_WRITES).map(decoded);
+    const subject = subjectOf('batch', first, commands.length);
+    return { text: describeList(first, commands.length), subject };
+  }
+  const ofState = data && describeState?.(data);
+  if (ofState) {
+    const actions = ofState.slice(ofState.indexOf(': ') + 2);
+    return { text: ofState, subject: { kind: 'state', names: [actions], more: false } };
+  }
+  const command = data && decoded(data);
+  if (command === null) return {};
+  const operation = keyOperation(command);
+  const text = describeCommand(command);
+  return operation
+    ? { command: operation, text }
+    : { text, subject: subjectOf(command.type, [command]) };
 }
 
 /** Returns null for a command that a later version of this program has written. */

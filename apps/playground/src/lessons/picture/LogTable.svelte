@@ -7,6 +7,7 @@
     type NodeLog,
     nodeStateOf,
     Square,
+    summaryOf,
     termAt,
     termStyle,
   } from '@quorate/dashboard/cluster-parts';
@@ -51,9 +52,9 @@
   function textOf(log: NodeLog, index: number, entry: LogEntry | null): string {
     const mark = markOf(log, index, entry);
     if (mark) return words.shortMarks[mark];
-    const text = entry?.text ?? '';
-    if (text.includes('increment')) return panelWords[i18n.language].addOne;
-    return entry?.command?.preview ?? /lock|lease/.exec(text)?.[0] ?? '';
+    if (entry === null) return '';
+    if (entry.subject?.kind === 'txn') return panelWords[i18n.language].addOne;
+    return entry.command?.preview ?? summaryOf(entry);
   }
 </script>
 

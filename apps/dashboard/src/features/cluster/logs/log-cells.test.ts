@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NodeLog } from '../../../history/logs/node-log.js';
-import { cellOf, markOf, summaryOf } from './log-cells.js';
+import { cellOf, keepsTime, markOf, summaryOf } from './log-cells.js';
 
 const log = (changes: Partial<NodeLog>): NodeLog => ({
   id: 'n1',
@@ -76,17 +76,21 @@ test('a write in a session is shown as a command, and not as the clock', () => {
   expect(entries.map((entry) => markOf(log({}), 7, entry))).toEqual(['session', null, null]);
 });
 
+const described = { index: 9, term: 3, type: 'session', bytes: 1, command: null } as const;
+
 test.each([
-  ['stock: add (2 times), take', 'add (2 times), take'],
-  ['locks: releaseSeat', 'releaseSeat'],
-  ["transaction: set 'a'", 'a'],
-  [
-    "batch: set 'a', transaction (remove 'b'), set 'users/12345/name' and 2 more",
-    'a, b, …12345/name, …',
-  ],
-  ["acquire the lock 'a: b' with lease 7", 'lock a: b'],
-])('the square of the entry "%s" shows "%s"', (text, summary) => {
-  expect(summaryOf({ index: 9, term: 3, type: 'session', bytes: 1, command: null, text })).toBe(
-    summary,
-  );
+  ['state', ['add (2 times), take'], false, 'add (2 times), take'],
+  ['batch', ['a', 'users/12345/name'], true, 'a, …12345/name, …'],
+  ['acquire', ['a: b'], false, 'lock a: b'],
+  ['grant-lease', [], false, 'lease'],
+  ['of-a-later-version', [], false, 'of-a-later-version'],
+])('the square of an entry of the kind %s names its subject', (kind, names, more, summary) => {
+  expect(summaryOf({ ...described, text: 'any', subject: { kind, names, more } })).toBe(summary);
+});
+
+test('a renewal is folded by its kind, and an entry of an older node shows its text', () => {
+  const older = { ...described, text: 'renew lease 3' };
+  const subject = { kind: 'renew-lease', names: [], more: false };
+  expect([keepsTime({ ...older, subject }), keepsTime(older)]).toEqual([true, false]);
+  expect(summaryOf(older)).toBe('renew lease 3');
 });

@@ -43,8 +43,8 @@ export function markOf(log: NodeLog, index: number, content: LogEntry | null = n
 }
 
 /** Whether an entry only keeps time or sessions: the leader's clock, or the renewal of a lease. */
-export function keepsTime({ type, command, text }: LogEntry): boolean {
-  return text === null ? type === 'session' && command === null : text.startsWith('renew lease ');
+export function keepsTime({ type, command, text, subject }: LogEntry): boolean {
+  return subject?.kind === 'renew-lease' || (type === 'session' && !command && !text);
 }
 
 /** Characters of a key that fit into a square. Keys of one folder differ at their end. */
@@ -52,22 +52,28 @@ const keyLength = 11;
 
 const shortened = (key: string) => (key.length > keyLength ? `…${key.slice(1 - keyLength)}` : key);
 
+/** The kinds of entries whose names do not say enough. */
+const verbs: Partial<Record<string, string>> = {
+  touch: 'touch',
+  acquire: 'lock',
+  evict: 'lock',
+  'set-lock-value': 'lock',
+  release: 'release',
+  'grant-lease': 'lease',
+  'renew-lease': 'lease',
+  'revoke-lease': 'revoke',
+};
+
 /** What fits into the square of a command: its keys and value, or what it is about. */
-export function summaryOf({ type, command, text }: LogEntry): string {
+export function summaryOf({ type, command, text, subject }: LogEntry): string {
   if (command) {
     const { operation, preview } = command;
     const key = shortened(command.key);
     if (operation !== 'set') return `−${key}`;
     return preview === null ? key : `${key}=${preview}`;
   }
-  if (text === null) return type;
-  const names = Array.from(text.matchAll(/'(.*?)'(?=[,;) ]|$)/g), ([, name = '']) =>
-    shortened(name),
-  );
-  if (/^(transaction|batch): /.test(text) && names.length > 0) {
-    return [...new Set(names)].join(', ') + (text.includes(' more') ? ', …' : '');
-  }
-  // A node describes an entry of a named state as `stock: reserve`.
-  const actions = /^[\w.-]+: (.*)/.exec(text)?.[1];
-  return actions ?? [/touch|release|revoke|lock|lease/.exec(text)?.[0] ?? type, ...names].join(' ');
+  if (!subject) return text ?? type;
+  const { kind, more } = subject;
+  const names = kind === 'state' ? subject.names : subject.names.map(shortened);
+  return `${verbs[kind] ?? ''} ${names.join(', ')}${more ? ', …' : ''}`.trim() || kind;
 }

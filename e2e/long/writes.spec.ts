@@ -19,7 +19,7 @@ async function expectSavedWithItsTtl(cluster: Cluster, { main }: Dashboard): Pro
   expect(Number(answer.headers.get('quorate-ttl-ms'))).toBeGreaterThan(ttlMs / 2);
 }
 
-test("a saved key keeps its TTL, although the page's clock has run on while the cluster's stood still", async ({
+test("a saved key keeps its TTL, although the page's clock has advanced and the cluster's has not", async ({
   cluster,
   dashboard,
   page,
@@ -62,4 +62,19 @@ test('on the Cluster page, a write asks before it replaces a value that was not 
 
   await keyForm.getByRole('button', { name: 'Overwrite' }).click();
   await expect.poll(() => cluster.get('n1', 'colour')).toBe('red');
+});
+
+test('a key that changes before each click is overwritten on request, and keeps its TTL', async ({
+  cluster,
+  dashboard,
+}) => {
+  const button = (name: string) => dashboard.main.getByRole('button', { name, exact: true });
+  await editSession(cluster, dashboard);
+  for (const [at, name] of ['Save', 'Overwrite', 'Overwrite any value'].entries()) {
+    await expect(button(name)).toBeEnabled();
+    await expect(button('Overwrite any value')).toHaveCount(at === 2 ? 1 : 0);
+    await cluster.request('n1', 'PUT', '/kv/session?keepTtl=true', { at });
+    await button(name).click();
+  }
+  await expectSavedWithItsTtl(cluster, dashboard);
 });

@@ -124,10 +124,7 @@ export class FakeStore {
       const value = typeof body === 'string' ? body : new TextDecoder().decode(body as Uint8Array);
       const keepsTtl = query.includes('keepTtl');
       if (keepsTtl && this.withoutKeepTtl) {
-        const isNode = this.withoutKeepTtl === 'invalid-request';
-        return isNode
-          ? refusal(400, this.withoutKeepTtl, "This route has no parameter 'keepTtl'.")
-          : refusal(503, this.withoutKeepTtl);
+        return refusal(this.withoutKeepTtl === 'invalid-request' ? 400 : 503, this.withoutKeepTtl);
       }
       return Response.json({
         index: this.set(key, value, keepsTtl ? stored?.query : query),
@@ -232,7 +229,7 @@ export class FakeStore {
   }
 }
 
-function refusal(status: number, code: string, message = `refused: ${code}`): Response {
-  const body = { code, message, outcome: 'not-applied', retryable: false };
+function refusal(status: number, code: string): Response {
+  const body = { code, message: `refused: ${code}`, outcome: 'not-applied', retryable: false };
   return Response.json({ ...body, leader: null }, { status });
 }

@@ -130,7 +130,7 @@
           write={latest}
           {theirs}
           isBusy={whyNot !== null}
-          overwrite={() => address && latest?.save(address)}
+          overwrite={(isForced: boolean) => address && latest?.save(address, isForced)}
           takeTheirs={() => show(key, Promise.resolve(theirs))}
         />
       {:catch}

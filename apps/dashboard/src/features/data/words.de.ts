@@ -63,6 +63,8 @@ export const data: Catalogue['data'] = {
   saving: 'Wird gespeichert …',
   cancel: 'Abbrechen',
   conflictTheirs: (index) => `Der jetzige Wert wurde von Eintrag ${integer(index)} geschrieben.`,
+  conflictAgain:
+    'Ändert er sich zu oft, können Sie jeden Wert überschreiben. Das lässt sich nicht rückgängig machen.',
   conflictExists: 'Den Schlüssel gibt es schon. Es wurde nichts geschrieben.',
   conflictGone: 'Der Schlüssel ist abgelaufen oder wurde gelöscht. Es wurde nichts geschrieben.',
   againWithTtl: (time) => `Wenn Sie ihn neu anlegen, läuft er in ${time} ab.`,
@@ -74,6 +76,7 @@ export const data: Catalogue['data'] = {
   folded: (lines) => count(lines, 'unveränderte Zeile', 'unveränderte Zeilen'),
   noDiff: 'Die beiden Werte lassen sich nicht Zeile für Zeile vergleichen.',
   overwrite: 'Überschreiben',
+  overwriteAny: 'Jeden Wert überschreiben',
   takeTheirs: 'Meinen Wert verwerfen',
   editAgain: 'Weiter bearbeiten',
 

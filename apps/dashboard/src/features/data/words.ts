@@ -77,6 +77,8 @@ export const data = {
   saving: 'Saving…',
   cancel: 'Cancel',
   conflictTheirs: (index: number) => `The current value was written by entry ${integer(index)}.`,
+  conflictAgain:
+    'If the key changes too often, you can overwrite any value. This cannot be undone.',
   conflictExists: 'The key exists already. Nothing was written.',
   conflictGone: 'The key has expired or was deleted. Nothing was written.',
   againWithTtl: (time: string) => `If you create it again, it expires in ${time}.`,
@@ -89,6 +91,7 @@ export const data = {
   folded: (lines: number) => count(lines, 'unchanged line'),
   noDiff: 'The two values cannot be compared line by line.',
   overwrite: 'Overwrite',
+  overwriteAny: 'Overwrite any value',
   takeTheirs: 'Discard mine',
   editAgain: 'Edit again',
 

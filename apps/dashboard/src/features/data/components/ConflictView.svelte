@@ -11,7 +11,7 @@
     readonly write: KeyWrite;
     readonly theirs: Found | null;
     readonly isBusy: boolean;
-    readonly overwrite: () => unknown;
+    readonly overwrite: (isForced: boolean) => unknown;
     readonly takeTheirs: () => void;
     readonly editAgain?: () => void;
   }
@@ -23,6 +23,7 @@
   const text = $derived(theirs && textOf(theirs.value));
   const lines = $derived(text === null ? null : diffValues(withLineFeeds(text), write.draft));
   const { ttlMs, lease } = $derived(write.lifetime);
+  const mayForce = $derived(theirs !== null && write.conflict?.isRepeated === true);
   const signs = { same: ' ', theirs: '−', yours: '+' };
 </script>
 
@@ -35,6 +36,7 @@
     {#if theirs}
       <b>{write.base ? i18n.t.write.conflict : t.conflictExists}</b>
       {t.conflictTheirs(theirs.index)}
+      {#if mayForce}{t.conflictAgain}{/if}
     {:else}
       <b>{t.conflictGone}</b>
       {#if lease !== undefined}{t.againWithLease(lease)}
@@ -80,7 +82,7 @@
       type="button"
       class={['button', theirs ? 'danger' : 'primary']}
       disabled={isBusy}
-      onclick={overwrite}
+      onclick={() => overwrite(false)}
     >
       {theirs ? t.overwrite : t.createAgain}
     </button>
@@ -88,6 +90,12 @@
     {#if editAgain}<button type="button" class="button" onclick={editAgain}>
         {t.editAgain}
       </button>{/if}
+    <!-- Last, so that a double click on the first button cannot hit it. -->
+    {#if mayForce}
+      <button type="button" class="button danger" disabled={isBusy} onclick={() => overwrite(true)}>
+        {t.overwriteAny}
+      </button>
+    {/if}
   </div>
 </div>
 

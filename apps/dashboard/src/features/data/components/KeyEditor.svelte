@@ -35,9 +35,10 @@
   const possible = $derived(edit.key !== '' && !edit.isSaving && whyNot() === null);
   let valueField = $state<HTMLTextAreaElement>();
 
-  async function save(): Promise<void> {
+  async function save(isForced = false): Promise<void> {
     const saved = edit;
-    if (possible && store.source && (await saved.save(store.source.address))) onend(saved, true);
+    if (possible && store.source && (await saved.save(store.source.address, isForced)))
+      onend(saved, true);
   }
 
   function submit(event: SubmitEvent): void {

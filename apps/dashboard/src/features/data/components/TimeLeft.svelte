@@ -12,7 +12,7 @@
 </script>
 
 <span data-field="time-left">
-  <!-- The cluster's time stands still without a leader. -->
+  <!-- The cluster's time does not advance without a leader. -->
   {#if !cluster.present.leadership.confirmed}{t.timeUnknown}
   {:else}{leftMs > 0 ? t.within(duration(Math.max(1_000, leftMs))) : t.due}{/if}
 </span>

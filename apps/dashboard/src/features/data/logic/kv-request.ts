@@ -14,6 +14,9 @@ export interface Shown extends Lifetime {
   readonly index: number;
 }
 
+/** What a write may replace: this value, `any` value of a key that exists, or with null, nothing. */
+export type Replaced = Shown | 'any' | null;
+
 /** A value that was read, and where it comes from. */
 export interface Found extends Shown {
   readonly value: Uint8Array<ArrayBuffer>;

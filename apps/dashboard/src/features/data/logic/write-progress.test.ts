@@ -13,7 +13,7 @@ const write = (changes: Partial<FollowedWrite> = {}): FollowedWrite => ({
   ...changes,
 });
 
-/** What a node's trace tells; its clock stands at 0 when the page's stands at `now`. */
+/** What a node's trace reports; its clock shows 0 when the page's shows `now`. */
 function traced(history: History, node: string, ...records: TraceRecord[]): void {
   const one = frame(node === 'n1' ? leading() : status(node), `run-${node}`);
   const clock = { machine: 'traced', origin: 0 };

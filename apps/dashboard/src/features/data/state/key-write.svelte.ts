@@ -14,7 +14,9 @@ export class KeyWrite {
   /** What the draft replaces; null if the key must not exist. */
   base = $state.raw<Shown | null>(null);
   /** The key is not as it was shown. `theirs` is null if it has expired or was deleted. */
-  conflict = $state.raw<{ readonly theirs: Found | null } | null>(null);
+  conflict = $state.raw<{ readonly theirs: Found | null; readonly isRepeated: boolean } | null>(
+    null,
+  );
   problem = $state.raw<Problem | null>(null);
   isSaving = $state(false);
   /** Stays when the key is gone, so that a key that expired does not come back for ever. */
@@ -35,16 +37,22 @@ export class KeyWrite {
     return this.expiry === 'keep' ? { ttlMs, lease } : {};
   }
 
-  /** After a conflict, this replaces the other value, unless that has changed again. @returns whether it is written */
-  async save(address: Address): Promise<boolean> {
+  /**
+   * After a conflict, this replaces the other value, unless that has changed again.
+   * @param isForced replaces whatever value the key has. It does not create a key that is gone
+   * @returns whether it is written
+   */
+  async save(address: Address, isForced = false): Promise<boolean> {
+    const isRepeated = this.conflict !== null;
     this.editAgain();
     this.isSaving = true;
     this.problem = null;
     const { key, base, lifetime } = this;
     const keepTtl = this.expiry === 'keep' && base !== null;
     const content = { ...lifetime, keepTtl, value: this.value() };
-    const problem = await this.writes.perform(address, { verb: 'set', key, ...content }, base);
-    if (isConflict(problem)) await this.#readTheirs(address);
+    const replaced = isForced ? 'any' : base;
+    const problem = await this.writes.perform(address, { verb: 'set', key, ...content }, replaced);
+    if (isConflict(problem)) await this.#readTheirs(address, isRepeated);
     else this.problem = problem;
     this.isSaving = false;
     return problem === null;
@@ -62,9 +70,10 @@ export class KeyWrite {
     return this.draft;
   }
 
-  async #readTheirs(address: Address): Promise<void> {
+  async #readTheirs(address: Address, isRepeated: boolean): Promise<void> {
     try {
-      this.conflict = { theirs: await readKey({ address, consistency: 'linearizable' }, this.key) };
+      const theirs = await readKey({ address, consistency: 'linearizable' }, this.key);
+      this.conflict = { theirs, isRepeated };
     } catch (error) {
       this.problem = problemOf(error, 'read');
     }

@@ -8,6 +8,7 @@ import {
   type Found,
   type KeyOperation,
   type PrefixOperation,
+  type Replaced,
   requestOf,
   type WriteOperation,
 } from '../logic/kv-request.js';
@@ -23,18 +24,14 @@ export interface Source {
   readonly consistency: Consistency;
 }
 
-/**
- * @param index of the entry that must have written the key last; null: the key must not exist
- * @param trace the name of the write in the traces of the nodes
- */
+/** @param trace the name of the write in the traces of the nodes */
 export async function writeKey(
   address: Address,
   operation: WriteOperation,
-  index: number | null,
+  replaced: Replaced,
   trace: string,
 ): Promise<Written> {
-  const condition = index === null ? { 'if-none-match': '*' } : { 'if-match': `"${index}"` };
-  const headers = { ...condition, 'quorate-trace': trace };
+  const headers = { ...conditionOf(replaced), 'quorate-trace': trace };
   try {
     return await requestJson({ ...callOf(address, operation), headers }, Written);
   } catch (error) {
@@ -42,14 +39,18 @@ export async function writeKey(
     // The key gets the time that the node reports now, so it expires a little later, and never earlier.
     const found = await readKey({ address, consistency: 'linearizable' }, operation.key);
     const again = { ...operation, keepTtl: false, ttlMs: found?.ttlMs, lease: found?.lease };
-    return writeKey(address, again, index, trace);
+    return writeKey(address, again, replaced, trace);
   }
 }
 
-/** Whether the node, or another member, is too old for `keepTtl`. */
+function conditionOf(replaced: Replaced): Record<string, string> {
+  if (replaced === null) return { 'if-none-match': '*' };
+  return { 'if-match': replaced === 'any' ? '*' : `"${replaced.index}"` };
+}
+
+/** Whether the node, or another member, may be too old for `keepTtl`. A request with another fault fails again. */
 const lacksKeepTtl = (error: unknown): boolean =>
-  error instanceof RequestFailure &&
-  (error.body.code === 'older-member' || error.message.includes("no parameter 'keepTtl'"));
+  error instanceof RequestFailure && ['older-member', 'invalid-request'].includes(error.body.code);
 
 /** null if there is no such key. */
 export function readKey({ address, consistency }: Source, key: string): Promise<Found | null> {

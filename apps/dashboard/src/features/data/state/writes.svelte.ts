@@ -1,7 +1,13 @@
 import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-streams.js';
 import { pageTime } from '../../../state/page-clock.js';
-import { curlOf, requestOf, type Shown, type WriteOperation } from '../logic/kv-request.js';
+import {
+  curlOf,
+  type Replaced,
+  requestOf,
+  type Shown,
+  type WriteOperation,
+} from '../logic/kv-request.js';
 import type { FollowedWrite } from '../logic/write-progress.js';
 import { writeKey } from './kv-api.js';
 
@@ -17,8 +23,7 @@ export interface Write extends FollowedWrite {
   /** Whether it undoes an earlier write. */
   readonly isUndo: boolean;
   readonly problem: Problem | null;
-  /** What the key had; null if it did not exist. */
-  readonly before: Shown | null;
+  readonly before: Replaced;
   readonly canUndo: boolean;
 }
 
@@ -50,7 +55,7 @@ export class Writes {
   async perform(
     address: Address,
     operation: WriteOperation,
-    before: Shown | null,
+    before: Replaced,
     isUndo = false,
   ): Promise<Problem | null> {
     // `randomUUID` exists only on pages from localhost or over TLS.
@@ -60,9 +65,9 @@ export class Writes {
     const write = { trace, operation, before, curl, isUndo, ...pending };
     this.#all = [write, ...this.#all].slice(0, kept);
     try {
-      const written = await writeKey(address, operation, before?.index ?? null, trace);
+      const written = await writeKey(address, operation, before, trace);
       const answered = { ...written, at: pageTime() };
-      this.#update(trace, { answered, canUndo: true });
+      this.#update(trace, { answered, canUndo: before !== 'any' });
       this.show(operation.key, resultOf({ ...write, answered }));
       return null;
     } catch (error) {
@@ -75,6 +80,7 @@ export class Writes {
   /** Undoes a write, unless the key has changed since. After any other failure, it can be tried again. */
   async undo(write: Write, address: Address): Promise<void> {
     const { trace, operation, before } = write;
+    if (before === 'any') return;
     const { key } = operation;
     const keepTtl = operation.verb === 'set' && operation.keepTtl;
     const inverse: WriteOperation = before

@@ -18,13 +18,15 @@
     embedding.alarm ?? say(i18n.t.verdict.headlines, verdict.headline).replace(/\.$/, ''),
   );
   const question = $derived(embedding.alarm ? null : questionAbout(verdict.health));
+  const questionMark = 'M5.5 5.5A2.5 2.5 0 1 1 8 8V9.5M8 12.5V12.7';
   const symbols: Record<Health | 'damaged', { tone: string; path: string }> = {
     healthy: { tone: 'ok', path: 'M3.5 8.5 6.5 11.5 12.5 4.5' },
     'at-risk': { tone: 'warn', path: 'M8 2.5 14 13H2ZM8 6.5V9.5M8 11.2V11.4' },
     'no-leader': { tone: 'crit', path: 'M8 3.5V9M8 12V12.3' },
     'quorum-lost': { tone: 'crit', path: 'M4 4 12 12M12 4 4 12' },
     full: { tone: 'crit', path: 'M3.5 3.5H12.5V12.5H3.5ZM3.5 6.5H12.5M3.5 9.5H12.5' },
-    unknown: { tone: 'warn', path: 'M5.5 5.5A2.5 2.5 0 1 1 8 8V9.5M8 12.5V12.7' },
+    unknown: { tone: 'warn', path: questionMark },
+    'no-quorum-seen': { tone: 'crit', path: questionMark },
     damaged: { tone: 'crit', path: 'M9 2 5 8.5H11L7 14' },
     disconnected: { tone: 'crit', path: 'M2.5 8H6M10 8H13.5M8 3V13' },
     empty: { tone: 'none', path: 'M3.5 8H12.5' },

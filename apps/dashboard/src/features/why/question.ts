@@ -18,6 +18,7 @@ export function questionAbout(health: Health): Question | null {
     case 'at-risk':
     case 'full':
     case 'unknown':
+    case 'no-quorum-seen':
       return { kind: 'at-risk' };
     case 'no-leader':
     case 'quorum-lost':

@@ -37,7 +37,7 @@ export type Reason =
   | Risk
   | { readonly kind: 'waiting-for-list' | 'old' | 'start-cluster' | 'add-node' | 'bootstrap' }
   | { readonly kind: 'start-node' | 'add-voters' | 'joint' | 'make-room' | 'allow-proxy' }
-  | { readonly kind: 'lost-if-down'; readonly nodes: readonly string[] }
+  | { readonly kind: 'lost-if-down' | 'down-or-cut-off'; readonly nodes: readonly string[] }
   /** What to do about a refusal. */
   | { readonly kind: 'let-in'; readonly refusal: Refusal }
   | { readonly kind: 'waiting-for'; readonly nodes: readonly string[] }

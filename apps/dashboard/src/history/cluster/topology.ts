@@ -102,7 +102,7 @@ function failsToReach(node: NodeView, peer: NodeView, { nodes, leadership }: Rep
   return nodes.every((one) => one.liveness !== 'live' || hasLost(one, node) || hasLost(one, peer));
 }
 
-const hasLost = ({ status }: NodeView, peer: NodeView): boolean =>
+export const hasLost = ({ status }: NodeView, peer: NodeView): boolean =>
   status?.connections.some(
     ({ id, connected, error }) => id === peer.id && !connected && error !== null,
   ) ?? false;

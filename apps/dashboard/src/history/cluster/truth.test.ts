@@ -105,6 +105,7 @@ function observe({ accessToAll, isElecting, isSupervised, wasOpen, share, ...wor
     seesMajority:
       (majority ?? []).filter((node) => node.access === 'open').length > nodes.length / 2,
     seesAny: up.some((node) => node.access === 'open'),
+    seesLeadersSide: (majority ?? []).some((node) => node.access === 'open'),
     isAnyUp: up.length > 0,
     refuses: (how: string) => up.some((node) => node.access === how),
   };
@@ -123,6 +124,7 @@ test.prop([worlds], { numRuns: runs(1_000) })(
       'no-leader': hasQuorum && !hasLeader,
       'quorum-lost': !hasQuorum,
       unknown: mayBeUnknown,
+      'no-quorum-seen': page.seesAny && !page.seesLeadersSide,
       connecting: mayBeUnknown,
       empty: false,
       disconnected: false,
@@ -136,3 +138,15 @@ test.prop([worlds], { numRuns: runs(1_000) })(
     if (page.refuses('token')) expect(text).toContain('Enter a token');
   },
 );
+
+test('without a supervisor of the processes, the last node of three says what it knows', () => {
+  const { verdict } = observe({
+    nodes: [0, null, null].map((side) => ({ side, access: 'open' })),
+    accessToAll: null,
+    isElecting: false,
+    isSupervised: false,
+    wasOpen: true,
+    share: null,
+  });
+  expect(verdict.headline).toBe('No quorum seen: n1 has no leader and cannot reach n2 and n3.');
+});

@@ -1,4 +1,5 @@
 import type { Outage } from './availability.js';
+import type { NodeView } from './cluster-view.js';
 import { allVoters } from './configuration.js';
 import { mayBeRunning, type Refusal } from './observation.js';
 import { isQuorum, majorityOf } from './quorum.js';
@@ -14,11 +15,13 @@ import {
   type Situation,
 } from './reasons.js';
 import { storeUse } from './store-use.js';
+import { hasLost } from './topology.js';
 
 /**
  * - `connecting`: no recent data
  * - `disconnected`: neither the supervisor nor any node answers
  * - `unknown`: nodes that this page cannot see may be a working cluster
+ * - `no-quorum-seen`: the same, but no node that reports reaches them either, so they are probably down
  * - `empty`: nodes, but none belongs to a cluster; or no nodes
  * - `quorum-lost`: no node can lead until nodes or links are back
  * - `no-leader`: a leader can be elected, and there is none yet
@@ -30,6 +33,7 @@ export type Health =
   | 'connecting'
   | 'disconnected'
   | 'unknown'
+  | 'no-quorum-seen'
   | 'empty'
   | 'quorum-lost'
   | 'no-leader'
@@ -54,6 +58,11 @@ export type Headline =
       readonly kind: 'unknown';
       readonly refusal: Refusal | undefined;
       readonly nodes: readonly string[] | null;
+    }
+  | {
+      readonly kind: 'no-quorum-seen';
+      readonly seen: readonly string[];
+      readonly lost: readonly string[];
     }
   | { readonly kind: 'quorum-lost'; readonly because: Outage }
   | { readonly kind: 'contested'; readonly claimant: string }
@@ -152,6 +161,19 @@ function unseen({ nodes, configuration, leadership, topology }: Situation): Verd
       nodes: ids,
     });
   }
+  const seen = nodes.filter(({ id }) => topology.servers.some((server) => server.id === id));
+  const isAlone = (node: NodeView) =>
+    node.liveness === 'live' &&
+    node.status?.leader === null &&
+    hidden.every((peer) => hasLost(node, peer));
+  if (seen.length > 0 && seen.every(isAlone) && hidden.every(isUnanswered)) {
+    return {
+      health: 'no-quorum-seen',
+      headline: { kind: 'no-quorum-seen', seen: seen.map(({ id }) => id), lost: ids },
+      reasons: [{ kind: 'down-or-cut-off', nodes: ids }],
+      tolerance: null,
+    };
+  }
   const named = hidden.filter((node) => node.refusal === refusal).map(({ id }) => id);
   return {
     health: 'unknown',
@@ -160,6 +182,8 @@ function unseen({ nodes, configuration, leadership, topology }: Situation): Verd
     tolerance: null,
   };
 }
+
+const isUnanswered = ({ liveness, refusal }: NodeView) => liveness === 'unreachable' && !refusal;
 
 function empty({ nodes, configuration }: Situation): Verdict | null {
   if (configuration.members.length > 0) return null;

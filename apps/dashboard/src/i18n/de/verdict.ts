@@ -79,6 +79,8 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
     'Tut er das, starten Sie das Dashboard mit QUORATE_ALLOWED_ORIGINS und der Adresse dieser Seite.',
   'lost-if-down': ({ nodes }) =>
     `Falls ${list(nodes)} nicht ${verb(nodes, 'läuft', 'laufen')}, ist Schreiben nicht möglich.`,
+  'down-or-cut-off': ({ nodes }) =>
+    `Auch diese Seite erhält keine Antwort von ${list(nodes)}. Falls ${verb(nodes, 'er', 'sie')} nicht hinter einer Partition ${verb(nodes, 'weiterläuft', 'weiterlaufen')}, ist Schreiben nicht möglich.`,
   'almost-full': ({ percent }) => `Der Speicher ist zu ${percent} % voll.`,
   full: ({ limitBytes, freeBytes }) =>
     `Schreibvorgänge, die ${freeBytes > 0 ? `mehr als ${sizeText(freeBytes)}` : 'Daten'} hinzufügen, werden abgelehnt: Die Quota ist ${sizeText(limitBytes)}.`,
@@ -112,6 +114,8 @@ const headlines: Catalogue['verdict']['headlines'] = {
     return `Unbekannt: ${refusal ? refused[refusal](who) : `Keine Antwort von ${who}`}.`;
   },
   full: () => 'Der Speicher ist voll.',
+  'no-quorum-seen': ({ seen, lost }) =>
+    `Kein Quorum sichtbar: ${list(seen)} ${verb(seen, 'hat', 'haben')} keinen Leader und ${verb(seen, 'erreicht', 'erreichen')} ${list(lost)} nicht.`,
   'quorum-lost': ({ because }) => `Quorum verloren: ${say(outages, because)}.`,
   'leader-cut-off': ({ leader }) => `Kein arbeitsfähiger Leader: ${leader} erreicht kein Quorum.`,
   contested: ({ claimant }) =>
@@ -131,6 +135,7 @@ export const verdict: Catalogue['verdict'] = {
     'at-risk': 'Gefährdet',
     full: 'Speicher voll',
     unknown: 'Unbekannt',
+    'no-quorum-seen': 'Kein Quorum sichtbar',
     'no-leader': 'Kein Leader',
     'quorum-lost': 'Quorum verloren',
     disconnected: 'Nicht verbunden',

@@ -23,6 +23,7 @@ const health: Record<Health | 'damaged', string> = {
   'at-risk': 'At risk',
   full: 'Store full',
   unknown: 'Unknown',
+  'no-quorum-seen': 'No quorum seen',
   'no-leader': 'No leader',
   'quorum-lost': 'Quorum lost',
   disconnected: 'Disconnected',
@@ -91,6 +92,8 @@ const reasons: Sentences<Reason> = {
     'If it does, start the dashboard with QUORATE_ALLOWED_ORIGINS set to the address of this page.',
   'lost-if-down': ({ nodes }) =>
     `If ${list(nodes)} ${verb(nodes, 'is', 'are')} down, nothing can be written.`,
+  'down-or-cut-off': ({ nodes }) =>
+    `This page gets no answer from ${list(nodes)} either. Unless ${verb(nodes, 'it works', 'they work')} behind a partition, nothing can be written.`,
   'almost-full': ({ percent }) => `The store is ${percent} % full.`,
   full: ({ limitBytes, freeBytes }) =>
     `Writes that add ${freeBytes > 0 ? `more than ${sizeText(freeBytes)}` : 'data'} are refused: the quota is ${sizeText(limitBytes)}.`,
@@ -121,6 +124,8 @@ const headlines: Sentences<Headline> = {
     const who = nodes ? list(nodes) : 'the supervisor';
     return `Unknown: ${refusal ? refused[refusal](who) : `no answer from ${who}`}.`;
   },
+  'no-quorum-seen': ({ seen, lost }) =>
+    `No quorum seen: ${list(seen)} ${verb(seen, 'has', 'have')} no leader and cannot reach ${list(lost)}.`,
   full: () => 'The store is full.',
   'quorum-lost': ({ because }) => `Quorum lost: ${say(outages, because)}.`,
   'leader-cut-off': ({ leader }) => `No working leader: ${leader} cannot reach a quorum.`,

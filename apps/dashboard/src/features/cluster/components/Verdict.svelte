@@ -50,6 +50,7 @@
 
   :is(
       [data-health='quorum-lost'],
+      [data-health='no-quorum-seen'],
       [data-health='no-leader'],
       [data-health='full'],
       [data-health='disconnected']

@@ -16,7 +16,7 @@ const kinds = (answers: readonly Answer[]) => answers.map(({ cause }) => cause.k
 const one = (answers: readonly Answer[], kind: string) =>
   answers.find(({ cause }) => cause.kind === kind);
 
-/** Nobody leads, and all three are up. */
+/** No node leads, and all three are up. */
 const headless = () => new Story(without('n1'), without('n2'), without('n3'));
 
 test('the first answer is the headline of the verdict', () => {

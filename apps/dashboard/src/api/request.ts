@@ -7,7 +7,7 @@ import type { Address } from './node-streams.js';
 import { nodeToken } from './node-token.js';
 
 const defaultTimeoutMs = 10_000;
-/** The time of a simulation may stand still. It ends its requests itself. */
+/** The time of a simulation may be paused. It ends its requests itself. */
 const simulatedTimeoutMs = 3_600_000;
 
 let loaded: typeof ClientModule | null = null;

@@ -4,7 +4,7 @@
   import { useCluster, useI18n } from '../state/context.js';
   import { clusterName, wayBackKey } from './shown-name.js';
 
-  /** Names what the page shows, so that nobody mistakes a simulation or another cluster for their own. */
+  /** Names what the page shows, so that no user mistakes a simulation or another cluster for their own. */
   const cluster = useCluster();
   const i18n = useI18n();
   const words = $derived(i18n.t.shell.bar);

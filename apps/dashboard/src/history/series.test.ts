@@ -34,15 +34,15 @@ test('a full series removes its oldest items and counts them', () => {
 });
 
 test('items that may be thinned out are merged into the previous one; the newest always stays', () => {
-  const series = new Series<{ t: number; stands: number }>(1_000, (kept, { t, stands }) =>
-    t % 300 === 0 ? null : { ...kept, stands: kept.stands + stands },
+  const series = new Series<{ t: number; count: number }>(1_000, (kept, { t, count }) =>
+    t % 300 === 0 ? null : { ...kept, count: kept.count + count },
   );
   for (let t = 1; t <= 1_260; t++) {
-    series.push({ t, stands: 1 });
+    series.push({ t, count: 1 });
     expect(series.last?.t).toBe(t);
     expect(series.length).toBeLessThan(200);
   }
   const times = series.all().map(({ t }) => t);
   expect([1, 300, 600, 900].every((t) => times.includes(t))).toBe(true);
-  expect(series.all().reduce((sum, { stands }) => sum + stands, 0)).toBe(1_260);
+  expect(series.all().reduce((sum, { count }) => sum + count, 0)).toBe(1_260);
 });

@@ -6,7 +6,7 @@
   import { usePlayground } from '../page/context.js';
   import { inPaperWords } from './message-fields.js';
 
-  /** The fields of a message that was clicked. Time stands still meanwhile. */
+  /** The fields of a message that was clicked. Time is paused meanwhile. */
   const { flight }: { flight: MessageInFlight } = $props();
 
   const playground = usePlayground();

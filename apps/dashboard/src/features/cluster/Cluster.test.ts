@@ -71,9 +71,9 @@ test('the list of messages has the result of each, without the kinds that are hi
   expect(services.router.params).toEqual({ without: 'heartbeat' });
   const lines = within(container).getAllByRole('listitem');
   expect(lines.map((line) => line.textContent.split(/\s+/).slice(1).join(' '))).toEqual([
-    'n3 → n2 Vote refused arrived',
-    'n2 → n3 Vote arrived',
-    'n1 → n2 Append lost on the sender’s side: cut by ann',
+    'n3 → n2 RequestVote refused arrived',
+    'n2 → n3 RequestVote arrived',
+    'n1 → n2 AppendEntries lost on the sender’s side: cut by ann',
   ]);
 });
 
@@ -116,7 +116,7 @@ test('a stopped simulation shows values and exact timers, and its messages and t
   });
   expect(screen.getByTitle(/^n1, entry 11,/).textContent).toContain('colour=red');
   expect(screen.getByText('412 ms left')).toBeTruthy();
-  await fireEvent.click(button('Drop: Vote n2 → n1'));
+  await fireEvent.click(button('Drop: RequestVote n2 → n1'));
   await fireEvent.click(button('Let the timer of n3 run out'));
   expect([dropMessage.mock.calls, expireTimer.mock.calls]).toEqual([[[7]], [['n3']]]);
 });

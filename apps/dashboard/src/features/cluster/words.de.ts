@@ -5,11 +5,11 @@ import { count } from '../../i18n/phrases.js';
 /** The names of the messages are those of the protocol. */
 const messageKinds: Catalogue['clusterPage']['kinds'] = {
   'pre-vote': 'Pre-Vote',
-  vote: 'Vote',
-  append: 'Append',
+  vote: 'RequestVote',
+  append: 'AppendEntries',
   heartbeat: 'Heartbeat',
-  snapshot: 'Snapshot',
-  'timeout-now': 'Timeout now',
+  snapshot: 'InstallSnapshot',
+  'timeout-now': 'TimeoutNow',
   propose: 'Propose',
   read: 'Read',
   membership: 'Membership',

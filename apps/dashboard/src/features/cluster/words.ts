@@ -5,13 +5,14 @@ import type { EntryMark, LogCell } from './logs/log-cells.js';
 import { integer } from '../../i18n/notation.js';
 import { count } from '../../i18n/phrases.js';
 
+/** The names of the paper and the thesis, as in the lessons. */
 const kinds: Record<MessageKind, string> = {
   'pre-vote': 'Pre-vote',
-  vote: 'Vote',
-  append: 'Append',
+  vote: 'RequestVote',
+  append: 'AppendEntries',
   heartbeat: 'Heartbeat',
-  snapshot: 'Snapshot',
-  'timeout-now': 'Timeout now',
+  snapshot: 'InstallSnapshot',
+  'timeout-now': 'TimeoutNow',
   propose: 'Propose',
   read: 'Read',
   membership: 'Membership',
@@ -79,7 +80,7 @@ export const clusterPage = {
     `${preVote ? 'Pre-votes' : 'Votes'}: ${granted} of ${needed} needed`,
   votes,
   kinds,
-  /** `Vote`, `Vote granted`, `Append rejected`; @param positive null for a request */
+  /** `RequestVote`, `RequestVote granted`, `AppendEntries rejected`; @param positive null for a request */
   messageName(kind: MessageKind | null, type: string, positive: boolean | null): string {
     const name = kind === null ? `Other (${type})` : kinds[kind];
     if (positive === null) return name;

@@ -21,7 +21,7 @@ test('each measure is a chart that says its figures in words', () => {
   expect(charts).toContainEqual(expect.stringMatching(/^Memory: Highest of all nodes \d/));
 });
 
-test('the same stands in a table, and the address remembers it', async () => {
+test('the figures can be shown as a table, and the address keeps that choice', async () => {
   await fireEvent.click(screen.getByRole('button', { name: 'Table' }));
   expect(services.router.params.as).toBe('table');
   expect(screen.queryAllByRole('img')).toEqual([]);

@@ -24,7 +24,7 @@ async function packed(history: History, changes: Partial<typeof options> = {}): 
   return new Response(writeRecording(history, { ...options, ...changes })).blob();
 }
 
-/** All that stands in a history besides views: keys are names of rows, no more. */
+/** All that a history contains besides views: keys are names of rows, no more. */
 function kept(history: History): unknown {
   const events = history.events.between(-Infinity, Infinity);
   const nodes = [...history.nodes.values()].map(({ id, trace, traceGaps, metrics }) => {

@@ -42,7 +42,7 @@ test('a message shows its fields, both its times, and the answer that it got', (
   renderWith(servicesOf(record, 9), MessageInspection, props);
   expect(shown()).toContain('Latency 0.500 ms');
   expect(shown()).toContain('entries 11…11, 100 bytes');
-  const link = screen.getByRole('link', { name: 'Append accepted' });
+  const link = screen.getByRole('link', { name: 'AppendEntries accepted' });
   const place = routeOf(link.getAttribute('href') ?? '');
   expect(place.params).toEqual({ message: answer!.key });
 });
@@ -99,5 +99,5 @@ test('a missing entry shows a note', () => {
 test('a link shows its rates and its latest messages', () => {
   renderWith(servicesOf(recorded(), 9), LinkInspection, { subject: 'n1~n2' });
   expect(shown()).toContain('n1 → n2: 1 message per second');
-  expect(shown()).toContain('n2 → n1 Append accepted');
+  expect(shown()).toContain('n2 → n1 AppendEntries accepted');
 });

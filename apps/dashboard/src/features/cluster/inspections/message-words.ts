@@ -5,7 +5,7 @@ import type { Catalogue } from '../../../i18n/catalogue.js';
 
 type Words = Catalogue['clusterPage'];
 
-/** As `Vote refused`. */
+/** As `RequestVote refused`. */
 export function messageInWords(message: TracedMessage, words: Words): string {
   return words.messageName(kindOf(message), message.type, isPositive(message));
 }

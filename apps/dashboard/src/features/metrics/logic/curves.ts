@@ -72,7 +72,7 @@ export function curvesOf(
   };
 }
 
-/** Without a figure of the leader, the median stands for it. */
+/** Without a figure of the leader, the median is used. */
 function combine(combination: Combination, figures: readonly number[]): number | null {
   if (combination === 'sum') return sum(figures);
   return quantile(figures, combination === 'highest' ? 1 : 0.5);

@@ -52,7 +52,7 @@ test('an answer names its request, and its moment can be shown', async () => {
   const answer = flightsOf(record)[1]!;
   const services = servicesOf(record, 9);
   renderWith(services, MessageInspection, { subject: answer.key });
-  expect(screen.getByRole('link', { name: /^Append, / })).toBeTruthy();
+  expect(screen.getByRole('link', { name: /^AppendEntries, / })).toBeTruthy();
   await fireEvent.click(screen.getByRole('button', { name: 'Go to this moment' }));
   expect(answer.t - services.playhead.time).toBeGreaterThan(0);
   expect(services.playhead.speed).toBe(1 / 1_000);

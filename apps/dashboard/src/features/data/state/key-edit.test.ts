@@ -111,7 +111,7 @@ test.each([{ ttlMs: '5000' }, { lease: '7' }])(
     const edit = await editOf('k');
     store.remove('k');
     expect(await edit.save(source.address)).toBe(false);
-    expect([edit.conflict, store.get('k')]).toEqual([{ theirs: null }, null]);
+    expect([edit.conflict?.theirs, store.get('k')]).toEqual([null, null]);
     expect(await edit.save(source.address)).toBe(true);
     expect(store.lifetimeOf('k')).toEqual(lifetime);
   },

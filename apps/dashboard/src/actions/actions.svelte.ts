@@ -1,4 +1,4 @@
-import type { AccessRole } from '@quorate/contract';
+import { type AccessRole, isWithin } from '@quorate/contract';
 import type { Access } from '../state/access.svelte.js';
 import type { Cluster } from '../state/cluster.svelte.js';
 import type { I18n } from '../state/i18n.svelte.js';
@@ -33,12 +33,17 @@ export class Actions {
     return this.all.find((action) => action.id === id) ?? null;
   }
 
-  /** Why the user cannot make a change that needs this role now, as a sentence; null if they can. */
-  whyNot(needed: AccessRole, { inPast = false } = {}): string | null {
+  /**
+   * Why the user cannot make a change that needs this role now, as a sentence; null if they can.
+   * @param key the key or prefix that it writes
+   */
+  whyNot(needed: AccessRole, { inPast, key }: { inPast?: boolean; key?: string | undefined } = {}): string | null {
     const { access, cluster, i18n, playhead } = this.deps;
     const words = i18n.t.actions;
     if (cluster.recording) return words.recorded;
     if (!access.allows(needed)) return words.needsRole(needed);
+    const prefixes = access.limits?.write;
+    if (prefixes && key !== undefined && !isWithin(prefixes, key)) return words.writesOnly(prefixes);
     return playhead.isLive || inPast ? null : words.past;
   }
 

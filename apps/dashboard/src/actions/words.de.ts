@@ -13,6 +13,7 @@ function process(label: string, verb: string, doing: string): ProcessWords {
 
 export const actions: Catalogue['actions'] = {
   needsRole: (role) => `Dafür ist ein Token mit der Rolle ${role} nötig.`,
+  writesOnly: (prefixes) => `Ihr Token schreibt nur unter ${prefixes.join(', ')}`,
   groups: {
     go: 'Gehe zu',
     node: 'Knoten und ihre Prozesse',

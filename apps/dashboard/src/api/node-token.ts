@@ -1,10 +1,10 @@
-import type { AccessRole } from '@quorate/contract';
+import type { AccessRole, SocketAccess } from '@quorate/contract';
 
 const storageKey = 'quorate.token';
 
 /** What the nodes answer to the present token. */
 interface TokenListener {
-  accepted(role: AccessRole): void;
+  accepted(access: SocketAccess): void;
   unknown(): void;
   /** The token is valid, but a request needed this higher role. */
   needs(role: AccessRole): void;
@@ -27,8 +27,8 @@ class NodeToken {
   }
 
   /** @param sent the token of that socket. The user may have entered another one since */
-  accepted(sent: string | null, role: AccessRole): void {
-    if (sent === this.value) this.#listener?.accepted(role);
+  accepted(sent: string | null, access: SocketAccess): void {
+    if (sent === this.value) this.#listener?.accepted(access);
   }
 
   /** Call this with the error code of each failed request. Codes that are not about the token are ignored. */

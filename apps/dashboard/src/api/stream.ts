@@ -81,7 +81,7 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   });
   socket.on('access', (message) => {
     const access = SocketAccess.safeParse(message);
-    if (access.success) nodeToken.accepted(token, access.data.role);
+    if (access.success) nodeToken.accepted(token, access.data);
   });
   socket.on('disconnect', (reason) => lost(`the connection to ${url} was lost: ${reason}`));
   window.addEventListener('online', online);

@@ -42,8 +42,8 @@ test("the bar shows the token's role, which limits the actions until the token i
   const services = servicesSeeing(observed());
   const { access, actions } = services;
   access.use('new');
-  nodeToken.accepted('new', 'writer');
-  nodeToken.accepted('earlier', 'operator');
+  nodeToken.accepted('new', { role: 'writer' });
+  nodeToken.accepted('earlier', { role: 'operator' });
   renderWith(services, TokenMenu, {});
   expect(screen.getByRole('button', { name: 'Role: writer' })).toBeTruthy();
   expect(actions.whyNot('writer')).toBeNull();

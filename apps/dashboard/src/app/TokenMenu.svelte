@@ -6,11 +6,16 @@
   const access = useAccess();
   const i18n = useI18n();
   const words = $derived(i18n.t.shell.token);
+  const starred = (prefixes: readonly string[]) => prefixes.map((one) => `${one}*`).join(' ');
 </script>
 
 {#if access.role !== null || access.hasOwnToken}
   <Menu label={access.role ?? words.field} name={access.role ? words.role(access.role) : words.own}>
-    {#if access.role}<p class="eyebrow">{words.allows[access.role]}</p>{/if}
+    {#if access.limits}
+      {@const { read, write } = access.limits}
+      <p class="eyebrow">{words.reads} <code>{starred(read)}</code></p>
+      {#if write.length > 0}<p class="eyebrow">{words.writes} <code>{starred(write)}</code></p>{/if}
+    {:else if access.role}<p class="eyebrow">{words.allows[access.role]}</p>{/if}
     <div class="menu-items">
       <button type="button" class="button" onclick={access.ask}>{words.another}</button>
       {#if access.hasOwnToken}

@@ -1,9 +1,9 @@
-import { AccessRole } from '@quorate/contract';
+import { AccessRole, type Limits, type SocketAccess } from '@quorate/contract';
 import { nodeToken } from '../api/node-token.js';
 
 /** What the nodes allow this page to do, and the dialog for another token. */
 export class Access {
-  #role = $state<AccessRole | null>(null);
+  #granted = $state.raw<SocketAccess | null>(null);
   #neededRole = $state<AccessRole | null>(null);
   #hasOwnToken = $state(nodeToken.value !== null);
   #isRefused = $state(false);
@@ -12,8 +12,8 @@ export class Access {
   /** @param reconnect opens the sockets again: a node reads the token only when a socket connects */
   constructor(private readonly reconnect: () => void) {
     nodeToken.listen({
-      accepted: (role) => {
-        this.#role = role;
+      accepted: (access) => {
+        this.#granted = access;
       },
       unknown: () => {
         // The user may have closed the dialog, so it opens only after the first refusal of a token.
@@ -29,7 +29,12 @@ export class Access {
 
   /** null if the nodes have no tokens, are too old to report the role, or have not answered yet. */
   get role(): AccessRole | null {
-    return this.#role;
+    return this.#granted?.role ?? null;
+  }
+
+  /** The prefixes to which the token is limited. With limits, the nodes refuse their log, trace and backups. */
+  get limits(): Limits | null {
+    return this.#granted?.limits ?? null;
   }
 
   /** The role that a refused request needed, if the dialog was opened for that reason. */
@@ -55,7 +60,7 @@ export class Access {
   /** True while the role is unknown: the node then decides. */
   allows(needed: AccessRole): boolean {
     const roles = AccessRole.options;
-    return this.#role === null || roles.indexOf(this.#role) >= roles.indexOf(needed);
+    return this.role === null || roles.indexOf(this.role) >= roles.indexOf(needed);
   }
 
   readonly ask = (): void => {
@@ -72,7 +77,7 @@ export class Access {
   use(token: string): void {
     nodeToken.keep(token);
     this.#hasOwnToken = token !== '';
-    this.#role = null;
+    this.#granted = null;
     this.#isRefused = false;
     this.#isAsking = false;
     this.reconnect();

@@ -12,12 +12,14 @@
   import Majorities from './ring/Majorities.svelte';
   import MessageMenu from './ring/MessageMenu.svelte';
   import Ring from './ring/Ring.svelte';
+  import { useWhyNoTrace } from './why-no-trace.js';
 
   const cluster = useCluster();
   const playhead = usePlayhead();
   const router = useRouter();
   const embedding = useEmbedding();
   const i18n = useI18n();
+  const whyNoTrace = useWhyNoTrace();
 
   const { panel: Panel, simulation } = $derived(embedding);
   const { nodes, configuration } = $derived(cluster.view);
@@ -43,13 +45,17 @@
       <Ring selected={selected?.id ?? null} {draft} />
       <Majorities {logs} />
       <div class="menu"><MessageMenu /></div>
-      {#if hasControls && !draft && nodes.length <= 5}<p class="eyebrow">
+      {#if hasControls && !draft && !whyNoTrace() && nodes.length <= 5}<p class="eyebrow">
           {simulation ? i18n.t.clusterPage.simulationHint : i18n.t.clusterPage.hint}
         </p>{/if}
     </div>
     <div class="logs">
-      <!-- Another cluster has other contents at the same index and term. -->
-      {#key configuration.clusterId}<Logs {logs} />{/key}
+      {#if whyNoTrace()}
+        <p class="eyebrow">{whyNoTrace()}</p>
+      {:else}
+        <!-- Another cluster has other contents at the same index and term. -->
+        {#key configuration.clusterId}<Logs {logs} />{/key}
+      {/if}
     </div>
   </div>
   <div class="column side">

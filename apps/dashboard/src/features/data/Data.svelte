@@ -2,9 +2,10 @@
   import { untrack } from 'svelte';
   import { Consistency } from '@quorate/contract';
   import { backend } from '../../api/backend.js';
-  import { useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
+  import { useAccess, useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
   import { href } from '../../state/route.js';
   import { chooseNode } from './logic/choose-node.js';
+  import { rootOf } from './logic/root.js';
   import { LiveStore, provideLiveStore } from './state/live-store.svelte.js';
   import { useHasStates } from './state/has-states.js';
   import KeysTab from './components/KeysTab.svelte';
@@ -17,12 +18,16 @@
 
   const tabs = ['keys', 'leases', 'locks', 'states'] as const;
 
+  const access = useAccess();
   const cluster = useCluster();
   const playhead = usePlayhead();
   const router = useRouter();
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
   const tab = $derived(tabs.find((one) => one === router.item) ?? 'keys');
+  const { key, lock, prefix: group } = $derived(router.params);
+  const root = $derived(rootOf(access.limits, [tab === 'locks' ? lock : undefined, key, group]));
+  const prefix = $derived(group?.startsWith(root) ? group : root);
 
   // Any other read sends messages: it would change a simulated run, and get no answer while that is paused.
   const { isSimulated } = backend();
@@ -41,6 +46,7 @@
   const store = provideLiveStore(
     new LiveStore({
       source: () => source,
+      root: () => root,
       appliedIndex: () => appliedIndex,
       shouldWatch: () => shouldWatch,
     }),
@@ -61,7 +67,7 @@
   <header>
     <h1>{i18n.t.shell.pages.data}</h1>
     {#if node?.status?.quota}<Quota {...node.status.quota} />{/if}
-    <Transfers prefix={tab === 'keys' ? (router.params.prefix ?? '') : ''} />
+    <Transfers prefix={tab === 'keys' ? prefix : root} />
   </header>
   <div class="bar">
     <nav aria-label={i18n.t.shell.pages.data}>
@@ -74,6 +80,17 @@
         </a>
       {/each}
     </nav>
+    {#if root !== '' && (tab === 'keys' || tab === 'locks')}
+      <label class="field">
+        {t.root}
+        <select
+          value={root}
+          onchange={({ currentTarget }) => router.set({ prefix: currentTarget.value, key: null, lock: null })}
+        >
+          {#each access.limits?.read ?? [] as one (one)}<option value={one}>{one}</option>{/each}
+        </select>
+      </label>
+    {/if}
     <SourceFields
       label={t.node}
       node={id}
@@ -84,10 +101,11 @@
     />
   </div>
   {#if !playhead.isLive}<p class="warning" role="note">{t.pastNote}</p>{/if}
+  {#if access.limits && tab !== 'keys' && tab !== 'locks'}<p class="note">{t.onlyOwn[tab]}</p>{/if}
   {#if source === null}
     <p class="card pane note">{t.noNode}</p>
   {:else if tab === 'keys'}
-    <KeysTab />
+    {#key root}<KeysTab {prefix} />{/key}
   {:else if tab === 'leases'}
     <LeasesTab />
   {:else if tab === 'locks'}

@@ -30,7 +30,7 @@
   const node = $derived(chooseNode(cluster.present, chosen)?.id);
   const address = $derived(node === undefined ? null : cluster.addressOf(node));
   const whyNot = $derived(
-    actions.whyNot('writer') ??
+    actions.whyNot('writer', { key }) ??
       (cluster.present.verdict.health === 'quorum-lost' ? t.noQuorum : null),
   );
   const canRead = $derived(address !== null && key !== '');

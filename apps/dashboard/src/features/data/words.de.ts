@@ -8,6 +8,11 @@ export const data: Catalogue['data'] = {
   search: 'Schlüssel suchen',
   node: 'Lesen von',
   newKey: 'Neuer Schlüssel',
+  root: 'Präfix Ihres Tokens',
+  onlyOwn: {
+    leases: 'Ihr Token ist beschränkt und sieht nur die Leases seines Namens.',
+    states: 'Ihr Token ist beschränkt und sieht nur die Zustände innerhalb seiner Präfixe.',
+  },
   pastNote: 'Die Seite zeigt die jetzigen Schlüssel: Der Verlauf enthält keine Werte.',
 
   tree: (node) => `Schlüssel auf ${node}`,
@@ -16,6 +21,7 @@ export const data: Catalogue['data'] = {
   full: (held) =>
     `Die ersten ${integer(held)} Schlüssel werden angezeigt. Suchen Sie, um andere zu finden.`,
   noKeys: 'Noch keine Schlüssel.',
+  noKeysUnder: (prefix) => `Kein Schlüssel beginnt mit ${prefix}`,
   noKeysHere: 'Hier gibt es keine Schlüssel mehr.',
   firstKey: 'Den ersten Schlüssel schreiben',
   tryAgain: 'Erneut versuchen',

@@ -18,6 +18,11 @@ export const data = {
   search: 'Search keys',
   node: 'Read from',
   newKey: 'New key',
+  root: 'Prefix of your token',
+  onlyOwn: {
+    leases: 'Your token is limited, and sees only the leases of its name.',
+    states: 'Your token is limited, and sees only the states within its prefixes.',
+  },
   pastNote: 'Keys are shown as they are now: the history holds no values.',
 
   /** The tree. */
@@ -26,6 +31,7 @@ export const data = {
   reading: 'Reading…',
   full: (held: number) => `The first ${integer(held)} keys are shown. Search to find others.`,
   noKeys: 'No keys yet.',
+  noKeysUnder: (prefix: string) => `No key begins with ${prefix}`,
   noKeysHere: 'No keys here any more.',
   firstKey: 'Write the first key',
   tryAgain: 'Try again',

@@ -30,6 +30,7 @@ export type Risk =
   | { readonly kind: 'broken-links'; readonly links: readonly Way[] }
   | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
   | { readonly kind: 'few-voters'; readonly voters: number }
+  | { readonly kind: 'other-tokens'; readonly nodes: readonly string[]; readonly than: string }
   | StoreUse;
 
 /** A reason for a verdict, or an advice. */
@@ -37,6 +38,7 @@ export type Reason =
   | Risk
   | { readonly kind: 'waiting-for-list' | 'old' | 'start-cluster' | 'add-node' | 'bootstrap' }
   | { readonly kind: 'start-node' | 'add-voters' | 'joint' | 'make-room' | 'allow-proxy' }
+  | { readonly kind: 'copy-tokens' }
   | { readonly kind: 'lost-if-down' | 'down-or-cut-off'; readonly nodes: readonly string[] }
   /** What to do about a refusal. */
   | { readonly kind: 'let-in'; readonly refusal: Refusal }
@@ -106,6 +108,19 @@ export function laggingVoters({ nodes, availability }: Situation): Risk[] {
   return nodes
     .filter(({ id, differs }) => differs.lagging && availability.working.includes(id))
     .map(({ id, differs }) => ({ kind: 'behind', node: id, entries: differs.behind }));
+}
+
+/** The members whose tokens differ from those of the node that has most others on its side. */
+export function otherTokens({ nodes }: Situation): Risk[] {
+  return nodes
+    .filter(({ liveness }) => liveness === 'live')
+    .map(({ id: than, status }) => {
+      const others = status?.tokenChecks?.filter(({ tokens }) => tokens === 'different' || tokens === 'none') ?? [];
+      return { kind: 'other-tokens', nodes: others.map(({ id }) => id), than } as const;
+    })
+    .filter((risk) => risk.nodes.length > 0)
+    .sort((one, other) => one.nodes.length - other.nodes.length)
+    .slice(0, 1);
 }
 
 export function campaigns({ nodes }: Situation): Reason[] {

@@ -10,6 +10,7 @@ import {
   letIn,
   networkRisks,
   notes,
+  otherTokens,
   type Reason,
   type Risk,
   type Situation,
@@ -26,7 +27,7 @@ import { hasLost } from './topology.js';
  * - `quorum-lost`: no node can lead until nodes or links are back
  * - `no-leader`: a leader can be elected, and there is none yet
  * - `full`: commits, but the store refuses writes that add data
- * - `at-risk`: works, but a voter or a link does not, the store is almost full, or no failure is tolerated
+ * - `at-risk`: works, but a voter or a link does not, the store is almost full, tokens differ, or no failure is tolerated
  * - `healthy`: every voter is up and follows, and at least one may fail
  */
 export type Health =
@@ -235,12 +236,14 @@ function noLeader(situation: Situation): Finding {
 }
 
 function working(situation: Situation): Finding {
+  const tokens = otherTokens(situation);
   const [risk, ...others] = [
     ...failedVoters(situation),
     ...networkRisks(situation),
     ...laggingVoters(situation),
+    ...tokens,
   ];
-  const reasons = [...others, ...agreement(situation), ...joint(situation), ...notes(situation)];
+  const reasons = [...others, ...tokens.map((): Reason => ({ kind: 'copy-tokens' })), ...agreement(situation), ...joint(situation), ...notes(situation)];
   if (risk) return { health: 'at-risk', headline: { kind: 'at-risk', because: risk }, reasons };
   const { tolerance, majorities } = situation.availability;
   if (tolerance > 0) return { health: 'healthy', headline: { kind: 'healthy' }, reasons };

@@ -2,6 +2,7 @@
   import { logsOf, termAt } from '../../../history/logs/node-log.js';
   import { cellOf, markOf } from '../logs/log-cells.js';
   import { useCluster, useI18n } from '../../../state/context.js';
+  import { useWhyNoTrace } from '../why-no-trace.js';
   import EntryContent from './EntryContent.svelte';
   import EntryTimes from './EntryTimes.svelte';
   import Facts from './Facts.svelte';
@@ -11,6 +12,7 @@
 
   const cluster = useCluster();
   const i18n = useI18n();
+  const whyNoTrace = useWhyNoTrace();
   const t = $derived(i18n.t.clusterPage.entry);
   const node = $derived(subject.slice(0, subject.lastIndexOf(':')));
   const index = $derived(Number(subject.slice(subject.lastIndexOf(':') + 1)));
@@ -22,7 +24,9 @@
   const mark = $derived(log ? markOf(log, index) : null);
 </script>
 
-{#if log && index >= 1 && index <= log.last}
+{#if whyNoTrace()}
+  <p>{whyNoTrace()}</p>
+{:else if log && index >= 1 && index <= log.last}
   <p class="title">{t.title(node, index)}</p>
   <Facts>
     <dt>{t.term}</dt>

@@ -5,6 +5,7 @@
   import { href } from '../../../state/route.js';
   import { hiddenKinds } from '../hidden-kinds.js';
   import MessageShape from '../ring/MessageShape.svelte';
+  import { useWhyNoTrace } from '../why-no-trace.js';
   import { latestFlights } from './latest-flights.js';
   import { outcomeInWords, messageInWords } from './message-words.js';
 
@@ -14,6 +15,7 @@
   const cluster = useCluster();
   const router = useRouter();
   const i18n = useI18n();
+  const whyNoTrace = useWhyNoTrace();
 
   const limit = 50;
   const words = $derived(i18n.t.clusterPage);
@@ -43,7 +45,7 @@
       <span class="eyebrow">{outcomeInWords(flight, cluster.view.at, words)}</span>
     </li>
   {:else}
-    <li class="eyebrow">{words.inspect.quiet}</li>
+    <li class="eyebrow">{whyNoTrace() ?? words.inspect.quiet}</li>
   {/each}
 </ul>
 

@@ -41,7 +41,7 @@
     <span data-field="count">{usage ? t.keyCount(usage.keys) : '…'}</span>
     {#if usage?.usedBytes}· {sizeText(usage.usedBytes)}{/if}
   </p>
-  <p class="note">{whyNot() ?? t.groupHint}</p>
+  <p class="note">{whyNot(prefix) ?? t.groupHint}</p>
   {#if usage?.quota}
     {@const { largestFolders = [], largestKeys = [], usedBytes = 0, quota } = usage}
     {@const rest = largestFolders.reduce((left, folder) => left - folder.usedBytes, usedBytes)}
@@ -60,7 +60,7 @@
     <button
       type="button"
       class="button danger"
-      disabled={whyNot() !== null}
+      disabled={whyNot(prefix) !== null}
       onclick={() => (isRemoving = true)}
     >
       {t.removeTitle(prefix)}…

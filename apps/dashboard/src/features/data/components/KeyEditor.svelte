@@ -30,9 +30,9 @@
     if (found === null) return t.removedMeanwhile;
     return found.index > edit.base.index ? t.changedMeanwhile(found.index) : null;
   });
-  const problem = $derived(edit.problem ? i18n.t.failure.explain(edit.problem) : whyNot());
+  const problem = $derived(edit.problem ? i18n.t.failure.explain(edit.problem) : whyNot(edit.key));
   const jsonProblem = $derived(edit.jsonProblem);
-  const possible = $derived(edit.key !== '' && !edit.isSaving && whyNot() === null);
+  const possible = $derived(edit.key !== '' && !edit.isSaving && whyNot(edit.key) === null);
   let valueField = $state<HTMLTextAreaElement>();
 
   async function save(isForced = false): Promise<void> {

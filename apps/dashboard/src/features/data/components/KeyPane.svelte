@@ -38,7 +38,7 @@
   const { answer, problem } = $derived(read);
   const found = $derived(answer?.value ?? null);
   const formats = $derived(found && formatsOf(found.value));
-  const whyNotEdit = $derived(whyNot() ?? (formats?.text === null ? t.editUnavailable : null));
+  const whyNotEdit = $derived(whyNot(key) ?? (formats?.text === null ? t.editUnavailable : null));
   const removal = $derived(
     action({
       id: `remove-key:${encodeURIComponent(key)}`,
@@ -46,7 +46,7 @@
       label: t.remove,
       name: t.removeName(key),
       loses: true,
-      unavailable: whyNot(),
+      unavailable: whyNot(key),
       confirm: { grade: 'click', name: t.removeConfirm(key), impact: '', whatIf: null, word: '' },
       run: remove,
     }),
@@ -89,7 +89,7 @@
         <ActionButton action={removal} />
       {/if}
     </div>
-    {#if whyNot()}<p class="note">{whyNot()}</p>{/if}
+    {#if whyNot(key)}<p class="note">{whyNot(key)}</p>{/if}
     {#if confirmation.isArmed(removal.id)}<p class="problem" id="{removal.id}-impact">
         {t.removeImpact}
         {i18n.t.actions.confirm.takeBack}

@@ -25,8 +25,8 @@
   const whyNot = useWhyNot();
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
-  const browser = new KeyBrowser(store);
-  const search = new KeySearch();
+  const browser = new KeyBrowser(store, store.root);
+  const search = new KeySearch(store.root);
 
   const text = $derived(router.params.q ?? '');
   const isSearch = $derived(text !== '');
@@ -44,7 +44,7 @@
     untrack(() => browser.openAround(shown));
   });
   $effect(() => {
-    if (first?.kind === 'rest') browser.keepPosition('', 0);
+    if (first?.kind === 'rest') browser.keepPosition(store.root, 0);
     if (!isSearch) browser.keepName(key ?? prefix);
   });
   $effect(() => {
@@ -118,7 +118,7 @@
   {/if}
 {:else if first.state === 'empty'}
   <div class="pane">
-    <p class="note">{t.noKeys}</p>
+    <p class="note">{store.root === '' ? t.noKeys : t.noKeysUnder(store.root)}</p>
     <p>{@render newButton(t.firstKey, false)}</p>
   </div>
 {:else if first.state === 'reading'}

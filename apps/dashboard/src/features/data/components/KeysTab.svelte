@@ -12,6 +12,9 @@
   import KeysPanel from './KeysPanel.svelte';
   import WriteItem from './WriteItem.svelte';
 
+  /** The group that is shown beside the tree, unless a key is. */
+  const { prefix }: { prefix: string } = $props();
+
   const drafts = useDrafts();
   const router = useRouter();
   const store = useLiveStore();
@@ -19,7 +22,6 @@
   const t = $derived(i18n.t.data);
 
   const key = $derived(router.params.key ?? null);
-  const prefix = $derived(router.params.prefix ?? '');
   /** The open editor. A key with an unsaved draft opens with it. */
   let edit = $derived.by(() => {
     const shown = key;
@@ -47,7 +49,7 @@
 
   function endEdit(ended: KeyEdit, isSaved: boolean): void {
     drafts.discard(ended);
-    // The user may have gone on to another key while this one was saved.
+    // The user may have opened another key while this one was saved.
     if (ended !== edit) return;
     edit = null;
     if (isSaved && ended.key !== key) go({ key: ended.key });

@@ -20,6 +20,7 @@
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
   const prefix = $derived(router.params.lock ?? '');
+  const listed = $derived(store.root.startsWith(prefix) ? store.root : prefix);
   let failure = $state<string | null>(null);
 
   /** Names the token, so that it cannot end the grant of a holder that the user has not seen. */
@@ -71,14 +72,14 @@
     />
   </label>
   {#if failure !== null}<p class="warning" role="alert">{failure}</p>{/if}
-  {#key prefix}
+  {#key listed}
     <PagedTable
       name={t.tabs.locks}
       columns={t.lockColumns}
       read={(source: Source, after: string) =>
-        readJson(source, '/locks', LockList, { prefix, after })}
+        readJson(source, '/locks', LockList, { prefix: listed, after })}
       idOf={({ name }: Lock) => name}
-      empty={prefix === '' ? t.noLocks : t.noSuchLocks}
+      empty={listed === '' ? t.noLocks : t.noSuchLocks}
     >
       {#snippet row(lock: Lock)}
         <tr>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { useI18n } from '../../../state/context.js';
-  import { groupsAround } from '../logic/branch.js';
+  import { groupsUnder } from '../logic/branch.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
 
   interface Props {
     /** A key, or the prefix of a group. */
@@ -13,18 +14,19 @@
   const { name, go, children }: Props = $props();
 
   const i18n = useI18n();
+  const { root } = useLiveStore();
   const t = $derived(i18n.t.data);
-  const groups = $derived(groupsAround(name).filter((group) => group !== name));
+  const groups = $derived(groupsUnder(root, name).filter((group) => group !== name));
   const own = $derived(name.slice(groups.at(-1)?.length ?? 0));
 </script>
 
 <header>
-  {#if name !== ''}
+  {#if name !== root}
     <nav aria-label={t.allKeys}>
-      <button type="button" class="button" onclick={() => go({})}>{t.allKeys}</button>
+      <button type="button" class="button" onclick={() => go(root ? { prefix: root } : {})}>{root || t.allKeys}</button>
       {#each groups as group, at (group)}
         <button type="button" class="step mono" onclick={() => go({ prefix: group })}>
-          {group.slice(groups[at - 1]?.length ?? 0)}
+          {group.slice((groups[at - 1] ?? root).length)}
         </button>
       {/each}
     </nav>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { backend } from '../../../api/backend.js';
-  import { useI18n } from '../../../state/context.js';
+  import { useAccess, useI18n } from '../../../state/context.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
   import DownloadDialog from './DownloadDialog.svelte';
@@ -8,6 +8,7 @@
 
   const { prefix }: { prefix: string } = $props();
 
+  const access = useAccess();
   const store = useLiveStore();
   const whyNot = useWhyNot();
   const i18n = useI18n();
@@ -19,11 +20,16 @@
   ] as const;
   let open = $state<(typeof kinds)[number] | null>(null);
   const onclose = () => (open = null);
+  const reasons = $derived({
+    import: whyNot(),
+    export: null,
+    backup: access.limits && i18n.t.shell.token.limited,
+  });
 </script>
 
 <div class="buttons">
   {#each kinds as kind (kind)}
-    {@const reason = store.source === null ? t.noNode : kind === 'import' ? whyNot() : null}
+    {@const reason = store.source === null ? t.noNode : reasons[kind]}
     <button
       type="button"
       class="button"

@@ -99,3 +99,7 @@ export function groupsAround(name: string): string[] {
   }
   return groups;
 }
+
+/** Those of them that lie under the root of the tree. */
+export const groupsUnder = (root: string, name: string): string[] =>
+  groupsAround(name).filter((group) => group !== root && group.startsWith(root));

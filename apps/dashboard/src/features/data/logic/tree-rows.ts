@@ -27,7 +27,7 @@ export type Row = Position &
 
 type Rest = 'reading' | 'failed' | 'full' | 'empty';
 
-/** The root and the open groups, by prefix. */
+/** The root, and after it the open groups, by prefix. */
 type Branches = ReadonlyMap<string, Branch>;
 
 export const keyId = (key: string) => `key ${key}`;
@@ -61,7 +61,8 @@ export class TreeRows {
   /** The open groups with their loaded items. */
   static of(branches: Branches): TreeRows {
     const rows = new TreeRows(branches);
-    rows.#addBranch('', 1);
+    const [root = ''] = branches.keys();
+    rows.#addBranch(root, 1);
     return rows;
   }
 

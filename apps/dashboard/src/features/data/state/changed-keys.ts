@@ -5,11 +5,11 @@ import { clientOptions } from '../../../api/request.js';
 const maxBytesPerSecond = 256 * 1024;
 
 /**
- * Watches all keys of a node from now on, and yields the changed ones: at first none, to show that the watch is open.
+ * Watches the keys with a prefix from now on, and yields the changed ones: at first none, to show that the watch is open.
  * Ends as soon as a change may have been missed, or the node sends too much.
  * @throws QuorateError if the watch cannot be opened
  */
-export async function* changedKeys(url: string, signal: AbortSignal): AsyncGenerator<string[]> {
+export async function* changedKeys(url: string, prefix: string, signal: AbortSignal): AsyncGenerator<string[]> {
   const options = clientOptions(url);
   const end = () => void client.close();
   const client = connectNode(url, {
@@ -21,7 +21,7 @@ export async function* changedKeys(url: string, signal: AbortSignal): AsyncGener
   });
   // Without an index, the watch would begin with every key and value.
   const { appliedIndex: after } = await client.status({ signal });
-  for await (const event of client.watch('', {
+  for await (const event of client.watch(prefix, {
     after,
     signal,
     progress: true,

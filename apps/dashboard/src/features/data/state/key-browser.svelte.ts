@@ -1,7 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import { pageTime } from '../../../state/page-clock.js';
-import { Branch, groupsAround } from '../logic/branch.js';
+import { Branch, groupsUnder } from '../logic/branch.js';
 import { TreeRows } from '../logic/tree-rows.js';
 import type { Source } from './kv-api.js';
 import { readFolder, restMsAfterVisiting } from './listings.js';
@@ -12,16 +12,22 @@ const limit = '500';
 
 /** The keys of one node as a tree. Only pages with a visible row are read, and read again after a change. */
 export class KeyBrowser {
-  readonly #branches = new SvelteMap([['', new Branch('')]]);
+  readonly #branches = new SvelteMap<string, Branch>();
   /** Where each branch is being read. */
   readonly #reading = new WeakMap<Branch, Source>();
   /** Where a branch was costly to read. For a while, only its next page is read there. */
   readonly #resting = new SvelteMap<Branch, Source>();
-  rows = $state.raw(TreeRows.of(this.#branches));
+  rows: TreeRows;
   /** Why the root could not be read. Keys that were read earlier stay. */
   problem = $state.raw<Problem | null>(null);
 
-  constructor(private readonly store: Pick<LiveStore, 'source' | 'revisionOf'>) {}
+  constructor(
+    private readonly store: Pick<LiveStore, 'source' | 'revisionOf'>,
+    private readonly root: string,
+  ) {
+    this.#branches.set(root, new Branch(root));
+    this.rows = $state.raw(TreeRows.of(this.#branches));
+  }
 
   /** Opens a group, or closes it and forgets its content. */
   toggle(prefix: string): void {
@@ -33,7 +39,7 @@ export class KeyBrowser {
   }
 
   openAround(name: string): void {
-    for (const prefix of groupsAround(name)) {
+    for (const prefix of groupsUnder(this.root, name)) {
       if (!this.#branches.has(prefix)) this.#branches.set(prefix, new Branch(prefix));
     }
     this.rows = TreeRows.of(this.#branches);
@@ -41,8 +47,8 @@ export class KeyBrowser {
 
   /** In an effect: loads the pages up to a key or group. */
   keepName(name: string): void {
-    const groups = groupsAround(name);
-    for (const [level, prefix] of ['', ...groups].entries()) {
+    const groups = groupsUnder(this.root, name);
+    for (const [level, prefix] of [this.root, ...groups].entries()) {
       const found = this.#branches.get(prefix)?.find(groups[level] ?? name);
       if (found?.there === null && prefix !== name) this.keepPosition(prefix, found.at);
     }
@@ -78,7 +84,7 @@ export class KeyBrowser {
       this.#resting.set(branch, source);
       setTimeout(() => this.#resting.delete(branch), restMsAfterVisiting(visitedKeys ?? 0));
     }
-    if (branch.prefix === '') this.problem = branch.problem;
+    if (branch.prefix === this.root) this.problem = branch.problem;
     this.rows = TreeRows.of(this.#branches);
   }
 }

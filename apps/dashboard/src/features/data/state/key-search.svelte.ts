@@ -16,6 +16,8 @@ export class KeySearch {
   #turn = 0;
   #asked: { readonly source: Source; readonly text: string } | null = null;
 
+  constructor(private readonly prefix = '') {}
+
   get state() {
     return this.#state;
   }
@@ -57,7 +59,7 @@ export class KeySearch {
     try {
       do {
         const limit = Math.min(hitsAtOnce, enough - this.#items.length);
-        const query = { contains: text, after: this.#next ?? '', limit: String(limit) };
+        const query = { prefix: this.prefix, contains: text, after: this.#next ?? '', limit: String(limit) };
         const { items, next } = await readJson(source, '/kv', Found, query);
         if (turn !== this.#turn) return;
         this.#items = [...this.#items, ...items];

@@ -18,6 +18,7 @@ const maxNames = 2_000;
 /** Each function returns a derived value of the page. */
 interface Inputs {
   readonly source: () => Source | null;
+  readonly root: () => string;
   readonly appliedIndex: () => number;
   readonly shouldWatch: () => boolean;
 }
@@ -38,11 +39,11 @@ export class LiveStore {
 
   constructor(private readonly inputs: Inputs) {
     $effect.pre(() => {
-      const { source } = this;
+      const { source, root } = this;
       untrack(this.refresh);
       if (source === null || !inputs.shouldWatch()) return;
       const stop = new AbortController();
-      untrack(() => void this.#watch(source.address.url, stop.signal));
+      untrack(() => void this.#watch(source.address.url, root, stop.signal));
       return () => stop.abort();
     });
     $effect.pre(() => {
@@ -54,6 +55,11 @@ export class LiveStore {
 
   get source(): Source | null {
     return this.inputs.source();
+  }
+
+  /** All that the page lists and watches begins with this. Empty for a token that may read every key. */
+  get root(): string {
+    return this.inputs.root();
   }
 
   /** Recently changed keys, which are highlighted. */
@@ -82,11 +88,11 @@ export class LiveStore {
     this.#allChangedAt = ++this.#latest;
   };
 
-  async #watch(url: string, signal: AbortSignal): Promise<void> {
+  async #watch(url: string, root: string, signal: AbortSignal): Promise<void> {
     signal.addEventListener('abort', () => (this.#isWatching = false));
     for (;;) {
       try {
-        for await (const keys of changedKeys(url, signal)) this.#receive(keys);
+        for await (const keys of changedKeys(url, root, signal)) this.#receive(keys);
       } catch (error) {
         // Polling takes over, and its reads show the error if there is one.
         if (problemOf(error, 'read').code === 'older-member') return;
@@ -107,7 +113,7 @@ export class LiveStore {
 
   #markChanged(keys: readonly string[]): void {
     this.#latest += 1;
-    for (const name of ['', ...keys, ...keys.flatMap(groupsAround)]) {
+    for (const name of ['', this.root, ...keys, ...keys.flatMap(groupsAround)]) {
       this.#changedAt.set(name, this.#latest);
     }
     if (this.#changedAt.size > maxNames) this.refresh();

@@ -78,3 +78,39 @@ test('a key that changes before each click is overwritten on request, and keeps 
   }
   await expectSavedWithItsTtl(cluster, dashboard);
 });
+
+test('deleting a folder asks again if it has more keys than the dialog has shown', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await cluster.set('n1', 'jobs/old', '1');
+  await dashboard.goTo('data?prefix=jobs/');
+  await button('Delete all keys in jobs/…').click();
+  await expect(button('Delete 1 key')).toBeEnabled();
+  await cluster.set('n1', 'jobs/new', '2');
+  await button('Delete 1 key').click();
+  await expect(page.getByRole('dialog')).toContainText('nothing was deleted');
+  expect(await cluster.get('n1', 'jobs/new')).toBe('2');
+  await button('Delete 2 keys').click();
+  await expect(page.getByText('2 keys deleted.')).toBeVisible();
+});
+
+test('undoing a deletion restores the TTL that a touch has given the key meanwhile', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const ttl = async () =>
+    Number((await cluster.request('n1', 'GET', '/kv/session')).headers.get('quorate-ttl-ms'));
+  await cluster.request('n1', 'PUT', `/kv/session?ttlMs=${ttlMs}`, {});
+  await dashboard.goTo('data?key=session');
+  await expect(button('Delete session')).toBeEnabled();
+  await cluster.request('n1', 'POST', `/touch/session?ttlMs=${10 * ttlMs}`);
+  await button('Delete session').click();
+  await button('Confirm delete session').click();
+  await button('Undo the change of session').click();
+  await expect(async () => expect(await ttl()).toBeGreaterThan(ttlMs)).toPass();
+});

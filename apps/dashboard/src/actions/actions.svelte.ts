@@ -37,13 +37,17 @@ export class Actions {
    * Why the user cannot make a change that needs this role now, as a sentence; null if they can.
    * @param key the key or prefix that it writes
    */
-  whyNot(needed: AccessRole, { inPast, key }: { inPast?: boolean; key?: string | undefined } = {}): string | null {
+  whyNot(
+    needed: AccessRole,
+    { inPast, key }: { inPast?: boolean; key?: string | undefined } = {},
+  ): string | null {
     const { access, cluster, i18n, playhead } = this.deps;
     const words = i18n.t.actions;
     if (cluster.recording) return words.recorded;
     if (!access.allows(needed)) return words.needsRole(needed);
     const prefixes = access.limits?.write;
-    if (prefixes && key !== undefined && !isWithin(prefixes, key)) return words.writesOnly(prefixes);
+    if (prefixes && key !== undefined && !isWithin(prefixes, key))
+      return words.writesOnly(prefixes);
     return playhead.isLive || inPast ? null : words.past;
   }
 

@@ -44,7 +44,8 @@ export const actions = {
   groups,
   processes,
   needsRole: (role: string) => `This needs a token with the role ${role}.`,
-  writesOnly: (prefixes: readonly string[]) => `Your token writes only under ${prefixes.join(', ')}`,
+  writesOnly: (prefixes: readonly string[]) =>
+    `Your token writes only under ${prefixes.join(', ')}`,
   past: 'The page shows the past. Go back to live to do this.',
   recorded: 'The page shows a recording. Go back to the live cluster to do this.',
   noSupervisor: 'The supervisor does not answer.',

@@ -110,7 +110,8 @@ export const shell: Catalogue['shell'] = {
     },
     reads: 'Dieses Token liest nur',
     writes: 'Es schreibt nur',
-    limited: 'Ein auf Präfixe beschränktes Token erhält keine Nachrichten, Log-Einträge und Backups.',
+    limited:
+      'Ein auf Präfixe beschränktes Token erhält keine Nachrichten, Log-Einträge und Backups.',
     own: 'Ihr Token',
     another: 'Anderes Token verwenden',
     forget: 'Token vergessen',

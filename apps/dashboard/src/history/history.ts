@@ -128,9 +128,13 @@ export class History {
       status: statusAt(this, observation.id, t),
       isReconnecting: this.#isReconnecting(observation.id, t),
     }));
+    const link = this.supervisor.at(t)?.link ?? 'connecting';
+    const list = this.processes.at(t)?.list;
+    // A cluster that runs elsewhere has nodes, which the supervisor may not have found yet.
+    const isListed = observations.length > 0 || (list !== undefined && !list.elsewhere);
     return viewOf({
       at: t,
-      supervisor: this.supervisor.at(t)?.link ?? 'connecting',
+      supervisor: link === 'open' && !isListed ? 'connecting' : link,
       supervisorRefusal: this.supervisor.at(t)?.refusal,
       observations,
       earlier: new Map(

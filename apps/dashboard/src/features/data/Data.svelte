@@ -6,6 +6,7 @@
   import { href } from '../../state/route.js';
   import { chooseNode } from './logic/choose-node.js';
   import { rootOf } from './logic/root.js';
+  import { useDrafts } from './state/drafts.js';
   import { LiveStore, provideLiveStore } from './state/live-store.svelte.js';
   import { useHasStates } from './state/has-states.js';
   import KeysTab from './components/KeysTab.svelte';
@@ -20,6 +21,7 @@
 
   const access = useAccess();
   const cluster = useCluster();
+  const drafts = useDrafts();
   const playhead = usePlayhead();
   const router = useRouter();
   const i18n = useI18n();
@@ -85,7 +87,8 @@
         {t.root}
         <select
           value={root}
-          onchange={({ currentTarget }) => router.set({ prefix: currentTarget.value, key: null, lock: null })}
+          onchange={({ currentTarget }) =>
+            router.set({ prefix: currentTarget.value, key: null, lock: null })}
         >
           {#each access.limits?.read ?? [] as one (one)}<option value={one}>{one}</option>{/each}
         </select>
@@ -103,7 +106,7 @@
   {#if !playhead.isLive}<p class="warning" role="note">{t.pastNote}</p>{/if}
   {#if access.limits && tab !== 'keys' && tab !== 'locks'}<p class="note">{t.onlyOwn[tab]}</p>{/if}
   {#if source === null}
-    <p class="card pane note">{t.noNode}</p>
+    <p class="card pane note">{t.noNode} {drafts.unsaved.length > 0 ? t.draftKept : ''}</p>
   {:else if tab === 'keys'}
     {#key root}<KeysTab {prefix} />{/key}
   {:else if tab === 'leases'}

@@ -17,6 +17,7 @@ export const data: Catalogue['data'] = {
 
   tree: (node) => `Schlüssel auf ${node}`,
   noNode: 'Kein Knoten antwortet.',
+  draftKept: 'Ihr Entwurf bleibt erhalten.',
   reading: 'Wird gelesen …',
   full: (held) =>
     `Die ersten ${integer(held)} Schlüssel werden angezeigt. Suchen Sie, um andere zu finden.`,
@@ -105,6 +106,8 @@ export const data: Catalogue['data'] = {
       ? 'Solche Schlüssel gibt es nicht.'
       : `${keyCount(number)} ${number === 1 ? 'wird' : 'werden'} auf allen Knoten gelöscht. Das lässt sich nicht rückgängig machen:`,
   andMore: (number) => `und ${integer(number)} weitere`,
+  removeChanged:
+    'Diese Schlüssel haben sich geändert, daher wurde nichts gelöscht. Wenn Sie erneut bestätigen, werden auch bis dahin hinzugekommene gelöscht.',
   typeCount: (number) => `Geben Sie zur Bestätigung ${number} ein`,
   removeAll: (number) => `${keyCount(number)} löschen`,
   removed: (removed) => `${keyCount(removed)} gelöscht.`,
@@ -158,6 +161,7 @@ export const data: Catalogue['data'] = {
   previous: 'Zurück',
   next: 'Weiter',
   leaseColumns: ['Lease', 'Schlüssel und Sperren', 'Läuft ab'],
+  noContents: 'unbekannt: Der Knoten ist älter',
   lockUse: (isHeld, holder) =>
     `Sperre, ${isHeld ? 'gehalten' : 'erwartet'}${holder && ` von ${holder}`}`,
   lease: (id) => `Lease ${id}`,

@@ -28,6 +28,7 @@ export const data = {
   /** The tree. */
   tree: (node: string) => `Keys at ${node}`,
   noNode: 'No node answers.',
+  draftKept: 'Your draft is kept.',
   reading: 'Reading…',
   full: (held: number) => `The first ${integer(held)} keys are shown. Search to find others.`,
   noKeys: 'No keys yet.',
@@ -121,6 +122,8 @@ export const data = {
       ? 'There are no such keys.'
       : `${keys(number)} will be deleted on every node. This cannot be undone:`,
   andMore: (number: number) => `and ${integer(number)} more`,
+  removeChanged:
+    'These keys have changed, so nothing was deleted. If you confirm again, keys that are added until then are deleted, too.',
   typeCount: (number: number) => `Type ${number} to confirm`,
   removeAll: (number: number) => `Delete ${keys(number)}`,
   removed: (removed: number) => `${keys(removed)} deleted.`,
@@ -170,6 +173,7 @@ export const data = {
   previous: 'Previous',
   next: 'Next',
   leaseColumns: ['Lease', 'Keys and locks', 'Expires'],
+  noContents: 'unknown: the node is older',
   lockUse: (isHeld: boolean, holder: string) =>
     `lock, ${isHeld ? 'held' : 'awaited'}${holder && ` by ${holder}`}`,
   lease: (id: number) => `Lease ${id}`,

@@ -115,7 +115,9 @@ export function otherTokens({ nodes }: Situation): Risk[] {
   return nodes
     .filter(({ liveness }) => liveness === 'live')
     .map(({ id: than, status }) => {
-      const others = status?.tokenChecks?.filter(({ tokens }) => tokens === 'different' || tokens === 'none') ?? [];
+      const others =
+        status?.tokenChecks?.filter(({ tokens }) => tokens === 'different' || tokens === 'none') ??
+        [];
       return { kind: 'other-tokens', nodes: others.map(({ id }) => id), than } as const;
     })
     .filter((risk) => risk.nodes.length > 0)

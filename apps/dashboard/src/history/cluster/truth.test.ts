@@ -150,3 +150,14 @@ test('without a supervisor of the processes, the last node of three says what it
   });
   expect(verdict.headline).toBe('No quorum seen: n1 has no leader and cannot reach n2 and n3.');
 });
+
+test('there are no nodes only after the supervisor has said so', () => {
+  const history = new History();
+  const headline = () => history.viewAt(now).verdict.headline.kind;
+  history.take({ t: now - 3, kind: 'supervisor', link: 'open' });
+  expect(headline()).toBe('connecting');
+  history.take({ t: now - 2, kind: 'processes', list: { processes: [], elsewhere: [] } });
+  expect(headline()).toBe('connecting');
+  history.take({ t: now - 1, kind: 'processes', list: { processes: [] } });
+  expect(headline()).toBe('no-nodes');
+});

@@ -243,7 +243,13 @@ function working(situation: Situation): Finding {
     ...laggingVoters(situation),
     ...tokens,
   ];
-  const reasons = [...others, ...tokens.map((): Reason => ({ kind: 'copy-tokens' })), ...agreement(situation), ...joint(situation), ...notes(situation)];
+  const reasons = [
+    ...others,
+    ...tokens.map((): Reason => ({ kind: 'copy-tokens' })),
+    ...agreement(situation),
+    ...joint(situation),
+    ...notes(situation),
+  ];
   if (risk) return { health: 'at-risk', headline: { kind: 'at-risk', because: risk }, reasons };
   const { tolerance, majorities } = situation.availability;
   if (tolerance > 0) return { health: 'healthy', headline: { kind: 'healthy' }, reasons };

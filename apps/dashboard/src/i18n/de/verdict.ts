@@ -81,8 +81,10 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
     `Falls ${list(nodes)} nicht ${verb(nodes, 'läuft', 'laufen')}, ist Schreiben nicht möglich.`,
   'down-or-cut-off': ({ nodes }) =>
     `Auch diese Seite erhält keine Antwort von ${list(nodes)}. Falls ${verb(nodes, 'er', 'sie')} nicht hinter einer Partition ${verb(nodes, 'weiterläuft', 'weiterlaufen')}, ist Schreiben nicht möglich.`,
-  'other-tokens': ({ nodes, than }) => `Die Tokens von ${list(nodes)} weichen von denen von ${than} ab.`,
-  'copy-tokens': () => 'Ein entzogenes Token gilt vielleicht noch. Kopieren Sie die richtige Token-Datei auf alle Mitglieder.',
+  'other-tokens': ({ nodes, than }) =>
+    `Die Tokens von ${list(nodes)} weichen von denen von ${than} ab.`,
+  'copy-tokens': () =>
+    'Ein entzogenes Token gilt vielleicht noch. Kopieren Sie die richtige Token-Datei auf alle Mitglieder.',
   'almost-full': ({ percent }) => `Der Speicher ist zu ${percent} % voll.`,
   full: ({ limitBytes, freeBytes }) =>
     `Schreibvorgänge, die ${freeBytes > 0 ? `mehr als ${sizeText(freeBytes)}` : 'Daten'} hinzufügen, werden abgelehnt: Die Quota ist ${sizeText(limitBytes)}.`,

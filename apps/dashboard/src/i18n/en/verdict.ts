@@ -95,7 +95,8 @@ const reasons: Sentences<Reason> = {
   'down-or-cut-off': ({ nodes }) =>
     `This page gets no answer from ${list(nodes)} either. Unless ${verb(nodes, 'it works', 'they work')} behind a partition, nothing can be written.`,
   'other-tokens': ({ nodes, than }) => `The tokens of ${list(nodes)} differ from those of ${than}.`,
-  'copy-tokens': () => 'A withdrawn token may still work. Copy the right tokens file to all members.',
+  'copy-tokens': () =>
+    'A withdrawn token may still work. Copy the right tokens file to all members.',
   'almost-full': ({ percent }) => `The store is ${percent} % full.`,
   full: ({ limitBytes, freeBytes }) =>
     `Writes that add ${freeBytes > 0 ? `more than ${sizeText(freeBytes)}` : 'data'} are refused: the quota is ${sizeText(limitBytes)}.`,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { action } from '../../../actions/action.js';
-  import { useConfirmation, useI18n } from '../../../state/context.js';
+  import { useCluster, useConfirmation, useI18n } from '../../../state/context.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { curlOf, type Found, requestOf } from '../logic/kv-request.js';
@@ -23,6 +23,7 @@
   }
   const { key, go, startEdit }: Props = $props();
 
+  const cluster = useCluster();
   const confirmation = useConfirmation();
   const { writes } = useDrafts();
   const store = useLiveStore();
@@ -30,13 +31,16 @@
   const i18n = useI18n();
   const t = $derived(i18n.t.data);
 
-  // The renewal of a lease moves the expiry of its keys without changing them.
+  // A touch, or the renewal of a lease, moves the expiry of a key without changing it.
   const read = new LiveRead<Found | null>(
-    (): number => store.revisionOf(key) + (read.answer?.value?.lease ? store.logRevision : 0),
+    (): number => store.revisionOf(key) + (found?.lease || isDue ? store.logRevision : 0),
     (source) => readKey(source, key),
   );
   const { answer, problem } = $derived(read);
-  const found = $derived(answer?.value ?? null);
+  const found: Found | null = $derived(answer?.value ?? null);
+  const isDue: boolean = $derived(
+    (answer?.at ?? 0) + (found?.ttlMs ?? Infinity) <= cluster.present.at,
+  );
   const formats = $derived(found && formatsOf(found.value));
   const whyNotEdit = $derived(whyNot(key) ?? (formats?.text === null ? t.editUnavailable : null));
   const removal = $derived(
@@ -48,14 +52,21 @@
       loses: true,
       unavailable: whyNot(key),
       confirm: { grade: 'click', name: t.removeConfirm(key), impact: '', whatIf: null, word: '' },
-      run: remove,
+      run: () => void remove(),
     }),
   );
 
   /** Deletes the key only if it still has the value that is shown. */
-  function remove(): void {
-    if (!store.source || !found) return;
-    void writes.perform(store.source.address, { verb: 'remove', key }, found);
+  async function remove(): Promise<void> {
+    const [source, name, shown] = [store.source, key, found];
+    if (!source || !shown) return;
+    // Undo must restore the time that the key has now.
+    const now = shown.ttlMs === undefined ? null : await readKey(source, name).catch(() => null);
+    await writes.perform(
+      source.address,
+      { verb: 'remove', key: name },
+      now?.index === shown.index ? now : shown,
+    );
   }
 </script>
 

@@ -37,6 +37,7 @@
             </a>
           </th>
           <td>
+            {#if !contents}<p class="note">{t.noContents}</p>{/if}
             {#each contents?.keys ?? [] as key (key)}<p class="mono">{key}</p>{/each}
             {@render more(contents?.keyCount, contents?.keys)}
             {#each contents?.locks ?? [] as { name, isHeld, holder }, position (position)}

@@ -23,7 +23,9 @@
 <header>
   {#if name !== root}
     <nav aria-label={t.allKeys}>
-      <button type="button" class="button" onclick={() => go(root ? { prefix: root } : {})}>{root || t.allKeys}</button>
+      <button type="button" class="button" onclick={() => go(root ? { prefix: root } : {})}>
+        {root || t.allKeys}
+      </button>
       {#each groups as group, at (group)}
         <button type="button" class="step mono" onclick={() => go({ prefix: group })}>
           {group.slice((groups[at - 1] ?? root).length)}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { KeyCount, KeySearch } from '@quorate/contract';
   import { backend } from '../../../api/backend.js';
+  import { problemOf } from '../../../api/failure.js';
   import { useI18n } from '../../../state/context.js';
   import { Job } from '../state/job.svelte.js';
   import { readJson, removePrefix, type Source } from '../state/kv-api.js';
@@ -17,33 +18,56 @@
   const t = $derived(i18n.t.data);
   const job = new Job();
   // Read once: a number that keeps changing could not be typed.
-  const extent = new LiveRead(
-    () => 0,
-    async ({ address }) => {
-      const source = { address, consistency: isSimulated ? 'local' : 'linearizable' } as const;
-      const first = { prefix, keysOnly: 'true', limit: '8' };
-      const { items } = await readJson(source, '/kv', KeySearch, first);
-      const count = await readJson(source, '/kv', KeyCount, { prefix, count: 'true' });
-      return { keys: items.map(({ key }) => key), total: count.keys };
-    },
-  );
-  const total = $derived(extent.answer?.value.total ?? 0);
+  const first = new LiveRead(() => 0, readExtent);
+  /** Set if the keys had changed when the user confirmed. The page asks again only once, or busy keys could not be deleted. */
+  let changed = $state.raw<Awaited<ReturnType<typeof readExtent>> | null>(null);
+  let isChecking = $state(false);
+  const extent = $derived(changed ?? first.answer?.value);
+  const total = $derived(extent?.total ?? 0);
   const mustType = $derived(total > typedAbove && !isSimulated);
   let typed = $state('');
   const start = $derived({
     label: t.removeAll(total),
-    isPossible: total > 0 && (!mustType || typed.trim() === String(total)),
+    isPossible: !isChecking && total > 0 && (!mustType || typed.trim() === String(total)),
     loses: true,
-    run: ({ address }: Source) => job.run(removePrefix(address, prefix), 'change'),
+    async run(source: Source) {
+      if (changed || (await isAsShown(source)))
+        await job.run(removePrefix(source.address, prefix), 'change');
+    },
   });
+
+  async function readExtent({ address }: Source) {
+    const source = { address, consistency: isSimulated ? 'local' : 'linearizable' } as const;
+    const { items } = await readJson(source, '/kv', KeySearch, {
+      prefix,
+      keysOnly: 'true',
+      limit: '8',
+    });
+    const count = await readJson(source, '/kv', KeyCount, { prefix, count: 'true' });
+    return { keys: items.map(({ key }) => key), total: count.keys };
+  }
+
+  async function isAsShown(source: Source): Promise<boolean> {
+    [isChecking, first.problem] = [true, null];
+    try {
+      const now = await readExtent(source);
+      if (JSON.stringify(now) !== JSON.stringify(extent)) changed = now;
+    } catch (error) {
+      first.problem = problemOf(error, 'read');
+    }
+    isChecking = false;
+    return changed === null && first.problem === null;
+  }
 </script>
 
 <JobDialog title={t.removeTitle(prefix)} {job} {total} describe={t.removed} {start} {onclose}>
-  {#if extent.answer}
+  {#if changed}<p class="warning" role="alert">{t.removeChanged}</p>{/if}
+  {#if extent}
     <p>{t.removeCount(total)}</p>
-    <KeySample {...extent.answer.value} />
-  {:else}
-    <p role="status">{extent.problem ? i18n.t.failure.explain(extent.problem) : t.reading}</p>
+    <KeySample {...extent} />
+  {/if}
+  {#if !extent || first.problem}
+    <p role="status">{first.problem ? i18n.t.failure.explain(first.problem) : t.reading}</p>
   {/if}
   {#if mustType}
     <label class="field">

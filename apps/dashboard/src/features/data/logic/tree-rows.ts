@@ -138,7 +138,7 @@ export class TreeRows {
   #itemRow(item: TreeItem, position: Omit<Position, 'id'>): Row {
     const id = idOf(item);
     // A key can be equal to the prefix of its group.
-    const label = nameOf(item).slice(position.under.length) || nameOf(item);
+    const label = visible(nameOf(item).slice(position.under.length) || nameOf(item));
     return {
       ...item,
       ...position,
@@ -148,6 +148,13 @@ export class TreeRows {
     };
   }
 }
+
+/** Escapes line ends, and characters that would reverse the text around them. */
+const visible = (name: string): string =>
+  name.replace(
+    /[\p{Cc}\p{Bidi_Control}]/gu,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 
 function idOf(item: TreeItem): string {
   return item.kind === 'key' ? keyId(item.key) : groupId(item.prefix);

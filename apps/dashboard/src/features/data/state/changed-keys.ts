@@ -9,7 +9,11 @@ const maxBytesPerSecond = 256 * 1024;
  * Ends as soon as a change may have been missed, or the node sends too much.
  * @throws QuorateError if the watch cannot be opened
  */
-export async function* changedKeys(url: string, prefix: string, signal: AbortSignal): AsyncGenerator<string[]> {
+export async function* changedKeys(
+  url: string,
+  prefix: string,
+  signal: AbortSignal,
+): AsyncGenerator<string[]> {
   const options = clientOptions(url);
   const end = () => void client.close();
   const client = connectNode(url, {

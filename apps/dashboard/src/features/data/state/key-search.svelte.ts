@@ -59,7 +59,12 @@ export class KeySearch {
     try {
       do {
         const limit = Math.min(hitsAtOnce, enough - this.#items.length);
-        const query = { prefix: this.prefix, contains: text, after: this.#next ?? '', limit: String(limit) };
+        const query = {
+          prefix: this.prefix,
+          contains: text,
+          after: this.#next ?? '',
+          limit: String(limit),
+        };
         const { items, next } = await readJson(source, '/kv', Found, query);
         if (turn !== this.#turn) return;
         this.#items = [...this.#items, ...items];

@@ -1,0 +1,135 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect } from '@playwright/test';
+import { connectNode } from '@quorate/client';
+import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { accessibilityViolations } from '../support/accessibility.js';
+import { Dashboard } from '../support/dashboard.js';
+import { pageTest as test } from '../support/page-test.js';
+
+const operator = '3f9c'.repeat(12);
+const team = '71ad'.repeat(12);
+const tokens = `operator ${operator} admin\nwriter:teams/billing/ reader:shared* ${team} billing\n`;
+const ids = ['n1', 'n2', 'n3'];
+const programs = new Map<string, ChildProcess>();
+let dir: string;
+/** Of a dashboard that connects to the cluster with the team's token. */
+let url: string;
+
+/** Each node has its own file, as on separate machines. */
+const tokensOf = (id: string) => join(dir, `${id}.tokens`);
+
+function start(name: string, args: readonly string[], env: NodeJS.ProcessEnv): void {
+  programs.set(
+    name,
+    spawn(process.execPath, args, {
+      env: { ...process.env, ...env },
+      stdio: ['ignore', 'ignore', 'inherit'],
+    }),
+  );
+}
+
+test.beforeAll(async () => {
+  const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
+  const node = createRequire(supervisor).resolve('@quorate/node');
+  dir = await mkdtemp(join(tmpdir(), 'quorate-e2e-'));
+  const port = await freePorts(7);
+  for (const [at, id] of ids.entries()) {
+    await writeFile(tokensOf(id), tokens, { mode: 0o600 });
+    start(id, [node], {
+      RAFT_NODE_ID: id,
+      HTTP_SERVER_PORT: String(port + at),
+      RAFT_SERVER_PORT: String(port + 3 + at),
+      RAFT_INITIAL_MEMBERS: ids.map((one, i) => `${one}=127.0.0.1:${port + 3 + i}`).join(),
+      RAFT_VOLUME_DIR: join(dir, id),
+      QUORATE_TOKENS_FILE: tokensOf(id),
+    });
+  }
+  const nodeUrl = `http://127.0.0.1:${port}`;
+  const admin = connectNode(nodeUrl, { token: operator });
+  for (const key of ['teams/billing/invoices/7', 'teams/sales/secret', 'shared-motd']) {
+    await expect(() => admin.set(key, 'hello')).toPass({ timeout: 90_000 });
+  }
+  url = `http://127.0.0.1:${port + 6}`;
+  start('dashboard', [supervisor, `--connect=${nodeUrl}`, `--port=${port + 6}`], {
+    QUORATE_TOKEN: team,
+  });
+  await expect(() => connectNode(`${url}/nodes/n3`).get('shared-motd')).toPass({ timeout: 90_000 });
+});
+
+test.afterAll(async () => {
+  for (const program of programs.values()) {
+    if (program.kill('SIGKILL')) await once(program, 'exit');
+  }
+  await rm(dir, { recursive: true });
+});
+
+test('a limited token sees the cluster and its own data, and no request of the page is refused', async ({
+  page,
+}) => {
+  const dashboard = new Dashboard(page, url);
+  const { main } = dashboard;
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const db = connectNode(`${url}/nodes/n1`);
+  const refused: string[] = [];
+  page.on('response', (answer) => answer.status() === 403 && refused.push(answer.url()));
+  await dashboard.open();
+  await dashboard.expectHealthy();
+  await expect(main).toContainText('limited to prefixes gets no messages');
+  await dashboard.keyForm.getByRole('textbox', { name: 'Key' }).fill('shared-motd');
+  await expect(button('Write')).toHaveAttribute('title', /only under teams\/billing\//);
+  await button('Role: writer').click();
+  await expect(dashboard.banner).toContainText('reads only shared* teams/billing/*');
+  await page.keyboard.press('Escape');
+
+  await dashboard.goTo('data');
+  await expect(main.getByRole('treeitem')).toHaveText([/invoices\//]);
+  await db.set('teams/billing/rate', '19');
+  await expect(main.getByRole('treeitem')).toHaveText([/invoices\//, /rate/]);
+  await expect(button('Backup')).toHaveAttribute('title', /limited to prefixes/);
+  await main.getByLabel('Search keys').fill('7');
+  await main.getByRole('treeitem', { name: 'teams/billing/invoices/7' }).click();
+  await expect(button('Edit')).toBeEnabled();
+  await main.getByLabel('Search keys').clear();
+  await main.getByLabel('Prefix of your token').selectOption('shared');
+  await main.getByRole('treeitem', { name: 'motd' }).click();
+  await expect(button('Edit')).toBeDisabled();
+
+  await db.lock('teams/billing/run', { ttlMs: 600_000 });
+  await dashboard.goTo('data/locks');
+  await expect(main.getByRole('rowheader')).toHaveText(['teams/billing/run']);
+  await dashboard.goTo('data/leases');
+  await expect(main.getByRole('row', { name: 'teams/billing/run' })).toBeVisible();
+  await db.close();
+  expect(await accessibilityViolations(dashboard)).toEqual([]);
+  expect(refused).toEqual([]);
+});
+
+test('the verdict and Why name a member whose tokens differ, until it has the same file', async ({
+  page,
+}) => {
+  const dashboard = new Dashboard(page, url);
+  await dashboard.open();
+  await writeFile(tokensOf('n2'), `${tokens}reader ${'c04d'.repeat(12)} former\n`);
+  await expect(page.getByTestId('verdict')).toContainText('At risk: the tokens of n2 differ');
+  await dashboard.banner.getByRole('link', { name: 'the tokens of n2 differ' }).click();
+  await expect(page.getByTestId('answers')).toContainText('Copy the right tokens file');
+  expect(await accessibilityViolations(dashboard, ['cluster'], ['light'])).toEqual([]);
+  await writeFile(tokensOf('n2'), tokens);
+  await dashboard.expectHealthy();
+});
+
+// Last, because the nodes stay down.
+test('with two of three nodes down elsewhere, the verdict says what the third knows', async ({
+  page,
+}) => {
+  await new Dashboard(page, url).open();
+  for (const id of ['n2', 'n3']) programs.get(id)?.kill('SIGKILL');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    'No quorum seen: n1 has no leader and cannot reach n2 and n3.',
+  );
+});

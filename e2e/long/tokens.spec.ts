@@ -99,12 +99,12 @@ test('a limited token sees the cluster and its own data, and no request of the p
   await main.getByRole('treeitem', { name: 'motd' }).click();
   await expect(button('Edit')).toBeDisabled();
 
-  await db.lock('teams/billing/run', { ttlMs: 600_000 });
-  await dashboard.goTo('data/locks');
-  await expect(main.getByRole('rowheader')).toHaveText(['teams/billing/run']);
-  await dashboard.goTo('data/leases');
-  await expect(main.getByRole('row', { name: 'teams/billing/run' })).toBeVisible();
-  await db.close();
+  await db.lock('teams/billing/run', async () => {
+    await dashboard.goTo('data/locks');
+    await expect(main.getByRole('rowheader')).toHaveText(['teams/billing/run']);
+    await dashboard.goTo('data/leases');
+    await expect(main.getByRole('row', { name: 'teams/billing/run' })).toBeVisible();
+  });
   expect(await accessibilityViolations(dashboard)).toEqual([]);
   expect(refused).toEqual([]);
 });

@@ -35,7 +35,7 @@ function start(name: string, args: readonly string[], env: NodeJS.ProcessEnv): v
 
 test.beforeAll(async () => {
   const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
-  const node = createRequire(supervisor).resolve('@quorate/node');
+  const node = join(supervisor, '../../../node/dist/split/main.js');
   dir = await mkdtemp(join(tmpdir(), 'quorate-e2e-'));
   const port = await freePorts(7);
   for (const [at, id] of ids.entries()) {
@@ -90,7 +90,7 @@ test('a limited token sees the cluster and its own data, and no request of the p
   await expect(main.getByRole('treeitem')).toHaveText([/invoices\//]);
   await db.set('teams/billing/rate', '19');
   await expect(main.getByRole('treeitem')).toHaveText([/invoices\//, /rate/]);
-  await expect(button('Backup')).toHaveAttribute('title', /limited to prefixes/);
+  await expect(button('Backup…')).toHaveAttribute('title', /limited to prefixes/);
   await main.getByLabel('Search keys').fill('7');
   await main.getByRole('treeitem', { name: 'teams/billing/invoices/7' }).click();
   await expect(button('Edit')).toBeEnabled();

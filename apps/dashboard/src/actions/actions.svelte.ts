@@ -39,7 +39,7 @@ export class Actions {
    */
   whyNot(
     needed: AccessRole,
-    { inPast, key }: { inPast?: boolean; key?: string | undefined } = {},
+    { inPast, key }: { inPast?: boolean | undefined; key?: string | undefined } = {},
   ): string | null {
     const { access, cluster, i18n, playhead } = this.deps;
     const words = i18n.t.actions;
@@ -53,7 +53,9 @@ export class Actions {
 
   #restricted(action: Action): Action {
     if (!changesCluster(action)) return action;
-    const reason = this.whyNot(action.group === 'data' ? 'writer' : 'operator', action);
+    const reason = this.whyNot(action.group === 'data' ? 'writer' : 'operator', {
+      inPast: action.inPast,
+    });
     return reason === null ? action : { ...action, unavailable: reason };
   }
 }

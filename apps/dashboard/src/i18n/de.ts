@@ -11,6 +11,7 @@ import { metrics } from '../features/metrics/words.de.js';
 import { nodes } from '../features/nodes/words.de.js';
 import { time } from '../features/playback/words.de.js';
 import { clusterPage } from '../features/cluster/words.de.js';
+import { inspections } from '../features/cluster/inspections/words.de.js';
 import { timeline } from '../features/timeline/words.de.js';
 import { explanations } from '../features/why/explanation-words.de.js';
 import { why } from '../features/why/words.de.js';
@@ -36,6 +37,7 @@ export const de: Catalogue = {
   failure,
   impact,
   machines,
+  inspections,
   members,
   metrics,
   nodes,

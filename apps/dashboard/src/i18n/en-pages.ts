@@ -1,5 +1,6 @@
 import { data } from '../features/data/words.js';
 import { explanations } from '../features/why/explanation-words.js';
+import { inspections } from '../features/cluster/inspections/words.js';
 import { members } from '../features/members/words.js';
 import { metrics } from '../features/metrics/words.js';
 import { nodes } from '../features/nodes/words.js';
@@ -9,6 +10,7 @@ import { timeline } from '../features/timeline/words.js';
 export const enPages = {
   data,
   explanations,
+  inspections,
   members,
   metrics,
   nodes,

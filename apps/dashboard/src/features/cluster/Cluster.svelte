@@ -4,7 +4,6 @@
   import { useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
   import EventFeed from '../events/EventFeed.svelte';
   import { draftOf } from '../faults/draft.js';
-  import FaultPlan from '../faults/FaultPlan.svelte';
   import Controls from './components/Controls.svelte';
   import Verdict from './components/Verdict.svelte';
   import { alignedLogs } from './logs/aligned-logs.js';
@@ -61,7 +60,11 @@
   <div class="column side">
     {#if Panel && !draft}<div class="card panel"><Panel /></div>{/if}
     {#if draft}
-      <FaultPlan {draft} />
+      {#await import('../faults/FaultPlan.svelte') then { default: FaultPlan }}
+        <FaultPlan {draft} />
+      {:catch problem}
+        <p role="alert">{i18n.t.shell.notLoaded(String(problem))}</p>
+      {/await}
     {:else if hasControls}
       <Controls node={selected} />
     {/if}

@@ -26,7 +26,7 @@ afterEach(() => vi.unstubAllGlobals());
 const open = { faults: [] };
 
 /** Three nodes that take faults. */
-function show(query: string, seen: Record<string, Seen> = {}): Services {
+async function show(query: string, seen: Record<string, Seen> = {}): Promise<Services> {
   window.location.hash = `#/cluster?${query}`;
   const view = observed({
     n1: { words: leading('n1', open) },
@@ -37,6 +37,7 @@ function show(query: string, seen: Record<string, Seen> = {}): Services {
   const services = servicesSeeing(view);
   renderWith(services, Cluster, {});
   renderWith(services, FaultStrip, {});
+  await vi.dynamicImportSettled();
   return services;
 }
 
@@ -45,7 +46,7 @@ const plan = () => within(screen.getByTestId('plan'));
 const settled = () => eventually(() => expect(screen.queryByText('Applying…')).toBeNull());
 
 test('selected nodes are separated from the others after a preview', async () => {
-  const services = show('side=n2');
+  const services = await show('side=n2');
   await fireEvent.click(button(/^n1, /));
   await fireEvent.click(button(/^n2, /));
   expect(plan().getByText('Separate n1 from n2 and n3')).toBeTruthy();
@@ -70,7 +71,7 @@ test('selected nodes are separated from the others after a preview', async () =>
 });
 
 test('a fault that loses the quorum needs a confirmation in the dialog before it is sent', async () => {
-  const services = show('side=n2', { n3: { process: process('n3', killed) } });
+  const services = await show('side=n2', { n3: { process: process('n3', killed) } });
   expect(plan().getByText(/No node reaches a quorum/)).toBeTruthy();
   await fireEvent.click(button(/^Apply/));
   expect(services.confirmation.asked?.confirm?.grade).toBe('dialog');
@@ -78,7 +79,7 @@ test('a fault that loses the quorum needs a confirmation in the dialog before it
 });
 
 test('the editor of a link plans effect, amount and direction', async () => {
-  const services = show('link=n1>n2&effect=cut');
+  const services = await show('link=n1>n2&effect=cut');
   await fireEvent.change(screen.getByLabelText('Effect'), { target: { value: 'loss' } });
   await fireEvent.input(screen.getByLabelText('Loss, %'), { target: { value: '35' } });
   await fireEvent.click(screen.getByRole('checkbox', { name: 'both ways' }));
@@ -90,7 +91,7 @@ test('the editor of a link plans effect, amount and direction', async () => {
 });
 
 test('a new fault replaces the earlier one of its link after it is in force', async () => {
-  show('link=n1>n2&effect=delay:200', {
+  await show('link=n1>n2&effect=delay:200', {
     n1: { words: leading('n1', { faults: [fault(), fault({ id: 'f2', peer: 'n3' })] }) },
   });
   await fireEvent.click(button(/^Apply/));
@@ -102,7 +103,7 @@ test('a new fault replaces the earlier one of its link after it is in force', as
 });
 
 test('healing one fault or all faults needs no confirmation', async () => {
-  show('', { n1: { words: leading('n1', { faults: [fault()] }) } });
+  await show('', { n1: { words: leading('n1', { faults: [fault()] }) } });
   await fireEvent.click(button('Heal n1 → n2 (cut)'));
   expect(asked.map(({ method, url }) => `${method} ${url}`)).toEqual([
     'DELETE http://localhost:8000/faults/f1',
@@ -117,7 +118,7 @@ test('healing one fault or all faults needs no confirmation', async () => {
 });
 
 test('if a node refuses a fault, the error is shown and the preview stays', async () => {
-  const services = show('side=n1');
+  const services = await show('side=n1');
   vi.stubGlobal('fetch', () => {
     const refusal = { code: 'bad-request', message: '64 faults last already.' };
     const body = { ...refusal, outcome: 'not-applied', retryable: false, leader: null };
@@ -130,7 +131,7 @@ test('if a node refuses a fault, the error is shown and the preview stays', asyn
 
 test('while faults are off, none is offered, and a link to one says why', async () => {
   const off = { faults: null };
-  const { actions } = show('side=n1', {
+  const { actions } = await show('side=n1', {
     n1: { words: leading('n1', off) },
     n2: { words: status('n2', off) },
     n3: { words: status('n3', off) },
@@ -141,9 +142,9 @@ test('while faults are off, none is offered, and a link to one says why', async 
   expect(actions.all.filter(({ group }) => group === 'fault')).toEqual([]);
 });
 
-test('a partition is one line, also after the separated node has gone down', () => {
+test('a partition is one line, also after the separated node has gone down', async () => {
   const cut = { faults: [fault({ peer: 'n3' })] };
-  show('', {
+  await show('', {
     n1: { words: leading('n1', cut) },
     n2: { words: status('n2', cut) },
     n3: { process: process('n3', killed) },

@@ -11,7 +11,7 @@
   const cluster = useCluster();
   const i18n = useI18n();
   const playhead = usePlayhead();
-  const t = $derived(i18n.t.clusterPage.entry);
+  const t = $derived(i18n.t.inspections.entry);
   const url = $derived(playhead.isLive ? (cluster.addressOf(node)?.url ?? null) : null);
   const reading = $derived(url === null ? null : readEntry({ id: node, url }, index));
 </script>

@@ -13,7 +13,7 @@
   const cluster = useCluster();
   const i18n = useI18n();
   const whyNoTrace = useWhyNoTrace();
-  const t = $derived(i18n.t.clusterPage.entry);
+  const t = $derived(i18n.t.inspections.entry);
   const node = $derived(subject.slice(0, subject.lastIndexOf(':')));
   const index = $derived(Number(subject.slice(subject.lastIndexOf(':') + 1)));
   const view = $derived(cluster.view);

@@ -7,7 +7,7 @@
 
   const cluster = useCluster();
   const i18n = useI18n();
-  const t = $derived(i18n.t.clusterPage.entry);
+  const t = $derived(i18n.t.inspections.entry);
   const steps = ['appended', 'durable', 'committed', 'applied'] as const;
   const all = $derived(
     cluster.view.nodes.flatMap(({ id }) => {

@@ -14,7 +14,7 @@
   const cluster = useCluster();
   const i18n = useI18n();
 
-  const words = $derived(i18n.t.clusterPage.inspect);
+  const words = $derived(i18n.t.inspections.link);
   const ends = $derived(subject.split('~'));
   const links = $derived(
     reachability(cluster.view).filter(({ from, to }) => ends.includes(from) && ends.includes(to)),
@@ -33,7 +33,7 @@
   {#if error !== null}<p>{i18n.t.faults.link.connection(error)}</p>{/if}
   {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
 {/each}
-<h3>{words.latest}</h3>
+<h3>{i18n.t.clusterPage.latestMessages}</h3>
 <MessageList {subject} />
 
 <style>

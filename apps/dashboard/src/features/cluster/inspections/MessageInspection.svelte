@@ -15,7 +15,7 @@
   const i18n = useI18n();
   const playhead = usePlayhead();
   const router = useRouter();
-  const t = $derived(i18n.t.clusterPage.message);
+  const t = $derived(i18n.t.inspections.message);
   const flight = $derived(cluster.history.flights.find(subject));
   const answer = $derived(flight && cluster.history.flights.answerTo(flight));
   const took = $derived(flight && flightTime(flight));
@@ -49,7 +49,7 @@
     <dt>{t.took}</dt>
     <dd class="mono">{took === null ? '–' : `${took.toFixed(3)} ms`}</dd>
     <dt>{t.outcome}</dt>
-    <dd>{outcomeInWords(flight, playhead.time, i18n.t.clusterPage)}</dd>
+    <dd>{outcomeInWords(flight, playhead.time, i18n.t.inspections)}</dd>
     {#if flight.answers}
       <dt>{t.answers}</dt>
       <dd>

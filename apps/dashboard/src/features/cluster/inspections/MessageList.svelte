@@ -34,7 +34,7 @@
     href(router.page, router.item, { ...router.params, ...params });
 </script>
 
-<ul aria-label={words.inspect.latest}>
+<ul aria-label={words.latestMessages}>
   {#each flights as flight (flight.key)}
     {@const { key, from, to, kind, message } = flight}
     <li>
@@ -42,10 +42,10 @@
       <a href={hrefWith({ between: `${from}~${to}` })}>{from} → {to}</a>
       <MessageShape {kind} reply={isReply(message)} />
       <a href={hrefWith({ message: key })}>{messageInWords(message, words)}</a>
-      <span class="eyebrow">{outcomeInWords(flight, cluster.view.at, words)}</span>
+      <span class="eyebrow">{outcomeInWords(flight, cluster.view.at, i18n.t.inspections)}</span>
     </li>
   {:else}
-    <li class="eyebrow">{whyNoTrace() ?? words.inspect.quiet}</li>
+    <li class="eyebrow">{whyNoTrace() ?? i18n.t.inspections.link.quiet}</li>
   {/each}
 </ul>
 

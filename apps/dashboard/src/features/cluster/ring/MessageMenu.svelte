@@ -38,7 +38,7 @@
       </label>
     {/each}
     <button type="button" class="button" onclick={openList}>
-      {words.inspect.latest}
+      {words.latestMessages}
     </button>
     {#if simulation?.isStopped}
       {#each simulation.messages.filter(({ lostAt }) => lostAt === null) as { id, from, to, message } (id)}

@@ -46,8 +46,9 @@ export class Actions {
     if (cluster.recording) return words.recorded;
     if (!access.allows(needed)) return words.needsRole(needed);
     const prefixes = access.limits?.write;
-    if (prefixes && key !== undefined && !isWithin(prefixes, key))
+    if (prefixes && key !== undefined && !isWithin(prefixes, key)) {
       return words.writesOnly(prefixes);
+    }
     return playhead.isLive || inPast ? null : words.past;
   }
 

@@ -243,8 +243,9 @@ async function retireFounder() {
 }
 
 async function loseEverything() {
-  await admin.operate(docs.with('quorate snapshot backup.snapshot'));
-  expect(await restore('backup.snapshot')).not.toContain('other members');
+  await admin.operate('mkdir backups; quorate snapshot backups --keep 14 --record');
+  const file = (await admin.run('ls backups/*.snapshot')).trim();
+  expect(await restore(file)).not.toContain('other members');
 }
 
 async function restoreFirstBackup() {

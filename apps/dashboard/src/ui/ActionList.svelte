@@ -57,8 +57,4 @@
     font-size: var(--text-s);
     white-space: normal;
   }
-
-  .problem {
-    color: var(--crit);
-  }
 </style>

@@ -147,8 +147,15 @@
     text-decoration: none;
   }
 
+  label {
+    grid-auto-flow: column;
+    align-items: center;
+    gap: var(--space-2);
+  }
+
   @media (max-width: 40rem) {
-    nav {
+    nav,
+    label {
       width: 100%;
     }
   }
@@ -178,14 +185,6 @@
 
     .note {
       color: var(--ink-soft);
-    }
-
-    .warning {
-      color: var(--warn);
-    }
-
-    .problem {
-      color: var(--crit);
     }
 
     .card a {

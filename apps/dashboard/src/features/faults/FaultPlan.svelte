@@ -89,8 +89,4 @@
     background: var(--ink);
     color: var(--surface);
   }
-
-  .problem {
-    color: var(--crit);
-  }
 </style>

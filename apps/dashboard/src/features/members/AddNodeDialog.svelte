@@ -126,10 +126,6 @@
     align-items: end;
   }
 
-  .problem {
-    color: var(--crit);
-  }
-
   .primary {
     justify-self: end;
   }

@@ -21,7 +21,7 @@
           : `${at === 0 ? t.next : t.old} (${voters.join(', ')}): ${figures}`;
       })
       .join(' ')}
-    <b class={{ crit: tolerance < 0, warn: tolerance === 0 }}>{t.tolerance(tolerance)}</b>
+    <b class={{ problem: tolerance < 0, warning: tolerance === 0 }}>{t.tolerance(tolerance)}</b>
   {/if}
 </p>
 
@@ -32,13 +32,5 @@
 
   b {
     font-weight: 600;
-  }
-
-  .crit {
-    color: var(--crit);
-  }
-
-  .warn {
-    color: var(--warn);
   }
 </style>

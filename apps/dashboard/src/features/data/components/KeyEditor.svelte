@@ -37,8 +37,9 @@
 
   async function save(isForced = false): Promise<void> {
     const saved = edit;
-    if (possible && store.source && (await saved.save(store.source.address, isForced)))
+    if (possible && store.source && (await saved.save(store.source.address, isForced))) {
       onend(saved, true);
+    }
   }
 
   function submit(event: SubmitEvent): void {

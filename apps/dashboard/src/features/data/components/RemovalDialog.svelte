@@ -31,8 +31,9 @@
     isPossible: !isChecking && total > 0 && (!mustType || typed.trim() === String(total)),
     loses: true,
     async run(source: Source) {
-      if (changed || (await isAsShown(source)))
+      if (changed || (await isAsShown(source))) {
         await job.run(removePrefix(source.address, prefix), 'change');
+      }
     },
   });
 

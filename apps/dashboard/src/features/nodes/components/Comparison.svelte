@@ -59,7 +59,7 @@
                   <th scope="row">{t.rows[row.id]}</th>
                   {#each row.cells as cell, at (cell.node)}
                     <td
-                      class={{ problem: cell.isProblem, outdated: nodes[at]?.liveness !== 'live' }}
+                      class={{ marked: cell.isProblem, outdated: nodes[at]?.liveness !== 'live' }}
                       data-fact={row.id}
                       data-value={cell.figure?.value}
                       title={cell.figure?.kind === 'digest' ? cell.figure.value : null}
@@ -137,7 +137,7 @@
     font-weight: 400;
   }
 
-  .problem {
+  .marked {
     background: var(--warn-wash);
   }
 

@@ -34,10 +34,10 @@
     {#if !process}<p>{t.elsewhere}</p>{/if}
     {#if node.liveness === 'live'}
       {#each status?.connections.filter(({ connected }) => !connected) ?? [] as peer (peer.id)}
-        <p class="warn">{t.notConnected(peer.id, peer.error)}</p>
+        <p class="warning">{t.notConnected(peer.id, peer.error)}</p>
       {/each}
     {:else if problem}
-      <p class="warn">{t.problem(problem)}</p>
+      <p class="warning">{t.problem(problem)}</p>
     {/if}
     <RequestList />
     <div class="feeds">
@@ -69,10 +69,6 @@
   h1 {
     flex: auto;
     min-width: 0;
-  }
-
-  .warn {
-    color: var(--warn);
   }
 
   .feeds {

@@ -88,8 +88,4 @@
     font-size: 0.6875rem;
     line-height: 1.5;
   }
-
-  .problem {
-    color: var(--crit);
-  }
 </style>

@@ -40,7 +40,7 @@ export type LeaseGranted = z.infer<typeof LeaseGranted>;
 export const RenewalRequest = z.strictObject({ ids: z.array(Counter).min(1).max(maxRenewals) });
 export type RenewalRequest = z.infer<typeof RenewalRequest>;
 
-/** The leases that were renewed. The others have ended. */
+/** The leases that were renewed. The others have ended, or belong to another name than that of a limited token. */
 export const RenewalList = z.object({
   items: z.array(
     LeaseGranted.omit({ lastEviction: true }).extend({
@@ -56,6 +56,8 @@ export const LeaseSummary = z.object({
   /** What each renewal grants. */
   ttlMs: z.int(),
   remainingMs: z.int(),
+  /** The name of the token that has asked for it. Absent if there was none, or a member was older. */
+  owner: z.string().optional(),
 });
 export type LeaseSummary = z.infer<typeof LeaseSummary>;
 

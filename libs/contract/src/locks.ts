@@ -38,11 +38,15 @@ export const LockReleased = Removed.extend({
 export type LockReleased = z.infer<typeof LockReleased>;
 
 /** A request that holds a lock or waits for it. */
-export const LockRequester = LockHolder.omit({ name: true, token: true });
+export const LockRequester = LockHolder.omit({ name: true, token: true }).extend({
+  /** Of its lease. */
+  owner: z.string().optional(),
+});
 export type LockRequester = z.infer<typeof LockRequester>;
 
 /** `GET /locks/{name}` */
 export const Lock = LockHolder.extend({
+  owner: LockRequester.shape.owner,
   waiters: z.int(),
   /** The first five waiters, in the order in which they get the lock. Older nodes leave it out. */
   queue: z.array(LockRequester).optional(),

@@ -17,6 +17,7 @@ export {
   SMALL_REQUEST_BYTES,
   TINY_REQUEST_BYTES,
 } from './budget/request-memory.js';
+export type { EndingOptions } from './coordination/ending.js';
 export { LeaseService } from './coordination/lease-service.js';
 export { LockService } from './coordination/lock-service.js';
 export { type Caller, outsideLimits } from './requests/caller.js';

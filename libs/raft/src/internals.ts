@@ -38,6 +38,7 @@ export { Replica } from './node/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './node/sessions/session-entry.js';
 export type { FounderPorts } from './node/founding/founder.js';
 export type { Reply } from './node/founding/rule.js';
+export { sha256 } from './platform.js';
 export { FileLog } from './storage/file-log.js';
 export {
   type Fault as FileFault,

@@ -1,12 +1,20 @@
 import { Injectable } from '@nestjs/common';
 import type { BatchRequest } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import type { Outcome } from '@quorate/kv';
+import type { EndingOptions, Outcome } from '@quorate/kv';
 import type { FastifyRequest } from 'fastify';
 import { httpErrorOf } from '../http/error-filter.js';
+import { withCaller } from './caller.js';
 import { describeRemoval, describeRequest } from './describe-request.js';
 import { removedKeys } from './removed-keys.js';
 import { checkRole } from './roles.js';
+
+declare module 'fastify' {
+  interface FastifyRequest {
+    /** The other name whose lease or lock the request has ended. */
+    endedOwner?: string;
+  }
+}
 
 /** Logs requests with their sender and their result. */
 @Injectable()
@@ -23,6 +31,12 @@ export class Audit {
       this.recordFailure(request, error);
       throw error;
     }
+  }
+
+  /** Logs the request only if it has ended a lease or lock of another name. Its work needs `withEnding`. */
+  async recordEnding<T>(request: FastifyRequest, work: Promise<T>): Promise<T> {
+    await Promise.allSettled([work]);
+    return request.endedOwner === undefined ? work : this.record(request, work);
   }
 
   recordFailure(request: FastifyRequest, error: unknown): void {
@@ -62,12 +76,24 @@ export class Audit {
     };
   }
 
-  private write({ token, senderAddress }: FastifyRequest, what: string, result: string): void {
+  private write(request: FastifyRequest, what: string, result: string): void {
+    const { token, senderAddress, endedOwner } = request;
     this.log.audit({
       who: token?.name ?? 'no token',
       address: senderAddress ?? 'unknown',
-      what,
+      what: endedOwner === undefined ? what : `${what} (owner: ${endedOwner})`,
       result,
     });
   }
+}
+
+/** Like `withCaller`, for a request that ends a lease or lock. Its audit line then names another owner. */
+export function withEnding<Query extends EndingOptions>(
+  request: FastifyRequest,
+  query: Query,
+): Query {
+  const onEnded = (owner: string) => {
+    if (owner !== request.token?.owner) request.endedOwner = owner;
+  };
+  return { ...withCaller(request, query), onEnded };
 }

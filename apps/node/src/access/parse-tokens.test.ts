@@ -5,8 +5,20 @@ import { readTextFile } from '@quorate/http';
 import { expect, it, onTestFinished } from 'vitest';
 import { digestOf, parseTokens } from './parse-tokens.js';
 
-const alice = { role: 'operator', name: 'alice', limits: null, digest: digestOf('3f9c') };
-const bob = { role: 'reader', name: 'bob of support', limits: null, digest: digestOf('77aa') };
+const alice = {
+  role: 'operator',
+  name: 'alice',
+  owner: 'alice',
+  limits: null,
+  digest: digestOf('3f9c'),
+};
+const bob = {
+  role: 'reader',
+  name: 'bob of support',
+  owner: 'bob of support',
+  limits: null,
+  digest: digestOf('77aa'),
+};
 
 it('reads a role, a token and a name from each line, and ignores comments', () => {
   const text = '# all people\n\noperator 3f9c alice # laptop\n  reader\t77aa  bob of support  \n';
@@ -35,6 +47,15 @@ it.each([
   const parse = () => parseTokens(`# tokens\n${lines}`);
   expect(parse).toThrow(reason);
   expect(parse).not.toThrow(/3f9c\b(?!0)|77aa/);
+});
+
+it('long names that begin alike are different owners, and fit into a session', () => {
+  const long = '🙂'.repeat(100);
+  const [one = '', other] = parseTokens(`writer 3f9c ${long} a\nwriter 77aa ${long} b`).map(
+    ({ owner }) => owner,
+  );
+  expect(one).not.toBe(other);
+  expect(Buffer.byteLength(one)).toBeLessThan(255);
 });
 
 const [first, second] = ['3f9c'.repeat(8), 'a71b'.repeat(8)];

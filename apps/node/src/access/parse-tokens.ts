@@ -20,6 +20,7 @@ interface Line extends Pick<Token, 'role' | 'name' | 'limits'> {
 
 /** Every request compares its token with all of them. */
 const MAX_TOKENS = 1000;
+const MAX_OWNER_BYTES = 100;
 const example = 'Write a role, a token and a name, for example: reader 3f9c0a… alice';
 
 export function digestOf(token: string): Buffer {
@@ -64,10 +65,18 @@ export function parseTokens(text: string, warn?: (message: string) => void): rea
     return {
       role,
       name: doubt?.nameMayBeSecret ? `line ${number}` : name,
+      // A line gets another number when the file changes, so that number must own nothing.
+      owner: doubt?.nameMayBeSecret ? undefined : ownerOf(name),
       limits,
       digest: digestOf(token),
     };
   });
+}
+
+/** Every lease and session stores it. Long names that begin alike stay different owners. */
+function ownerOf(name: string): string {
+  if (Buffer.byteLength(name) <= MAX_OWNER_BYTES) return name;
+  return `${Array.from(name).slice(0, 32).join('')}…${hash('sha256', name).slice(0, 32)}`;
 }
 
 function parseLine(words: readonly string[], limits: Limits | null, number: number): Line {

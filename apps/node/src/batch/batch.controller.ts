@@ -14,6 +14,7 @@ import {
 import { BatchService } from '@quorate/kv';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
+import { withCaller } from '../access/caller.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
@@ -58,8 +59,11 @@ export class BatchController {
     answer: SessionOpened,
     errors: clusterErrors,
   })
-  openSession(@Query({ schema: SessionQuery }) query: SessionQuery): Promise<SessionOpened> {
-    return this.batches.openSession(query);
+  openSession(
+    @Query({ schema: SessionQuery }) query: SessionQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<SessionOpened> {
+    return this.batches.openSession(withCaller(request, query));
   }
 
   @Delete('sessions/:id')
@@ -74,7 +78,8 @@ export class BatchController {
   closeSession(
     @Param({ schema: SessionPath }) { id }: SessionPath,
     @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Req() request: FastifyRequest,
   ): Promise<void> {
-    return this.batches.closeSession(id, query);
+    return this.batches.closeSession(id, withCaller(request, query));
   }
 }

@@ -15,6 +15,8 @@ import {
 } from '@quorate/contract';
 import { LeaseService, type RequestHeaders, writeOptions } from '@quorate/kv';
 import type { FastifyRequest } from 'fastify';
+import { Audit, withEnding } from '../access/audit.js';
+import { withCaller } from '../access/caller.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { formBody } from '../http/bodies/form-body.js';
 import { jsonBody } from '../http/bodies/json-body.js';
@@ -25,7 +27,10 @@ import { ApiRepeatable } from '../kv/descriptions.js';
 @ApiTags('leases')
 @Controller('leases')
 export class LeasesController {
-  constructor(private readonly leases: LeaseService) {}
+  constructor(
+    private readonly leases: LeaseService,
+    private readonly audit: Audit,
+  ) {}
 
   @Post()
   @Endpoint({
@@ -40,8 +45,9 @@ export class LeasesController {
   grantLease(
     @Query({ schema: GrantLeaseQuery }) query: GrantLeaseQuery,
     @Headers() headers: RequestHeaders,
+    @Req() request: FastifyRequest,
   ): Promise<LeaseGranted> {
-    return this.leases.grant(query.ttlMs, writeOptions(query, headers));
+    return this.leases.grant(query.ttlMs, writeOptions(withCaller(request, query), headers));
   }
 
   @Get()
@@ -86,8 +92,9 @@ export class LeasesController {
   renewLease(
     @Param({ schema: LeasePath }) { id }: LeasePath,
     @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Req() request: FastifyRequest,
   ): Promise<LeaseGranted> {
-    return this.leases.renew(id, query);
+    return this.leases.renew(id, withCaller(request, query));
   }
 
   @Post('renew')
@@ -102,8 +109,9 @@ export class LeasesController {
   renewLeases(
     @Body({ schema: RenewalRequest }) { ids }: RenewalRequest,
     @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Req() request: FastifyRequest,
   ): Promise<RenewalList> {
-    return this.leases.renewAll(ids, query);
+    return this.leases.renewAll(ids, withCaller(request, query));
   }
 
   @Delete(':id')
@@ -117,7 +125,8 @@ export class LeasesController {
   revokeLease(
     @Param({ schema: LeasePath }) { id }: LeasePath,
     @Query({ schema: WriteQuery }) query: WriteQuery,
+    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.leases.revoke(id, query);
+    return this.audit.recordEnding(request, this.leases.revoke(id, withEnding(request, query)));
   }
 }

@@ -20,6 +20,7 @@ import {
 } from '@quorate/contract';
 import { LockService } from '@quorate/kv';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { Audit, withEnding } from '../access/audit.js';
 import { withCaller } from '../access/caller.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { Endpoint } from '../http/endpoint.js';
@@ -37,7 +38,10 @@ const errors = [413, ...clusterErrors] as const;
 @ApiTags('locks')
 @Controller()
 export class LocksController {
-  constructor(private readonly locks: LockService) {}
+  constructor(
+    private readonly locks: LockService,
+    private readonly audit: Audit,
+  ) {}
 
   @Get('locks')
   @Endpoint({
@@ -134,7 +138,7 @@ export class LocksController {
     @Query({ schema: ReleaseQuery }) query: ReleaseQuery,
     @Req() request: FastifyRequest,
   ): Promise<LockReleased> {
-    return this.locks.release(name, withCaller(request, query));
+    return this.audit.recordEnding(request, this.locks.release(name, withEnding(request, query)));
   }
 
   @Delete('lock-holders/*')
@@ -145,7 +149,7 @@ export class LocksController {
     @Query({ schema: EvictQuery }) query: EvictQuery,
     @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.locks.evict(name, withCaller(request, query));
+    return this.locks.evict(name, withEnding(request, query));
   }
 
   @Post('locks')

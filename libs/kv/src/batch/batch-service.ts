@@ -71,21 +71,21 @@ export class BatchService {
       .filter((outcome) => outcome !== undefined);
   }
 
-  async openSession({
-    forward,
-    ttlMs: wanted = minSessionTtlMs,
-  }: RequestOptions & { readonly ttlMs?: number }): Promise<SessionOpened> {
+  async openSession(options: RequestOptions & { readonly ttlMs?: number }): Promise<SessionOpened> {
     const { node } = this;
+    const { forward, ttlMs: wanted = minSessionTtlMs } = options;
+    const owner = await this.kv.owners.ofNew(options);
     const ttlMs = node.status.sessions.count < MAX_LONG_SESSIONS ? wanted : minSessionTtlMs;
-    const session = await node.openSession({ forward, ttlMs });
+    const session = await node.openSession({ forward, ttlMs, owner });
     // Only the writes of its client may keep the session alive.
     session.stop();
     return { id: session.id, ttlMs };
   }
 
-  /** Succeeds even if there is no such session. */
-  closeSession(id: number, { forward }: RequestOptions): Promise<void> {
-    return this.node.session({ id, nextSequence: 1 }).close({ forward });
+  /** Succeeds even if the session has ended. */
+  async closeSession(id: number, options: RequestOptions): Promise<void> {
+    await this.kv.owners.checkClose(id, options);
+    return this.node.session({ id, nextSequence: 1 }).close({ forward: options.forward });
   }
 
   private async readAll(gets: readonly Get[], options: ReadOptions): Promise<Outcome[]> {

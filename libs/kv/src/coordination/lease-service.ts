@@ -8,6 +8,7 @@ import type {
   RenewalList,
 } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
+import { RaftError } from '@quorate/raft';
 import { Budget } from '../budget/budget.js';
 import { overloaded } from '../budget/request-memory.js';
 import {
@@ -18,11 +19,13 @@ import {
   type WriteOptions,
 } from '../requests/kv-service.js';
 import { mayRead } from '../requests/limits.js';
+import { checkOwner, mayUse } from '../requests/owners.js';
 import { refusalError } from '../requests/refusals.js';
-import { type KeyChanged, type LeaseExtended, refusal } from '../store/kv-result.js';
+import { type LeaseExtended, refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import type { Lease } from '../store/leases.js';
 import { leaseContents } from '../store/queries/lease-contents.js';
+import { type EndingOptions, writeEnding } from './ending.js';
 
 /** A renewal that waits for the cluster. */
 const RENEWAL_BYTES = 2048;
@@ -30,27 +33,39 @@ const RENEWAL_BYTES = 2048;
 /** Leases, with the errors of the REST interface. */
 export class LeaseService {
   constructor(
-    private readonly kv: Pick<KvService, 'read' | 'write'>,
+    private readonly kv: Pick<KvService, 'read' | 'write' | 'owners'>,
     private readonly machine: KvStateMachine,
     /** The whole budget: renewals may use the part that other requests must leave. */
     private readonly budget = new Budget(Infinity),
   ) {}
 
-  grant(ttlMs: number, options: WriteOptions): Promise<LeaseGranted> {
-    return this.kv.write<LeaseExtended>({ type: 'grant-lease', ttlMs }, options);
+  async grant(ttlMs: number, options: WriteOptions): Promise<LeaseGranted> {
+    const { kv } = this;
+    const owner = await kv.owners.ofNew(options);
+    try {
+      return await kv.write<LeaseExtended>({ type: 'grant-lease', ttlMs, owner }, options);
+    } catch (error) {
+      // The first attempt had an owner if its node knew of the feature earlier than this one.
+      const isReused = error instanceof RaftError && error.code === 'key-reused';
+      if (isReused && owner !== (await kv.owners.ofNew(options))) return this.grant(ttlMs, options);
+      throw error;
+    }
   }
 
   /** Takes no idempotency key: a stored answer would report a renewal that did not happen now. */
-  renew(lease: number, { forward }: RequestOptions): Promise<LeaseGranted> {
-    return this.kv.write<LeaseExtended>({ type: 'renew-lease', lease }, { forward });
+  renew(lease: number, { forward, caller }: RequestOptions): Promise<LeaseGranted> {
+    return this.kv.write<LeaseExtended>({ type: 'renew-lease', lease }, { forward, caller });
   }
 
   /** Also names the open requests for locks, so that one request keeps all locks of a client and checks them. */
-  async renewAll(ids: readonly number[], { forward }: RequestOptions): Promise<RenewalList> {
+  async renewAll(
+    ids: readonly number[],
+    { forward, caller }: RequestOptions,
+  ): Promise<RenewalList> {
     const memory = this.budget.reserve(RENEWAL_BYTES * ids.length);
     if (memory === null) throw overloaded;
     const renewals = await Promise.all(
-      ids.map((id) => this.renew(id, { forward }).catch(unlessEnded)),
+      ids.map((id) => this.renew(id, { forward, caller }).catch(unlessLost)),
     ).finally(() => memory.release());
     const renewed = renewals.filter((renewal) => renewal !== null);
     const minIndex = Math.max(0, ...renewed.map(({ index }) => index));
@@ -63,16 +78,18 @@ export class LeaseService {
   }
 
   /** Succeeds even if the lease has ended. */
-  revoke(lease: number, { forward }: RequestOptions): Promise<Removed> {
-    return this.kv.write<KeyChanged>({ type: 'revoke-lease', lease }, { forward });
+  revoke(lease: number, options: EndingOptions): Promise<Removed> {
+    return writeEnding(this.kv, this.machine.store, { type: 'revoke-lease', lease }, options);
   }
 
-  /** @throws HttpError 404 */
+  /** @throws HttpError 403, 404 */
   get(id: number, options: ReadOptions): Promise<LeaseDetails> {
     return this.kv.read(() => {
       const { leases, locks } = this.machine.store;
       const lease = leases.alive(id);
       if (lease === undefined) throw refusalError(refusal('lease-not-found', id));
+      checkOwner(lease, options.caller);
+      // Another token can attach what this one may not read.
       const isShown = (name: string) => mayRead(options.caller, name);
       return {
         ...this.summary(lease),
@@ -89,6 +106,7 @@ export class LeaseService {
       const { store } = this.machine;
       const items: LeaseList['items'] = [];
       for (const lease of store.leases.after(after)) {
+        if (!mayUse(lease, caller)) continue;
         if (items.length === limit) return { items, next: items.at(-1)?.id ?? null };
         const contents = query.contents === true && {
           contents: leaseContents(store, lease.id, isShown),
@@ -99,12 +117,19 @@ export class LeaseService {
     }, query);
   }
 
-  private summary({ id, ttlMs }: Lease): LeaseSummary {
-    return { id, ttlMs, remainingMs: this.machine.store.leases.remainingMs(id) };
+  private summary({ id, ttlMs, owner }: Lease): LeaseSummary {
+    return {
+      id,
+      ttlMs,
+      remainingMs: this.machine.store.leases.remainingMs(id),
+      ...(owner !== undefined && { owner }),
+    };
   }
 }
 
-function unlessEnded(error: unknown): null {
-  if (error instanceof HttpError && error.body.code === 'lease-not-found') return null;
+/** A lease that has ended, or belongs to another name, must not cost a client its other leases. */
+function unlessLost(error: unknown): null {
+  const code = error instanceof HttpError ? error.body.code : null;
+  if (code === 'lease-not-found' || code === 'outside-limits') return null;
   throw error;
 }

@@ -27,10 +27,12 @@ import {
 } from '../requests/kv-service.js';
 import { checkCommand, checkRead } from '../requests/limits.js';
 import { refusalError } from '../requests/refusals.js';
-import { type KeyChanged, refusal } from '../store/kv-result.js';
+import { refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
+import type { Leases } from '../store/leases.js';
 import type { HeldLock, LockRequest } from '../store/locks.js';
 import { toJson } from '../store/stored-bytes.js';
+import { type EndingOptions, writeEnding } from './ending.js';
 
 /** An answer lists only the first waiters of a lock, because the values of all can have 4 MiB. */
 const LISTED_WAITERS = 5;
@@ -88,24 +90,26 @@ export class LockService {
   }
 
   /** Releases the lock or leaves its queue. Succeeds even if the request has ended. */
-  async release(
-    name: string,
-    { lease, request, forward, caller }: ReleaseQuery & RequestOptions,
-  ): Promise<LockReleased> {
+  async release(name: string, query: ReleaseQuery & EndingOptions): Promise<LockReleased> {
     checkLockName(name);
-    return this.kv.write<KeyChanged>(
+    const { lease, request } = query;
+    return writeEnding(
+      this.kv,
+      this.machine.store,
       { type: 'release', name, lease, request },
-      { forward, caller },
+      query,
     );
   }
 
   /** Takes the lock from its holder. */
-  async evict(
-    name: string,
-    { token, forward, caller }: EvictQuery & RequestOptions,
-  ): Promise<Removed> {
+  async evict(name: string, query: EvictQuery & EndingOptions): Promise<Removed> {
     checkLockName(name);
-    return this.kv.write<KeyChanged>({ type: 'evict', name, token }, { forward, caller });
+    return writeEnding(
+      this.kv,
+      this.machine.store,
+      { type: 'evict', name, token: query.token },
+      query,
+    );
   }
 
   async setValue(
@@ -126,7 +130,7 @@ export class LockService {
     checkRead(options.caller, name);
     return this.kv.read(() => {
       const lock = this.machine.store.locks.get(name);
-      if (lock !== undefined) return lockAnswer(name, lock);
+      if (lock !== undefined) return lockAnswer(name, lock, this.machine.store.leases);
       throw new HttpError(404, errorBody('lock-not-held', `The lock '${name}' has no holder.`));
     }, options);
   }
@@ -144,7 +148,7 @@ export class LockService {
         if (items.length === limit || bytes >= PAGE_BYTES) {
           return { items, next: items.at(-1)?.name ?? null };
         }
-        items.push(lockAnswer(name, lock));
+        items.push(lockAnswer(name, lock, this.machine.store.leases));
         bytes += name.length + lock.holder.value.length;
         for (const { value } of lock.waiters.slice(0, LISTED_WAITERS)) bytes += value.length;
       }
@@ -205,11 +209,15 @@ export class LockService {
   }
 }
 
-function lockAnswer(name: string, { holder, waiters }: HeldLock): Lock {
+function lockAnswer(name: string, { holder, waiters }: HeldLock, leases: Leases): Lock {
+  const ownerOf = (lease: number) => {
+    const owner = leases.get(lease)?.owner;
+    return owner !== undefined && { owner };
+  };
   const queue = waiters
     .slice(0, LISTED_WAITERS)
-    .map(({ lease, request, value }) => ({ lease, request, ...toJson(value) }));
-  return { ...lockHolder(name, holder), waiters: waiters.length, queue };
+    .map(({ lease, request, value }) => ({ lease, request, ...toJson(value), ...ownerOf(lease) }));
+  return { ...lockHolder(name, holder), ...ownerOf(holder.lease), waiters: waiters.length, queue };
 }
 
 function stillWaiting(

@@ -4,6 +4,8 @@ import { errorBody, HttpError } from '@quorate/http';
 /** Who sends a request. Tokens with the same name are the same caller. */
 export interface Caller {
   readonly name: string;
+  /** The name as its leases and sessions have it. undefined if they have none, which only works without limits. */
+  readonly owner?: string | undefined;
   /** null if it may use every key. */
   readonly limits: Limits | null;
 }

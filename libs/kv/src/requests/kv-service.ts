@@ -22,6 +22,7 @@ import type { Caller } from './caller.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { checkCommand, checkRead, mayRead } from './limits.js';
+import { Owners, ownKey } from './owners.js';
 import { refusalError } from './refusals.js';
 import { txnCommand } from './txn-command.js';
 import { WriteLists } from './write-lists.js';
@@ -99,6 +100,8 @@ interface WriteTracer {
 
 /** Reads and writes of the key-value store, with the checks and errors of the REST interface. */
 export class KvService {
+  readonly owners: Owners;
+
   /** @param inTurn may run a query of many keys later. Its state is then only more recent. */
   constructor(
     private readonly node: RaftNode<KvResult>,
@@ -106,7 +109,9 @@ export class KvService {
     private readonly trace: WriteTracer,
     private readonly timing: Pick<Timing, 'heartbeatMs'>,
     private readonly inTurn = <T>(query: () => T): T | Promise<T> => query(),
-  ) {}
+  ) {
+    this.owners = new Owners(node, machine);
+  }
 
   /** For `WriteOptions.lists`. undefined while a member cannot apply lists. */
   writeLists({ forward }: RequestOptions): WriteLists<KvResult> | undefined {
@@ -359,6 +364,18 @@ export class KvService {
 
   /** @throws HttpError if the store refuses the command; RaftError `older-member` if a member could not apply it */
   private propose<Result extends KvResult>(
+    command: KvCommand,
+    options: WriteOptions,
+  ): Promise<Proposed<Result>> {
+    const { caller } = options;
+    if (!caller?.limits) return this.proposeChecked(command, options);
+    const key = options.key === undefined ? undefined : ownKey(options.key, caller);
+    return this.owners
+      .checkWrite(command, options)
+      .then(() => this.proposeChecked(command, { ...options, key }));
+  }
+
+  private proposeChecked<Result extends KvResult>(
     command: KvCommand,
     options: WriteOptions,
   ): Promise<Proposed<Result>> {

@@ -1,7 +1,7 @@
 import { isMet } from './condition.js';
-import { LEASE_COST } from './costs.js';
-import type { CommandOf, KvCommand } from './kv-command.js';
-import { type KvResult, refusal } from './kv-result.js';
+import { leaseCost } from './costs.js';
+import type { CommandOf, EndingCommand, KvCommand } from './kv-command.js';
+import { type KvResult, type LockReleased, refusal } from './kv-result.js';
 import { listKeys } from './queries/list-keys.js';
 import type { Store } from './store.js';
 import { runAlone, transact } from './transaction.js';
@@ -19,24 +19,34 @@ export function applyCommand(store: Store, command: KvCommand, index: number): K
       return failedGuard(store, command) ?? removePrefix(store, command);
     case 'txn':
       return transact(store, command, index);
-    case 'grant-lease':
-      return store.refusalOfCoordination(LEASE_COST) ?? store.leases.grant(index, command.ttlMs);
+    case 'grant-lease': {
+      const { ttlMs, owner } = command;
+      return (
+        store.refusalOfCoordination(leaseCost(owner)) ?? store.leases.grant(index, ttlMs, owner)
+      );
+    }
     case 'renew-lease':
       return store.leases.renew(command.lease);
-    case 'revoke-lease': {
-      const existed = store.leases.alive(command.lease) !== undefined;
-      store.endLeases([command.lease], 'remove', index);
-      return { existed };
-    }
     case 'acquire':
       return store.locks.acquire(command, index);
+    case 'revoke-lease':
     case 'release':
-      return store.locks.release(command, index);
-    case 'evict':
-      return store.locks.evict(command, index);
+    case 'evict': {
+      const owner = store.ownerEndedBy(command);
+      const result = end(store, command, index);
+      return owner === undefined ? result : { owner, ...result };
+    }
     case 'set-lock-value':
       return store.locks.setValue(command);
   }
+}
+
+function end(store: Store, command: EndingCommand, index: number): LockReleased {
+  if (command.type === 'release') return store.locks.release(command, index);
+  if (command.type === 'evict') return store.locks.evict(command, index);
+  const existed = store.leases.alive(command.lease) !== undefined;
+  store.endLeases([command.lease], 'remove', index);
+  return { existed };
 }
 
 function failedGuard(

@@ -4,7 +4,7 @@ import type { Lifetime } from '@quorate/contract';
 // change needs a new feature.
 
 export const KEY_OVERHEAD = 48;
-export const LEASE_COST = 512;
+const LEASE_OVERHEAD = 512;
 /** Of a TTL, or of the binding to a lease. */
 const LIFETIME_OVERHEAD = 256;
 const LOCK_REQUEST_OVERHEAD = 512;
@@ -26,6 +26,10 @@ export function keyCost(key: string, content: (Lifetime & { value: Sized }) | un
 /** @param keyLength of all these keys together */
 export function lifetimeCost(keys: number, keyLength: number): number {
   return LIFETIME_OVERHEAD * keys + UNIT_BYTES * keyLength;
+}
+
+export function leaseCost(owner = ''): number {
+  return LEASE_OVERHEAD + UNIT_BYTES * owner.length;
 }
 
 export function lockRequestCost(name: string, value: Sized): number {

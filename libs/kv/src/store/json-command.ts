@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-// The commands of versions 3 and 4, as they are in the log. They do not use the contract's schemas, which may change:
+// The commands of versions 3, 4 and 6, as they are in the log. They do not use the contract's schemas, which may change:
 // every later program must read these the same way. Encoding puts the fields in this order, so a repeated command has
 // the same bytes.
 
@@ -59,7 +59,7 @@ export const JsonCommand = z.discriminatedUnion('type', [
   // The limit is part of the command, so that all nodes remove the same keys.
   kind('remove-prefix', { prefix: key, limit: positive, fence: guards.fence }),
   kind('txn', { checks: z.array(Check), success: z.array(Operation), failure: z.array(Operation) }),
-  kind('grant-lease', { ttlMs: positive }),
+  kind('grant-lease', { ttlMs: positive, owner: name.optional() }),
   kind('renew-lease', { lease: positive }),
   kind('revoke-lease', { lease: positive }),
   kind('acquire', { ...lockRequest, value: Base64, waits: z.boolean() }),

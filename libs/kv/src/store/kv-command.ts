@@ -6,12 +6,17 @@ import { isKeyCommand, type KeyCommand, readKeyCommand, writeKeyCommand } from '
 /** A change to the store, as it is written to the Raft log. */
 export type KvCommand = JsonCommand;
 export type CommandOf<Type extends KvCommand['type']> = Extract<KvCommand, { type: Type }>;
+/** Ends a lease or a request for a lock. */
+export type EndingCommand = CommandOf<'revoke-lease' | 'release' | 'evict'>;
 
 /** The feature of the cluster that commands of version 3 need: transactions, expiry, leases and locks. */
 export const coordination = 'coordination';
 
 /** The feature that commands of version 4 need: `touch`, `keepTtl`, and conditions on several tags or on a number. */
 export const keyUpdates = 'key-updates';
+
+/** The feature with which leases and sessions have an owner. Commands of version 6 need it. */
+export const ownersFeature = 'owners';
 
 /**
  * The first byte of a command is its version. Versions 1 and 2 are written whenever they can express a command, because
@@ -26,6 +31,8 @@ const IN_JSON = 3;
 const WITH_KEY_UPDATES = 4;
 /** Replaces the JSON of a `KeyCommand` when the feature `command-lists` is on. */
 const BINARY = 5;
+/** The JSON of a grant with an owner. */
+const WITH_OWNER = 6;
 const HEADER_BYTES = 4;
 const NUMBER_BYTES = 6;
 
@@ -54,10 +61,14 @@ export function encodeCommand(command: KvCommand, hasLists = false): Uint8Array 
   return hasLists && isKeyCommand(command) ? encodeBinary(command) : encodeJson(command);
 }
 
-/** The bytes that the command has on the other side of the feature `command-lists`. null if they are the same, or invalid. */
+/**
+ * The bytes that the command has on the other side of the feature `command-lists`, or before the feature `owners`. null if
+ * they are the same, or invalid.
+ */
 export function otherEncoding(data: Uint8Array): Uint8Array | null {
   try {
     const command = decodeCommand(data);
+    if (hasOwner(command)) return encodeJson({ ...command, owner: undefined });
     if (data[0] === PLAIN || data[0] === NUMBERED || !isKeyCommand(command)) return null;
     return data[0] === BINARY ? encodeJson(command) : encodeBinary(command);
   } catch (error) {
@@ -77,7 +88,7 @@ function encodeBinary(command: KeyCommand): Uint8Array {
 }
 
 function encodeJson(command: KvCommand): Uint8Array {
-  const version = hasKeyUpdates(command) ? WITH_KEY_UPDATES : IN_JSON;
+  const version = jsonVersionOf(command);
   // This also checks the command, so that the log gets nothing that would stop the nodes.
   return Buffer.from(String.fromCodePoint(version) + JSON.stringify(JsonCommand.encode(command)));
 }
@@ -101,9 +112,19 @@ function encodeParts({ operation, key, number, value }: Parts): Uint8Array {
 
 /** The feature that must be on before this command is proposed; null if every program can apply it. */
 export function featureOf(encoded: Uint8Array): string | null {
+  if (encoded[0] === WITH_OWNER) return ownersFeature;
   if (encoded[0] === BINARY) return listsFeature;
   if (encoded[0] === WITH_KEY_UPDATES) return keyUpdates;
   return encoded[0] === IN_JSON ? coordination : null;
+}
+
+function jsonVersionOf(command: KvCommand): number {
+  if (hasOwner(command)) return WITH_OWNER;
+  return hasKeyUpdates(command) ? WITH_KEY_UPDATES : IN_JSON;
+}
+
+function hasOwner(command: KvCommand): command is CommandOf<'grant-lease'> & { owner: string } {
+  return command.type === 'grant-lease' && command.owner !== undefined;
 }
 
 function hasKeyUpdates(part: KvCommand | Operation | Check): boolean {
@@ -134,7 +155,7 @@ function partsOf(command: KvCommand): Parts | null {
 
 /**
  * Decodes a command. Its value may be a view of `data`, not a copy.
- * @throws KvCommandError if the bytes are not a command of version 1 to 5
+ * @throws KvCommandError if the bytes are not a command of version 1 to 6
  */
 export function decodeCommand(data: Uint8Array): KvCommand {
   const reader = new CommandReader(data);
@@ -145,6 +166,7 @@ export function decodeCommand(data: Uint8Array): KvCommand {
       return decodeParts(reader, version);
     case IN_JSON:
     case WITH_KEY_UPDATES:
+    case WITH_OWNER:
       return decodeJson(reader);
     case BINARY: {
       const command = readKeyCommand(reader);
@@ -153,7 +175,7 @@ export function decodeCommand(data: Uint8Array): KvCommand {
     }
     default:
       throw new KvCommandError(
-        `a command of version ${version}, but this program can only read versions 1 to ${BINARY}`,
+        `a command of version ${version}, but this program can only read versions 1 to ${WITH_OWNER}`,
       );
   }
 }

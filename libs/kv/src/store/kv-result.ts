@@ -7,7 +7,7 @@ export type KvResult =
   | PrefixCleared
   | TxnDone
   | LeaseExtended
-  | LockReleased
+  | Ended
   | Refusal;
 
 export interface KeyChanged {
@@ -41,6 +41,12 @@ export interface Evictions {
 }
 
 export type LockReleased = KeyChanged & Evictions;
+
+/** The result of an `EndingCommand`. */
+export interface Ended extends LockReleased {
+  /** Of the lease concerned. Only the state before the entry has it. */
+  readonly owner?: string;
+}
 
 export interface LeaseExtended extends Evictions {
   readonly id: number;

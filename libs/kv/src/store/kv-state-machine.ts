@@ -11,7 +11,13 @@ import { listsFeature } from '@quorate/raft/internals';
 import { applyCommand } from './apply-command.js';
 import type { Change, Holder, StoreWatcher } from './changes.js';
 import { isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
-import { coordination, decodeCommand, keyUpdates, otherEncoding } from './kv-command.js';
+import {
+  coordination,
+  decodeCommand,
+  keyUpdates,
+  otherEncoding,
+  ownersFeature,
+} from './kv-command.js';
 import type { KvResult } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { evictionsFeature, leasesFirstFeature } from './leases.js';
@@ -35,6 +41,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     keyUpdates,
     leasesFirstFeature,
     listsFeature,
+    ownersFeature,
   ];
   readonly otherEncoding = otherEncoding;
   readonly deadlines = new Deadlines({

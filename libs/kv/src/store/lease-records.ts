@@ -9,6 +9,7 @@ export const LeaseRecord = z.discriminatedUnion('type', [
     ttlMs: z.int(),
     endedRequest: z.int(),
     lastEviction: z.int().optional(),
+    owner: z.string().optional(),
   }),
   z.strictObject({ type: z.literal('key'), lease: z.int(), key: z.string() }),
   // The first record of a name is the holder, and the waiters follow in order. `token` is always the holder's.

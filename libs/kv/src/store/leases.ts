@@ -1,7 +1,7 @@
 import { compareKeys, maxLeaseKeys, maxLeases } from '@quorate/contract';
 import type { Deadlines } from '@quorate/raft';
 import sortedBTree from 'sorted-btree';
-import { LEASE_COST, lifetimeCost } from './costs.js';
+import { leaseCost, lifetimeCost } from './costs.js';
 import { leaseDeadline } from './deadline-names.js';
 import { type Evictions, type LeaseExtended, type Refusal, refusal } from './kv-result.js';
 import type { LeaseRecord } from './lease-records.js';
@@ -18,6 +18,8 @@ export interface Lease {
   readonly endedRequest: number;
   /** The index of the entry that last took one of its locks away. */
   readonly lastEviction?: number | undefined;
+  /** The name of the token that has asked for it. It never changes. */
+  readonly owner?: string | undefined;
 }
 
 /** The leases, and which keys are bound to them. */
@@ -26,6 +28,7 @@ export class Leases {
   readonly #leaseOfKey = new sortedBTree.default<string, number>();
   /** The reverse of `#leaseOfKey`. The order of a set differs on a node that has loaded a snapshot. */
   readonly #keysOfLease = new Map<number, Set<string>>();
+  #ownBytes = 0;
   #keyLength = 0;
   #deadlineNameLength = 0;
 
@@ -40,12 +43,21 @@ export class Leases {
 
   /** What the leases and their bindings count towards the quota. */
   get bytes(): number {
-    return LEASE_COST * this.size + lifetimeCost(this.#leaseOfKey.size, this.#keyLength);
+    return this.#ownBytes + lifetimeCost(this.#leaseOfKey.size, this.#keyLength);
+  }
+
+  /** The same without the bindings. */
+  get ownBytes(): number {
+    return this.#ownBytes;
   }
 
   /** The part of `Deadlines.nameLength` that belongs to leases. */
   get deadlineNameLength(): number {
     return this.#deadlineNameLength;
+  }
+
+  get(id: number): Lease | undefined {
+    return this.#byId.get(id);
   }
 
   /** A lease whose time has passed is not alive, although the entry that removes it may come later. */
@@ -81,16 +93,18 @@ export class Leases {
     return count > maxLeaseKeys ? refusal('too-many-lease-keys', id) : null;
   }
 
-  grant(id: number, ttlMs: number): LeaseExtended | Refusal {
+  grant(id: number, ttlMs: number, owner?: string): LeaseExtended | Refusal {
     if (this.size >= maxLeases) return refusal('too-many-leases');
-    this.add({ id, ttlMs, endedRequest: 0 });
+    this.add({ id, ttlMs, endedRequest: 0, owner });
     this.deadlines.set(leaseDeadline(id), ttlMs);
     return { id, ttlMs, ...this.evictionsOf(id) };
   }
 
-  add({ id, ttlMs, endedRequest, lastEviction }: Lease): void {
-    const isNew = this.#byId.set(id, { id, ttlMs, endedRequest, lastEviction });
-    if (isNew) this.#deadlineNameLength += leaseDeadline(id).length;
+  add({ id, ttlMs, endedRequest, lastEviction, owner }: Lease): void {
+    const isNew = this.#byId.set(id, { id, ttlMs, endedRequest, lastEviction, owner });
+    if (!isNew) return;
+    this.#deadlineNameLength += leaseDeadline(id).length;
+    this.#ownBytes += leaseCost(owner);
   }
 
   renew(id: number): LeaseExtended | Refusal {
@@ -118,10 +132,13 @@ export class Leases {
 
   /** Returns whether it existed. The caller removes its keys and its requests for locks. */
   delete(id: number): boolean {
-    const existed = this.#byId.delete(id);
-    if (existed) this.#deadlineNameLength -= leaseDeadline(id).length;
+    const lease = this.#byId.get(id);
+    if (lease === undefined) return false;
+    this.#byId.delete(id);
+    this.#deadlineNameLength -= leaseDeadline(id).length;
+    this.#ownBytes -= leaseCost(lease.owner);
     this.deadlines.delete(leaseDeadline(id));
-    return existed;
+    return true;
   }
 
   bind(key: string, id: number): void {

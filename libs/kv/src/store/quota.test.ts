@@ -146,3 +146,15 @@ test('a lower limit drops large results with the next one, in a restored store t
     expect(each.keyed('0', read)).toHaveProperty('result.name', 'QuorateDroppedResult');
   }
 });
+
+test('the kept results of increments take a full store above its quota, by at most a quarter', () => {
+  const store = new TimedStore();
+  store.set('n', {}, '0');
+  store.set('filler', {}, 'v'.repeat(4000 - used(store) - 48 - 6));
+  store.limitTo(4000);
+  const success = [{ type: 'increment', key: 'n', by: 1 } as const];
+  for (let call = 1; call <= 9; call++) {
+    store.keyed(`call ${call}`, { type: 'txn', checks: [], success, failure: [] });
+  }
+  expect([store.machine.keys.get('n')?.value, used(store)]).toEqual(['9', 5000]);
+});

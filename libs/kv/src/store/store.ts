@@ -1,8 +1,8 @@
 import type { Lifetime, QuotaParts } from '@quorate/contract';
 import type { Deadlines } from '@quorate/raft';
-import { KEY_OVERHEAD, keyCost, LEASE_COST, lifetimeCost } from './costs.js';
+import { KEY_OVERHEAD, keyCost, lifetimeCost } from './costs.js';
 import { keyDeadline } from './deadline-names.js';
-import type { CommandOf } from './kv-command.js';
+import type { CommandOf, EndingCommand } from './kv-command.js';
 import type { Refusal } from './kv-result.js';
 import type { LeaseRecord } from './lease-records.js';
 import { evictionsFeature, Leases } from './leases.js';
@@ -43,7 +43,7 @@ export class Store {
   }
 
   get usedParts(): QuotaParts {
-    const leases = LEASE_COST * this.leases.size;
+    const leases = this.leases.ownBytes;
     const locks = this.locks.bytes;
     const { stateBytes: states, countedResultBytes: results } = this.quota;
     const keys = this.usedBytes - leases - locks - states - results;
@@ -62,7 +62,7 @@ export class Store {
   refusalOfCoordination(added: number): Refusal | null {
     const refused = this.refusalOfGrowth(added);
     if (refused === null || !this.hasFeature(reserveFeature)) return refused;
-    const ownBytes = LEASE_COST * this.leases.size + this.locks.bytes;
+    const ownBytes = this.leases.ownBytes + this.locks.bytes;
     const reserveUsed = Math.min(ownBytes, this.usedBytes - this.quota.limitBytes);
     return reserveUsed + added <= this.quota.reserveBytes ? null : refused;
   }
@@ -135,6 +135,13 @@ export class Store {
       for (const key of keys) this.remove(key, type);
       this.locks.releaseAll(id, index);
     }
+  }
+
+  /** The owner of the lease, or of the request for a lock, that the command would end now. */
+  ownerEndedBy(command: EndingCommand): string | undefined {
+    const id =
+      command.type === 'evict' ? this.locks.get(command.name)?.holder.lease : command.lease;
+    return id === undefined ? undefined : this.leases.get(id)?.owner;
   }
 
   /** Adds a record of a snapshot. The Raft library restores the deadlines. */

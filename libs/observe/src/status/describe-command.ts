@@ -24,7 +24,7 @@ export function describeCommand(command: KvCommand): string | null {
       return `transaction: if its conditions hold, ${describeBranch(success)}; else ${describeBranch(failure)}`;
     }
     case 'grant-lease':
-      return `grant a lease of ${command.ttlMs} ms`;
+      return `grant a lease of ${command.ttlMs} ms${command.owner === undefined ? '' : ` to ${command.owner}`}`;
     case 'renew-lease':
       return `renew lease ${command.lease}`;
     case 'revoke-lease':

@@ -9,6 +9,7 @@ export type Condition = CommandOf<'set'>['condition'] & object;
 /** Few, so that commands affect each other. */
 const keys = ['a/1', 'a/2', 'b/1', 'b/2'];
 export const lockNames = ['x', 'y'];
+const owners = [undefined, 'ann', 'bob'];
 const ttlMs: Span = [100, 3000];
 const recentCount = 4;
 
@@ -26,7 +27,8 @@ export class Commands {
   next(): KvCommand {
     this.learn();
     if (this.machine.store.leases.size < 3 && this.random.chance(0.3)) {
-      return { type: 'grant-lease', ttlMs: this.random.integer(ttlMs) };
+      const ms = this.random.integer(ttlMs);
+      return { type: 'grant-lease', ttlMs: ms, owner: owners[ms % owners.length] };
     }
     return this.random.chance(0.5) ? this.onKeys() : this.onLeases();
   }

@@ -29,7 +29,10 @@ type Expected = Readonly<Record<string, unknown>>;
 /** The guarantees of docs/coordination.md as a program that shares no code with the store. It has no limits and no clock. */
 export class Model {
   keys = new Map<string, Key>();
-  readonly leases = new Map<number, { ttl: Ttl; endedRequest: number }>();
+  readonly leases = new Map<
+    number,
+    { ttl: Ttl; endedRequest: number; owner: string | undefined }
+  >();
   /** Of the present entry. */
   effects: Effect[] = [];
   /** The first request of each queue holds the lock. */
@@ -66,7 +69,11 @@ export class Model {
       case 'txn':
         return this.transact(command);
       case 'grant-lease':
-        this.leases.set(this.index, { ttl: this.start(command.ttlMs), endedRequest: 0 });
+        this.leases.set(this.index, {
+          ttl: this.start(command.ttlMs),
+          endedRequest: 0,
+          owner: command.owner,
+        });
         return { id: this.index };
       case 'renew-lease': {
         const lease = this.leases.get(command.lease);
@@ -75,9 +82,9 @@ export class Model {
         return { id: command.lease };
       }
       case 'revoke-lease': {
-        const existed = this.leases.has(command.lease);
+        const lease = this.leases.get(command.lease);
         this.endLeases([command.lease], 'remove');
-        return { existed };
+        return lease === undefined ? { existed: false } : { existed: true, owner: lease.owner };
       }
       case 'acquire':
         return this.acquire(command);
@@ -207,7 +214,7 @@ export class Model {
     const queue = this.queues.get(name) ?? [];
     const others = queue.filter((other) => other.request !== request);
     this.setQueue(name, others);
-    return { existed: others.length < queue.length };
+    return { existed: others.length < queue.length, owner: owner?.owner };
   }
 
   private setQueue(name: string, queue: Request[]): void {

@@ -167,6 +167,14 @@ export class RaftNode<Result> implements AsyncDisposable {
   }
 
   /**
+   * An open session, as far as this node has applied the log.
+   * @internal
+   */
+  findSession(id: number): { readonly owner?: string | undefined } | undefined {
+    return this.parts.replica.sessions.findSession(id);
+  }
+
+  /**
    * Resolves with true for at most one of all calls with this key, at any node. The cluster stores a key for about 24
    * hours, and at most 100,000 keys. `raftExtensions.features` must list `once`, as it does for typed state.
    * @throws RaftError. With the outcome `unknown`, this call may have taken the key, so that no call gets true.

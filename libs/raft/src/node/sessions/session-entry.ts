@@ -9,7 +9,7 @@ import { maxKeyBytes, maxTtlMs, minTtlMs } from './session-rules.js';
 /** The content of log entries of the type `session` (thesis §6.3). */
 export type SessionEntry =
   /** Opens a session. Its id is the index of this entry. */
-  | { readonly type: 'register'; readonly ttlMs: number }
+  | { readonly type: 'register'; readonly ttlMs: number; readonly owner?: string | undefined }
   | {
       readonly type: 'command';
       readonly session: number;
@@ -55,12 +55,12 @@ const tags = {
 /** Each command of a list begins with its sequence number u48 and its length u32. */
 const listedHeadBytes = 10;
 
-/** Format: kind u8, then the fields. Numbers are u48, a key has a length u8 and UTF-8, a command fills the rest. */
+/** Format: kind u8, then the fields. Numbers are u48, a key has a length u8 and UTF-8, a command or an owner fills the rest. */
 export function encodeSessionEntry(entry: SessionEntry): Buffer {
   const tag = tags[entry.type];
   switch (entry.type) {
     case 'register':
-      return pack(tag, [entry.ttlMs]);
+      return pack(tag, [entry.ttlMs], Buffer.from(entry.owner ?? ''));
     case 'command': {
       const { session, sequence, acknowledgedBelow, data } = entry;
       return pack(tag, [session, sequence, acknowledgedBelow], data);
@@ -114,7 +114,8 @@ function read(reader: Reader): SessionEntry | null {
   switch (reader.u8()) {
     case tags.register: {
       const ttlMs = reader.u48();
-      return ttlMs < minTtlMs || ttlMs > maxTtlMs ? null : { type: 'register', ttlMs };
+      if (ttlMs < minTtlMs || ttlMs > maxTtlMs) return null;
+      return { type: 'register', ttlMs, owner: reader.rest().toString() || undefined };
     }
     case tags.command: {
       const [session, sequence, acknowledgedBelow] = [reader.u48(), reader.u48(), reader.u48()];

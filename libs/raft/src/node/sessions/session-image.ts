@@ -30,6 +30,7 @@ const versions = {
   withDeadlines: 3,
   withClaims: 4,
   withJobs: 5,
+  withOwners: 6,
 } as const;
 const chunkBytes = 64 * 1024;
 const moreFollow = Buffer.of(1);
@@ -69,13 +70,9 @@ function* itemsOf<Result>(
   const version = versionOf(image);
   const results = codecOf(version, codec);
   yield pack(kinds.head, [version, clusterTime]);
-  for (const { id, ttlMs, idleSince, acknowledgedBelow, kept } of sessions) {
-    yield pack(kinds.session, [
-      id,
-      ttlMs,
-      idleSince === null ? 0 : idleSince + 1,
-      acknowledgedBelow,
-    ]);
+  for (const { id, ttlMs, owner = '', idleSince, acknowledgedBelow, kept } of sessions) {
+    const idle = idleSince === null ? 0 : idleSince + 1;
+    yield pack(kinds.session, [id, ttlMs, idle, acknowledgedBelow], Buffer.from(owner));
     for (const { sequence, fingerprint, answer } of kept) {
       const { index, term, result } = answer;
       const numbers = [sequence, fingerprint, index, term];
@@ -101,6 +98,7 @@ function* itemsOf<Result>(
 
 function versionOf(image: SessionImage<unknown>): number {
   const { sessions, keys, claims = [], jobs = [], deadlines = [] } = image;
+  if (sessions.some(({ owner }) => owner !== undefined)) return versions.withOwners;
   if (jobs.length > 0) return versions.withJobs;
   if (claims.length > 0) return versions.withClaims;
   if (deadlines.length > 0) return versions.withDeadlines;
@@ -230,8 +228,8 @@ export class ImageReader<Result> {
 
   private head(item: Reader): number {
     const written = item.u48();
-    if (written < versions.plain || written > versions.withJobs) {
-      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withJobs}`;
+    if (written < versions.plain || written > versions.withOwners) {
+      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withOwners}`;
       throw new MalformedMessageError(reason);
     }
     this.codec = codecOf(written, this.results);
@@ -240,7 +238,9 @@ export class ImageReader<Result> {
 
   private session(item: Reader) {
     const [id, ttlMs, idle, acknowledgedBelow] = [item.u48(), item.u48(), item.u48(), item.u48()];
-    return { id, ttlMs, idleSince: idle === 0 ? null : idle - 1, acknowledgedBelow, kept: [] };
+    const idleSince = idle === 0 ? null : idle - 1;
+    const owner = item.rest().toString() || undefined;
+    return { id, ttlMs, owner, idleSince, acknowledgedBelow, kept: [] };
   }
 
   private job(item: Reader): Job {

@@ -10,6 +10,8 @@ export interface SessionState<Result> {
   /** The index of the entry that opened it. */
   readonly id: number;
   readonly ttlMs: number;
+  /** See `SessionOptions.owner`. */
+  readonly owner?: string | undefined;
   /** Cluster time at the first `time` entry after the client's last entry. null until there is one. */
   idleSince: number | null;
   /** The client will not send commands with lower numbers again. */
@@ -18,8 +20,8 @@ export interface SessionState<Result> {
   kept: SequencedResult<Result>[];
 }
 
-export function opened<Result>(id: number, ttlMs: number): SessionState<Result> {
-  return { id, ttlMs, idleSince: null, acknowledgedBelow: 1, kept: [] };
+export function opened<Result>(id: number, ttlMs: number, owner?: string): SessionState<Result> {
+  return { id, ttlMs, owner, idleSince: null, acknowledgedBelow: 1, kept: [] };
 }
 
 /** A copy that later entries do not change. */

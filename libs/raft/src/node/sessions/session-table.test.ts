@@ -246,6 +246,23 @@ describe('a snapshot of the session table', () => {
   }
 });
 
+test('the owner of a session needs snapshot version 6, and is counted while the session is open', () => {
+  const one = new TestReplica();
+  const older = one.register();
+  expect(one.snapshot()[0]?.readUIntLE(6, 6)).toBe(1);
+  const upgraded = one.copy();
+  upgraded.take({ type: 'register', ttlMs: 1000, owner: 'änn' });
+  const owned = upgraded.lastIndex;
+  expect(upgraded.snapshot()[0]?.readUIntLE(6, 6)).toBe(6);
+  for (const each of [upgraded.copy(), upgraded]) {
+    const { sessions } = each.replica;
+    expect([older, owned].map((id) => sessions.findSession(id)?.owner)).toEqual([undefined, 'änn']);
+    expect(sessions.keptBytes).toBe(3);
+    each.take({ type: 'close', session: owned });
+    expect(sessions.keptBytes).toBe(0);
+  }
+});
+
 describe('a failed command', () => {
   function refusing() {
     const replica = new TestReplica(undefined, 0, { failedCommands: 'reject' });

@@ -49,6 +49,7 @@ export class SessionTable<Result> {
   private large = new LargeResults();
   /** The shortest TTL of all sessions. null if it has to be found again. */
   private sessionTtlMs: number | null = null;
+  private ownerBytes = 0;
 
   constructor(
     private readonly ports: SessionTablePorts<Result>,
@@ -87,7 +88,7 @@ export class SessionTable<Result> {
 
   /** Leaves out the small results of sessions, which their clients acknowledge soon. */
   get keptBytes(): number {
-    return this.large.bytes + this.keys.bytes;
+    return this.large.bytes + this.keys.bytes + this.ownerBytes;
   }
 
   get status(): SessionsStatus {
@@ -101,6 +102,10 @@ export class SessionTable<Result> {
     const keyTtlMs = this.keys.size + this.claims.size === 0 ? Infinity : this.rules.keyTtlMs;
     const shortest = Math.min(this.sessionTtlMs, keyTtlMs);
     return shortest === Infinity ? null : shortest;
+  }
+
+  findSession(id: number): Pick<SessionState<Result>, 'owner'> | undefined {
+    return this.sessions.get(id);
   }
 
   findKey(key: string): KeptResult<Result> | undefined {
@@ -132,6 +137,7 @@ export class SessionTable<Result> {
     this.claims = new Claims(claims);
     this.jobs = new Jobs(jobs);
     this.sessionTtlMs = null;
+    this.ownerBytes = sessions.reduce((sum, { owner = '' }) => sum + owner.length, 0);
     this.large = new LargeResults();
     // Results with the same index have the same session, or are all keyed. The sort is stable, so they keep their order.
     const results = [
@@ -144,9 +150,10 @@ export class SessionTable<Result> {
   // --- one method for each kind of entry -----------------------------------------------------------
 
   /** Refuses a session over the limit instead of removing another one, because clients rely on theirs. */
-  private register(place: Place, { ttlMs }: EntryOf<'register'>): Applied<Result> {
+  private register(place: Place, { ttlMs, owner }: EntryOf<'register'>): Applied<Result> {
     if (this.sessions.size >= this.rules.maxSessions) return 'overloaded';
-    this.sessions.set(place.index, opened(place.index, ttlMs));
+    this.sessions.set(place.index, opened(place.index, ttlMs, owner));
+    this.ownerBytes += owner?.length ?? 0;
     this.sessionTtlMs &&= Math.min(this.sessionTtlMs, ttlMs);
     this.ports.tell({ type: 'session-opened', session: place.index, open: this.sessions.size });
     return done(place);
@@ -264,6 +271,7 @@ export class SessionTable<Result> {
     const session = this.sessions.get(id);
     if (session === undefined) return false;
     this.sessions.delete(id);
+    this.ownerBytes -= session.owner?.length ?? 0;
     this.sessionTtlMs = null;
     for (const { answer } of session.kept) this.large.release(answer);
     this.ports.sessionEnded(id, { ...place, clusterTimeMs: this.clusterTime });

@@ -12,6 +12,11 @@ export interface SessionOptions extends CallOptions {
    * 1000 (one second) to one year. Default one hour.
    */
   readonly ttlMs?: number;
+  /**
+   * A name of up to 255 bytes for `RaftNode.findSession`. Older programs drop it, so give one only behind a feature.
+   * @internal
+   */
+  readonly owner?: string | undefined;
 }
 
 /** What another process needs to continue a session. */

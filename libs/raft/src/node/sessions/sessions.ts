@@ -21,11 +21,16 @@ export class Sessions<Result> {
   ) {}
 
   /** If the registration has to be sent twice, it may open a second session. That one is unused and expires. */
-  async open({ ttlMs = defaultTtlMs, ...options }: SessionOptions): Promise<Session<Result>> {
+  async open({
+    ttlMs = defaultTtlMs,
+    owner,
+    ...options
+  }: SessionOptions): Promise<Session<Result>> {
     checkTtl(ttlMs);
+    if (owner !== undefined) checkKey(owner);
     warnOfUnknown('openSession', options, { ttlMs, ...callOptions });
     const terms = this.caller.begin(options);
-    const { index } = await this.caller.appendOnce({ type: 'register', ttlMs }, terms);
+    const { index } = await this.caller.appendOnce({ type: 'register', ttlMs, owner }, terms);
     return this.resume({ id: index, nextSequence: 1, ttlMs });
   }
 

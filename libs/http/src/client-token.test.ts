@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -54,4 +54,10 @@ it('a followed token is the latest valid one of its file', () => {
     return token();
   });
   expect(seen).toEqual(['new', 'new']);
+});
+
+it('says that a link was copied without its file', () => {
+  const link = join(dirname(fileWith('')), 'link');
+  symlinkSync('/on/another/machine', link);
+  expect(() => clientToken(link)).toThrow('is a link to /on/another/machine');
 });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
@@ -38,10 +38,23 @@ export function readSecretFile(setting: string, path: string): Buffer {
   } catch (cause) {
     const { errno = 0, code } = cause as NodeJS.ErrnoException;
     const reason = getSystemErrorMap().get(errno)?.join(': ') ?? code;
+    const target = code === 'ENOENT' ? linkTarget(path) : null;
+    if (target !== null) {
+      const message = `${setting}='${path}' is a link to ${target}, which does not exist here. Copy the file itself, for example with scp -r, cp -rL, rsync -rL or tar -h`;
+      throw new Error(message, { cause });
+    }
     const message =
       likeSecret.test(path) && !existsSync(path)
         ? `${setting} cannot be read: ${reason}. It must be the path of a file, not its content`
         : `${setting}='${path}' cannot be read: ${reason}`;
     throw new Error(message, { cause });
+  }
+}
+
+function linkTarget(path: string): string | null {
+  try {
+    return readlinkSync(path);
+  } catch {
+    return null;
   }
 }

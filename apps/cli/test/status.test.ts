@@ -22,13 +22,13 @@ it('`status` fails at a node that waits, and names the missing founder or the wa
   });
 });
 
-it('`status` prints its table and fails without a leader, and names the silent members', async () => {
+it('`status` prints its table without a leader, too, and names the silent members', async () => {
   await using cluster = await Cluster.start(HostedNode, 2);
   const [n1, n2] = cluster.nodes as [HostedNode, HostedNode];
   await Promise.all([n1.stop(), n2.stop()]);
   await n1.start();
   expect(await quorateAt(n1.url, ['status', '--timeout=500ms'])).toMatchObject({
-    code: 1,
+    code: 0,
     output: containing('no answer'),
     errors: containing('No answer from n2. n1 knows no leader.'),
   });

@@ -10,7 +10,7 @@ type Report = { readonly member: Member } & (
   | { readonly error: string }
 );
 
-/** Prints the status of each member, as reported by the member itself. Fails without a cluster or a leader. */
+/** Prints the status of each member, as reported by the member itself. Fails if the node is in no cluster. */
 export async function status(context: Context): Promise<void> {
   const reports = (await context.client.memberStatuses()).map((report): Report =>
     'error' in report ? { member: report.member, error: messageOf(report.error) } : report,
@@ -24,7 +24,7 @@ export async function status(context: Context): Promise<void> {
   const advice = new Set([...reports.flatMap(adviceOn), ...tokenAdvice(statuses)]);
   for (const text of advice) context.printError(`${text}\n`);
   if (statuses.every(({ leader }) => leader === null)) {
-    throw new CommandError(exitCodes.failed, whyNoLeader(statuses, reports));
+    context.printError(`${whyNoLeader(statuses, reports)}\n`);
   }
 }
 

@@ -87,6 +87,14 @@ it.each([
   expect(await quorate(args.split(' '))).toMatchObject({ code });
 });
 
+it('`health` works with a token that may not read its key', async () => {
+  const urls = await serving((request, response) => {
+    if (request.url?.startsWith('/kv') === true) refuse(response, 403, 'outside-limits');
+    else passOn(request, response, url);
+  });
+  expect(await quorate(['health'], { urls })).toMatchObject({ code: 0 });
+});
+
 it('a mistyped command is an error that names the right one', async () => {
   const { code, errors, runs } = await quorate(['gett', 'first']);
   expect({ code, runs }).toEqual({ code: 2, runs: [] });

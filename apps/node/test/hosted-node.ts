@@ -17,6 +17,7 @@ import { ClusterNode } from './cluster-node.js';
 export class HostedNode extends ClusterNode {
   /** Of the next start. */
   states: NonNullable<EmbedOptions['states']> = {};
+  server = serve();
   #running: RunningNode | null = null;
   #output: string[] = [];
 
@@ -28,7 +29,7 @@ export class HostedNode extends ClusterNode {
       toLines({ ...config.log, node: config.id, write: (line) => output.push(line) }),
     );
     try {
-      this.#running = await startNode(config, log, { server: serve(), states: this.states });
+      this.#running = await startNode(config, log, { server: this.server, states: this.states });
     } catch (error) {
       throw new Error(describeStartFailure(error, config), { cause: error });
     }

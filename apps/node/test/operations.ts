@@ -7,8 +7,14 @@ export interface Operation {
   /** With a value for each parameter. */
   readonly path: string;
   readonly operationId: string;
-  readonly parameters: readonly { readonly name: string }[];
+  readonly parameters: readonly {
+    readonly name: string;
+    readonly in: string;
+    readonly required: boolean;
+  }[];
+  readonly requestBody?: { readonly content: object };
   readonly 'x-role': string;
+  readonly 'x-limited'?: string;
 }
 
 export function operationsIn({ paths }: OpenAPIObject): Operation[] {

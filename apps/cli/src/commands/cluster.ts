@@ -1,4 +1,5 @@
-import { type Member, type NodeStatus, sizeText } from '@quorate/contract';
+import { QuorateError } from '@quorate/client';
+import { type Member, type NodeStatus, sizeText, StateList } from '@quorate/contract';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { table } from '../output/table.js';
@@ -77,7 +78,13 @@ function quotaText({ quota }: NodeStatus): string {
 /** A linearizable read of any key succeeds only when a quorum confirms its leader. */
 export async function health(context: Context): Promise<void> {
   try {
-    await context.client.getEntry('health', { consistency: 'linearizable' });
+    await context.client
+      .getEntry('health', { consistency: 'linearizable' })
+      .catch((error: unknown) => {
+        if (!(error instanceof QuorateError) || error.code !== 'outside-limits') throw error;
+        // Every limited token may read this list.
+        return context.client.request({ path: '/states' }, StateList);
+      });
   } catch (cause) {
     const message = `No quorum has answered. ${messageOf(cause)}`;
     throw new CommandError(exitCodes.failed, message, { cause });

@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readTextFile } from '@quorate/http';
-import { expect, it, onTestFinished } from 'vitest';
-import { digestOf, parseTokens } from './parse-tokens.js';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { fc, runs, test } from '../../../../vitest.properties.js';
+import { digestOf, parseTokens, type Token } from './parse-tokens.js';
 
 const alice = {
   role: 'operator',
@@ -92,3 +93,105 @@ it.each(['prometheus-eu-west-1', 'alice@mail.example', 'k8s-operator', 'Büro 2'
     expect(withWarnings(text)).toMatchObject({ tokens: [{ name }], warnings: [] });
   },
 );
+
+describe('a line with limits', () => {
+  const lineWith = (limits: string) => withWarnings(`${limits} ${first} team-a # until May`);
+
+  it.each([
+    ['writer:a/ reader:b/', 'writer', ['a/', 'b/'], ['a/']],
+    ['Reader:a/*\treader:a/b/ reader:a/', 'reader', ['a/'], []],
+    ['reader:* writer:app: writer:ä#/', 'writer', [''], ['app:', 'ä#/']],
+    ['reader:"my team, #1" reader:"\\u002a"', 'reader', ['*', 'my team, #1'], []],
+  ])('%s is read without a warning', (limits, role, read, write) => {
+    const tokens = [{ role, name: 'team-a', limits: { read, write }, digest: digestOf(first) }];
+    expect(lineWith(limits)).toMatchObject({ tokens, warnings: [] });
+  });
+
+  it('has at most 100 prefixes', () => {
+    expect(() => lineWith('reader:a/ '.repeat(101))).toThrow('more than 100');
+  });
+
+  it('gets a warning for a prefix that also covers longer names', () => {
+    expect(lineWith('writer:app').warnings).toEqual([expect.stringContaining('longer names')]);
+  });
+
+  it.each([
+    ['writer: a/', 'is empty'],
+    ['writer:""', 'is empty'],
+    ['operator:a/', 'limits an operator'],
+    ["writer:'a/'", 'wrong quote'],
+    ['writer:"a/', 'wrong quote'],
+    ['"writer:a/"', 'does not begin with'],
+    ['write:a/', 'does not begin with'],
+    ['writer:"a\\x"', 'not a string of JSON'],
+    ['writer:"a/*"', 'ends with *'],
+    ['writer:a/,b/', 'a list'],
+    ['writer:a/*/b', 'a pattern'],
+    ['writer:${TEAM}/', 'a variable'],
+    ['writer:my%20team/', 'an escape'],
+    ['writer:B\uFFFDro/', 'UTF-8'],
+    ['writer:my team/', 'looks like a prefix'],
+    [`writer:a/ ${second} reader:b/`, 'looks like a prefix'],
+    ['writer:a/ reader', 'write reader:*'],
+    ['writer:a/ b', 'in the place of the name'],
+  ])('%s is refused with the cause, and without the token', (limits, cause) => {
+    expect(() => lineWith(limits)).toThrow(cause);
+    expect(() => lineWith(limits)).not.toThrow(/3f9c3f9c|a71b/);
+  });
+
+  it.each([
+    `writer ${first} team-a writer:a/`,
+    `writer ${first} team-a prefix=a`,
+    `writer ${first} a/* team-a`,
+    `writer ${first} team-a "a/"`,
+    `writer a/ ${first} team-a`,
+    `writer : a/ ${first} team-a`,
+    `writer reader:b/ ${first} team-a`,
+  ])('%s stays valid as it was, with a warning that it has no limits', (line) => {
+    const { tokens, warnings } = withWarnings(line);
+    expect(tokens).toMatchObject([{ limits: null }]);
+    expect(warnings).toEqual([expect.stringContaining('CAN USE EVERY KEY')]);
+    expect([...warnings, tokens[0]!.name].join()).not.toContain(first);
+  });
+
+  const anyPrefix = fc
+    .string({
+      unit: fc.oneof(
+        fc.constantFrom(...' #",\\*:\n\u2028'.split('')),
+        fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }),
+      ),
+      minLength: 1,
+    })
+    .filter((prefix) => !/\*$|\uFFFD/.test(prefix));
+
+  test.prop([anyPrefix])('can have any prefix in quotes', (prefix) => {
+    const { tokens } = lineWith(`writer:${JSON.stringify(prefix)}`);
+    expect(tokens).toMatchObject([{ name: 'team-a', limits: { write: [prefix] } }]);
+  });
+
+  const pieces = [
+    'reader:',
+    'writer:',
+    'writer',
+    'a/',
+    'b',
+    first,
+    first,
+    ...'   "\'\\#*,:\t'.split(''),
+  ];
+
+  test.prop([fc.array(fc.constantFrom(...pieces), { size: 'medium', maxLength: 14 })], {
+    numRuns: runs(2000),
+  })('is never read as one without limits, and no message or name shows its token', (parts) => {
+    const messages: string[] = [];
+    let tokens: readonly Token[] = [];
+    try {
+      tokens = parseTokens(`writer:${parts.join('')}`, (warning) => messages.push(warning));
+    } catch (error) {
+      messages.push((error as Error).message);
+    }
+    for (const message of messages) expect(message).toMatch(/\bline 1\b/);
+    for (const { limits } of tokens) expect(limits?.write).not.toHaveLength(0);
+    expect([...messages, ...tokens.map(({ name }) => name)].join()).not.toContain(first);
+  });
+});

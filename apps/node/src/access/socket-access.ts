@@ -12,7 +12,7 @@ import type { Tokens } from './tokens.js';
 type Check = (token: Token, message: unknown) => void;
 
 /** An event without a check is refused. */
-const checks: Readonly<Record<keyof ClientToNode, Check>> = {
+export const socketChecks: Readonly<Record<keyof ClientToNode, Check>> = {
   // The status, the events and the metrics name no key.
   resume: () => undefined,
   trace: (_token, on) => on === false || refuse(),
@@ -62,7 +62,7 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
 /** Answers a refused message with the event `refused`. */
 function isAccepted(socket: Socket, token: Token, event: string, message: unknown): boolean {
   if (token.limits === null) return true;
-  const check = Object.entries(checks).find(([name]) => name === event)?.[1] ?? refuse;
+  const check = Object.entries(socketChecks).find(([name]) => name === event)?.[1] ?? refuse;
   try {
     check(token, message);
     return true;

@@ -5,7 +5,7 @@ import { ConditionFailedBody, ErrorBody } from '@quorate/contract';
 const descriptions = {
   400: 'A parameter, header or body is wrong. The message names it.',
   401: 'The token is missing, or the node does not know it.',
-  403: 'The host, the origin or the role of the token is not allowed.',
+  403: 'The host or the origin is not allowed, or the role or the limits of the token do not suffice.',
   404: 'What the request names does not exist.',
   408: 'The request did not arrive completely in time.',
   409: 'The state of the node or cluster does not allow this.',

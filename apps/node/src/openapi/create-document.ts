@@ -7,7 +7,8 @@ import { convertSchema } from './convert-schema.js';
 
 const description =
   'A replicated key-value store. Every node takes every request: a follower passes on what only the leader can do. ' +
-  'In an error, `outcome` says whether the change may have been applied. Only a node with `QUORATE_TOKENS_FILE` needs a token.';
+  'In an error, `outcome` says whether the change may have been applied. Only a node with `QUORATE_TOKENS_FILE` needs a token. ' +
+  'A token can be limited to prefixes, which `GET /access` shows. A request beyond them gets 403 `outside-limits`.';
 
 export function createDocument(app: INestApplication): OpenAPIObject {
   const head = new DocumentBuilder()

@@ -41,10 +41,11 @@ function namesIn(command: KvCommand): Use[] {
         ]),
       ];
     case 'acquire':
-    case 'release':
     case 'evict':
     case 'set-lock-value':
       return [['write', command.name]];
+    // These need the caller's own lease instead. So it can free a lock that its limits no longer include.
+    case 'release':
     case 'grant-lease':
     case 'renew-lease':
     case 'revoke-lease':

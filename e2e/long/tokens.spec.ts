@@ -103,7 +103,9 @@ test('a limited token sees the cluster and its own data, and no request of the p
     await dashboard.goTo('data/locks');
     await expect(main.getByRole('rowheader')).toHaveText(['teams/billing/run']);
     await dashboard.goTo('data/leases');
-    await expect(main.getByRole('row', { name: 'teams/billing/run' })).toBeVisible();
+    await expect(main.getByRole('row', { name: 'teams/billing/run' })).toContainText(
+      'owned by billing',
+    );
   });
   expect(await accessibilityViolations(dashboard)).toEqual([]);
   expect(refused).toEqual([]);

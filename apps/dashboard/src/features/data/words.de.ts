@@ -161,6 +161,7 @@ export const data: Catalogue['data'] = {
   previous: 'Zurück',
   next: 'Weiter',
   leaseColumns: ['Lease', 'Schlüssel und Sperren', 'Läuft ab'],
+  owner: (name) => `gehört ${name}`,
   noContents: 'unbekannt: Der Knoten ist älter',
   lockUse: (isHeld, holder) =>
     `Sperre, ${isHeld ? 'gehalten' : 'erwartet'}${holder && ` von ${holder}`}`,

@@ -173,6 +173,8 @@ export const data = {
   previous: 'Previous',
   next: 'Next',
   leaseColumns: ['Lease', 'Keys and locks', 'Expires'],
+  /** The name of the token that has asked for a lease. */
+  owner: (name: string) => `owned by ${name}`,
   noContents: 'unknown: the node is older',
   lockUse: (isHeld: boolean, holder: string) =>
     `lock, ${isHeld ? 'held' : 'awaited'}${holder && ` by ${holder}`}`,

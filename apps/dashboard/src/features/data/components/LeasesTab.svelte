@@ -29,12 +29,13 @@
       idOf={({ id }: Lease) => id}
       empty={t.noLeases}
     >
-      {#snippet row({ id, ttlMs, remainingMs, contents }: Lease, at: number)}
+      {#snippet row({ id, ttlMs, remainingMs, owner, contents }: Lease, at: number)}
         <tr class:selected={id === selected}>
           <th scope="row">
             <a href={href('data', 'leases', { ...router.params, lease: String(id) })}>
               {t.lease(id)}
             </a>
+            {#if owner !== undefined}<p class="eyebrow">{t.owner(owner)}</p>{/if}
           </th>
           <td>
             {#if !contents}<p class="note">{t.noContents}</p>{/if}

@@ -50,13 +50,14 @@
   }
 </script>
 
-{#snippet requester({ lease, value, encoding }: LockRequester)}
+{#snippet requester({ lease, owner, value, encoding }: LockRequester)}
   {#if encoding === 'utf8' && value !== ''}<span class="mono" title={value}>
       {value.slice(0, previewLength)}
     </span> ·{/if}
   <a href={href('data', 'leases', { ...router.params, lease: String(lease) })}>
     {t.lease(lease)}
   </a>
+  {#if owner !== undefined}<span class="note">{t.owner(owner)}</span>{/if}
 {/snippet}
 
 <div class="card pane">

@@ -29,7 +29,7 @@ export class FakeStore {
   failure: { readonly status: number; readonly code: string } | null = null;
 
   /** How an older node, or a cluster with an older member, refuses `keepTtl`. */
-  withoutKeepTtl: 'invalid-request' | 'older-member' | null = null;
+  withoutKeepTtl: 'bad-request' | 'older-member' | null = null;
   /** Older nodes have none. */
   hasWatches = true;
   /** Older nodes have neither `/folders` nor `/usage`. */
@@ -124,7 +124,7 @@ export class FakeStore {
       const value = typeof body === 'string' ? body : new TextDecoder().decode(body as Uint8Array);
       const keepsTtl = query.includes('keepTtl');
       if (keepsTtl && this.withoutKeepTtl) {
-        return refusal(this.withoutKeepTtl === 'invalid-request' ? 400 : 503, this.withoutKeepTtl);
+        return refusal(this.withoutKeepTtl === 'bad-request' ? 400 : 503, this.withoutKeepTtl);
       }
       return Response.json({
         index: this.set(key, value, keepsTtl ? stored?.query : query),

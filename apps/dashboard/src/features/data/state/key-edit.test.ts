@@ -92,7 +92,7 @@ test('an edit keeps the TTL that the key has now, unless the user removes it', a
   expect(store.lifetimeOf('k')).toEqual({});
 });
 
-test.each(['invalid-request', 'older-member'] as const)(
+test.each(['bad-request', 'older-member'] as const)(
   'where keepTtl is refused with %s, the key gets the TTL or lease that the node reports',
   async (code) => {
     store.withoutKeepTtl = code;

@@ -50,7 +50,7 @@ function conditionOf(replaced: Replaced): Record<string, string> {
 
 /** Whether the node, or another member, may be too old for `keepTtl`. A request with another fault fails again. */
 const lacksKeepTtl = (error: unknown): boolean =>
-  error instanceof RequestFailure && ['older-member', 'invalid-request'].includes(error.body.code);
+  error instanceof RequestFailure && ['older-member', 'bad-request'].includes(error.body.code);
 
 /** null if there is no such key. */
 export function readKey({ address, consistency }: Source, key: string): Promise<Found | null> {

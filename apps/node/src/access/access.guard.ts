@@ -1,11 +1,10 @@
 import type { CanActivate, ExecutionContext } from '@nestjs/common';
 import type { Reflector } from '@nestjs/core';
-import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
+import { errorBody, HttpError, type OriginGuard, type Token } from '@quorate/http';
 import type { FastifyRequest } from 'fastify';
 import type { AllowedMethods } from '../http/allowed-methods.js';
 import type { Audit } from './audit.js';
 import { ForLimited, notForLimited } from './limited.js';
-import type { Token } from './parse-tokens.js';
 import { checkRole, isChanging, NeedsRole, type Role } from './roles.js';
 import type { Tokens } from './tokens.js';
 

@@ -1,7 +1,7 @@
 import type { Access } from '@quorate/contract';
+import type { Token } from '@quorate/http';
 import { type Caller, type WriteOptions, writeOptions } from '@quorate/kv';
 import type { FastifyRequest } from 'fastify';
-import type { Token } from './parse-tokens.js';
 
 /** The options of a service, with the sender of this request. `withMemory` includes it. */
 export function withCaller<Options extends object>(

@@ -1,11 +1,10 @@
 import type { ClientToNode } from '@quorate/contract';
-import { errorBody, HttpError } from '@quorate/http';
+import { errorBody, HttpError, type Token } from '@quorate/http';
 import { checkRead, mayRead } from '@quorate/kv';
 import type { Server, Socket } from 'socket.io';
 import { isFlooded } from '../gateway/node-socket.js';
 import { accessOf } from './caller.js';
 import { notForLimited } from './limited.js';
-import type { Token } from './parse-tokens.js';
 import type { Tokens } from './tokens.js';
 
 /** Throws an HttpError if a limited token may not send this message. */

@@ -1,5 +1,5 @@
+import { parseTokens } from '@quorate/http';
 import { expect, it } from 'vitest';
-import { parseTokens } from './parse-tokens.js';
 import { answerAbout, askAbout, pointOf } from './token-equality.js';
 
 const file =

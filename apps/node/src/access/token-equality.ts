@@ -1,6 +1,6 @@
 import { createECDH, ECDH, hash } from 'node:crypto';
 import type { TokenAnswer } from '@quorate/contract';
-import type { Token } from './parse-tokens.js';
+import type { Token } from '@quorate/http';
 
 // Two nodes learn whether their tokens are equal, and nothing else (Diffie-Hellman private equality test).
 //

@@ -1,7 +1,6 @@
 import { timingSafeEqual } from 'node:crypto';
 import { type Log, onFileChange } from '@quorate/embed/internals';
-import { decodeText, readSecretFile } from '@quorate/http';
-import { digestOf, parseTokens, type Token } from './parse-tokens.js';
+import { decodeText, digestOf, parseTokens, readSecretFile, type Token } from '@quorate/http';
 import { pointOf } from './token-equality.js';
 
 /** The tokens in `QUORATE_TOKENS_FILE`. Follows changes of the file. */

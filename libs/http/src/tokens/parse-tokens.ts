@@ -1,22 +1,34 @@
 import { hash } from 'node:crypto';
-import type { Limits } from '@quorate/contract';
-import type { Caller } from '@quorate/kv';
+import { AccessRole, type Limits } from '@quorate/contract';
 import { checkLimitedLine, takeLimits } from './parse-limits.js';
-import { type Role, roles } from './roles.js';
 import { doubtAbout, hidesLine } from './token-doubts.js';
 
-export interface Token extends Caller {
+const roles = AccessRole.options;
+type Role = (typeof roles)[number];
+
+export interface Token {
   readonly role: Role;
   /** Who uses the token; `line 3` if the name in the file may be a secret. */
   readonly name: string;
+  /** The name as its leases and sessions have it. undefined if they have none, which only works without limits. */
+  readonly owner: string | undefined;
+  /** null if it may use every key. */
+  readonly limits: Limits | null;
   /** SHA-256 of the token. All digests have the same length, so they can be compared in constant time. */
   readonly digest: Buffer;
 }
 
-interface Line extends Pick<Token, 'role' | 'name' | 'limits'> {
+/** A line with a token, as it is written. */
+export interface TokenLine extends Pick<Token, 'role' | 'name' | 'limits'> {
   readonly number: number;
+  /** The text of the role or the limits. */
+  readonly rights: string;
   readonly token: string;
+  /** Whether the name can be shown. */
+  readonly isNameSafe: boolean;
 }
+
+type Line = Omit<TokenLine, 'isNameSafe'>;
 
 /** Every request compares its token with all of them. */
 const MAX_TOKENS = 1000;
@@ -34,6 +46,18 @@ export function digestOf(token: string): Buffer {
  * @throws Error that names the wrong line. It never contains a word of that line, which could be the token
  */
 export function parseTokens(text: string, warn?: (message: string) => void): readonly Token[] {
+  return parseTokenLines(text, warn).map(({ number, role, token, name, limits, isNameSafe }) => ({
+    role,
+    name: isNameSafe ? name : `line ${number}`,
+    // A line gets another number when the file changes, so that number must own nothing.
+    owner: isNameSafe ? ownerOf(name) : undefined,
+    limits,
+    digest: digestOf(token),
+  }));
+}
+
+/** Like `parseTokens`, for a program that edits the file. */
+export function parseTokenLines(text: string, warn?: (message: string) => void): TokenLine[] {
   const lines = new Map<string, Line>();
   for (const [index, whole] of text.split(/\r\n|\r|\n/).entries()) {
     const { limits, rest } = takeLimits(whole, index + 1, warn);
@@ -44,7 +68,9 @@ export function parseTokens(text: string, warn?: (message: string) => void): rea
       );
     }
     if (limits === null && words.trim() === '') continue;
-    const line = parseLine(words.match(/\S+/g) ?? [], limits, index + 1);
+    const parsed = parseLine(words.match(/\S+/g) ?? [], limits, index + 1);
+    const rights = limits === null ? parsed.role : whole.slice(0, -rest.length).trim();
+    const line = { ...parsed, rights };
     const earlier = lines.get(line.token);
     if (earlier !== undefined) {
       throw new Error(`line ${line.number} has the same token as line ${earlier.number}`);
@@ -55,21 +81,15 @@ export function parseTokens(text: string, warn?: (message: string) => void): rea
   if (lines.size > MAX_TOKENS) throw new Error(`it has more than ${MAX_TOKENS} tokens`);
 
   const tokens = new Set(lines.keys());
-  return [...lines.values()].map(({ number, role, token, name, limits }) => {
+  return [...lines.values()].map((line) => {
+    const { number, token, name, limits } = line;
     const doubt = doubtAbout(token, name, tokens);
     // The name of a limited token owns leases, so the number of its line cannot replace it.
     if (limits !== null && doubt?.nameMayBeSecret) {
       throw new Error(`line ${number} ${doubt.text}. Use a random token and a plain name`);
     }
     if (doubt !== null) warn?.(`line ${number} ${doubt.text}`);
-    return {
-      role,
-      name: doubt?.nameMayBeSecret ? `line ${number}` : name,
-      // A line gets another number when the file changes, so that number must own nothing.
-      owner: doubt?.nameMayBeSecret ? undefined : ownerOf(name),
-      limits,
-      digest: digestOf(token),
-    };
+    return { ...line, isNameSafe: doubt?.nameMayBeSecret !== true };
   });
 }
 
@@ -79,7 +99,11 @@ function ownerOf(name: string): string {
   return `${Array.from(name).slice(0, 32).join('')}…${hash('sha256', name).slice(0, 32)}`;
 }
 
-function parseLine(words: readonly string[], limits: Limits | null, number: number): Line {
+function parseLine(
+  words: readonly string[],
+  limits: Limits | null,
+  number: number,
+): Omit<Line, 'rights'> {
   if (limits !== null) checkLimitedLine(words, number);
   const [first = '', token, ...name] = limits === null ? words : [roleOf(limits), ...words];
   const role = roles.find((each) => each === first.toLowerCase());

@@ -343,6 +343,20 @@ describe('`import`', () => {
     expect(await quorate(['list', 'bad/'])).toMatchObject({ output: '' });
   });
 
+  it('writes nothing if the token may not write one of the keys', async () => {
+    const access = { name: 'a', role: 'writer', limits: { read: ['own/'], write: ['own/'] } };
+    const urls = await serving((request, response) => {
+      if (request.url === '/access') response.end(JSON.stringify(access));
+      else passOn(request, response, url);
+    });
+    const input = linesFor('own/', 1) + linesFor('foreign/', 1);
+    expect(await quorate(['import'], { urls, input })).toMatchObject({
+      code: 1,
+      errors: containing('may not write the key foreign/0'),
+    });
+    expect(await quorate(['list', 'own/'])).toMatchObject({ output: '' });
+  });
+
   it('warns about an empty input', async () => {
     expect(await quorate(['import'])).toMatchObject({ code: 0, errors: containing('has no keys') });
   });

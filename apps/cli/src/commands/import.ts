@@ -1,15 +1,27 @@
 import { createReadStream } from 'node:fs';
-import { BadLine, checkImport, maxImportBytes, writeImport } from '@quorate/client/transfer';
+import {
+  BadLine,
+  type CheckedImport,
+  checkImport,
+  itemsIn,
+  maxImportBytes,
+  printable,
+  writeImport,
+} from '@quorate/client/transfer';
+import { Access, isWithin } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { keyCount } from '../output/key-count.js';
 import { readAll } from '../read-all.js';
 
+const accessTimeoutMs = 3000;
+
 /** Checks a whole file, or standard input, and then writes its keys. */
 export async function importKeys(context: Context, file = '-'): Promise<void> {
   const input = await readAndCheck(context, file);
   const { total } = input;
+  await checkLimits(context, input);
   for (const warning of input.warnings) context.printError(`quorate: warning: ${warning}\n`);
   context.progress(`imported 0 of ${keyCount(total)}`);
   for await (const { imported, errors } of writeImport(context.client, input)) {
@@ -29,6 +41,21 @@ async function readAndCheck(context: Context, file: string) {
     if (!(cause instanceof BadLine)) throw cause;
     const message = `${file === '-' ? 'Standard input' : file}, ${cause.message}. Nothing was changed.`;
     throw new CommandError(exitCodes.failed, message, { cause });
+  }
+}
+
+/** Otherwise the import would write the other keys, and could never be completed. */
+async function checkLimits({ client }: Context, { text }: CheckedImport): Promise<void> {
+  // An older node has no such route, and no limits. The writes report every other failure.
+  const access = await client
+    .request({ path: '/access' }, Access, { timeoutMs: accessTimeoutMs })
+    .catch(() => null);
+  const prefixes = access?.limits?.write;
+  if (prefixes === undefined) return;
+  for (const { key } of itemsIn(text)) {
+    if (isWithin(prefixes, key)) continue;
+    const message = `Your token may not write the key ${printable(key)}. Nothing was changed. Take such keys out of the input, or use another token.`;
+    throw new CommandError(exitCodes.failed, message);
   }
 }
 

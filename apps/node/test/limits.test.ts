@@ -8,6 +8,7 @@ import type {
   KeyList,
   LeaseGranted,
   LeaseList,
+  Lock,
   LockHolder,
   LockList,
 } from '@quorate/contract';
@@ -33,6 +34,7 @@ const limitsOf = {
   b: 'writer:team-b/',
   viewer: 'reader:team-a/ reader:team-a. reader:shared/',
   narrowed: 'reader:team-a/ reader:shared/',
+  former: 'writer:team-a/ writer:jobs/',
 };
 type User = keyof typeof limitsOf;
 
@@ -387,6 +389,27 @@ describe('a client with a limited token', () => {
     expect(await own.removePrefix('once/')).toEqual({ removed: 1 });
   });
 
+  it('takes a new lease for a campaign when its token has got another name', async () => {
+    let user: User = 'former';
+    const db = connect(node.url, {
+      fetch(url, init) {
+        const headers = new Headers(init.headers);
+        headers.set('authorization', `Bearer ${tokenOf(user)}`);
+        return fetch(url, { ...init, headers });
+      },
+    });
+    onTestFinished(() => db.close());
+    const options = { ttlMs: hour };
+    const campaignMeanwhile = async () => {
+      user = 'a';
+      expect(await db.campaign('team-a/second', () => 'led', options)).toBe('led');
+    };
+    await expect(db.lock('team-a/first', campaignMeanwhile, options)).rejects.toMatchObject({
+      code: 'lock-lost',
+      cause: { code: 'lease-lost' },
+    });
+  });
+
   it('fails only the refused watches of a shared stream, also when the token is narrowed later', async () => {
     const db = clientOf('narrowed');
     const [own, foreign, shared] = [db.watch('team-a/w'), db.watch('team-b/'), db.watch('shared/')];
@@ -409,4 +432,24 @@ describe('a client with a limited token', () => {
       expect((await watch.next()).value).toMatchObject(change);
     }
   });
+});
+
+it('a narrowed token stops waiting for a lock beyond its limits, and can neither keep nor remove what it has there', async () => {
+  const [holding, waiting] = [await leaseOf('former'), await leaseOf('former')];
+  await occupy('former', 'jobs/leader', holding, 'own');
+  const wait = send('former', `POST /locks/jobs/leader?lease=${waiting}`);
+  await until('it waits', async () => {
+    const { waiters } = await success<Lock>(node.fetch('/locks/jobs/leader'));
+    return waiters === 1 || null;
+  });
+
+  writeTokens({ former: 'writer:team-a/' });
+  await failure(wait, 409, 'lock-waiting');
+  await failure(send('former', `POST /leases/${holding}/renew`), 403, 'outside-limits');
+  await failure(send('former', `DELETE /leases/${holding}`), 403, 'outside-limits');
+  const renewals = send('former', 'POST /leases/renew', { ids: [holding, waiting] });
+  expect(await success(renewals)).toEqual({ items: [] });
+
+  await success(send('former', `DELETE /locks/jobs/leader?lease=${waiting}`));
+  await success(send('former', `POST /leases/${waiting}/renew`));
 });

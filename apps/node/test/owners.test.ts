@@ -93,12 +93,14 @@ it.each([
     `POST /touch/${key}?lease=${lease}`,
     `POST /touch?key=${key}&lease=${lease}`,
     ...[`/locks/${name}?`, `/locks?name=${name}&`].flatMap((path) => [
-      `POST ${path}lease=${lease}`,
       `PUT ${path}token=${token}`,
       `DELETE ${path}lease=${lease}`,
     ]),
   ]) {
     await failure(ann(line), 403, 'outside-limits');
+  }
+  for (const path of [`/locks/${name}?`, `/locks?name=${name}&`]) {
+    await failure(ann(`POST ${path}lease=${lease}`), 404, 'lease-not-found');
   }
   await failure(ann(`DELETE /lock-holders/${name}`), 403);
   for (const txn of txns) await failure(ann('POST /txn', txn), 403, 'outside-limits');

@@ -31,7 +31,7 @@ export {
 } from './requests/kv-answers.js';
 export { writeOptions } from './requests/kv-options.js';
 export { KvService, type ReadOptions, type WriteOptions } from './requests/kv-service.js';
-export { checkRead, mayRead } from './requests/limits.js';
+export { checkRead, mayRead, mayWrite } from './requests/limits.js';
 export { urlOf } from './requests/member-url.js';
 export { leaderOf, raftHttpError, storageHttpError } from './requests/raft-http-error.js';
 export { WriteLists } from './requests/write-lists.js';

@@ -42,6 +42,12 @@ export class Tokens {
     return found;
   }
 
+  /** What a token of an earlier request may do now; null if it has been withdrawn. */
+  present(token: Token): Token | null {
+    if (this.#tokens.includes(token)) return token;
+    return this.#tokens.find(({ digest }) => digest.equals(token.digest)) ?? null;
+  }
+
   /** Calls the listener after each change of the tokens. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);

@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Param, Post, Put, Query, Req, Res } from '@nestjs/common';
+import { Controller, Delete, Get, Inject, Param, Post, Put, Query, Req, Res } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
 import {
   AcquireQuery,
@@ -18,10 +18,12 @@ import {
   Removed,
   Written,
 } from '@quorate/contract';
-import { LockService } from '@quorate/kv';
+import { LockService, mayWrite } from '@quorate/kv';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit, withEnding } from '../access/audit.js';
 import { withCaller } from '../access/caller.js';
+import { includes } from '../access/roles.js';
+import { Tokens } from '../access/tokens.js';
 import { clusterErrors } from '../http/api-errors.js';
 import { Endpoint } from '../http/endpoint.js';
 import { withoutIdleTimeout } from '../http/idle-timeout.js';
@@ -41,6 +43,7 @@ export class LocksController {
   constructor(
     private readonly locks: LockService,
     private readonly audit: Audit,
+    @Inject(Tokens) private readonly tokens: Tokens | null,
   ) {}
 
   @Get('locks')
@@ -92,7 +95,7 @@ export class LocksController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<LockHolder> {
     const { request } = reply;
-    const isAbandoned = () => !request.socket.readable;
+    const isAbandoned = () => !request.socket.readable || !this.mayStillLock(request, name);
     return withoutIdleTimeout(
       request,
       this.locks.acquire(
@@ -213,5 +216,14 @@ export class LocksController {
     @Req() request: FastifyRequest,
   ): Promise<Removed> {
     return this.evictHolder(query.name, query, request);
+  }
+
+  /** If not, the wait ends, and the request that repeats it gets the refusal. */
+  private mayStillLock(request: FastifyRequest, name: string): boolean {
+    if (this.tokens === null || request.token === undefined) return true;
+    const token = this.tokens.present(request.token);
+    // Saves the search at the next check.
+    if (token !== null) request.token = token;
+    return token !== null && includes(token.role, 'writer') && mayWrite(token, name);
   }
 }

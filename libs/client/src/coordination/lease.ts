@@ -12,6 +12,9 @@ const clockCheckMs = 250;
 /** A lease that is not revoked in this time expires instead. */
 const disposeTimeoutMs = 2000;
 
+/** For `RenewedLease.end`. A node gives the same answer for both causes. */
+export const lostInCluster = 'has ended in the cluster, or the token may no longer use it.';
+
 /** Renews itself until it is revoked or lost. Until then it keeps Node.js running, like an open server. */
 export interface Lease extends AsyncDisposable {
   readonly id: number;

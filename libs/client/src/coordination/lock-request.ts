@@ -3,7 +3,7 @@ import { hasCode, isPassing, QuorateError } from '../error.js';
 import type { CallTerms } from '../routing/call.js';
 import { onAbort } from '../routing/on-abort.js';
 import { keepTrying } from './keep-trying.js';
-import type { RenewedLease } from './lease.js';
+import { lostInCluster, type RenewedLease } from './lease.js';
 import { lockHeld } from './local-queues.js';
 import { holderRequest, lockIn, sendNamed } from './lock-names.js';
 import type { Requests } from './requests.js';
@@ -143,7 +143,7 @@ export class LockRequest {
 
   #notAcquired(error: QuorateError): QuorateError {
     const { code, status, url } = error;
-    if (code === 'lease-not-found') this.lease.end('has ended in the cluster.', error);
+    if (code === 'lease-not-found') this.lease.end(lostInCluster, error);
     // The name cannot be sent to this node, neither for the lock nor for its release.
     if (code === 'older-member') this.#attempts.acquire--;
     if (this.loss) return this.loss;

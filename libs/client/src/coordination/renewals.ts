@@ -4,7 +4,7 @@ import { type CallTerms, maxTimeoutMs } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Instant } from './instant.js';
 import { keepTrying } from './keep-trying.js';
-import type { RenewedLease } from './lease.js';
+import { lostInCluster, type RenewedLease } from './lease.js';
 import type { LockRequest } from './lock-request.js';
 import { newOrOlder } from './older-nodes.js';
 import type { Requests } from './requests.js';
@@ -71,7 +71,7 @@ export class Renewals {
     for (const { lease, held } of checks) {
       const renewal = sent.answer.find(({ id }) => id === lease.id);
       if (renewal === undefined) {
-        lease.end('has ended in the cluster.');
+        lease.end(lostInCluster);
         continue;
       }
       lease.renewed(sent.sentAt);

@@ -86,7 +86,9 @@ export function parseTokenLines(text: string, warn?: (message: string) => void):
     const doubt = doubtAbout(token, name, tokens);
     // The name of a limited token owns leases, so the number of its line cannot replace it.
     if (limits !== null && doubt?.nameMayBeSecret) {
-      throw new Error(`line ${number} ${doubt.text}. Use a random token and a plain name`);
+      throw new Error(
+        `line ${number} ${doubt.text}. Use a random token, and a name of short words such as billing-prod-1`,
+      );
     }
     if (doubt !== null) warn?.(`line ${number} ${doubt.text}`);
     return { ...line, isNameSafe: doubt?.nameMayBeSecret !== true };

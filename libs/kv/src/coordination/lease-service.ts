@@ -127,7 +127,7 @@ export class LeaseService {
   }
 }
 
-/** A lease that has ended, or belongs to another name, must not cost a client its other leases. */
+/** A lease that has ended, or that the token may not renew, must not cost a client its other leases. */
 function unlessLost(error: unknown): null {
   const code = error instanceof HttpError ? error.body.code : null;
   if (code === 'lease-not-found' || code === 'outside-limits') return null;

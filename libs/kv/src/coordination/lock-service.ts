@@ -62,7 +62,7 @@ export class LockService {
 
   /**
    * Resolves when the request holds the lock.
-   * @param isAbandoned whether the client has gone. The call then ends, but the request keeps its place.
+   * @param isAbandoned whether the client has gone, or lost its right to the lock. The call then ends, but the request keeps its place.
    * @param mayWait false if the caller has no room for a wait. Without room, only a free lock can be taken.
    */
   async acquire(

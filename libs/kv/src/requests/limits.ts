@@ -9,6 +9,10 @@ export function mayRead(caller: Caller | undefined, name: string): boolean {
   return !caller?.limits || isWithin(caller.limits.read, name);
 }
 
+export function mayWrite(caller: Caller | undefined, name: string): boolean {
+  return !caller?.limits || isWithin(caller.limits.write, name);
+}
+
 /** @param name of a key, lock or state, or a prefix. @throws HttpError 403 */
 export function checkRead(caller: Caller | undefined, name: string): void {
   if (caller?.limits) check(caller.limits, 'read', name);

@@ -7,6 +7,7 @@ import type { KvStateMachine } from '../store/kv-state-machine.js';
 import type { Lease } from '../store/leases.js';
 import { type Caller, outsideLimits } from './caller.js';
 import type { RequestOptions, WriteOptions } from './kv-service.js';
+import { mayWrite } from './limits.js';
 import { refusalError } from './refusals.js';
 
 /**
@@ -51,7 +52,16 @@ export class Owners {
     for (const id of leases) {
       if (id > applied) throw refusalError(refusal('lease-not-found', id));
       const lease = store.leases.get(id);
-      if (lease !== undefined) checkOwner(lease, caller);
+      if (lease === undefined) continue;
+      if (command.type === 'acquire' && !mayUse(lease, caller)) {
+        // With this code, a client whose token has got limits or another name meanwhile takes a new lease.
+        const message = `Your token's name has no lease ${id}. Nothing was changed. Get a new one.`;
+        throw new HttpError(404, errorBody('lease-not-found', message));
+      }
+      checkOwner(lease, caller);
+      if (command.type === 'renew-lease' || command.type === 'revoke-lease') {
+        this.#checkContents(id, caller);
+      }
     }
   }
 
@@ -59,6 +69,16 @@ export class Owners {
   async checkClose(id: number, { caller, forward }: RequestOptions): Promise<void> {
     if (!caller?.limits || this.#isOwnOrEnded(id, await this.#reach(id, forward), caller)) return;
     throw outsideLimits(`A token with limits can only close the sessions of its name, not ${id}.`);
+  }
+
+  /** Otherwise a token that was narrowed could keep a lock that another team needs, or remove that team's keys. */
+  #checkContents(id: number, caller: Caller | undefined): void {
+    const { leases, locks } = this.machine.store;
+    const names = [...leases.unorderedKeysOf(id), ...locks.requestsOf(id).map(({ name }) => name)];
+    if (names.every((name) => mayWrite(caller, name))) return;
+    throw outsideLimits(
+      `The lease ${id} has a key or lock that your token may not write. So your token can only let it expire.`,
+    );
   }
 
   #isOwnOrEnded(id: number, applied: number, caller: Caller | undefined): boolean {

@@ -51,6 +51,7 @@ it(
       loseEverything,
       restoreFirstBackup,
       recover,
+      loseLastFounder,
     ]) {
       await step();
       await check(step.name);
@@ -250,7 +251,7 @@ async function loseEverything() {
 
 async function restoreFirstBackup() {
   expect(await restore('first.snapshot')).toContain('other members: n1, n2, n3');
-  data = first;
+  data = { ...first };
 }
 
 async function recover() {
@@ -263,6 +264,14 @@ async function recover() {
   members = [n2, n4];
   // Without the last of the first nodes, only the cluster knows that a remaining one has the data.
   await admin.operate('cp -r quorate-cluster trial; quorate init --dir trial --retire n2');
+}
+
+async function loseLastFounder() {
+  await Promise.all(members.map((node) => node.stop('SIGKILL')));
+  await admin.operate('quorate init --retire n2 --cluster-is-gone');
+  members = [n4, n5];
+  await restore('first.snapshot');
+  data = { ...first };
 }
 
 async function restore(file: string): Promise<string> {

@@ -1,7 +1,9 @@
+import { spawnSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import {
   appendFileSync,
   chmodSync,
+  cpSync,
   existsSync,
   lstatSync,
   mkdirSync,
@@ -12,11 +14,10 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import fc from 'fast-check';
+import { parseTokenLines } from '@quorate/http';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { checkKeepsMember } from '../src/init/last-founder.js';
 import { changedPlan, newPlan } from '../src/init/plan.js';
-import { tokenLinesIn } from '../src/init/tokens-file.js';
 import { allFiles, certificateOf, dir, init, pathOf, textOf, useFolder } from './init-folder.js';
 import { quorateAt } from './quorate.js';
 
@@ -46,7 +47,8 @@ describe('members and names', () => {
 
   it("a move changes all lists, and only that node's certificate", async () => {
     const kept = textOf('n1/n1.pem');
-    await init('--move', 'n2 = https://[FD00::2]:9100/');
+    const { output } = await init('--move', 'n2 = https://[FD00::2]:9100/');
+    expect(output).toContain('Without its volume');
     expect(listOf('n1')).toBe('n1=a:9000,n2=[fd00::2]:9100,n3=c:9000');
     expect(textOf('n2/node.env')).toContain('RAFT_HOST=::\nRAFT_SERVER_PORT=9100\n');
     expect(certificateOf('n2').checkIP('fd00::2')).toBeDefined();
@@ -73,7 +75,10 @@ describe('members and names', () => {
     ['--add n2=x', '--move'],
     ['--add-names n2', 'act as that node'],
     ['--names lb', '--add-names'],
-    ['--replace-tokens app,nobody', 'name 2'],
+    [
+      '--replace-tokens app,writer',
+      'Word 2 of the list is not the name of a token. The names are admin, app, monitoring',
+    ],
     ['--replace-authority 2', '--replace-authority 1 first'],
   ])('refuses %s, and changes nothing', async (line, cause) => {
     const before = allFiles();
@@ -102,6 +107,41 @@ describe('members and names', () => {
     await expect(check('other:9000', 'voter')).rejects.toThrow('second cluster');
     await check('b:9000', 'voter');
   });
+
+  it.each([
+    [[], '--move n1=d --retire n2,n3'],
+    [['--move', 'n1=d'], '--retire n2,n3'],
+    [['--retire', 'n2,n3'], '--move n1=d'],
+    [['--add', 'n4=d'], '--retire n1,n2,n3'],
+  ])('after %j, %s needs the cluster, or the word that it is gone', async (earlier, line) => {
+    if (earlier.length > 0) expect((await init(...earlier)).code).toBe(0);
+    const { code, errors } = await init(...line.split(' '), '--token-file', dir);
+    expect([code, errors]).toEqual([1, expect.stringMatching(/second cluster.*--cluster-is-gone/)]);
+    const { output } = await init(...line.split(' '), '--cluster-is-gone');
+    expect(output).toContain('quorate restore');
+    expect(output).not.toMatch(/quorate members|volume along|one at a time/);
+  });
+
+  it('moves the last founder only if the list keeps all members of the cluster', async () => {
+    const before = changedPlan(newPlan('n1=a,n2=b', ''), { retire: 'n2' });
+    const change = { before, after: changedPlan(before, { move: 'n1=c' }) };
+    const n1 = { id: 'n1', address: 'a:9000', role: 'voter', url: null } as const;
+    const n2 = { ...n1, id: 'n2', address: 'b:9000' };
+    await checkKeepsMember(change, () => Promise.resolve([n1]));
+    await expect(checkKeepsMember(change, () => Promise.resolve([n1, n2]))).rejects.toThrow(
+      'second cluster',
+    );
+    const silence = new Error('No answer. Nothing was changed.');
+    await expect(checkKeepsMember(change, () => Promise.reject(silence))).rejects.toThrow(
+      /^(?!(.*Nothing was changed){2}).*No answer/,
+    );
+  });
+
+  it('says what to type inside the folder, and without an option', async () => {
+    const inside = ['init', '--dir', pathOf('quorate-cluster'), '--update'];
+    expect((await quorateAt('unused.invalid', inside)).errors).toContain('Use --dir');
+    expect((await init()).errors).toContain('has a cluster');
+  });
 });
 
 describe('secrets', () => {
@@ -116,17 +156,17 @@ describe('secrets', () => {
   });
 
   it('a new token has the rights of the old one, which is valid until it is withdrawn', async () => {
-    appendFileSync(pathOf('tokens'), 'writer:"a #b/" reader:c/ secret team a # ours\r\n');
-    const lines = () => tokenLinesIn(textOf('n1/tokens'));
+    appendFileSync(pathOf('tokens'), 'writer:"a #b/" reader:c/ 3f9c3f9c3f9c3f9c team a # ours\r\n');
+    const lines = () => parseTokenLines(textOf('n1/tokens'));
     const old = lines();
     await init('--replace-tokens', 'App');
     const { output } = await init('--replace-tokens', 'all');
-    expect(output).toMatch(/n1\/tokens to a\n.*writer.token\n.*line 8 of tokens/s);
+    expect(output).toMatch(/ tokens to a\n.*writer.token\n.*line 8 of tokens/s);
     expect(lines()).toHaveLength(8);
     for (const { token } of lines()) expect(output).not.toContain(token);
 
     await init('--withdraw-tokens');
-    expect(lines().map(({ rights, name }) => rights + name)).toEqual([
+    expect(lines().map(({ rights, name }) => `${rights} ${name}`)).toEqual([
       'operator admin',
       'writer app',
       'reader monitoring',
@@ -142,16 +182,26 @@ describe('secrets', () => {
     expect((await init('--withdraw-tokens')).errors).toContain('Line 2 of tokens is marked');
   });
 
-  it('finds no token in a comment, and takes each token from its line', () => {
-    const unit = fc.constantFrom('writer', 'reader:', 'a', ' ', '"', '\\', '#', '\t');
-    fc.assert(
-      fc.property(fc.string({ unit }), (line) => {
-        expect(tokenLinesIn(` #${line}`)).toEqual([]);
-        for (const { rights, token } of tokenLinesIn(line)) {
-          expect(line.startsWith(rights + token)).toBe(true);
-        }
-      }),
-    );
+  it('names the tokens that it withdraws, and fails if there are none', async () => {
+    await init('--replace-tokens', 'app');
+    expect((await init('--withdraw-tokens')).output).toMatch(/old tokens.*:\n {2}app\n/);
+    const { code, errors } = await init('--withdraw-tokens');
+    expect([code, errors]).toEqual([2, expect.stringContaining('No token is marked')]);
+  });
+
+  it('warns of a line of tokens as a node does, and refuses what a node refuses', async () => {
+    appendFileSync(pathOf('tokens'), 'writer 3f9c billing\n');
+    expect((await init('--update')).errors).toMatch(/warning: .*line 4 .*easy to guess/);
+    edit('tokens', 'writer 3f9c', 'writter 3f9c');
+    const { code, errors } = await init('--update');
+    expect([code, errors]).toEqual([1, expect.stringContaining('line 4 does not begin with')]);
+  });
+
+  it('client.sh warns if it is loaded from a copy of the folder', () => {
+    cpSync(dir, `${dir}2`, { recursive: true });
+    const errorsIn = (cwd: string) =>
+      spawnSync('bash', ['-uc', '. ./client.sh'], { cwd, encoding: 'utf8' }).stderr;
+    expect([errorsIn(dir), errorsIn(`${dir}2`)]).toEqual(['', expect.stringContaining('--update')]);
   });
 
   it('a certificate is trusted before and after each step to a new authority, also a repeated one', async () => {
@@ -165,8 +215,10 @@ describe('secrets', () => {
       expect((await init('--replace-authority', step)).code).toBe(0);
       expect(trusts(authorities, textOf('n1/n1.pem'))).toBe(true);
       expect(trusts(textOf('n1/ca.pem'), cert)).toBe(true);
-      if (step === '1') expect((await init('--replace-authority', '3')).code).toBe(2);
+      const tooEarly = step === '1' ? '3' : '1';
+      if (step !== '3') expect((await init('--replace-authority', tooEarly)).code).toBe(2);
     }
+    expect((await init('--replace-authority', '3')).output).toMatch(/^No node needs new files/);
     expect(trusts(textOf('n1/ca.pem'), first)).toBe(false);
   });
 });
@@ -209,12 +261,13 @@ describe('a folder of plan 1', () => {
 
   it.each(['--renew', '--update'])('%s sets older copies aside, and says so', async (flag) => {
     const withdrawn = textOf('writer.token').trim();
-    edit('tokens', withdrawn, 'another');
+    edit('tokens', withdrawn, '3f9c'.repeat(8));
     const { output, errors } = await init(flag);
     expect(textOf('n2/tokens')).toBe(textOf('tokens'));
     expect(textOf('tokens') + errors).not.toContain(withdrawn);
     expect(textOf(/\.old-tokens\/n2-\d+/.exec(errors)![0])).toContain(withdrawn);
-    expect(output).toContain('n2/tokens to b');
+    expect(errors).toMatch(/become valid on n2: app \(line 2\)\. .*withdrawn/);
+    expect(output).toContain(' tokens to b');
   });
 
   it.each([
@@ -263,11 +316,11 @@ describe('after an interruption', () => {
     await init('--members', 'n1=a,n2=b');
     await interrupt(file, ...change);
     const { output } = await init(...next);
-    expect(output).toMatch(/members add n3.*members remove n2.*n1\/n1.key.*n1\/tokens/s);
+    expect(output).toMatch(/members add n3.*members remove n2.*n1\/n1.key.* tokens to a/s);
     for (const id of ['n1', 'n3']) {
       expect(certificateOf(id).checkHost('lb')).toBe('lb');
       expect(textOf(`${id}/node.env`)).toMatch(/=n1=a:9000,n3=c:9000\n.*HOSTS=lb\n/s);
-      expect(tokenLinesIn(textOf(`${id}/tokens`))[2]!.token).toBe(textOf('writer.token').trim());
+      expect(parseTokenLines(textOf(`${id}/tokens`))[2]!.token).toBe(textOf('writer.token').trim());
     }
     expect(Object.keys(allFiles()).join()).not.toMatch(/n2|partial|unfinished/);
   });

@@ -97,7 +97,7 @@ describe('a snapshot', () => {
     const own = readConfig(next.environment(), false);
     const initialMembers = ['n2', 'n3'].map((id) => ({ id, address: `${id}:9000` }));
     expect(await offlineCommand(['restore', file])!({ ...own, initialMembers }, log)).toMatch(
-      /backup: n2, n3\..*other members: n1\..*--retire/s,
+      /backup: n2, n3\..*other members: n1\..*--retire.*--cluster-is-gone/s,
     );
   });
 

@@ -4,19 +4,26 @@ import { z } from 'zod';
 import { messageOf } from '../errors.js';
 import { createAuthority } from './authority.js';
 import { Draft } from './draft.js';
-import { hostsIn } from './lists.js';
+import { hostsIn, refuse } from './lists.js';
 import { type Change, filesOf, updateCertificate, updateSettings } from './node-folder.js';
-import { changedPlan, findNode, noPlan, Plan, type PlanChanges } from './plan.js';
+import { changedPlan, findNode, noPlan, Plan, type PlanChanges, planFile } from './plan.js';
 import { replaceAuthority } from './replace-authority.js';
 import { clientSettings } from './settings.js';
 import { compareCopy, linkTokens } from './token-copies.js';
-import { createTokens, replaceTokens, updateTokenFiles, withdrawTokens } from './tokens-file.js';
+import {
+  createTokens,
+  replaceTokens,
+  tokenLinesIn,
+  updateTokenFiles,
+  withdrawTokens,
+} from './tokens-file.js';
 
 // `cluster.json`, `tokens` and the authority are the facts. Each run changes them first, and then makes all other files fit.
 
 export interface FolderChanges extends PlanChanges {
   readonly renew?: true;
   readonly update?: true;
+  readonly clusterIsGone?: true;
   readonly replaceTokens?: string;
   readonly withdrawTokens?: true;
   readonly replaceAuthority?: string;
@@ -28,10 +35,11 @@ export interface Outcome extends Change {
   readonly files: ReadonlyMap<string, readonly string[]>;
   /** Where the tokens are whose old ones are still valid. */
   readonly newTokens: readonly string[];
+  /** The names whose old tokens this run has removed. */
+  readonly withdrawn?: readonly string[];
   readonly warnings: readonly string[];
 }
 
-const planFile = 'cluster.json';
 /** Exists until a run is complete, and has the plan from before it. */
 const unfinishedFile = '.unfinished';
 
@@ -68,7 +76,8 @@ export async function changeFolder(
   const present = parsePlan(draft, planFile);
   const after = changedPlan(present, changes);
   await check({ before: present, after });
-  const before = planIn(draft, unfinishedFile) ?? present;
+  const unfinished = planIn(draft, unfinishedFile);
+  const before = unfinished ?? present;
   draft.write(unfinishedFile, textOf(before));
 
   const warnings = present.nodes.flatMap(({ id }) => compareCopy(draft, id));
@@ -76,14 +85,16 @@ export async function changeFolder(
     if (!before.names.includes(name)) warnings.push(`The cluster has no name ${name} to remove.`);
   }
   if (changes.replaceTokens !== undefined) replaceTokens(draft, changes.replaceTokens);
-  if (changes.withdrawTokens) {
-    updateTokenFiles(draft);
-    withdrawTokens(draft);
+  const withdrawn = changes.withdrawTokens ? withdrawTokens(draft) : [];
+  if (changes.withdrawTokens && withdrawn.length === 0 && unfinished === null) {
+    refuse(
+      'No token is marked as replaced. Use --replace-tokens first, or delete the lines of the old ones in tokens',
+    );
   }
   if (changes.replaceAuthority !== undefined) {
     warnings.push(...(await replaceAuthority(draft, changes.replaceAuthority)));
   }
-  return finish(draft, { before, after }, changes, warnings);
+  return { ...(await finish(draft, { before, after }, changes, warnings)), withdrawn };
 }
 
 async function finish(
@@ -97,6 +108,7 @@ async function finish(
   const wasInterrupted = existsSync(draft.pathOf(unfinishedFile));
   draft.write(planFile, textOf(after));
   draft.write('client.sh', clientSettings(draft.dir, after));
+  tokenLinesIn(draft, 'tokens', (doubt) => warnings.push(`In tokens, ${doubt}.`));
   const newTokens = updateTokenFiles(draft);
 
   const files = new Map<string, readonly string[]>();

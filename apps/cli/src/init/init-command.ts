@@ -1,4 +1,5 @@
-import { resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import type { Member } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
 import { type Command, Option } from 'commander';
@@ -9,7 +10,8 @@ import type { FolderChanges } from './cluster-folder.js';
 import { checkKeepsMember } from './last-founder.js';
 import { refuse } from './lists.js';
 import { stepsAfterChange, stepsAfterCreation } from './next-steps.js';
-import { findNode, newPlan } from './plan.js';
+import { findNode, newPlan, planFile } from './plan.js';
+import { shellWord } from './settings.js';
 
 interface InitOptions extends FolderChanges {
   readonly members?: string;
@@ -36,6 +38,10 @@ export function addInitCommand(
     new Option('--add <list>', 'write the files of more nodes'),
     new Option('--retire <ids>', 'delete the files of nodes, and take them out of the list'),
     new Option('--move <list>', 'give nodes another host or peer port: n2=host'),
+    new Option(
+      '--cluster-is-gone',
+      'with --retire or --move: the old cluster will never run again',
+    ),
     new Option('--add-names <hosts>', 'add host names that clients use'),
     new Option('--remove-names <hosts>', 'remove such names'),
     new Option('--renew', 'issue new certificates'),
@@ -66,13 +72,19 @@ async function init(printer: Printer, options: InitOptions, withClient: WithClie
     return showChange(printer, { dir, nodes }, stepsAfterCreation(dir, nodes).join('\n'));
   }
   if (names !== undefined) refuse('--names needs --members. Use --add-names for a present cluster');
+  if (!existsSync(dir) && existsSync(join(dirname(dir), planFile))) {
+    refuse(`There is no folder ${dir}. Use --dir ${shellWord(dirname(dir))}, which has a cluster`);
+  }
   if (Object.keys(changes).length === 0) {
-    throw new CommandError(exitCodes.usage, `Name the nodes: quorate init --members ${example}`);
+    const message = existsSync(join(dir, planFile))
+      ? `${dir} has a cluster. Name a change, such as --add or --update. quorate init --help lists them.`
+      : `Name the nodes: quorate init --members ${example}`;
+    throw new CommandError(exitCodes.usage, message);
   }
 
-  const outcome = await changeFolder(dir, changes, (change) =>
-    checkKeepsMember(change, () => membersOf(withClient)),
-  );
+  const outcome = await changeFolder(dir, changes, async (change) => {
+    if (!changes.clusterIsGone) await checkKeepsMember(change, () => membersOf(withClient));
+  });
   const { before, after, files, warnings } = outcome;
   for (const text of warnings) printer.printError(`quorate: warning: ${text}\n`);
   const added = after.nodes.filter(({ id }) => findNode(before, id) === undefined);

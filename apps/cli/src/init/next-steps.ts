@@ -21,18 +21,20 @@ export function stepsAfterCreation(dir: string, nodes: readonly PlannedNode[]): 
 
 /** What the operator has to do, in its order. `init` itself changes only the folder. */
 export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderChanges): string[] {
-  const { before, after, newTokens } = outcome;
+  const { before, after, files, newTokens, withdrawn = [] } = outcome;
   if (before.nodes.length === 0) return stepsAfterCreation(dir, after.nodes);
-  const authorityStep = afterAuthorityStep[changes.replaceAuthority ?? ''];
+  const hasNoOldAuthority =
+    changes.replaceAuthority === '3' && ![...files.values()].flat().includes('ca.pem');
+  const authorityStep = hasNoOldAuthority
+    ? undefined
+    : afterAuthorityStep[changes.replaceAuthority ?? ''];
   const added = after.nodes.filter(({ id }) => findNode(before, id) === undefined);
   const retired = before.nodes.filter(({ id }) => findNode(after, id) === undefined);
   const steps = [
-    ...startSteps(added),
-    ...section('Change the members, unless you have done that:', [
-      ...added.map((node) => `quorate members add ${node.id} ${shellWord(peerAddressOf(node))}`),
-      ...retired.map(({ id }) => `quorate members remove ${id}`),
-    ]),
-    ...copySteps(outcome),
+    ...(changes.clusterIsGone
+      ? restoreSteps(after.nodes)
+      : [...startSteps(added), ...memberSteps(added, retired), ...copySteps(outcome)]),
+    ...section('These old tokens stop working on each node that gets the file tokens:', withdrawn),
     ...section(
       'When all nodes have the file tokens, give the clients these new tokens. Then run: quorate init --withdraw-tokens',
       newTokens,
@@ -57,6 +59,22 @@ function startSteps(nodes: readonly PlannedNode[]): string[] {
   );
 }
 
+function restoreSteps(nodes: readonly PlannedNode[]): string[] {
+  return [
+    'Make sure that no node of the old cluster runs, or ever starts again with its volume.',
+    'Unless you have done that, empty all volumes and run this on one node before you start any. Otherwise they found an empty cluster:',
+    '  quorate restore --config NODE/node.env BACKUP',
+    ...startSteps(nodes),
+  ];
+}
+
+function memberSteps(added: readonly PlannedNode[], retired: readonly PlannedNode[]): string[] {
+  return section('Change the members, unless you have done that:', [
+    ...added.map((node) => `quorate members add ${node.id} ${shellWord(peerAddressOf(node))}`),
+    ...retired.map(({ id }) => `quorate members remove ${id}`),
+  ]);
+}
+
 function copySteps({ before, after, files }: Outcome): string[] {
   const copies: string[] = [];
   const moves: string[] = [];
@@ -64,13 +82,15 @@ function copySteps({ before, after, files }: Outcome): string[] {
   for (const { id, host } of after.nodes) {
     const [old, names = []] = [findNode(before, id), files.get(id)];
     if (old === undefined || names.length === 0) continue;
-    copies.push(`${names.map((name) => `${id}/${name}`).join(' ')} to ${host}`);
+    // Some programs would copy the link in the node's folder, and not its file.
+    const paths = names.map((name) => (name === 'tokens' ? name : `${id}/${name}`));
+    copies.push(`${paths.join(' ')} to ${host}`);
     if (old.host !== host) moves.push(`${id} from ${old.host} to ${host}`);
     if (names.includes('node.env')) needsRestart = true;
   }
   return [
     ...section(
-      'If it has run at its old host, stop it there, and take its files and its volume along:',
+      'If it has run at its old host, stop it there, and take its files and its volume along. Without its volume it has no data, and needs a majority of the others. If all listed nodes start empty, they found a new, empty cluster:',
       moves,
     ),
     ...section(

@@ -3,6 +3,7 @@ import { nodeIdPattern } from '@quorate/contract';
 import { z } from 'zod';
 import { hostsIn, idsIn, type ListedNode, nodesIn, refuse, someItemsOf } from './lists.js';
 
+export const planFile = 'cluster.json';
 export const firstHttpPort = 8000;
 const firstRaftPort = 9000;
 
@@ -28,7 +29,7 @@ const PlannedNode = z.object({
   host: Host,
   raftPort: Port,
   httpPort: Port,
-  /** Whether the node is one of those that have founded the cluster. */
+  /** Whether the node has founded the cluster, and has not moved since. */
   initial: z.boolean(),
 });
 export type PlannedNode = z.infer<typeof PlannedNode>;
@@ -136,7 +137,11 @@ function withRetired(plan: Plan, id: string): Plan {
 function withMoved(plan: Plan, { id, host, port, typed }: ListedNode): Plan {
   const node = presentNode(plan, id);
   const moved = checked(PlannedNode, { ...node, host, raftPort: port ?? node.raftPort }, typed);
-  return { ...plan, nodes: plan.nodes.map((each) => (each === node ? moved : each)) };
+  const initial = node.initial && peerAddressOf(moved) === peerAddressOf(node);
+  return {
+    ...plan,
+    nodes: plan.nodes.map((each) => (each === node ? { ...moved, initial } : each)),
+  };
 }
 
 function withName(plan: Plan, name: string): Plan {

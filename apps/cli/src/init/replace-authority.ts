@@ -17,6 +17,7 @@ export async function replaceAuthority(draft: Draft, step: string): Promise<stri
 
   if (step === '1') {
     if (isNextTrusted) return [];
+    if (trusted.length > 1) refuse('Run --replace-authority 3 first');
     const { key, cert } = await createAuthority();
     draft.write(nextFile, key);
     draft.write('ca.pem', [...trusted, cert].join(''));

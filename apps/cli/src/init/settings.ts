@@ -63,7 +63,12 @@ function linesOf(name: string): RegExp {
 /** A script that lets `quorate` commands in a shell use the cluster as its operator. */
 export function clientSettings(dir: string, { nodes }: Plan): string {
   const urls = nodes.map(({ host, httpPort }) => `https://${addressOf(host, httpPort)}`);
-  return `export QUORATE_URL=${shellWord(urls.join(','))}
+  const warning = `quorate: warning: This folder still uses the files of ${dir}. Run quorate init --update for it.`;
+  // Only bash and zsh name the script that they load.
+  return `case "\${BASH_SOURCE:-$0}" in client.sh | */client.sh)
+  [ "\${BASH_SOURCE:-$0}" -ef ${shellWord(resolve(dir, 'client.sh'))} ] || echo ${shellWord(warning)} >&2
+esac
+export QUORATE_URL=${shellWord(urls.join(','))}
 export QUORATE_TOKEN="$(cat ${shellWord(resolve(dir, 'operator.token'))})"
 export NODE_EXTRA_CA_CERTS=${shellWord(resolve(dir, 'ca.pem'))}
 `;

@@ -1,6 +1,7 @@
 import { lstatSync, readlinkSync, statSync } from 'node:fs';
+import type { TokenLine } from '@quorate/http';
 import type { Draft } from './draft.js';
-import { firstNames, type TokenLine, tokenLinesIn } from './tokens-file.js';
+import { firstNames, tokenLinesIn } from './tokens-file.js';
 
 // `n1/tokens` is a link to `tokens`. It is a copy in a folder of plan 1, and after an editor has replaced the link.
 
@@ -12,7 +13,7 @@ import { firstNames, type TokenLine, tokenLinesIn } from './tokens-file.js';
 export function compareCopy(draft: Draft, id: string): string[] {
   const name = `${id}/tokens`;
   if (!isCopy(draft, name)) return [];
-  const [main, copy] = [tokenLinesIn(draft.read('tokens')), tokenLinesIn(draft.read(name))];
+  const [main, copy] = [tokenLinesIn(draft, 'tokens'), tokenLinesIn(draft, name)];
   const [lacking, extra] = [linesOnlyIn(main, copy), linesOnlyIn(copy, main)];
   const differences = [
     ...(lacking.length > 0 ? [`lacks ${numbersOf(lacking)} of tokens`] : []),
@@ -30,12 +31,19 @@ export function compareCopy(draft: Draft, id: string): string[] {
       `${name} ${differences}. It may have been edited. Nothing was changed. In ${draft.dir}, give tokens exactly the lines that are valid today, delete such copies, and repeat the command.`,
     );
   }
-  const outdated = `${name} was older than tokens, and is replaced. It ${differences}`;
-  if (extra.length === 0) return [`${outdated}.`];
+  const gains = lacking.map(({ name: owner, number, isNameSafe }) =>
+    isNameSafe ? `${owner} (line ${number})` : `line ${number}`,
+  );
+  const outdated =
+    `${name} was older than tokens, and is replaced.` +
+    (gains.length > 0
+      ? ` These tokens become valid on ${id}: ${gains.join(', ')}. Before you copy tokens, remove those that you have withdrawn.`
+      : '');
+  if (extra.length === 0) return [outdated];
   const aside = `.old-tokens/${id}-${Math.floor(timeOf(name))}`;
   draft.write(aside, draft.read(name));
   return [
-    `${outdated}. It is kept as ${aside}: if you still need such a token, add its line to tokens.`,
+    `${outdated} The copy is kept as ${aside}, because tokens lacks its ${numbersOf(extra)}. If you still need such a token, add its line to tokens.`,
   ];
 }
 
@@ -61,7 +69,7 @@ function isCopy(draft: Draft, name: string): boolean {
 }
 
 function linesOnlyIn(lines: readonly TokenLine[], others: readonly TokenLine[]): TokenLine[] {
-  const keyOf = ({ rights, token }: TokenLine) => `${rights.trim()} ${token}`;
+  const keyOf = ({ rights, token }: TokenLine) => `${rights} ${token}`;
   const keys = new Set(others.map(keyOf));
   return lines.filter((line) => !keys.has(keyOf(line)));
 }
@@ -70,7 +78,6 @@ function hasName(lines: readonly TokenLine[], name: string): boolean {
   return lines.some((line) => line.name === name);
 }
 
-/** Any word of a line may be a token. */
 function numbersOf(lines: readonly TokenLine[]): string {
   return lines.map(({ number }) => `line ${number}`).join(', ');
 }

@@ -1,32 +1,35 @@
 import { randomBytes } from 'node:crypto';
 import { readdirSync } from 'node:fs';
+import { parseTokenLines, type TokenLine } from '@quorate/http';
+import { messageOf } from '../errors.js';
 import type { Draft } from './draft.js';
 import { refuse } from './lists.js';
-
-/** A line of the tokens file that has a token. The node checks it. */
-export interface TokenLine {
-  readonly number: number;
-  /** The role or the limits, and the space up to the token. */
-  readonly rights: string;
-  readonly token: string;
-  readonly name: string;
-  readonly isReplaced: boolean;
-}
 
 /** The names of the tokens of a new cluster, by their role. */
 export const firstNames = { operator: 'admin', writer: 'app', reader: 'monitoring' };
 
 const replacedMark = '# replaced by the next line';
-const tokenLine =
-  /^(\s*(?:(?:(?:reader|writer):(?:"(?:[^"\\]|\\.)*"|\S*)\s+)+|[^\s#]+\s+))([^\s#]\S*)(.*?)(\s#.*)?$/i;
 
-export function tokenLinesIn(text: string): TokenLine[] {
-  return linesOf(text).flatMap((line, index) => {
-    const [, rights, token, name = ''] = tokenLine.exec(line) ?? [];
-    if (rights === undefined || token === undefined) return [];
-    const isReplaced = line.trimEnd().endsWith(replacedMark);
-    return [{ number: index + 1, rights, token, name: name.trim(), isReplaced }];
-  });
+/** @throws Error if a node would refuse the file */
+export function tokenLinesIn(
+  draft: Draft,
+  file: string,
+  warn?: (doubt: string) => void,
+): TokenLine[] {
+  const text = draft.read(file);
+  try {
+    return parseTokenLines(text, warn);
+  } catch (cause) {
+    throw new Error(
+      `A node would refuse ${draft.pathOf(file)}: ${messageOf(cause)}. Nothing was changed.`,
+      { cause },
+    );
+  }
+}
+
+/** Leaves out a name that may be a token. */
+export function shownName({ name, number, isNameSafe }: TokenLine): string {
+  return isNameSafe ? name : `line ${number}`;
 }
 
 export function createTokens(draft: Draft): void {
@@ -45,15 +48,19 @@ export function createTokens(draft: Draft): void {
  * @param list names with commas, or `all`
  */
 export function replaceTokens(draft: Draft, list: string): void {
-  const text = draft.read('tokens');
-  const tokens = tokenLinesIn(text);
-  const begun = new Set(replacementsIn(tokens).flat());
-  const due = chosen(tokens, list).filter((each) => !begun.has(each));
-  const lines = linesOf(text).map((line, index) => {
+  const begun = new Set(
+    replacementsIn(draft)
+      .flat()
+      .map(({ number }) => number),
+  );
+  const due = chosen(tokenLinesIn(draft, 'tokens'), list).filter(
+    ({ number }) => !begun.has(number),
+  );
+  const lines = linesOf(draft).map((line, index) => {
     const old = due.find(({ number }) => number === index + 1);
     return old === undefined
       ? line
-      : `${line} ${replacedMark}\n${old.rights}${newToken()} ${old.name}`;
+      : `${line} ${replacedMark}\n${old.rights} ${newToken()} ${old.name}`;
   });
   draft.write('tokens', lines.join('\n'));
 }
@@ -63,8 +70,7 @@ export function replaceTokens(draft: Draft, list: string): void {
  * @returns where the clients find their new tokens
  */
 export function updateTokenFiles(draft: Draft): string[] {
-  const replacements = replacementsIn(tokenLinesIn(draft.read('tokens')));
-  return replacements.flatMap(([old, next]) => {
+  return replacementsIn(draft).flatMap(([old, next]) => {
     const files = readdirSync(draft.dir).filter(
       (name) =>
         name.endsWith('.token') && [old.token, next.token].includes(draft.read(name).trim()),
@@ -74,18 +80,23 @@ export function updateTokenFiles(draft: Draft): string[] {
   });
 }
 
-export function withdrawTokens(draft: Draft): void {
-  const text = draft.read('tokens');
-  const numbers = new Set(replacementsIn(tokenLinesIn(text)).map(([old]) => old.number));
-  const kept = linesOf(text).filter((_, index) => !numbers.has(index + 1));
+/** @returns the names whose old tokens are removed */
+export function withdrawTokens(draft: Draft): string[] {
+  updateTokenFiles(draft);
+  const withdrawn = replacementsIn(draft).map(([old]) => old);
+  const kept = linesOf(draft).filter(
+    (_, index) => !withdrawn.some(({ number }) => number === index + 1),
+  );
   draft.write('tokens', kept.join('\n'));
+  return withdrawn.map(shownName);
 }
 
 /** Pairs of an old token and its new one. */
-function replacementsIn(tokens: readonly TokenLine[]): (readonly [TokenLine, TokenLine])[] {
+function replacementsIn(draft: Draft): (readonly [TokenLine, TokenLine])[] {
+  const [tokens, lines] = [tokenLinesIn(draft, 'tokens'), linesOf(draft)];
   return tokens.flatMap((old, index) => {
     const next = tokens[index + 1];
-    if (!old.isReplaced) return [];
+    if (!lines[old.number - 1]?.trimEnd().endsWith(replacedMark)) return [];
     if (next?.name === old.name) return [[old, next] as const];
     throw new Error(
       `Line ${old.number} of tokens is marked as replaced, but no token of its name follows. Nothing was changed. Delete that line, or its comment.`,
@@ -101,13 +112,16 @@ function chosen(tokens: readonly TokenLine[], list: string): TokenLine[] {
   // The message does not repeat the word, which may be a token.
   const unknown = names.findIndex((name) => !tokens.some((line) => isNamed(line, name)));
   if (unknown !== -1) {
-    refuse(`No token has name ${unknown + 1} of the list. In tokens, a name follows its token`);
+    const known = new Set(tokens.filter(({ isNameSafe }) => isNameSafe).map(({ name }) => name));
+    refuse(
+      `Word ${unknown + 1} of the list is not the name of a token. The names are ${[...known].join(', ')}`,
+    );
   }
   return tokens.filter((line) => names.some((name) => isNamed(line, name)));
 }
 
-function linesOf(text: string): string[] {
-  return text.split(/\r\n|\r|\n/);
+function linesOf(draft: Draft): string[] {
+  return draft.read('tokens').split(/\r\n|\r|\n/);
 }
 
 function newToken(): string {

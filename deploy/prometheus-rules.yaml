@@ -107,6 +107,13 @@ groups:
         annotations:
           summary: The members have different tokens, so a withdrawn token may still work.
           description: '`quorate status` names the members. Copy the right tokens file to all of them.'
+      - alert: QuorateTokensFileInvalid
+        expr: quorate_tokens_file_invalid{job="quorate"} == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} cannot use its tokens file. A withdrawn token may still work, and the next start will fail.'
+          description: Its log has the reason. Correct the file. The node reads it without a restart.
       - alert: QuorateCertificateExpires
         expr: quorate_certificate_expiry_seconds{job="quorate"} - time() < 30 * 86400
         labels: { severity: warning }

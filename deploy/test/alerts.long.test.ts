@@ -36,6 +36,7 @@ const healthy: Series = {
   'n2 quorate_last_backup_seconds': '0',
   'n1 quorate_build_info version="1"': '1',
   'n1 quorate_peer_tokens_differ peer="n2"': '0',
+  'n1 quorate_tokens_file_invalid': '0',
   'n1 quorate_certificate_expiry_seconds certificate="https"': `${32 * 86_400}`,
 };
 
@@ -60,6 +61,7 @@ const cases: [alerts: string[], changed: Series][] = [
   [['BackupOld'], { 'n1 quorate_last_backup_seconds': `${365 * 86_400}` }],
   [['RequestsFail'], { 'n1 quorate_http_requests_total route="/kv/*",status="5xx"': '0+60' }],
   [['TokensDiffer'], { 'n1 quorate_peer_tokens_differ peer="n2"': '1' }],
+  [['TokensFileInvalid'], { 'n1 quorate_tokens_file_invalid': '1' }],
   [['DifferentVersions'], { 'n2 quorate_build_info version="2"': '1' }],
   [
     ['CertificateExpires'],

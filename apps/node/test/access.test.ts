@@ -307,7 +307,11 @@ describe('a socket', () => {
     });
   });
 
-  it('is closed when its token is removed from the file, and a wrong file changes nothing', async () => {
+  it('is closed when its token is removed from the file, and a wrong file is reported but changes nothing', async () => {
+    const reports = async () => [
+      (await node.status()).isTokensFileInvalid,
+      /^quorate_tokens_file_invalid (.*)/m.exec(await (await node.fetch('/metrics')).text())?.[1],
+    ];
     const [removed, kept] = [
       connect({ token: 'reader-token' }),
       connect({ token: 'writer-token' }),
@@ -318,10 +322,12 @@ describe('a socket', () => {
       node.output.includes('line 1 has no token') ? true : null,
     );
     await success(node.fetch('/status', { headers: as('reader-token') }));
+    expect(await reports()).toEqual([true, '1']);
     writeFileSync(`${file}.new`, everyone.replace(/^reader .*\n/, ''));
     renameSync(`${file}.new`, file);
     await until('the socket is closed', () => (removed.connected ? null : true));
     expect(kept.connected).toBe(true);
+    expect(await reports()).toEqual([false, '0']);
     await failure(node.fetch('/status', { headers: as('reader-token') }), 401);
   });
 });

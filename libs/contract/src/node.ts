@@ -147,6 +147,8 @@ export const NodeStatus = z.object({
   unreadiness: z.string().nullable().optional(),
   /** One for each other member, a few seconds old. Missing likewise, and on a node without tokens. */
   tokenChecks: z.array(TokenCheck).optional(),
+  /** The node cannot use its changed tokens file, and keeps its former tokens. Missing likewise. */
+  isTokensFileInvalid: z.boolean().optional(),
   /** Missing in the status of an older node. */
   quota: QuotaStatus.optional(),
   /**

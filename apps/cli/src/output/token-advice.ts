@@ -1,10 +1,15 @@
 import type { NodeStatus, TokenCheck } from '@quorate/contract';
 
-type Checks = Pick<NodeStatus, 'id' | 'tokenChecks'>;
+type Checks = Pick<NodeStatus, 'id' | 'tokenChecks' | 'isTokensFileInvalid'>;
 
-/** Sentences on the members whose tokens differ, or that have none. */
+/** Sentences on the members that cannot use their tokens file, whose tokens differ, or that have none. */
 export function tokenAdvice(statuses: readonly Checks[]): string[] {
   const advice = new Set<string>();
+  for (const { id } of statuses.filter((status) => status.isTokensFileInvalid)) {
+    advice.add(
+      `${id} cannot use its tokens file and keeps its former tokens. A withdrawn token may still work, and its next start will fail. Correct the file: the log of ${id} has the reason.`,
+    );
+  }
   /** Pairs that a sentence has named, so that the other side does not repeat it. */
   const named = new Set<string>();
   // The member that differs from the most others is probably the one to correct.

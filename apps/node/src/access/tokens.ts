@@ -7,6 +7,7 @@ import { pointOf } from './token-equality.js';
 export class Tokens {
   #tokens: readonly Token[];
   #point: string;
+  #isFileInvalid = false;
   readonly #listeners: (() => void)[] = [];
 
   /**
@@ -26,6 +27,11 @@ export class Tokens {
   /** For the comparison with the tokens of another node. Never show it. */
   get point(): string {
     return this.#point;
+  }
+
+  /** The file is missing or wrong, so the tokens are those from before its change. */
+  get isFileInvalid(): boolean {
+    return this.#isFileInvalid;
   }
 
   /** Finds the token in a header `Authorization: Bearer …`. */
@@ -57,7 +63,9 @@ export class Tokens {
   private reload(): void {
     try {
       this.#tokens = read(this.path, this.log);
+      this.#isFileInvalid = false;
     } catch (error) {
+      this.#isFileInvalid = true;
       this.log.error(`${(error as Error).message}. The tokens from before the change stay valid.`);
       return;
     }

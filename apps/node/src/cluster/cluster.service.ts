@@ -18,7 +18,7 @@ export class ClusterService {
   get status(): NodeStatus {
     const status = this.open.status();
     const { unreadiness } = this.open.node;
-    return { ...status, unreadiness, tokenChecks: this.tokenChecks.of(status) };
+    return { ...status, unreadiness, ...this.tokenChecks.of(status) };
   }
 
   /** What the autopilot of this node would do now about members that have failed. */

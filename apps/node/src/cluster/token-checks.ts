@@ -47,10 +47,16 @@ export class TokenChecks implements OnApplicationBootstrap, OnModuleDestroy {
     clearInterval(this.#timer);
   }
 
-  /** The latest results; undefined on a node without tokens. */
-  of(status: NodeStatus): TokenCheck[] | undefined {
-    if (this.tokens === null) return undefined;
-    return othersIn(status).map(({ id }) => ({ id, tokens: this.#results.get(id) ?? 'unknown' }));
+  /** The latest results; empty on a node without tokens. */
+  of(status: NodeStatus): Pick<NodeStatus, 'tokenChecks' | 'isTokensFileInvalid'> {
+    if (this.tokens === null) return {};
+    return {
+      tokenChecks: othersIn(status).map(({ id }) => ({
+        id,
+        tokens: this.#results.get(id) ?? 'unknown',
+      })),
+      isTokensFileInvalid: this.tokens.isFileInvalid,
+    };
   }
 
   answer(question: string): TokenComparison {

@@ -64,7 +64,7 @@ export class MetricsController {
       this.requests.exposition(),
       watchExposition(this.watches.hub),
       certificateExposition(this.certificates),
-      tokenExposition(this.cluster.status.tokenChecks),
+      tokenExposition(this.cluster.status),
     ].join('');
   }
 }

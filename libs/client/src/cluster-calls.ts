@@ -82,7 +82,11 @@ export abstract class ClusterCalls {
     return this.#download(request, options, (response, node) => ({
       index: node.numberIn(response, 'quorate-index'),
       term: node.numberIn(response, 'quorate-term'),
-      bytes: node.numberIn(response, 'content-length'),
+      // A proxy may drop `content-length`, but older nodes send only that.
+      bytes: node.numberIn(
+        response,
+        response.headers.has('quorate-bytes') ? 'quorate-bytes' : 'content-length',
+      ),
     }));
   }
 

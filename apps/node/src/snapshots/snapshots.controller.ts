@@ -22,6 +22,7 @@ const MAX_DOWNLOADS = 32;
 const snapshotFile = content('application/octet-stream', {
   'Quorate-Index': 'Index of the last entry that it covers.',
   'Quorate-Term': 'Term of that entry.',
+  'Quorate-Bytes': 'Length of the file. A proxy may drop `Content-Length`.',
   'Last-Modified': 'When this node stored it.',
 });
 
@@ -138,6 +139,7 @@ export class SnapshotsController {
     const time = await savedAt(this.config, snapshot);
     return {
       'content-length': String(bytes),
+      'quorate-bytes': String(bytes),
       'quorate-index': String(snapshot.index),
       'quorate-term': String(snapshot.term),
       ...(time !== null && { 'last-modified': time.toUTCString() }),

@@ -18,7 +18,8 @@ export function wholeBody(
     body ?? new Blob([]).stream()
   ).getReader();
   // The length of a compressed body says nothing about the bytes that `fetch` delivers.
-  const expected = headers.has('content-encoding') ? 0 : Number(headers.get('content-length'));
+  const sent = headers.has('content-encoding') ? 0 : headers.get('content-length');
+  const expected = Number(headers.get('quorate-bytes') ?? sent);
   let received = 0;
 
   const failure = (code: string, what: string, cause?: unknown) => {

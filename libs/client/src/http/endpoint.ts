@@ -111,9 +111,9 @@ export class Endpoint {
   }
 
   /** The error for an answer that no node sends: that of another server, or of a proxy in front of a node. */
-  notANode(status: number): QuorateError {
+  notANode(status: number, advice = adviceOn(status)): QuorateError {
     const { url } = this;
-    const message = `The answer from ${url} (status ${status}) is not from a node.${adviceOn(status)}`;
+    const message = `The answer from ${url} (status ${status}) is not from a node.${advice}`;
     return new QuorateError('not-a-node', message, {
       about: sizeStatuses.has(status) ? 'call' : 'node',
       outcome: 'unknown',
@@ -126,7 +126,9 @@ export class Endpoint {
   /** Reads a header that each node sends with this kind of answer. */
   numberIn({ headers, status }: Answer, name: string): number {
     const text = headers.get(name) ?? '';
-    if (!/^\d+$/.test(text)) throw this.notANode(status);
+    if (!/^\d+$/.test(text)) {
+      throw this.notANode(status, ` Or a proxy has removed its header ${name}.`);
+    }
     return Number(text);
   }
 }

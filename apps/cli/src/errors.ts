@@ -45,8 +45,12 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-function adviceFor({ status, code }: QuorateError): string {
+function adviceFor({ status, code, message }: QuorateError): string {
   if (status === 401) return ' Use --token-file or QUORATE_TOKEN.';
+  // A TLS server closes a connection that begins with plain HTTP.
+  if (/^No answer from http:\S+ \((other side closed|ECONNRESET)\)/.test(message)) {
+    return ' If the node uses TLS, begin its address in --url or QUORATE_URL with https://.';
+  }
   if (code === 'not-a-node' || (code === 'unreachable' && status === null)) {
     return ' --url or QUORATE_URL names the nodes.';
   }

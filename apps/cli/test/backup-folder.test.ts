@@ -61,6 +61,48 @@ it('`--keep` removes no foreign file, and no backup of another cluster', async (
   expect(errors).toContain('backups of other clusters: 1');
 });
 
+it.each<[string, (file: Buffer) => Uint8Array]>([
+  ['is cut', (file) => file.subarray(0, 10)],
+  ['has a changed byte', (file) => file.with(-25, ~file.at(-25)!)],
+])('`--keep` names a backup that %s, leaves it, and does not count it', async (_, damage) => {
+  const folder = emptyFolder();
+  await save(folder, 3);
+  const [good, damaged] = [await save(folder, 3), await save(folder, 3)];
+  writeFileSync(join(folder, damaged), damage(readFileSync(join(folder, damaged))));
+  await quorateAt(node.url, ['set', 'a', '2']);
+  const outcome = await quorateAt(node.url, ['snapshot', folder, '--keep=2']);
+  expect(outcome).toMatchObject({ code: 0, errors: containing(damaged) });
+  expect(readdirSync(folder)).toEqual(expect.arrayContaining([good, damaged]));
+  expect(readdirSync(folder)).toHaveLength(3);
+});
+
+it.each([
+  ['saves a whole backup', Infinity, 0],
+  ['refuses a cut one', -1, 1],
+])('behind a proxy that drops Content-Length, `snapshot` %s', async (_, end, code) => {
+  const answer = await node.fetch('/backup');
+  const headers = [...answer.headers].filter(([name]) => name !== 'content-length');
+  const body = Buffer.from(await answer.arrayBuffer()).subarray(0, end);
+  const proxy = await serving((_, response) => response.writeHead(200, headers).end(body));
+  const folder = emptyFolder();
+  expect(await quorateAt(proxy, ['snapshot', join(folder, 'backup')])).toMatchObject({
+    code,
+    errors: code === 0 ? '' : containing('ended early'),
+  });
+  expect(readdirSync(folder)).toEqual(code === 0 ? ['backup'] : []);
+});
+
+it.each([
+  ['snapshot new/', 'add --keep N'],
+  ['snapshot missing/file', 'missing does not exist'],
+  ['snapshot missing/folder --keep=1', 'missing does not exist'],
+  ['verify .', 'is a folder'],
+])('`%s` names what is wrong with the path', async (line, cause) => {
+  const [command = '', path = '', ...options] = line.split(' ');
+  const outcome = await quorateAt(node.url, [command, join(emptyFolder(), path), ...options]);
+  expect(outcome).toMatchObject({ code: 1, errors: containing(cause) });
+});
+
 it('runs at the same time all succeed, and leave a whole backup', async () => {
   const folder = emptyFolder();
   await Promise.all([1, 2, 3, 4].map(() => save(folder, 1)));
@@ -109,13 +151,13 @@ it.each(['--keep=0', '--keep=-1', '--keep=1 --stale', '--record --stale'])(
 it('a backup that cannot be recorded is kept, and the exit code is 5', async () => {
   const folder = emptyFolder();
   const proxy = await serving((request, response) => {
-    if (request.method !== 'GET') refuse(response, 403, 'needs-writer');
+    if (request.method !== 'GET') refuse(response, 403, 'needs-writer', 'No. Nothing was changed.');
     else if (request.url !== '/status') passOn(request, response, node.url);
     else refuse(response, 404, 'not-found');
   });
   expect(await quorateAt(proxy, ['snapshot', folder, '--keep=1', '--record'])).toMatchObject({
     code: 5,
-    errors: containing('was saved'),
+    errors: expect.stringMatching(/was saved, but --record has failed: No\.\n$/) as string,
   });
   expect(readdirSync(folder)).toHaveLength(1);
 });

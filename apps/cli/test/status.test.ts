@@ -1,8 +1,9 @@
+import { createServer } from 'node:https';
 import { expect, it, vi } from 'vitest';
 import { Cluster } from '../../node/test/cluster.js';
 import { HostedNode } from '../../node/test/hosted-node.js';
 import { tokenAdvice } from '../src/output/token-advice.js';
-import { containing } from './fixtures.js';
+import { containing, listening } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
 const eventually = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 20_000 });
@@ -43,4 +44,18 @@ it('a difference of tokens is named once, and an unknown result not at all', () 
     { id: 'n4' },
   ]);
   expect(advice).toEqual([containing('n2 has other tokens than n1, n3,')]);
+});
+
+it('a member that cannot use its tokens file is named, with both consequences', () => {
+  const advice = tokenAdvice([
+    { id: 'n1', isTokensFileInvalid: false },
+    { id: 'n2', isTokensFileInvalid: true },
+  ]);
+  expect(advice).toEqual([expect.stringMatching(/^n2 .*withdrawn token.*next start/)]);
+});
+
+it('an HTTPS server that is named without its scheme gets a hint at https', async () => {
+  const address = await listening(createServer());
+  const { errors } = await quorateAt(address, ['status', '--timeout=1s']);
+  expect(errors).toContain('https://');
 });

@@ -114,6 +114,7 @@ describe('a snapshot', () => {
       expect(existsSync(next.volumeDir)).toBe(false);
     }
     await expect(answerOf(next, 'restore', `${file}.nowhere`)).rejects.toThrow('ENOENT');
+    await expect(answerOf(next, 'restore', import.meta.dirname)).rejects.toThrow('is a folder');
     await next.start();
     expect((await next.status()).clusterId).toBeNull();
   });

@@ -61,7 +61,9 @@ it('a single node keeps its keys and states, and later becomes one of two', asyn
   await n1.app.close();
   const shorter = await open(1, 1);
   const { memberAdvice } = await shorter.app.db.status();
-  expect(memberAdvice).toEqual([expect.stringContaining('quorate members remove n2')]);
+  expect(memberAdvice).toEqual([
+    expect.stringMatching(/quorate init.*node\.env.*quorate members remove n2/),
+  ]);
 });
 
 it('a second process on the same volume gets an error that says what to do about workers', async () => {

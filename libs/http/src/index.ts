@@ -6,7 +6,7 @@ export type { GuardedRequest, OriginPolicy } from './origin-guard.js';
 export { LineOutput } from './line-output.js';
 export { OpenConnections } from './open-connections.js';
 export { expandHome, meantPath, plainValue, readSecretFile, unquoted } from './settings.js';
-export { decodeText, readTextFile } from './text-file.js';
+export { decodeText, readTextFile, refuseFolder } from './text-file.js';
 export { toHttpError } from './to-http-error.js';
 export { digestOf, parseTokenLines, parseTokens } from './tokens/parse-tokens.js';
 export type { Token, TokenLine } from './tokens/parse-tokens.js';

@@ -1,7 +1,14 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 
 export function readTextFile(path: string): string {
+  refuseFolder(path);
   return decodeText(readFileSync(path));
+}
+
+/** For a path that is about to be read. The system's error EISDIR names neither the path nor a remedy. */
+export function refuseFolder(path: string): void {
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) return;
+  throw new Error(`${path} is a folder. Name a file in it`);
 }
 
 /** Decodes UTF-8 or, as PowerShell writes it, UTF-16. A byte order mark is left out. */

@@ -19,3 +19,9 @@ export async function checkBackup(path: string, name = path) {
   const { index, term, configuration } = await readBackup(createReadStream(path), all, name);
   return { content: { index, term, keys, ...(states.length > 0 && { states }) }, configuration };
 }
+
+/** Checks only the checksums, which costs little more than reading the file. */
+export async function checkChecksums(path: string): Promise<void> {
+  const ignore = () => undefined;
+  await readBackup(createReadStream(path), { write: ignore, finish: ignore }, path);
+}

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { rmSync, statSync } from 'node:fs';
 import { lstat, open, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '../errors.js';
@@ -18,6 +18,7 @@ export async function createFile<T extends { readonly path: string }>(
   folder: string,
   fill: (partial: string) => Promise<T>,
 ): Promise<T> {
+  refuseMissingFolder(folder);
   await removeAbandoned(folder);
   const partial = join(folder, `.quorate-${randomUUID()}.partial`);
   const stop = (signal: NodeJS.Signals) => {
@@ -35,6 +36,11 @@ export async function createFile<T extends { readonly path: string }>(
     for (const signal of stopSignals) process.off(signal, stop);
     await rm(partial, { force: true });
   }
+}
+
+export function refuseMissingFolder(folder: string): void {
+  if (statSync(folder, { throwIfNoEntry: false }) !== undefined) return;
+  throw new Error(`the folder ${folder} does not exist. Create it, or mount its disk.`);
 }
 
 /** An existing file may be the only good backup. */

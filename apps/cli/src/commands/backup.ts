@@ -1,10 +1,10 @@
 import { createWriteStream } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '@quorate/client';
 import { type BackupDownload, downloadBackup } from '@quorate/client/transfer';
 import { lastBackupKey } from '@quorate/contract';
-import { meantPath } from '@quorate/http';
+import { meantPath, refuseFolder } from '@quorate/http';
 import { createFolder, datedName, removeOldBackups } from '../backup/backup-folder.js';
 import { checkBackup } from '../backup/check-backup.js';
 import { createFile, refuseExisting } from '../backup/create-file.js';
@@ -37,7 +37,9 @@ export async function snapshot(
   });
   const file = keep === undefined ? target : path;
   const failed = (step: string) => (cause: unknown) => {
-    const message = `${file} was saved, but ${step} has failed: ${messageOf(cause)}`;
+    // The cause speaks only of its own step.
+    const reason = messageOf(cause).replace(' Nothing was changed.', '');
+    const message = `${file} was saved, but ${step} has failed: ${reason}`;
     throw new CommandError(exitCodes.unknownOutcome, message, { cause });
   };
   const removed =
@@ -57,6 +59,9 @@ export async function snapshot(
 }
 
 async function saveAs(context: Context, path: string, stale: boolean) {
+  if (path.endsWith(sep)) {
+    throw new Error('it names a folder. To save into a folder, add --keep N.');
+  }
   await refuseExisting(path);
   return createFile(dirname(path), async (partial) => {
     const { content } = await download(context, partial, stale);
@@ -89,7 +94,12 @@ async function download(context: Context, partial: string, stale: boolean) {
 
 async function removeOld(printer: Printer, newest: string, keep: number): Promise<string[]> {
   const folder = dirname(newest);
-  const { removed, ofOtherClusters } = await removeOldBackups(folder, basename(newest), keep);
+  const { removed, faults, ofOtherClusters } = await removeOldBackups(
+    folder,
+    basename(newest),
+    keep,
+  );
+  for (const fault of faults) printer.printError(`${fault}\n`);
   if (ofOtherClusters > 0) {
     printer.printError(
       `${folder} also has backups of other clusters: ${ofOtherClusters}. This cluster was founded, restored or recovered separately. They stay until you remove them.\n`,
@@ -99,7 +109,9 @@ async function removeOld(printer: Printer, newest: string, keep: number): Promis
 }
 
 export async function verify(printer: Printer, file: string): Promise<void> {
-  const { content: found } = await checkBackup(meantPath(file));
+  const path = meantPath(file);
+  refuseFolder(path);
+  const { content: found } = await checkBackup(path);
   const states = (found.states ?? []).map((name) =>
     name === null ? 'a state without a name' : `the state '${name}'`,
   );

@@ -59,3 +59,7 @@ it('warns about a shortened name in the environment, unless its setting is set t
   expect(warningsOf(env).map((text) => text.split(' ')[0])).toEqual(['HTTP_PORT', 'TOKENS_FILE']);
   expect(warningsOf({ ...env, HTTP_SERVER_PORT: '2', QUORATE_TOKENS_FILE: 't' })).toEqual([]);
 });
+
+it('says that --config names a folder', () => {
+  expect(() => readNodeConfig(import.meta.dirname, {}, false)).toThrow('is a folder');
+});

@@ -1,5 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { type Config, storesOf } from '@quorate/embed/internals';
+import { refuseFolder } from '@quorate/http';
 import { RaftNode } from '@quorate/raft';
 import type { Report } from './report.js';
 
@@ -39,6 +40,7 @@ function listedSteps({ initialMembers }: Config, formerMembers: readonly string[
 /** Opens the file only when it is read. An earlier error would not reach a caller and would end the process. */
 async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
   try {
+    refuseFolder(file);
     yield* createReadStream(file) as AsyncIterable<Buffer>;
   } catch (cause) {
     throw new Error(`Cannot read the backup ${file}: ${String(cause)}. Nothing was changed.`, {

@@ -3,6 +3,7 @@ import type { Log } from '../log/log.js';
 import { clearInterval, setInterval } from '../services/real-timers.js';
 
 const checkIntervalMs = 1000;
+const copyAndRestart = 'copy each node.env, and restart the nodes one at a time';
 
 /**
  * What to do about each node that is only in `RAFT_INITIAL_MEMBERS`, or only in the cluster. The variable founds a cluster,
@@ -25,11 +26,11 @@ export function memberAdvice(
   return [
     ...missing.map(
       ({ id, address }) =>
-        `RAFT_INITIAL_MEMBERS has ${id}, which is not a member. Take it out of the variable, or start it and run: quorate members add ${id} ${address}`,
+        `RAFT_INITIAL_MEMBERS has ${id}, which is not a member. If it has left, take it out of the variable. With quorate init, use --retire ${id}, ${copyAndRestart}. If it should join, start it and run: quorate members add ${id} ${address}`,
     ),
     ...unlisted.map(
       ({ id }) =>
-        `RAFT_INITIAL_MEMBERS lacks the member ${id}. Put it into the variable, or run: quorate members remove ${id}`,
+        `RAFT_INITIAL_MEMBERS lacks the member ${id}. Put it into the variable. With quorate init, use --add if its folder lacks ${id}, ${copyAndRestart}. Only if it should leave, run: quorate members remove ${id}`,
     ),
   ];
 }

@@ -1,5 +1,5 @@
 import { connect } from '@quorate/client';
-import type { LogPage, SessionOpened } from '@quorate/contract';
+import { type LogPage, maxSessionTtlMs, type SessionOpened } from '@quorate/contract';
 import { expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
 import { batch, send } from './coordination-requests.js';
@@ -63,7 +63,7 @@ it('batched writes are applied once while a cluster is upgraded node by node, an
   expect(await hasLists(n1)).toBe(false);
 
   // The older program encodes these writes, and the new one gets their repeats.
-  const { id } = await success<SessionOpened>(send(n3, 'POST /sessions'));
+  const { id } = await success<SessionOpened>(send(n1, `POST /sessions?ttlMs=${maxSessionTtlMs}`));
   const repeated = [
     { type: 'set', key: 'a', value: '', ttlMs, ifNoneMatch: '*', session: { id, sequence: 1 } },
     { ...increment('b'), session: { id, sequence: 2 } },

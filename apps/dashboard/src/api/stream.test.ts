@@ -1,4 +1,6 @@
+import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { realBackend } from './real-backend.js';
 import { openStream, type Stream } from './stream.js';
 
 let stream: Stream;
@@ -8,6 +10,7 @@ beforeEach(() => vi.useFakeTimers());
 afterEach(() => {
   stream.close();
   vi.unstubAllGlobals();
+  vi.restoreAllMocks();
   vi.useRealTimers();
 });
 
@@ -21,4 +24,21 @@ test('if the first attempt fails after the network is back, the next one follows
   window.dispatchEvent(new Event('online'));
   await vi.advanceTimersByTimeAsync(100);
   expect(attempt).toHaveBeenCalledTimes(2);
+});
+
+test.each([
+  ['a node that loads its data is not taken for a proxy without WebSockets', 503, undefined],
+  ['a node that serves, but gets no WebSocket, is behind such a proxy', 400, 'websocket'],
+])('%s', async (_name, status, refusal) => {
+  vi.stubGlobal('fetch', (url: string) =>
+    Promise.resolve(new Response(null, url.endsWith('/health/live') ? {} : { status })),
+  );
+  const events = new EventEmitter();
+  const connect = () => events.emit('connect_error', new Error('websocket error'));
+  const socket = Object.assign(events, { connect, connected: false, close: vi.fn() });
+  vi.spyOn(realBackend, 'socket').mockReturnValue(socket);
+  const onLink = vi.fn();
+  stream = openStream('http://localhost', '/health/live', onLink);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(onLink).toHaveBeenLastCalledWith('closed', expect.any(String), refusal);
 });

@@ -8,8 +8,8 @@ export type OnLink = (link: Link, problem: string | null, refusal?: Refusal) => 
 
 /** Timeout of a probe, ms. */
 const timeoutMs = 2_000;
-/** The answer of a proxy whose server does not answer. */
-const badGateway = 502;
+/** The answers of a proxy whose server does not answer, and of a node that loads its data. */
+const notServing = [502, 503];
 /** Delays between attempts: the first one and the longest one, ms. */
 const firstWaitMs = 100;
 const lastWaitMs = 800;
@@ -54,8 +54,9 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
     if (data?.code === 'unauthorized') return token === null ? 'no-token' : 'token';
     // The settings of a server that has accepted this page are right: it is stopping, or busy.
     if (wasOpen || message === 'timeout') return undefined;
-    if ((await whyUnreachable(`${url}${probe}`, 'cors')) === null) return 'websocket';
-    return (await whyUnreachable(`${url}${probe}`)) === null ? 'origin' : undefined;
+    const cause = (await whyUnreachable(`${url}${probe}`, 'cors')) ? 'origin' : 'websocket';
+    // A node answers the probe long before it accepts sockets.
+    return (await whyUnreachable(`${url}/socket.io/`)) ? undefined : cause;
   }
   function again(): void {
     clearTimeout(timer);
@@ -108,7 +109,7 @@ async function whyUnreachable(url: string, mode: RequestMode = 'no-cors'): Promi
     const how = new URL(url).origin === window.origin ? own : { mode };
     const options = { method: 'HEAD', cache: 'no-store', signal, ...how } as const;
     const answer = await backend().fetch(url, options);
-    const isDown = answer.status === badGateway || answer.headers.has(probeHeader);
+    const isDown = notServing.includes(answer.status) || answer.headers.has(probeHeader);
     return isDown ? `${url} does not answer` : null;
   } catch (error) {
     const late = error instanceof DOMException && error.name === 'TimeoutError';

@@ -1,7 +1,7 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { renderWith, servicesSeeing } from '../../test/services.js';
-import { observed } from '../../test/observed.js';
+import { now, observed, observedHistory } from '../../test/observed.js';
 import { nodeToken } from '../api/node-token.js';
 import { ClusterListener } from '../state/cluster-listener.js';
 import Overlays from './Overlays.svelte';
@@ -51,4 +51,16 @@ test("the bar shows the token's role, which limits the actions until the token i
 
   await fireEvent.click(screen.getByRole('button', { name: 'Forget token' }));
   expect([nodeToken.value, access.role]).toEqual([null, null]);
+});
+
+test.each([
+  ['the bar shows no role for a token that was withdrawn', 5_000, 0],
+  ['the bar keeps the role while some nodes accept the token', 0, 1],
+])('%s', (_name, silentMs, roles) => {
+  const services = servicesSeeing(observedHistory().viewAt(now + silentMs));
+  services.access.use('old');
+  nodeToken.accepted('old', { role: 'writer' });
+  nodeToken.refused('old', 'unauthorized');
+  renderWith(services, TokenMenu, {});
+  expect(screen.queryAllByRole('button', { name: 'Role: writer' })).toHaveLength(roles);
 });

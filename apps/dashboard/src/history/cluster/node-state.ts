@@ -17,12 +17,13 @@ export type Shape =
 export interface NodeState {
   readonly shape: Shape;
   /** The word beside the symbol: a key of `t.cluster.states`. */
-  readonly word: Shape | 'stopping' | 'unreachable';
+  readonly word: Shape | 'stopping' | 'unreachable' | 'unknown';
 }
 
 export function nodeStateOf(node: NodeView): NodeState {
   const word = node.liveness === 'live' || node.isHeardByPeers ? roleOf(node) : node.liveness;
   if (word === 'stopping') return { shape: 'dead', word };
+  if (word === 'unreachable' && node.refusal) return { shape: 'silent', word: 'unknown' };
   return { shape: word === 'unreachable' ? 'silent' : word, word };
 }
 

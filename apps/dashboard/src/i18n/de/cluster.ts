@@ -21,6 +21,7 @@ export const cluster: Catalogue['cluster'] = {
     silent: 'Meldet nichts',
     stopping: 'Wird beendet',
     unreachable: 'Nicht erreichbar',
+    unknown: 'Unbekannt',
   },
   liveness: {
     live: 'läuft',

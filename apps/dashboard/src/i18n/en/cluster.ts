@@ -19,6 +19,7 @@ const states: Record<NodeState['word'], string> = {
   silent: 'Silent',
   stopping: 'Stopping',
   unreachable: 'Unreachable',
+  unknown: 'Unknown',
 };
 
 const liveness: Record<Liveness, string> = {

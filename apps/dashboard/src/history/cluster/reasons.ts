@@ -27,6 +27,8 @@ export type Risk =
       readonly from: readonly string[];
     }
   | { readonly kind: 'not-following'; readonly node: string; readonly leader: string }
+  /** `node` may be stopping, or the link may be broken. */
+  | { readonly kind: 'not-reached'; readonly node: string; readonly by: string }
   | { readonly kind: 'broken-links'; readonly links: readonly Way[] }
   | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
   | { readonly kind: 'few-voters'; readonly voters: number }
@@ -84,7 +86,7 @@ export function away({ id, liveness, process }: NodeView): Extract<Risk, { kind:
 
 /** Voters outside of the group that can commit, and what does not work within that group. */
 export function networkRisks(situation: Situation): Risk[] {
-  const { configuration, topology, availability, leadership } = situation;
+  const { nodes, configuration, topology, availability, leadership } = situation;
   const { groups, electable, leader } = availability;
   const main =
     groups.find((group) => electable.some((id) => group.includes(id))) ?? groups[0] ?? [];
@@ -92,13 +94,17 @@ export function networkRisks(situation: Situation): Risk[] {
   const outside = voters.map(({ id }) => id).filter((id) => !main.includes(id));
   const risks: Risk[] = outside.length > 0 ? [{ kind: 'cut-off', nodes: outside, from: main }] : [];
   const links: Way[] = [];
+  const reports = (node: string) =>
+    nodes.some(({ id, liveness }) => id === node && liveness === 'live');
   const inside = voters.filter(({ id }) => main.includes(id));
   for (const { id: from, reaches } of inside) {
     for (const peer of inside.filter(({ id }) => !reaches.includes(id))) {
       const ignoresLeader = from === leader && !leadership.agreeing.includes(peer.id);
       if (ignoresLeader && peer.reaches.includes(from)) {
         risks.push({ kind: 'not-following', node: peer.id, leader });
-      } else links.push({ from, to: peer.id });
+      } else if (peer.reaches.includes(from) || !reports(peer.id)) {
+        risks.push({ kind: 'not-reached', node: peer.id, by: from });
+      } else if (reports(from)) links.push({ from, to: peer.id });
     }
   }
   return links.length > 0 ? [...risks, { kind: 'broken-links', links }] : risks;

@@ -10,7 +10,7 @@ import {
   status,
   three,
 } from '../../../test/fixtures.js';
-import { now, observed, observedHistory } from '../../../test/observed.js';
+import { now, observed, observedHistory, type Seen } from '../../../test/observed.js';
 import { verdictSaid } from '../../../test/said.js';
 import { History } from '../history.js';
 
@@ -258,4 +258,18 @@ test('without the supervisor, only nodes with a recent status count as live', ()
   const verdict = verdictSaid(history.viewAt(now + 10));
   expect(verdict).toMatchObject({ health: 'at-risk', tolerance: 0 });
   expect(verdict.headline).toBe('At risk: n3 cannot be reached.');
+});
+
+test('a node that may be stopping is not taken for a broken link', () => {
+  const lost = (id: string) => ({
+    words: status(id, {
+      connections: [
+        { id: id === 'n2' ? 'n3' : 'n2', connected: false, error: 'closed', protocol: 2 },
+      ],
+    }),
+  });
+  const headline = (seen: Record<string, Seen>) => verdictSaid(observed(seen)).headline;
+  expect(headline({ n3: lost('n3') })).toBe('At risk: n3 cannot reach n2.');
+  expect(headline({ n2: { ageMs: 5_000 }, n3: lost('n3') })).toBe('At risk: n3 cannot reach n2.');
+  expect(headline({ n2: lost('n2'), n3: lost('n3') })).toContain('cannot exchange messages');
 });

@@ -44,6 +44,7 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
     `${node} hat Einträge verloren und stimmt erst wieder ab, wenn er aufgeholt hat.`,
   'cut-off': ({ nodes, from }) =>
     `${list(nodes)} ${verb(nodes, 'ist', 'sind')} von ${list(from)} getrennt.`,
+  'not-reached': ({ node, by }) => `${by} erreicht ${node} nicht.`,
   'broken-links': ({ links }) => `${waysInWords(links)} können keine Nachrichten austauschen.`,
   'few-voters': ({ voters }) => `Es gibt nur ${voters} Voter.`,
   joint: () =>

@@ -59,6 +59,7 @@ const reasons: Sentences<Reason> = {
     `${node} has lost entries, and does not vote until it has caught up.`,
   'cut-off': ({ nodes, from }) =>
     `${list(nodes)} ${verb(nodes, 'is', 'are')} cut off from ${list(from)}.`,
+  'not-reached': ({ node, by }) => `${by} cannot reach ${node}.`,
   'broken-links': ({ links }) => `${waysInWords(links)} cannot exchange messages.`,
   'few-voters': ({ voters }) =>
     `There ${voters === 1 ? 'is' : 'are'} only ${count(voters, 'voter')}.`,

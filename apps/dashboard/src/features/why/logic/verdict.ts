@@ -68,6 +68,8 @@ function supportFor(evidence: Evidence, reason: Reason | Outage): Partial<Omit<A
       return evidence.ofLinks(reason.nodes, reason.from);
     case 'not-following':
       return evidence.ofLinks([reason.node], [reason.leader]);
+    case 'not-reached':
+      return evidence.ofLinks([reason.node], [reason.by]);
     case 'broken-links':
       return evidence.ofLinks(
         reason.links.map(({ from }) => from),

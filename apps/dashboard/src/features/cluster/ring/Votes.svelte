@@ -42,7 +42,7 @@
       <svg
         class={state}
         viewBox="-0.5 -0.5 13 13"
-        width={ballot.votes.length > 5 ? '0.95em' : '1.3em'}
+        width="{Math.min(1.3, 7 / ballot.votes.length)}em"
       >
         <title>{voter}: {i18n.t.clusterPage.votes[state]}</title>
         <circle cx="6" cy="6" r="5.4" />

@@ -43,7 +43,7 @@ test.each(sizes)(
   },
 );
 
-test.each([3, 4, 5, 6, 7, 8, 9])('no caption of %i nodes covers another, or a node', (count) => {
+test.each([3, 4, 5, 6, 7, 8, 9])('nothing covers one of %i nodes or its caption', (count) => {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   // The least that the page gives the ring on a phone and on a small laptop.
   const phone = { width: 364, height: 158 + count * 34 };
@@ -54,6 +54,18 @@ test.each([3, 4, 5, 6, 7, 8, 9])('no caption of %i nodes covers another, or a no
       const areas = [...layout.nodes].map(([id, at]) => covered(layout, id, at));
       // A corner of a caption may reach into the room around a node.
       expect(Math.max(...areas), `${apart} apart in ${size.width}`).toBeLessThan(200);
+      const points = [...layout.nodes.values()];
+      for (const one of points) {
+        const gaps = points.filter((other) => other !== one).map((other) => distance(one, other));
+        expect(Math.min(...gaps), `${apart} apart in ${size.width}`).toBeGreaterThan(
+          2 * layout.radius + (size === phone ? 12 : 0),
+        );
+        const toLine = (layout.divider ?? Infinity) - one.x;
+        if (one.caption !== (toLine > 0 ? 'right' : 'left')) continue;
+        expect(Math.abs(toLine), `${apart} apart in ${size.width}`).toBeGreaterThan(
+          layout.radius + layout.captionSize.width,
+        );
+      }
     }
   }
 });

@@ -28,6 +28,8 @@ export interface Layout extends Size {
 const maxAspect = 1.9;
 /** How far each group moves away from the divider, in radii of the ring. */
 const groupOffset = 0.3;
+/** Where it is narrow, a larger group leaves no room for captions inside. Then each group stands on a bow. */
+const mostOnRing = 3;
 /** Role, term and commit index. */
 const fullCaption: Size = { width: 80, height: 46 };
 
@@ -42,13 +44,24 @@ export function ringLayout(
   const left = ids.filter((id) => !separated.includes(id));
   const right = ids.filter((id) => separated.includes(id));
   const isSplit = left.length > 0 && right.length > 0;
+  const isNarrow = width < 1.25 * height;
   const step = (2 * Math.PI) / ids.length;
   // An even number of nodes needs less height with two of them at the top.
   const top = -Math.PI / 2 - (ids.length % 2 === 0 ? step / 2 : 0);
   const start = isSplit ? Math.PI - ((left.length - 1) * step) / 2 : top;
   const points = [...left, ...right].map((id, at) => {
-    const [x, y] = [Math.cos(start + at * step), Math.sin(start + at * step)];
     const offset = !isSplit ? 0 : at < left.length ? -groupOffset : groupOffset;
+    if (isSplit && isNarrow && Math.max(left.length, right.length) > mostOnRing) {
+      const group = offset < 0 ? left : right;
+      const y = Math.sign(offset) * ((2 * group.indexOf(id) + 1) / group.length - 1);
+      return {
+        id,
+        x: offset * (4 - 3 * y * y),
+        y,
+        caption: offset < 0 ? 'left' : 'right',
+      } as const;
+    }
+    const [x, y] = [Math.cos(start + at * step), Math.sin(start + at * step)];
     return { id, x: x + offset, y, caption: captionSide({ x, y }, offset) };
   });
 
@@ -93,7 +106,7 @@ export function ringLayout(
 
 /** The area of a caption that is outside the layout, or on other nodes and their captions. */
 export function covered(layout: Layout, id: string, at: NodePosition): number {
-  const { width, height, radius, captionSize, nodes } = layout;
+  const { width, height, radius, captionSize, nodes, divider } = layout;
   const caption = captionMiddle(at, layout);
   const shared = (middle: Point, size: Size) => {
     const length = (axis: 'x' | 'y', side: keyof Size) => {
@@ -106,6 +119,7 @@ export function covered(layout: Layout, id: string, at: NodePosition): number {
   const disc = { width: 2 * radius + 12, height: 2 * radius + 24 };
   let area =
     captionSize.width * captionSize.height - shared({ x: width / 2, y: height / 2 }, layout);
+  if (divider !== null) area += shared({ x: divider, y: caption.y }, { width: 12, height });
   for (const [otherId, other] of nodes) {
     if (otherId === id) continue;
     area += shared(other, disc) + shared(captionMiddle(other, layout), captionSize);

@@ -59,7 +59,7 @@
   /* The verdict gets the room first. The time bar shows the time too. */
   @media (max-width: 80rem) {
     p {
-      flex-basis: 0;
+      flex-basis: 8px;
     }
 
     p:has(button) {

@@ -143,4 +143,20 @@
       display: none;
     }
   }
+
+  /* Beside the menu of a token, the verdict needs the room of the logo and the search. */
+  @media (max-width: 30rem) {
+    header:has(:global([popover])) {
+      > :global(:first-child) {
+        flex: 0 0 3.75rem;
+        grid-template-columns: minmax(0, auto);
+        min-width: 0;
+      }
+
+      > :global(:first-child svg),
+      .search {
+        display: none;
+      }
+    }
+  }
 </style>

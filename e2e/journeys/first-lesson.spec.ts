@@ -16,7 +16,7 @@ test('the lesson on elections stops at the deciding vote, corrects a wrong predi
   await page.goto(`${server.url}?lesson=elect-a-leader`);
   for (const step of [0, 1, 2, 3]) await takeFirstChoice(page, step);
   await expect(stop(page, 4)).toContainText('Not quite. The answer: Three.');
-  await expect(page.getByTestId('pointer')).toHaveText('elected by 3 of 5');
+  await expect(page.getByTestId('pointer')).toHaveText('3 votes were enough');
   await takeFirstChoice(page, 4);
   await expect(stop(page, 5)).toContainText('a term never has two leaders');
   await button(page, 'Lessons').click();

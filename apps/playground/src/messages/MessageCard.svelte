@@ -84,6 +84,14 @@
     outline: none;
   }
 
+  /* On a phone, a lesson's logs stay in sight, to be compared with the fields. */
+  @media (width <= 47rem) {
+    :global(:root:has(.lesson-page.logs)) .card {
+      top: var(--space-1);
+      bottom: auto;
+    }
+  }
+
   @media (width > 47rem) {
     .card {
       right: var(--space-5);

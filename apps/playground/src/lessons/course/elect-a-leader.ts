@@ -107,10 +107,10 @@ export const electALeader: Lesson = {
       moves: [until(leads('n4', 3)), halfway],
       goal: happened({ type: 'election-won', node: 'n4', term: 3, tally: 3 }),
       seen: t(
-        'Three of five are a *majority*: more than half of all nodes, running or not. n4 leads without waiting for the last vote.',
-        'Drei von fünf sind eine *Mehrheit*: mehr als die Hälfte aller Knoten, ob sie laufen oder nicht. n4 führt, ohne auf die letzte Stimme zu warten.',
+        'Three of five are a *majority*: more than half of all nodes, running or not. n4 leads as soon as it has three votes, and does not wait for the fourth.',
+        'Drei von fünf sind eine *Mehrheit*: mehr als die Hälfte aller Knoten, ob sie laufen oder nicht. n4 führt, sobald er drei Stimmen hat, und wartet nicht auf die vierte.',
       ),
-      pointers: [atNode('n4', t('elected by 3 of 5', 'von 3 der 5 gewählt'), 'good')],
+      pointers: [atNode('n4', t('3 votes were enough', '3 Stimmen genügten'), 'good')],
     },
     {
       question: t('n1 restarts. What will it be?', 'n1 startet neu. Was wird er sein?'),

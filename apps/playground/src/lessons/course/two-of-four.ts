@@ -47,10 +47,10 @@ export const twoOfFour: Lesson = {
       moves: [heal, fastUntil(campaigns('n3', 5)), until(leads('n3', 5)), halfway],
       goal: happened({ type: 'election-won', node: 'n3', tally: 3 }),
       seen: t(
-        'In its next election, n3 gets a third vote.',
-        'Bei seiner nächsten Wahl bekommt n3 eine dritte Stimme.',
+        'In its next election, n3 wins with the third vote. It does not wait for the fourth.',
+        'Bei seiner nächsten Wahl gewinnt n3 mit der dritten Stimme. Auf die vierte wartet er nicht.',
       ),
-      pointers: [atNode('n3', t('elected by 3 of 4', 'von 3 der 4 gewählt'), 'good')],
+      pointers: [atNode('n3', t('3 votes were enough', '3 Stimmen genügten'), 'good')],
     },
   ],
   remember: t(

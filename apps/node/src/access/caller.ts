@@ -8,7 +8,8 @@ export function withCaller<Options extends object>(
   request: FastifyRequest,
   options: Options,
 ): Options & { readonly caller: Caller | undefined } {
-  return { ...options, caller: request.token };
+  // In Node.js 20, a spread with a further field gives each result a new hidden class, which slows all code that reads it.
+  return Object.assign({}, options, { caller: request.token });
 }
 
 /** The options of a write, from the sender, the parameters and the headers of its request. */

@@ -8,6 +8,7 @@ import {
   TINY_REQUEST_BYTES,
 } from '@quorate/kv';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { withCaller } from '../access/caller.js';
 import { settingsOf } from './route-settings.js';
 
 declare module 'fastify' {
@@ -53,7 +54,7 @@ export function withMemory<Options extends object>(
     memory.bytes + bytes > TINY_REQUEST_BYTES && isAbandoned(request)
       ? abandoned
       : memory.take(bytes);
-  return { ...options, caller: request.token, memory: { take } };
+  return Object.assign(withCaller(request, options), { memory: { take } });
 }
 
 /** Whether its client has probably given up. A busy node must not spend its time on large answers for such clients. */

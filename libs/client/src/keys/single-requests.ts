@@ -80,8 +80,12 @@ function requestOf({ operation, query }: KeyCall): HttpRequest {
 async function foundIn(node: Endpoint, response: Answer): Promise<FoundValue> {
   const optional = (name: string) =>
     response.headers.get(name) === null ? undefined : node.numberIn(response, name);
+  const { value, encoding } = encodeValue(
+    new Uint8Array(await node.receive(response.arrayBuffer())),
+  );
   return {
-    ...encodeValue(new Uint8Array(await node.receive(response.arrayBuffer()))),
+    value,
+    encoding,
     index: node.numberIn(response, 'quorate-index'),
     createdIndex: node.numberIn(response, 'quorate-created-index'),
     version: node.numberIn(response, 'quorate-version'),

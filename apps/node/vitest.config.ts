@@ -7,9 +7,10 @@ export default defineConfig({
     deps: { interopDefault: false },
     // The built libraries need no transformation.
     server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
-    // One process for all test files: loading and optimizing the modules takes longer than most tests.
+    // A worker keeps its modules for all its files: loading and optimizing them takes longer than most tests.
     isolate: false,
-    maxWorkers: 1,
+    // These tests mostly wait. With one worker, they would still run when all other projects have ended.
+    maxWorkers: 2,
     // Long enough for a busy machine: only a test that hangs reaches it.
     testTimeout: 300_000,
     hookTimeout: 300_000,

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
+import { type IncomingMessage, request } from 'node:http';
 import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { Cluster } from './cluster.js';
-import { send } from './coordination-requests.js';
-import { success } from './http-assertions.js';
 import { NodeProcess } from './node-process.js';
 
 it('a node with more idle clients than file descriptors still writes, takes a snapshot and reports metrics', async () => {
@@ -17,10 +17,15 @@ it('a node with more idle clients than file descriptors still writes, takes a sn
     onTestFinished(() => void socket.destroy());
     await once(socket, 'connect');
   }
-  const fresh = { connection: 'close' };
-  // The connection that `fetch` has kept may be among those that were closed.
-  await send(node, 'GET /version', null, fresh).catch(() => undefined);
-  await success(send(node, 'PUT /kv/a', '1', fresh));
-  await success(send(node, 'POST /snapshot', null, fresh));
-  expect(await (await node.fetch('/metrics')).text()).toContain('connections_limit 64\n');
+  // `fetch` may use a connection that it has kept, and that the node has closed to make room.
+  const ask = async (method: string, path: string) => {
+    const sent = request(node.url + path, { method, agent: false }).end();
+    const [answer] = (await once(sent, 'response')) as [IncomingMessage];
+    const body = await text(answer);
+    expect(answer.statusCode, body).toBe(200);
+    return body;
+  };
+  await ask('PUT', '/kv/a');
+  await ask('POST', '/snapshot');
+  expect(await ask('GET', '/metrics')).toContain('connections_limit 64\n');
 });

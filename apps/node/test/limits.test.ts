@@ -255,7 +255,7 @@ describe('every route', () => {
     expect(await foreignState()).toEqual(before);
   });
 
-  it('that checks the limits serves the own part, and neither shows nor changes anything foreign', async () => {
+  it('that checks the limits serves the token’s part, and neither shows nor changes anything foreign', async () => {
     const before = await foreignState();
     for (let round = 0; round < runs(1); round++) {
       for (const operation of operations.filter((one) => one['x-limited'] === 'checked')) {

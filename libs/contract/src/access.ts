@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const AccessRole = z.enum(['reader', 'writer', 'operator']);
 export type AccessRole = z.infer<typeof AccessRole>;
 
-/** The prefixes of the keys, locks and states that a token may use. The empty prefix stands for all. */
+/** The prefixes of the keys, locks and states that a token may use. The empty prefix allows all. */
 export const Limits = z.object({
   /** Includes what it may write. Sorted, and no prefix begins with another. */
   read: z.array(z.string()),

@@ -10,15 +10,15 @@ import type { Token } from '@quorate/http';
 //
 // So each node turns its tokens into a point of a curve, P and Q, and sends only multiples by a random factor that it uses
 // once. The question is aP. The answer is b(aP) and bQ. The tokens are equal if a(bQ) = b(aP). Without a or b, these are
-// random points, and no guess can be checked against them, so the exchange needs neither TLS nor a token. Whoever takes part
-// in it tests one guess of the whole file for each request. Sending a guessed token to any route achieves more.
+// random points, and no guess can be checked against them, so the exchange needs neither TLS nor a token. A participant can test
+// one guess of the whole file with each request. Sending a guessed token to any route achieves more.
 
 const curve = 'prime256v1';
 
 /** The x coordinate of a point, in hex. */
 type Point = string;
 
-/** Stands for a set of tokens, whatever their order. It is as secret as they are. */
+/** The point for a set of tokens, whatever their order. It is as secret as they are. */
 export function pointOf(tokens: readonly Token[]): Point {
   return pointNear(hash('sha256', tokens.map(lineOf).toSorted().join('\n')));
 }

@@ -8,7 +8,7 @@ const FIRST_SLICE_MS = 0.25;
 /** The clock is only read after this many keys. */
 const KEYS_PER_CHECK = 128;
 
-/** Returns whether the walk goes on. `usedBytes` is what the key counts towards the quota. */
+/** Returns whether the walk continues. `usedBytes` is what the key counts towards the quota. */
 export type Visit = (key: string, usedBytes: number) => boolean;
 
 /** Visits the keys with a prefix in their order, from `first` on. */

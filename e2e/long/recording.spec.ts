@@ -9,8 +9,8 @@ test('a link with a time and a node opens the dashboard at that time with that n
   await dashboard.expectHealthy();
   await dashboard.goTo('cluster?who=n1');
   const scrubber = page.getByRole('slider', { name: 'Time shown' });
-  await scrubber.focus();
-  await page.keyboard.press('Shift+ArrowLeft');
+  // A step back could lead to the time before the page knew any node.
+  await page.getByRole('button', { name: 'Pause playback' }).click();
   await expect(page).toHaveURL(/[?&]t=\d+/);
   const moment = await scrubber.getAttribute('aria-valuetext');
   const link = page.url();

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { lastBackupKey } from '@quorate/contract';
 
 /** What the Markdown pages import from Quorate: their import statements, and one for each entry that their text names. */
 export function documentedImports(root: string): string[] {
@@ -11,6 +12,7 @@ export function documentedImports(root: string): string[] {
     .map((page) => readFileSync(join(root, page), 'utf8'))
     .join('\n');
   const statements = text.match(/^import [^;']*'@?quorate[^']*';/gm) ?? [];
-  const entries = text.match(/(?<=`|require\(')quorate\/[\w/-]+(?=[`'])/g) ?? [];
+  const names = text.match(/(?<=`|require\(')quorate\/[\w/-]+(?=[`'])/g) ?? [];
+  const entries = names.filter((name) => name !== lastBackupKey);
   return [...new Set([...statements, ...entries.map((name) => `import * as all from '${name}';`)])];
 }

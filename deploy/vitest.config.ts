@@ -1,5 +1,5 @@
 import { configDefaults, defineConfig } from 'vitest/config';
-import { sharedTestOptions } from '../vitest.shared.js';
+import { sharedTestOptions } from '../tools/vitest/shared.js';
 
 export default defineConfig({
   test: { ...sharedTestOptions, exclude: [...configDefaults.exclude, '**/*.long.test.ts'] },

@@ -1,4 +1,4 @@
-import { program } from '../../rolldown.base.js';
+import { program } from '../../tools/rolldown/program.js';
 
 export default {
   ...program,

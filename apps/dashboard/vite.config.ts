@@ -1,8 +1,8 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import { defineConfig } from 'vitest/config';
-import { gzip } from '../../rolldown.gzip.js';
-import { sharedTestOptions } from '../../vitest.shared.js';
+import { gzip } from '../../tools/rolldown/gzip.js';
+import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 const testOptions = { ...sharedTestOptions, isolate: false };
 

@@ -1,4 +1,4 @@
-import { program } from '../../rolldown.base.js';
+import { program } from '../../tools/rolldown/program.js';
 import { lean } from './rolldown.lean.js';
 
 /** Packages that NestJS and Fastify only import for features that a node does not use. */

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'rolldown';
-import { program } from '../../rolldown.base.js';
+import { program } from '../../tools/rolldown/program.js';
 
 const raft = join(import.meta.dirname, '..', 'raft');
 const published = join(raft, 'simulation', 'dist');

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { letOthersGoFirst } from '../../vitest.shared.js';
+import { letOthersGoFirst } from '../../tools/vitest/shared.js';
 
 letOthersGoFirst();
 

@@ -1,4 +1,4 @@
-import { program } from '../../rolldown.base.js';
+import { program } from '../../tools/rolldown/program.js';
 
 /** The published entries, and the one module that a browser replaces: see `browser` in package.json. */
 const entries = ['index', 'browser', 'internals', 'testing/index', 'platform', 'platform.browser'];

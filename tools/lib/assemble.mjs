@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { notices } from '../../rolldown.notices.js';
+import { notices } from '../rolldown/notices.js';
 import { root } from './workspace.mjs';
 
 /** npm leaves the folders of workspaces out of the root's package. */

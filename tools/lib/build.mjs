@@ -8,9 +8,9 @@ const stampFile = join(root, '.nx', 'built');
 const rootFiles = [
   'package-lock.json',
   'tsconfig.base.json',
-  'rolldown.base.js',
-  'rolldown.gzip.js',
-  'rolldown.notices.js',
+  'tools/rolldown/program.js',
+  'tools/rolldown/gzip.js',
+  'tools/rolldown/notices.js',
   'nx.json',
 ];
 const ignored = new Set(['node_modules', 'coverage', 'test', '.svelte-check']);

@@ -16,7 +16,7 @@ import { Replicated } from '@quorate/raft';
 import type { Server } from 'socket.io';
 import { io } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { runs, seededRandom } from '../../../vitest.properties.js';
+import { runs, seededRandom } from '../../../tools/vitest/properties.js';
 import { socketChecks } from '../src/access/socket-access.js';
 import { NodeGateway } from '../src/gateway/node.gateway.js';
 import { serve } from '../src/server.js';

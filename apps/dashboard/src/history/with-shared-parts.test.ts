@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { withSharedParts } from './with-shared-parts.js';
 
 test.prop([fc.jsonValue(), fc.jsonValue()])(

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { replayed } from '../../test/replayed.js';
 import type { Moment } from '../protocol.js';
 import { linkQuery, readLink } from './link.js';

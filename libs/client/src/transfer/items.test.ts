@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { describe, expect } from 'vitest';
-import { fc, runs, test } from '../../../../vitest.properties.js';
+import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { decodeValue } from '../keys/values.js';
 import { jsonOf } from './text.js';
 import { BadLine } from './bad-line.js';

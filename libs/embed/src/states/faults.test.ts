@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { fc, runs, test } from '../../../../vitest.properties.js';
+import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import {
   Bookings,
   Cluster,

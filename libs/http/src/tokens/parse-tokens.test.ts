@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { fc, runs, test } from '../../../../vitest.properties.js';
+import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { readTextFile } from '../text-file.js';
 import { digestOf, parseTokens, type Token } from './parse-tokens.js';
 

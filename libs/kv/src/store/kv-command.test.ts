@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { KvCommandError } from './command-bytes.js';
 import {
   decodeCommand,

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { encodeCommand, type KvCommand } from './kv-command.js';
 import { KvSnapshotError } from './kv-snapshot.js';
 import { KvStateMachine } from './kv-state-machine.js';

@@ -1,4 +1,4 @@
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { compareKeys } from '@quorate/contract';
 import { expect, it, vi } from 'vitest';
 import { bytesOf } from './stored-bytes.js';

@@ -1,6 +1,6 @@
 import { compareInFolder, folderOf } from '@quorate/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { overloaded } from '../budget/request-memory.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import { appliedTo, storeWith, text } from '../store/test/machine.js';

@@ -1,4 +1,4 @@
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { type Selection, selects, type WatchEvent } from '@quorate/contract';
 import { expect } from 'vitest';
 import { WatchedStore } from './test/watched-store.js';

@@ -1,4 +1,4 @@
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { expect } from 'vitest';
 import type { Change } from '../store/changes.js';
 import { toStored } from '../store/stored-bytes.js';

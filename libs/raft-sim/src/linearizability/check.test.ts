@@ -1,4 +1,4 @@
-import { fc, test as property } from '../../../../vitest.properties.js';
+import { fc, test as property } from '../../../../tools/vitest/properties.js';
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from './check.js';
 import { type Action, after, describeOperation, type Operation, type Value } from './operation.js';

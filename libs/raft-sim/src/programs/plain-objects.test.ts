@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runs } from '../../../../vitest.properties.js';
+import { runs } from '../../../../tools/vitest/properties.js';
 import { formatReport } from '../report.js';
 import { simulate } from '../simulate.js';
 import { Random } from '../time/random.js';

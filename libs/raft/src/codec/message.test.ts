@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { decodeConfiguration, encodeConfiguration } from '../core/configuration.js';
 import type { ChangeRequest, MembershipChange } from '../core/configuration.js';
 import type { Entry } from '../core/entry.js';

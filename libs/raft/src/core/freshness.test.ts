@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { Freshness } from './freshness.js';
 
 describe('Freshness', () => {

@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { LogImage } from '../storage/log-image.js';
 import type { LogWrite } from './effects.js';
 import type { Entry } from './entry.js';

@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import type { Entry } from '../core/entry.js';
 import { RaftLog } from '../core/log.js';
 import { encodeSessionEntry } from './sessions/session-entry.js';

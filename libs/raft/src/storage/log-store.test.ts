@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
-import { runs } from '../../../../vitest.properties.js';
+import { runs } from '../../../../tools/vitest/properties.js';
 import type { LogWrite } from '../core/effects.js';
 import type { Entries, EntryType } from '../core/entry.js';
 import { logStoreSuite } from '../testing/log-store-suite.js';

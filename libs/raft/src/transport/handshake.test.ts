@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { MalformedMessageError } from '../codec/malformed.js';
 import { decodeAnswer, decodeHello, encodeAnswer, encodeHello, judgeHello } from './handshake.js';
 import type { Answer, Hello } from './handshake.js';

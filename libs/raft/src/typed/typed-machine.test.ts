@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../vitest.properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import type { Command } from '../node/state-machine.js';
 import { encode } from '../values/tokens.js';
 import { encodeCall, resultOf } from './calls.js';

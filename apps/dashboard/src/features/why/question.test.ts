@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { test as prop } from '../../../../../vitest.properties.js';
+import { test as prop } from '../../../../../tools/vitest/properties.js';
 import { type Question, questionOf, questionText } from './question.js';
 
 const node = fc.stringMatching(/^[A-Za-z0-9._-]{1,8}$/);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { test as prop, runs } from '../../../../../vitest.properties.js';
+import { test as prop, runs } from '../../../../../tools/vitest/properties.js';
 import { Recorded } from '../../../test/recorded.js';
 import { status } from '../../../test/fixtures.js';
 import { beginsTerm, logsOf, termAt } from './node-log.js';

@@ -1,6 +1,6 @@
 import { compareKeys } from '@quorate/contract';
 import { expect } from 'vitest';
-import { fc, test } from '../../../../../vitest.properties.js';
+import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { endOfPrefix } from './end-of-prefix.js';
 
 const keys = fc.string({ unit: 'binary' });

@@ -1,6 +1,6 @@
 import { compareKeys, type KeyTree } from '@quorate/contract';
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../../vitest.properties.js';
+import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { withVisitCount, storeWith } from '../test/machine.js';
 import { listTree } from './list-tree.js';
 

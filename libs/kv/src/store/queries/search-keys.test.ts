@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../../vitest.properties.js';
+import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { withVisitCount, storeWith } from '../test/machine.js';
 import { searchKeys } from './search-keys.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../../../vitest.properties.js';
+import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { majority } from '../../core/quorum.js';
 import { defaultAutopilot } from './options.js';
 import { type AutopilotView, type Peer, plan } from './plan.js';

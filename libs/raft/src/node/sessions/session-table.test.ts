@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../../vitest.properties.js';
+import { fc, test } from '../../../../../tools/vitest/properties.js';
 import type { Applied } from './applied.js';
 import type { SessionEntry } from './session-entry.js';
 import { sessionRules } from './session-rules.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../../../vitest.properties.js';
+import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { countBounds, durationBounds, Histogram, quantile } from './histogram.js';
 
 function histogramOf(values: readonly number[], bounds = durationBounds) {

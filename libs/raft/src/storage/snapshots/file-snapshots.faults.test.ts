@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { runs } from '../../../../../vitest.properties.js';
+import { runs } from '../../../../../tools/vitest/properties.js';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import { logWrite } from '../../testing/writes.js';
 import { FaultyFiles } from '../files/faulty-files.js';

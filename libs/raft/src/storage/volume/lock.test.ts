@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { diskFiles } from '../files/disk-files.js';
-import { runs } from '../../../../../vitest.properties.js';
+import { runs } from '../../../../../tools/vitest/properties.js';
 import { lockVolume } from './lock.js';
 import { thisMachine } from './machine.js';
 import { thisProcess } from './processes.js';

@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest';
-import { fc, runs, test } from '../../../../../vitest.properties.js';
+import { fc, runs, test } from '../../../../../tools/vitest/properties.js';
 import { Decoder, encode } from '../../values/tokens.js';
 import { editsOf } from '../changes/patch.js';
 import { Workspace } from '../changes/workspace.js';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { fc, test } from '../../../../../../vitest.properties.js';
+import { fc, test } from '../../../../../../tools/vitest/properties.js';
 import { Branch, maxItems, nameOf } from './branch.js';
 import { TreeRows } from './tree-rows.js';
 

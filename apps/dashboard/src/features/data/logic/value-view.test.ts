@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { fc, test } from '../../../../../../vitest.properties.js';
+import { fc, test } from '../../../../../../tools/vitest/properties.js';
 import { prettyJson } from './pretty-json.js';
 import { formatsOf, hexRow, hexRows } from './value-view.js';
 

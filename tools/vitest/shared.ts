@@ -9,7 +9,7 @@ export const sharedTestOptions = {
   // Nx runs the tests of two projects at the same time, so one worker each uses both cores. With `isolate: false`, a
   // single worker also loads each module only once.
   maxWorkers: 1,
-  setupFiles: [fileURLToPath(new URL('vitest.properties.ts', import.meta.url))],
+  setupFiles: [fileURLToPath(new URL('properties.ts', import.meta.url))],
 };
 
 /**

@@ -1,4 +1,4 @@
-import { notices } from './rolldown.notices.js';
+import { notices } from './notices.js';
 
 /**
  * How a program is bundled. Most of the time that one needs to start would go into finding and reading

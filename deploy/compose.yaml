@@ -1,4 +1,4 @@
-# Three nodes and the dashboard on one machine. README.md has the steps, which begin with `quorate init`.
+# Three nodes and the dashboard on one machine. docs/operations/deploy.md has the steps, which begin with `quorate init`.
 name: quorate
 
 x-service: &service # Without `image`, each service gets its own name for the same cached layers.

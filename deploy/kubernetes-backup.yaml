@@ -1,4 +1,4 @@
-# A daily backup of the nodes in kubernetes.yaml. README.md has the steps.
+# A daily backup of the nodes in kubernetes.yaml. docs/operations/deploy.md has the steps.
 # Nothing here has the label `app: quorate`: it would get requests, and a restore would delete the claim.
 apiVersion: v1
 kind: PersistentVolumeClaim

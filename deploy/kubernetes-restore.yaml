@@ -1,4 +1,4 @@
-# A pod on the volume of quorate-0, for `quorate restore` and `quorate recover`. README.md has the steps.
+# A pod on the volume of quorate-0, for `quorate restore` and `quorate recover`. docs/operations/deploy.md has the steps.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -1,4 +1,4 @@
-# Three nodes with TLS and tokens. README.md has the steps, which begin with `quorate init`.
+# Three nodes with TLS and tokens. docs/operations/deploy.md has the steps, which begin with `quorate init`.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 
-/** README.md says what these tests need. */
+/** docs/operations/deploy.md says what these tests need. */
 export default defineConfig({
   test: {
     include: ['test/*.long.test.ts'],

@@ -27,7 +27,7 @@ it('the services of compose.yaml form a healthy cluster, which their dashboard c
   await using network = new Network();
   const admin = network.add('admin');
   await installImage(admin);
-  await admin.run(new Commands('README.md').with('n1=n1,'));
+  await admin.run(new Commands('../docs/operations/deploy.md').with('n1=n1,'));
   const start = async (name: string) => {
     const { entrypoint = image.entrypoint, command, environment, volumes } = services[name]!;
     const host = network.add(name);

@@ -25,7 +25,7 @@ function specOf(kind: string, file = 'kubernetes.yaml'): unknown {
     .find((each) => each.kind === kind)?.spec;
 }
 
-const readme = new Commands('README.md');
+const readme = new Commands('../docs/operations/deploy.md');
 const nodePod = (specOf('StatefulSet') as { template: { spec: Pod } }).template.spec;
 const restorePod = specOf('Pod', 'kubernetes-restore.yaml') as Pod;
 const backupPod = (

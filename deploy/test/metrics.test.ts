@@ -36,8 +36,8 @@ describe('the metrics that a node exports', () => {
     expect(used.filter((name) => !exported.includes(name))).toEqual([]);
   });
 
-  it('are those in docs/metrics.md', () => {
-    expect(namesIn('../docs/metrics.md').toSorted()).toEqual(exported.toSorted());
+  it('are those in docs/reference/metrics.md', () => {
+    expect(namesIn('../docs/reference/metrics.md').toSorted()).toEqual(exported.toSorted());
   });
 });
 

@@ -30,7 +30,7 @@ it("the unit's command serves as the service's user, also after root has restore
   const host = network.add('n1.example');
   await host.install();
   await host.run('quorate init --members n1=n1.example; cp -rL quorate-cluster/n1 /etc/quorate');
-  await host.run(new Commands('README.md').with('groupadd'));
+  await host.run(new Commands('../docs/operations/deploy.md').with('groupadd'));
   const uid = 61_234;
   const state = `/var/lib/${setting('StateDirectory')}`;
   // With DynamicUser, the state directory is a link.
@@ -64,7 +64,7 @@ it("the backup unit's command saves and records a backup as the service's user, 
   await host.run('quorate init --members n1=n1.example; cp -rL quorate-cluster/n1 /etc/quorate');
   host.start(setting('ExecStart').split(' '));
   await host.reaches('https://n1.example:8000/health/ready');
-  await host.operate(new Commands('README.md').with('/etc/quorate-backup/env'));
+  await host.operate(new Commands('../docs/operations/deploy.md').with('/etc/quorate-backup/env'));
 
   const folder = `/var/lib/${ofUnit('StateDirectory')}`;
   const variables = `${ofUnit('Environment')} $(cat ${ofUnit('EnvironmentFile')})`;

@@ -19,8 +19,8 @@ test('a seat is reserved until its deadline passes', async () => {
   await expect.poll(() => take('second'), { timeout: 30_000 }).toBe(true);
 });
 
-test('the example in docs/raft-deadlines.md is identical to the tested code', async () => {
+test('the example in docs/library/deadlines.md is identical to the tested code', async () => {
   const read = (path: string) => readFile(new URL(path, import.meta.url), 'utf8');
   const code = (await read('reservations.ts')).replace('@quorate', 'quorate');
-  expect(await read('../../docs/raft-deadlines.md')).toContain(code);
+  expect(await read('../../docs/library/deadlines.md')).toContain(code);
 });

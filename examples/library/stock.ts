@@ -1,4 +1,4 @@
-// The code of the first sections of docs/raft.md.
+// The code of the first sections of docs/library/raft-node.md.
 import { embed, Replicated } from '@quorate/embed';
 import type { Leading, RaftNode } from '@quorate/raft';
 

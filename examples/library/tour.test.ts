@@ -148,8 +148,8 @@ test('the example for a tap sees that a write is appended and committed', async 
   end();
 });
 
-test('the examples in docs/raft.md are identical to the tested code', async () => {
-  const page = await readFile(new URL('../../docs/raft.md', import.meta.url), 'utf8');
+test('the examples in docs/library/raft-node.md are identical to the tested code', async () => {
+  const page = await readFile(new URL('../../docs/library/raft-node.md', import.meta.url), 'utf8');
   const files = ['stock.ts', '../nest/src/stock.spec.ts', 'tour.ts'];
   const code = (
     await Promise.all(files.map((name) => readFile(new URL(name, import.meta.url), 'utf8')))

@@ -18,7 +18,7 @@ import {
 import { logStoreSuite } from '@quorate/raft/testing';
 
 /*
- * The examples of docs/raft.md, one region each. tour.test.ts runs them and checks that the page has the same
+ * The examples of docs/library/raft-node.md, one region each. tour.test.ts runs them and checks that the page has the same
  * code.
  */
 

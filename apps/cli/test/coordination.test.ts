@@ -220,8 +220,11 @@ it('a holder that is paused beyond its TTL can no longer write', async () => {
   expect(await holder.ended).toMatchObject({ code: 5 });
 });
 
-it('the commands in docs/coordination.md succeed', () => {
-  const page = readFileSync(new URL('../../../docs/coordination.md', import.meta.url), 'utf8');
+it('the commands in docs/applications/coordination.md succeed', () => {
+  const page = readFileSync(
+    new URL('../../../docs/applications/coordination.md', import.meta.url),
+    'utf8',
+  );
   const commands = page
     .match(/(?<=```sh\n).*?(?=```)/gs)!
     .join('')

@@ -45,7 +45,10 @@ const set = (key: string, more = {}): BatchOperation => ({ type: 'set', key, val
 
 describe('POST /batch', () => {
   it('answers the example of the manual, and stores its binary value', async () => {
-    const manual = await readFile(new URL('../../../docs/rest.md', import.meta.url), 'utf8');
+    const manual = await readFile(
+      new URL('../../../docs/reference/rest.md', import.meta.url),
+      'utf8',
+    );
     const operations: unknown = JSON.parse(/'\{"operations": (.*?)\}'/s.exec(manual)![1]!);
     expect(await run(operations, follower)).toMatchObject([
       { term: (await leader.status()).term },

@@ -233,8 +233,8 @@ describe('the client over HTTP', () => {
 
 it.each([
   ['README.md', /(?<=```ts\n)import \{ connect \}.*?(?=```)/gs],
-  ['docs/coordination.md', /(?<=```ts\n).*?(?=```)/gs],
-  ['docs/client.md', /(?<=```ts\n).*?(?=```)/gs],
+  ['docs/applications/coordination.md', /(?<=```ts\n).*?(?=```)/gs],
+  ['docs/applications/client.md', /(?<=```ts\n).*?(?=```)/gs],
 ])(
   'the examples of the client in %s print what their comments say, and end',
   async (page, examples) => {

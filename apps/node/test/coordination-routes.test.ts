@@ -37,7 +37,10 @@ const queued = (node: HostedNode, name: string, count: number) =>
 
 describe('a transaction', () => {
   it('from the manual takes one branch first, and the other one after that', async () => {
-    const manual = await readFile(new URL('../../../docs/rest.md', import.meta.url), 'utf8');
+    const manual = await readFile(
+      new URL('../../../docs/reference/rest.md', import.meta.url),
+      'utf8',
+    );
     const run = () => success(send(n2, 'POST /txn', /8000\/txn .*? -d '(.*?)'/s.exec(manual)![1]));
     expect(await run()).toMatchObject({ results: [{ type: 'set' }, { value: 1 }] });
     expect(await run()).toMatchObject({ results: [{ found: { value: 'open' } }] });

@@ -112,8 +112,8 @@ it('the page /docs gets its script and style from the node', async () => {
   }
 });
 
-it('the example in docs/stream.md prints the events of a node', async () => {
-  const page = readFileSync(new URL('../../../docs/stream.md', import.meta.url), 'utf8');
+it('the example in docs/reference/stream.md prints the events of a node', async () => {
+  const page = readFileSync(new URL('../../../docs/reference/stream.md', import.meta.url), 'utf8');
   const example = /```js\n(.*?)```/s.exec(page)![1]!.replace('http://localhost:8000', node.url);
   const child = spawn(process.execPath, ['--input-type=module', '--eval', example]);
   onTestFinished(() => void child.kill());

@@ -16,7 +16,7 @@ import { until } from './until.js';
 
 let certificates: string;
 
-/** Runs a command from docs/operations.md. */
+/** Runs a command from docs/operations/secure.md. */
 function openssl(command: string): void {
   execFileSync('openssl', command.split(' '), { cwd: certificates, stdio: 'pipe' });
 }

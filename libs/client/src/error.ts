@@ -30,7 +30,7 @@ export class QuorateError extends Error {
   /** For `condition-failed`: the index of the entry that last wrote the key; null if there is no such key. */
   readonly index: number | null | undefined;
 
-  /** @param code one of docs/errors.md, or a code of a newer node */
+  /** @param code one of docs/reference/errors.md, or a code of a newer node */
   constructor(
     readonly code: string,
     message: string,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { errorKinds, scopeOf } from './error-codes.js';
 
 it('the reference page lists each code once, with its status and what it is about', () => {
-  const page = readFileSync(new URL('../../../docs/errors.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/reference/errors.md', import.meta.url), 'utf8');
   const documented = page
     .split('\n## About the ')
     .slice(1)

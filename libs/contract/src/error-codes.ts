@@ -13,7 +13,7 @@ interface ErrorKind {
   readonly isKept?: true;
 }
 
-/** Every error code of the nodes, the supervisor and the client. docs/errors.md explains each. */
+/** Every error code of the nodes, the supervisor and the client. docs/reference/errors.md explains each. */
 export const errorKinds = {
   'bad-request': { about: 'call', status: 400 },
   'invalid-argument': { about: 'call', status: 400 },

@@ -156,8 +156,11 @@ it.each([
   expect(String(error)).toContain(text);
 });
 
-it('the example in docs/embed.md prints what its comment says, and ends', async () => {
-  const page = readFileSync(new URL('../../../docs/embed.md', import.meta.url), 'utf8');
+it('the example in docs/applications/embed.md prints what its comment says, and ends', async () => {
+  const page = readFileSync(
+    new URL('../../../docs/applications/embed.md', import.meta.url),
+    'utf8',
+  );
   const program = /```js\n(.*?)```/s.exec(page)![1]!.replace('quorate/embed', '@quorate/embed');
   const output = await promisify(execFile)(
     process.execPath,

@@ -20,7 +20,7 @@ export function help(): string {
     'send a request to a member:',
     "  curl 'http://localhost:8000/join?nodeId=n2&raftPort=9001'",
     '',
-    'These commands change the volume of a node that is stopped (see docs/operations.md):',
+    'These commands change the volume of a node that is stopped (see docs/operations/repair.md):',
     '  restore FILE            create a new cluster from a backup',
     '  recover [--reason ...]  print what this node has after the majority is lost; with a reason, turn it',
     '                          into a new cluster of one node',

@@ -8,7 +8,7 @@ function rule(name: string, source: string): Rule {
   return { name, source };
 }
 
-const coordination = 'docs/coordination.md';
+const coordination = 'docs/applications/coordination.md';
 
 export const rules = {
   oneCluster: rule('a cluster is founded once', 'node/founding/rule.ts'),

@@ -1,17 +1,16 @@
 #!/usr/bin/env node
 // `npm start`: installs and builds if necessary, then starts a local cluster.
 import './lib/check-node.mjs';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { helpText } from '../apps/supervisor/src/cli/option-list.js';
 import { prepare } from './lib/prepare.mjs';
 import { supervise } from './lib/supervise.mjs';
-import { root, runTool, say } from './lib/workspace.mjs';
+import { runTool, say } from './lib/workspace.mjs';
 
 const args = process.argv.slice(2);
 
 await runTool(async () => {
   if (args.includes('--help') || args.includes('-h')) {
-    say(readFileSync(join(root, 'apps', 'supervisor', 'help.txt'), 'utf8'));
+    say(helpText);
     return 0;
   }
   await prepare();

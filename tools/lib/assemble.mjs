@@ -16,7 +16,6 @@ const parts = {
   'apps/node/server.d.ts': 'node/dist/server.d.ts',
   'apps/playground/dist': 'playground/dist',
   'apps/supervisor/dist': 'supervisor/dist',
-  'apps/supervisor/help.txt': 'supervisor/help.txt',
   'libs/client/dist/stores': 'client/stores',
   'libs/nest/dist': 'nest',
   'libs/raft/dist': 'raft',

@@ -1,13 +1,10 @@
-import { readFileSync } from 'node:fs';
+import { describedOptions } from '@quorate/supervisor/option-list';
 import type { Command } from 'commander';
 
 /** The programs that run a node, and a local cluster with its dashboard. */
 export type LocalProgram = 'node' | 'supervisor';
 
 type Run = (program: LocalProgram, args: readonly string[]) => Promise<void>;
-
-/** Also the help text of `npm start`. The path is the same in the repository and in the published package. */
-const startHelp = new URL('../../supervisor/help.txt', import.meta.url);
 
 /**
  * Adds the commands that run another program of Quorate on this machine.
@@ -21,8 +18,9 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
   const start = program
     .command('start', { isDefault: startsByDefault })
     .description('start a local cluster with its dashboard');
-  for (const [flags, description] of optionsIn(readFileSync(startHelp, 'utf8'))) {
-    start.option(flags, description);
+  for (const { name, flags, text } of describedOptions) {
+    // All commands have these two options already.
+    if (name !== 'help' && name !== 'token-file') start.option(flags, text);
   }
   start.action(() => run('supervisor', [...tokenFile(), ...optionsOf(start)]));
 
@@ -79,14 +77,6 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
 
 const offlineHelp = `
 This changes the volume of a node that is stopped. --config, or RAFT_NODE_ID and RAFT_VOLUME_DIR, name it, as for \`quorate node\`.`;
-
-/** The options that a help text describes, with their descriptions. All commands have the ones that are left out. */
-function optionsIn(help: string): (readonly [flags: string, description: string])[] {
-  const lines = help.matchAll(/^ {2}(--[a-z-]+(?: <\w+>)?) {2,}(.+(?:\n {6,}.+)*)/gm);
-  return [...lines]
-    .map(([, flags = '', text = '']) => [flags, text.replaceAll(/\s+/g, ' ')] as const)
-    .filter(([flags]) => !/^--(help|token-file)\b/.test(flags));
-}
 
 /** The options that the user has given, for another program. */
 function optionsOf(command: Command): string[] {

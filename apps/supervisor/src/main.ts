@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { FastifyInstance } from 'fastify';
 import { LineOutput } from '@quorate/http';
+import { helpText } from './cli/option-list.js';
 import { type Options, readOptions } from './cli/options.js';
 import { readyText } from './cli/ready-text.js';
 import { type StopRequest, stopRequest } from './cli/stop-request.js';
@@ -15,7 +16,6 @@ import { Fleet } from './fleet/fleet.js';
 import type { NodeProcess } from './fleet/node-process.js';
 import { checkPorts, type WantedPort } from './fleet/ports.js';
 import { form } from './formation.js';
-import { helpText } from './help.js';
 import { supervisorInfo } from './info.js';
 
 /** The built projects lie beside each other, in the repository and in the package `quorate`. */
@@ -30,7 +30,7 @@ const errors = outputTo(process.stderr);
 async function main(): Promise<void> {
   const options = readOptions(process.argv.slice(2));
   if (options.help) {
-    say(helpText());
+    say(helpText);
     return;
   }
   if (options.connect !== null) {

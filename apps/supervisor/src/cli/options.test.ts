@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { helpText } from '../help.js';
 import { readOptions } from './options.js';
 
 it('returns the defaults without arguments', () => {
@@ -52,13 +50,6 @@ it.each([
   [['--connect', 'n1:8000', '--fresh'], '--fresh'],
 ])('refuses %j and names the wrong argument', (args, named) => {
   expect(() => readOptions(args)).toThrow(named);
-});
-
-it('describes every option in the text of --help', () => {
-  const source = readFileSync(new URL('options.ts', import.meta.url), 'utf8');
-  const names = [...source.matchAll(/^ {8}'?([a-z-]+)'?: \{ type:/gm)].map((match) => match[1]);
-  expect(names).toHaveLength(10);
-  for (const name of names) expect(helpText()).toContain(`--${name ?? ''} `);
 });
 
 it('lets only the dashboard of a remote cluster listen on the network', () => {

@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util';
 import { type ClientToken, followedToken, meantPath } from '@quorate/http';
 import { maxNodes, type ClusterOptions } from '../data/cluster-options.js';
 import { messageOf, SupervisorError } from '../errors.js';
+import { optionList } from './option-list.js';
 
 export interface Options extends ClusterOptions {
   fresh: boolean;
@@ -39,21 +40,7 @@ export function readOptions(args: readonly string[]): Options {
 
 function parse(args: readonly string[]) {
   try {
-    return parseArgs({
-      args: [...args],
-      options: {
-        nodes: { type: 'string' },
-        fresh: { type: 'boolean' },
-        host: { type: 'string' },
-        port: { type: 'string' },
-        'http-port': { type: 'string' },
-        'raft-port': { type: 'string' },
-        'data-dir': { type: 'string' },
-        connect: { type: 'string' },
-        'token-file': { type: 'string' },
-        help: { type: 'boolean', short: 'h' },
-      },
-    }).values;
+    return parseArgs({ args: [...args], options: optionList }).values;
   } catch (error) {
     throw new SupervisorError('usage', `${messageOf(error)}. --help shows all options.`);
   }

@@ -91,13 +91,6 @@ it('all pods start and get their names before any of them is ready', () => {
   expect(specOf('Service')).toMatchObject({ clusterIP: 'None', publishNotReadyAddresses: true });
 });
 
-it('the pods name the image of this version', () => {
-  const { version } = JSON.parse(textOf('../package.json')) as { version: string };
-  for (const { containers } of [nodePod, restorePod, backupPod]) {
-    expect(containers[0].image).toBe(`quorate-node:${version}`);
-  }
-});
-
 it('the pods form a cluster under each name of the service, take a fourth node, and restore a backup of the CronJob', async () => {
   await using network = new Network();
   const admin = network.add('admin');

@@ -6,6 +6,7 @@ import { root, say, ToolError } from './workspace.mjs';
 
 const stampFile = join(root, '.nx', 'built');
 const rootFiles = [
+  'package.json',
   'package-lock.json',
   'tsconfig.base.json',
   'tools/rolldown/program.js',

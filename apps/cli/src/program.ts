@@ -1,7 +1,7 @@
 import { connect } from '@quorate/client';
 import { followedToken } from '@quorate/http';
 import { Command, CommanderError, Option } from 'commander';
-import manifest from '../package.json' with { type: 'json' };
+import manifest from '../../../package.json' with { type: 'json' };
 import { addClientCommands, type WithClient } from './client-commands.js';
 import { verify } from './commands/backup.js';
 import { addCompletionCommand } from './completion/completion-command.js';

@@ -1,6 +1,6 @@
 import type { NodeVersion } from '@quorate/contract';
-// The build includes this file in the program.
-import manifest from '../package.json' with { type: 'json' };
+// The build copies the version into the program.
+import manifest from '../../../package.json' with { type: 'json' };
 
 /** The versions of Quorate and Node.js. */
 export function readVersion(): NodeVersion {

@@ -1,7 +1,6 @@
 import type { SupervisorInfo } from '@quorate/contract';
-// The build copies it into the program, which then runs without this file.
 import type { ClientToken } from '@quorate/http';
-import manifest from '../package.json' with { type: 'json' };
+import manifest from '../../../package.json' with { type: 'json' };
 import { maxNodes } from './data/cluster-options.js';
 import { dashboardOrigins } from './fleet/ports.js';
 
@@ -11,7 +10,7 @@ import { dashboardOrigins } from './fleet/ports.js';
  */
 export function supervisorInfo(dataDir: string, port: number, token: ClientToken): SupervisorInfo {
   const startedAt = Math.round(performance.timeOrigin);
-  const { version } = manifest;
+  const version = manifest.version;
   const origins = token === null ? dashboardOrigins(port) : [];
   return { pid: process.pid, version, startedAt, dataDir, maxNodes, origins };
 }

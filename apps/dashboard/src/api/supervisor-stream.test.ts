@@ -4,7 +4,7 @@ import type { ProcessList, SupervisorInfo, SupervisorToClient } from '@quorate/c
 import { Server } from 'socket.io';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { eventually } from '../../test/eventually.js';
-import { version } from '../../package.json';
+import { version } from '../../../../package.json';
 import { listenToSupervisor, type SupervisorSkew } from './supervisor-stream.js';
 
 const info: SupervisorInfo = { pid: 1, version, startedAt: 0, dataDir: '/data', maxNodes: 9 };

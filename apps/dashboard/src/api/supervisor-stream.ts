@@ -1,5 +1,5 @@
 import { ProcessList, SupervisorInfo, type SupervisorToClient } from '@quorate/contract';
-import { version } from '../../package.json';
+import { version } from '../../../../package.json';
 import { openStream, type OnLink } from './stream.js';
 
 /**

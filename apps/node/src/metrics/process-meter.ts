@@ -1,10 +1,9 @@
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import type { MetricsSample } from '@quorate/contract';
-import manifest from '../../package.json' with { type: 'json' };
+import manifest from '../../../../package.json' with { type: 'json' };
 
 /** Each measurement wakes an idle process, so a shorter interval would use noticeable processor time. */
 const RESOLUTION_MS = 50;
-const { version } = manifest;
 
 /** Measures the memory, processor time and event loop delay of this process between two readings. */
 export class ProcessMeter {
@@ -26,7 +25,7 @@ export class ProcessMeter {
     this.#delay?.reset();
     return {
       pid: process.pid,
-      version,
+      version: manifest.version,
       uptimeMs: process.uptime() * 1000,
       rssBytes: rss,
       heapBytes: heapUsed,

@@ -1,7 +1,7 @@
 import { type EventBatch, type Resume, WatchQuery } from '@quorate/contract';
 import { type Watch, watchRequest } from '@quorate/kv';
 import { eventBatch, MetricsSampler, StatusFrames, storeMetrics, Viewer } from '@quorate/observe';
-import { version } from '../../package.json';
+import { version } from '../../../../package.json';
 import { queryIn } from './messages.js';
 import type { WatchedNode } from './run.js';
 

@@ -1,6 +1,6 @@
 import { ProcessAction, type ProcessList, type SupervisorInfo } from '@quorate/contract';
 import { checked, errorBody, HttpError } from '@quorate/http';
-import { version } from '../../package.json';
+import { version } from '../../../../package.json';
 import { type ClusterAnswer, type ClusterRequest, startTime } from '../protocol.js';
 import type { Machine } from './machine.js';
 import { isMachineCommand, machineCommands } from './machine-acts.js';

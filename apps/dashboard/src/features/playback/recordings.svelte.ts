@@ -1,5 +1,5 @@
 import { createContext } from 'svelte';
-import { version } from '../../../package.json';
+import { version } from '../../../../../package.json';
 import type { RecordingHeader } from '../../history/recording/header.js';
 import type { Span } from '../../history/recording/kept-record.js';
 import { openingSpan } from '../../history/recording/opening.js';

@@ -1,0 +1,31 @@
+import { readFileSync } from 'node:fs';
+import { maxHeaderSize } from 'node:http';
+import { expect, it } from 'vitest';
+import * as contract from './index.js';
+
+const page = readFileSync(new URL('../../../docs/reference/limits.md', import.meta.url), 'utf8');
+const size = contract.sizeText;
+const count = (limit: number) => limit.toLocaleString('en');
+
+it.each([
+  ['key', size(contract.maxKeyBytes)],
+  ['value', size(contract.maxValueBytes)],
+  ['TTL', `${contract.maxTtlMs / 86_400_000} days`],
+  ['items in each of `if`, `then` and `else`', count(contract.maxTxnOperations)],
+  ['keys and values of a transaction', size(contract.maxTxnBytes)],
+  ['values that a transaction reads', size(contract.maxTxnReadBytes)],
+  ['operations of a batch', count(contract.maxBatchOperations)],
+  ['body of a transaction or batch', size(contract.maxBatchBytes)],
+  ['leases', count(contract.maxLeases)],
+  ['keys of a lease', count(contract.maxLeaseKeys)],
+  ['locks that a lease holds or awaits', count(contract.maxLeaseLocks)],
+  ['leases in one renewal', count(contract.maxRenewals)],
+  ['value of a lock', size(contract.maxLockValueBytes)],
+  ['waiters of a lock', count(contract.maxLockWaiters)],
+  ['holders and waiters of all locks', count(contract.maxLockRequests)],
+  ['writes of a client session in one batch', count(contract.maxSessionWrites)],
+  ['prefixes, keys and locks of a watch', count(contract.maxWatchNames)],
+  ['URL and headers together, also of a watch', size(maxHeaderSize)],
+])('the page of limits has the figure of the code in the row "%s"', (what, limit) => {
+  expect(page).toMatch(new RegExp(`^\\| ${what} +\\| ${limit}[ ;]`, 'm'));
+});

@@ -5,7 +5,6 @@ import {
   maxValueBytes,
   SessionOpened,
 } from '@quorate/contract';
-import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
@@ -44,12 +43,9 @@ const get = (key: string, more = {}): BatchOperation => ({ type: 'get', key, ...
 const set = (key: string, more = {}): BatchOperation => ({ type: 'set', key, value: '1', ...more });
 
 describe('POST /batch', () => {
-  it('answers the example of the manual, and stores its binary value', async () => {
-    const manual = await readFile(
-      new URL('../../../docs/reference/rest.md', import.meta.url),
-      'utf8',
-    );
-    const operations: unknown = JSON.parse(/'\{"operations": (.*?)\}'/s.exec(manual)![1]!);
+  it('answers each operation by itself, and stores a binary value', async () => {
+    const logo = set('logo', { value: '/9j/', encoding: 'base64', ifNoneMatch: '*' });
+    const operations = [logo, get('colour'), { type: 'remove', key: 'draft' }];
     expect(await run(operations, follower)).toMatchObject([
       { term: (await leader.status()).term },
       { status: 404, error: { code: 'key-not-found' } },

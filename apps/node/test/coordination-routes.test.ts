@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import {
   type Lock,
   type LockHolder,
@@ -36,12 +36,14 @@ const queued = (node: HostedNode, name: string, count: number) =>
   );
 
 describe('a transaction', () => {
-  it('from the manual takes one branch first, and the other one after that', async () => {
-    const manual = await readFile(
-      new URL('../../../docs/reference/rest.md', import.meta.url),
-      'utf8',
-    );
-    const run = () => success(send(n2, 'POST /txn', /8000\/txn .*? -d '(.*?)'/s.exec(manual)![1]));
+  it('takes one branch first, and the other one after that', async () => {
+    const key = 'order/7';
+    const then = [
+      { type: 'set', key, value: 'open' },
+      { type: 'increment', key: 'orders' },
+    ];
+    const txn = { if: [{ key, exists: false }], then, else: [{ type: 'get', key }] };
+    const run = () => success(send(n2, 'POST /txn', txn));
     expect(await run()).toMatchObject({ results: [{ type: 'set' }, { value: 1 }] });
     expect(await run()).toMatchObject({ results: [{ found: { value: 'open' } }] });
   });

@@ -1,0 +1,45 @@
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import { Cluster } from './cluster.js';
+import { newLease } from './coordination-requests.js';
+import { HostedNode } from './hosted-node.js';
+
+/** What each sample prints, in the order of the page. */
+const outputs = [
+  /^\{"index":\d+,"term":\d+\}hello$/,
+  /^\{"index":\d+,"term":\d+\}$/,
+  /"key":"greeting".*"value":"hello".*"next":null/,
+  /"succeeded":true/,
+  /"token":\d+.*"value":"host-1".*"existed":true/,
+  /^event: reset$/m,
+  /^\{"results":\[\{"index".*"key-not-found".*"existed":false/,
+  /^\{"index":\d+,"term":\d+\}$/,
+  /"effect":\{"type":"cut"\}/,
+];
+
+it('each curl sample in docs/reference/rest.md gets the answer that the page describes', async () => {
+  const page = readFileSync(new URL('../../../docs/reference/rest.md', import.meta.url), 'utf8');
+  const samples = page.match(/(?<=```sh\n).*?(?=```)/gs)!;
+  expect(samples).toHaveLength(outputs.length);
+
+  await using cluster = await Cluster.prepare(HostedNode, 3, { QUORATE_CHAOS: 'on' });
+  const { nodes } = cluster;
+  await Promise.all(nodes.map((node) => node.start()));
+  // A sample adds the third node.
+  await cluster.form(nodes.slice(0, 2));
+  const lease = await newLease(nodes[0]!);
+
+  for (const [at, sample] of samples.entries()) {
+    const script = sample
+      .replaceAll(/localhost:800(\d)/g, (_, i) => nodes[Number(i)]!.url)
+      .replaceAll(/:900(\d)\b/g, (_, i) => `:${nodes[Number(i)]!.raftPort}`)
+      .replaceAll('lease=7', `lease=${lease}`);
+    // The sample of a watch runs until its node stops.
+    const shell = spawn('sh', ['-c', script], { env: { PATH: process.env.PATH } });
+    onTestFinished(() => void shell.kill());
+    let output = '';
+    shell.stdout.on('data', (piece) => (output += String(piece)));
+    await expect.poll(() => output, { message: sample, timeout: 120_000 }).toMatch(outputs[at]!);
+  }
+});

@@ -1,6 +1,10 @@
 import { defineConfig } from 'vitest/config';
 
-/** docs/operations/deploy.md says what these tests need. */
+/**
+ * These tests run the shipped files and the commands of docs/operations with the packed package, on hosts that each have a
+ * network namespace and a root directory. They need Linux, root, and the Debian packages iproute2, curl, openssl,
+ * prometheus (for promtool), systemd (for systemd-analyze) and python3-seccomp.
+ */
 export default defineConfig({
   test: {
     include: ['test/*.long.test.ts'],

@@ -16,7 +16,7 @@ const parts = {
   '@quorate/dashboard': 1,
   '@quorate/cli': 10,
   '@quorate/e2e': 22,
-  // Last, because it fails without root and some programs: see docs/operations/deploy.md.
+  // Last, because it fails without root and some programs: see deploy/vitest.long.config.ts.
   '@quorate/deploy': 3,
 };
 

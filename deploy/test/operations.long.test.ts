@@ -1,17 +1,16 @@
-import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually, type Host } from './hosts/host.js';
 import { Network } from './hosts/network.js';
-import { Commands, pathOf } from './shipped.js';
+import { Commands } from './shipped.js';
 
 interface NodeStatus {
   readonly members: readonly { id: string; role: string }[];
   readonly keys: number;
 }
 
-const folder = '../docs/operations';
-const docs = new Commands(...readdirSync(pathOf(folder)).map((page) => `${folder}/${page}`));
+const pages = ['set-up', 'members', 'secure', 'back-up', 'upgrade', 'repair'];
+const docs = new Commands(...pages.map((page) => `../docs/operations/${page}.md`));
 const curl = 'curl -s --cacert quorate-cluster/ca.pem';
 
 let admin: Host, n1: Host, n2: Host, n3: Host, n4: Host, n5: Host;
@@ -33,6 +32,7 @@ it(
     [n4, n5] = [machine('n4'), machine('n5')];
     await Promise.all([admin, n1, n2, n3, n4, n5].map((host) => host.install()));
     [members, data, withdrawn] = [[n1, n2, n3], {}, []];
+    await tryOnOneMachine();
 
     for (const step of [
       setUp,
@@ -110,6 +110,14 @@ async function check(step: string) {
   }
   await operator(`-f -X PUT -d ${step} ${urlOf(members[0]!)}/kv/steps/${step}`);
   data[`steps/${step}`] = step;
+}
+
+async function tryOnOneMachine() {
+  admin.start(`${docs.with('--dir trial')}wait`);
+  const commands = docs.with('client.sh').replace('quorate-cluster', 'trial');
+  expect(await eventually(() => admin.run(commands))).toContain('leader');
+  await admin.stop();
+  await admin.run('rm -r trial trial-data/n1');
 }
 
 async function setUp() {
@@ -208,7 +216,7 @@ async function replaceAuthority() {
     'certificate',
   );
   // The retired machine still has its volume and its files.
-  n3.start(docs.with('quorate node'));
+  n3.start(docs.with('node --config /etc'));
   await eventually(() => expect(n3.log).toMatch(/n[12].*certificate/));
   await n3.stop();
 }
@@ -332,7 +340,7 @@ const team = (args: string) =>
   admin.run(`${curl} -H "Authorization: Bearer $(cat quorate-cluster/team-a.token)" ${args}`);
 
 async function start(...nodes: Host[]) {
-  for (const node of nodes) node.start(docs.with('quorate node'));
+  for (const node of nodes) node.start(docs.with('node --config /etc'));
   for (const node of nodes) await admin.reaches(`${urlOf(node)}/health/live`);
 }
 

@@ -39,6 +39,7 @@ export function Endpoint(options: EndpointOptions & Users): MethodDecorator {
     ApiOperation({
       summary,
       description: `Role: ${role}.${limited ? ` ${limitedUses[limited]}` : ''}`,
+      ...(role === 'anyone' && { security: [] }),
     }),
     ApiExtension('x-role', role),
     typeof answer === 'function'

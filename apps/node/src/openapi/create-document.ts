@@ -1,5 +1,6 @@
 import type { INestApplication } from '@nestjs/common';
 import { DocumentBuilder, type OpenAPIObject, SwaggerModule } from '@nestjs/swagger';
+import { WatchEvent } from '@quorate/contract';
 import { z } from 'zod';
 import { listings } from '../kv/descriptions.js';
 import { readVersion } from '../version.js';
@@ -15,13 +16,15 @@ export function createDocument(app: INestApplication): OpenAPIObject {
     .setTitle('Quorate')
     .setDescription(description)
     .setVersion(readVersion().version)
+    .setLicense('MIT', 'https://opensource.org/license/mit')
     .addServer('.', 'this node')
     .addBearerAuth({ type: 'http', bearerFormat: 'token' })
-    .addTag('keys')
+    .addTag('keys', 'Read, write, list and watch keys.')
     .addTag('short forms', 'They also take their parameters in a form or in JSON.')
     .build();
-  // An answer with several content types can only refer to its schemas, so they are added here.
-  head.components = { ...head.components, schemas: convertSchema(z.object(listings)).components };
+  // An answer that is not only JSON can only refer to its schemas, so they are added here.
+  const { components } = convertSchema(z.object({ ...listings, WatchEvent }));
+  head.components = { ...head.components, schemas: components };
   // Hundreds of answers have the same schema, and the node sends no heartbeat while it converts them.
   const converted = new Map<unknown, ReturnType<typeof convertSchema>>();
   const document = SwaggerModule.createDocument(app, head, {

@@ -1,9 +1,9 @@
 import { Controller, Get, Headers, Query, Res, UseFilters } from '@nestjs/common';
-import { ApiHeader, ApiTags } from '@nestjs/swagger';
+import { ApiHeader, ApiResponse, ApiTags, getSchemaPath } from '@nestjs/swagger';
 import { WatchQuery } from '@quorate/contract';
 import type { FastifyReply } from 'fastify';
 import { clusterErrors } from '../http/api-errors.js';
-import { content, Endpoint } from '../http/endpoint.js';
+import { Endpoint } from '../http/endpoint.js';
 import { EventSourceFilter } from './event-source.filter.js';
 import { eventStreamHeaders } from './event-stream.js';
 import { WatchService } from './watch.service.js';
@@ -20,7 +20,12 @@ export class WatchController {
     role: 'reader',
     limited: 'checked',
     lasts: true,
-    answer: content('text/event-stream'),
+    answer: ApiResponse({
+      status: 200,
+      description:
+        'A stream of server-sent events. The `data` of each event is a `WatchEvent` in JSON. Its `type` is also the name of the event.',
+      content: { 'text/event-stream': { schema: { $ref: getSchemaPath('WatchEvent') } } },
+    }),
     errors: [413, ...clusterErrors],
   })
   @ApiHeader({ name: 'Last-Event-ID', description: 'Like `after`, and takes precedence over it.' })

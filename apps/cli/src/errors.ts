@@ -45,16 +45,22 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-function adviceFor({ status, code, message }: QuorateError): string {
+function adviceFor({ status, code, url, cause }: QuorateError): string {
   if (status === 401) return ' Use --token-file or QUORATE_TOKEN.';
   // A TLS server closes a connection that begins with plain HTTP.
-  if (/^No answer from http:\S+ \((other side closed|ECONNRESET)\)/.test(message)) {
+  if (code === 'unreachable' && url?.startsWith('http:') && isClosedConnection(cause)) {
     return ' If the node uses TLS, begin its address in --url or QUORATE_URL with https://.';
   }
   if (code === 'not-a-node' || (code === 'unreachable' && status === null)) {
     return ' --url or QUORATE_URL names the nodes.';
   }
   return '';
+}
+
+/** `fetch` names the reason of its error in a chain of causes. */
+function isClosedConnection(error: unknown): boolean {
+  if (hasCode(error, 'UND_ERR_SOCKET') || hasCode(error, 'ECONNRESET')) return true;
+  return error instanceof Error && isClosedConnection(error.cause);
 }
 
 /** Whether this is the system's error with this code, for example `EPIPE`. */

@@ -37,9 +37,8 @@ export async function snapshot(
   });
   const file = keep === undefined ? target : path;
   const failed = (step: string) => (cause: unknown) => {
-    // The cause speaks only of its own step.
-    const reason = messageOf(cause).replace(' Nothing was changed.', '');
-    const message = `${file} was saved, but ${step} has failed: ${reason}`;
+    // The cause may say that nothing was changed, which is true only of its own step.
+    const message = `${file} was saved, but ${step} has failed. The error of that step alone: ${messageOf(cause)}`;
     throw new CommandError(exitCodes.unknownOutcome, message, { cause });
   };
   const removed =

@@ -3,8 +3,6 @@ import { messageOf } from '../errors.js';
 import type { Change } from './node-folder.js';
 import { findNode, peerAddressOf, type Plan } from './plan.js';
 
-const unchanged = 'Nothing was changed.';
-
 /**
  * Empty nodes that list only each other found a cluster, beside the retired nodes that still run. So the list must keep a
  * node that has the data. Of an added or moved node, only the cluster knows that.
@@ -19,9 +17,8 @@ export async function checkKeepsMember(
   const ids = after.nodes.map(({ id }) => id).join(', ');
   const danger = `Only added or moved nodes would remain (${ids}). Unless one of them is a voter, they could found a second cluster`;
   const present = await members().catch((cause: unknown) => {
-    const reason = messageOf(cause).replace(` ${unchanged}`, '');
     throw new Error(
-      `${danger}, and the cluster cannot be asked: ${reason} ${unchanged} If the cluster runs, load client.sh. If it is lost for good and you restore a backup, add --cluster-is-gone.`,
+      `${danger}, and the cluster cannot be asked, so no file was written: ${messageOf(cause)} If the cluster runs, load client.sh. If it is lost for good and you restore a backup, add --cluster-is-gone.`,
       { cause },
     );
   });
@@ -33,7 +30,7 @@ export async function checkKeepsMember(
   );
   if (keepsVoter || (present.length > 0 && keepsAll)) return;
   throw new Error(
-    `${danger}. ${unchanged} First start a remaining node at its new address, and make it a voter. Then retire or move the others. If this cluster will never run again, stop its nodes and add --cluster-is-gone.`,
+    `${danger}. Nothing was changed. First start a remaining node at its new address, and make it a voter. Then retire or move the others. If this cluster will never run again, stop its nodes and add --cluster-is-gone.`,
   );
 }
 

@@ -1,12 +1,20 @@
 import { Environment } from '@quorate/embed/internals';
 
-/** The text of `--help`: all environment variables with their defaults. */
+/** All environment variables of a node. `byDefault` is null if the description names the default, or there is none. */
+export function variables() {
+  return Object.entries(Environment.shape).map(([name, schema]) => ({
+    name,
+    description: schema.description ?? '',
+    byDefault: textOf(schema.safeParse(undefined).data),
+  }));
+}
+
+/** The text of `--help`. */
 export function help(): string {
-  const shape = Environment.shape;
-  const width = Math.max(...Object.keys(shape).map((name) => name.length));
-  const lines = Object.entries(shape).map(([name, schema]) => {
-    const fallback = schema.safeParse(undefined).data;
-    return `  ${name.padEnd(width)}  ${schema.description ?? ''}${defaultText(fallback)}`;
+  const width = Math.max(...Object.keys(Environment.shape).map((name) => name.length));
+  const lines = variables().map(({ name, description, byDefault }) => {
+    const ending = byDefault === null ? '' : ` Default: ${byDefault}.`;
+    return `  ${name.padEnd(width)}  ${description}${ending}`;
   });
   return [
     'Starts one node of a Quorate cluster. These environment variables configure it:',
@@ -31,9 +39,8 @@ export function help(): string {
   ].join('\n');
 }
 
-function defaultText(value: unknown): string {
-  if (typeof value === 'boolean') return ` Default: ${value ? 'on' : 'off'}.`;
+function textOf(value: unknown): string | null {
+  if (typeof value === 'boolean') return value ? 'on' : 'off';
   const text = Array.isArray(value) ? value.join('-') : value;
-  const isShown = (typeof text === 'string' && text !== '') || typeof text === 'number';
-  return isShown ? ` Default: ${text}.` : '';
+  return (typeof text === 'string' && text !== '') || typeof text === 'number' ? `${text}` : null;
 }

@@ -45,34 +45,26 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     .argument('[args...]')
     .action((args: string[]) => run('node', args));
 
-  const json = () => (program.getOptionValue('json') === true ? ['--json'] : []);
+  const offline = (usage: string, description: string) => {
+    const command = program
+      .command(usage)
+      .description(description)
+      .option('--config <file>', 'the settings of the node')
+      .addHelpText('after', offlineHelp);
+    return command.action(() => {
+      const json = program.getOptionValue('json') === true ? ['--json'] : [];
+      const operands = command.args.length > 0 ? ['--', ...command.args] : [];
+      return run('node', [command.name(), ...json, ...optionsOf(command), ...operands]);
+    });
+  };
   const address = ['--address <host:port>', 'peer address of the node in the new cluster'] as const;
-  const config = ['--config <file>', 'the settings of the node'] as const;
-  const restore = program
-    .command('restore <file>')
-    .description('create the first node of a new cluster from a backup')
-    .option(...config)
-    .option(...address)
-    .addHelpText('after', offlineHelp);
-  restore.action((file: string) =>
-    run('node', ['restore', ...json(), ...optionsOf(restore), '--', file]),
+  offline('restore <file>', 'create the first node of a new cluster from a backup').option(
+    ...address,
   );
-  const recover = program
-    .command('recover')
-    .description('create a new cluster of one node after the majority is lost for good')
+  offline('recover', 'create a new cluster of one node after the majority is lost for good')
     .option('--reason <text>', 'why the majority is lost. Without it, only print what the node has')
-    .option(...config)
-    .option(...address)
-    .addHelpText('after', offlineHelp);
-  recover.action(() => run('node', ['recover', ...json(), ...optionsOf(recover)]));
-  const forget = program
-    .command('forget-cluster <id>')
-    .description('let a node serve again after a second cluster is gone for good')
-    .option(...config)
-    .addHelpText('after', offlineHelp);
-  forget.action((id: string) =>
-    run('node', ['forget-cluster', ...json(), ...optionsOf(forget), '--', id]),
-  );
+    .option(...address);
+  offline('forget-cluster <id>', 'let a node serve again after a second cluster is gone for good');
 }
 
 const offlineHelp = `

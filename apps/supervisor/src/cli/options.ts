@@ -2,27 +2,14 @@ import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type ClientToken, followedToken, meantPath } from '@quorate/http';
-import { maxNodes, type ClusterOptions } from '../data/cluster-options.js';
+import { maxNodes } from '../data/cluster-options.js';
 import { messageOf, SupervisorError } from '../errors.js';
 import { optionList } from './option-list.js';
 
-export interface Options extends ClusterOptions {
-  fresh: boolean;
-  /** The port of the dashboard. */
-  port: number;
-  /** The address on which the dashboard listens, if the user has named one. */
-  host: string | undefined;
-  /** An absolute path. */
-  dataDir: string;
-  /** Address of a node of another cluster to show, instead of starting one. null: start a local cluster. */
-  connect: URL | null;
-  /** The token for the nodes; null if they need none. */
-  token: ClientToken;
-  help: boolean;
-}
+export type Options = ReturnType<typeof readOptions>;
 
 /** Reads the command line. @throws SupervisorError `usage` that names the wrong option */
-export function readOptions(args: readonly string[]): Options {
+export function readOptions(args: readonly string[]) {
   const values = parse(args);
   return {
     nodes: integer('--nodes', values.nodes, 1, maxNodes),

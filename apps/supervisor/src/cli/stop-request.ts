@@ -1,10 +1,12 @@
+import { once } from 'node:events';
+
 /** One Ctrl-C can arrive as two signals. A second signal within this many milliseconds is ignored. */
 const duplicateMs = 500;
 
 export interface StopRequest {
   /** Aborted when the supervisor is asked to stop. */
   signal: AbortSignal;
-  asked: Promise<void>;
+  asked: Promise<unknown>;
 }
 
 /**
@@ -31,12 +33,5 @@ export function stopRequest(onRepeat: () => void): StopRequest {
     if (process.env.QUORATE_SUPERVISED !== 'on') ask();
   });
   process.on('disconnect', ask);
-  return {
-    signal,
-    asked: new Promise((resolve) => {
-      signal.addEventListener('abort', () => {
-        resolve();
-      });
-    }),
-  };
+  return { signal, asked: once(signal, 'abort') };
 }

@@ -1,25 +1,11 @@
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { messageOf, SupervisorError } from '../errors.js';
 
 /** Replaces a file atomically: after a crash it has the old content or the new one. */
 export function writeJson(file: string, value: unknown): void {
   const written = `${file}.new`;
-  const descriptor = openSync(written, 'w');
-  try {
-    writeFileSync(descriptor, `${JSON.stringify(value, null, 2)}\n`);
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
+  writeFileSync(written, `${JSON.stringify(value, null, 2)}\n`, { flush: true });
   renameSync(written, file);
 }
 

@@ -1,6 +1,6 @@
 import { type DynamicModule, Module } from '@nestjs/common';
 import type { OpenNode, Surroundings } from '@quorate/embed/internals';
-import { AccessController } from './access/access.controller.js';
+import { AccessController } from './http/access.controller.js';
 import type { Tokens } from './access/tokens.js';
 import { BatchModule } from './batch/batch.module.js';
 import { ClusterModule } from './cluster/cluster.module.js';

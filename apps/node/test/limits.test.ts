@@ -17,7 +17,7 @@ import type { Server } from 'socket.io';
 import { io } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { runs, seededRandom } from '../../../tools/vitest/properties.js';
-import { socketChecks } from '../src/access/socket-access.js';
+import { socketChecks } from '../src/gateway/socket-access.js';
 import { NodeGateway } from '../src/gateway/node.gateway.js';
 import { serve } from '../src/server.js';
 import { Cluster } from './cluster.js';

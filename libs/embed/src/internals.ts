@@ -1,7 +1,8 @@
 // What the server, the command and the Nest module need besides the public API.
 export { directClient } from './client/direct-client.js';
 export { addressOf, isHost } from './config/address.js';
-export { type Config, ConfigError, type Endpoint, readConfig } from './config/config.js';
+export { type Config, ConfigError, readConfig } from './config/config.js';
+export type { Endpoint } from './config/endpoints.js';
 export { Environment } from './config/environment.js';
 export type { MemoryPlan } from './config/memory.js';
 export { shortenedNames } from './config/unknown-variables.js';

@@ -2,7 +2,6 @@ import type { CanActivate, ExecutionContext } from '@nestjs/common';
 import type { Reflector } from '@nestjs/core';
 import { errorBody, HttpError, type OriginGuard, type Token } from '@quorate/http';
 import type { FastifyRequest } from 'fastify';
-import type { AllowedMethods } from '../http/allowed-methods.js';
 import type { Audit } from './audit.js';
 import { ForLimited, notForLimited } from './limited.js';
 import { checkRole, isChanging, NeedsRole, type Role } from './roles.js';
@@ -26,7 +25,7 @@ export class AccessGuard implements CanActivate {
     private readonly reflector: Reflector,
     private readonly origins: OriginGuard,
     private readonly tokens: Tokens | null,
-    private readonly methods: AllowedMethods,
+    private readonly methods: { refusal(request: FastifyRequest): HttpError },
     private readonly audit: Audit,
   ) {}
 

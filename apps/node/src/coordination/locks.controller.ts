@@ -95,7 +95,16 @@ export class LocksController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<LockHolder> {
     const { request } = reply;
-    const isAbandoned = () => !request.socket.readable || !this.mayStillLock(request, name);
+    const isAbandoned = () => {
+      if (!request.socket.readable) return true;
+      if (this.tokens === null || request.token === undefined) return false;
+      // The tokens file can change during the wait. The request that repeats this one then gets the refusal.
+      const token = this.tokens.present(request.token);
+      if (token === null) return true;
+      // The request keeps the current form of its token, which the next check finds without a search.
+      request.token = token;
+      return !includes(token.role, 'writer') || !mayWrite(token, name);
+    };
     return withoutIdleTimeout(
       request,
       this.locks.acquire(
@@ -216,14 +225,5 @@ export class LocksController {
     @Req() request: FastifyRequest,
   ): Promise<Removed> {
     return this.evictHolder(query.name, query, request);
-  }
-
-  /** If not, the wait ends, and the request that repeats it gets the refusal. */
-  private mayStillLock(request: FastifyRequest, name: string): boolean {
-    if (this.tokens === null || request.token === undefined) return true;
-    const token = this.tokens.present(request.token);
-    // Saves the search at the next check.
-    if (token !== null) request.token = token;
-    return token !== null && includes(token.role, 'writer') && mayWrite(token, name);
   }
 }

@@ -3,7 +3,7 @@ import type { INestApplicationContext } from '@nestjs/common';
 import { IoAdapter } from '@nestjs/platform-socket.io';
 import type { OriginGuard } from '@quorate/http';
 import type { Server, ServerOptions } from 'socket.io';
-import { installSocketAccess } from '../access/socket-access.js';
+import { installSocketAccess } from './socket-access.js';
 import type { Tokens } from '../access/tokens.js';
 import { type ConnectionLimit, tooManyConnections } from '../http/connection-limit.js';
 

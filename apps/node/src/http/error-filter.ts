@@ -1,9 +1,8 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter } from '@nestjs/common';
 import type { Log } from '@quorate/embed/internals';
-import { type HttpError, toHttpError } from '@quorate/http';
-import { RaftError, StorageError } from '@quorate/raft';
+import type { HttpError } from '@quorate/http';
+import { httpErrorOf } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
-import { raftHttpError, storageHttpError } from '@quorate/kv';
 
 /** Sends every error in the common format, and logs the details of unexpected errors. */
 @Catch()
@@ -15,12 +14,6 @@ export class ErrorFilter implements ExceptionFilter {
     if (answer.status === 500) this.log.failure('a request failed unexpectedly', error);
     sendError(host.switchToHttp().getResponse<FastifyReply>(), answer);
   }
-}
-
-export function httpErrorOf(error: unknown): HttpError {
-  if (error instanceof RaftError) return raftHttpError(error);
-  if (error instanceof StorageError) return storageHttpError(error);
-  return toHttpError(error);
 }
 
 export function sendError(reply: FastifyReply, { status, body, headers }: HttpError): void {

@@ -4,7 +4,7 @@ import type { AutopilotOptions, FailedEntry, InitialMember } from '@quorate/raft
 import { allowedHostsIn } from './allowed-hosts.js';
 import { contradictions } from './contradictions.js';
 import { Environment } from './environment.js';
-import { httpEndpoint, isLoopback, peerEndpoint } from './endpoints.js';
+import { httpEndpoint, isLoopback, peerEndpoint, type Endpoint, type PeerEndpoint } from './endpoints.js';
 import { memoryOfProcess, type MemoryPlan, memoryWarnings, planMemory } from './memory.js';
 import { unknownVariables } from './unknown-variables.js';
 import type { LogFormat, LogLevel } from './values.js';
@@ -56,19 +56,6 @@ export interface Config {
   readonly allowedOrigins: readonly string[];
   readonly allowedHosts: readonly string[];
   readonly log: { readonly level: LogLevel; readonly format: LogFormat };
-}
-
-/** The address on which a server listens, and the host that others use to reach it. */
-export interface Endpoint {
-  readonly host: string;
-  readonly port: number;
-  readonly advertise: string;
-}
-
-/** The peer endpoint of this node. */
-export interface PeerEndpoint extends Endpoint {
-  /** `host:port` that peers connect to. Its port differs from `port` where ports are mapped. */
-  readonly address: string;
 }
 
 /** PEM files: a node's certificate, its private key, and the authority that signs the certificates of all nodes. */

@@ -1,6 +1,20 @@
 import { addressOf } from './address.js';
-import type { Endpoint, PeerEndpoint } from './config.js';
 import type { Environment } from './environment.js';
+
+/** The address on which a server listens, and the host that others use to reach it. */
+export interface Endpoint {
+  readonly host: string;
+  readonly port: number;
+  readonly advertise: string;
+}
+
+/** The peer endpoint of this node. */
+export interface PeerEndpoint extends Endpoint {
+  /** `host:port` that peers connect to. Its port differs from `port` where ports are mapped. */
+  readonly address: string;
+}
+
+
 
 const defaultHost = '127.0.0.1';
 const defaultPort = 9000;

@@ -1,5 +1,5 @@
-import { errorBody, HttpError } from '@quorate/http';
-import type { LeaderHint, RaftError, StorageError } from '@quorate/raft';
+import { errorBody, HttpError, toHttpError } from '@quorate/http';
+import { type LeaderHint, RaftError, StorageError } from '@quorate/raft';
 import { errorKinds, type Leader } from '@quorate/contract';
 import { urlOf } from './member-url.js';
 
@@ -20,4 +20,11 @@ export function storageHttpError(error: StorageError): HttpError {
 
 export function leaderOf(hint: LeaderHint | null): Leader | null {
   return hint === null ? null : { id: hint.id, address: hint.address, url: urlOf(hint.attributes) };
+}
+
+/** The HTTP response for any error. An unexpected one gets the status 500, without its details. */
+export function httpErrorOf(error: unknown): HttpError {
+  if (error instanceof RaftError) return raftHttpError(error);
+  if (error instanceof StorageError) return storageHttpError(error);
+  return toHttpError(error);
 }

@@ -2,8 +2,8 @@ import { Controller, Get, Header, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { Access, NoQuery } from '@quorate/contract';
 import type { FastifyRequest } from 'fastify';
-import { Endpoint } from '../http/endpoint.js';
-import { accessOf } from './caller.js';
+import { Endpoint } from './endpoint.js';
+import { accessOf } from '../access/caller.js';
 
 @ApiTags('node')
 @Controller('access')

@@ -2,10 +2,10 @@ import type { ClientToNode } from '@quorate/contract';
 import { errorBody, HttpError, type Token } from '@quorate/http';
 import { checkRead, mayRead } from '@quorate/kv';
 import type { Server, Socket } from 'socket.io';
-import { isFlooded } from '../gateway/node-socket.js';
-import { accessOf } from './caller.js';
-import { notForLimited } from './limited.js';
-import type { Tokens } from './tokens.js';
+import { isFlooded } from './node-socket.js';
+import { accessOf } from '../access/caller.js';
+import { notForLimited } from '../access/limited.js';
+import type { Tokens } from '../access/tokens.js';
 
 /** Throws an HttpError if a limited token may not send this message. */
 type Check = (token: Token, message: unknown) => void;

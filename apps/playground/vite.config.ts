@@ -27,7 +27,7 @@ export default defineConfig({
             {
               name: 'shared',
               tags: ['$initial'],
-              test: /[\\/](zod|contract)[\\/]|package\.json|playground.src.protocol|preload-helper|scripts.script\./,
+              test: /[\\/](zod|contract)[\\/]|package\.json|playground.src.protocol|preload-helper|scripts.progress\./,
             },
             { name: 'page', tags: ['$initial'], test: /apps.(dashboard|playground.src.page)/ },
           ],

@@ -7,7 +7,7 @@ export { default as MessageMenu } from './features/cluster/ring/MessageMenu.svel
 export { default as Ring } from './features/cluster/ring/Ring.svelte';
 export { positionOf, simulatedSprites } from './features/cluster/ring/sprites.js';
 export { default as Votes } from './features/cluster/ring/Votes.svelte';
-export type { NodeView } from './history/cluster/cluster-view.js';
+export type { NodeView } from './history/cluster/node-view.js';
 export { nodeStateOf } from './history/cluster/node-state.js';
 export { logsOf, type NodeLog, termAt } from './history/logs/node-log.js';
 export { default as Glyph } from './ui/Glyph.svelte';

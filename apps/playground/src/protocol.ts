@@ -4,7 +4,7 @@ import type { LogEntry } from '@quorate/contract';
 import type { MessageInFlight } from '@quorate/dashboard/embedding';
 import type { MessageType, Role } from '@quorate/raft';
 import type { Job } from '@quorate/raft-sim/job';
-import type { ScriptProgress } from './scripts/script.js';
+import type { ScriptProgress } from './scripts/progress.js';
 
 /** The wall clock at the start of every run, ms. A fixed time, so that a link to a moment works for everybody. */
 export const startTime = Date.UTC(2026, 0, 1, 12);

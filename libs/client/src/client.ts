@@ -57,13 +57,15 @@ import type {
   UnlockOptions,
   UpdateOptions,
   WriteOptions,
+  FollowOptions,
+  WatchOptions,
 } from './options.js';
 import { maxTimeoutMs } from './routing/call.js';
 import type { Nodes } from './routing/nodes.js';
 import type { Router } from './routing/router.js';
 import { followWithin } from './scope/follow-within.js';
 import { Scope } from './scope/scope.js';
-import type { FollowOptions, Watched, WatchEvent, WatchOptions } from './watch/events.js';
+import type { Watched, WatchEvent } from './watch/events.js';
 import { holderStates, keyStates } from './watch/states.js';
 import { Watches } from './watch/watches.js';
 

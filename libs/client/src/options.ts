@@ -1,5 +1,6 @@
 import type { Consistency, Fence } from '@quorate/contract';
 import type { Lease } from './coordination/lease.js';
+import type { QuorateError } from './error.js';
 
 type Token = string | null | undefined;
 
@@ -121,3 +122,17 @@ export interface UnlockOptions extends CallOptions {
 }
 
 export type CampaignOptions = Omit<LockOptions, 'lease' | 'waitMs'>;
+
+export interface FollowOptions {
+  /** Ends the loop, without an error. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called when the stream is lost, and after each failure to open it again. What the loop has seen may be old then. */
+  readonly onDisconnect?: ((error: QuorateError) => void) | undefined;
+}
+
+export interface WatchOptions extends FollowOptions {
+  /** The `cursor` of an event, or a log index. Without it, the watch starts with a `reset`. */
+  readonly after?: string | number | undefined;
+  /** Whether to yield `progress` events, too. They keep a stored cursor fresh. */
+  readonly progress?: boolean | undefined;
+}

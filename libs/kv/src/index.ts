@@ -30,10 +30,11 @@ export {
   valueAnswer,
 } from './requests/kv-answers.js';
 export { writeOptions } from './requests/kv-options.js';
-export { KvService, type ReadOptions, type WriteOptions } from './requests/kv-service.js';
+export { KvService, type ReadOptions } from './requests/kv-service.js';
+export type { WriteOptions } from './requests/request-options.js';
 export { checkRead, mayRead, mayWrite } from './requests/limits.js';
 export { urlOf } from './requests/member-url.js';
-export { httpErrorOf, leaderOf, raftHttpError, storageHttpError } from './requests/raft-http-error.js';
+export { knownHttpError, leaderOf, raftHttpError } from './requests/raft-http-error.js';
 export { WriteLists } from './requests/write-lists.js';
 export type { Change, EndedLease, Holder, StoreWatcher } from './store/changes.js';
 export { KvCommandError } from './store/command-bytes.js';

@@ -1,4 +1,4 @@
-import { type FaultKind, faultKinds } from './faults/fault.js';
+import { type FaultKind, faultKinds } from './faults/fault-kinds.js';
 
 /** Counts of what happened in a run. */
 export interface Counts {

@@ -90,7 +90,7 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   const administrator = new Administrator(cluster, caller, random.fork());
   const load = programs
     ? new ActionClients(cluster, caller, programs, random.fork(), weather.clients)
-    : new KeyLoad(cluster, caller, random, weather);
+    : new KeyLoad(cluster, caller, random, weather, workload?.workload);
   const releases = programs && new Releases(cluster, programs.releases.length - 1, random.fork());
   const context = { cluster, administrator, caller, random: random.fork() };
   const faults = new Faults(context, weather.faults);

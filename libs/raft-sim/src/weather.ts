@@ -1,6 +1,6 @@
 import type { Elections, Limits, Timing } from '@quorate/raft';
 import { defaultElections, defaultLimits, defaultTiming } from '@quorate/raft/internals';
-import { type FaultKind, faultKinds } from './faults/fault.js';
+import { type FaultKind, faultKinds } from './faults/fault-kinds.js';
 import type { FaultsOptions } from './faults/faults.js';
 import type { ClientsOptions } from './load/clients.js';
 import type { SessionClientsOptions } from './load/session-clients.js';

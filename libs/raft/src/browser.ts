@@ -66,7 +66,7 @@ export {
 export type { Autopilot } from './node/autopilot/autopilot.js';
 export type { AutopilotOptions } from './node/autopilot/options.js';
 export type { Kept, KeptBecause, Peer, Plan } from './node/autopilot/plan.js';
-export type { Proposed } from './node/calls/call.js';
+export type { Proposed } from './node/proposed.js';
 export type {
   DroppedEvents,
   FoundingObstacle,
@@ -118,7 +118,7 @@ export { isSeldom, type Marks, type Tap } from './node/watching/tap.js';
 export type { PeerTraffic } from './node/watching/traffic.js';
 export { memoryLog, type MemoryLogOptions } from './storage/memory-log.js';
 export type { Acknowledged } from './core/acknowledgements.js';
-export type { Rollback } from './core/rollback.js';
+export type { Rollback } from './core/options.js';
 export type {
   Claimant,
   LogStore,
@@ -153,10 +153,6 @@ export type { HelloRefusal } from './transport/handshake.js';
 export type { PeerDirectory } from './transport/peer-directory.js';
 export type { ProtocolRange } from './transport/protocol.js';
 export type {
-  FoundingClaim,
-  HelloTarget,
-  InitialMember,
-  LocalIdentity,
   LostMessage,
   PeerAddress,
   PeerState,
@@ -164,6 +160,9 @@ export type {
   Transport,
   TransportHandler,
 } from './transport/transport.js';
+export type { HelloTarget, InitialMember } from './transport/hello-parts.js';
+export type { FoundingClaim } from './transport/hello-parts.js';
+export type { LocalIdentity } from './transport/hello-parts.js';
 export type { Period } from './node/once-per-period.js';
 export type { Leading } from './node/while-leading.js';
 export { inMemory, type Placement } from './placement/in-memory.js';

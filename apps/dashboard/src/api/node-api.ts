@@ -6,7 +6,7 @@ import {
   SnapshotTaken,
   Written,
 } from '@quorate/contract';
-import type { Address } from './node-streams.js';
+import type { Address } from './node-stream.js';
 import { callAt, request, requestJson, withNode } from './request.js';
 
 // Each request rejects with a `RequestFailure`.

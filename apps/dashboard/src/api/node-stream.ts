@@ -7,8 +7,13 @@ import {
   StatusFrame,
   TraceBatch,
 } from '@quorate/contract';
-import type { Address } from './node-streams.js';
 import { openStream, type OnLink } from './stream.js';
+
+export interface Address {
+  readonly id: string;
+  /** Origin, reachable from this page. */
+  readonly url: string;
+}
 
 /** The part of a contract schema that is needed to read a message. */
 interface Schema<T> {

@@ -1,10 +1,4 @@
-import { listenToNode, type NodeListener, type NodeStream } from './node-stream.js';
-
-export interface Address {
-  readonly id: string;
-  /** Origin, reachable from this page. */
-  readonly url: string;
-}
+import { listenToNode, type NodeListener, type NodeStream, type Address } from './node-stream.js';
 
 /** One socket for each node that has an address, at the address that it has now. */
 export class NodeStreams {

@@ -3,7 +3,7 @@ import { pageTokenHeader } from '@quorate/contract';
 import { backend } from './backend.js';
 import type * as ClientModule from './client.js';
 import { RequestFailure } from './failure.js';
-import type { Address } from './node-streams.js';
+import type { Address } from './node-stream.js';
 import { nodeToken } from './node-token.js';
 
 const defaultTimeoutMs = 10_000;

@@ -2,6 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import { backend } from '../api/backend.js';
   import { invoke } from '../actions/perform.js';
+  import { languageOf } from '../i18n/languages.js';
   import { Keyboard, nodeOf, opensPalette } from './shortcuts.js';
   import FaultStrip from '../features/faults/FaultStrip.svelte';
   import RecordingBanner from '../features/playback/RecordingBanner.svelte';
@@ -12,7 +13,6 @@
   import TopBar from './TopBar.svelte';
   import TransportBar from '../features/playback/TransportBar.svelte';
   import { href, lessonsUrl } from '../state/route.js';
-  import { languageOf } from '../i18n/catalogue.js';
   import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
   import { clusterName } from './shown-name.js';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { servicesSeeing } from '../../test/services.js';
 import { blank, killed, leading, member, process, three } from '../../test/fixtures.js';
 import { observed } from '../../test/observed.js';
-import { languages, type Language } from '../i18n/catalogue.js';
+import { languages, type Language } from '../i18n/languages.js';
 
 test.each(Object.keys(languages) as Language[])(
   'in %s the name of every action has the word on its button in it, for those who speak to the page',

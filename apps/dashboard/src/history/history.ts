@@ -6,6 +6,7 @@ import { Clocks } from './clocks.js';
 import { EventLog } from './event-log.js';
 import { NodeHistory, type TimedLink } from './node-history.js';
 import { byId } from './node-order.js';
+import type { Received } from './received.js';
 import type { Change, HistoryRecord } from './record.js';
 import { Series } from './series.js';
 import { statusAt } from './status-at.js';
@@ -22,7 +23,7 @@ export interface NodeAddress {
  * Everything that this page has received, in the order of time. It uses no sockets and no clock.
  * The view of any time is derived from it, so the present, the past and a recording work the same way.
  */
-export class History {
+export class History implements Received {
   readonly events = new EventLog();
   readonly supervisor = new Series<Omit<TimedLink, 'problem'>>(2_000);
   readonly processes = new Series<{ readonly t: number; readonly list: ProcessList }>(2_000);
@@ -71,7 +72,6 @@ export class History {
     }
   }
 
-  /** By id, unsorted. */
   get nodes(): ReadonlyMap<string, NodeHistory> {
     return this.#nodes;
   }
@@ -81,7 +81,6 @@ export class History {
     return [...this.#nodes.keys()].sort(byId);
   }
 
-  /** The history of one node. Created on first use. */
   of(id: string): NodeHistory {
     let node = this.#nodes.get(id);
     if (!node) {

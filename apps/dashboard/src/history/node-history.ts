@@ -1,6 +1,6 @@
-import type { MetricsSample, StatusFrame, TraceRecord } from '@quorate/contract';
+import type { MetricsSample, StatusFrame } from '@quorate/contract';
 import { type Link, type Refusal, staleAfterMs } from './cluster/observation.js';
-import { LogHistory } from './logs/log-history.js';
+import { LogHistory, type TimedTrace } from './logs/log-history.js';
 import { Series, type Thin } from './series.js';
 
 export interface TimedFrame {
@@ -16,13 +16,6 @@ export interface TimedLink {
   readonly link: Link;
   readonly problem: string | null;
   readonly refusal?: Refusal | undefined;
-}
-
-export interface TimedTrace {
-  readonly t: number;
-  /** The run of the process. Message ids start again with each run. */
-  readonly run: string;
-  readonly record: TraceRecord;
 }
 
 /** A place in the trace where records are missing. */

@@ -1,5 +1,5 @@
 import type { NodeStatus } from '@quorate/contract';
-import type { History } from './history.js';
+import type { Received } from './received.js';
 import { instantMs } from './series.js';
 import { eventsOfType } from './timeline/reported-event.js';
 import { timelineOf } from './timeline/timeline.js';
@@ -8,7 +8,7 @@ import { timelineOf } from './timeline/timeline.js';
  * A node's status at a time. Nodes report at different moments, so a follower's report can show entries that the last
  * report of its leader lacks. A follower gets entries and commit index only from the leader, so the leader has them too.
  */
-export function statusAt(history: History, id: string, t: number): NodeStatus | null {
+export function statusAt(history: Received, id: string, t: number): NodeStatus | null {
   const own = reportedStatus(history, id, t);
   const framed = history.nodes.get(id)?.frames.at(t)?.frame.status;
   const leading = [own, framed].find((status) => status?.role === 'leader');
@@ -30,7 +30,7 @@ export function statusAt(history: History, id: string, t: number): NodeStatus | 
 
 /** The first and the last status of a node under a leader, up to a time. */
 function whileFollowing(
-  history: History,
+  history: Received,
   id: string,
   leader: NodeStatus,
   t: number,
@@ -51,7 +51,7 @@ function whileFollowing(
  * A node's last status up to a time, with what its events and its trace have reported since. A status arrives some
  * milliseconds after the change that it reports, which is long in slow motion; the others carry their exact times.
  */
-function reportedStatus(history: History, id: string, t: number): NodeStatus | null {
+function reportedStatus(history: Received, id: string, t: number): NodeStatus | null {
   const node = history.nodes.get(id);
   const frame = node?.frames.at(t)?.frame;
   if (!node || !frame) return null;

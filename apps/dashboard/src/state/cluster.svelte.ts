@@ -1,4 +1,4 @@
-import type { Address } from '../api/node-streams.js';
+import type { Address } from '../api/node-stream.js';
 import type { SupervisorSkew } from '../api/supervisor-stream.js';
 import { ChangeTracker, type Announcement } from '../history/cluster/announcements.js';
 import { type ClusterView, emptyView } from '../history/cluster/cluster-view.js';

@@ -1,5 +1,6 @@
-import type { Catalogue, Language } from '../i18n/catalogue.js';
+import type { Catalogue } from '../i18n/catalogue.js';
 import { en } from '../i18n/en.js';
+import type { Language } from '../i18n/languages.js';
 
 /** Complete after `loadPageWords`. Nothing that needs the other words is shown before. */
 let english = en as Catalogue;

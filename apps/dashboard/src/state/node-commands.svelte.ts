@@ -1,7 +1,7 @@
 import type { ProcessAction } from '@quorate/contract';
 import type { MachineCommand } from '../api/backend.js';
 import { forceElection, takeSnapshot } from '../api/node-api.js';
-import type { Address } from '../api/node-streams.js';
+import type { Address } from '../api/node-stream.js';
 import { actOn, forgetNode } from '../api/supervisor-api.js';
 import { noAddress, type Problem, problemOf } from '../api/failure.js';
 

@@ -1,5 +1,5 @@
 import type { ProcessList } from '@quorate/contract';
-import type { Address } from '../api/node-streams.js';
+import type { Address } from '../api/node-stream.js';
 import { reachableUrl } from '../history/cluster/node-url.js';
 
 /** The address of this page. `window.location` has these members. */

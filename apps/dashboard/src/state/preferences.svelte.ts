@@ -1,4 +1,4 @@
-import { languages, type Language } from '../i18n/catalogue.js';
+import { languages, type Language } from '../i18n/languages.js';
 
 const themes = ['system', 'light', 'dark', 'contrast'] as const;
 const motions = ['system', 'reduced'] as const;

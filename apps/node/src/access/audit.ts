@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import type { BatchRequest } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import { type EndingOptions, type Outcome, httpErrorOf } from '@quorate/kv';
+import { type EndingOptions, type Outcome } from '@quorate/kv';
 import type { FastifyRequest } from 'fastify';
+import { httpErrorOf } from '../http-error-of.js';
 import { withCaller } from './caller.js';
 import { describeRemoval, describeRequest } from './describe-request.js';
 import { removedKeys } from './removed-keys.js';

@@ -95,15 +95,13 @@ export class LocksController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<LockHolder> {
     const { request } = reply;
+    let token = request.token ?? null;
     const isAbandoned = () => {
       if (!request.socket.readable) return true;
-      if (this.tokens === null || request.token === undefined) return false;
+      if (this.tokens === null) return false;
       // The tokens file can change during the wait. The request that repeats this one then gets the refusal.
-      const token = this.tokens.present(request.token);
-      if (token === null) return true;
-      // The request keeps the current form of its token, which the next check finds without a search.
-      request.token = token;
-      return !includes(token.role, 'writer') || !mayWrite(token, name);
+      token &&= this.tokens.present(token);
+      return token === null || !includes(token.role, 'writer') || !mayWrite(token, name);
     };
     return withoutIdleTimeout(
       request,

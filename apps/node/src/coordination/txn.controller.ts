@@ -8,9 +8,10 @@ import {
   WriteQuery,
 } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import { hasWritten, KvService, type RequestHeaders, txnAnswer, writeOptions, httpErrorOf } from '@quorate/kv';
+import { hasWritten, KvService, type RequestHeaders, txnAnswer, writeOptions } from '@quorate/kv';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
+import { httpErrorOf } from '../http-error-of.js';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
 import { LargeAnswers } from '../http/large-answers.js';

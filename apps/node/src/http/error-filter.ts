@@ -1,8 +1,8 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter } from '@nestjs/common';
 import type { Log } from '@quorate/embed/internals';
 import type { HttpError } from '@quorate/http';
-import { httpErrorOf } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
+import { httpErrorOf } from '../http-error-of.js';
 
 /** Sends every error in the common format, and logs the details of unexpected errors. */
 @Catch()

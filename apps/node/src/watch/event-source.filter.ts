@@ -1,8 +1,9 @@
 import { type ArgumentsHost, Catch, Inject } from '@nestjs/common';
 import { Log } from '@quorate/embed/internals';
 import type { HttpError } from '@quorate/http';
-import { endText, retryText, httpErrorOf } from '@quorate/kv';
+import { endText, retryText } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
+import { httpErrorOf } from '../http-error-of.js';
 import { ErrorFilter } from '../http/error-filter.js';
 import { eventStreamHeaders } from './event-stream.js';
 

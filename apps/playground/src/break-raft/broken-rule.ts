@@ -4,7 +4,7 @@ import { type Lesson, type Stop, t, type Text } from '../lessons/lesson.js';
 import type { FaultName } from '../protocol.js';
 import { all } from '../scripts/conditions.js';
 import { until } from '../scripts/moves.js';
-import type { Condition, Move } from '../scripts/script.js';
+import type { Condition, Move } from '../scripts/scripted-simulation.js';
 
 /** Faster than a lesson, because the whole run plays without a stop. */
 const slowestSpeed = 1 / 20;

@@ -2,8 +2,7 @@ import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 import type { Machine } from './machine.js';
 import { json } from './messages.js';
 import type { NodeRequests } from './node-requests.js';
-import type { Simulation } from './simulation.js';
-import { answerSupervisor } from './supervisor-requests.js';
+import { answerSupervisor, type Fleet } from './supervisor-requests.js';
 
 /** How long a page waits for a node that does not answer, ms of the cluster's time. */
 const patienceMs = 10_000;
@@ -23,7 +22,7 @@ const isProbe = ({ path }: ClusterRequest) => path === '/health/live';
 export class ClusterRequests {
   private nodes: NodeRequests | null = null;
 
-  constructor(private readonly simulation: Simulation) {}
+  constructor(private readonly simulation: Fleet) {}
 
   /** See `Run`. */
   async prepare(request?: ClusterRequest): Promise<void> {

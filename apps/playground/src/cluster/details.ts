@@ -1,8 +1,9 @@
 import type { LogEntry } from '@quorate/contract';
 import { logPage, tracedMessage } from '@quorate/observe';
 import { type Details, entryKey, startTime } from '../protocol.js';
+import type { Links } from './links.js';
+import type { Machine } from './machine.js';
 import type { RunningNode } from './running-node.js';
-import type { Simulation } from './simulation.js';
 
 /** More than a page shows of a log with its values. */
 const latestEntries = 30;
@@ -23,7 +24,7 @@ export class DetailCollector {
     }
   }
 
-  take({ links, machines }: Simulation): Details {
+  take(links: Links, machines: readonly Machine[]): Details {
     const entries = [...this.entries];
     this.entries.clear();
     return {

@@ -1,11 +1,34 @@
 import type { NodeProcess, ProcessState } from '@quorate/contract';
 import type { InitialMember } from '@quorate/raft';
-import { setElectionDeadline } from '@quorate/raft/internals';
-import { Disk, type Ending, Lifetime, type Random } from '@quorate/raft-sim/parts';
+import { setElectionDeadline, type CoreOptions, type RaftCore } from '@quorate/raft/internals';
+import {
+  Disk,
+  type Ending,
+  Lifetime,
+  type Random,
+  type Network,
+  type SafetyWatch,
+  type Timeline,
+} from '@quorate/raft-sim/parts';
 import { startTime } from '../protocol.js';
+import { type Links } from './links.js';
 import { openNode, type RunningNode } from './running-node.js';
 import type { WatchedMachine } from './run.js';
-import type { Simulation } from './simulation.js';
+import type { Setup } from './setup.js';
+
+/** What all machines of a simulation share. */
+export interface Surroundings {
+  readonly timeline: Timeline;
+  readonly random: Random;
+  readonly links: Links;
+  readonly network: Network;
+  readonly safety: SafetyWatch;
+  /** `begin` replaces it if the setup has a fault. */
+  readonly createCore: (options: CoreOptions) => RaftCore;
+  readonly setup: Setup;
+  /** Applies the present partition to a node, which has no faults after its start. */
+  cutLinksOf(machine: Machine): void;
+}
 
 /** Time for one operation of a disk. */
 const diskMs = [0.3, 1.5] as const;
@@ -44,7 +67,7 @@ export class Machine implements WatchedMachine {
   private clock: ClockError = noClockError;
 
   constructor(
-    private readonly simulation: Simulation,
+    private readonly simulation: Surroundings,
     readonly address: Address,
     private readonly initialMembers: readonly InitialMember[],
   ) {

@@ -10,7 +10,7 @@ import type {
   Intervention,
   SafetyViolation,
 } from '../protocol.js';
-import type { ScriptProgress } from '../scripts/script.js';
+import type { ScriptProgress } from '../scripts/progress.js';
 
 /** What a page watches of a running node. */
 export interface WatchedNode {

@@ -1,6 +1,5 @@
 import { errorBody, HttpError } from '@quorate/http';
-import { raftHttpError, storageHttpError } from '@quorate/kv';
-import { RaftError, StorageError } from '@quorate/raft';
+import { knownHttpError } from '@quorate/kv';
 import type { ClusterAnswer, ClusterRequest, FromWorker } from '../protocol.js';
 import { json } from './messages.js';
 import { NodeSocket } from './node-socket.js';
@@ -62,7 +61,9 @@ export class Server {
     try {
       return await this.run.answer(request);
     } catch (error) {
-      const { status, body, headers } = httpErrorOf(error);
+      const { status, body, headers } =
+        knownHttpError(error) ??
+        new HttpError(500, errorBody('internal', String(error), { outcome: 'unknown' }));
       const answer = json(body, status);
       return { ...answer, headers: { ...answer.headers, ...headers } };
     }
@@ -130,11 +131,4 @@ export class Server {
   private machineOf(id: string | null): WatchedMachine | undefined {
     return this.run.machines.find((machine) => machine.id === id);
   }
-}
-
-function httpErrorOf(error: unknown): HttpError {
-  if (error instanceof HttpError) return error;
-  if (error instanceof RaftError) return raftHttpError(error);
-  if (error instanceof StorageError) return storageHttpError(error);
-  return new HttpError(500, errorBody('internal', String(error), { outcome: 'unknown' }));
 }

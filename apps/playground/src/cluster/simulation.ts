@@ -19,10 +19,11 @@ import type {
 import { ClusterRequests } from './cluster-requests.js';
 import { DetailCollector } from './details.js';
 import { Links, type MessageFilter } from './links.js';
-import { type Address, Machine } from './machine.js';
+import { type Address, Machine, type Surroundings } from './machine.js';
 import type { Run } from './run.js';
 import type { RunningNode } from './running-node.js';
 import type { Setup } from './setup.js';
+import type { Fleet } from './supervisor-requests.js';
 
 /** How many lines the journal of the simulator keeps. */
 const storyLines = 50;
@@ -34,14 +35,13 @@ const longestFaultMs = 3_600_000;
 export type NodeEvent = RaftEvent & { readonly node: string };
 
 /** A cluster with its own time, network and disks. Everything in it follows from the setup and the calls from outside. */
-export class Simulation implements Run {
+export class Simulation implements Run, Surroundings, Fleet {
   readonly isOver = false;
   readonly timeline: Timeline;
   readonly random: Random;
   readonly links: Links;
   readonly network: Network;
   readonly safety: SafetyWatch;
-  /** `begin` replaces it if the setup has a fault. */
   createCore = (options: CoreOptions): RaftCore => new RaftCore(options);
   /** The latest events of all nodes, oldest first. */
   readonly events: NodeEvent[] = [];
@@ -108,7 +108,6 @@ export class Simulation implements Run {
     await this.runUntil(Infinity, () => this.all.every(({ node }) => node !== null));
   }
 
-  /** Adds a machine whose node belongs to no cluster. */
   add(): Machine {
     const machine = new Machine(this, this.nextAddress(), []);
     this.all = [...this.all, machine];
@@ -132,7 +131,6 @@ export class Simulation implements Run {
     this.partition([]);
   }
 
-  /** Applies the present partition to a node, which has no faults after its start. */
   cutLinksOf({ id, node }: Machine): void {
     const groupOf = (member: string) => this.groups.find((group) => group.includes(member));
     for (const { id: peer } of this.all) {
@@ -168,7 +166,7 @@ export class Simulation implements Run {
   }
 
   takeDetails(): Details {
-    return this.details.take(this);
+    return this.details.take(this.links, this.all);
   }
 
   private observe({ id, node }: Machine): void {

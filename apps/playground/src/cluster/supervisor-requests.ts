@@ -1,11 +1,21 @@
 import { ProcessAction, type ProcessList, type SupervisorInfo } from '@quorate/contract';
 import { checked, errorBody, HttpError } from '@quorate/http';
+import { type Timeline } from '@quorate/raft-sim/parts';
 import { version } from '../../../../package.json';
 import { type ClusterAnswer, type ClusterRequest, startTime } from '../protocol.js';
-import type { Machine } from './machine.js';
+import { type Machine } from './machine.js';
 import { isMachineCommand, machineCommands } from './machine-acts.js';
 import { json } from './messages.js';
-import type { Simulation } from './simulation.js';
+
+/** The machines of a simulation, as its supervisor sees them. */
+export interface Fleet {
+  readonly timeline: Timeline;
+  readonly machines: readonly Machine[];
+  machine(id: string): Machine | undefined;
+  /** Adds a machine whose node belongs to no cluster. */
+  add(): Machine;
+  remove(machine: Machine): void;
+}
 
 const maxMachines = 9;
 
@@ -13,13 +23,13 @@ export function supervisorInfo(): SupervisorInfo {
   return { pid: 1, version, startedAt: startTime, dataDir: '', maxNodes: maxMachines };
 }
 
-function processList({ machines }: Simulation): ProcessList {
+function processList({ machines }: Fleet): ProcessList {
   return { processes: machines.map((machine) => machine.describe()) };
 }
 
 /** Answers what dashboards ask of the supervisor: to start and end processes. */
 export async function answerSupervisor(
-  simulation: Simulation,
+  simulation: Fleet,
   { method, path }: ClusterRequest,
 ): Promise<ClusterAnswer> {
   if (method === 'HEAD') return json(null);
@@ -45,7 +55,7 @@ export async function answerSupervisor(
   return json(machine.describe());
 }
 
-function machineOf({ machines }: Simulation, id: string): Machine {
+function machineOf({ machines }: Fleet, id: string): Machine {
   const machine = machines.find((one) => one.id === id);
   if (machine !== undefined) return machine;
   throw new HttpError(404, errorBody('not-found', `There is no node '${id}' here.`));

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { usePlayhead } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
-  import { type ScriptProgress, scriptSpeeds } from '../scripts/script.js';
+  import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
   import { lessonAfter } from './catalogue.js';
   import { markFinished } from './finished.js';
   import type { Answer, Language, Lesson } from './lesson.js';

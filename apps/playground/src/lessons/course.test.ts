@@ -12,8 +12,11 @@ import {
   until,
   wait,
 } from '../scripts/moves.js';
-import type { Script, ScriptStep } from '../scripts/script.js';
-import { ScriptedSimulation } from '../scripts/scripted-simulation.js';
+import {
+  ScriptedSimulation,
+  type Script,
+  type ScriptStep,
+} from '../scripts/scripted-simulation.js';
 import { catalogue, course, partsOf } from './catalogue.js';
 
 /** More than any step after the first one needs. */

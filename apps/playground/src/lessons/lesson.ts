@@ -1,4 +1,4 @@
-import type { Script, ScriptStep } from '../scripts/script.js';
+import type { Script, ScriptStep } from '../scripts/scripted-simulation.js';
 
 /** A text in each language. In `seen` and `remember`, `*term*` marks a new word. */
 export interface Text {

@@ -4,12 +4,9 @@ import type { Job } from '@quorate/raft-sim/job';
 import type { Component } from 'svelte';
 import type { LinkProblem } from '../links/link.js';
 import type { Change, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
-import { type ScriptProgress, scriptSpeeds } from '../scripts/script.js';
+import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
 import { tellWorker, worker } from './cluster-worker.js';
-import LessonPageLoader from './LessonPageLoader.svelte';
-import SidePanel from './SidePanel.svelte';
 import { SimulationView } from './simulation-view.svelte.js';
-import TimeBar from './TimeBar.svelte';
 import { Wording } from './wording.svelte.js';
 import type { Words } from './words.js';
 import { WorkerBackend } from './worker-backend.js';
@@ -26,7 +23,6 @@ export type Problem =
 
 /** The cluster in this tab, its time, and the dashboard on it. */
 export class Playground implements Embedding {
-  readonly timeBar: Component = TimeBar;
   /** Missing in a run of the simulator. */
   simulation = $state.raw<SimulationView>();
   /** null without a script. */
@@ -50,7 +46,13 @@ export class Playground implements Embedding {
   #closePage: (() => Promise<void>) | null = null;
   readonly #wording = new Wording(document.documentElement);
 
-  constructor(private readonly target: Element) {
+  /** The components are passed in, because they import this class. */
+  constructor(
+    private readonly target: Element,
+    readonly timeBar: Component,
+    private readonly sidePanel: Component,
+    private readonly lessonPage: Component,
+  ) {
     worker.onerror = ({ message }) => (this.problem = { type: 'failed', reason: message });
   }
 
@@ -74,12 +76,12 @@ export class Playground implements Embedding {
   }
 
   get page(): Component | null {
-    return this.lesson !== null && this.progress?.state !== 'left' ? LessonPageLoader : null;
+    return this.lesson !== null && this.progress?.state !== 'left' ? this.lessonPage : null;
   }
 
   get panel(): Component | null {
     const isShown = (this.lesson ?? this.fault ?? this.job ?? this.alarm) !== null;
-    return isShown || this.offersLesson ? SidePanel : null;
+    return isShown || this.offersLesson ? this.sidePanel : null;
   }
 
   get alarm(): string | null {

@@ -1,7 +1,6 @@
 import type { Message } from '@quorate/raft';
 import type { NodeEvent } from '../cluster/simulation.js';
-import type { Condition } from './script.js';
-import type { ScriptedSimulation } from './scripted-simulation.js';
+import type { ScriptedSimulation, Condition } from './scripted-simulation.js';
 
 type Status = NonNullable<ReturnType<ScriptedSimulation['status']>>;
 

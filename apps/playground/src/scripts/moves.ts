@@ -1,7 +1,8 @@
 import type { MessageFilter } from '../cluster/links.js';
 import type { Setup } from '../cluster/setup.js';
 import { all, isQuiet, leads, logsAgree, succeeded } from './conditions.js';
-import { type Condition, type Move, scriptSpeeds } from './script.js';
+import { scriptSpeeds } from './progress.js';
+import type { Condition, Move } from './scripted-simulation.js';
 
 const messageMs = 30;
 

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { leads } from './conditions.js';
 import { crash, founded, lose, paperCluster, timers, wait } from './moves.js';
-import type { ScriptStep } from './script.js';
-import { ScriptedSimulation } from './scripted-simulation.js';
+import { ScriptedSimulation, type ScriptStep } from './scripted-simulation.js';
 
 const start = { moves: [founded], goal: leads('n1', 2) };
 const election = {

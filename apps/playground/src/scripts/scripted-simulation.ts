@@ -3,10 +3,33 @@ import { HttpError } from '@quorate/http';
 import { logPage } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
 import { onlyObserves } from '../cluster/cluster-requests.js';
+import type { Setup } from '../cluster/setup.js';
 import { type NodeEvent, Simulation } from '../cluster/simulation.js';
 import type { ClusterAnswer, ClusterRequest, Details, Intervention } from '../protocol.js';
-import { type Move, type Script, type ScriptProgress, scriptSpeeds } from './script.js';
-import { storeLogs } from './stored-logs.js';
+import { type ScriptProgress, scriptSpeeds } from './progress.js';
+import { storeLogs, type StoredLogs } from './stored-logs.js';
+
+/** Must depend only on what events change, never on the time itself: otherwise the speed would change the run. */
+export type Condition = (cluster: ScriptedSimulation) => boolean;
+
+/** An action, which takes no time, or a wait. */
+export type Move =
+  | { readonly act: (cluster: ScriptedSimulation) => void }
+  | { readonly until: Condition; readonly speed: number };
+
+export interface ScriptStep {
+  readonly moves: readonly (Move | readonly Move[])[];
+  /** After the last move, time stops at the first event at which this holds. */
+  readonly goal: Condition;
+}
+
+/** What happens to a cluster, from one stop to the next. The first step prepares the cluster. */
+export interface Script {
+  readonly setup: Setup;
+  /** What the disks contain at the start. By default they are empty. */
+  readonly logs?: StoredLogs;
+  readonly steps: readonly ScriptStep[];
+}
 
 /** A step that needs more of the cluster's time will not reach its goal. */
 const longestStepMs = 10_000;

@@ -18,8 +18,9 @@ import type {
   UnlockOptions,
   UpdateOptions,
   WriteOptions,
+  FollowOptions,
+  WatchOptions,
 } from '../options.js';
-import type { FollowOptions, WatchOptions } from '../watch/events.js';
 
 /** `other`: the code that uses the option checks its value. */
 export type OptionType = 'boolean' | 'number' | 'function' | 'AbortSignal' | 'other';

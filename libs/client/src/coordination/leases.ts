@@ -4,8 +4,8 @@ import type { CallTerms } from '../routing/call.js';
 import { onAbort } from '../routing/on-abort.js';
 import type { Scope } from '../scope/scope.js';
 import { keepTrying } from './keep-trying.js';
-import { RenewedLease } from './lease.js';
 import { Renewals } from './renewals.js';
+import { RenewedLease } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 
 export const defaultLeaseTtlMs = 10_000;

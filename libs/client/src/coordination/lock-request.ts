@@ -3,9 +3,9 @@ import { hasCode, isPassing, QuorateError } from '../error.js';
 import type { CallTerms } from '../routing/call.js';
 import { onAbort } from '../routing/on-abort.js';
 import { keepTrying } from './keep-trying.js';
-import { lostInCluster, type RenewedLease } from './lease.js';
 import { lockHeld } from './local-queues.js';
 import { holderRequest, lockIn, sendNamed } from './lock-names.js';
+import { lostInCluster, type RenewedLease, type LeasedRequest } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 
 /** A waiter asks again after this time and keeps its place. So no proxy times out, and a lost connection is noticed. */
@@ -23,14 +23,12 @@ export interface HeldLock {
 export type LockWork<T> = (lock: HeldLock) => T | Promise<T>;
 
 /** One turn at a lock: the wait, the work and the release. */
-export class LockRequest {
-  /** Identifies the request among those of its lease. */
+export class LockRequest implements LeasedRequest {
   number = 0;
   hasWorked = false;
   isWorking = false;
   /** Why the lock or the place in its queue was lost, or may have been; null if it was not. */
   loss: QuorateError | null = null;
-  /** The release while the call waits for it. Never rejects. */
   releasing: Promise<unknown> | null = null;
   readonly #control = new AbortController();
   readonly #stopListening: (() => void)[] = [];
@@ -69,7 +67,6 @@ export class LockRequest {
     return ending.value;
   }
 
-  /** Takes the result of a check that began during the work, and has seen the entry at `index`. */
   checked(isHeld: boolean, index = 0): void {
     // The release ends the grant as well.
     if (!this.isWorking) return;

@@ -4,11 +4,11 @@ import { checkContent } from '../keys/values.js';
 import type { LockOptions } from '../options.js';
 import type { CallTerms } from '../routing/call.js';
 import { keepTrying } from './keep-trying.js';
-import { RenewedLease } from './lease.js';
 import { defaultLeaseTtlMs, type Leases } from './leases.js';
 import { LocalQueues } from './local-queues.js';
 import { checkLockName, sendNamed } from './lock-names.js';
 import { LockRequest, type LockWork } from './lock-request.js';
+import { RenewedLease } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 import { SharedLeases } from './shared-leases.js';
 

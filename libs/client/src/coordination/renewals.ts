@@ -4,9 +4,8 @@ import { type CallTerms, maxTimeoutMs } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Instant } from './instant.js';
 import { keepTrying } from './keep-trying.js';
-import { lostInCluster, type RenewedLease } from './lease.js';
-import type { LockRequest } from './lock-request.js';
 import { newOrOlder } from './older-nodes.js';
+import { lostInCluster, type RenewedLease, type LeasedRequest } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 
 const renewalsPerTtl = 4;
@@ -101,7 +100,7 @@ export class Renewals {
   /** For older nodes. The name alone says nothing if another request of the lease waits for the same lock. */
   async #checkByName(
     lease: RenewedLease,
-    held: readonly LockRequest[],
+    held: readonly LeasedRequest[],
     terms: CallTerms,
   ): Promise<void> {
     const path = `/leases/${lease.id}`;

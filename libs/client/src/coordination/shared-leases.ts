@@ -1,8 +1,8 @@
 import { maxLeaseLocks } from '@quorate/contract';
 import { hasCode, type QuorateError } from '../error.js';
 import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
-import type { RenewedLease } from './lease.js';
 import type { Leases } from './leases.js';
+import type { RenewedLease } from './renewed-lease.js';
 
 /** How long a lease without locks waits for the next one. It keeps Node.js running meanwhile. */
 const spareMs = 100;

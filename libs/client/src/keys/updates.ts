@@ -1,8 +1,8 @@
-import type { Client } from '../client.js';
 import { keepTrying } from '../coordination/keep-trying.js';
 import { hasCode, must, QuorateError } from '../error.js';
-import type { UpdateOptions } from '../options.js';
+import type { UpdateOptions, ReadOptions, SetOptions } from '../options.js';
 import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
+import type { Entry } from './entry.js';
 
 /** Returns the new value for the present one, which is undefined if there is no such key. It may run several times. */
 export type Update<T> = (value: T | undefined) => T | Promise<T>;
@@ -32,7 +32,10 @@ export class UpdateQueues {
 
 /** Reads the key, and writes it on condition that it has not changed since. Repeats both if it has. */
 export function readAndWrite<T>(
-  db: Client,
+  db: {
+    getEntry(key: string, options: ReadOptions): Promise<Entry | null>;
+    setJson(key: string, value: unknown, options: SetOptions): Promise<unknown>;
+  },
   key: string,
   change: Update<T>,
   { ttlMs, lease, fence, keepTtl = ttlMs === undefined && lease === undefined }: UpdateOptions,

@@ -1,8 +1,8 @@
-import { clusterHeader, NodeStatus } from '@quorate/contract';
+import { clusterHeader } from '@quorate/contract';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { type Connection, Endpoint, type HttpRequest } from '../http/endpoint.js';
 import type { Answer, Transport } from '../http/transport.js';
-import type { OwnCluster } from './own-cluster.js';
+import { type OwnCluster, Report } from './own-cluster.js';
 
 /** A node that does not report its status in this time counts as unreachable. */
 const probeTimeoutMs = 2000;
@@ -10,18 +10,6 @@ const probeTimeoutMs = 2000;
 const upgradeMs = 5000;
 /** Older nodes refuse these on `/kv`. */
 const newerParameters = ['ttlMs', 'lease', 'lock'];
-
-const Report = NodeStatus.pick({
-  id: true,
-  clusterId: true,
-  firstClusterId: true,
-  commitIndex: true,
-  role: true,
-  term: true,
-  leader: true,
-  members: true,
-});
-export type Report = Pick<NodeStatus, keyof typeof Report.shape>;
 
 /** A URL of the cluster, and what the client has last seen there. */
 export class KnownNode extends Endpoint {

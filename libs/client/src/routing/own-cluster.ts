@@ -1,4 +1,4 @@
-import type { Report } from './known-node.js';
+import { NodeStatus } from '@quorate/contract';
 
 /** A restored or recovered cluster continues at least this far above the indexes of the one that it replaces. */
 const leastGap = 1_000_000_000;
@@ -66,3 +66,16 @@ function firstOf({ firstClusterId, clusterId, commitIndex }: Report): string | n
   if (firstClusterId !== undefined) return firstClusterId;
   return commitIndex < leastGap ? clusterId : null;
 }
+
+export const Report = NodeStatus.pick({
+  id: true,
+  clusterId: true,
+  firstClusterId: true,
+  commitIndex: true,
+  role: true,
+  term: true,
+  leader: true,
+  members: true,
+});
+
+export type Report = Pick<NodeStatus, keyof typeof Report.shape>;

@@ -1,6 +1,7 @@
 import { closedError } from '../error.js';
 import { Entry } from '../keys/entry.js';
-import type { Change, Watched, WatchEvent, WatchOptions } from '../watch/events.js';
+import type { WatchOptions } from '../options.js';
+import type { Change, Watched, WatchEvent } from '../watch/events.js';
 import { selectionOf } from '../watch/selections.js';
 import type { Watches } from '../watch/watches.js';
 import type { Scope } from './scope.js';

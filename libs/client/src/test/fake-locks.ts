@@ -1,5 +1,4 @@
 import { maxLeaseLocks, RenewalRequest } from '@quorate/contract';
-import type { Received } from './fake-cluster.js';
 
 interface Holder {
   readonly name: string;
@@ -29,7 +28,7 @@ export class FakeLocks {
     this.leases.get(holder!.lease)!.lastEviction = ++this.#index;
   }
 
-  answer({ route, query, init }: Received): Outcome {
+  answer({ route, query, init }: { route: string; query: string; init: RequestInit }): Outcome {
     const given = new URLSearchParams(query);
     const [, method, kind, part, rest = ''] = /^(\w+) \/(\w+)(?:\/([^/]+))?(.*)/.exec(route)!;
     const id = Number(kind === 'leases' ? part : given.get('lease'));

@@ -8,7 +8,8 @@ import {
 } from '@quorate/contract';
 import { must, type QuorateError } from '../error.js';
 import { Entry } from '../keys/entry.js';
-import type { Change, WatchEvent, WatchOptions } from './events.js';
+import type { WatchOptions } from '../options.js';
+import type { Change, WatchEvent } from './events.js';
 import type { Received } from './read-events.js';
 
 /** Of the JSON of the events that wait for the user's loop. */

@@ -1,8 +1,9 @@
 import { cursorText } from '@quorate/contract';
 import { closedError } from '../error.js';
+import type { WatchOptions } from '../options.js';
 import { onAbort } from '../routing/on-abort.js';
 import type { Router } from '../routing/router.js';
-import type { Watched, WatchEvent, WatchOptions } from './events.js';
+import type { Watched, WatchEvent } from './events.js';
 import { fitsOneStream, selectionOf, unionOf } from './selections.js';
 import { SharedStream, type StreamOwner } from './shared-stream.js';
 import { Subscription } from './subscription.js';

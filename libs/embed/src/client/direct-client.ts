@@ -1,9 +1,7 @@
 import type { Client, NodeOptions } from '@quorate/client';
 import { connectDirect, type OwnNode } from '@quorate/client/internals';
 import type { BatchFailure } from '@quorate/contract';
-import { HttpError } from '@quorate/http';
-import { raftHttpError, RequestMemory, storageHttpError } from '@quorate/kv';
-import { RaftError, StorageError } from '@quorate/raft';
+import { RequestMemory, knownHttpError } from '@quorate/kv';
 import { soon } from '../services/real-timers.js';
 import type { Services } from '../services/services.js';
 import { answer, get } from './answers.js';
@@ -33,7 +31,6 @@ export function ownNode(services: Services): OwnNode {
 }
 
 function failureOf(error: unknown): BatchFailure | null {
-  if (error instanceof RaftError) return failureOf(raftHttpError(error));
-  if (error instanceof StorageError) return failureOf(storageHttpError(error));
-  return error instanceof HttpError ? { status: error.status, error: error.body } : null;
+  const known = knownHttpError(error);
+  return known && { status: known.status, error: known.body };
 }

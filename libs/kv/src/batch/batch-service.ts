@@ -14,14 +14,10 @@ import { partsOf } from '../budget/txn-memory.js';
 import { checkKey, checkLockName, valueOf, wellFormed } from '../requests/checks.js';
 import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
 import { checkedKey } from '../requests/kv-options.js';
-import type {
-  KvService,
-  ReadOptions,
-  RequestOptions,
-  WriteOptions,
-} from '../requests/kv-service.js';
+import type { KvService, ReadOptions } from '../requests/kv-service.js';
 import { checkRead } from '../requests/limits.js';
 import { raftHttpError } from '../requests/raft-http-error.js';
+import type { RequestOptions, WriteOptions } from '../requests/request-options.js';
 import { conditionOf, isMet } from '../store/condition.js';
 import type { Tags } from '../store/json-command.js';
 import type { StoredValue } from '../store/stored-keys.js';

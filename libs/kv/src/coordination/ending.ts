@@ -1,6 +1,7 @@
 import type { LockReleased } from '@quorate/contract';
 import { RaftError } from '@quorate/raft';
-import type { KvService, RequestOptions } from '../requests/kv-service.js';
+import type { KvService } from '../requests/kv-service.js';
+import type { RequestOptions } from '../requests/request-options.js';
 import type { EndingCommand } from '../store/kv-command.js';
 import type { Ended } from '../store/kv-result.js';
 import type { Store } from '../store/store.js';

@@ -11,16 +11,11 @@ import { HttpError } from '@quorate/http';
 import { RaftError } from '@quorate/raft';
 import { Budget } from '../budget/budget.js';
 import { overloaded } from '../budget/request-memory.js';
-import {
-  DEFAULT_PAGE,
-  type KvService,
-  type ReadOptions,
-  type RequestOptions,
-  type WriteOptions,
-} from '../requests/kv-service.js';
+import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { mayRead } from '../requests/limits.js';
 import { checkOwner, mayUse } from '../requests/owners.js';
 import { refusalError } from '../requests/refusals.js';
+import type { RequestOptions, WriteOptions } from '../requests/request-options.js';
 import { type LeaseExtended, refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import type { Lease } from '../store/leases.js';

@@ -19,14 +19,10 @@ import { Budget } from '../budget/budget.js';
 import { overloaded } from '../budget/request-memory.js';
 import { checkLockName, checkValue } from '../requests/checks.js';
 import { lockHolder } from '../requests/kv-answers.js';
-import {
-  DEFAULT_PAGE,
-  type KvService,
-  type ReadOptions,
-  type RequestOptions,
-} from '../requests/kv-service.js';
+import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { checkCommand, checkRead } from '../requests/limits.js';
 import { refusalError } from '../requests/refusals.js';
+import type { RequestOptions } from '../requests/request-options.js';
 import { refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import type { Leases } from '../store/leases.js';

@@ -2,7 +2,7 @@ import type { Fence, WrittenLifetime } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import { checkLockName } from './checks.js';
 import { conditionIn, type RequestHeaders } from './entity-tags.js';
-import type { RequestOptions, WriteOptions } from './kv-service.js';
+import type { RequestOptions, WriteOptions } from './request-options.js';
 
 const MAX_TRACE = 64;
 const MAX_IDEMPOTENCY_KEY = 255;

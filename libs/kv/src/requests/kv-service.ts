@@ -1,22 +1,20 @@
-import {
-  type Consistency,
-  type Fence,
-  type KeyCount,
-  type KeySearch,
-  type KeysQuery,
-  type KeyTree,
-  type PrefixRemoved,
-  type Removed,
-  type RemoveKeysQuery,
-  type Touched,
-  type TxnRequest,
-  type Written,
-  type WrittenLifetime,
+import type {
+  Consistency,
+  KeyCount,
+  KeySearch,
+  KeysQuery,
+  KeyTree,
+  PrefixRemoved,
+  Removed,
+  RemoveKeysQuery,
+  Touched,
+  TxnRequest,
+  Written,
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { listsFeature } from '@quorate/raft/internals';
-import { kept, reserve, type Room } from '../budget/request-memory.js';
+import { kept, reserve } from '../budget/request-memory.js';
 import { reserveAnswer, txnBytes } from '../budget/txn-memory.js';
 import type { Caller } from './caller.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
@@ -24,6 +22,7 @@ import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } fr
 import { checkCommand, checkRead, mayRead } from './limits.js';
 import { Owners, ownKey } from './owners.js';
 import { refusalError } from './refusals.js';
+import type { RequestOptions, WriteOptions } from './request-options.js';
 import { txnCommand } from './txn-command.js';
 import { WriteLists } from './write-lists.js';
 import { isMet } from '../store/condition.js';
@@ -57,30 +56,6 @@ const DEFAULT_STALE_MS = 1000;
 const MAX_ATTEMPTS = 20;
 
 type KeyWrite = Extract<KvCommand, { key: string }>;
-
-export interface RequestOptions {
-  /** Whether this node may forward the request to the leader. */
-  readonly forward: boolean;
-  /** undefined on a node without tokens, and for the client in the node's process. */
-  readonly caller?: Caller | undefined;
-  /** Where the request reserves what it reads. Without room, it fails before it has changed anything. */
-  readonly memory?: Room | undefined;
-}
-
-export interface WriteOptions extends RequestOptions, WrittenLifetime {
-  /** Idempotency key: repeated requests with the same key are applied once. */
-  readonly key?: string | undefined;
-  /** Instead of `key`: repeated requests with the same number in this session are applied once. */
-  readonly session?: ProposeOptions['session'];
-  /** Lets the write share its log entry with others of its batch. */
-  readonly lists?: WriteLists<KvResult> | undefined;
-  /** Name of the write in the trace. */
-  readonly trace?: string | undefined;
-  /** Nothing is changed unless this condition is true. */
-  readonly condition?: Condition | undefined;
-  /** Nothing is changed unless this grant holds its lock. */
-  readonly fence?: Fence | undefined;
-}
 
 export interface ReadOptions extends RequestOptions {
   readonly consistency: Consistency;

@@ -6,9 +6,9 @@ import { refusal } from '../store/kv-result.js';
 import type { KvStateMachine } from '../store/kv-state-machine.js';
 import type { Lease } from '../store/leases.js';
 import { type Caller, outsideLimits } from './caller.js';
-import type { RequestOptions, WriteOptions } from './kv-service.js';
 import { mayWrite } from './limits.js';
 import { refusalError } from './refusals.js';
+import type { RequestOptions, WriteOptions } from './request-options.js';
 
 /**
  * Keeps a limited token to the leases and sessions of its name.

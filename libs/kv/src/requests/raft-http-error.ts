@@ -1,4 +1,4 @@
-import { errorBody, HttpError, toHttpError } from '@quorate/http';
+import { errorBody, HttpError } from '@quorate/http';
 import { type LeaderHint, RaftError, StorageError } from '@quorate/raft';
 import { errorKinds, type Leader } from '@quorate/contract';
 import { urlOf } from './member-url.js';
@@ -13,7 +13,7 @@ export function raftHttpError(error: RaftError): HttpError {
 }
 
 /** The HTTP response for an error of this node's disk. A write that has failed may still have reached the disk. */
-export function storageHttpError(error: StorageError): HttpError {
+function storageHttpError(error: StorageError): HttpError {
   const body = errorBody('storage-fault', error.message, { outcome: 'unknown', retryable: true });
   return new HttpError(errorKinds['storage-fault'].status, body, { cause: error });
 }
@@ -22,9 +22,9 @@ export function leaderOf(hint: LeaderHint | null): Leader | null {
   return hint === null ? null : { id: hint.id, address: hint.address, url: urlOf(hint.attributes) };
 }
 
-/** The HTTP response for any error. An unexpected one gets the status 500, without its details. */
-export function httpErrorOf(error: unknown): HttpError {
+/** The HTTP response for an error that a request may meet; null for an unexpected error. */
+export function knownHttpError(error: unknown): HttpError | null {
   if (error instanceof RaftError) return raftHttpError(error);
   if (error instanceof StorageError) return storageHttpError(error);
-  return toHttpError(error);
+  return error instanceof HttpError ? error : null;
 }

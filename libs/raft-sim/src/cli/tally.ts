@@ -1,5 +1,5 @@
 import { addCounts, noCounts } from '../counts.js';
-import type { FaultKind } from '../faults/fault.js';
+import type { FaultKind } from '../faults/fault-kinds.js';
 import type { SimulationReport } from '../report.js';
 import { timeLeft } from './time-left.js';
 

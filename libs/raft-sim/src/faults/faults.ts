@@ -9,7 +9,8 @@ import {
   slowDisk,
   unreadableDisk,
 } from './disk-faults.js';
-import type { Fault, FaultKind, FaultContext } from './fault.js';
+import type { FaultKind } from './fault-kinds.js';
+import type { Fault, FaultContext } from './fault.js';
 import {
   bridge,
   brokenConnection,

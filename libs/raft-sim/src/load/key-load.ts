@@ -1,5 +1,6 @@
 import type { Random } from '../time/random.js';
 import type { Weather } from '../weather.js';
+import type { Workload } from '../workload/workload.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Process } from '../world/process.js';
 import type { Caller, Ended } from './caller.js';
@@ -19,12 +20,13 @@ export class KeyLoad implements Load {
     private readonly caller: Caller,
     random: Random,
     weather: Weather,
+    workload: Workload | undefined,
   ) {
     const { history } = cluster.world.oracles;
     this.groups = [
       new Clients(cluster, caller, random.fork(), weather.clients),
       new SessionClients(cluster, caller, history, random.fork(), weather.sessionClients),
-      ...(cluster.world.workload?.workload.clients?.(cluster, caller, random.fork()) ?? []),
+      ...(workload?.clients?.(cluster, caller, random.fork()) ?? []),
     ];
   }
 

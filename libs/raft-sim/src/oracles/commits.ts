@@ -8,8 +8,7 @@ import type {
 } from '@quorate/raft';
 import { decodeConfiguration, isQuorum, noConfiguration } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
-import type { Volume } from '../world/volume.js';
-import { isSameEntry } from './logs.js';
+import { type Volume, isSameEntry } from '../world/volume.js';
 import { rules } from './rules.js';
 import type { Step, Subject } from './subject.js';
 

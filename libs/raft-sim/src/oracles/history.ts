@@ -9,10 +9,17 @@ import {
   type Operation,
   type Value,
 } from '../linearizability/operation.js';
-import type { WorkloadRun } from '../workload/workload-run.js';
 import { decodeCommand, encodeCommand, type KeyCommand } from '../world/command.js';
 import { Ledger, type Checkpoint, type Observation } from '../world/ledger.js';
 import { rules } from './rules.js';
+
+/** What the history needs of a running workload. */
+export interface WorkloadCommands {
+  /** The workload's part of the write with this id. */
+  payload(id: number, given?: Uint8Array): Uint8Array;
+  otherEncoding(data: Uint8Array): Uint8Array | null;
+  committed(entries: readonly Entry[]): void;
+}
 
 /** The number of latest calls that are printed for an impossible history. */
 const witnessLines = 12;
@@ -86,7 +93,7 @@ export class History {
 
   constructor(
     private readonly journal: Journal,
-    private readonly workload?: WorkloadRun,
+    private readonly workload?: WorkloadCommands,
   ) {}
 
   // --- the cluster's side --------------------------------------------------------------------------

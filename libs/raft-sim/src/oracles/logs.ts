@@ -1,6 +1,6 @@
 import type { Entry, LogIndex, Message, Term } from '@quorate/raft';
 import type { Journal } from '../journal.js';
-import type { Volume } from '../world/volume.js';
+import { type Volume, isSameEntry } from '../world/volume.js';
 import { rules } from './rules.js';
 import type { Step, Subject } from './subject.js';
 
@@ -94,10 +94,4 @@ export class Logs {
 function promisedIndex(message: Message): LogIndex {
   if (message.type === 'append-response') return message.match ?? 0;
   return message.type === 'snapshot-response' && message.done ? message.index : 0;
-}
-
-export function isSameEntry(a: Entry, b: Entry): boolean {
-  if (a === b) return true;
-  if (a.index !== b.index || a.term !== b.term || a.type !== b.type) return false;
-  return Buffer.compare(a.data, b.data) === 0;
 }

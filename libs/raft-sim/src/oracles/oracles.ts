@@ -1,6 +1,5 @@
 import type { Message, NodeId } from '@quorate/raft';
 import type { Journal } from '../journal.js';
-import type { WorkloadRun } from '../workload/workload-run.js';
 import type { Checkpoint } from '../world/ledger.js';
 import type { Volume } from '../world/volume.js';
 import { Commits } from './commits.js';
@@ -8,7 +7,7 @@ import { Configurations } from './configurations.js';
 import { Elections } from './elections.js';
 import { Features } from './features.js';
 import { Founding } from './founding.js';
-import { History } from './history.js';
+import { History, type WorkloadCommands } from './history.js';
 import { Logs } from './logs.js';
 import type { Step, Subject } from './subject.js';
 
@@ -28,7 +27,7 @@ export class Oracles {
   /** @param hasLedger false if the commands in the log are those of typed state */
   constructor(
     journal: Journal,
-    workload?: WorkloadRun,
+    workload?: WorkloadCommands,
     private readonly hasLedger = true,
   ) {
     this.commits = new Commits(journal);

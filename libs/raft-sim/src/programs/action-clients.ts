@@ -5,11 +5,11 @@ import { rules } from '../oracles/rules.js';
 import { withGlobals } from '../time/globals.js';
 import type { Random } from '../time/random.js';
 import { textOf } from '../workload/text-of.js';
+import type { Program } from '../workload/workload.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Process } from '../world/process.js';
 import type { Weather } from '../weather.js';
 import { actionTimeoutMs, type ProgramRun } from './program-run.js';
-import type { Program } from './typed-workload.js';
 
 const burstChance = 0.2;
 const maxBurst = 6;

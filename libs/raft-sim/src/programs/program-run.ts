@@ -5,13 +5,13 @@ import { rules } from '../oracles/rules.js';
 import { type Globals, startDate, withGlobals } from '../time/globals.js';
 import type { Random } from '../time/random.js';
 import { difference, textOf } from '../workload/text-of.js';
-import type { Workload } from '../workload/workload.js';
+import type { Workload, Program } from '../workload/workload.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Lifetime } from '../world/lifetime.js';
 import type { NodeOptions } from '../world/process.js';
 import type { SimNode } from '../world/sim-node.js';
+import type { Programs } from '../world/world.js';
 import { giveGlobals } from './give-globals.js';
-import type { Program } from './typed-workload.js';
 
 /** The `timeoutMs` of each replica. */
 export const actionTimeoutMs = 2000;
@@ -29,7 +29,7 @@ export interface RunningProgram {
 }
 
 /** Runs releases of an application with typed state on the nodes, and checks the state of each replica. */
-export class ProgramRun {
+export class ProgramRun implements Programs {
   private readonly running = new WeakMap<RaftNode<unknown>, RunningProgram>();
   /** The state after an entry, as text. The first replica that applies the entry decides what is expected. */
   private readonly states = new Map<LogIndex, string>();
@@ -56,7 +56,6 @@ export class ProgramRun {
     private readonly journal: Journal,
   ) {}
 
-  /** Opens the node of a process, with the release that its machine has now. */
   async open(
     { id, release: position, isCopy }: SimNode,
     lifetime: Lifetime,

@@ -1,7 +1,7 @@
 import type { ActionArguments, ReplicatedState } from '@quorate/raft';
 import { machineOf, type TypedMachine } from '@quorate/raft/internals';
 import type { Random } from '../time/random.js';
-import type { Workload } from '../workload/workload.js';
+import type { Workload, Program } from '../workload/workload.js';
 
 /** The name of an action, followed by its arguments. */
 export type ActionCall<A> = {
@@ -16,12 +16,6 @@ export interface TypedWorkload<State, A> {
   readonly command: (random: Random, state: State) => ActionCall<A>;
   /** Called after each entry that a replica with this class applies. It fails if it throws or returns false. */
   readonly invariant?: (state: State) => unknown;
-}
-
-/** One release of an application, and the calls for it. */
-export interface Program {
-  readonly Class: new () => ReplicatedState;
-  readonly call: (random: Random, state: unknown) => readonly [action: string, ...args: unknown[]];
 }
 
 /** The workload for a class that extends `Replicated()`. */

@@ -1,10 +1,21 @@
 import type { Command, Restoration, StateMachine } from '@quorate/raft';
 import { applyWith } from '@quorate/raft/internals';
+import type { Journal } from '../journal.js';
 import { rules } from '../oracles/rules.js';
 import { decodeCommand, payloadOf, withPayload } from '../world/command.js';
 import { Ledger, type Observation } from '../world/ledger.js';
 import { difference, textOf } from './text-of.js';
-import type { WorkloadRun } from './workload-run.js';
+import type { Workload } from './workload.js';
+
+/** What all ledgers of one run share. */
+export interface SharedByLedgers {
+  /** What each command has led to, as text, by its index and its id. */
+  readonly outcomes: Map<string, string>;
+  readonly workload: Workload;
+  readonly journal: Journal;
+  /** During `act`, clocks and random numbers differ at each call, and are the same in each run of this seed. */
+  withOwnGlobals<T>(act: () => T): T;
+}
 
 /** Results are compared after each command. Whole states take longer, so they are compared at every eighth index. */
 const stateEvery = 8;
@@ -26,7 +37,7 @@ export class WorkloadLedger extends Ledger {
   private readonly perform: (command: Command) => unknown;
   private isRestored = false;
 
-  constructor(private readonly run: WorkloadRun) {
+  constructor(private readonly run: SharedByLedgers) {
     super();
     const machine = run.withOwnGlobals(() => run.workload.create());
     this.machine = machine;

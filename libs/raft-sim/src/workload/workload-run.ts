@@ -1,6 +1,7 @@
 import type { Configuration, Entry, Limits, LogIndex } from '@quorate/raft';
 import { decodeConfiguration, noConfiguration, Replica } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
+import type { WorkloadCommands } from '../oracles/history.js';
 import { type Rule, rules } from '../oracles/rules.js';
 import { type Globals, startDate, withGlobals } from '../time/globals.js';
 import type { Random, Span } from '../time/random.js';
@@ -9,7 +10,7 @@ import { decodeCommand, payloadOf } from '../world/command.js';
 import type { Observation } from '../world/ledger.js';
 import { nextFeature } from '../world/next-version.js';
 import type { Inspector, Workload } from './workload.js';
-import { WorkloadLedger } from './workload-ledger.js';
+import { WorkloadLedger, type SharedByLedgers } from './workload-ledger.js';
 
 /** Nodes restore few snapshots, so a further replica restores one after this many entries. */
 const restoreEvery = 32;
@@ -30,8 +31,7 @@ class SimReplica extends Replica<Observation> {
 }
 
 /** Runs a workload: draws its commands, and applies the committed log to replicas with which all nodes must agree. */
-export class WorkloadRun {
-  /** What each command has led to, as text, by its index and its id. */
+export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
   readonly outcomes = new Map<string, string>();
   private readonly globals: Globals;
   private readonly ledger: WorkloadLedger;
@@ -79,7 +79,6 @@ export class WorkloadRun {
     await this.inspector?.finish();
   }
 
-  /** The workload's part of the write with this id. */
   payload(id: number, given?: Uint8Array): Uint8Array {
     this.sentAt.set(id, this.journal.now);
     return given ?? this.workload.command(this.random, this.ledger.machine);
@@ -104,7 +103,6 @@ export class WorkloadRun {
     }
   }
 
-  /** During `act`, clocks and random numbers differ at each call, and are the same in each run of this seed. */
   withOwnGlobals<T>(act: () => T): T {
     return withGlobals(this.globals, act);
   }

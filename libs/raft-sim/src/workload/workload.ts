@@ -1,9 +1,14 @@
-import type { FailureOptions, LogIndex, StateMachine } from '@quorate/raft';
+import type { FailureOptions, LogIndex, StateMachine, ReplicatedState } from '@quorate/raft';
 import type { Caller } from '../load/caller.js';
 import type { Load } from '../load/load.js';
-import type { Program } from '../programs/typed-workload.js';
 import type { Random } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
+
+/** One release of an application, and the calls for it. */
+export interface Program {
+  readonly Class: new () => ReplicatedState;
+  readonly call: (random: Random, state: unknown) => readonly [action: string, ...args: unknown[]];
+}
 
 /** A state machine to test, and the commands for it. */
 export interface Workload<

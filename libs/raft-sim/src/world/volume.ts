@@ -1,6 +1,5 @@
-import type { LogIndex, LogWrite, StoredState, Term } from '@quorate/raft';
+import type { LogIndex, LogWrite, StoredState, Term, Entry } from '@quorate/raft';
 import { LogImage } from '@quorate/raft/internals';
-import { isSameEntry } from '../oracles/logs.js';
 
 /**
  * A model of the data that a volume must contain, based on the acknowledged writes. Like the volume, it
@@ -137,4 +136,10 @@ function inWords({ hardState: { term, votedFor }, base, entries }: Contents): st
   const log = last === undefined ? 'no entries' : `entries up to ${last.index}@${last.term}`;
   const end = base.index === 0 ? log : `${log} after ${base.index}@${base.term}`;
   return `${end}, term ${term}, vote ${votedFor ?? 'none'}`;
+}
+
+export function isSameEntry(a: Entry, b: Entry): boolean {
+  if (a === b) return true;
+  if (a.index !== b.index || a.term !== b.term || a.type !== b.type) return false;
+  return Buffer.compare(a.data, b.data) === 0;
 }

@@ -1,15 +1,14 @@
-import type { Limits, Timing } from '@quorate/raft';
+import type { Limits, Timing, Elections, RaftNode } from '@quorate/raft';
 import type { Journal } from '../journal.js';
 import type { Oracles } from '../oracles/oracles.js';
 import type { Product } from '../product.js';
-import type { ProgramRun } from '../programs/program-run.js';
 import type { Random, Span } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
-import type { Weather } from '../weather.js';
-import type { WorkloadRun } from '../workload/workload-run.js';
+import type { Ledger } from './ledger.js';
+import type { Lifetime } from './lifetime.js';
 import type { LinkConditions } from './link-conditions.js';
 import type { Network } from './network.js';
-import type { Spectator } from './spectator.js';
+import type { NodeOptions, Process } from './process.js';
 
 /** Shared by all nodes of one run. */
 export interface World {
@@ -20,7 +19,7 @@ export interface World {
   readonly network: Network;
   readonly oracles: Oracles;
   readonly timing: Timing;
-  readonly elections: Weather['elections'];
+  readonly elections: readonly [Elections, ...Elections[]];
   readonly limits: Limits;
   readonly leaseReads: boolean;
   readonly hasAutopilot: boolean;
@@ -32,8 +31,18 @@ export interface World {
   /** Batches of at least this size are written at the same time as others. */
   readonly largeBytes: number;
   readonly product: Product;
-  readonly workload?: WorkloadRun | undefined;
+  readonly workload?: { newLedger(): Ledger } | undefined;
   /** Instead of a workload, for typed state. */
-  readonly programs?: ProgramRun | undefined;
-  readonly spectator: Spectator | null;
+  readonly programs?: Programs | undefined;
+  readonly spectator: { processStarted(process: Process): void } | null;
+}
+
+export interface Programs {
+  /** Opens the node of a process, with the release that its machine has now. */
+  open(
+    machine: { readonly id: string; readonly release: number; readonly isCopy: boolean },
+    lifetime: Lifetime,
+    random: Random,
+    options: NodeOptions,
+  ): Promise<RaftNode<unknown>>;
 }

@@ -1,10 +1,10 @@
 import { becomeFollower, challenges } from './election.js';
 import type { NodeId, Term } from './entry.js';
 import { EntryRun } from './entry-run.js';
-import { noteHeartbeat } from './freshness.js';
 import type { AppendRequest, Heartbeat } from './message.js';
 import type { RaftState } from './raft-state.js';
 import { catchUp } from './rollback.js';
+import { noteHeartbeat } from './staleness.js';
 import { findMalformed } from './well-formed.js';
 
 /** AppendEntries, receiver (paper figure 2). */

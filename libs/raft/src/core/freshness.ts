@@ -1,8 +1,5 @@
 import type { LogIndex } from './entry.js';
-import type { Heartbeat } from './message.js';
 import type { Timing } from './options.js';
-import type { RaftState } from './raft-state.js';
-import { knownCommitted, lastQuorumConfirmation } from './replication.js';
 
 /** At the time `asOf` of this node's lease clock, the cluster had committed no entry after `commit`. */
 interface CommitReport {
@@ -36,23 +33,10 @@ export class Freshness {
   }
 }
 
-/** Uses the commit report of a heartbeat, if the echoed clock value is from the current run of this node. */
-export function noteHeartbeat(raft: RaftState, { echo, known, quorumAgeMs }: Heartbeat): void {
-  if (known === 0 || echo < raft.clock.start || echo > raft.clock.time) return;
-  raft.freshness.note(known, echo - quorumAgeMs);
-}
-
 /**
  * A node has caught up if it has all entries that were committed this long ago. Even an idle follower learns that only
  * after four heartbeats.
  */
 export function maxLagMs({ heartbeatMs, electionMs }: Timing): number {
   return 4 * heartbeatMs + electionMs[1];
-}
-
-/** See `RaftCore.staleness`. */
-export function staleness(raft: RaftState, appliedIndex: LogIndex): number {
-  const known = knownCommitted(raft);
-  if (known > 0) raft.freshness.note(known, lastQuorumConfirmation(raft));
-  return raft.clock.time - raft.freshness.asOf(appliedIndex);
 }

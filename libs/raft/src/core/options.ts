@@ -1,5 +1,4 @@
-import type { Entries, HardState, LogIndex, NodeId } from './entry.js';
-import type { Rollback } from './rollback.js';
+import type { Entries, HardState, LogIndex, NodeId, Term } from './entry.js';
 import type { LogBase, SnapshotInfo } from './snapshot.js';
 
 /** Timing of elections and heartbeats (paper §5.6), in milliseconds. */
@@ -122,4 +121,10 @@ export interface CoreOptions extends Tuning {
   readonly random: () => number;
   /** Time of the start, on the same clock as `now` of each step. */
   readonly now: number;
+}
+
+/** The term and the entry that a rolled-back volume is known to have had. */
+export interface Rollback {
+  readonly term: Term;
+  readonly index: LogIndex;
 }

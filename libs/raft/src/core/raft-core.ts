@@ -16,13 +16,13 @@ import type { LogIndex, NodeId, Term } from './entry.js';
 import type { Role } from './event.js';
 import { handleAppendRequest, handleHeartbeat } from './following.js';
 import type { Input } from './input.js';
-import { maxLagMs, staleness } from './freshness.js';
+import { maxLagMs } from './freshness.js';
 import { handleSnapshotRequest, installingStatus, snapshotStored } from './installing.js';
 import { lead, leaderTick } from './leading.js';
 import { noMembers } from './leadership.js';
 import type { RaftLog } from './log.js';
 import type { Message } from './message.js';
-import type { CoreOptions } from './options.js';
+import type { CoreOptions, Rollback } from './options.js';
 import { entriesRead } from './reading-back.js';
 import { noteRemoval } from './removal.js';
 import { handleAppendResponse, handleHeartbeatResponse } from './replication.js';
@@ -37,9 +37,10 @@ import {
   read,
   requestChange,
 } from './requests.js';
-import { checkAcknowledged, peerRolledBack, type Rollback } from './rollback.js';
+import { checkAcknowledged, peerRolledBack } from './rollback.js';
 import { handleSnapshotResponse, snapshotRead } from './sending.js';
 import type { SnapshotInfo, SnapshotMeta } from './snapshot.js';
+import { staleness } from './staleness.js';
 import type { CoreStatus } from './status.js';
 import { expireTransfer, finishHandover, handleTimeoutNow, startTransfer } from './transfer.js';
 

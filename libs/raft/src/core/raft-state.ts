@@ -24,9 +24,9 @@ import {
   maxPriority,
   type Timing,
   type Tuning,
+  type Rollback,
 } from './options.js';
 import { votesMissing } from './quorum.js';
-import type { Rollback } from './rollback.js';
 import type { Installing, LogBase, SnapshotInfo } from './snapshot.js';
 
 /** An election in which this node is a candidate, or a pre-vote before it. */

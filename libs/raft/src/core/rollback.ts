@@ -1,6 +1,6 @@
 import type { Acknowledged } from './acknowledgements.js';
 import { becomeFollower } from './election.js';
-import type { LogIndex, NodeId, Term } from './entry.js';
+import type { NodeId } from './entry.js';
 import type { Heartbeat } from './message.js';
 import type { RaftState } from './raft-state.js';
 
@@ -9,12 +9,6 @@ import type { RaftState } from './raft-state.js';
  * a committed entry could win. So it does not campaign, vote or confirm reads until it has caught up. Its
  * acknowledgements need no rule: one that helps to commit an entry includes all entries that were committed before.
  */
-
-/** The term and the entry that a rolled-back volume is known to have had. */
-export interface Rollback {
-  readonly term: Term;
-  readonly index: LogIndex;
-}
 
 /** Compares this node's term and log with what a peer has seen of them. */
 export function checkAcknowledged(raft: RaftState, peer: NodeId, seen: Acknowledged): void {

@@ -8,7 +8,8 @@ import type { SnapshotMeta } from '../core/snapshot.js';
 import type { CoreStatus } from '../core/status.js';
 import { Proposal } from './calls/call.js';
 import { schedulerOf, systemClock } from './clock.js';
-import { type Core, Driver } from './driver.js';
+import type { Core } from './driver-parts.js';
+import { Driver } from './driver.js';
 import type { Ending } from './ending.js';
 import { Replica } from './sessions/replica.js';
 

@@ -1,89 +1,34 @@
 import { everyMember, type Member, type PlacedConfiguration } from '../core/configuration.js';
-import type { StorageFault } from '../core/disk-progress.js';
 import type { Effects } from '../core/effects.js';
-import type { Entry, LogIndex, NodeId, Term } from '../core/entry.js';
+import type { Entry, LogIndex, NodeId } from '../core/entry.js';
 import type { CoreEvent } from '../core/event.js';
 import type { Input } from '../core/input.js';
 import type { Message } from '../core/message.js';
 import type { Tuning } from '../core/options.js';
 import type { SnapshotInfo, SnapshotMeta } from '../core/snapshot.js';
-import type { CoreStatus } from '../core/status.js';
-import { type FailedEntry, type RaftError, StorageError } from '../errors.js';
+import { type FailedEntry, StorageError } from '../errors.js';
 import type { Received } from '../transport/transport.js';
 import { Calls } from './calls/calls.js';
 import { Failures } from './calls/failures.js';
-import type { Scheduler } from './clock.js';
-import type { Peers } from './cluster/peers.js';
+import type { DriverParts } from './driver-parts.js';
+import type { DriverPort } from './driver-port.js';
 import { Applier } from './effects/applier.js';
 import { ApplyBrake } from './effects/apply-brake.js';
-import type { LogIo } from './effects/log-io.js';
 import { LogWriter } from './effects/log-writer.js';
 import { Outbox } from './effects/outbox.js';
 import type { RunnerEvent } from './event.js';
 import { messageOf } from '../any-error.js';
 import type { Applied } from './sessions/applied.js';
-import type { Replica } from './sessions/replica.js';
-import type { SnapshotIo } from './snapshots/snapshot-io.js';
 import { Snapshots } from './snapshots/snapshots.js';
 import { ClusterClock } from './time/cluster-clock.js';
-import type { EventRing } from './watching/event-ring.js';
 import { Meters } from './watching/meters.js';
 import type { RaftMetrics } from './watching/metrics.js';
-
-/** The members of `RaftCore` that the driver uses. */
-export interface Core {
-  readonly configuration: PlacedConfiguration;
-  readonly leader: NodeId | null;
-  readonly term: Term;
-  readonly storageFault: StorageFault | null;
-  readonly leaving: readonly Member[];
-  step(now: number, input: Input, wall: number): Effects;
-  /** The greatest possible age of the state after the entry at `appliedIndex`, in milliseconds. */
-  staleness(now: number, wall: number, appliedIndex: LogIndex): number;
-  nextDeadline(): number;
-  status(now: number): CoreStatus;
-  snapshotMeta(index: LogIndex): SnapshotMeta;
-}
-
-/** The node that a driver belongs to. */
-export interface DriverOwner {
-  /** What a blank node waits for before it joins a cluster automatically, as a sentence. null if it does not wait. */
-  awaited(): string | null;
-  /** Why the node does not serve beside a second cluster, and what to do. null if it knows none. */
-  conflict(): string | null;
-  /** The node needs connections to these peers: the members, and removed members that do not know it yet. */
-  configured(peers: readonly Member[]): void;
-  /** The status may have changed. */
-  changed(): void;
-  /** The driver has stopped because of this error. */
-  failed(error: RaftError): void;
-}
-
-/** What a driver runs, and what it uses for that. */
-export interface DriverParts<Result> {
-  readonly id: NodeId;
-  readonly core: Core;
-  readonly tuning: Tuning;
-  readonly clock: Scheduler;
-  /** Returns a number in [0, 1). */
-  readonly random: () => number;
-  readonly log: Pick<LogIo, 'write' | 'takesBeside'>;
-  /** null on a node without a snapshot store, which keeps its whole log. */
-  readonly snapshots: Omit<SnapshotIo, 'restore' | 'idle'> | null;
-  readonly replica: Pick<
-    Replica<Result>,
-    'apply' | 'restored' | 'sessions' | 'deadlines' | 'extensions'
-  >;
-  readonly peers: Pick<Peers, 'send' | 'isConnected'>;
-  readonly events: Pick<EventRing, 'push'>;
-  readonly node: DriverOwner;
-}
 
 /**
  * Runs one core: passes it time, messages and requests, and performs the effects that it returns. Synchronous and
  * without promises, so that nothing happens between a step and its effects.
  */
-export class Driver<Result> {
+export class Driver<Result> implements DriverPort {
   readonly meters = new Meters();
   readonly failures: Failures;
   readonly calls: Calls<Result>;
@@ -187,7 +132,6 @@ export class Driver<Result> {
 
   // --- for the parts of the driver -----------------------------------------------------------------
 
-  /** Passes an input to the core, and performs its effects. */
   step(input: Input): void {
     if (!this.running) return;
     const { core, clock } = this.parts;
@@ -204,41 +148,34 @@ export class Driver<Result> {
     this.parts.peers.send(to, message);
   }
 
-  /** Reports an event. */
   tell(event: CoreEvent | RunnerEvent): void {
     this.meters.event(event, this.parts.clock.now());
     this.parts.events.push(event);
   }
 
-  /** Stops the node. @param what threw the error */
   fail(what: string, cause: unknown, entry?: FailedEntry): void {
     const error = this.failures.fatal(what, cause, entry);
     this.stop(error);
     this.parts.node.failed(error);
   }
 
-  /** The leader that this node follows, or itself. */
   get leaderId(): NodeId | null {
     return this.parts.core.leader;
   }
 
-  /** Whether this node is connected to the leader, or leads itself. */
   get isLeaderReachable(): boolean {
     const { leaderId: leader, parts } = this;
     return leader !== null && (leader === parts.id || parts.peers.isConnected(leader));
   }
 
-  /** Whether there is a leader, but no connection to it. A forwarded request would be lost without an answer. */
   get isLeaderCutOff(): boolean {
     return this.leaderId !== null && !this.isLeaderReachable;
   }
 
-  /** Whether this node is blank and will join a cluster automatically. */
   get awaitsCluster(): boolean {
     return this.parts.node.awaited() !== null;
   }
 
-  /** The greatest possible age of this node's state, in milliseconds. */
   staleness(): number {
     const { core, clock } = this.parts;
     return core.staleness(clock.now(), clock.wall(), this.appliedIndex);
@@ -246,26 +183,22 @@ export class Driver<Result> {
 
   // --- from the log writer -------------------------------------------------------------------------
 
-  /** All log writes up to this id are durable. */
   persisted(write: number): void {
     this.outbox.release(write);
     this.step({ type: 'persisted', write });
   }
 
-  /** The log writes up to this id have failed. They will be repeated. */
   persistFailed(write: number, error: unknown): void {
     this.tell({ type: 'write-failed', error: messageOf(error) });
     const isFull = error instanceof StorageError && error.code === 'full';
     this.step({ type: 'persist-failed', write, fault: isFull ? 'full' : 'failed' });
   }
 
-  /** The disk has made no progress for `ms` milliseconds. */
   diskStalled(ms: number): void {
     this.tell({ type: 'disk-stalled', ms });
     this.step({ type: 'disk-stalled' });
   }
 
-  /** The stalled write has succeeded or failed, `ms` milliseconds after its last progress. */
   diskRecovered(ms: number): void {
     this.tell({ type: 'disk-recovered', ms });
   }
@@ -287,7 +220,6 @@ export class Driver<Result> {
     this.clusterClock.applied(entry);
   }
 
-  /** Entries were applied. */
   advanced(): void {
     // The core keeps only two reports of the leader's commit index, so it must see each advance.
     this.staleness();
@@ -298,24 +230,20 @@ export class Driver<Result> {
     this.parts.node.changed();
   }
 
-  /** The metadata of a snapshot of the present state. */
   snapshotMeta(): SnapshotMeta {
     return this.parts.core.snapshotMeta(this.appliedIndex);
   }
 
-  /** This node's place among the members, in [0, 1). */
   get snapshotTurn(): number {
     const { members } = this.parts.core.configuration;
     const place = members.findIndex(({ id }) => id === this.parts.id);
     return place < 0 ? 0 : place / members.length;
   }
 
-  /** See `RaftExtensions.neverReplayUpTo`. */
   get neverReplayUpTo(): LogIndex {
     return this.parts.replica.extensions.neverReplayUpTo ?? 0;
   }
 
-  /** The state is about to be replaced. No entries are applied until `stateRestored`. */
   holdState(): void {
     this.applier.hold();
   }

@@ -1,5 +1,5 @@
 import { warn } from '../platform.js';
-import type { CallOptions, ProposeOptions, ReadOptions, SimulatedNodeOptions } from './options.js';
+import type { CallOptions, ProposeOptions, ReadOptions, RaftNodeOptions } from './options.js';
 import type { StateMachine } from './state-machine.js';
 import { Deadlines } from './time/deadlines.js';
 
@@ -22,7 +22,9 @@ export const readOptions: Names<ReadOptions> = {
   minIndex: true,
   ...callOptions,
 };
-export const nodeOptions: Names<SimulatedNodeOptions<unknown>> = {
+export const nodeOptions: Names<
+  RaftNodeOptions<unknown> & Record<'createCore' | 'beforeStart', unknown>
+> = {
   id: true,
   stateMachine: true,
   results: true,

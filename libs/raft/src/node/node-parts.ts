@@ -3,7 +3,7 @@ import type { CoreEvent } from '../core/event.js';
 import type { CoreOptions, Tuning } from '../core/options.js';
 import { RaftCore } from '../core/raft-core.js';
 import type { RaftError } from '../errors.js';
-import type { LocalIdentity } from '../transport/transport.js';
+import type { LocalIdentity } from '../transport/hello-parts.js';
 import { Autopilot } from './autopilot/autopilot.js';
 import { Caller } from './calls/caller.js';
 import { finishCalls } from './calls/finish-calls.js';
@@ -25,7 +25,7 @@ import { FeatureSwitch } from './features/features.js';
 import { mustSupport, whyTooOld } from './features/support.js';
 import { Formation } from './founding/formation.js';
 import { messageOf } from '../any-error.js';
-import type { Clock, RaftNodeOptions, SimulatedNodeOptions } from './options.js';
+import type { Clock, RaftNodeOptions } from './options.js';
 import { unreadinessOf } from './readiness.js';
 import { release } from './release.js';
 import { Replica } from './sessions/replica.js';
@@ -46,6 +46,17 @@ import { EventRing } from './watching/event-ring.js';
 import { LatestWatch } from './watching/latest-watch.js';
 import { RepeatFilter } from './watching/repeat-filter.js';
 import { Tapping } from './watching/tap.js';
+
+/**
+ * Options that only a simulation passes.
+ * @internal
+ */
+export interface SimulatedNodeOptions<Result> extends RaftNodeOptions<Result> {
+  /** Returns a core that is watched, or has a fault. */
+  readonly createCore?: (options: CoreOptions) => RaftCore;
+  /** Called when the parts are connected, and before any of them runs. It may watch them, or plant a fault. */
+  readonly beforeStart?: (parts: NodeParts<Result>) => void;
+}
 
 const standardCore = (options: CoreOptions) => new RaftCore(options);
 

@@ -1,7 +1,7 @@
 import type { Caller } from './calls/caller.js';
+import type { Features } from './features/features.js';
 import { callOptions, warnOfUnknown, warnOnce } from './mistakes.js';
 import type { CallOptions } from './options.js';
-import type { RaftNode } from './raft-node.js';
 import { newClaimant, onceFeature } from './sessions/claims.js';
 import { oncePerPeriodFeature, runKey } from './sessions/jobs.js';
 import { isKey } from './sessions/session-entry.js';
@@ -33,7 +33,7 @@ interface Parts<Result> {
 
 /** See `RaftNode.oncePerPeriod`. */
 export async function oncePerPeriod<Result, T>(
-  node: Pick<RaftNode<unknown>, 'features' | 'barrier'>,
+  node: { readonly features: Features; barrier(options: CallOptions): Promise<unknown> },
   { caller, sessions }: Parts<Result>,
   period: Period,
   work: () => T | Promise<T>,
@@ -76,7 +76,7 @@ export async function oncePerPeriod<Result, T>(
 }
 
 function warnOfMissingFeature(
-  { features }: Pick<RaftNode<unknown>, 'features'>,
+  { features }: { readonly features: Features },
   { job, start, end, waitForCompletion }: Period,
 ): void {
   const isListed = features.status.waiting.some(({ feature }) => feature === oncePerPeriodFeature);

@@ -1,13 +1,12 @@
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
-import type { CoreOptions, Elections, Limits, Timing } from '../core/options.js';
-import type { RaftCore } from '../core/raft-core.js';
+import type { Elections, Limits, Timing } from '../core/options.js';
 import type { FailedEntry } from '../errors.js';
 import type { LogStore } from '../storage/log-store.js';
 import type { SnapshotStore } from '../storage/snapshot-store.js';
+import type { InitialMember } from '../transport/hello-parts.js';
 import type { ResultCodec } from './sessions/kept-result.js';
-import type { InitialMember, Transport } from '../transport/transport.js';
+import type { Transport } from '../transport/transport.js';
 import type { AutopilotOptions } from './autopilot/options.js';
-import type { NodeParts } from './node-parts.js';
 import type { StateMachine } from './state-machine.js';
 
 /** A monotonic clock with timers. */
@@ -93,17 +92,6 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
   readonly clock?: Clock;
   /** Returns a random number in [0, 1), for example for election timeouts. Default `Math.random`. */
   readonly random?: () => number;
-}
-
-/**
- * Options that only a simulation passes.
- * @internal
- */
-export interface SimulatedNodeOptions<Result> extends RaftNodeOptions<Result> {
-  /** Returns a core that is watched, or has a fault. */
-  readonly createCore?: (options: CoreOptions) => RaftCore;
-  /** Called when the parts are connected, and before any of them runs. It may watch them, or plant a fault. */
-  readonly beforeStart?: (parts: NodeParts<Result>) => void;
 }
 
 /** How long a call may take, and whether another node may serve it. */

@@ -2,7 +2,6 @@ import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import type { Tuning } from '../core/options.js';
 import type { SnapshotInfo } from '../core/snapshot.js';
 import type { Autopilot } from './autopilot/autopilot.js';
-import type { Proposed } from './calls/call.js';
 import type { Membership } from './cluster/membership.js';
 import type { DroppedEvents, RaftEvent } from './event.js';
 import type { Features } from './features/features.js';
@@ -17,6 +16,7 @@ import type {
   RaftNodeOptions,
   ReadOptions,
 } from './options.js';
+import type { Proposed } from './proposed.js';
 import { type CommandList, type ListOutcomes, listsFeature } from './sessions/command-list.js';
 import type { Session, SessionOptions, SessionPlace } from './sessions/session.js';
 import { checkedNeeds, must, type Reconfiguration } from './settings.js';

@@ -10,7 +10,7 @@ import {
   type Tuning,
 } from '../core/options.js';
 import { RaftError } from '../errors.js';
-import type { InitialMember } from '../transport/transport.js';
+import type { InitialMember } from '../transport/hello-parts.js';
 import {
   type AutopilotOptions,
   type AutopilotRules,

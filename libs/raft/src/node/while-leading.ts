@@ -1,6 +1,8 @@
-import type { Term } from '../core/entry.js';
+import type { Term, LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
-import type { RaftNode } from './raft-node.js';
+import type { DroppedEvents, RaftEvent } from './event.js';
+import type { CallOptions } from './options.js';
+import type { RaftStatus } from './status.js';
 
 /** What work gets for one period in which its node leads. */
 export interface Leading {
@@ -10,7 +12,12 @@ export interface Leading {
   readonly token: number;
 }
 
-type LeadingNode = Pick<RaftNode<unknown>, 'status' | 'watch' | 'events' | 'barrier'>;
+interface LeadingNode {
+  readonly status: RaftStatus;
+  watch(options: { signal: AbortSignal }): AsyncIterable<RaftStatus>;
+  events(options: { signal: AbortSignal }): AsyncIterableIterator<RaftEvent | DroppedEvents>;
+  barrier(options: CallOptions): Promise<LogIndex>;
+}
 
 /** See `RaftNode.whileLeading`. @param stopped aborts when the node begins to close, or the caller ends this */
 export async function whileLeading(

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { idPattern } from '../node/settings.js';
 import { formatAddress, isUnspecified } from '../transport/address.js';
-import type { InitialMember } from '../transport/transport.js';
+import type { InitialMember } from '../transport/hello-parts.js';
 
 /**
  * Reads `n1=host1:9000,n2=host2:9000`. Nodes compare their lists, so different spellings of one list have the same

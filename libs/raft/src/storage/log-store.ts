@@ -1,6 +1,6 @@
 import type { Entries, HardState, LogIndex } from '../core/entry.js';
 import type { LogWrite } from '../core/effects.js';
-import type { Rollback } from '../core/rollback.js';
+import type { Rollback } from '../core/options.js';
 import type { LogBase } from '../core/snapshot.js';
 
 /** The node and cluster that own a volume. Written when the volume is first used, and again when it joins a cluster. */

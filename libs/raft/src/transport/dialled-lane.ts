@@ -3,9 +3,10 @@ import { Backoff } from './backoff.js';
 import type { SendResult } from './framed-socket.js';
 import type { Lane } from './lane.js';
 import type { HelloRefusal } from './handshake.js';
+import type { LocalIdentity } from './hello-parts.js';
 import { OutboundConnection } from './outbound-connection.js';
 import type { TcpSettings } from './tcp-settings.js';
-import type { LocalIdentity, PeerAddress, Received } from './transport.js';
+import type { PeerAddress, Received } from './transport.js';
 
 export interface DialledLaneOwner {
   identity(): LocalIdentity;

@@ -3,8 +3,8 @@ import { fc, test } from '../../../../tools/vitest/properties.js';
 import { MalformedMessageError } from '../codec/malformed.js';
 import { decodeAnswer, decodeHello, encodeAnswer, encodeHello, judgeHello } from './handshake.js';
 import type { Answer, Hello } from './handshake.js';
+import type { LocalIdentity } from './hello-parts.js';
 import type { ProtocolRange } from './protocol.js';
-import type { LocalIdentity } from './transport.js';
 
 const local: LocalIdentity = { nodeId: 'n2', incarnation: 'b', clusterId: 'c1', attributes: {} };
 const from: LocalIdentity = { nodeId: 'n1', incarnation: 'a', clusterId: 'c1', attributes: {} };

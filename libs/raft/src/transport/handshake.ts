@@ -13,9 +13,9 @@ import { MalformedMessageError } from '../codec/malformed.js';
 import type { Acknowledged } from '../core/acknowledgements.js';
 import type { Lane } from './lane.js';
 import { parseAddress } from './address.js';
+import type { LocalIdentity, FoundingClaim, HelloTarget, InitialMember } from './hello-parts.js';
 import { agreedProtocol, inWords } from './protocol.js';
 import type { ProtocolRange } from './protocol.js';
-import type { FoundingClaim, HelloTarget, InitialMember, LocalIdentity } from './transport.js';
 
 /**
  * The first frame on a connection. Every protocol version must keep these fields, so that it can explain a

@@ -8,11 +8,11 @@ import type { SendResult } from './framed-socket.js';
 import { decodeHello, encodeAnswer, judgeHello, refuse } from './handshake.js';
 import type { Dialer, Hello, Probe, Verdict } from './handshake.js';
 import type { Lane } from './lane.js';
+import type { LocalIdentity, HelloTarget } from './hello-parts.js';
 import { isTemporary, refuseCopies } from './peer-directory.js';
 import type { PeerDirectory } from './peer-directory.js';
 import type { TcpSettings } from './tcp-settings.js';
 import { certificateProblem } from './tls/certificate-problem.js';
-import type { HelloTarget, LocalIdentity } from './transport.js';
 
 /** The node that dialled, and the protocol version of the connection. */
 export interface Caller {

@@ -11,13 +11,14 @@ import {
 import type { TracedMessage } from './frame.js';
 import { judgeHello } from './handshake.js';
 import type { Dialer } from './handshake.js';
+import type { LocalIdentity } from './hello-parts.js';
 import { notSent } from './loss.js';
 import { MemoryWire } from './memory-wire.js';
 import { isTemporary, refuseCopies } from './peer-directory.js';
 import { protocolRange } from './protocol.js';
 import type { ProtocolRange } from './protocol.js';
 import { samePeer } from './transport.js';
-import type { LocalIdentity, PeerAddress, Transport, TransportHandler } from './transport.js';
+import type { PeerAddress, Transport, TransportHandler } from './transport.js';
 
 /** Milliseconds until a failed connection is tried again. */
 const RETRY_MS = 20;
@@ -34,7 +35,7 @@ export interface MemoryNetwork {
 
 /** Creates a network. Nodes of different networks cannot reach each other. */
 export function memoryNetwork(): MemoryNetwork {
-  const wire = new MemoryWire();
+  const wire = new MemoryWire<MemoryTransport>();
   return {
     transport: (address, { protocol } = {}) =>
       new MemoryTransport(address, wire, protocolRange(protocol)),
@@ -68,7 +69,7 @@ export class MemoryTransport implements Transport {
 
   constructor(
     private readonly address: string,
-    private readonly wire: MemoryWire,
+    private readonly wire: MemoryWire<MemoryTransport>,
     private readonly protocols: ProtocolRange,
   ) {}
 

@@ -1,17 +1,16 @@
 import { realTime } from '../platform.js';
-import type { MemoryTransport } from './memory-transport.js';
 
 /** The most messages in flight in the whole network. Further ones are lost. */
 const MAX_IN_FLIGHT = 65_536;
 
 /** The network between memory transports: who listens where, which links are cut, and messages in flight. */
-export class MemoryWire {
-  private readonly listening = new Map<string, MemoryTransport>();
+export class MemoryWire<Transport> {
+  private readonly listening = new Map<string, Transport>();
   private readonly cuts = new Map<string, Set<string>>();
   private inFlight: (() => void)[] = [];
 
   /** @returns false if another transport listens at that address */
-  attach(address: string, transport: MemoryTransport): boolean {
+  attach(address: string, transport: Transport): boolean {
     if (this.listening.has(address)) return false;
     this.listening.set(address, transport);
     return true;
@@ -22,7 +21,7 @@ export class MemoryWire {
   }
 
   /** The transport that answers at `to` when `from` dials; null if there is none or the link is cut. */
-  find(from: string, to: string): MemoryTransport | null {
+  find(from: string, to: string): Transport | null {
     return this.isCut(from, to) ? null : (this.listening.get(to) ?? null);
   }
 

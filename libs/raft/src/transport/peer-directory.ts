@@ -1,6 +1,6 @@
 import type { NodeId } from '../core/entry.js';
 import type { HelloRefusal, Probe, Verdict } from './handshake.js';
-import type { LocalIdentity } from './transport.js';
+import type { LocalIdentity } from './hello-parts.js';
 
 /**
  * The current addresses of a node's peers. A transport that uses it finds peers that have moved, and refuses

@@ -1,9 +1,9 @@
 import { parseAddress } from './address.js';
 import { noNode, notAnAddress, refusedBy, transportClosed, unreachable } from './failures.js';
 import type { Hello } from './handshake.js';
+import type { LocalIdentity } from './hello-parts.js';
 import { OutboundConnection } from './outbound-connection.js';
 import type { TcpSettings } from './tcp-settings.js';
-import type { LocalIdentity } from './transport.js';
 
 /** Asks which node answers at `address`. Settles within `limits.handshakeMs` after the lookup of its name. */
 export function probe(

@@ -16,6 +16,7 @@ import { HostLookups } from './host-lookups.js';
 import { defaultTcpLimits, MAX_IDENTITY_BYTES } from './limits.js';
 import type { TcpLimits } from './limits.js';
 import { Listener } from './listener.js';
+import type { LocalIdentity } from './hello-parts.js';
 import { notSent } from './loss.js';
 import { PeerLink } from './peer-link.js';
 import { probe } from './probe.js';
@@ -25,7 +26,7 @@ import type { TcpSettings } from './tcp-settings.js';
 import { TlsIdentity } from './tls/tls-identity.js';
 import type { TcpTls } from './tls/tls-identity.js';
 import { samePeer } from './transport.js';
-import type { LocalIdentity, PeerAddress, Transport, TransportHandler } from './transport.js';
+import type { PeerAddress, Transport, TransportHandler } from './transport.js';
 
 /** Options of `tcpTransport`. */
 export interface TcpTransportOptions {

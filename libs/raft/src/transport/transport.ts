@@ -1,61 +1,9 @@
-import type { Acknowledged } from '../core/acknowledgements.js';
 import type { Message } from '../core/message.js';
 import type { NodeId } from '../core/entry.js';
 import type { TransportCounters } from './counters.js';
 import type { Direction, FaultEvent } from './faults/fault.js';
+import type { LocalIdentity, HelloTarget } from './hello-parts.js';
 import type { PeerDirectory } from './peer-directory.js';
-
-/** The identity that a node sends when a connection opens. */
-export interface LocalIdentity {
-  readonly nodeId: NodeId;
-  readonly incarnation: string;
-  /** null while the node belongs to no cluster. */
-  readonly clusterId: string | null;
-  readonly attributes: Readonly<Record<string, string>>;
-  /** The address at which peers reach the node, `host:port`. Missing from nodes of older versions. */
-  readonly address?: string;
-  /**
-   * A random id of this start of the node. It tells apart two processes that run on copies of the same data.
-   * Missing from nodes of older versions.
-   */
-  readonly run?: string;
-  /** Only present while the node knows no members. Missing from nodes of older versions. */
-  readonly founding?: FoundingClaim;
-  /** What the other members have stored, as far as the node has seen it. Missing from nodes of older versions. */
-  readonly acknowledged?: readonly Acknowledged[];
-  /** Whether the node has less than it acknowledged. Missing from nodes of older versions. */
-  readonly isRolledBack?: boolean;
-  /** Whether the node knows a leader of its cluster. Missing from nodes of older versions. */
-  readonly hasLeader?: boolean;
-  /** See `RaftExtensions.features`. Missing if the node has none. */
-  readonly features?: readonly string[];
-}
-
-/** A member in the list with which nodes found a cluster. */
-export interface InitialMember {
-  readonly id: NodeId;
-  /** `host:port` of its peer port. */
-  readonly address: string;
-}
-
-/** What other nodes must know about a node with an empty log before they found a cluster with it. */
-export interface FoundingClaim {
-  /** The list that this node was started with, in its order; empty if it has none. */
-  readonly initialMembers: readonly InitialMember[];
-  /**
-   * The id of a cluster that knows this node's id with other data, and has contacted it; null if there is
-   * none.
-   */
-  readonly contactedBy: string | null;
-  /** Present if the node has the data of a backup: the id of that backup, and the index at which the node has it. */
-  readonly restored?: { readonly backup: string; readonly index: number };
-}
-
-/** The node that a dialer expects. */
-export interface HelloTarget {
-  readonly nodeId: NodeId;
-  readonly incarnation: string;
-}
 
 /** A peer that this node sends requests to. */
 export interface PeerAddress {

@@ -1,5 +1,6 @@
 import type { ProcessAction } from '@quorate/contract';
-import type { ClusterView, NodeView } from '../../history/cluster/cluster-view.js';
+import type { ClusterView } from '../../history/cluster/cluster-view.js';
+import type { NodeView } from '../../history/cluster/node-view.js';
 import { type Grade, gradeOf } from './grade.js';
 import { ifDown, type WhatIf } from './what-if.js';
 

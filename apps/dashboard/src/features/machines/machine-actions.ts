@@ -1,6 +1,6 @@
 import { action, type Action, type Confirm } from '../../actions/action.js';
 import { backend, type MachineCommand, machineCommands } from '../../api/backend.js';
-import type { NodeView } from '../../history/cluster/cluster-view.js';
+import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';

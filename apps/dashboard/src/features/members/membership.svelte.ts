@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 import type { MemberChange, Written } from '@quorate/contract';
 import { bootstrap, changeMembers, transferLeadership } from '../../api/node-api.js';
-import type { Address } from '../../api/node-streams.js';
+import type { Address } from '../../api/node-stream.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import { noMemberUp, type Problem, problemOf } from '../../api/failure.js';
 import { configurationIndex, memberToAsk } from './logic/candidates.js';

@@ -1,6 +1,6 @@
-import type { NodeView } from '../../history/cluster/cluster-view.js';
 import { gradeOf } from '../../actions/what-if/grade.js';
 import { ifTransferred } from '../../actions/what-if/what-if.js';
+import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';

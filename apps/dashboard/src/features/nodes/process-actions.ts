@@ -1,6 +1,6 @@
 import type { ProcessAction } from '@quorate/contract';
-import type { NodeView } from '../../history/cluster/cluster-view.js';
 import { impactOf, type Disruption } from '../../actions/what-if/impact.js';
+import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';

@@ -1,6 +1,5 @@
-import type { Cause } from './logic/answer.js';
 import type { Progress } from '@quorate/contract';
-import type { Refusal } from './logic/refused.js';
+import type { Cause, Refusal } from './logic/cause.js';
 import type { FaultSpan } from '../../history/timeline/faults.js';
 import { duration, integer } from '../../i18n/notation.js';
 import { count, list, say, type Sentences } from '../../i18n/phrases.js';

@@ -1,5 +1,5 @@
 import type { Progress } from '@quorate/contract';
-import type { Refusal } from './logic/refused.js';
+import type { Refusal } from './logic/cause.js';
 import type { FaultSpan } from '../../history/timeline/faults.js';
 import type { Catalogue } from '../../i18n/catalogue.js';
 import { list, waysInWords, effectInWords } from '../../i18n/de/phrases.js';

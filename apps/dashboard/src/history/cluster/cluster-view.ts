@@ -1,62 +1,22 @@
 import type { NodeStatus } from '@quorate/contract';
 import { byId } from '../node-order.js';
-import { type Availability, availabilityOf } from './availability.js';
+import { availabilityOf } from './availability.js';
 import { type Configuration, configurationOf, withNewestConfiguration } from './configuration.js';
-import { contactMs, leaderReport, type Leadership, leadershipOf } from './leadership.js';
+import { contactMs, leaderReport, leadershipOf } from './leadership.js';
+import type { MemberState, Differences, NodeView } from './node-view.js';
 import {
   type Link,
-  type Liveness,
   livenessOf,
   mayBeRunning,
   type Observation,
   type Refusal,
 } from './observation.js';
-import { type Topology, topologyOf } from './topology.js';
+import type { Situation } from './reasons.js';
+import { topologyOf } from './topology.js';
 import { verdictOf, type Verdict } from './verdict.js';
 
-/**
- * - `blank`: belongs to no cluster yet
- * - `outsider`: belongs to a cluster, but is not in the current configuration
- * - `unknown`: no status yet
- */
-export type MemberState = 'voter' | 'learner' | 'blank' | 'outsider' | 'unknown';
-
-/** Differences between a node's status and the leader's. */
-export interface Differences {
-  readonly term: boolean;
-  readonly leader: boolean;
-  readonly configuration: boolean;
-  /** Entries that the leader has committed and this node has not; 0 when it has them all. */
-  readonly behind: number;
-  /** Whether it is behind for longer than normal replication takes. */
-  readonly lagging: boolean;
-}
-
-export interface NodeView extends Observation {
-  readonly liveness: Liveness;
-  readonly membership: MemberState;
-  /** Age of its latest status, ms; null without one. */
-  readonly ageMs: number | null;
-  /** Time since this page or another node last heard from it, ms; null if none has. */
-  readonly lastContactMs: number | null;
-  /** Whether it works as other nodes report, although it does not report to this page. */
-  readonly isHeardByPeers: boolean;
-  /** Whether it leads the highest term. */
-  readonly leads: boolean;
-  readonly differs: Differences;
-}
-
 /** The state of the cluster at one time: everything that the pages show. */
-export interface ClusterView {
-  /** Page time: the wall clock, ms since 1970. */
-  readonly at: number;
-  readonly supervisor: Link;
-  /** By id, n2 before n10. */
-  readonly nodes: readonly NodeView[];
-  readonly configuration: Configuration;
-  readonly leadership: Leadership;
-  readonly topology: Topology;
-  readonly availability: Availability;
+export interface ClusterView extends Situation {
   readonly verdict: Verdict;
 }
 

@@ -1,4 +1,4 @@
-import type { NodeView } from './cluster-view.js';
+import type { NodeView } from './node-view.js';
 
 /** The symbol and colour of a node's role or state. The shape alone identifies it. */
 export type Shape =

@@ -1,12 +1,20 @@
 import type { Way } from '../faults/ways.js';
-import type { ClusterView, NodeView } from './cluster-view.js';
+import type { Availability } from './availability.js';
 import { allVoters } from './configuration.js';
-import { exitInWords, type Liveness, type Refusal } from './observation.js';
+import type { NodeView } from './node-view.js';
+import { exitInWords, type Liveness, type Refusal, type Link } from './observation.js';
 import type { Majority } from './quorum.js';
 import type { StoreUse } from './store-use.js';
+import type { Reports, Topology } from './topology.js';
 
 /** The part of a view from which its verdict follows. */
-export type Situation = Omit<ClusterView, 'verdict'>;
+export interface Situation extends Reports {
+  /** Page time: the wall clock, ms since 1970. */
+  readonly at: number;
+  readonly supervisor: Link;
+  readonly topology: Topology;
+  readonly availability: Availability;
+}
 
 /** What makes a cluster less safe than it could be. */
 export type Risk =

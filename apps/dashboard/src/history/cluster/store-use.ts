@@ -1,5 +1,5 @@
 import { maxValueBytes } from '@quorate/contract';
-import type { NodeView } from './cluster-view.js';
+import type { NodeView } from './node-view.js';
 
 /** The share of the quota from which the page warns. */
 export const almostFullFrom = 0.8;

@@ -1,9 +1,9 @@
 import type { NodeStatus } from '@quorate/contract';
 import { reachability } from '../faults/reachability.js';
 import type { Way } from '../faults/ways.js';
-import type { ClusterView, NodeView } from './cluster-view.js';
-import { configurationOf } from './configuration.js';
-import { isConnected } from './leadership.js';
+import { configurationOf, type Configuration } from './configuration.js';
+import { isConnected, type Leadership } from './leadership.js';
+import type { NodeView } from './node-view.js';
 import { mayBeRunning } from './observation.js';
 import type { Electorate } from './quorum.js';
 
@@ -27,7 +27,13 @@ export interface Topology {
   readonly leader: string | null;
 }
 
-type Reports = Pick<ClusterView, 'nodes' | 'configuration' | 'leadership'>;
+/** What the nodes have reported. */
+export interface Reports {
+  /** Sorted by id, n2 before n10. */
+  readonly nodes: readonly NodeView[];
+  readonly configuration: Configuration;
+  readonly leadership: Leadership;
+}
 
 export function topologyOf(reports: Reports): Topology {
   const { electorate } = reports.configuration;

@@ -1,6 +1,6 @@
 import type { Outage } from './availability.js';
-import type { NodeView } from './cluster-view.js';
 import { allVoters } from './configuration.js';
+import type { NodeView } from './node-view.js';
 import { mayBeRunning, type Refusal } from './observation.js';
 import { isQuorum, majorityOf } from './quorum.js';
 import {

@@ -1,5 +1,5 @@
 import type { Fault } from '@quorate/contract';
-import type { ClusterView } from '../cluster/cluster-view.js';
+import type { NodeView } from '../cluster/node-view.js';
 import { ownerName } from './owner.js';
 import type { Way } from './ways.js';
 
@@ -15,7 +15,7 @@ export interface ActiveFault extends Omit<Fault, 'owner'> {
 }
 
 /** All reported faults that have not expired. The faults of a node end with its process. */
-export function activeFaults(view: Pick<ClusterView, 'nodes'>): ActiveFault[] {
+export function activeFaults(view: { readonly nodes: readonly NodeView[] }): ActiveFault[] {
   return view.nodes.flatMap(({ id: at, liveness, status, ageMs }) => {
     if (liveness === 'dead') return [];
     return (status?.faults ?? []).flatMap((fault) => {

@@ -1,4 +1,4 @@
-import type { ClusterView, NodeView } from '../cluster/cluster-view.js';
+import type { NodeView } from '../cluster/node-view.js';
 import { activeFaults, type ActiveFault } from './active-faults.js';
 import { isSameWay, type Way } from './ways.js';
 
@@ -19,7 +19,7 @@ export interface LinkView extends Way {
 }
 
 /** All links between two members, and other links with faults. */
-export function reachability(view: Pick<ClusterView, 'nodes'>): LinkView[] {
+export function reachability(view: { readonly nodes: readonly NodeView[] }): LinkView[] {
   const faults = activeFaults(view);
   const ids = linkedNodes(view, faults);
   const nodes = new Map(view.nodes.map((node) => [node.id, node]));
@@ -32,7 +32,7 @@ export function reachability(view: Pick<ClusterView, 'nodes'>): LinkView[] {
 
 /** The nodes that have links, in the order of the view. */
 export function linkedNodes(
-  view: Pick<ClusterView, 'nodes'>,
+  view: { readonly nodes: readonly NodeView[] },
   faults = activeFaults(view),
 ): string[] {
   const named = new Set(faults.flatMap(({ at, peer }) => [at, peer]));

@@ -1,5 +1,6 @@
 import { answeredKey, requestKeys, type TracedMessage, type TraceRecord } from '@quorate/contract';
-import type { NodeHistory, TimedTrace } from '../node-history.js';
+import type { TimedTrace } from '../logs/log-history.js';
+import type { NodeHistory } from '../node-history.js';
 import { Series } from '../series.js';
 import type { Flight, Loss } from './flight.js';
 import { kindOf } from './message-kind.js';

@@ -1,6 +1,13 @@
-import type { TimedTrace } from '../node-history.js';
+import type { TraceRecord } from '@quorate/contract';
 import { Series } from '../series.js';
 import { afterWrite, type Run } from './runs.js';
+
+export interface TimedTrace {
+  readonly t: number;
+  /** The run of the process. Message ids start again with each run. */
+  readonly run: string;
+  readonly record: TraceRecord;
+}
 
 /** Writes between two checkpoints. */
 const writesBetweenNotes = 128;

@@ -1,6 +1,6 @@
 import type { FaultRequest } from '@quorate/contract';
 import { ownerName } from '../faults/owner.js';
-import type { History } from '../history.js';
+import type { Received } from '../received.js';
 import type { ReportedEvent } from './reported-event.js';
 
 /** A fault between a node and a peer, for as long as it was active. */
@@ -18,7 +18,7 @@ export interface FaultSpan extends Pick<FaultRequest, 'peer' | 'direction' | 'ef
 export const faultTypes = ['fault-injected', 'fault-healed', 'started'] as const;
 
 /** All reported faults, oldest first. A restart of the node ends its faults. */
-export function faultsOf(history: History, events: readonly ReportedEvent[]): FaultSpan[] {
+export function faultsOf(history: Received, events: readonly ReportedEvent[]): FaultSpan[] {
   const spans = new Map<string, FaultSpan>();
   function begin(node: string, run: string, from: number, fault: FaultRequest & { id: string }) {
     const { id, peer, direction, effect, owner } = fault;

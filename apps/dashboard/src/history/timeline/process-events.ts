@@ -1,5 +1,5 @@
 import type { NodeProcess } from '@quorate/contract';
-import type { History } from '../history.js';
+import type { Received } from '../received.js';
 import { instantMs } from '../series.js';
 import type { ReportedEvent } from './reported-event.js';
 
@@ -17,7 +17,7 @@ export const processTypes = ['started', 'failed', 'peer-lost', 'peer-disconnecte
 
 /** Starts, exits and pauses, oldest first. */
 export function processEventsOf(
-  history: History,
+  history: Received,
   events: readonly ReportedEvent[],
 ): ProcessEvent[] {
   const own = events.flatMap(({ key, node, t, event }): ProcessEvent[] => {
@@ -29,7 +29,7 @@ export function processEventsOf(
 }
 
 /** The supervisor's report can arrive after the first effects, so these give the time. */
-function seenBySupervisor(history: History, events: readonly ReportedEvent[]): ProcessEvent[] {
+function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): ProcessEvent[] {
   const processEvents: ProcessEvent[] = [];
   const changedAt = new Map<string, number>();
   const before = new Map<string, NodeProcess>();
@@ -82,7 +82,7 @@ function firstMissed(
   )?.t;
 }
 
-function firstReport(history: History, node: string, since: number): number {
+function firstReport(history: Received, node: string, since: number): number {
   const series = [history.of(node).trace, history.events.of(node).entries];
   return Math.min(...series.map((one) => one.all()[one.countUntil(since)]?.t ?? Infinity));
 }

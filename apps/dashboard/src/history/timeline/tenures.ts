@@ -1,4 +1,4 @@
-import type { History } from '../history.js';
+import type { Received } from '../received.js';
 import { isExit, type ProcessEvent } from './process-events.js';
 import type { ReportedEvent } from './reported-event.js';
 
@@ -18,7 +18,7 @@ export const tenureTypes = ['role-changed', 'stepped-down'] as const;
 
 /** All leaders, oldest first. */
 export function tenuresOf(
-  history: History,
+  history: Received,
   events: readonly ReportedEvent[],
   processEvents: readonly ProcessEvent[],
 ): Tenure[] {
@@ -39,7 +39,7 @@ export function tenuresOf(
   });
 }
 
-function beginningsOf(history: History, events: readonly ReportedEvent[]) {
+function beginningsOf(history: Received, events: readonly ReportedEvent[]) {
   const beginnings = events.flatMap(({ key, node, t, event }) =>
     event.type === 'role-changed' && event.role === 'leader'
       ? [{ key, node, term: event.term, from: t }]

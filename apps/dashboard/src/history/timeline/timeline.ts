@@ -1,4 +1,4 @@
-import type { History } from '../history.js';
+import type { Received } from '../received.js';
 import { type Election, electionsOf, electionTypes } from './elections.js';
 import { type KnownLeader, knownLeadersOf, knownLeaderTypes } from './known-leaders.js';
 import { type FaultSpan, faultsOf, faultTypes } from './faults.js';
@@ -26,10 +26,10 @@ const allTypes = [
   ...processTypes,
 ];
 
-const cache = new WeakMap<History, { readonly stamp: string; readonly timeline: Timeline }>();
+const cache = new WeakMap<Received, { readonly stamp: string; readonly timeline: Timeline }>();
 
 /** Cached until a record arrives that can change it. */
-export function timelineOf(history: History): Timeline {
+export function timelineOf(history: Received): Timeline {
   const stamp = stampOf(history);
   const last = cache.get(history);
   if (last?.stamp === stamp) return last.timeline;
@@ -48,7 +48,7 @@ export function timelineOf(history: History): Timeline {
   return timeline;
 }
 
-function stampOf(history: History): string {
+function stampOf(history: Received): string {
   const logs = history.events.nodes.map((node) => history.events.of(node).entries);
   const heard = [...logs, history.processes].map(({ length, dropped }) => length + dropped);
   const nodes = [...history.nodes.values()].filter(({ frames }) => frames.length > 0).length;

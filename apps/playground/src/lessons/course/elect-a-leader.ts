@@ -21,7 +21,8 @@ import {
   until,
   wait,
 } from '../../scripts/moves.js';
-import { type Condition, scriptSpeeds } from '../../scripts/script.js';
+import { scriptSpeeds } from '../../scripts/progress.js';
+import type { Condition } from '../../scripts/scripted-simulation.js';
 import { atMessage, atNode, atTimer, type Lesson, right, t } from '../lesson.js';
 
 const followers = ['n2', 'n3', 'n4', 'n5'];

@@ -1,6 +1,6 @@
 import { all, committedOn, failed, is, logsAgree, succeeded } from '../../scripts/conditions.js';
 import { call, fastUntil, founded, paperCluster, until } from '../../scripts/moves.js';
-import type { Move } from '../../scripts/script.js';
+import type { Move } from '../../scripts/scripted-simulation.js';
 import { atEntry, type Client, type Lesson, no, results, right, t, yes } from '../lesson.js';
 
 // The id of a lease and the token of a lock are the indexes of the entries that grant them.

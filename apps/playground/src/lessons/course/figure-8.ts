@@ -28,7 +28,7 @@ import {
   until,
   write,
 } from '../../scripts/moves.js';
-import type { Move } from '../../scripts/script.js';
+import type { Move } from '../../scripts/scripted-simulation.js';
 import {
   atEntry,
   atMessage,

@@ -9,7 +9,7 @@ import {
   until,
   wait,
 } from '../../scripts/moves.js';
-import type { Condition } from '../../scripts/script.js';
+import type { Condition } from '../../scripts/scripted-simulation.js';
 import { atEntry, atNode, type Lesson, no, right, t, yes } from '../lesson.js';
 
 const addLearners = [

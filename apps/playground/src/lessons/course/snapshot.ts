@@ -20,7 +20,7 @@ import {
   wait,
   write,
 } from '../../scripts/moves.js';
-import type { Condition } from '../../scripts/script.js';
+import type { Condition } from '../../scripts/scripted-simulation.js';
 import { atEntry, type Lesson, right, t } from '../lesson.js';
 
 const isOnItsWay: Condition = ({ links }) =>

@@ -3,18 +3,12 @@ import type { Input } from '../../core/input.js';
 import type { Refusal } from '../../core/message.js';
 import type { Outcome } from '../../errors.js';
 import type { Consistency, ProposeOptions } from '../options.js';
+import type { Proposed } from '../proposed.js';
 
 /** The result of a call for its caller. Exactly one of these functions is called, once. */
 export interface Settle<T> {
   resolve(value: T): void;
   reject(error: unknown): void;
-}
-
-/** A committed and applied command. */
-export interface Proposed<Result> {
-  readonly index: LogIndex;
-  readonly term: Term;
-  readonly result: Result;
 }
 
 /** The deadline of a call, and whether the request may be forwarded to another node. */

@@ -1,3 +1,4 @@
+import type { Proposed } from '../proposed.js';
 import { bounded } from './bounded.js';
 import {
   type Call,
@@ -6,7 +7,6 @@ import {
   type Placed,
   Proposal,
   type ProposalTerms,
-  type Proposed,
   Read,
   type ReadNeeds,
   type Settle,

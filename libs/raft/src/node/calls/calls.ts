@@ -3,10 +3,12 @@ import type { Entry, LogIndex, NodeId, Term } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
 import { RaftError } from '../../errors.js';
 import type { Scheduler } from '../clock.js';
-import type { Driver } from '../driver.js';
+import type { DriverPort } from '../driver-port.js';
+import type { Proposed } from '../proposed.js';
 import { type Applied, AppliedList } from '../sessions/applied.js';
 import { CommandFailure } from '../sessions/command-failure.js';
-import type { Call, Placed, Proposed, Read, Write } from './call.js';
+import type { Call, Placed, Read, Write } from './call.js';
+import type { CallsPort } from './calls-port.js';
 import { OpenCalls } from './open-calls.js';
 import { Orders } from './orders.js';
 import { PlacedWrites } from './placed-writes.js';
@@ -17,7 +19,7 @@ import { Reads } from './reads.js';
 const sweepMs = 50;
 
 type CallsDriver = Pick<
-  Driver<unknown>,
+  DriverPort,
   | 'tuning'
   | 'failures'
   | 'meters'
@@ -34,7 +36,7 @@ type CallsDriver = Pick<
  * together are sent together. A call that is refused for a temporary reason, such as an election, waits here and is
  * sent again until its deadline. Repeatable proposals are also sent again after an unknown outcome.
  */
-export class Calls<Result> {
+export class Calls<Result> implements CallsPort<Result> {
   private readonly open: OpenCalls<Result>;
   private readonly proposals: Proposals<Result>;
   private readonly orders: Orders;
@@ -172,7 +174,6 @@ export class Calls<Result> {
     return ++this.lastId;
   }
 
-  /** Sends later in this turn of the event loop, so that all calls of the turn go together. */
   flushSoon(): void {
     if (this.flushing) return;
     this.flushing = true;
@@ -210,14 +211,12 @@ export class Calls<Result> {
     this.fail(call, this.driver.failures.refused(refusal, call.outcome));
   }
 
-  /** The attempt failed, or its outcome is unknown: send the call again if that is safe, else reject it. */
   lose(write: Write<Result>, error: RaftError): void {
     if (write.kind === 'proposal' && write.repeatable) {
       this.proposals.sendAgain(write, error.outcome);
     } else this.fail(write, error);
   }
 
-  /** The entry of this write is applied. */
   settle(write: Write<Result>, applied: Applied<Result>): void {
     const outcome = this.outcomeOf(write, applied);
     if (outcome instanceof RaftError) this.fail(write, outcome);

@@ -9,9 +9,9 @@ import {
   RaftError,
   type RaftErrorCode,
 } from '../../errors.js';
+import type { Core, DriverOwner } from '../driver-parts.js';
 import type { SessionRefusal } from '../sessions/applied.js';
 import { type CommandFailure, droppedResult, refusalPrefix } from '../sessions/command-failure.js';
-import type { Core, DriverOwner } from '../driver.js';
 import { messageOf } from '../../any-error.js';
 
 /** The properties of a call that its error message contains. */

@@ -1,4 +1,4 @@
-import type { Core } from '../driver.js';
+import type { Core } from '../driver-parts.js';
 import type { SteadyClock } from '../options.js';
 import type { Calls } from './calls.js';
 

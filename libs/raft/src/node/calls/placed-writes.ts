@@ -1,9 +1,10 @@
 import { decodeConfiguration } from '../../core/configuration.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
+import type { DriverPort } from '../driver-port.js';
+import type { Proposed } from '../proposed.js';
 import { type Applied, AppliedList } from '../sessions/applied.js';
-import type { Driver } from '../driver.js';
-import type { Proposed, Write } from './call.js';
-import type { Calls } from './calls.js';
+import type { Write } from './call.js';
+import type { CallsPort } from './calls-port.js';
 
 /** The leader gives this as the term of a configuration that is committed already. Any entry at its index is the right one. */
 const committed: Term = 0;
@@ -49,8 +50,8 @@ export class PlacedWrites<Result> {
   private appliedIndex: LogIndex = 0;
 
   constructor(
-    private readonly driver: Pick<Driver<unknown>, 'tuning' | 'failures'>,
-    private readonly calls: Pick<Calls<Result>, 'settle' | 'lose'>,
+    private readonly driver: Pick<DriverPort, 'tuning' | 'failures'>,
+    private readonly calls: Pick<CallsPort<Result>, 'settle' | 'lose'>,
   ) {}
 
   place(write: Write<Result>, index: LogIndex, term: Term): void {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from '../../platform.js';
 import type { Configuration, Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
-import type { InitialMember, LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity, InitialMember } from '../../transport/hello-parts.js';
 import { type CheckedAddress, type DialerVerdict, MemberAddress } from './member-address.js';
 
 /** For how many dialers that are not in the configuration (yet) the address is stored. */

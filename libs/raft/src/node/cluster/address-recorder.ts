@@ -1,5 +1,5 @@
 import type { Member, PlacedConfiguration } from '../../core/configuration.js';
-import type { LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity } from '../../transport/hello-parts.js';
 import type { Caller } from '../calls/caller.js';
 import type { RunnerEvent } from '../event.js';
 import type { SteadyClock } from '../options.js';

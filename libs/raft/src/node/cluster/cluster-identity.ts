@@ -2,7 +2,7 @@ import { randomUUID } from '../../platform.js';
 import type { NodeId } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
 import type { LogStore, VolumeIdentity } from '../../storage/log-store.js';
-import type { LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity } from '../../transport/hello-parts.js';
 
 /** The cluster that this node's volume belongs to: none, one that it founded, or one that it joined. */
 export class ClusterIdentity {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from '../../platform.js';
 import type { Member } from '../../core/configuration.js';
 import type { RefusalCode } from '../../transport/handshake.js';
-import type { LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity } from '../../transport/hello-parts.js';
 
 /** The decision about a node that dials this one with a member's id. */
 export type DialerVerdict =

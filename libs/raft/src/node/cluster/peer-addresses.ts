@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/entry.js';
 import type { HelloRefusal } from '../../transport/handshake.js';
+import type { LocalIdentity, HelloTarget } from '../../transport/hello-parts.js';
 import { isTemporary, type PeerDirectory } from '../../transport/peer-directory.js';
-import type { HelloTarget, LocalIdentity } from '../../transport/transport.js';
 import type { RunnerEvent } from '../event.js';
 import { RepeatFilter } from '../watching/repeat-filter.js';
 import type { AddressBook } from './address-book.js';

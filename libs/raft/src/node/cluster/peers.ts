@@ -1,12 +1,8 @@
 import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import { isResponse, type Message } from '../../core/message.js';
-import type {
-  LocalIdentity,
-  PeerAddress,
-  PeerState,
-  Transport,
-} from '../../transport/transport.js';
+import type { LocalIdentity } from '../../transport/hello-parts.js';
+import type { PeerAddress, PeerState, Transport } from '../../transport/transport.js';
 import { whyTooOld, type WithFeatures } from '../features/support.js';
 import type { PeerConnection } from '../status.js';
 import type { Tapping } from '../watching/tap.js';

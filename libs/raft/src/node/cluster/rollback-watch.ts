@@ -1,5 +1,5 @@
 import type { RaftCore } from '../../core/raft-core.js';
-import type { LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity } from '../../transport/hello-parts.js';
 import type { Driver } from '../driver.js';
 import type { ClusterIdentity } from './cluster-identity.js';
 import type { Notes } from './notes.js';

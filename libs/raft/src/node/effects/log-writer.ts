@@ -1,6 +1,6 @@
 import type { LogWrite } from '../../core/effects.js';
 import { EntryRun } from '../../core/entry-run.js';
-import type { Driver } from '../driver.js';
+import type { DriverPort } from '../driver-port.js';
 import type { SteadyClock } from '../options.js';
 import type { LogIo } from './log-io.js';
 import { StallWatch } from './stall-watch.js';
@@ -42,7 +42,7 @@ export class LogWriter {
   constructor(
     private readonly log: Pick<LogIo, 'write' | 'takesBeside'>,
     private readonly driver: Pick<
-      Driver<unknown>,
+      DriverPort,
       'tuning' | 'meters' | 'persisted' | 'persistFailed' | 'diskStalled' | 'diskRecovered'
     >,
     private readonly clock: SteadyClock,

@@ -3,7 +3,7 @@ import type { NodeId } from '../../core/entry.js';
 import type { RaftCore } from '../../core/raft-core.js';
 import type { Claimant } from '../../storage/log-store.js';
 import { howToMove } from '../../transport/handshake.js';
-import type { HelloTarget, InitialMember, LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity, HelloTarget, InitialMember } from '../../transport/hello-parts.js';
 import type { ClusterIdentity } from '../cluster/cluster-identity.js';
 import type { Notes } from '../cluster/notes.js';
 import type { Driver } from '../driver.js';

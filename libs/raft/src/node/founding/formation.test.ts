@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { memoryLog } from '../../storage/memory-log.js';
-import type { InitialMember } from '../../transport/transport.js';
+import type { InitialMember } from '../../transport/hello-parts.js';
 import type { RaftStatus } from '../status.js';
 import {
   eventsOf,

@@ -2,12 +2,8 @@ import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import type { RaftCore } from '../../core/raft-core.js';
 import { RaftError, type RaftErrorCode } from '../../errors.js';
-import type {
-  HelloTarget,
-  InitialMember,
-  LocalIdentity,
-  Transport,
-} from '../../transport/transport.js';
+import type { LocalIdentity, HelloTarget, InitialMember } from '../../transport/hello-parts.js';
+import type { Transport } from '../../transport/transport.js';
 import type { Caller } from '../calls/caller.js';
 import type { ClusterIdentity } from '../cluster/cluster-identity.js';
 import type { Membership } from '../cluster/membership.js';

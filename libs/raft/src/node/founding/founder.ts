@@ -1,10 +1,10 @@
 import type { NodeId } from '../../core/entry.js';
 import type {
+  LocalIdentity,
   FoundingClaim,
   HelloTarget,
   InitialMember,
-  LocalIdentity,
-} from '../../transport/transport.js';
+} from '../../transport/hello-parts.js';
 import type { Clock } from '../options.js';
 import { inWords, type Obstacle } from './obstacle.js';
 import { decideFounding, type FoundingDecision, quietMs, type Reply } from './rule.js';

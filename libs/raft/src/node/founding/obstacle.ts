@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/entry.js';
-import type { InitialMember } from '../../transport/transport.js';
+import type { InitialMember } from '../../transport/hello-parts.js';
 
 /** Why a node with an empty log does not found a cluster now. */
 export type Obstacle =

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Member } from '../../core/configuration.js';
-import type { LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity } from '../../transport/hello-parts.js';
 import { Readmission } from './readmission.js';
 import type { Reply } from './rule.js';
 

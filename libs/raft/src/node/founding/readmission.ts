@@ -1,7 +1,7 @@
 import { findMember, type Member, type PlacedConfiguration } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import { asksToReturn } from '../../transport/handshake.js';
-import type { HelloTarget, LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity, HelloTarget } from '../../transport/hello-parts.js';
 import type { Reply } from './rule.js';
 
 export interface ReadmissionPorts {

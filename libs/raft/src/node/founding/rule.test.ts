@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FoundingClaim, InitialMember, LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
 import type { Obstacle } from './obstacle.js';
 import {
   decideFounding,

@@ -1,6 +1,6 @@
 import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
-import type { FoundingClaim, InitialMember, LocalIdentity } from '../../transport/transport.js';
+import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
 import { commonFeatures } from '../features/support.js';
 import { type Belonging, isSameList, type Obstacle } from './obstacle.js';
 

@@ -1,6 +1,6 @@
 import { copy } from '../../values/copy.js';
 import { type Fields, isScalar } from '../../values/kinds.js';
-import type { Proposed } from '../calls/call.js';
+import type { Proposed } from '../proposed.js';
 import type { ResultCodec } from './kept-result.js';
 
 /** An answer that later commands do not change, although its result may be a part of the state. */

@@ -1,6 +1,6 @@
 import { messageOf } from '../../any-error.js';
 import { sha256 } from '../../platform.js';
-import type { Proposed } from '../calls/call.js';
+import type { Proposed } from '../proposed.js';
 
 /** The first result of a command that may be sent again, and a fingerprint of that command. */
 export interface KeptResult<Result> {

@@ -1,5 +1,5 @@
+import type { Proposed } from '../proposed.js';
 import { type KeptResult, withResult } from './kept-result.js';
-import type { Proposed } from '../calls/call.js';
 import type { CommandFailure } from './command-failure.js';
 import type { LargeResults } from './large-results.js';
 import type { SessionRules } from './session-rules.js';

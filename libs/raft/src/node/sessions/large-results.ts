@@ -1,4 +1,4 @@
-import type { Proposed } from '../calls/call.js';
+import type { Proposed } from '../proposed.js';
 
 /** A kept result that counts towards the limit of bytes. */
 export interface LargeResult {

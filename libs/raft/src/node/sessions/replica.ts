@@ -1,15 +1,16 @@
 import { type Configuration, decodeConfiguration } from '../../core/configuration.js';
 import type { Entry } from '../../core/entry.js';
 import { mustSupport } from '../features/support.js';
-import type { Proposed } from '../calls/call.js';
 import type { FailureOptions } from '../options.js';
+import type { Proposed } from '../proposed.js';
 import type { Command, RaftExtensions, Restoration, StateMachine } from '../state-machine.js';
 import type { SnapshotMachine } from '../snapshots/snapshot-io.js';
 import { StartedChunks } from '../snapshots/started-chunks.js';
 import { Deadlines } from '../time/deadlines.js';
 import type { Applied } from './applied.js';
+import { applyWith } from './apply-with.js';
 import { jsonResults, type ResultCodec } from './kept-result.js';
-import { applyWith, CommandFailure, droppedResult } from './command-failure.js';
+import { CommandFailure, droppedResult } from './command-failure.js';
 import { detached } from './detached-answer.js';
 import type { SessionEvent } from './session-event.js';
 import { encodeImage, ImageReader } from './session-image.js';

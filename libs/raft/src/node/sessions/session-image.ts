@@ -1,7 +1,7 @@
 import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
 import { StorageError } from '../../errors.js';
-import type { Proposed } from '../calls/call.js';
+import type { Proposed } from '../proposed.js';
 import type { Deadline } from '../time/deadline-records.js';
 import type { SavedDeadlines } from '../time/deadline-table.js';
 import type { Claim } from './claims.js';

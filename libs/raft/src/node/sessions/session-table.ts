@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from '../../core/entry.js';
+import type { Proposed } from '../proposed.js';
 import type { Command, LogPlace } from '../state-machine.js';
-import type { Proposed } from '../calls/call.js';
 import { type Applied, AppliedList } from './applied.js';
 import { Claims } from './claims.js';
 import { Jobs, runKey } from './jobs.js';

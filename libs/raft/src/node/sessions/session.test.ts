@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { noConfiguration } from '../../core/configuration.js';
 import { RaftError } from '../../errors.js';
-import type { Proposed } from '../calls/call.js';
 import { systemClock } from '../clock.js';
+import type { Proposed } from '../proposed.js';
 import { checkCommand } from '../settings.js';
 import { Failures } from '../calls/failures.js';
 import type { CallOptions } from '../options.js';

@@ -1,8 +1,8 @@
 import { RaftError } from '../../errors.js';
-import type { Proposed } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
 import { callOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock } from '../options.js';
+import type { Proposed } from '../proposed.js';
 import { defaultTtlMs, sessionRules } from './session-rules.js';
 
 /** Options of a new session. */

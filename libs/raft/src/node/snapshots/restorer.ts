@@ -3,7 +3,7 @@ import { StorageError } from '../../errors.js';
 import type { Scheduler } from '../clock.js';
 import type { Restoration } from '../state-machine.js';
 import type { SnapshotIo } from './snapshot-io.js';
-import type { Snapshots } from './snapshots.js';
+import type { SnapshotsPort } from './snapshots-port.js';
 
 const retryMs = 1000;
 
@@ -19,7 +19,7 @@ export class Restorer {
 
   constructor(
     private readonly io: Pick<SnapshotIo, 'load' | 'replace'>,
-    private readonly snapshots: Pick<Snapshots, 'restored' | 'failed' | 'broken'>,
+    private readonly snapshots: Pick<SnapshotsPort, 'restored' | 'failed' | 'broken'>,
     private readonly clock: Pick<Scheduler, 'setTimer' | 'soon'>,
   ) {}
 

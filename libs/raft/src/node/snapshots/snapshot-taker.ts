@@ -1,10 +1,10 @@
 import type { Entry, LogIndex } from '../../core/entry.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
-import type { Driver } from '../driver.js';
+import type { DriverPort } from '../driver-port.js';
 import type { Ending } from '../ending.js';
 import type { SteadyClock } from '../options.js';
 import { isSnapshotDue, LogGrowth } from './schedule.js';
-import type { Snapshots } from './snapshots.js';
+import type { SnapshotsPort } from './snapshots-port.js';
 
 const firstRetryMs = 1000;
 const lastRetryMs = 60_000;
@@ -25,8 +25,8 @@ export class SnapshotTaker {
   private stopped = false;
 
   constructor(
-    private readonly snapshots: Pick<Snapshots, 'present' | 'save' | 'taken' | 'failed'>,
-    private readonly driver: Pick<Driver<unknown>, 'tuning' | 'snapshotTurn'>,
+    private readonly snapshots: Pick<SnapshotsPort, 'present' | 'save' | 'taken' | 'failed'>,
+    private readonly driver: Pick<DriverPort, 'tuning' | 'snapshotTurn'>,
     private readonly clock: SteadyClock,
   ) {}
 

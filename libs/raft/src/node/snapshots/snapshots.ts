@@ -1,7 +1,7 @@
 import type { Entry, LogIndex } from '../../core/entry.js';
 import type { SnapshotInfo, SnapshotMeta, SnapshotTask } from '../../core/snapshot.js';
 import type { Scheduler } from '../clock.js';
-import type { Driver } from '../driver.js';
+import type { DriverPort } from '../driver-port.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { Ending } from '../ending.js';
 import type { SnapshotAttempt } from '../event.js';
@@ -10,11 +10,12 @@ import { Restorer } from './restorer.js';
 import { LogGrowth } from './schedule.js';
 import type { SnapshotIo } from './snapshot-io.js';
 import { SnapshotTaker } from './snapshot-taker.js';
+import type { SnapshotsPort } from './snapshots-port.js';
 import { StartedChunks } from './started-chunks.js';
 
 type Task<T extends SnapshotTask['type']> = Extract<SnapshotTask, { readonly type: T }>;
 type SnapshotsDriver = Pick<
-  Driver<unknown>,
+  DriverPort,
   | 'tuning'
   | 'step'
   | 'tell'
@@ -33,7 +34,7 @@ const evictedShare = 1 / 8;
  * Takes a node's snapshots and performs the core's snapshot tasks. Before a snapshot is stored, the log writes that it
  * depends on are durable. So a log that is older than a snapshot can be detected (storage/snapshots/log-reach.ts).
  */
-export class Snapshots {
+export class Snapshots implements SnapshotsPort {
   private readonly taker: SnapshotTaker;
   private readonly restorer: Restorer;
   /** Pieces from a leader that wait to be stored. */
@@ -94,14 +95,12 @@ export class Snapshots {
     this.taker.ask(ending);
   }
 
-  /** The state was replaced by this snapshot, and entries after it may be applied. */
   restored(snapshot: SnapshotInfo): void {
     this.driver.stateRestored(snapshot);
     this.taker.restored(snapshot);
     this.dropUnrepeatableEntries();
   }
 
-  /** The state cannot be restored, so the node has to stop. */
   broken(cause: unknown): void {
     this.driver.fail('the snapshot of a leader', cause);
   }
@@ -117,12 +116,10 @@ export class Snapshots {
     this.pieces = [];
   }
 
-  /** The metadata of a snapshot of the present state. null while the state is being replaced. */
   present(): SnapshotMeta | null {
     return this.restorer.isBusy ? null : this.driver.snapshotMeta();
   }
 
-  /** Saves the present state. */
   save(meta: SnapshotMeta, ending: Ending<SnapshotInfo>): void {
     const begun = this.clock.now();
     let chunks: StartedChunks;

@@ -1,8 +1,8 @@
 import type { Timing } from '../../core/options.js';
 import type { LogStore } from '../../storage/log-store.js';
 import { memoryLog } from '../../storage/memory-log.js';
+import type { InitialMember } from '../../transport/hello-parts.js';
 import { memoryNetwork } from '../../transport/memory-transport.js';
-import type { InitialMember } from '../../transport/transport.js';
 import type { RaftEvent } from '../event.js';
 import type { RaftNodeOptions } from '../options.js';
 import { RaftNode } from '../raft-node.js';

@@ -1,6 +1,7 @@
 import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
-import type { Driver, DriverParts } from '../driver.js';
+import type { DriverParts } from '../driver-parts.js';
+import type { DriverPort } from '../driver-port.js';
 import { encodeSessionEntry, isTimeEntry } from '../sessions/session-entry.js';
 import { ExpiryPace } from './expiry-pace.js';
 
@@ -41,7 +42,7 @@ export class ClusterClock {
   private isStopped = false;
 
   constructor(
-    private readonly driver: Pick<Driver<unknown>, 'step' | 'tuning'> & {
+    private readonly driver: Pick<DriverPort, 'step' | 'tuning'> & {
       readonly calls: { newId(): number };
     },
     private readonly parts: Pick<DriverParts<unknown>, 'id' | 'core' | 'clock' | 'replica'>,

@@ -9,8 +9,7 @@ import { attempt, corrupt, isCode } from '../storage-fault.js';
 import { readFrame } from './frame.js';
 import type { FrameIndex, Frames } from './frame-index.js';
 import { readRecords, type RecordTarget } from './records.js';
-import { segmentName } from './segment.js';
-import type { SegmentSettings } from './segment-starter.js';
+import { segmentName, type SegmentSettings } from './segment.js';
 
 export type LogPlace = Pick<SegmentSettings, 'files' | 'dir' | 'mark'>;
 

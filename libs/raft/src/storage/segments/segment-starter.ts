@@ -1,27 +1,14 @@
 import { join } from '../../platform.js';
 import { closeFailed } from '../files/leftovers.js';
-import type { VolumeFiles } from '../files/volume-files.js';
 import type { LogSummary } from '../log-summary.js';
 import { storageFault } from '../storage-fault.js';
 import type { FrameIndex } from './frame-index.js';
 import { FreeFiles } from './free-files.js';
 import { LiveSegments } from './live-segments.js';
-import { encodeSegmentHeader, headerBytes, segmentName } from './segment.js';
+import { encodeSegmentHeader, headerBytes, segmentName, type SegmentSettings } from './segment.js';
 import type { SegmentHeader, SegmentKind } from './segment.js';
 import { SpareMaker } from './spare.js';
 import { SyncedFile } from './synced-file.js';
-
-export interface SegmentSettings {
-  readonly files: VolumeFiles;
-  /** The directory of the segments. */
-  readonly dir: string;
-  /** See `volumeMark`. */
-  readonly mark: number;
-  /** Size of a new segment; the first ones are smaller. A larger frame gets a segment of its own size. */
-  readonly segmentBytes: number;
-  /** Frames of this size or larger may be written while others are in flight (segment-writer.ts). */
-  readonly largeBytes: number;
-}
 
 /** The segment that is being written. */
 export interface OpenSegment {

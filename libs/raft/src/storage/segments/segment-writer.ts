@@ -12,9 +12,9 @@ import { firstChangedBy, FrameIndex } from './frame-index.js';
 import type { LiveSegments } from './live-segments.js';
 import type { LogEnd, Replayed } from './replay.js';
 import { endOfPage } from './sectors.js';
-import { headerBytes, segmentName } from './segment.js';
+import { headerBytes, segmentName, type SegmentSettings } from './segment.js';
 import { SegmentStarter } from './segment-starter.js';
-import type { LogPosition, OpenSegment, SegmentSettings } from './segment-starter.js';
+import type { LogPosition, OpenSegment } from './segment-starter.js';
 import { sliceBytes, zeros } from './spare.js';
 import { maxInFlight, SyncedFile } from './synced-file.js';
 

@@ -1,7 +1,20 @@
 import { crc32 } from '../../platform.js';
+import type { VolumeFiles } from '../files/volume-files.js';
 import type { LogBefore } from '../log-summary.js';
 import { corrupt } from '../storage-fault.js';
 import { StorageError } from '../../errors.js';
+
+export interface SegmentSettings {
+  readonly files: VolumeFiles;
+  /** The directory of the segments. */
+  readonly dir: string;
+  /** See `volumeMark`. */
+  readonly mark: number;
+  /** Size of a new segment; the first ones are smaller. A larger frame gets a segment of its own size. */
+  readonly segmentBytes: number;
+  /** Frames of this size or larger may be written while others are in flight (segment-writer.ts). */
+  readonly largeBytes: number;
+}
 
 /**
  * The log is a sequence of segment files, `00000001.log`, `00000002.log` and so on. Each file has its full size

@@ -1,8 +1,8 @@
 import { StorageError } from '../../errors.js';
+import type { VolumeFiles } from '../files/volume-files.js';
 import type { VolumeIdentity } from '../log-store.js';
 import { missing } from '../storage-fault.js';
 import { checkOwner, identityPath, readIdentity, writeIdentity } from '../volume/identity.js';
-import type { SnapshotPlace } from './snapshot-directory.js';
 
 /**
  * Checks that the snapshots belong to this volume, whose log continues after them. The file `identity.json`
@@ -11,7 +11,7 @@ import type { SnapshotPlace } from './snapshot-directory.js';
  * @throws StorageError `foreign`
  */
 export async function checkSnapshotOwner(
-  { dir, files }: SnapshotPlace,
+  { dir, files }: { readonly dir: string; readonly files: VolumeFiles },
   volume: VolumeIdentity,
   snapshots: readonly string[],
 ): Promise<void> {

@@ -14,8 +14,7 @@ import { replay } from '../segments/replay.js';
 import { endOfContent } from '../segments/sectors.js';
 import { SegmentList } from '../segments/segment-list.js';
 import { SegmentWriter } from '../segments/segment-writer.js';
-import type { SegmentSettings } from '../segments/segment-starter.js';
-import { headerBytes, volumeMark } from '../segments/segment.js';
+import { headerBytes, volumeMark, type SegmentSettings } from '../segments/segment.js';
 import { isCode, missing } from '../storage-fault.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/entry.js';
+import type { LocalIdentity } from '../../transport/hello-parts.js';
 import type {
-  LocalIdentity,
   PeerAddress,
   PeerState,
   Received,

@@ -1,13 +1,8 @@
 import type { NodeId } from '../../core/entry.js';
 import type { Message } from '../../core/message.js';
 import type { TransportCounters } from '../counters.js';
-import type {
-  LocalIdentity,
-  LostMessage,
-  PeerAddress,
-  Transport,
-  TransportHandler,
-} from '../transport.js';
+import type { LocalIdentity } from '../hello-parts.js';
+import type { LostMessage, PeerAddress, Transport, TransportHandler } from '../transport.js';
 import { DelayLine } from './delay-line.js';
 import type { Direction, FaultEvent, InjectedFault } from './fault.js';
 import { Faults } from './faults.js';

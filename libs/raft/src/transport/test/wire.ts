@@ -9,10 +9,11 @@ import { decodeHello, encodeAnswer, encodeHello } from '../handshake.js';
 import type { Hello } from '../handshake.js';
 import type { Lane } from '../lane.js';
 import type { TcpLimits } from '../limits.js';
+import type { LocalIdentity } from '../hello-parts.js';
 import { PROTOCOLS } from '../protocol.js';
 import { tcpTransport } from '../tcp-transport.js';
 import type { TcpTransportOptions } from '../tcp-transport.js';
-import type { LocalIdentity, LostMessage, TransportHandler } from '../transport.js';
+import type { LostMessage, TransportHandler } from '../transport.js';
 
 export { heartbeat, response } from '../../testing/transport/messages.js';
 

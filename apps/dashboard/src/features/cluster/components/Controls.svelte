@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
+  import type { NodeView } from '../../../history/cluster/node-view.js';
   import { useActions, useI18n, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import ActionButton from '../../../ui/ActionButton.svelte';

@@ -1,4 +1,5 @@
-import type { NodeHistory, TimedTrace } from '../../../history/node-history.js';
+import type { TimedTrace } from '../../../history/logs/log-history.js';
+import type { NodeHistory } from '../../../history/node-history.js';
 
 /** When a node had an entry, page time; null for a step that has not happened or was not traced. */
 export interface EntryTimes {

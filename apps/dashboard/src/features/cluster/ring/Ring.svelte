@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { cubicInOut } from 'svelte/easing';
   import { Tween } from 'svelte/motion';
-  import type { NodeView } from '../../../history/cluster/cluster-view.js';
+  import type { NodeView } from '../../../history/cluster/node-view.js';
   import { partitionOf } from '../../../history/faults/partition.js';
   import { reachability } from '../../../history/faults/reachability.js';
   import { useAppearance, useCluster, useI18n, useRouter } from '../../../state/context.js';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { useEmbedding } from '../../../embedding.js';
-  import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
+  import type { NodeView } from '../../../history/cluster/node-view.js';
   import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { termStyle } from '../../../ui/palette.js';

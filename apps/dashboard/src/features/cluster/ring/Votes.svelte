@@ -1,6 +1,6 @@
 <script lang="ts">
   import { backend } from '../../../api/backend.js';
-  import type { NodeView } from '../../../history/cluster/cluster-view.js';
+  import type { NodeView } from '../../../history/cluster/node-view.js';
   import { ballotAt, isCurrent } from '../../../history/timeline/ballot.js';
   import { useCluster, useI18n } from '../../../state/context.js';
 

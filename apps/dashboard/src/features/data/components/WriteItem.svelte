@@ -1,6 +1,6 @@
 <script lang="ts">
+  import type { Address } from '../../../api/node-stream.js';
   import { useI18n } from '../../../state/context.js';
-  import type { Address } from '../../../api/node-streams.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { useDrafts } from '../state/drafts.js';
   import { useWhyNot } from '../state/why-not.js';

@@ -1,4 +1,5 @@
-import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
+import type { ClusterView } from '../../../history/cluster/cluster-view.js';
+import type { NodeView } from '../../../history/cluster/node-view.js';
 
 /** The node for requests: the user's choice even if it is down, else the leader, else the running member with the most data. */
 export function chooseNode({ nodes }: ClusterView, chosen: string | null): NodeView | undefined {

@@ -1,5 +1,5 @@
 import { type Problem, problemOf } from '../../../api/failure.js';
-import type { Address } from '../../../api/node-streams.js';
+import type { Address } from '../../../api/node-stream.js';
 import type { Found, Lifetime, Shown } from '../logic/kv-request.js';
 import { readKey } from './kv-api.js';
 import { isConflict, type Writes } from './writes.svelte.js';

@@ -2,7 +2,7 @@ import type { Schema } from '@quorate/client';
 import { type Consistency, PrefixRemoved, Written } from '@quorate/contract';
 import { backend } from '../../../api/backend.js';
 import { RequestFailure } from '../../../api/failure.js';
-import type { Address } from '../../../api/node-streams.js';
+import type { Address } from '../../../api/node-stream.js';
 import { type Answer, type ApiCall, request, requestJson } from '../../../api/request.js';
 import {
   type Found,

@@ -1,5 +1,5 @@
 import { type Problem, problemOf } from '../../../api/failure.js';
-import type { Address } from '../../../api/node-streams.js';
+import type { Address } from '../../../api/node-stream.js';
 import { pageTime } from '../../../state/page-clock.js';
 import {
   curlOf,

@@ -1,5 +1,6 @@
 import type { FaultEffect, FaultRequest } from '@quorate/contract';
-import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
+import type { ClusterView } from '../../../history/cluster/cluster-view.js';
+import type { NodeView } from '../../../history/cluster/node-view.js';
 import type { LinkRule } from '../../../history/faults/ways.js';
 
 /** A rule, and the node that applies it. */

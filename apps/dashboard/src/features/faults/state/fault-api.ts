@@ -1,6 +1,6 @@
 import { Fault, type FaultRequest } from '@quorate/contract';
 import { RequestFailure } from '../../../api/failure.js';
-import type { Address } from '../../../api/node-streams.js';
+import type { Address } from '../../../api/node-stream.js';
 import { callAt, request, requestJson } from '../../../api/request.js';
 
 // Each request rejects with a `RequestFailure`.

@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
+import type { Address } from '../../../api/node-stream.js';
 import { healAllFaults, healFault, injectFault } from './fault-api.js';
 import { backend } from '../../../api/backend.js';
-import type { Address } from '../../../api/node-streams.js';
 import { place, takesFaults } from '../logic/plan.js';
 import { anonymous } from '../../../history/faults/owner.js';
 import { type ActiveFault, activeFaults } from '../../../history/faults/active-faults.js';

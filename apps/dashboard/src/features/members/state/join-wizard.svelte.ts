@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 import type { Probed } from '@quorate/contract';
 import { probe } from '../../../api/node-api.js';
-import type { Address } from '../../../api/node-streams.js';
+import type { Address } from '../../../api/node-stream.js';
 import { addNode } from '../../../api/supervisor-api.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { noMemberUp, type Problem, problemOf } from '../../../api/failure.js';

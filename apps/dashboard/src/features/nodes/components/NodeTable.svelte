@@ -1,7 +1,7 @@
 <script lang="ts">
   import { catchUpOf } from '../../../history/cluster/catch-up.js';
-  import type { NodeView } from '../../../history/cluster/cluster-view.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
+  import type { NodeView } from '../../../history/cluster/node-view.js';
   import { integer } from '../../../i18n/notation.js';
   import { useCluster, useI18n } from '../../../state/context.js';
   import { href } from '../../../state/route.js';

@@ -1,5 +1,5 @@
 import type { NodeStatus, ProcessState, Progress, Role } from '@quorate/contract';
-import type { MemberState } from '../../../history/cluster/cluster-view.js';
+import type { MemberState } from '../../../history/cluster/node-view.js';
 import type { Liveness } from '../../../history/cluster/observation.js';
 
 /** A state that has a name: its text is in the catalogue. */

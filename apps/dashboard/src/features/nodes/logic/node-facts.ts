@@ -1,5 +1,6 @@
 import type { MetricsSample, NodeStatus, Progress } from '@quorate/contract';
-import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
+import type { ClusterView } from '../../../history/cluster/cluster-view.js';
+import type { NodeView } from '../../../history/cluster/node-view.js';
 
 /** Everything known about one node at one time, with its sources. */
 export interface NodeFacts {

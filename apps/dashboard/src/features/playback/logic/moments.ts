@@ -1,6 +1,6 @@
 import { kindOf, type MessageKind } from '../../../history/flights/message-kind.js';
 import type { History } from '../../../history/history.js';
-import type { TimedTrace } from '../../../history/node-history.js';
+import type { TimedTrace } from '../../../history/logs/log-history.js';
 
 /** Kinds of messages to skip; null skips all messages. */
 export type Hidden = ReadonlySet<MessageKind> | null;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Answer } from '../logic/answer.js';
+  import type { Explanation } from '../logic/answer.js';
   import { say } from '../../../i18n/phrases.js';
   import { useActions, useI18n } from '../../../state/context.js';
   import ActionList from '../../../ui/ActionList.svelte';
@@ -7,7 +7,7 @@
   import WhyLink from '../WhyLink.svelte';
 
   interface Props {
-    answer: Answer;
+    answer: Explanation;
     /** Whether it is the main explanation. */
     main: boolean;
     /** The question in the notation of the address. */

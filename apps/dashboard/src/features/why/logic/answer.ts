@@ -2,12 +2,8 @@ import type { Progress } from '@quorate/contract';
 import type { Link } from '../../../history/cluster/observation.js';
 import type { ActiveFault } from '../../../history/faults/active-faults.js';
 import type { ProcessEvent } from '../../../history/timeline/process-events.js';
-import type { BehindCause } from './behind.js';
-import type { ChangeCause } from './change.js';
-import type { VerdictCause } from './verdict.js';
-import type { PendingCause } from './pending.js';
+import type { Cause } from './cause.js';
 import type { Question } from '../question.js';
-import type { RefusedCause } from './refused.js';
 
 /** Evidence for an answer, with source and time. */
 export type Proof = { readonly node: string; readonly t: number } & (
@@ -23,10 +19,8 @@ export type Proof = { readonly node: string; readonly t: number } & (
   | { readonly kind: 'progress'; readonly progress: Progress }
 );
 
-export type Cause = VerdictCause | ChangeCause | BehindCause | PendingCause | RefusedCause;
-
 /** One cause, with evidence and remedies. */
-export interface Answer {
+export interface Explanation {
   readonly cause: Cause;
   readonly proofs: readonly Proof[];
   /** Ids of actions that help. */
@@ -35,6 +29,9 @@ export interface Answer {
   readonly next: Question | null;
 }
 
-export function answer(cause: Cause, support: Partial<Omit<Answer, 'cause'>> = {}): Answer {
+export function answer(
+  cause: Cause,
+  support: Partial<Omit<Explanation, 'cause'>> = {},
+): Explanation {
   return { cause, proofs: [], remedies: [], next: null, ...support };
 }

@@ -3,10 +3,10 @@ import { blank, fault, killed, leading, process, status } from '../../../../test
 import { sample } from '../../../../test/heard.js';
 import { Story } from '../../../../test/story.js';
 import { now } from '../../../../test/observed.js';
-import type { Answer } from './answer.js';
+import type { Explanation } from './answer.js';
 import { explainWhy } from './explain.js';
 
-function ask(story: Story): readonly Answer[] {
+function ask(story: Story): readonly Explanation[] {
   return explainWhy({ kind: 'behind', node: 'n3' }, story.history, story.view);
 }
 

@@ -1,27 +1,10 @@
-import type { NodeStatus, SnapshotTransfer } from '@quorate/contract';
-import type { NodeView } from '../../../history/cluster/cluster-view.js';
+import type { NodeStatus } from '@quorate/contract';
+import type { NodeView } from '../../../history/cluster/node-view.js';
 import { away } from '../../../history/cluster/reasons.js';
-import { type ActiveFault, activeFaults } from '../../../history/faults/active-faults.js';
-import { answer, type Answer } from './answer.js';
+import { activeFaults } from '../../../history/faults/active-faults.js';
+import { answer, type Explanation } from './answer.js';
 import { type Evidence, proofOf } from './evidence.js';
 import { explainReason } from './verdict.js';
-
-export type BehindCause = { node: string } & (
-  | { kind: 'unknown-node' }
-  | { kind: 'not-behind' }
-  | { kind: 'not-a-member' }
-  | { kind: 'leader-missing' }
-  | { kind: 'link-faults'; leader: string; faults: readonly ActiveFault[] }
-  | { kind: 'not-connected'; leader: string; error: string }
-  | { kind: 'snapshot'; leader: string; transfer: SnapshotTransfer | null }
-  | { kind: 'conflict'; leader: string; next: number }
-  | { kind: 'disk-refuses'; fault: 'full' | 'failed' | 'stalled' }
-  | { kind: 'disk-slow'; unsynced: number; syncMs: number }
-  | { kind: 'stalls'; ms: number }
-  | { kind: 'just-started'; ms: number; missing: number }
-  | { kind: 'applying'; unapplied: number }
-  | { kind: 'catching-up'; leader: string; missing: number; inflight: number }
-);
 
 /** A process younger than this may still be catching up, ms. */
 const youngMs = 15_000;
@@ -30,7 +13,7 @@ const recentMs = 5_000;
 const slowMs = 100;
 
 /** Why a node lacks entries that are committed, or has not applied what it has: the main cause first. */
-export function whyBehind(evidence: Evidence, node: string): Answer[] {
+export function whyBehind(evidence: Evidence, node: string): Explanation[] {
   const view = evidence.node(node);
   if (!view) return [answer({ kind: 'unknown-node', node })];
   if (view.liveness !== 'live') return [explainReason(evidence, away(view))];
@@ -48,7 +31,11 @@ export function whyBehind(evidence: Evidence, node: string): Answer[] {
   return [answer({ kind: 'catching-up', node, leader: leader.id, missing, inflight }, { proofs })];
 }
 
-function* inReplication(evidence: Evidence, status: NodeStatus, node: string): Generator<Answer> {
+function* inReplication(
+  evidence: Evidence,
+  status: NodeStatus,
+  node: string,
+): Generator<Explanation> {
   const { id: leader, connections, peers } = status;
   const eventsOf = (type: 'peer-disconnected' | 'snapshot-sending' | 'append-rejected') =>
     evidence.events([type], youngMs, leader).filter(({ event }) => event.peer === node);
@@ -74,7 +61,7 @@ function* inReplication(evidence: Evidence, status: NodeStatus, node: string): G
   }
 }
 
-function* onNode(evidence: Evidence, view: NodeView): Generator<Answer> {
+function* onNode(evidence: Evidence, view: NodeView): Generator<Explanation> {
   const { id: node, status, process, differs } = view;
   if (!status) return;
   if (status.storageFault) {

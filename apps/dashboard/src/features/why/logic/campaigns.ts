@@ -1,20 +1,7 @@
 import type { Round } from '../../../history/timeline/elections.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
-import { answer, type Answer } from './answer.js';
+import { answer, type Explanation } from './answer.js';
 import type { Evidence } from './evidence.js';
-
-export type CampaignCause =
-  | { kind: 'stalled'; node: string; ms: number }
-  | { kind: 'split-vote'; candidates: readonly string[]; term: number }
-  | { kind: 'terms-rising'; from: number; to: number; ms: number }
-  | ({ kind: 'log-behind' } & Refusals)
-  | ({ kind: 'leader-alive' } & Refusals);
-
-interface Refusals {
-  readonly candidate: string;
-  readonly refusers: readonly string[];
-  readonly term: number;
-}
 
 type Campaign = Round & { readonly candidate: string };
 
@@ -24,7 +11,7 @@ const recentMs = 10_000;
 const stallMs = 3_000;
 
 /** Why the elections since the last won one have no winner, although a leader can be elected. */
-export function whyElectionsFail(evidence: Evidence): Answer[] {
+export function whyElectionsFail(evidence: Evidence): Explanation[] {
   const { elections, tenures } = timelineOf(evidence.history);
   const lastWin = tenures.findLast(({ from }) => from <= evidence.t)?.from ?? -Infinity;
   const rounds = elections
@@ -42,7 +29,7 @@ export function whyElectionsFail(evidence: Evidence): Answer[] {
 }
 
 /** A process that cannot run for longer than an election timeout misses heartbeats and votes. */
-function stalls(evidence: Evidence): Answer[] {
+function stalls(evidence: Evidence): Explanation[] {
   return evidence.view.nodes.flatMap(({ id: node, status }) => {
     const ms = evidence.loopDelayMs(node, stallMs);
     return status && ms > status.timing.electionMs[0]
@@ -55,7 +42,7 @@ function refusals(
   evidence: Evidence,
   rounds: readonly Campaign[],
   kind: 'log-behind' | 'leader-alive',
-): Answer[] {
+): Explanation[] {
   const refusersIn = ({ votes }: Round) =>
     votes
       .filter(({ refusal, castAt }) => refusal === kind && castAt <= evidence.t)
@@ -67,7 +54,7 @@ function refusals(
   return [answer({ kind, candidate: last.candidate, refusers, term: last.term }, { proofs })];
 }
 
-function undecidedTerms(evidence: Evidence, rounds: readonly Campaign[]): Answer[] {
+function undecidedTerms(evidence: Evidence, rounds: readonly Campaign[]): Explanation[] {
   const [first] = rounds;
   if (!first) return [];
   const term = Math.max(...rounds.map((round) => round.term));

@@ -4,7 +4,7 @@ import { sample } from '../../../../test/heard.js';
 import { Story } from '../../../../test/story.js';
 import { say } from '../../../i18n/phrases.js';
 import { causes } from '../causes-words.js';
-import type { Answer } from './answer.js';
+import type { Explanation } from './answer.js';
 import { explainWhy } from './explain.js';
 
 const injected = {
@@ -16,7 +16,7 @@ const injected = {
   ttlMs: 60_000,
 };
 
-function ask(story: Story): Answer | undefined {
+function ask(story: Story): Explanation | undefined {
   const answers = explainWhy({ kind: 'change' }, story.history, story.view);
   expect(answers).toHaveLength(1);
   return answers[0];

@@ -1,27 +1,10 @@
 import { waysOf } from '../../../history/faults/active-faults.js';
-import type { Way } from '../../../history/faults/ways.js';
 import type { Election } from '../../../history/timeline/elections.js';
 import type { FaultSpan } from '../../../history/timeline/faults.js';
-import type { ProcessEvent } from '../../../history/timeline/process-events.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
-import { answer, type Answer, type Proof } from './answer.js';
+import { answer, type Explanation, type Proof } from './answer.js';
+import type { Trigger } from './cause.js';
 import { type Evidence, proofOf } from './evidence.js';
-
-type Trigger =
-  | { kind: 'first' }
-  | { kind: 'transfer' }
-  | { kind: 'asked' }
-  | { kind: 'process'; what: ProcessEvent['what']; how: string | null }
-  | { kind: 'stepped-down'; reason: string }
-  | { kind: 'cut-off'; faults: readonly FaultSpan[]; links: readonly Way[] }
-  | { kind: 'loop-stall'; ms: number }
-  | { kind: 'connection-closed' }
-  | { kind: 'silence'; electionMs: readonly [number, number] | null };
-
-/** `before` is the previous leader; null if there was none, or it is unknown. */
-export type ChangeCause =
-  | { kind: 'no-change' }
-  | (Trigger & { winner: string; term: number; before: string | null });
 
 /** Stalls within this time before an election are considered, ms. */
 const stallMs = 15_000;
@@ -34,7 +17,7 @@ const stepTypes = [
 ] as const;
 
 /** Why the latest election was held. */
-export function whyChanged(evidence: Evidence): Answer[] {
+export function whyChanged(evidence: Evidence): Explanation[] {
   const { elections, knownLeaders } = timelineOf(evidence.history);
   const election = elections.findLast(
     ({ outcome, until }) => outcome === 'won' && until !== null && until <= evidence.t,

@@ -1,11 +1,12 @@
 import type { EventType, NodeStatus } from '@quorate/contract';
-import type { ClusterView, NodeView } from '../../../history/cluster/cluster-view.js';
+import type { ClusterView } from '../../../history/cluster/cluster-view.js';
+import type { NodeView } from '../../../history/cluster/node-view.js';
 import { reachability } from '../../../history/faults/reachability.js';
 import type { ActiveFault } from '../../../history/faults/active-faults.js';
 import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import { type ReportedEvent, eventsOfType } from '../../../history/timeline/reported-event.js';
-import type { Answer, Proof } from './answer.js';
+import type { Explanation, Proof } from './answer.js';
 
 /** The state at one time, and the events before it. */
 export class Evidence {
@@ -67,7 +68,10 @@ export class Evidence {
   }
 
   /** The injected faults between two groups of nodes; without any, the errors of their connections. */
-  ofLinks(one: readonly string[], other: readonly string[]): Pick<Answer, 'proofs' | 'remedies'> {
+  ofLinks(
+    one: readonly string[],
+    other: readonly string[],
+  ): Pick<Explanation, 'proofs' | 'remedies'> {
     const joins = (from: string, to: string) => one.includes(from) && other.includes(to);
     const links = reachability(this.view).filter(
       ({ from, to }) => joins(from, to) || joins(to, from),
@@ -86,7 +90,7 @@ export class Evidence {
     return { proofs, remedies: [] };
   }
 
-  ofFaults(faults: readonly ActiveFault[]): Pick<Answer, 'proofs' | 'remedies'> {
+  ofFaults(faults: readonly ActiveFault[]): Pick<Explanation, 'proofs' | 'remedies'> {
     return {
       proofs: faults.map((fault) => {
         const began = this.events(['fault-injected'], Infinity, fault.at).findLast(

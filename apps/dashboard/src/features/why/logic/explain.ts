@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import type { History } from '../../../history/history.js';
-import type { Answer } from './answer.js';
+import type { Explanation } from './answer.js';
 import { whyBehind } from './behind.js';
 import { whyChanged } from './change.js';
 import { Evidence } from './evidence.js';
@@ -14,7 +14,7 @@ export function explainWhy(
   question: Question,
   history: History,
   view: ClusterView,
-): readonly Answer[] {
+): readonly Explanation[] {
   const evidence = new Evidence(history, view);
   switch (question.kind) {
     case 'no-leader':

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { leading, member, status } from '../../../../test/fixtures.js';
 import { Story } from '../../../../test/story.js';
-import type { Answer } from './answer.js';
+import type { Explanation } from './answer.js';
 import { explainWhy } from './explain.js';
 
-function ask(story: Story, index: number | null = null): readonly Answer[] {
+function ask(story: Story, index: number | null = null): readonly Explanation[] {
   return explainWhy({ kind: 'pending', index }, story.history, story.view);
 }
 

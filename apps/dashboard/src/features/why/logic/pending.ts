@@ -1,26 +1,10 @@
-import type { NodeStatus, Progress } from '@quorate/contract';
+import type { NodeStatus } from '@quorate/contract';
 import { isQuorum, majorityOf } from '../../../history/cluster/quorum.js';
-import { answer, type Answer } from './answer.js';
+import { answer, type Explanation } from './answer.js';
 import type { Evidence } from './evidence.js';
 
-type EntryCause = { index: number } & (
-  | { kind: 'not-in-log'; leader: string; last: number }
-  | { kind: 'acknowledgements'; leader: string; have: number; quorum: number; missing: Progress[] }
-  | { kind: 'leader-disk'; leader: string; durable: number }
-  | { kind: 'older-term'; leader: string; term: number }
-  | { kind: 'joint' }
-  | { kind: 'apply-queue'; node: string; applied: number }
-  /** Applied on these nodes, of so many that report. */
-  | { kind: 'done'; applied: readonly string[]; heard: number }
-);
-
-export type PendingCause =
-  | EntryCause
-  | { kind: 'nothing-pending' }
-  | { kind: 'no-leader-to-commit'; index: number | null };
-
 /** Why an entry is not committed, or not applied. Without an index, explains the oldest uncommitted one. */
-export function whyPending(evidence: Evidence, asked: number | null): Answer[] {
+export function whyPending(evidence: Evidence, asked: number | null): Explanation[] {
   const { leader, view } = evidence;
   if (!leader || !view.leadership.confirmed) {
     return [answer({ kind: 'no-leader-to-commit', index: asked }, { next: { kind: 'no-leader' } })];
@@ -36,7 +20,11 @@ export function whyPending(evidence: Evidence, asked: number | null): Answer[] {
   return [answer({ kind: 'done', index, applied: done.map(({ id }) => id), heard: live.length })];
 }
 
-function* whyUncommitted(evidence: Evidence, status: NodeStatus, index: number): Generator<Answer> {
+function* whyUncommitted(
+  evidence: Evidence,
+  status: NodeStatus,
+  index: number,
+): Generator<Explanation> {
   const { id: leader, durableIndex: durable, peers, term } = status;
   const { voters, electorate } = evidence.view.configuration;
   const stored = peers.filter(({ match }) => match >= index).map(({ id }) => id);

@@ -1,38 +1,9 @@
-import { answer, type Answer } from './answer.js';
+import { answer, type Explanation } from './answer.js';
+import { refusals } from './cause.js';
 import { type Evidence, proofOf } from './evidence.js';
 
-/** Refusals that have an explanation, by the code of the error. */
-export const refusals = [
-  'change-in-progress',
-  'no-leader',
-  'not-leader',
-  'not-bootstrapped',
-  'already-bootstrapped',
-  'transfer-in-progress',
-  'transfer-failed',
-  'configuration-changed',
-  'address-in-use',
-  'unknown-member',
-  'last-voter',
-  'peer-unreachable',
-  'peer-mismatch',
-  'cluster-mismatch',
-  'removed',
-  'older-member',
-  'storage-fault',
-  'overloaded',
-  'deadline',
-] as const;
-export type Refusal = (typeof refusals)[number];
-
-export type RefusedCause = { readonly node: string | null } & (
-  | { kind: 'refused'; code: Refusal }
-  /** The earlier change is not committed: lists the voters that have not acknowledged it. */
-  | { kind: 'waits-for-change'; index: number; missing: readonly string[] }
-);
-
 /** Why a membership change was refused. */
-export function whyRefused(evidence: Evidence, code: string, node: string | null): Answer[] {
+export function whyRefused(evidence: Evidence, code: string, node: string | null): Explanation[] {
   const known = refusals.find((refusal) => refusal === code);
   if (known === undefined) return [];
   const waits = known === 'change-in-progress' ? waitsForChange(evidence, node) : null;
@@ -56,7 +27,7 @@ const refusalEvents = [
 ] as const;
 
 /** One configuration at a time: the one before must be committed first. */
-function waitsForChange(evidence: Evidence, node: string | null): Answer | null {
+function waitsForChange(evidence: Evidence, node: string | null): Explanation | null {
   const status = evidence.leader;
   if (!status || status.configurationCommitted) return null;
   const index = status.configurationIndex;

@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 import { blank, fault, killed, process, status } from '../../../../test/fixtures.js';
 import { sample } from '../../../../test/heard.js';
 import { Story } from '../../../../test/story.js';
-import type { Answer } from './answer.js';
+import type { Explanation } from './answer.js';
 import { explainWhy } from './explain.js';
 
 const leaderless = { leader: null, votedFor: null, leaderContactMs: null } as const;
 const without = (id: string, changes = {}) => status(id, { ...leaderless, ...changes });
 
-function ask(story: Story): readonly Answer[] {
+function ask(story: Story): readonly Explanation[] {
   return explainWhy({ kind: 'no-leader' }, story.history, story.view);
 }
 
-const kinds = (answers: readonly Answer[]) => answers.map(({ cause }) => cause.kind);
-const one = (answers: readonly Answer[], kind: string) =>
+const kinds = (answers: readonly Explanation[]) => answers.map(({ cause }) => cause.kind);
+const one = (answers: readonly Explanation[], kind: string) =>
   answers.find(({ cause }) => cause.kind === kind);
 
 /** No node leads, and all three are up. */

@@ -1,23 +1,15 @@
 import type { Outage } from '../../../history/cluster/availability.js';
 import type { Reason } from '../../../history/cluster/reasons.js';
-import type { Headline } from '../../../history/cluster/verdict.js';
 import { activeFaults } from '../../../history/faults/active-faults.js';
-import { answer, type Answer } from './answer.js';
-import { type CampaignCause, whyElectionsFail } from './campaigns.js';
+import { answer, type Explanation } from './answer.js';
+import { whyElectionsFail } from './campaigns.js';
 import type { Evidence } from './evidence.js';
 
-export type VerdictCause =
-  | { kind: 'headline'; headline: Headline }
-  | { kind: 'reason'; reason: Reason }
-  | { kind: 'tolerates'; failures: number }
-  | { kind: 'other-faults'; faults: number }
-  | CampaignCause;
-
 /** The verdict of the view and its reasons, each with evidence and remedies. */
-export function explainVerdict(evidence: Evidence): Answer[] {
+export function explainVerdict(evidence: Evidence): Explanation[] {
   const { health, headline, reasons, tolerance } = evidence.view.verdict;
   const because = 'because' in headline ? headline.because : null;
-  const answers: Answer[] = [
+  const answers: Explanation[] = [
     answer({ kind: 'headline', headline }, because ? supportFor(evidence, because) : {}),
     ...reasons.map((reason) => explainReason(evidence, reason)),
   ];
@@ -36,11 +28,14 @@ export function explainVerdict(evidence: Evidence): Answer[] {
   ];
 }
 
-export function explainReason(evidence: Evidence, reason: Reason): Answer {
+export function explainReason(evidence: Evidence, reason: Reason): Explanation {
   return answer({ kind: 'reason', reason }, supportFor(evidence, reason));
 }
 
-function supportFor(evidence: Evidence, reason: Reason | Outage): Partial<Omit<Answer, 'cause'>> {
+function supportFor(
+  evidence: Evidence,
+  reason: Reason | Outage,
+): Partial<Omit<Explanation, 'cause'>> {
   switch (reason.kind) {
     case 'away':
       return {

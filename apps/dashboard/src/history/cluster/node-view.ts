@@ -1,0 +1,33 @@
+import type { Liveness, Observation } from './observation.js';
+
+/**
+ * - `blank`: belongs to no cluster yet
+ * - `outsider`: belongs to a cluster, but is not in the current configuration
+ * - `unknown`: no status yet
+ */
+export type MemberState = 'voter' | 'learner' | 'blank' | 'outsider' | 'unknown';
+
+/** Differences between a node's status and the leader's. */
+export interface Differences {
+  readonly term: boolean;
+  readonly leader: boolean;
+  readonly configuration: boolean;
+  /** Entries that the leader has committed and this node has not; 0 when it has them all. */
+  readonly behind: number;
+  /** Whether it is behind for longer than normal replication takes. */
+  readonly lagging: boolean;
+}
+
+export interface NodeView extends Observation {
+  readonly liveness: Liveness;
+  readonly membership: MemberState;
+  /** Age of its latest status, ms; null without one. */
+  readonly ageMs: number | null;
+  /** Time since this page or another node last heard from it, ms; null if none has. */
+  readonly lastContactMs: number | null;
+  /** Whether it works as other nodes report, although it does not report to this page. */
+  readonly isHeardByPeers: boolean;
+  /** Whether it leads the highest term. */
+  readonly leads: boolean;
+  readonly differs: Differences;
+}

@@ -1,0 +1,16 @@
+import type { ProcessList } from '@quorate/contract';
+import { type Clocks } from './clocks.js';
+import { type EventLog } from './event-log.js';
+import { type NodeHistory } from './node-history.js';
+import { type Series } from './series.js';
+
+/** The part of the history from which the timeline and past statuses are derived. */
+export interface Received {
+  readonly events: EventLog;
+  readonly processes: Series<{ readonly t: number; readonly list: ProcessList }>;
+  readonly clocks: Clocks;
+  /** By id, unsorted. */
+  readonly nodes: ReadonlyMap<string, NodeHistory>;
+  /** The history of one node. Created on first use. */
+  of(id: string): NodeHistory;
+}

@@ -1,0 +1,6 @@
+import { type HttpError, toHttpError } from '@quorate/http';
+import { knownHttpError } from '@quorate/kv';
+
+export function httpErrorOf(error: unknown): HttpError {
+  return knownHttpError(error) ?? toHttpError(error);
+}

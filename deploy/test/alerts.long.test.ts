@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { pathOf, textOf } from './shipped.js';
 
 /** For `instance metric [labels]`: a constant, or `start+step` for each minute. */
@@ -86,8 +86,7 @@ it.each(cases)('exactly the alerts %j fire after a day of %j', (alerts, changed)
       },
     ],
   };
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-alerts-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const dir = temporaryFolder(onTestFinished);
   const file = join(dir, 'test.json');
   const rule_files = [pathOf('prometheus-rules.yaml')];
   writeFileSync(file, JSON.stringify({ rule_files, evaluation_interval: '30m', tests: [test] }));

@@ -1,18 +1,12 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { freePorts, Program, temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { pathOf, textOf } from './shipped.js';
 
 /** A folder without packages. */
-let dir: string;
-beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-deploy-'));
-});
-afterAll(() => rmSync(dir, { recursive: true }));
+const dir = temporaryFolder(afterAll);
 
 /** Copies a built file of a node into that folder. */
 function copy(name: string, to = name): string {
@@ -46,21 +40,17 @@ async function exportedMetrics(): Promise<string[]> {
   copy('../package.json', 'package.json');
   copy('main.js');
   const program = copy('precompiled.cjs');
-  const node = spawn(process.execPath, [program], {
+  await using node = Program.node([program], {
     env: {
       HTTP_SERVER_PORT: String(port),
       RAFT_SERVER_PORT: String(port + 1),
       RAFT_VOLUME_DIR: join(dir, 'data'),
     },
-    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
   });
-  const exit = once(node, 'exit');
-  try {
-    expect(await Promise.race([once(node, 'message'), exit])).toContain('ready');
-    const text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
-    return [...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name = '']) => name);
-  } finally {
-    node.kill('SIGKILL');
-    await exit;
-  }
+  expect(await Promise.race([once(node.child, 'message'), node.exit]), node.output).toContain(
+    'ready',
+  );
+  const text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+  return [...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name = '']) => name);
 }

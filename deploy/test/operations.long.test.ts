@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
-import { eventually, type Host } from './hosts/host.js';
+import { eventually } from '../../tools/test-kit/index.mjs';
+import { type Host } from './hosts/host.js';
 import { Network } from './hosts/network.js';
 import { Commands } from './shipped.js';
 

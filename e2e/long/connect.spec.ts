@@ -1,37 +1,23 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { connectNode } from '@quorate/client';
-import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { eventually, freePorts } from '../../tools/test-kit/index.mjs';
 import { Dashboard } from '../support/dashboard.js';
+import { ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 import { ReverseProxy } from '../support/reverse-proxy.js';
 
 const operator = '3f9c'.repeat(12);
 const reader = '71ad'.repeat(12);
-const programs: ChildProcess[] = [];
-let dir: string;
+const { newFolder, start } = ownPrograms();
 let supervisorUrl: string;
 /** Of a dashboard that connects to the cluster with the reader's token. */
 let url: string;
 let nodePorts: number[];
 
-function start(args: readonly string[], env: NodeJS.ProcessEnv): void {
-  const program = createRequire(import.meta.url).resolve('@quorate/supervisor');
-  programs.push(
-    spawn(process.execPath, [program, ...args], {
-      env: { ...process.env, ...env },
-      stdio: ['ignore', 'ignore', 'inherit'],
-    }),
-  );
-}
-
 test.beforeAll(async () => {
-  dir = await mkdtemp(join(tmpdir(), 'quorate-e2e-'));
+  const dir = newFolder();
   const tokens = join(dir, 'tokens');
   await writeFile(tokens, `operator ${operator} admin\nreader ${reader} guest\n`);
   const port = await freePorts(8);
@@ -40,21 +26,18 @@ test.beforeAll(async () => {
   nodePorts = [port + 2, port + 3, port + 4];
   const nodeUrl = `http://127.0.0.1:${port + 2}`;
   start(
-    [`--data-dir=${dir}`, `--port=${port}`, `--http-port=${port + 2}`, `--raft-port=${port + 5}`],
+    [
+      supervisor,
+      `--data-dir=${dir}`,
+      `--port=${port}`,
+      `--http-port=${port + 2}`,
+      `--raft-port=${port + 5}`,
+    ],
     { QUORATE_TOKENS_FILE: tokens, QUORATE_TOKEN: operator, QUORATE_QUOTA: '1MiB' },
   );
-  await expect(() => connectNode(nodeUrl, { token: operator }).set('greeting', 'hello')).toPass({
-    timeout: 90_000,
-  });
-  start([`--connect=${nodeUrl}`, `--port=${port + 1}`], { QUORATE_TOKEN: reader });
-  await expect(() => connectNode(`${url}/nodes/n3`).get('greeting')).toPass({ timeout: 90_000 });
-});
-
-test.afterAll(async () => {
-  for (const program of programs) {
-    if (program.kill('SIGTERM')) await once(program, 'exit');
-  }
-  await rm(dir, { recursive: true });
+  await eventually(() => connectNode(nodeUrl, { token: operator }).set('greeting', 'hello'));
+  start([supervisor, `--connect=${nodeUrl}`, `--port=${port + 1}`], { QUORATE_TOKEN: reader });
+  await eventually(() => connectNode(`${url}/nodes/n3`).get('greeting'));
 });
 
 test("a reader sees why actions are disabled, enters an operator's token, and forgets it again", async ({
@@ -135,7 +118,7 @@ test('a load balancer is not taken for one of the nodes behind it', async ({ pag
   const balancer = await ReverseProxy.start(nodePorts);
   const port = await freePorts(1);
   const dashboard = new Dashboard(page, `http://127.0.0.1:${port}`);
-  start([`--connect=${balancer.url}`, `--port=${port}`], { QUORATE_TOKEN: reader });
+  start([supervisor, `--connect=${balancer.url}`, `--port=${port}`], { QUORATE_TOKEN: reader });
   await expect(() => dashboard.open()).toPass({ timeout: 90_000 });
   for (let load = 0; load < 3; load += 1) {
     await page.reload();

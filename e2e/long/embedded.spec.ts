@@ -1,13 +1,12 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { cp, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { execFileSync } from 'node:child_process';
+import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
-import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../tools/test-kit/index.mjs';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { Dashboard } from '../support/dashboard.js';
+import { ownPrograms } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -16,27 +15,14 @@ const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)),
 );
 
-const programs: ChildProcess[] = [];
-let dir: string;
+const { newFolder, start } = ownPrograms();
 let port: number;
 
 function npm(cwd: string, ...args: string[]): string {
   return execFileSync('npm', args, { cwd, env, encoding: 'utf8' }).trim();
 }
 
-function start(program: string, args: readonly string[], variables = {}): void {
-  programs.push(
-    spawn(process.execPath, [program, ...args], {
-      cwd: dir,
-      env: { ...env, ...variables },
-      stdio: ['ignore', 'ignore', 'inherit'],
-    }),
-  );
-}
-
-async function untilOk(url: string): Promise<void> {
-  await expect(async () => expect((await fetch(url)).ok).toBe(true)).toPass({ timeout: 90_000 });
-}
+const untilOk = (url: string) => until(`${url} answers`, async () => (await fetch(url)).ok);
 
 async function addApple(): Promise<void> {
   const { status } = await fetch(`http://127.0.0.1:${port}/stock/apple`, { method: 'POST' });
@@ -45,7 +31,7 @@ async function addApple(): Promise<void> {
 
 test.beforeAll(async () => {
   test.setTimeout(900_000);
-  dir = await mkdtemp(join(tmpdir(), 'quorate-e2e-'));
+  const dir = newFolder();
   await cp(join(root, 'examples/nest'), dir, { recursive: true });
   const packed = npm(root, 'pack', '--silent', '--pack-destination', dir);
   npm(dir, 'install', '--loglevel=error', '--prefer-offline', '--no-audit', `./${packed}`);
@@ -53,17 +39,11 @@ test.beforeAll(async () => {
 
   port = await freePorts(3);
   const nodeUrl = `http://127.0.0.1:${port + 1}`;
-  start('dist/main.js', [], { PORT: String(port), HTTP_SERVER_PORT: String(port + 1) });
+  start(['dist/main.js'], { PORT: String(port), HTTP_SERVER_PORT: String(port + 1) }, dir);
   await untilOk(`http://127.0.0.1:${port}/stock/apple`);
-  start('node_modules/.bin/quorate', ['dashboard', `--connect=${nodeUrl}`, `--port=${port + 2}`]);
+  const options = [`--connect=${nodeUrl}`, `--port=${port + 2}`];
+  start(['node_modules/.bin/quorate', 'dashboard', ...options], {}, dir);
   await untilOk(`http://127.0.0.1:${port + 2}`);
-});
-
-test.afterAll(async () => {
-  for (const program of programs) {
-    if (program.kill('SIGTERM')) await once(program, 'exit');
-  }
-  await rm(dir, { recursive: true });
 });
 
 test('the dashboard of the installed Nest example shows how an action changes a state, and names it in the log', async ({

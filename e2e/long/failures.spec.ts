@@ -14,7 +14,7 @@ test('the dashboard shows the state of each node while one after another is kill
     await expect(dashboard.panel(id)).toHaveAttribute('data-liveness', 'dead');
     const leader = await dashboard.leaderAfter(id);
     await dashboard.expectHealth('at-risk');
-    await cluster.until(async () => (await cluster.leader()) === leader, `${leader} to lead`);
+    await cluster.until(`${leader} to lead`, async () => (await cluster.leader()) === leader);
 
     await dashboard.act(id, 'Start');
     await expect(dashboard.panel(id)).toHaveAttribute('data-liveness', 'live');

@@ -1,4 +1,4 @@
-import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { freePorts } from '../../tools/test-kit/index.mjs';
 import { expect, test } from '../support/test.js';
 
 test('the Nodes page explains why no node answers at an address', async ({

@@ -1,8 +1,6 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { createRequire } from 'node:module';
-import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { freePorts, Program } from '../../tools/test-kit/index.mjs';
 import { Dashboard } from '../support/dashboard.js';
+import { supervisor } from '../support/own-programs.js';
 import { ReverseProxy } from '../support/reverse-proxy.js';
 import { expect, test } from '../support/test.js';
 
@@ -40,11 +38,10 @@ test('a dashboard can show a cluster that runs elsewhere, given the address of o
   page,
 }) => {
   await cluster.set('n1', 'greeting', 'hello');
-  const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
   const port = await freePorts(1);
   const args = [supervisor, '--connect', await cluster.urlOf('n2'), '--port', String(port)];
-  const program = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-  await once(program.stdout, 'data');
+  await using program = Program.node(args);
+  await program.until('it prints its address', () => program.stdout);
   const dashboard = new Dashboard(page, `http://localhost:${port}`);
   await dashboard.open();
   await dashboard.expectHealthy((await cluster.leader()) ?? '');
@@ -53,6 +50,5 @@ test('a dashboard can show a cluster that runs elsewhere, given the address of o
   await page.goto(`http://localhost:${port}/#/overview`);
   await cluster.act('n3', 'kill');
   await dashboard.expectHealth('at-risk');
-  program.kill('SIGTERM');
-  expect(await once(program, 'exit')).toEqual([0, null]);
+  expect(await program.end('SIGTERM')).toEqual({ code: 0, signal: null });
 });

@@ -1,21 +1,19 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { connectNode } from '@quorate/client';
-import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { eventually, freePorts, Program } from '../../tools/test-kit/index.mjs';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { Dashboard } from '../support/dashboard.js';
+import { ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 
 const operator = '3f9c'.repeat(12);
 const team = '71ad'.repeat(12);
 const tokens = `operator ${operator} admin\nwriter:teams/billing/ reader:shared* ${team} billing\n`;
 const ids = ['n1', 'n2', 'n3'];
-const programs = new Map<string, ChildProcess>();
+const { newFolder, start } = ownPrograms();
+const nodes = new Map<string, Program>();
 let dir: string;
 /** Of a dashboard that connects to the cluster with the team's token. */
 let url: string;
@@ -23,49 +21,32 @@ let url: string;
 /** Each node has its own file, as on separate machines. */
 const tokensOf = (id: string) => join(dir, `${id}.tokens`);
 
-function start(name: string, args: readonly string[], env: NodeJS.ProcessEnv): void {
-  programs.set(
-    name,
-    spawn(process.execPath, args, {
-      env: { ...process.env, ...env },
-      stdio: ['ignore', 'ignore', 'inherit'],
-    }),
-  );
-}
-
 test.beforeAll(async () => {
-  const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
   const node = join(supervisor, '../../../node/dist/split/main.js');
-  dir = await mkdtemp(join(tmpdir(), 'quorate-e2e-'));
+  dir = newFolder();
   const port = await freePorts(7);
   for (const [at, id] of ids.entries()) {
     await writeFile(tokensOf(id), tokens, { mode: 0o600 });
-    start(id, [node], {
+    const env = {
       RAFT_NODE_ID: id,
       HTTP_SERVER_PORT: String(port + at),
       RAFT_SERVER_PORT: String(port + 3 + at),
       RAFT_INITIAL_MEMBERS: ids.map((one, i) => `${one}=127.0.0.1:${port + 3 + i}`).join(),
       RAFT_VOLUME_DIR: join(dir, id),
       QUORATE_TOKENS_FILE: tokensOf(id),
-    });
+    };
+    nodes.set(id, start([node], env));
   }
   const nodeUrl = `http://127.0.0.1:${port}`;
   const admin = connectNode(nodeUrl, { token: operator });
   for (const key of ['teams/billing/invoices/7', 'teams/sales/secret', 'shared-motd']) {
-    await expect(() => admin.set(key, 'hello')).toPass({ timeout: 90_000 });
+    await eventually(() => admin.set(key, 'hello'));
   }
   url = `http://127.0.0.1:${port + 6}`;
-  start('dashboard', [supervisor, `--connect=${nodeUrl}`, `--port=${port + 6}`], {
+  start([supervisor, `--connect=${nodeUrl}`, `--port=${port + 6}`], {
     QUORATE_TOKEN: team,
   });
-  await expect(() => connectNode(`${url}/nodes/n3`).get('shared-motd')).toPass({ timeout: 90_000 });
-});
-
-test.afterAll(async () => {
-  for (const program of programs.values()) {
-    if (program.kill('SIGKILL')) await once(program, 'exit');
-  }
-  await rm(dir, { recursive: true });
+  await eventually(() => connectNode(`${url}/nodes/n3`).get('shared-motd'));
 });
 
 test('a limited token sees the cluster and its own data, and no request of the page is refused', async ({
@@ -130,7 +111,7 @@ test('with two of three nodes down elsewhere, the verdict says what the third kn
   page,
 }) => {
   await new Dashboard(page, url).open();
-  for (const id of ['n2', 'n3']) programs.get(id)?.kill('SIGKILL');
+  for (const id of ['n2', 'n3']) nodes.get(id)?.signal('SIGKILL');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(
     'No quorum seen: n1 has no leader and cannot reach n2 and n3.',
   );

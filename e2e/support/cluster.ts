@@ -1,7 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -14,9 +11,8 @@ import {
   ProcessList,
 } from '@quorate/contract';
 import { io } from 'socket.io-client';
-import { freePorts } from '../../tools/lib/free-ports.mjs';
-
-const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
+import { freePorts, Program } from '../../tools/test-kit/index.mjs';
+import { supervisor } from './own-programs.js';
 
 /** The three founders and the nodes that a test may add. */
 const maxNodes = 7;
@@ -35,11 +31,10 @@ interface Keys {
 
 /** A supervisor and its node processes, with their own ports and data directory. */
 export class Cluster {
-  private output = '';
   /** HTTP addresses of the nodes. Cached, because the list of processes includes their logs and is large. */
   private readonly urls = new Map<string, string>();
 
-  private process: ChildProcess;
+  private process: Program;
 
   private constructor(
     private readonly args: readonly string[],
@@ -62,7 +57,7 @@ export class Cluster {
     const args = Object.entries(options).flatMap(([name, value]) => [name, String(value)]);
     const cluster = new Cluster(args, port, dataDir);
     try {
-      await cluster.until(async () => (await cluster.leader()) !== null, 'a leader');
+      await cluster.until('a leader', () => cluster.leader());
     } catch (error) {
       await cluster.stop();
       throw error;
@@ -76,18 +71,14 @@ export class Cluster {
 
   /** Stops the supervisor and all nodes, but keeps their data. */
   async end(): Promise<void> {
-    if (this.process.exitCode === null && this.process.signalCode === null) {
-      const exited = once(this.process, 'exit');
-      this.process.kill('SIGTERM');
-      await exited;
-    }
+    await this.process.stop();
   }
 
   /** Replaces the cluster by a new one on the same ports, as `npm start -- --fresh` does. */
   async startFresh(): Promise<void> {
     await this.end();
     this.process = this.spawn([...this.args, '--fresh']);
-    await this.until(async () => (await this.leader()) !== null, 'a leader');
+    await this.until('a leader', () => this.leader());
   }
 
   async stop(): Promise<void> {
@@ -186,24 +177,15 @@ export class Cluster {
   async transfer(): Promise<string> {
     const before = (await this.leader()) ?? '';
     await this.request(before, 'POST', '/leadership/transfer');
-    let after = before;
-    await this.until(async () => {
-      after = (await this.leader()) ?? before;
-      return after !== before;
-    }, `another leader than ${before}`);
-    return after;
+    return this.until(`another leader than ${before}`, async () => {
+      const after = await this.leader();
+      return after !== before && after;
+    });
   }
 
-  /** Waits for a condition. The error after a timeout includes the output of the processes. */
-  async until(condition: () => Promise<boolean>, what: string, withinMs = 120_000): Promise<void> {
-    const deadline = Date.now() + withinMs;
-    while (!(await condition())) {
-      if (Date.now() > deadline || this.process.exitCode !== null) {
-        throw new Error(`timed out waiting for ${what}\n${this.output}`);
-      }
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
-  }
+  /** Waits for a condition, and fails at once if the supervisor ends. */
+  readonly until: Program['until'] = (what, condition) =>
+    this.process.until(what, condition, { everyMs: 100 });
 
   async get(id: string, key: string): Promise<string | null> {
     const url = await this.urlOf(id);
@@ -231,14 +213,9 @@ export class Cluster {
     return fetch(`${url}/kv/${encodeURIComponent(key)}`, { method: 'PUT', body: value });
   }
 
-  private spawn(args: readonly string[]): ChildProcess {
-    const child = spawn(process.execPath, [supervisor, ...args], {
+  private spawn(args: readonly string[]): Program {
+    return Program.node([supervisor, ...args], {
       env: { RAFT_ELECTION_MS: electionMs, ...process.env },
-      stdio: ['ignore', 'pipe', 'pipe'],
     });
-    const collect = (chunk: Buffer) => (this.output += chunk.toString());
-    child.stdout.on('data', collect);
-    child.stderr.on('data', collect);
-    return child;
   }
 }

@@ -17,20 +17,20 @@ export async function restore(cluster: Cluster): Promise<void> {
   for (const id of founders) await cluster.request(id, 'DELETE', '/faults');
   const added = processes.map(({ id }) => id).filter((id) => !founders.includes(id));
   for (const id of added) await removeNode(cluster, id);
-  await cluster.until(() => agrees(cluster), 'the three founders to agree on a leader');
+  await cluster.until('the three founders to agree on a leader', () => agrees(cluster));
   await removeKeys(cluster);
 }
 
 /** Removes a node from the cluster, and its process and data from the supervisor. */
 async function removeNode(cluster: Cluster, id: string): Promise<void> {
-  await cluster.until(async () => {
+  await cluster.until(`the cluster to remove ${id}`, async () => {
     const leader = await cluster.leader();
     if (leader === null) return false;
     const members = (await cluster.status(leader))?.members ?? [];
     if (!members.some((member) => member.id === id)) return true;
     await cluster.request(leader, 'DELETE', `/members/${id}`).catch(() => undefined);
     return false;
-  }, `the cluster to remove ${id}`);
+  });
   await cluster.act(id, 'kill');
   await cluster.forget(id);
 }

@@ -2,7 +2,7 @@ import { connect } from '@quorate/client';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { Cluster } from '../../apps/node/test/cluster.js';
 import { NodeProcess } from '../../apps/node/test/node-process.js';
-import { until } from '../../apps/node/test/until.js';
+import { until } from '../../tools/test-kit/index.mjs';
 import { publish, settings } from './configuration.js';
 import { discover, register } from './service-registry.js';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { memoryLog, memorySnapshots, type RaftNode, tcpTransport } from '@quorate/raft';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { freePorts } from '../../tools/lib/free-ports.mjs';
+import { freePorts } from '../../tools/test-kit/index.mjs';
 import * as tour from './tour.js';
 
 /** On a busy machine, the nodes in this process may pause longer than the default timeouts. */

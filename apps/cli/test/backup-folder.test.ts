@@ -9,9 +9,10 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
 import { HostedNode } from '../../node/test/hosted-node.js';
-import { containing, emptyFolder, passOn, refuse, serving } from './fixtures.js';
+import { containing, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
 let node: HostedNode;
@@ -33,7 +34,7 @@ async function save(folder: string, keep: number, { url } = node): Promise<strin
 const namesIn = (folder: string) => new Set(readdirSync(folder));
 
 it('`--keep` creates the folder, and keeps the latest backups also if the clock is set back', async () => {
-  const folder = join(emptyFolder(), 'backups');
+  const folder = join(temporaryFolder(onTestFinished), 'backups');
   vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true });
   onTestFinished(() => void vi.useRealTimers());
   const names: string[] = [];
@@ -46,7 +47,7 @@ it('`--keep` creates the folder, and keeps the latest backups also if the clock 
 });
 
 it('`--keep` removes no foreign file, and no backup of another cluster', async () => {
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   const old = await save(folder, 1);
   await using founded = await Cluster.start(HostedNode, 1);
   const first = await save(folder, 1, founded.nodes[0]);
@@ -65,7 +66,7 @@ it.each<[string, (file: Buffer) => Uint8Array]>([
   ['is cut', (file) => file.subarray(0, 10)],
   ['has a changed byte', (file) => file.with(-25, ~file.at(-25)!)],
 ])('`--keep` names a backup that %s, leaves it, and does not count it', async (_, damage) => {
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   await save(folder, 3);
   const [good, damaged] = [await save(folder, 3), await save(folder, 3)];
   writeFileSync(join(folder, damaged), damage(readFileSync(join(folder, damaged))));
@@ -84,7 +85,7 @@ it.each([
   const headers = [...answer.headers].filter(([name]) => name !== 'content-length');
   const body = Buffer.from(await answer.arrayBuffer()).subarray(0, end);
   const proxy = await serving((_, response) => response.writeHead(200, headers).end(body));
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   expect(await quorateAt(proxy, ['snapshot', join(folder, 'backup')])).toMatchObject({
     code,
     errors: code === 0 ? '' : containing('ended early'),
@@ -99,19 +100,23 @@ it.each([
   ['verify .', 'is a folder'],
 ])('`%s` names what is wrong with the path', async (line, cause) => {
   const [command = '', path = '', ...options] = line.split(' ');
-  const outcome = await quorateAt(node.url, [command, join(emptyFolder(), path), ...options]);
+  const outcome = await quorateAt(node.url, [
+    command,
+    join(temporaryFolder(onTestFinished), path),
+    ...options,
+  ]);
   expect(outcome).toMatchObject({ code: 1, errors: containing(cause) });
 });
 
 it('runs at the same time all succeed, and leave a whole backup', async () => {
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   await Promise.all([1, 2, 3, 4].map(() => save(folder, 1)));
   const [name = ''] = readdirSync(folder);
   expect(await quorateAt(node.url, ['verify', join(folder, name)])).toMatchObject({ code: 0 });
 });
 
 it('a damaged download removes and records nothing', async () => {
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   const good = await save(folder, 1);
   const damaged = readFileSync(join(folder, good)).subarray(0, -1);
   const methods = new Set<string | undefined>();
@@ -127,7 +132,7 @@ it('a damaged download removes and records nothing', async () => {
 });
 
 it('the partial file of a killed run is removed, and that of a running one is not', async () => {
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   const partialOfAge = (hours: number) => {
     const name = `.quorate-${randomUUID()}.partial`;
     const time = new Date(Date.now() - hours * 3_600_000);
@@ -143,13 +148,17 @@ it('the partial file of a killed run is removed, and that of a running one is no
 it.each(['--keep=0', '--keep=-1', '--keep=1 --stale', '--record --stale'])(
   '`snapshot %s` is refused',
   async (options) => {
-    const outcome = await quorateAt(node.url, ['snapshot', emptyFolder(), ...options.split(' ')]);
+    const outcome = await quorateAt(node.url, [
+      'snapshot',
+      temporaryFolder(onTestFinished),
+      ...options.split(' '),
+    ]);
     expect(outcome).toMatchObject({ code: 2 });
   },
 );
 
 it('a backup that cannot be recorded is kept, and the exit code is 5', async () => {
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   const proxy = await serving((request, response) => {
     if (request.method !== 'GET') refuse(response, 403, 'needs-writer', 'No. Nothing was changed.');
     else if (request.url !== '/status') passOn(request, response, node.url);
@@ -172,7 +181,11 @@ it('the metric has the time of the last recorded backup, also after a restart, a
   };
   expect(await recordedMs()).toBe(0);
   const before = Date.now();
-  await quorateAt(node.url, ['snapshot', join(emptyFolder(), 'backup'), '--record']);
+  await quorateAt(node.url, [
+    'snapshot',
+    join(temporaryFolder(onTestFinished), 'backup'),
+    '--record',
+  ]);
   await node.stop();
   await node.start();
   expect(await recordedMs()).toBeGreaterThanOrEqual(before);

@@ -1,11 +1,10 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
-import { containing, emptyFolder, refuse, serving } from './fixtures.js';
+import { Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
+import { containing, refuse, serving } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 
 /** Written by the first release. */
@@ -40,7 +39,7 @@ it.each([
 });
 
 it('`verify` refuses a part of a backup, and names the file', async () => {
-  const file = join(emptyFolder(), 'half');
+  const file = join(temporaryFolder(onTestFinished), 'half');
   writeFileSync(file, half);
   expect(await quorateAt('localhost:1', ['verify', file])).toMatchObject({
     code: 1,
@@ -49,7 +48,7 @@ it('`verify` refuses a part of a backup, and names the file', async () => {
 });
 
 it('`snapshot` may take longer than --timeout, and names its private file only at the end', async () => {
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   const names: string[] = [];
   const node = await sending((response) => {
     let sent = 0;
@@ -83,7 +82,7 @@ it.each<[string, string, () => Promise<string>]>([
   ],
   ['has a changed byte', 'checksum', () => sending((to) => to.end(backup.with(-25, 0xee)))],
 ])('`snapshot` leaves no file if the download %s', async (_, reason, node) => {
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   const outcome = await quorateAt(await node(), [
     'snapshot',
     join(folder, 'backup'),
@@ -94,12 +93,11 @@ it.each<[string, string, () => Promise<string>]>([
 });
 
 it('`snapshot` leaves no file after Ctrl-C', async () => {
-  const folder = emptyFolder();
-  const node = await sending((response) => response.write(half, () => child.kill('SIGINT')));
-  const child = spawn(process.execPath, [script, 'snapshot', 'backup', '--url', node], {
+  const folder = temporaryFolder(onTestFinished);
+  const node = await sending((response) => response.write(half, () => program.signal('SIGINT')));
+  await using program = Program.node([script, 'snapshot', 'backup', '--url', node], {
     cwd: folder,
   });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  expect(await once(child, 'exit')).toEqual([null, 'SIGINT']);
+  expect(await program.exit).toEqual({ code: null, signal: 'SIGINT' });
   expect(readdirSync(folder)).toEqual([]);
 });

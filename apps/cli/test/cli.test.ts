@@ -1,13 +1,13 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
 import { NodeProcess } from '../../node/test/node-process.js';
-import { containing, emptyFolder, listening, passOn, refuse, serving } from './fixtures.js';
+import { containing, listening, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 
 let url: string;
@@ -54,7 +54,7 @@ it('`status` and `members` print each member with its role', async () => {
 });
 
 it('`snapshot` saves a backup, and never replaces an existing file', async () => {
-  const file = join(emptyFolder(), 'backup');
+  const file = join(temporaryFolder(onTestFinished), 'backup');
   expect(await quorate(['snapshot', file])).toMatchObject({ code: 0 });
   const saved = await readFile(file);
   expect(saved.length).toBeGreaterThan(0);
@@ -165,7 +165,13 @@ describe('a repeated option', () => {
 
   it('adds to the list of --members', async () => {
     const lists = ['--members', 'n1=a', '--members', 'n2=b'];
-    const { output } = await quorate(['init', '--json', '--dir', emptyFolder(), ...lists]);
+    const { output } = await quorate([
+      'init',
+      '--json',
+      '--dir',
+      temporaryFolder(onTestFinished),
+      ...lists,
+    ]);
     expect(JSON.parse(output)).toMatchObject({ nodes: [{ id: 'n1' }, { id: 'n2' }] });
   });
 
@@ -180,7 +186,7 @@ describe('a repeated option', () => {
 
 it('an answer of another server is an error, and never a value', async () => {
   const urls = await serving((_, answer) => answer.end('hello'));
-  const dir = emptyFolder();
+  const dir = temporaryFolder(onTestFinished);
   const errors = expect.stringContaining('is not from a node') as string;
   expect(await quorate(['get', 'first'], { urls })).toMatchObject({ code: 1, output: '', errors });
   expect(await quorate(['set', 'first', '2'], { urls })).toMatchObject({ code: 1, errors });
@@ -198,7 +204,7 @@ it('`usage` says that a node without its route needs an upgrade', async () => {
 });
 
 it('reads --token-file again after a refusal, so a command outlasts a rotation', async () => {
-  const file = join(emptyFolder(), 'token');
+  const file = join(temporaryFolder(onTestFinished), 'token');
   await writeFile(file, 'old\n');
   let valid = 'old';
   const urls = await serving((request, response) => {
@@ -215,7 +221,7 @@ it('sends the token in --token-file, and a refusal says how to send one', async 
     if (request.headers.authorization === 'Bearer 3f9c') passOn(request, response, url);
     else refuse(response, 401, 'unauthorized', 'This node needs a token.');
   });
-  const file = join(emptyFolder(), 'token');
+  const file = join(temporaryFolder(onTestFinished), 'token');
   await writeFile(file, '3f9c\n');
   const got = await quorate(['get', 'first', '--token-file', file], { urls });
   expect(got).toMatchObject({ code: 0, output: '1' });
@@ -276,7 +282,7 @@ it('sends every request below the path of --url', async () => {
 });
 
 it('names an untrusted certificate, and how to trust it', async () => {
-  const cwd = emptyFolder();
+  const cwd = temporaryFolder(onTestFinished);
   const args =
     'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=n1 -keyout key';
   const cert = execFileSync('openssl', args.split(' '), { cwd, stdio: 'pipe' });
@@ -323,7 +329,7 @@ describe('`import`', () => {
     for (const [key, value] of Object.entries(values)) {
       await quorate(['set', key], { input: Buffer.from(value, 'latin1') });
     }
-    const file = join(emptyFolder(), 'keys.jsonl');
+    const file = join(temporaryFolder(onTestFinished), 'keys.jsonl');
     const exported = await quorate(['export', 'copy/']);
     expect(exported.progress).toContain('exported 3 keys');
     await writeFile(file, exported.output, 'latin1');
@@ -396,7 +402,7 @@ describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
     const env = { ...process.env, NODE: process.execPath, SCRIPT: script, QUORATE_URL: url };
     const { status, stderr } = spawnSync('bash', ['-c', shell], {
       env,
-      cwd: emptyFolder(),
+      cwd: temporaryFolder(onTestFinished),
       encoding: 'utf8',
     });
     expect(stderr).toMatch(errors);
@@ -406,15 +412,14 @@ describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
 
 it('`watch` prints the keys and then each change, and ends when its output is closed', async () => {
   await quorate(['set', 'watched/a', 'one\ntwo']);
-  const child = spawn(process.execPath, [script, 'watch', 'watched/', '--url', url]);
-  onTestFinished(() => void child.kill());
-  const output = child.stdout.setEncoding('utf8')[Symbol.asyncIterator]();
-  expect((await output.next()).value).toMatch(
-    /^\d+\treset\tstart\n\d+\tset\twatched\/a\t"one\\ntwo"\n$/,
-  );
+  await using watch = Program.node([script, 'watch', 'watched/', '--url', url]);
+  await watch.printed('two"\n');
+  const keys = watch.stdout;
+  expect(keys).toMatch(/^\d+\treset\tstart\n\d+\tset\twatched\/a\t"one\\ntwo"\n$/);
   await quorate(['remove', 'watched/a']);
-  expect((await output.next()).value).toMatch(/^\d+\tremove\twatched\/a\n$/);
-  child.stdout.destroy();
-  const [exit] = await Promise.all([once(child, 'exit'), quorate(['set', 'watched/b', ''])]);
-  expect(exit).toEqual([0, null]);
+  await watch.printed('watched/a\n');
+  expect(watch.stdout.slice(keys.length)).toMatch(/^\d+\tremove\twatched\/a\n$/);
+  watch.child.stdout!.destroy();
+  await quorate(['set', 'watched/b', '']);
+  expect(await watch.exit).toEqual({ code: 0, signal: null });
 });

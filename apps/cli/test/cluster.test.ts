@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { quickElections } from '../../node/test/cluster-node.js';
 import { Cluster } from '../../node/test/cluster.js';
 import { NodeProcess } from '../../node/test/node-process.js';
-import { containing, emptyFolder, passOn, refuse, serving } from './fixtures.js';
+import { containing, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
 let cluster: Cluster<NodeProcess>;
@@ -70,7 +71,7 @@ it.each([true, false])(
     for (const night of ['1', '2', '3', '4']) {
       const written = await indexOf(leader.url, 'set', 'night', night);
       expect(
-        await indexOf(balancer, 'snapshot', join(emptyFolder(), night)),
+        await indexOf(balancer, 'snapshot', join(temporaryFolder(onTestFinished), night)),
       ).toBeGreaterThanOrEqual(written);
     }
   },
@@ -81,7 +82,7 @@ it.each([true, false])(
   async (hasBackup) => {
     const port = await portFor([await cutOffFollower()], { hasBackup });
     const written = await indexOf(leader.url, 'set', 'missed', '1');
-    const file = join(emptyFolder(), 'backup');
+    const file = join(temporaryFolder(onTestFinished), 'backup');
     expect(await quorateAt(port, ['snapshot', file, '--timeout=300ms'])).toMatchObject({
       code: 1,
       errors: containing('--stale'),

@@ -1,11 +1,10 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { connectNode } from '@quorate/client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { Program, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
 import { NodeProcess } from '../../node/test/node-process.js';
-import { until } from '../../node/test/until.js';
 import { containing } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 
@@ -20,32 +19,15 @@ beforeAll(async () => {
 const quorate = (line: string, input?: string | Uint8Array) =>
   quorateAt(node.url, line.split(' '), input);
 
-/** Starts `quorate lock` with a shell script. `ended` waits for all processes that have its standard error. */
-function locking(args: string, commands: string) {
-  const child = spawn(process.execPath, [
-    script,
-    '--url',
-    node.url,
-    'lock',
-    ...args.split(' '),
-    '--',
-    'sh',
-    '-c',
-    commands,
-  ]);
-  onTestFinished(() => void child.kill('SIGKILL'));
-  let errors = '';
-  child.stderr.on('data', (piece) => (errors += String(piece)));
-  return {
-    child,
-    errors: () => errors,
-    firstOutput: once(child.stdout, 'data').then((chunks) => String(chunks).trim()),
-    ended: Promise.all([once(child.stderr, 'end'), once(child, 'exit')]).then(() => ({
-      code: child.exitCode,
-      errors,
-    })),
-  };
+/** Starts `quorate lock` with a shell script. Its `exit` waits for all processes that have its output. */
+function locking(args: string, commands: string): Program {
+  const words = ['--url', node.url, 'lock', ...args.split(' '), '--', 'sh', '-c', commands];
+  const program = Program.node([script, ...words]);
+  onTestFinished(() => program.signal('SIGKILL'));
+  return program;
 }
+
+const firstOutput = (program: Program) => program.until('it prints', () => program.stdout.trim());
 
 it('`usage` prints the largest folders and keys, and the parts of the quota', async () => {
   await quorate('set size/a:1', 'x'.repeat(2000));
@@ -137,30 +119,30 @@ it.each([
   'after SIGTERM, `lock` is held until a worker that outlives %s has ended',
   async (_how, commands) => {
     const holder = locking('outlived', commands);
-    await holder.firstOutput;
-    holder.child.kill('SIGTERM');
-    await until('it reports the wait', () => holder.errors().includes('other processes') || null);
+    await firstOutput(holder);
+    holder.signal('SIGTERM');
+    await holder.until('it reports the wait', () => holder.stderr.includes('other processes'));
     expect(await quorate('lock outlived --wait 0 -- true')).toMatchObject({ code: 4 });
-    holder.child.stdin.end();
-    expect(await holder.ended).toMatchObject({ code: 143 });
+    holder.child.stdin!.end();
+    expect(await holder.exit).toMatchObject({ code: 143 });
     expect(await connectNode(node.url).holder('outlived')).toBeNull();
   },
 );
 
 it('`lock` is held while a background process of its command runs, and passes signals on to it', async () => {
   const holder = locking('background', 'sleep 120 & exit 7');
-  await until('it reports the wait', () => holder.errors().includes('other processes') || null);
+  await holder.until('it reports the wait', () => holder.stderr.includes('other processes'));
   expect(await connectNode(node.url).holder('background')).not.toBeNull();
-  holder.child.kill('SIGTERM');
-  expect(await holder.ended).toMatchObject({ code: 7 });
+  holder.signal('SIGTERM');
+  expect(await holder.exit).toMatchObject({ code: 7 });
 });
 
 it('`lock` is held while each short process of its command starts the next one and ends', async () => {
   const last = `"${process.execPath}" "${script}" --url ${node.url} lock relay --wait 0 -- true`;
   const step = `step() { if [ $1 -gt 0 ]; then step $(($1 - 1)) & else ${last}; echo "last step: $?" >&2; fi; }`;
   const holder = locking('relay', `${step}; step 150`);
-  await holder.ended;
-  expect(holder.errors()).toContain('last step: 4');
+  await holder.exit;
+  expect(holder.stderr).toContain('last step: 4');
 });
 
 it('`lock` does not exit with 0 if the lock was taken just before the command ended', async () => {
@@ -186,14 +168,15 @@ it('`lock` does not exit with 0 if the lock was taken just before the command en
 
 it('`lock` frees its place or its lock at a signal', async () => {
   const holder = locking('signals --value ann', 'echo started; read line');
-  await holder.firstOutput;
+  await firstOutput(holder);
   expect(await quorate('lock signals --wait 0 -- true')).toMatchObject({ code: 4 });
   const waiter = locking('signals', 'true');
   await until('it waits', async () => / 1 +ann\n/.exec((await quorate('locks sig')).output));
-  waiter.child.kill('SIGINT');
-  expect(await waiter.ended).toMatchObject({ code: 130 });
-  holder.child.kill('SIGTERM');
-  expect(await holder.ended).toEqual({ code: 143, errors: '' });
+  waiter.signal('SIGINT');
+  expect(await waiter.exit).toMatchObject({ code: 130 });
+  holder.signal('SIGTERM');
+  expect(await holder.exit).toMatchObject({ code: 143 });
+  expect(holder.stderr).toBe('');
   expect(await connectNode(node.url).holder('signals')).toBeNull();
 });
 
@@ -202,22 +185,23 @@ it('after `unlock`, `lock` ends even the child processes that ignore SIGTERM', a
     'taken --ttl 4s',
     '(trap "" TERM; echo $QUORATE_FENCING_TOKEN; sleep 600); true',
   );
-  expect((await quorate(`unlock taken --if-token ${await holder.firstOutput}`)).output).toBe(
+  expect((await quorate(`unlock taken --if-token ${await firstOutput(holder)}`)).output).toBe(
     'unlocked\n',
   );
-  expect(await holder.ended).toEqual({ code: 5, errors: containing("'taken' was lost") });
+  expect(await holder.exit).toMatchObject({ code: 5 });
+  expect(holder.stderr).toContain("'taken' was lost");
 });
 
 it('a holder that is paused beyond its TTL can no longer write', async () => {
   const holder = locking('paused --ttl 2s', 'echo $QUORATE_FENCE; read line');
-  const fence = await holder.firstOutput;
-  holder.child.kill('SIGSTOP');
+  const fence = await firstOutput(holder);
+  holder.signal('SIGSTOP');
   const write = await connectNode(node.url).lock('paused', () =>
     quorate(`set a 1 --fence ${fence}`),
   );
   expect(write).toMatchObject({ code: 4 });
-  holder.child.kill('SIGCONT');
-  expect(await holder.ended).toMatchObject({ code: 5 });
+  holder.signal('SIGCONT');
+  expect(await holder.exit).toMatchObject({ code: 5 });
 });
 
 it('the commands in docs/applications/coordination.md succeed', () => {

@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import {
   createServer,
   type IncomingMessage,
@@ -9,19 +8,11 @@ import {
   type ServerResponse,
 } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { errorBody } from '@quorate/http';
 import { expect, onTestFinished } from 'vitest';
 
 export const containing = (text: string) => expect.stringContaining(text) as string;
-
-export function emptyFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-cli-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
 
 /** Listens until the end of the test. Resolves with `host:port`. */
 export async function listening(server: Server): Promise<string> {

@@ -1,18 +1,16 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { quorateAt } from './quorate.js';
 
 /** The folder of `quorate init` in the running test. */
 export let dir: string;
 
 /** For `beforeEach`. */
-export function useFolder(): () => void {
-  const parent = mkdtempSync(join(tmpdir(), 'quorate-init-'));
-  dir = join(parent, "it's a $cluster");
-  return () => rmSync(parent, { recursive: true });
+export function useFolder(): void {
+  dir = join(temporaryFolder(onTestFinished), "it's a $cluster");
 }
 
 export const init = (...args: string[]) =>

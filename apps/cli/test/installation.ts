@@ -1,12 +1,10 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtemp, rename, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { rename, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { freePorts, Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { documentedImports } from './documented-imports.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -51,12 +49,11 @@ async function expectPage(url: string): Promise<void> {
  * @param sourceOf returns what `npm install` gets for a fresh clone: a file or an address
  */
 export function testInstallation(sourceOf: (clone: string) => string): void {
-  let dir: string;
+  const dir = temporaryFolder(afterAll);
   const node = (script: string) =>
     run(process.execPath, ['--input-type=module', '-e', script], dir);
 
   beforeAll(async () => {
-    dir = await mkdtemp(join(tmpdir(), 'quorate-package-'));
     run('npm', ['init', '--yes', '--silent'], dir);
     const source = sourceOf(cloneInto(dir));
     run('npm', ['install', '--silent', '--prefer-offline', '--no-audit', source], dir);
@@ -64,7 +61,6 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
       await symlink(join(root, 'node_modules', scope), join(dir, 'node_modules', scope));
     }
   });
-  afterAll(() => rm(dir, { recursive: true }));
 
   it('the installed package contains the library', () => {
     const script = `import { memoryLog, memoryNetwork, RaftNode } from 'quorate/raft';
@@ -149,28 +145,16 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
     const port = await freePorts(3);
     const ports = ['--port', `${port}`, '--http-port', `${port + 1}`, '--raft-port', `${port + 2}`];
     const command = join(dir, 'node_modules', '.bin', 'quorate');
-    const cluster = spawn(command, ['start', '--nodes', '1', ...ports], { cwd: dir });
-    const exit = once(cluster, 'exit');
-    try {
-      cluster.stdout.setEncoding('utf8');
-      let output = '';
-      for await (const text of cluster.stdout as AsyncIterable<string>) {
-        output += text;
-        if (output.includes(`http://localhost:${port}`)) break;
-      }
-      expect(output).toContain('Starting n1');
-      await expectPage(`http://localhost:${port}/`);
-      await expectPage(`http://localhost:${port}/playground/`);
-      expect(await textAt(`http://localhost:${port}/playground/NOTICES.md`)).toContain('## buffer');
-      const env = { ...process.env, QUORATE_URL: `localhost:${port + 1}` };
-      const set = spawn(command, ['set', 'a', '1'], { env });
-      expect(await once(set, 'exit')).toEqual([0, null]);
-      const script = `import { connect } from 'quorate/client';
+    await using cluster = new Program(command, ['start', '--nodes', '1', ...ports], { cwd: dir });
+    await cluster.printed(`http://localhost:${port}`);
+    expect(cluster.stdout).toContain('Starting n1');
+    await expectPage(`http://localhost:${port}/`);
+    await expectPage(`http://localhost:${port}/playground/`);
+    expect(await textAt(`http://localhost:${port}/playground/NOTICES.md`)).toContain('## buffer');
+    const env = { ...process.env, QUORATE_URL: `localhost:${port + 1}` };
+    expect((await new Program(command, ['set', 'a', '1'], { env }).exit).code).toBe(0);
+    const script = `import { connect } from 'quorate/client';
         console.log(await connect('http://localhost:${port + 1}').get('a'));`;
-      expect(node(script)).toBe('1\n');
-    } finally {
-      cluster.kill('SIGTERM');
-      await exit;
-    }
+    expect(node(script)).toBe('1\n');
   });
 }

@@ -1,12 +1,11 @@
 import { createServer } from 'node:https';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { eventually } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
 import { HostedNode } from '../../node/test/hosted-node.js';
 import { tokenAdvice } from '../src/output/token-advice.js';
 import { containing, listening } from './fixtures.js';
 import { quorateAt } from './quorate.js';
-
-const eventually = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 20_000 });
 
 it('`status` fails at a node that waits, and names the missing founder or the way to add it', async () => {
   await using cluster = await Cluster.prepare(HostedNode, 3);

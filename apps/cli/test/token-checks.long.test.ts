@@ -1,12 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { eventually, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
 import { HostedNode } from '../../node/test/hosted-node.js';
-import { containing, emptyFolder } from './fixtures.js';
+import { containing } from './fixtures.js';
 import { quorateAt } from './quorate.js';
-
-const eventually = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 20_000 });
 
 it('`status` and the metrics name a member with other tokens, and one without any', async () => {
   const authorization = 'Bearer shared';
@@ -15,7 +14,7 @@ it('`status` and the metrics name a member with other tokens, and one without an
       return super.fetch(path, { ...init, headers: { authorization } });
     }
   }
-  const folder = emptyFolder();
+  const folder = temporaryFolder(onTestFinished);
   const fileWith = (name: string, token: string) => {
     writeFileSync(join(folder, name), `operator shared ops\nwriter ${token} billing\n`);
     return join(folder, name);

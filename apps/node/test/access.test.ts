@@ -1,15 +1,14 @@
-import { mkdtempSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
 import { includes, type Role, roles } from '../src/access/roles.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
 import { operationsIn } from './operations.js';
 import { rawRequest } from './raw-request.js';
-import { until } from './until.js';
 
 const as = (token: string) => ({ authorization: `Bearer ${token}` });
 
@@ -22,23 +21,19 @@ class GuardedNode extends HostedNode {
 
 const everyone = roles.map((role) => `${role} ${role}-token ${role}-name\n`).join('');
 
-let dir: string;
+const dir = temporaryFolder(afterAll);
 let file: string;
 let cluster: Cluster<GuardedNode>;
 let node: GuardedNode;
 
 beforeAll(async () => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-access-'));
   file = join(dir, 'tokens');
   writeFileSync(file, everyone);
   cluster = await Cluster.start(GuardedNode, 2, { QUORATE_TOKENS_FILE: file });
   node = cluster.nodes[0]!;
 });
 
-afterAll(async () => {
-  await cluster[Symbol.asyncDispose]();
-  rmSync(dir, { recursive: true });
-});
+afterAll(() => cluster[Symbol.asyncDispose]());
 
 function connect(auth: object, headers = {}): Socket {
   const options = { transports: ['websocket'], forceNew: true, reconnection: false };
@@ -319,13 +314,13 @@ describe('a socket', () => {
     expect([await refusalOf(removed), await refusalOf(kept)]).toEqual([null, null]);
     writeFileSync(file, 'writer\n');
     await until('the node reports the wrong file', () =>
-      node.output.includes('line 1 has no token') ? true : null,
+      node.output.includes('line 1 has no token'),
     );
     await success(node.fetch('/status', { headers: as('reader-token') }));
     expect(await reports()).toEqual([true, '1']);
     writeFileSync(`${file}.new`, everyone.replace(/^reader .*\n/, ''));
     renameSync(`${file}.new`, file);
-    await until('the socket is closed', () => (removed.connected ? null : true));
+    await until('the socket is closed', () => !removed.connected);
     expect(kept.connected).toBe(true);
     expect(await reports()).toEqual([false, '0']);
     await failure(node.fetch('/status', { headers: as('reader-token') }), 401);

@@ -1,12 +1,11 @@
 import { cp } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { HostedNode } from './hosted-node.js';
 import { NodeProcess } from './node-process.js';
 import { success } from './http-assertions.js';
-import { until } from './until.js';
 
 it('members find each other by the list of initial members if all of them have new addresses', async () => {
   await using before = await Cluster.start(HostedNode, 3);
@@ -27,7 +26,7 @@ it('members find each other by the list of initial members if all of them have n
   await until('the new addresses are recorded', async () => {
     const { members } = await first.status();
     const recorded = members.map(({ id, address }) => `${id}=${address}`);
-    return recorded.join(',') === list || null;
+    return recorded.join(',') === list;
   });
   expect(await (await first.fetch('/get?key=a')).text()).toBe('kept');
 });

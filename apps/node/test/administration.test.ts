@@ -1,9 +1,9 @@
 import type { NodeStatus, Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;
@@ -137,12 +137,9 @@ describe('changing a member', () => {
     await success(followers[0]!.fetch(path, { method: 'DELETE' }));
     await until('the others know of the removal', async () => {
       const statuses = await Promise.all([leader, followers[0]!].map((node) => node.status()));
-      return statuses.every(({ members }) => members.length === 2) || null;
+      return statuses.every(({ members }) => members.length === 2);
     });
-    await until(
-      'the removed node knows of the removal',
-      async () => (await gone.status()).removed || null,
-    );
+    await until('the removed node knows of the removal', async () => (await gone.status()).removed);
     await failure(gone.fetch('/kv/a', { method: 'PUT', body: 'x' }), 503, 'removed');
   });
 });

@@ -8,11 +8,11 @@ import { connect } from '@quorate/client';
 import { Client, OncePerCluster, RaftModule, Replicated } from '@quorate/nest';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
+import { eventually } from '../../../tools/test-kit/index.mjs';
 import { serve } from '../src/server.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { success } from './http-assertions.js';
-import { until } from './until.js';
 
 class Stock extends Replicated({ n: 0 }, { add: (state) => ++state.n }, { name: 'stock' }) {}
 
@@ -49,7 +49,7 @@ it('an application and a plain node form a cluster, whose server is apart from t
   });
   await plain.start({ RAFT_INITIAL_MEMBERS });
 
-  await until('the state works', () => app.get(Stock).withKey('first').add());
+  await eventually(() => app.get(Stock).withKey('first').add());
   await app.get(Client).set('a', '1');
   expect((await fetch(await app.getUrl())).status).toBe(403);
   for (const node of [place, plain]) {

@@ -1,10 +1,10 @@
 import type { AutopilotStatus } from '@quorate/contract';
 import { expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { HostedNode } from './hosted-node.js';
 import { success } from './http-assertions.js';
-import { until } from './until.js';
 
 it('in a dry run, GET /autopilot reports a failed member and why it is not removed yet', async () => {
   const env = {
@@ -23,7 +23,7 @@ it('in a dry run, GET /autopilot reports a failed member and why it is not remov
   await dead!.stop();
   const kept = await until('the member counts as failed', async () => {
     const { plan } = await success<AutopilotStatus>(leader.fetch('/autopilot'));
-    return plan?.keep.find(({ id }) => id === dead!.id) ?? null;
+    return plan?.keep.find(({ id }) => id === dead!.id);
   });
   expect(kept).toMatchObject({ role: 'voter' });
   expect(kept.silentMs).toBeGreaterThanOrEqual(1000);

@@ -2,9 +2,9 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Written } from '@quorate/contract';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
-import { until } from './until.js';
 
 let leader: HostedNode;
 let follower: HostedNode;
@@ -83,6 +83,6 @@ it('keeps no snapshot for a client that has left, or has asked only for the head
   await until('newer snapshots have replaced the old ones', async () => {
     await write('later');
     await backup();
-    return (await stored()).every((name) => !old.includes(name)) || null;
+    return (await stored()).every((name) => !old.includes(name));
   });
 });

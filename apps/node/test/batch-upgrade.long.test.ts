@@ -1,12 +1,12 @@
 import { connect } from '@quorate/client';
 import { type LogPage, maxSessionTtlMs, type SessionOpened } from '@quorate/contract';
 import { expect, it } from 'vitest';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { batch, send } from './coordination-requests.js';
 import { success } from './http-assertions.js';
 import { NodeProcess } from './node-process.js';
 import { olderProgram } from './older-program.js';
-import { until } from './until.js';
 
 /** The last release in which each write of a batch has its own entry. */
 const release = '8e45652d';
@@ -44,21 +44,21 @@ it('batched writes are applied once while a cluster is upgraded node by node, an
   );
   const continues = () => {
     const before = [...counts];
-    const goesOn = () => counts.every((count, i) => count > before[i]! + 5) || null;
+    const goesOn = () => counts.every((count, i) => count > before[i]! + 5);
     return Promise.race([writers, until('writes succeed', goesOn)]);
   };
   const restart = async (node: NodeProcess) => {
     await node.end('SIGKILL');
     node.program = current;
     await node.start();
-    await until(`${node.id} is ready`, () => success(node.fetch('/health/ready')));
+    await eventually(() => success(node.fetch('/health/ready')));
     await continues();
   };
 
   await continues();
   await restart(n1);
   await restart(n2);
-  await until('an upgraded node leads', () => success(send(n1, 'POST /leadership/transfer?to=n1')));
+  await eventually(() => success(send(n1, 'POST /leadership/transfer?to=n1')));
   await continues();
   expect(await hasLists(n1)).toBe(false);
 
@@ -72,7 +72,7 @@ it('batched writes are applied once while a cluster is upgraded node by node, an
   const first = await batch(n3, repeated);
   expect(first.filter((result) => 'error' in result)).toEqual([]);
   await restart(n3);
-  await until('an entry has a list', async () => (await hasLists(n1)) || null);
+  await until('an entry has a list', () => hasLists(n1));
   expect(await batch(n2, repeated)).toEqual(first);
 
   // Each node applies the entries of both programs again, or loads a snapshot.

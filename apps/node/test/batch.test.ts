@@ -7,9 +7,9 @@ import {
 } from '@quorate/contract';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
-import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;
@@ -122,7 +122,7 @@ describe('POST /batch', () => {
   it('gives writes of different keys one entry and one watch event, but each its own result', async () => {
     await until('lists are on', async () => {
       const [one, other] = await run([set('probe/1'), set('probe/2')], follower);
-      return isDeepStrictEqual(one, other) || null;
+      return isDeepStrictEqual(one, other);
     });
     const accepted = async () =>
       Number(

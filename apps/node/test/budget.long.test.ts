@@ -6,6 +6,7 @@ import { sizeText } from '@quorate/contract';
 import fc from 'fast-check';
 import { io } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
+import { eventually } from '../../../tools/test-kit/index.mjs';
 import { ask, type Habit, habits } from './careless-client.js';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
@@ -13,7 +14,6 @@ import { batch, newLease } from './coordination-requests.js';
 import { heavyRequests, keys, times } from './heavy-requests.js';
 import { likeContainer, withMemoryLimit } from './memory-limit.js';
 import { NodeProcess } from './node-process.js';
-import { until } from './until.js';
 
 const MIB = 2 ** 20;
 const memory = 512 * MIB;
@@ -170,7 +170,7 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
   for (const socket of idleWatches) socket.destroy();
   for (const node of nodes) {
     expect(await node.status()).toMatchObject({ term, leader: { id: leader.id } });
-    await until(`${node.id} has reserved only the connections that are left`, async () => {
+    await eventually(async () => {
       expect(await metric(node, 'budget_used_bytes')).toBeLessThan(MIB / 8);
     });
   }

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
 import { expect, it, onTestFinished } from 'vitest';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
 import { delayingProxy, proxyHost } from './delaying-proxy.js';
@@ -9,7 +10,6 @@ import { success } from './http-assertions.js';
 import { likeContainer } from './memory-limit.js';
 import { NodeProcess } from './node-process.js';
 import { olderProgram } from './older-program.js';
-import { until } from './until.js';
 
 const MB = 1_000_000;
 const memory = 512 * 2 ** 20;
@@ -33,7 +33,7 @@ async function distantCluster(linkMb: number, program?: string) {
   await success(send(leader, 'POST /bootstrap'));
   for (const { id, raftPort } of nodes.slice(1)) {
     const path = `/join?nodeId=${id}&raftPort=${raftPort}&host=${proxyHost}`;
-    await until(`${id} joins`, () => success(leader.fetch(path)));
+    await eventually(() => success(leader.fetch(path)));
   }
   expect(await cluster.settled()).toBe(leader);
   const load = new Load(leader);
@@ -60,7 +60,7 @@ class Load {
 
   async writes(bytes: number): Promise<void> {
     const target = this.written + bytes;
-    await until(`${bytes} bytes are written`, () => this.written >= target || null, 300_000);
+    await until(`${bytes} bytes are written`, () => this.written >= target, { withinMs: 300_000 });
   }
 
   async end(): Promise<void> {
@@ -75,7 +75,7 @@ class Load {
       await pause(Math.max(0, dueAt - performance.now()));
       const value = randomBytes(valueBytes / 2).toString('hex');
       const put = () => success(send(this.node, `PUT /kv/key-${count % keys}`, value));
-      await until('a write succeeds', put);
+      await eventually(put);
       this.written += valueBytes;
     }
   }
@@ -86,9 +86,9 @@ function caughtUp(follower: NodeProcess, leader: NodeProcess): Promise<true> {
   const isNear = async () => {
     await pause(200);
     const { commitIndex } = await leader.status();
-    return commitIndex - (await follower.status()).appliedIndex < 25 || null;
+    return commitIndex - (await follower.status()).appliedIndex < 25;
   };
-  return until(`${follower.id} has caught up`, isNear, 90_000);
+  return until(`${follower.id} has caught up`, isNear, { withinMs: 90_000 });
 }
 
 async function expectSameValues(one: NodeProcess, other: NodeProcess): Promise<void> {
@@ -139,7 +139,7 @@ it.each(['leader', 'follower'])(
       await leader.end('SIGTERM');
       leader.program = current;
       await leader.start();
-      await until('n1 leads', () => success(send(leader, 'POST /leadership/transfer?to=n1')));
+      await eventually(() => success(send(leader, 'POST /leadership/transfer?to=n1')));
     }
     await success(send(leader, 'POST /snapshot'));
     await follower.start();

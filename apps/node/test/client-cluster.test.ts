@@ -2,11 +2,11 @@ import { rm, writeFile } from 'node:fs/promises';
 import { connect } from '@quorate/client';
 import { Log, readConfig } from '@quorate/embed/internals';
 import { expect, it, onTestFinished } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 const log = new Log(() => undefined);
 
@@ -16,7 +16,7 @@ async function replace(node: HostedNode, ...command: string[]): Promise<void> {
   if (command[0] !== 'recover') await rm(node.volumeDir, { recursive: true });
   await offlineCommand(command)?.(readConfig(node.environment(), false), log);
   await node.start(command.length === 0 ? { RAFT_BOOTSTRAP: 'true' } : {});
-  await until('the node leads', async () => (await node.status()).role === 'leader' || null);
+  await until('the node leads', async () => (await node.status()).role === 'leader');
 }
 
 async function backupOf(node: HostedNode, name: string): Promise<string> {

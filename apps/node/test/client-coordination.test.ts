@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { type Client, connectNode } from '@quorate/client';
 import { maxTxnOperations, maxValueBytes } from '@quorate/contract';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { clientKinds, losingAnswers, lost } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
-import { until } from './until.js';
 
 let urls: string[];
 
@@ -20,7 +20,7 @@ const kinds = clientKinds(() => urls);
 const times = <T>(length: number, call: (i: number) => Promise<T>) =>
   Promise.all(Array.from({ length }, (_, i) => call(i)));
 const waiters = (db: Client, name: string, count: number) =>
-  until(`${count} wait`, async () => (await db.holder(name))?.waiters === count || null);
+  until(`${count} wait`, async () => (await db.holder(name))?.waiters === count);
 
 describe.each([...kinds, ['one node', () => connectNode(urls[1]!)]])(
   'the client of %s',

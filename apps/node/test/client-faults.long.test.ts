@@ -1,11 +1,11 @@
 import { connect } from '@quorate/client';
 import { BatchRequest } from '@quorate/contract';
 import { expect, test } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { faults } from './leader-faults.js';
 import { NodeProcess } from './node-process.js';
-import { until } from './until.js';
 
 const callers = 400;
 const writesEach = 250;
@@ -49,7 +49,7 @@ test('of 100,000 writes through kills, pauses and partitions, none is lost or ap
   for (const [round, [name, begin]] of rounds.entries()) {
     const leader = await cluster.settled();
     const others = cluster.nodes.filter((node) => node !== leader);
-    const underWay = until('writes are under way', () => keys[0]!.version > round * share || null);
+    const underWay = until('writes are under way', () => keys[0]!.version > round * share);
     const [end] = await Promise.all([
       underWay.then(() => begin(leader, others)),
       writeUpTo((round + 1) * share - 5),

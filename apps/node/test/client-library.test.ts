@@ -1,34 +1,30 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { connect, connectNode } from '@quorate/client';
 import { Consistency, maxValueBytes } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Authority } from '../../../libs/raft/src/transport/test/certificates.js';
+import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { clientKinds, losingAnswers } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 
 const root = new URL('../../../', import.meta.url);
-let dir: string;
+const dir = temporaryFolder(afterAll);
 let cluster: Cluster<HostedNode>;
 let urls: string[];
 
 beforeAll(async () => {
-  dir = await mkdtemp(join(tmpdir(), 'quorate-client-'));
   cluster = await Cluster.start(HostedNode, 3);
   urls = cluster.nodes.map(({ url }) => url);
 });
 
-afterAll(async () => {
-  await cluster[Symbol.asyncDispose]();
-  await rm(dir, { recursive: true });
-});
+afterAll(() => cluster[Symbol.asyncDispose]());
 
 const kinds = clientKinds(() => urls);
 

@@ -1,9 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../../tools/test-kit/index.mjs';
 import type { ClusterNode, NodeLocation } from './cluster-node.js';
-import { until } from './until.js';
 
 type NodeClass<Node extends ClusterNode> = new (
   location: NodeLocation,
@@ -62,7 +61,7 @@ export class Cluster<Node extends ClusterNode> implements AsyncDisposable {
     for (const { id, raftPort } of others) {
       await until(`${id} joins`, async () => {
         const answer = await first!.fetch(`/join?nodeId=${id}&raftPort=${raftPort}`);
-        return answer.ok || null;
+        return answer.ok;
       });
     }
     await this.settled(nodes);
@@ -78,7 +77,7 @@ export class Cluster<Node extends ClusterNode> implements AsyncDisposable {
           theirs?.id === leader?.id &&
           members.some((member) => member.id === id && member.role === 'voter'),
       );
-      return agreed ? (nodes.find((node) => node.id === leader?.id) ?? null) : null;
+      return agreed ? nodes.find((node) => node.id === leader?.id) : null;
     });
   }
 

@@ -8,11 +8,11 @@ import {
   QuorateError,
 } from '@quorate/client';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { faults } from './leader-faults.js';
 import { NodeProcess } from './node-process.js';
-import { until } from './until.js';
 
 let cluster: Cluster<NodeProcess>;
 
@@ -36,7 +36,7 @@ async function underFaults(tasks: (() => Promise<void>)[], count: () => number, 
   let isDone = false;
   const progress = () => {
     const goal = count() + step;
-    return until(`the count reaches ${goal}`, () => count() >= goal || null);
+    return until(`the count reaches ${goal}`, () => count() >= goal);
   };
   const disturb = async () => {
     for (const [name, begin] of [...Object.entries(faults), ...Object.entries(faults)]) {
@@ -140,10 +140,7 @@ test('over 1,000 hand-overs through kills, pauses and partitions, no write of a 
     const stall = async ({ token }: HeldLock) => {
       seen.stalls++;
       isCutOff = true;
-      await until(
-        'the lock has moved on',
-        async () => (await db.holder('count'))?.token !== token || null,
-      );
+      await until('the lock has moved on', async () => (await db.holder('count'))?.token !== token);
       isCutOff = false;
     };
     return async () => {
@@ -197,7 +194,7 @@ test('an election never has two leaders through outages of half, three and twent
   const elected = () =>
     until('one candidate leads and two wait', async () => {
       const holder = await observer.holder('leader');
-      return (holder?.waiters === 2 && holder.token === leaders()[0]?.token) || null;
+      return holder?.waiters === 2 && holder.token === leaders()[0]?.token;
     });
 
   for (const ttls of [0.5, 3, 20]) {

@@ -9,13 +9,13 @@ import {
 } from '@quorate/contract';
 import { Log, readConfig } from '@quorate/embed/internals';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { batch, newLease, send } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 let n1: HostedNode;
@@ -27,12 +27,11 @@ beforeAll(async () => {
 });
 afterAll(() => cluster[Symbol.asyncDispose]());
 
-const gone = (node: HostedNode, path: string) =>
-  until(`${path} is gone`, () => failure(node.fetch(path), 404));
+const gone = (node: HostedNode, path: string) => eventually(() => failure(node.fetch(path), 404));
 const queued = (node: HostedNode, name: string, count: number) =>
   until(
     `${count} wait`,
-    async () => (await success<Lock>(node.fetch(`/locks/${name}`))).waiters === count || null,
+    async () => (await success<Lock>(node.fetch(`/locks/${name}`))).waiters === count,
   );
 
 describe('a transaction', () => {
@@ -250,7 +249,7 @@ describe('a lock', () => {
   it('sends its waiters away from a node that stops or has no leader', async () => {
     await using pair = await Cluster.start(HostedNode, 2, quickElections);
     const [stopping, left] = pair.nodes as [HostedNode, HostedNode];
-    const line = `POST /locks/job?lease=${await until('a lease', () => newLease(left))}&request=`;
+    const line = `POST /locks/job?lease=${await eventually(() => newLease(left))}&request=`;
     await success(send(left, `${line}1`));
     const waiting = [send(stopping, `${line}2`), send(left, `${line}3`)];
     for (const node of pair.nodes) await queued(node, 'job', 2);
@@ -265,7 +264,7 @@ it.each(['restore', 'recover'])('leases survive a restart, and end at %s', async
   await using nodes = await Cluster.prepare(HostedNode, 2);
   const [old, blank] = nodes.nodes as [HostedNode, HostedNode];
   await old.start({ RAFT_BOOTSTRAP: 'true' });
-  const lease = await until('a lease', () => newLease(old));
+  const lease = await eventually(() => newLease(old));
   const { token } = await success<LockHolder>(send(old, `POST /locks/job?lease=${lease}`));
   const fenced = `PUT /kv/own?ttlMs=600000&lock=job&token=${token}`;
   await success(send(old, fenced));
@@ -274,7 +273,7 @@ it.each(['restore', 'recover'])('leases survive a restart, and end at %s', async
   await writeFile(file, Buffer.from(await (await old.fetch('/backup')).arrayBuffer()));
   await old.stop();
   await old.start();
-  await until('the token still holds', () => success(send(old, fenced)));
+  await eventually(() => success(send(old, fenced)));
   await old.stop();
 
   const [node, args] = command === 'restore' ? [blank, [file]] : [old, ['--reason', 'a test']];

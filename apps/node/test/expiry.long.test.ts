@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KeyCount, LockHolder } from '@quorate/contract';
 import { expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { batch, newLease, send } from './coordination-requests.js';
 import { failure, success } from './http-assertions.js';
 import { NodeProcess } from './node-process.js';
-import { until } from './until.js';
 
 // Time is the subject of these tests, so some of them wait for it.
 
@@ -40,7 +40,7 @@ it.each(['their own TTL', 'full leases'])(
     const { term } = await leader.status();
     await pause(end - performance.now());
     for (const node of cluster.nodes) {
-      await until('all keys have expired', async () => (await keysAt(node)) === 0 || null);
+      await until('all keys have expired', async () => (await keysAt(node)) === 0);
       expect((await node.status()).term).toBe(term);
     }
     console.log(`the last key was gone ${Math.round(performance.now() - end)} ms after its time`);

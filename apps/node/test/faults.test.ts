@@ -1,11 +1,11 @@
 import type { Fault, FaultList, FaultRequest, NodeEvent } from '@quorate/contract';
 import { io } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;
@@ -84,11 +84,9 @@ describe('faults over REST', () => {
     for (const { id } of others) await success(inject(leader, { peer: id }));
     await until('the others elect another leader', async () => {
       const statuses = await Promise.all(others.map((node) => node.status()));
-      return statuses.some(({ role }) => role === 'leader') || null;
+      return statuses.some(({ role }) => role === 'leader');
     });
-    await until('the old leader steps down', async () => {
-      return (await leader.status()).role === 'leader' ? null : true;
-    });
+    await until('the old leader steps down', async () => (await leader.status()).role !== 'leader');
     await success(send(leader, 'DELETE', '/faults'));
     await cluster.settled();
     const faults = await until('all faults are reported', () => {
@@ -108,10 +106,11 @@ describe('faults over REST', () => {
     const cutOff = await cluster.settled();
     const others = cluster.nodes.filter((node) => node !== cutOff);
     for (const { id } of others) await success(inject(cutOff, { peer: id }));
-    await until('the others give up their leader', async () => {
-      return (await others[0]!.status()).leader?.id === cutOff.id ? null : true;
-    });
-    await until('the others accept a write', () => success(send(others[0]!, 'PUT', '/kv/newer')));
+    await until(
+      'the others give up their leader',
+      async () => (await others[0]!.status()).leader?.id !== cutOff.id,
+    );
+    await eventually(() => success(send(others[0]!, 'PUT', '/kv/newer')));
     const read = { if: [{ key: 'newer', exists: true }] };
     expect((await send(cutOff, 'POST', '/txn', read)).status).toBeOneOf([503, 504]);
     await success(send(cutOff, 'DELETE', '/faults'));
@@ -122,12 +121,9 @@ describe('faults over REST', () => {
   it('are reported when they expire', async () => {
     using reported = eventsOf(follower);
     await success(inject(follower, { effect: { type: 'loss', chance: 0.001 }, ttlMs: 50 }));
-    const expired = await until('the fault has expired', () => {
-      return (
-        reported.events.find(({ type, why }) => type === 'fault-healed' && why === 'expired') ??
-        null
-      );
-    });
+    const expired = await until('the fault has expired', () =>
+      reported.events.find(({ type, why }) => type === 'fault-healed' && why === 'expired'),
+    );
     expect(expired).toMatchObject({ owner: 'ann', effect: { type: 'loss', chance: 0.001 } });
   });
 });

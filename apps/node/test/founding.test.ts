@@ -1,18 +1,18 @@
 import { cp, rm } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { type ClusterNode, quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { NodeProcess, runToEnd } from './node-process.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 const initialMembers = (nodes: readonly ClusterNode[]) => ({
   RAFT_INITIAL_MEMBERS: nodes.map(({ id, raftPort }) => `${id}=127.0.0.1:${raftPort}`).join(),
 });
 
 const ready = (node: ClusterNode) =>
-  until(`${node.id} is ready`, async () => (await node.fetch('/health/ready')).ok || null);
+  until(`${node.id} is ready`, async () => (await node.fetch('/health/ready')).ok);
 
 async function empty(node: ClusterNode): Promise<void> {
   await node.stop();
@@ -31,14 +31,12 @@ it('no write is lost when all machines are replaced by empty ones, each as soon 
   const writers = nodes.map(async (node) => {
     for (let count = 0; !replaced.signal.aborted; count++) {
       const key = `${node.id}-${count}`;
-      await until(`${key} is written`, () =>
-        success(node.fetch(`/kv/${key}`, { method: 'PUT', body: key })),
-      );
+      await eventually(() => success(node.fetch(`/kv/${key}`, { method: 'PUT', body: key })));
       acknowledged.push(key);
     }
   });
   try {
-    await until('the log is compacted', () => acknowledged.length > 100 || null);
+    await until('the log is compacted', () => acknowledged.length > 100);
     for (const node of nodes) {
       await empty(node);
       await node.start(env);
@@ -81,7 +79,7 @@ describe('a node with RAFT_BOOTSTRAP that has founded a second cluster', () => {
     await founder.start({ RAFT_BOOTSTRAP: 'true' });
     await success(founder.fetch('/kv/a', { method: 'PUT', body: 'second' }));
     for (const node of others) await node.start(quickElections);
-    await until('it stops serving', () => founder.output.includes('second cluster') || null);
+    await until('it stops serving', () => founder.output.includes('second cluster'));
     const { message } = await failure(founder.fetch('/health/ready'), 503);
     return { founder, others, advice: message };
   }
@@ -95,7 +93,7 @@ describe('a node with RAFT_BOOTSTRAP that has founded a second cluster', () => {
     expect(await (await add()).text()).toContain(steps);
     await empty(founder);
     await founder.start();
-    await until('it is added', () => success(add()));
+    await eventually(() => success(add()));
     await ready(founder);
     expect(await (await founder.fetch('/kv/a')).text()).toBe('first');
   });
@@ -120,10 +118,7 @@ describe('a node with RAFT_BOOTSTRAP that has founded a second cluster', () => {
 
 describe('a member whose cluster has no majority without it', () => {
   const advises = (node: ClusterNode, advice: string) =>
-    until(
-      advice,
-      async () => (await (await node.fetch('/health/ready')).text()).includes(advice) || null,
-    );
+    until(advice, async () => (await (await node.fetch('/health/ready')).text()).includes(advice));
 
   async function recoverAndJoin(survivor: HostedNode, emptied: HostedNode): Promise<void> {
     await survivor.stop();
@@ -136,9 +131,9 @@ describe('a member whose cluster has no majority without it', () => {
   it('returns with an empty volume after the recovery that it advises', async () => {
     await using cluster = await Cluster.start(HostedNode, 2, quickElections);
     const [node, survivor] = cluster.nodes as [HostedNode, HostedNode];
-    await until('a write', () => success(survivor.fetch('/set?key=a&value=1')));
+    await eventually(() => success(survivor.fetch('/set?key=a&value=1')));
     await empty(node);
-    await until('no leader', async () => (await survivor.status()).leader === null || null);
+    await until('no leader', async () => (await survivor.status()).leader === null);
     await node.start(initialMembers([node]));
     await advises(node, 'recover the cluster from one of them');
     await recoverAndJoin(survivor, node);
@@ -152,14 +147,14 @@ describe('a member whose cluster has no majority without it', () => {
     await node.stop();
     await cp(node.volumeDir, image, { recursive: true });
     await node.start();
-    await until('a write', () => success(survivor.fetch('/set?key=a&value=1')));
+    await eventually(() => success(survivor.fetch('/set?key=a&value=1')));
     await empty(node);
     await cp(image, node.volumeDir, { recursive: true });
-    await until('no leader', async () => (await survivor.status()).leader === null || null);
+    await until('no leader', async () => (await survivor.status()).leader === null);
     await node.start();
     await advises(node, 'recover the cluster from the member with the most recent log');
     expect((await node.status()).rolledBack).toEqual(['n2']);
-    await until('a log line', () => node.output.includes('was rolled back') || null);
+    await until('a log line', () => node.output.includes('was rolled back'));
     await empty(node);
     await node.start();
     await recoverAndJoin(survivor, node);

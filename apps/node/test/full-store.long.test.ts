@@ -1,12 +1,12 @@
 import { rm } from 'node:fs/promises';
 import { type KeySearch, type PrefixRemoved, sizeText } from '@quorate/contract';
 import { expect, it } from 'vitest';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
 import { success } from './http-assertions.js';
 import { likeContainer, withMemoryLimit } from './memory-limit.js';
 import { NodeProcess } from './node-process.js';
-import { until } from './until.js';
 
 const MIB = 2 ** 20;
 const memory = 512 * MIB;
@@ -56,7 +56,7 @@ async function overwrite(node: NodeProcess, prefix: string): Promise<void> {
   const value = 'y'.repeat(MIB);
   const writer = async (key: string) => {
     for (let i = 0; i < 100; i++) {
-      await until('an overwrite succeeds', () => success(send(node, `PUT /kv/${key}`, value)));
+      await eventually(() => success(send(node, `PUT /kv/${key}`, value)));
     }
   };
   await Promise.all(items.map(({ key }) => writer(key)));
@@ -76,16 +76,13 @@ it('three nodes with 512 MiB refuse writes when full, restart, take members back
   const start = async (...started: readonly NodeProcess[]) => {
     await Promise.all(started.map((node) => node.start(env)));
     for (const node of nodes) {
-      await until(`${node.id} is ready`, () => success(node.fetch('/health/ready')), 300_000);
+      await eventually(() => success(node.fetch('/health/ready')), { withinMs: 300_000 });
     }
     return cluster.settled();
   };
   const expectAllHold = async (keys: number, step: string) => {
     for (const node of nodes) {
-      await until(
-        `${node.id} has all keys`,
-        async () => (await node.status()).keys === keys || null,
-      );
+      await until(`${node.id} has all keys`, async () => (await node.status()).keys === keys);
     }
     const peaks = await Promise.all(nodes.map((node) => node.residentBytes('VmHWM')));
     console.info(`${step}: ${keys} keys, peaks of ${peaks.map(sizeText).join(', ')}`);

@@ -8,10 +8,10 @@ import {
 } from '@quorate/contract';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { success } from './http-assertions.js';
-import { until } from './until.js';
 
 const dashboard = 'http://localhost:8080';
 
@@ -67,11 +67,10 @@ describe('a connected dashboard', () => {
 
   it('receives a status frame after a write', async () => {
     const { frames } = watch(fromStart);
-    await until('the first frame', () => frames[0] ?? null);
+    await until('the first frame', () => frames[0]);
     const { index } = await success<{ index: number }>(node.fetch('/set?key=seen&value=1'));
-    const frame = await until(
-      'a frame includes the write',
-      () => frames.find(({ status }) => status.appliedIndex >= index) ?? null,
+    const frame = await until('a frame includes the write', () =>
+      frames.find(({ status }) => status.appliedIndex >= index),
     );
     expect(frame.status).toMatchObject({ id: 'n1', role: 'leader' });
     expect(frame.status.keys).toBeGreaterThan(0);
@@ -79,14 +78,14 @@ describe('a connected dashboard', () => {
 
   it('receives few frames while nothing changes', async () => {
     const { frames } = watch(fromStart);
-    await until('five frames', () => frames[4] ?? null);
+    await until('five frames', () => frames[4]);
     const [first, , , , fifth] = frames as [StatusFrame, ...StatusFrame[]];
     expect(fifth!.at - first.at).toBeGreaterThan(700);
   });
 
   it('receives at most 20 frames per second under load', async () => {
     const { frames } = watch(fromStart);
-    await until('the first frame', () => frames[0] ?? null);
+    await until('the first frame', () => frames[0]);
     for (let i = 0; frames.length < 6; i++) await node.fetch(`/set?key=load&value=${i}`);
     const gaps = frames.slice(1).map((frame, i) => frame.at - frames[i]!.at);
     const average = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
@@ -95,7 +94,7 @@ describe('a connected dashboard', () => {
 
   it('receives only the missing events after it has reconnected', async () => {
     const first = watch(fromStart);
-    const last = await until('some events', () => first.events().at(-1) ?? null);
+    const last = await until('some events', () => first.events().at(-1));
     const { run } = first.batches[0]!;
     first.socket.disconnect();
 
@@ -110,10 +109,10 @@ describe('a connected dashboard', () => {
 
   it('receives all events again after a restart of the node', async () => {
     const before = watch(fromStart);
-    await until('some events', () => before.events().at(-1) ?? null);
+    await until('some events', () => before.events().at(-1));
     const { run } = before.batches[0]!;
     await node.stop();
-    await until('the connection closes', () => before.socket.disconnected || null);
+    await until('the connection closes', () => before.socket.disconnected);
     await node.start();
 
     const after = watch({ run, seq: 1000 });
@@ -136,27 +135,26 @@ describe('a dashboard with a subscription for keys', () => {
 
   it('receives the changes of keys with the prefix', async () => {
     const { messages } = watchKeys('told/');
-    const start = await until('the first message', () => messages[0] ?? null);
+    const start = await until('the first message', () => messages[0]);
     expect(start.changes).toEqual([]);
     await success(node.fetch('/set?key=other&value=1'));
     const { index } = await success<{ index: number }>(node.fetch('/set?key=told/1&value=1'));
     expect(index).toBeGreaterThan(start.index);
-    const changed = await until('the change', () => messages[1] ?? null);
+    const changed = await until('the change', () => messages[1]);
     expect(changed.index).toBeGreaterThanOrEqual(index);
     expect(changed.changes).toEqual([{ key: 'told/1', index, bytes: 1 }]);
   });
 
   it('receives nothing after it has ended the subscription', async () => {
     const { socket, messages, frames } = watchKeys('');
-    await until('the first message', () => messages[0] ?? null);
+    await until('the first message', () => messages[0]);
     socket.emit('keys', null);
     const other = watchKeys('enough');
-    await until('another subscription starts', () => other.messages[0] ?? null);
+    await until('another subscription starts', () => other.messages[0]);
     const { index } = await success<{ index: number }>(node.fetch('/set?key=enough&value=1'));
-    await until('the other subscription receives the change', () => other.messages[1] ?? null);
-    await until(
-      'a frame includes the write',
-      () => frames.find(({ status }) => status.appliedIndex >= index) ?? null,
+    await until('the other subscription receives the change', () => other.messages[1]);
+    await until('a frame includes the write', () =>
+      frames.find(({ status }) => status.appliedIndex >= index),
     );
     expect(messages).toHaveLength(1);
   });
@@ -166,9 +164,9 @@ it('a connection receives nothing before it sends `resume`', async () => {
   const socket = connect();
   const messages: string[] = [];
   socket.onAny((name: string) => messages.push(name));
-  await until('the socket connects', () => socket.connected || null);
+  await until('the socket connects', () => socket.connected);
   const other = watch(fromStart);
-  await until('another connection receives three frames', () => other.frames[2] ?? null);
+  await until('another connection receives three frames', () => other.frames[2]);
   expect(messages).toEqual([]);
 });
 
@@ -180,9 +178,9 @@ it.each<[string, (socket: Socket<NodeToClient, ClientToNode>) => void]>([
   ['subscribes to keys before `resume`', (socket) => socket.emit('keys', '')],
 ])('the node closes a connection that %s', async (_what, send) => {
   const socket = connect();
-  await until('the socket connects', () => socket.connected || null);
+  await until('the socket connects', () => socket.connected);
   send(socket);
-  await until('the connection closes', () => socket.disconnected || null);
+  await until('the connection closes', () => socket.disconnected);
 });
 
 describe('a WebSocket connection', () => {
@@ -207,10 +205,9 @@ describe('a WebSocket connection', () => {
     expect(await Promise.all(all.map(outcome))).toEqual(all.map(() => 'open'));
     const late = connect();
     expect(await outcome(late)).toBe('open');
-    await until('the last connection closes', () => late.disconnected || null);
-    await until(
-      'the refusal is logged',
-      () => node.output.includes('refused a dashboard connection') || null,
+    await until('the last connection closes', () => late.disconnected);
+    await until('the refusal is logged', () =>
+      node.output.includes('refused a dashboard connection'),
     );
   });
 
@@ -222,7 +219,7 @@ describe('a WebSocket connection', () => {
 
 it('a node can stop while a dashboard is connected', async () => {
   const { socket, frames } = watch(fromStart);
-  await until('a frame', () => frames[0] ?? null);
+  await until('a frame', () => frames[0]);
   await node.stop();
-  await until('the connection closes', () => socket.disconnected || null);
+  await until('the connection closes', () => socket.disconnected);
 });

@@ -3,11 +3,10 @@ import { once } from 'node:events';
 import type { Written } from '@quorate/contract';
 import { RaftService } from '@quorate/nest';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 let n1: HostedNode;

@@ -1,10 +1,10 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { NodeProcess } from './node-process.js';
 import { success } from './http-assertions.js';
-import { until } from './until.js';
 
 it('a snapshot is taken after 64 MiB of writes, and a killed node restores all keys from it', async () => {
   await using cluster = await Cluster.prepare(NodeProcess, 1, { RAFT_BOOTSTRAP: 'true' });
@@ -17,7 +17,7 @@ it('a snapshot is taken after 64 MiB of writes, and a killed node restores all k
     if (round % 10 === 9) console.info(`${round + 1} MiB written`);
   }
   const snapshots = join(node.volumeDir, 'snapshots');
-  await until('a snapshot exists', async () => (await readdir(snapshots)).length > 0 || null);
+  await until('a snapshot exists', async () => (await readdir(snapshots)).length > 0);
   await node.end('SIGKILL');
   await node.start();
   await cluster.settled();

@@ -3,12 +3,12 @@ import { createServer } from 'node:net';
 import { readdir } from 'node:fs/promises';
 import type { Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { type ClusterNode, quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { NodeProcess, runToEnd } from './node-process.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 async function listening(port: number) {
   const server = createServer().listen(port, '127.0.0.1');
@@ -120,7 +120,7 @@ describe('stopping a node', () => {
     const stopped = leader.stop();
     await until('the node is not ready', async () => {
       const { status } = await leader.fetch('/health/ready');
-      return status === 503 || null;
+      return status === 503;
     });
     const write = leader.fetch('/kv/a', { method: 'PUT', body: '1' });
     const refusal = { retryable: true, outcome: 'not-applied' };
@@ -139,7 +139,7 @@ describe('stopping a node', () => {
     // No other node can lead, so the leadership transfer takes until its time limit.
     await cutOff(follower, ['n1']);
     leader.signal('SIGTERM');
-    await until('the node is stopping', () => leader.output.includes('SIGTERM: stopping') || null);
+    await until('the node is stopping', () => leader.output.includes('SIGTERM: stopping'));
     leader.signal('SIGTERM');
     expect(await leader.exit).toEqual({ code: 1, signal: null });
     expect(leader.output).toContain('exiting at once');
@@ -233,9 +233,7 @@ describe('a cluster of three', () => {
     expect((await failure(read, read.status)).outcome).toBe('not-applied');
 
     // Now it has stepped down, so the next write is certainly not applied.
-    await until('the leader steps down', async () =>
-      (await leader.status()).role === 'leader' ? null : true,
-    );
+    await until('the leader steps down', async () => (await leader.status()).role !== 'leader');
     await failure(leader.fetch('/health/ready'), 503, 'not-ready');
     const late = await leader.fetch('/set?key=late&value=1');
     expect((await failure(late, 503, 'no-leader')).outcome).toBe('not-applied');
@@ -338,7 +336,7 @@ describe('a snapshot', () => {
     await node.start();
     await cluster.settled();
     for (let i = 0; i < 30; i++) await success(node.fetch(`/set?key=key-${i % 7}&value=${i}`));
-    await until('a snapshot exists', async () => (await node.status()).snapshotIndex > 0 || null);
+    await until('a snapshot exists', async () => (await node.status()).snapshotIndex > 0);
     await node.stop();
     await node.start();
     await cluster.settled();

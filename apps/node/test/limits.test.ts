@@ -1,5 +1,4 @@
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { INestApplication } from '@nestjs/common';
 import { type Client, connect, type WatchEvent } from '@quorate/client';
@@ -16,6 +15,7 @@ import { Replicated } from '@quorate/raft';
 import type { Server } from 'socket.io';
 import { io } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
 import { runs, seededRandom } from '../../../tools/vitest/properties.js';
 import { socketChecks } from '../src/gateway/socket-access.js';
 import { NodeGateway } from '../src/gateway/node.gateway.js';
@@ -25,7 +25,6 @@ import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
 import { type Naming, requestTo, variantsOf } from './limited-requests.js';
 import { type Operation, operationsIn } from './operations.js';
-import { until } from './until.js';
 
 const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b`;
 const limitsOf = {
@@ -70,7 +69,7 @@ class GuardedNode extends HostedNode {
   }
 }
 
-let dir: string;
+const dir = temporaryFolder(afterAll);
 let cluster: Cluster<GuardedNode>;
 /** A follower, so that each write is forwarded. */
 let node: GuardedNode;
@@ -113,7 +112,6 @@ async function occupy(user: User, name: string, lease: number, value: string): P
 }
 
 beforeAll(async () => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-limits-'));
   writeTokens();
   cluster = await Cluster.prepare(GuardedNode, 2, { QUORATE_TOKENS_FILE: join(dir, 'tokens') });
   node = cluster.nodes[1]!;
@@ -137,10 +135,7 @@ beforeAll(async () => {
   ]);
 });
 
-afterAll(async () => {
-  await cluster[Symbol.asyncDispose]();
-  rmSync(dir, { recursive: true });
-});
+afterAll(() => cluster[Symbol.asyncDispose]());
 
 /** All that the token `a` must not change. */
 async function foreignState() {
@@ -315,7 +310,7 @@ async function socketOf(user: User) {
     heard.push(`${name} ${JSON.stringify(message)}`),
   );
   const hears = (pattern: RegExp) =>
-    until(`the socket hears ${pattern}`, () => heard.find((one) => pattern.test(one)) ?? null);
+    until(`the socket hears ${pattern}`, () => heard.find((one) => pattern.test(one)));
   socket.emit('resume', { run: null, seq: 0, pastMetrics: true });
   await hears(/^status /);
   return { socket, heard, hears };
@@ -423,7 +418,7 @@ describe('a client with a limited token', () => {
     writeTokens({ narrowed: 'reader:team-a/', b: 'writer:team-b/ reader:shared/' });
     await expect(shared.next()).rejects.toMatchObject(refused);
     await expect(together[1].next()).rejects.toMatchObject(refused);
-    await until('the socket is closed', () => (narrowed.socket.connected ? null : true));
+    await until('the socket is closed', () => !narrowed.socket.connected);
     await widened.hears(/^access .*shared/);
 
     await success(send('a', 'PUT /kv/team-a/w'));
@@ -440,7 +435,7 @@ it('a narrowed token stops waiting for a lock beyond its limits, and can neither
   const wait = send('former', `POST /locks/jobs/leader?lease=${waiting}`);
   await until('it waits', async () => {
     const { waiters } = await success<Lock>(node.fetch('/locks/jobs/leader'));
-    return waiters === 1 || null;
+    return waiters === 1;
   });
 
   writeTokens({ former: 'writer:team-a/' });

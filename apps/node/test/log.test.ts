@@ -1,9 +1,9 @@
 import { ElectionStarted, LogPage, type Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;
@@ -66,13 +66,8 @@ describe('POST /election', () => {
     const answer = await challenger.fetch('/election', { method: 'POST' });
     expect(answer.status).toBe(202);
     expect(ElectionStarted.parse(await answer.json())).toEqual({ term: term + 1 });
-    await until('the node leads', async () => {
-      return (await challenger.status()).role === 'leader' || null;
-    });
-    await until(
-      'the request is logged',
-      () => challenger.output.includes('election requested') || null,
-    );
+    await until('the node leads', async () => (await challenger.status()).role === 'leader');
+    await until('the request is logged', () => challenger.output.includes('election requested'));
     leader = await cluster.settled();
   });
 
@@ -83,7 +78,7 @@ describe('POST /election', () => {
     await until('the learner knows of the change', async () => {
       const { members, configurationCommitted } = await learner.status();
       const isLearner = members.some(({ id, role }) => id === learner.id && role === 'learner');
-      return (isLearner && configurationCommitted) || null;
+      return isLearner && configurationCommitted;
     });
     await failure(learner.fetch('/election', { method: 'POST' }), 409, 'not-a-voter');
   });

@@ -2,11 +2,10 @@ import { createServer } from 'node:http';
 import { once } from 'node:events';
 import type { MemberChanges, NodeStatus, Probed, Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 let n1: HostedNode;
@@ -113,7 +112,7 @@ it('a node that joins with learner=true stays a learner until it is promoted', a
   await success(n1.fetch(`/join?${query}&learner=true`));
   const write = () => success<Written>(n1.fetch('/set?key=a&value=x'));
   const { index } = await write();
-  await until('n2 has caught up', async () => (await n2.status()).appliedIndex >= index || null);
+  await until('n2 has caught up', async () => (await n2.status()).appliedIndex >= index);
   await write();
   expect(rolesIn(await n1.status())).toContain('n2 learner');
   const { message } = await failure(n1.fetch(`/join?${query}&learner=maybe`), 400);

@@ -3,12 +3,12 @@ import { writeFile } from 'node:fs/promises';
 import type { NodeStatus, SnapshotTaken, Written } from '@quorate/contract';
 import { describeStartFailure, Log, readConfig } from '@quorate/embed/internals';
 import { describe, expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { runToEnd } from './node-process.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 /** Runs a command for the volume of a stopped node in a separate process. */
 const run = (node: HostedNode, ...args: string[]) => runToEnd(args, node.environment());

@@ -1,9 +1,9 @@
-import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { Log, readConfig, type StartingNode, startNode } from '@quorate/embed/internals';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { Program } from '../../../tools/test-kit/index.mjs';
 import { NeedsRole } from '../src/access/roles.js';
 import { createApp } from '../src/app.js';
 import { ClusterController } from '../src/cluster/cluster.controller.js';
@@ -12,7 +12,6 @@ import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
 import { NodeProcess } from './node-process.js';
 import { type Operation, operationsIn } from './operations.js';
-import { until } from './until.js';
 
 let cluster: Cluster<NodeProcess>;
 /** The built program. */
@@ -115,9 +114,6 @@ it('the page /docs gets its script and style from the node', async () => {
 it('the example in docs/reference/stream.md prints the events of a node', async () => {
   const page = readFileSync(new URL('../../../docs/reference/stream.md', import.meta.url), 'utf8');
   const example = /```js\n(.*?)```/s.exec(page)![1]!.replace('http://localhost:8000', node.url);
-  const child = spawn(process.execPath, ['--input-type=module', '--eval', example]);
-  onTestFinished(() => void child.kill());
-  let output = '';
-  child.stdout.on('data', (piece) => (output += String(piece)));
-  await until('it prints the election', () => output.includes('election won') || null);
+  await using program = Program.node(['--input-type=module', '--eval', example]);
+  await program.printed('election won');
 });

@@ -2,12 +2,12 @@ import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { BatchAnswer, LeaseGranted, SessionOpened } from '@quorate/contract';
 import { expect, it } from 'vitest';
+import { eventually } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
 import { failure, success } from './http-assertions.js';
 import { NodeProcess, runToEnd } from './node-process.js';
 import { olderProgram } from './older-program.js';
-import { until } from './until.js';
 
 /** The last release without owners. */
 const release = 'c7f144bd';
@@ -37,7 +37,7 @@ it('owners begin when the last node is upgraded, and outlast a restart and a res
     await node.stop();
     node.program = current;
     await node.start({ QUORATE_TOKENS_FILE: file('newer') });
-    await until(`${node.id} writes`, () => success(send(node, 'PUT /kv/ready')));
+    await eventually(() => success(send(node, 'PUT /kv/ready')));
   };
   const grantOnce = (node: GuardedNode, key: string) =>
     success<LeaseGranted>(send(node, grant, null, { 'idempotency-key': key }));
@@ -45,7 +45,7 @@ it('owners begin when the last node is upgraded, and outlast a restart and a res
   const before = await grantOnce(n3, 'before');
   await upgrade(n1);
   await upgrade(n2);
-  await until('an upgraded node leads', () => success(send(n1, 'POST /leadership/transfer?to=n1')));
+  await eventually(() => success(send(n1, 'POST /leadership/transfer?to=n1')));
   const during = await grantOnce(n1, 'during');
   expect(await grantOnce(n3, 'during')).toEqual(during);
   await success(send(n1, 'POST /sessions'));
@@ -55,9 +55,7 @@ it('owners begin when the last node is upgraded, and outlast a restart and a res
   }
 
   await upgrade(n3);
-  const own = await until('the feature is on', () =>
-    success<LeaseGranted>(send(n2, grant, null, as('ann'))),
-  );
+  const own = await eventually(() => success<LeaseGranted>(send(n2, grant, null, as('ann'))));
   expect([await grantOnce(n2, 'before'), await grantOnce(n2, 'during')]).toEqual([before, during]);
   const { id } = await success<SessionOpened>(
     send(n2, 'POST /sessions?ttlMs=600000', null, as('ann')),

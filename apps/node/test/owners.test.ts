@@ -1,5 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type {
   BatchAnswer,
@@ -10,6 +9,7 @@ import type {
   Written,
 } from '@quorate/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
@@ -31,21 +31,17 @@ class GuardedNode extends HostedNode {
   }
 }
 
-let dir: string;
+const dir = temporaryFolder(afterAll);
 let cluster: Cluster<GuardedNode>;
 let follower: GuardedNode;
 
 beforeAll(async () => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-owners-'));
   writeFileSync(join(dir, 'tokens'), tokens);
   cluster = await Cluster.start(GuardedNode, 2, { QUORATE_TOKENS_FILE: join(dir, 'tokens') });
   follower = cluster.nodes[1]!;
 });
 
-afterAll(async () => {
-  await cluster[Symbol.asyncDispose]();
-  rmSync(dir, { recursive: true });
-});
+afterAll(() => cluster[Symbol.asyncDispose]());
 
 const sender =
   (token: string) =>

@@ -3,17 +3,17 @@ import { connect } from '@quorate/client';
 import type { LockHolder } from '@quorate/contract';
 import { readConfig } from '@quorate/embed/internals';
 import { expect, it, onTestFinished } from 'vitest';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { restore } from '../src/offline/restore.js';
 import { Cluster } from './cluster.js';
 import { batch, newLease, send } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 const hasLimit = (node: HostedNode, bytes: number) =>
   until(
     `${node.id} has the limit ${bytes}`,
-    async () => (await node.status()).quota?.limitBytes === bytes || null,
+    async () => (await node.status()).quota?.limitBytes === bytes,
   );
 const isRefused = (answer: Promise<Response>) => failure(answer, 507, 'quota-exceeded');
 
@@ -66,7 +66,7 @@ it('the limit is that of the smallest member, and a volume or backup above it op
   const value = 'x'.repeat(50_000);
   const expectFull = async (limit: number) => {
     await hasLimit(n2, limit);
-    await until('a write is refused', () => isRefused(send(n2, 'PUT /kv/b')), 20_000);
+    await eventually(() => isRefused(send(n2, 'PUT /kv/b')), { withinMs: 20_000 });
     expect(await (await n2.fetch('/kv/a')).text()).toBe(value);
   };
   await n1.start();

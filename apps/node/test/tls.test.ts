@@ -1,20 +1,19 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import type { IncomingMessage } from 'node:http';
 import { createConnection } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
-let certificates: string;
+const certificates = temporaryFolder(afterAll);
 
 /** Runs a command from docs/operations/secure.md. */
 function openssl(command: string): void {
@@ -24,7 +23,6 @@ function openssl(command: string): void {
 const newKey = '-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes';
 
 beforeAll(() => {
-  certificates = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
   openssl(`req -x509 ${newKey} -days 3650 -subj /CN=quorate -keyout ca.key -out ca.pem`);
   for (const id of ['n1', 'n2', 'n3']) {
     openssl(`req ${newKey} -subj /CN=${id} -keyout ${id}.key -out ${id}.csr`);
@@ -32,9 +30,6 @@ beforeAll(() => {
       `x509 -req -in ${id}.csr -CA ca.pem -CAkey ca.key -CAcreateserial -days 365 -out ${id}.pem`,
     );
   }
-});
-afterAll(() => {
-  rmSync(certificates, { recursive: true, force: true });
 });
 
 const tlsOf = (id: string) => ({
@@ -57,7 +52,7 @@ describe('TLS between nodes', () => {
     const join = (node: HostedNode) =>
       n1.fetch(`/join?nodeId=${node.id}&raftPort=${node.raftPort}`);
     for (const node of [n2, n3]) {
-      await until(`${node.id} joins`, async () => (await join(node)).ok || null);
+      await until(`${node.id} joins`, async () => (await join(node)).ok);
     }
     await cluster.settled([n1, n2, n3]);
     await success(n2.fetch('/set?key=a&value=x'));
@@ -131,9 +126,7 @@ describe('a renewed certificate', () => {
     await until('the node reports both wrong files', () =>
       ['no complete certificate', 'not for the node id n1'].every((cause) =>
         node.output.includes(cause),
-      )
-        ? true
-        : null,
+      ),
     );
     expect(await servedAt(node.raftPort)).toBe('CN=n1');
     expect(await servedAt(node.httpPort)).toBe('CN=old');
@@ -144,7 +137,7 @@ describe('a renewed certificate', () => {
     openssl('x509 -req -in peer.csr -CA ca.pem -CAkey ca.key -CAcreateserial -out peer.pem');
     await until('both ports use the new certificates', async () => {
       const served = [await servedAt(node.httpPort), await servedAt(node.raftPort)];
-      return served.join() === 'CN=new,CN=n1\nO=new' ? true : null;
+      return served.join() === 'CN=new,CN=n1\nO=new';
     });
     expect(node.output.match(/\w+(?= has another authority)/g)).toEqual(['QUORATE_TLS_CERT_FILE']);
 

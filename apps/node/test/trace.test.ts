@@ -9,10 +9,10 @@ import {
 } from '@quorate/contract';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 type Of<K extends TraceRecord['kind']> = Extract<TraceRecord, { kind: K }>;
 
@@ -52,7 +52,7 @@ async function follow(node: HostedNode) {
     socket.emit('trace', true);
   });
   socket.on('trace', (batch) => records.push(...TraceBatch.parse(batch).records));
-  await until('the trace starts', () => records.length > 0 || null);
+  await until('the trace starts', () => records.length > 0);
   const of = <K extends TraceRecord['kind']>(kind: K) => {
     return records.filter((record): record is Of<K> => record.kind === kind);
   };
@@ -78,13 +78,10 @@ describe('the trace of a node', () => {
   it('has all messages of a traced write, with the same ids at both nodes', async () => {
     const [followerTrace, leaderTrace] = [await follow(follower), await follow(leader)];
     const { index, term } = await write(follower, 'w1');
-    const placed = await until(
-      'its position is recorded',
-      () => followerTrace.of('placed')[0] ?? null,
-    );
+    const placed = await until('its position is recorded', () => followerTrace.of('placed')[0]);
     expect(placed).toMatchObject({ trace: 'w1', index, term });
     await until('the write is applied', () =>
-      followerTrace.of('mark').some(({ applied }) => applied >= index) ? true : null,
+      followerTrace.of('mark').some(({ applied }) => applied >= index),
     );
 
     const idsOf = (records: readonly (Of<'sent'> | Of<'received'>)[], type: string) => {
@@ -95,7 +92,7 @@ describe('the trace of a node', () => {
       expect(sent.length).toBeGreaterThan(0);
       await until(`the leader has recorded each ${type}`, () => {
         const received = new Set(idsOf(leaderTrace.of('received'), type));
-        return sent.every((id) => received.has(id)) || null;
+        return sent.every((id) => received.has(id));
       });
     }
     const appends = leaderTrace.of('sent').filter(({ message: { entries } }) => {
@@ -128,7 +125,7 @@ describe('the trace of a node', () => {
         body: JSON.stringify({ ...fault, owner: 'ann', ttlMs: 60_000 }),
       }),
     );
-    const lost = await until('a message is lost', () => of('lost')[0] ?? null);
+    const lost = await until('a message is lost', () => of('lost')[0]);
     await leader.fetch('/faults', { method: 'DELETE' });
     expect(lost).toMatchObject({ peer: follower.id, direction: 'out', reason: 'cut by ann' });
     expect(of('sent').map(({ id }) => id)).toContain(lost.id);
@@ -140,7 +137,7 @@ describe('the trace of a node', () => {
     const { index } = await write(leader, 'quiet');
     const other = await follow(leader);
     await until('another trace has the write', () =>
-      other.of('mark').some(({ applied }) => applied >= index) ? true : null,
+      other.of('mark').some(({ applied }) => applied >= index),
     );
     expect(records.some((record) => record.kind === 'placed')).toBe(false);
   });
@@ -158,9 +155,9 @@ it('the node closes a connection that requests a trace before `resume`, or with 
     (socket: Socket) => socket.emit('resume', { run: null, seq: 0 }).emit('trace', 'please'),
   ]) {
     const socket = connect(leader);
-    await until('the socket connects', () => socket.connected || null);
+    await until('the socket connects', () => socket.connected);
     send(socket);
-    await until('the connection closes', () => socket.disconnected || null);
+    await until('the connection closes', () => socket.disconnected);
   }
 });
 
@@ -171,7 +168,7 @@ it('a dashboard receives metrics once per second', async () => {
   socket.on('metrics', (sample) => samples.push(MetricsSample.parse(sample)));
   const busy = await until('a sample that includes a write', async () => {
     await write(leader, 'busy');
-    return samples.find(({ writes }) => writes.rate > 0) ?? null;
+    return samples.find(({ writes }) => writes.rate > 0);
   });
   expect(busy.overMs).toBeGreaterThanOrEqual(1000);
   expect(busy.writes.latency.p50).toBeGreaterThan(0);

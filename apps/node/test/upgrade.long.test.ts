@@ -2,12 +2,12 @@ import { cp } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KeyList, LockHolder } from '@quorate/contract';
 import { expect, it } from 'vitest';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { batch, newLease, send } from './coordination-requests.js';
 import { failure, success } from './http-assertions.js';
 import { NodeProcess } from './node-process.js';
 import { olderProgram } from './older-program.js';
-import { until } from './until.js';
 
 /** The last release without transactions, leases and locks. */
 const release = '02bbf9fd';
@@ -24,10 +24,7 @@ class Load implements AsyncDisposable {
 
   async continues(): Promise<void> {
     const before = [...this.counts];
-    await until(
-      'writes succeed',
-      () => this.counts.every((count, i) => count > before[i]! + 20) || null,
-    );
+    await until('writes succeed', () => this.counts.every((count, i) => count > before[i]! + 20));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -39,7 +36,7 @@ class Load implements AsyncDisposable {
     let attempts = writer;
     for (let count = 1; !this.#isEnding; count++) {
       const once = { 'idempotency-key': `${writer}/${count}` };
-      await until('a write succeeds', () => {
+      await eventually(() => {
         const node = this.nodes[attempts++ % this.nodes.length]!;
         return success(send(node, `PUT /kv/load/${writer}`, String(count), once));
       });
@@ -111,7 +108,7 @@ it('a cluster of the last release is upgraded node by node under load, and then 
   const restart = async (node: NodeProcess, program: string, leader: NodeProcess) => {
     await until(`${leader.id} leads`, async () => {
       await send(leader, `POST /leadership/transfer?to=${leader.id}`);
-      return (await cluster.settled(members)) === leader || null;
+      return (await cluster.settled(members)) === leader;
     });
     expect(await node.end('SIGTERM'), node.output).toMatchObject({ code: 0 });
     if (node.program !== program) {
@@ -125,7 +122,7 @@ it('a cluster of the last release is upgraded node by node under load, and then 
       node,
       new RegExp(`receiving the snapshot .* from ${leader.id}[^]*snapshot installed`),
     );
-    await until(`${node.id} is ready`, () => success(node.fetch('/health/ready')));
+    await eventually(() => success(node.fetch('/health/ready')));
   };
 
   await expectRefusals([], members);
@@ -137,7 +134,7 @@ it('a cluster of the last release is upgraded node by node under load, and then 
   await expectRefusals([n1, n2], [n3]);
   expect((await n1.status()).quota?.limitBytes).toBeNull();
   await restart(n3, current, n1);
-  await until('the quota is on', async () => (await n3.status()).quota?.limitBytes ?? null);
+  await until('the quota is on', async () => (await n3.status()).quota?.limitBytes);
 
   for (const [i, node] of members.entries()) {
     expect(await success(send(node, 'POST /txn', increment))).toMatchObject({

@@ -1,19 +1,18 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { connect } from '@quorate/client';
 import { expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { eventually, freePorts, Program, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { NodeProcess } from './node-process.js';
-import { until } from './until.js';
 
 const hasPrograms = ['nginx', 'curl'].every((name) => spawnSync(name, ['-V']).status === 0);
 
 function started(program: string, ...args: string[]) {
-  const child = spawn(program, args);
-  onTestFinished(() => void child.kill());
-  return child;
+  const running = new Program(program, args);
+  onTestFinished(() => running[Symbol.asyncDispose]());
+  return running;
 }
 
 /** It has no settings but its addresses and files. */
@@ -28,7 +27,7 @@ async function nginxBefore({ url, volumeDir }: NodeProcess): Promise<string> {
      http { access_log off; ${paths.join(' ')} server { listen ${address}; location / { proxy_pass ${url}; } } }`,
   );
   started('nginx', '-p', dir, '-c', 'nginx.conf', '-e', 'stderr');
-  await until('nginx', () => fetch(`http://${address}/status`));
+  await eventually(() => fetch(`http://${address}/status`));
   return address;
 }
 
@@ -44,12 +43,10 @@ it.runIf(hasPrograms)(
       '*',
       `${await nginxBefore(node)}/watch?prefix=config/`,
     );
-    let output = '';
-    curl.stdout.on('data', (chunk) => (output += String(chunk)));
-    await until('14 times progress', () => output.split('event: progress').length > 14 || null);
+    await until('14 times progress', () => curl.output.split('event: progress').length > 14);
     await node.fetch('/kv/config/color', { method: 'PUT', body: 'red' });
-    await until('the change', () => output.includes('"red"') || null);
-    expect(output).toMatch(/event: reset.*event: change/s);
+    await curl.printed('"red"');
+    expect(curl.output).toMatch(/event: reset.*event: change/s);
   },
 );
 
@@ -63,7 +60,7 @@ it('disconnects a reader that takes nothing, while another gets every change', a
   await until('the end of the stream', async () => {
     const { index } = await db.set('large', 'x'.repeat(1_000_000));
     expect.soft((await quick.next()).value).toMatchObject({ type: 'change', index });
-    return (await (await node.fetch('/metrics')).text()).includes('{reason="too-slow"} 1') || null;
+    return (await (await node.fetch('/metrics')).text()).includes('{reason="too-slow"} 1');
   });
   await Promise.allSettled([stuck.text()]);
   expect((await db.watch('large', { after }).next()).value).toMatchObject({

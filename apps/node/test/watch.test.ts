@@ -4,12 +4,12 @@ import { WatchEvent } from '@quorate/contract';
 import { Log, readConfig } from '@quorate/embed/internals';
 import { EventSource } from 'eventsource';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
-import { until } from './until.js';
 
 let cluster: Cluster<HostedNode>;
 
@@ -44,7 +44,7 @@ function listen(node: HostedNode, query: string) {
   }
   const all = <Type extends string>(type: Type) =>
     events.filter((event): event is WatchEvent & { type: Type } => event.type === type);
-  const nth = <Type extends string>(type: Type, n = 0) => until(type, () => all(type)[n] ?? null);
+  const nth = <Type extends string>(type: Type, n = 0) => until(type, () => all(type)[n]);
   return { all, nth };
 }
 
@@ -166,7 +166,7 @@ it('tells proxies not to buffer, and forgets a stream whose reader has left', as
   const streams = (count: number) =>
     until(`${count} streams`, async () => {
       const metrics = await (await node.fetch('/metrics')).text();
-      return metrics.includes(`\nquorate_watch_streams ${count}\n`) || null;
+      return metrics.includes(`\nquorate_watch_streams ${count}\n`);
     });
   const { headers, body } = await node.fetch('/watch?key=a');
   expect(headers.get('x-accel-buffering')).toBe('no');

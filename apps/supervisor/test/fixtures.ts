@@ -1,9 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { freePorts, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { DataDirectory } from '../src/data/data-directory.js';
 import { PidFile } from '../src/data/pid-file.js';
 import { planPlaces } from '../src/data/place.js';
@@ -17,18 +14,9 @@ export const fakeNode = fileURLToPath(new URL('fake-node.mjs', import.meta.url))
 /** Registers a cleanup function, for one test (`onTestFinished`) or for several that share something. */
 export type AtEnd = (end: () => void | Promise<void>) => void;
 
-/** A directory that is removed at the end. */
-export function temporaryDirectory(atEnd: AtEnd = onTestFinished): string {
-  const path = mkdtempSync(join(tmpdir(), 'quorate-supervisor-'));
-  atEnd(() => {
-    rmSync(path, { recursive: true, force: true });
-  });
-  return path;
-}
-
 /** A fleet of fake nodes. None is started. Those that run at the end of the test are killed. */
 export async function fakeFleet(nodes: number, atEnd: AtEnd = onTestFinished) {
-  const data = new DataDirectory(temporaryDirectory(atEnd));
+  const data = new DataDirectory(temporaryFolder(atEnd));
   const port = await freePorts(2 * nodes + 4);
   const places = planPlaces([], { nodes, httpPort: port, raftPort: port + nodes + 2 });
   data.save(places);

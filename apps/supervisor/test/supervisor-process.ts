@@ -1,10 +1,7 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { type NodeProcess, ProcessList } from '@quorate/contract';
-import { expect } from 'vitest';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
-import { eventually } from './eventually.js';
+import { freePorts, Program } from '../../../tools/test-kit/index.mjs';
 
 const main = fileURLToPath(new URL('../dist/main.js', import.meta.url));
 const launcher = new URL('../../../tools/lib/supervise.mjs', import.meta.url).href;
@@ -17,69 +14,38 @@ export async function ownPlace(dataDir: string) {
   return { port, args: [...args, ...ports] };
 }
 
-/** The running supervisors, each with its data directory. */
-const running = new Map<ChildProcess, string>();
+/** The supervisors that were started, each with its data directory. */
+const started = new Map<Program, string>();
 
 /** Kills all supervisors that are still running, and their nodes. */
 export async function endSupervisors(): Promise<void> {
-  for (const [child, dataDir] of running) {
-    const ended = once(child, 'close');
-    child.kill('SIGKILL');
+  for (const [supervisor, dataDir] of started) {
+    if (!supervisor.isRunning) continue;
+    supervisor.signal('SIGKILL');
     for (const pid of nodePids(dataDir)) process.kill(pid, 'SIGKILL');
-    await ended;
+    await supervisor.exit;
   }
 }
 
-/** The real supervisor in its own process. Call `endSupervisors` after all tests. */
-export class SupervisorProcess {
-  readonly child: ChildProcess;
-  output = '';
-  readonly #ended: Promise<unknown[]>;
+function start(args: readonly string[], dataDir: string, env?: NodeJS.ProcessEnv): Program {
+  // On a busy machine, a node may pause longer than the default timeouts.
+  const supervisor = Program.node(args, {
+    env: { RAFT_ELECTION_MS: '5000-10000', ...process.env, ...env },
+  });
+  started.set(supervisor, dataDir);
+  return supervisor;
+}
 
-  private constructor(args: readonly string[], dataDir: string, env: NodeJS.ProcessEnv = {}) {
-    this.child = spawn(process.execPath, args, {
-      // On a busy machine, a node may pause longer than the default timeouts.
-      env: { RAFT_ELECTION_MS: '5000-10000', ...process.env, ...env },
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-    running.set(this.child, dataDir);
-    this.child.once('close', () => running.delete(this.child));
-    this.#ended = once(this.child, 'close');
-    for (const stream of [this.child.stdout, this.child.stderr]) {
-      stream?.setEncoding('utf8').on('data', (text: string) => (this.output += text));
-    }
-  }
+/** Starts the real supervisor. Call `endSupervisors` after all tests. */
+export function startSupervisor(args: readonly string[], dataDir: string, env?: NodeJS.ProcessEnv) {
+  return start([main, ...args], dataDir, env);
+}
 
-  static start(args: readonly string[], dataDir: string, env?: NodeJS.ProcessEnv) {
-    return new SupervisorProcess([main, ...args], dataDir, env);
-  }
-
-  /** Starts the supervisor with the launcher that `npm start` uses. */
-  static launch(args: readonly string[], dataDir: string): SupervisorProcess {
-    const script = `import { supervise } from ${JSON.stringify(launcher)};
-      process.exit(await supervise(process.argv.slice(1)));`;
-    return new SupervisorProcess(['--input-type=module', '-e', script, '--', ...args], dataDir);
-  }
-
-  /** Waits until the output contains the text. Fails with the complete output if the process ends before. */
-  async said(text: string): Promise<void> {
-    let ended = false;
-    void this.#ended.then(() => (ended = true));
-    const settled = () => expect(ended || this.output.includes(text)).toBe(true);
-    await eventually(settled);
-    expect(this.output).toContain(text);
-  }
-
-  /** Its exit code or signal. */
-  async ended(): Promise<unknown> {
-    const [code, signal] = await this.#ended;
-    return code ?? signal;
-  }
-
-  async stop(): Promise<unknown> {
-    this.child.kill('SIGTERM');
-    return this.ended();
-  }
+/** Starts the supervisor with the launcher that `npm start` uses. */
+export function launchSupervisor(args: readonly string[], dataDir: string): Program {
+  const script = `import { supervise } from ${JSON.stringify(launcher)};
+    process.exit(await supervise(process.argv.slice(1)));`;
+  return start(['--input-type=module', '-e', script, '--', ...args], dataDir);
 }
 
 /** Sends requests to a supervisor as the dashboard does. */

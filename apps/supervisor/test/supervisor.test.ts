@@ -3,15 +3,15 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { NodeStatus } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { eventually } from './eventually.js';
-import { temporaryDirectory } from './fixtures.js';
+import { eventually, Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { listen } from './held-port.js';
 import {
   Api,
   endSupervisors,
+  launchSupervisor,
   nodePids,
   ownPlace,
-  SupervisorProcess,
+  startSupervisor,
 } from './supervisor-process.js';
 
 const ready = 'Ctrl-C stops everything';
@@ -29,43 +29,43 @@ async function waitForVoters(url: string, count: number): Promise<void> {
 
 describe('the supervisor, before it starts a node', () => {
   it('prints its options with --help', async () => {
-    const supervisor = SupervisorProcess.start(['--help'], '-');
-    expect(await supervisor.ended()).toBe(0);
+    const supervisor = startSupervisor(['--help'], '-');
+    expect((await supervisor.exit).code).toBe(0);
     expect(supervisor.output).toContain('--data-dir <dir>');
   });
 
   it('reports a port that is in use, and creates no cluster', async () => {
-    const dataDir = join(temporaryDirectory(), 'data');
+    const dataDir = join(temporaryFolder(onTestFinished), 'data');
     const { port, args } = await ownPlace(dataDir);
     const taken = await listen(port + 2);
     onTestFinished(() => void taken.server.close());
-    const supervisor = SupervisorProcess.start(args, dataDir);
-    expect(await supervisor.ended()).toBe(1);
+    const supervisor = startSupervisor(args, dataDir);
+    expect((await supervisor.exit).code).toBe(1);
     expect(supervisor.output).toContain(`Port ${port + 2} (HTTP of n2) is in use.`);
     expect(existsSync(join(dataDir, 'cluster.json'))).toBe(false);
     expect(existsSync(join(dataDir, 'processes.json'))).toBe(false);
   });
 
   it('refuses an unknown option', async () => {
-    const supervisor = SupervisorProcess.start(['--volumes', '3'], '-');
-    expect(await supervisor.ended()).toBe(2);
+    const supervisor = startSupervisor(['--volumes', '3'], '-');
+    expect((await supervisor.exit).code).toBe(2);
     expect(supervisor.output).toContain("Unknown option '--volumes'");
   });
 });
 
 describe('a supervisor that is started several times on one data directory', () => {
-  const dataDir = temporaryDirectory(afterAll);
+  const dataDir = temporaryFolder(afterAll);
   afterAll(endSupervisors);
   let place: Awaited<ReturnType<typeof ownPlace>>;
-  let supervisor: SupervisorProcess;
+  let supervisor: Program;
   let api: Api;
   const urlOf = (n: number) => `http://127.0.0.1:${place.port + n}`;
 
   beforeAll(async () => {
     place = await ownPlace(dataDir);
     api = new Api(place.port);
-    supervisor = SupervisorProcess.launch(place.args, dataDir);
-    await supervisor.said(ready);
+    supervisor = launchSupervisor(place.args, dataDir);
+    await supervisor.printed(ready);
   });
 
   it('a new cluster forms, and the commands that are printed work', () => {
@@ -80,9 +80,9 @@ describe('a supervisor that is started several times on one data directory', () 
   });
 
   it('refuses a second supervisor, and names the first one', async () => {
-    const second = SupervisorProcess.start(place.args, dataDir);
-    expect(await second.ended()).toBe(1);
-    const [first] = childrenOf(supervisor.child.pid!);
+    const second = startSupervisor(place.args, dataDir);
+    expect((await second.exit).code).toBe(1);
+    const [first] = childrenOf(supervisor.pid);
     expect(second.output).toContain(`A supervisor (pid ${first!}) already runs`);
   });
 
@@ -104,24 +104,24 @@ describe('a supervisor that is started several times on one data directory', () 
 
   it('stops with all its nodes, also paused ones, when the launcher gets SIGTERM', async () => {
     await api.post('/n3/pause');
-    expect(await supervisor.stop()).toBe(0);
+    expect((await supervisor.end('SIGTERM')).code).toBe(0);
     expect(nodePids(dataDir)).toEqual([]);
   });
 
   it('has the data at the next start, and elects a leader without waiting for an election timeout', async () => {
     const env = { RAFT_ELECTION_MS: '600000-900000' };
-    supervisor = SupervisorProcess.start(place.args, dataDir, env);
-    await supervisor.said(ready);
+    supervisor = startSupervisor(place.args, dataDir, env);
+    await supervisor.printed(ready);
     expect(supervisor.output).not.toContain('New cluster');
     expect(await (await fetch(`${urlOf(2)}/kv/kept`)).text()).toBe('safe');
   });
 
   it('leaves no nodes when it is killed, except for a paused one, which the next start ends', async () => {
     const { pid } = await api.post('/n2/pause');
-    supervisor.child.kill('SIGKILL');
+    supervisor.signal('SIGKILL');
     await eventually(() => expect(nodePids(dataDir)).toEqual([pid]));
-    supervisor = SupervisorProcess.launch([...place.args, '--fresh', '--nodes', '1'], dataDir);
-    await supervisor.said(ready);
+    supervisor = launchSupervisor([...place.args, '--fresh', '--nodes', '1'], dataDir);
+    await supervisor.printed(ready);
     expect(supervisor.output).toContain(`Ended n2 (pid ${pid!})`);
   });
 
@@ -130,14 +130,14 @@ describe('a supervisor that is started several times on one data directory', () 
   });
 
   it('stops with all its nodes when the launcher is killed', async () => {
-    supervisor.child.kill('SIGKILL');
+    supervisor.signal('SIGKILL');
     await eventually(() => expect(existsSync(join(dataDir, 'processes.json'))).toBe(false));
     expect(nodePids(dataDir)).toEqual([]);
   });
 
   it('adds nodes to the cluster with --nodes', async () => {
-    supervisor = SupervisorProcess.launch([...place.args, '--nodes', '2'], dataDir);
-    await supervisor.said(ready);
+    supervisor = launchSupervisor([...place.args, '--nodes', '2'], dataDir);
+    await supervisor.printed(ready);
     expect(supervisor.output).toContain('n2 has joined.');
     await waitForVoters(urlOf(1), 2);
   });
@@ -160,8 +160,8 @@ describe('a supervisor that is started several times on one data directory', () 
 
   it('is killed: then its launcher ends all nodes, also paused ones', async () => {
     await api.post('/n2/pause');
-    process.kill(childrenOf(supervisor.child.pid!)[0]!, 'SIGKILL');
-    expect(await supervisor.ended()).toBe(137);
+    process.kill(childrenOf(supervisor.pid)[0]!, 'SIGKILL');
+    expect((await supervisor.exit).code).toBe(137);
     expect(supervisor.output).toContain('ended by SIGKILL');
     expect(nodePids(dataDir)).toEqual([]);
   });

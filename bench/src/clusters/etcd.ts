@@ -1,7 +1,7 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
-import { Child, until } from './child.js';
+import { freePorts, Program, until } from '../../../tools/test-kit/index.mjs';
+import { startChild } from './child.js';
 import { type KeyedRequest, type KvCluster, nodes, send, value } from './cluster.js';
 import { etcdProgram } from './peer-programs.js';
 import { HttpProcesses, type Process } from './http-processes.js';
@@ -39,7 +39,7 @@ export class EtcdCluster extends HttpProcesses<Member> implements KvCluster {
       peerUrl: `http://127.0.0.1:${first + 2 * at + 1}`,
     }));
     const all = addresses.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
-    const members = addresses.map((each) => ({ ...each, child: launch(dir, each, all) }));
+    const members = addresses.map((each) => ({ ...each, program: launch(dir, each, all) }));
     const cluster = new EtcdCluster(dir, members);
     await cluster.leaderUrl();
     const timeout = AbortSignal.timeout(10_000);
@@ -50,7 +50,7 @@ export class EtcdCluster extends HttpProcesses<Member> implements KvCluster {
   async restartKilled(): Promise<void> {
     const all = this.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
     for (const member of this.members) {
-      if (!member.child.isRunning) member.child = launch(this.dir, member, all);
+      if (!member.program.isRunning) member.program = launch(this.dir, member, all);
     }
     await until('all etcd members to have the same log', async () => {
       const answers = await Promise.all(this.members.map(({ url }) => statusOf(url)));
@@ -62,7 +62,7 @@ export class EtcdCluster extends HttpProcesses<Member> implements KvCluster {
           leader === first?.leader &&
           raftIndex === first.raftIndex,
       );
-      return same ? true : null;
+      return same;
     });
   }
 
@@ -93,7 +93,11 @@ async function statusOf(url: string): Promise<EtcdStatus> {
   return (await response.json()) as EtcdStatus;
 }
 
-function launch(dir: string, { name, url, peerUrl }: Omit<Member, 'child'>, all: string): Child {
+function launch(
+  dir: string,
+  { name, url, peerUrl }: Omit<Member, 'program'>,
+  all: string,
+): Program {
   const args = [
     ['--name', name],
     ['--data-dir', join(dir, name)],
@@ -106,5 +110,5 @@ function launch(dir: string, { name, url, peerUrl }: Omit<Member, 'child'>, all:
     // etcd keeps old revisions, so the part `large` would exceed its default of 2 GiB.
     ['--quota-backend-bytes', String(8 * 2 ** 30)],
   ].flat();
-  return Child.start(name, etcdProgram, args, {});
+  return startChild(name, etcdProgram, args);
 }

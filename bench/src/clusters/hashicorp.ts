@@ -1,7 +1,7 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
-import { Child, until } from './child.js';
+import { freePorts, Program, until } from '../../../tools/test-kit/index.mjs';
+import { startChild } from './child.js';
 import { type KvCluster, nodes } from './cluster.js';
 import { keyRequests } from './key-requests.js';
 import { hashicorpProgram } from './peer-programs.js';
@@ -39,8 +39,8 @@ export class HashicorpCluster extends HttpProcesses<Member> implements KvCluster
     const addresses = ids.map((id, at) => `${id}=127.0.0.1:${first + 2 * at + 1}`).join(',');
     const members = ids.map((id, at) => {
       const httpAddress = `127.0.0.1:${first + 2 * at}`;
-      const child = launch(dir, { id, httpAddress }, addresses);
-      return { id, httpAddress, url: `http://${httpAddress}`, child };
+      const program = launch(dir, { id, httpAddress }, addresses);
+      return { id, httpAddress, url: `http://${httpAddress}`, program };
     });
     const cluster = new HashicorpCluster(dir, members, addresses);
     await cluster.leader();
@@ -49,12 +49,12 @@ export class HashicorpCluster extends HttpProcesses<Member> implements KvCluster
 
   async restartKilled(): Promise<void> {
     for (const member of this.members) {
-      if (!member.child.isRunning) member.child = launch(this.dir, member, this.addresses);
+      if (!member.program.isRunning) member.program = launch(this.dir, member, this.addresses);
     }
     await until('all hashicorp/raft nodes to have applied the same entries', async () => {
       const answers = await Promise.all(this.members.map(({ url }) => statusOf(url)));
       const same = answers.every(({ appliedIndex }) => appliedIndex === answers[0]?.appliedIndex);
-      return same && answers.some(({ leads }) => leads) ? true : null;
+      return same && answers.some(({ leads }) => leads);
     });
   }
 
@@ -78,7 +78,7 @@ function launch(
   dir: string,
   { id, httpAddress }: Pick<Member, 'id' | 'httpAddress'>,
   addresses: string,
-): Child {
+): Program {
   if (hashicorpProgram === null) throw new Error('`npm run bench:peers` has not been run');
   const args = [
     ['-id', id],
@@ -86,5 +86,5 @@ function launch(
     ['-dir', join(dir, id)],
     ['-cluster', addresses],
   ].flat();
-  return Child.start(id, hashicorpProgram, args, {});
+  return startChild(id, hashicorpProgram, args);
 }

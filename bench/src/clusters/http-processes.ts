@@ -1,4 +1,4 @@
-import type { Child } from './child.js';
+import type { Program } from '../../../tools/test-kit/index.mjs';
 import { type FailedLeader, type Failure, type KeyedRequest, send } from './cluster.js';
 import { Processes } from './processes.js';
 
@@ -6,7 +6,7 @@ import { Processes } from './processes.js';
 export interface Process {
   /** HTTP origin. */
   readonly url: string;
-  child: Child;
+  program: Program;
 }
 
 /** The common part of the clusters that have an HTTP interface. */
@@ -24,11 +24,11 @@ export abstract class HttpProcesses<Member extends Process> extends Processes<Me
   }
 
   async failLeader(signal: Failure): Promise<FailedLeader> {
-    const { child, url } = await this.leader();
+    const { program, url } = await this.leader();
     const survivors = this.urls.filter((other) => other !== url);
     const at = performance.now();
-    child.process.kill(signal);
-    return { at, survivors, end: () => child.end('SIGKILL') };
+    program.signal(signal);
+    return { at, survivors, end: async () => void (await program.end('SIGKILL')) };
   }
 
   async writeOnce(): Promise<void> {

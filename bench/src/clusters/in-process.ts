@@ -1,7 +1,6 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
-import { until } from './child.js';
+import { freePorts, until } from '../../../tools/test-kit/index.mjs';
 import { type Cluster, nodes } from './cluster.js';
 import { Member, startMembers } from './members.js';
 import { Processes } from './processes.js';

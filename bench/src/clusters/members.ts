@@ -2,8 +2,9 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { Program } from '../../../tools/test-kit/index.mjs';
 import type { MemberRequest, MemberResponse } from '../children/protocol.js';
-import { Child } from './child.js';
+import { startChild } from './child.js';
 
 /** Makes members run typed state. */
 export interface TypedSetup {
@@ -16,7 +17,7 @@ export interface TypedSetup {
 export class Member {
   address = '';
 
-  private constructor(readonly child: Child) {}
+  private constructor(readonly program: Program) {}
 
   static start(id: string, dir: string, typed?: TypedSetup): Promise<Member> {
     const { items = 0, checkout } = typed ?? {};
@@ -35,7 +36,7 @@ export class Member {
   static async run(script: string, id: string, env: Record<string, string>): Promise<Member> {
     const path = fileURLToPath(new URL(`../children/${script}`, import.meta.url));
     const member = new Member(
-      Child.start(id, process.execPath, [path], { ...env, NODE_ENV: 'production' }, true),
+      startChild(id, process.execPath, [path], { ...env, NODE_ENV: 'production' }, true),
     );
     const opened = await member.nextResponse();
     if (opened.type === 'open') member.address = opened.address;
@@ -48,22 +49,22 @@ export class Member {
     type: Type,
   ): Promise<Extract<MemberResponse, { type: Type }>> {
     const answer = this.nextResponse();
-    this.child.process.send(request);
+    this.program.child.send(request);
     const response = await answer;
     if (response.type === type) return response as Extract<MemberResponse, { type: Type }>;
-    throw this.child.failure(`expected the answer '${type}', got ${JSON.stringify(response)}`);
+    throw this.program.failure(`expected the answer '${type}', got ${JSON.stringify(response)}`);
   }
 
-  end(signal: 'SIGTERM' | 'SIGKILL' = 'SIGKILL'): Promise<void> {
-    return this.child.end(signal);
+  async end(): Promise<void> {
+    await this.program.end('SIGKILL');
   }
 
   private async nextResponse(): Promise<MemberResponse> {
-    const { process } = this.child;
+    const process = this.program.child;
     const settled = new AbortController();
     const { signal } = settled;
     const exited = once(process, 'exit', { signal }).then(() => {
-      throw this.child.failure('ended without an answer');
+      throw this.program.failure('ended without an answer');
     });
     try {
       const message = await Promise.race([once(process, 'message', { signal }), exited]);

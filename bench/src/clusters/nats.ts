@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { jetstream } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
-import { Child, until } from './child.js';
+import { eventually, freePorts, Program, until } from '../../../tools/test-kit/index.mjs';
+import { startChild } from './child.js';
 import { type Cluster, nodes, value } from './cluster.js';
 import { natsProgram } from './peer-programs.js';
 import { Processes } from './processes.js';
@@ -16,7 +16,7 @@ interface Member {
   readonly name: string;
   /** For clients. */
   readonly address: string;
-  child: Child;
+  program: Program;
 }
 
 /** NATS servers that sync each write, with one key-value bucket that has a replica on each. */
@@ -36,10 +36,10 @@ export class NatsCluster extends Processes<Member> implements Cluster {
         cluster: { name: 'bench', listen: route, routes: routes.map((one) => `nats://${one}`) },
       };
       writeFileSync(join(dir, `${name}.conf`), JSON.stringify(config, null, 2));
-      return { name, address, child: launch(dir, name) };
+      return { name, address, program: launch(dir, name) };
     });
     const cluster = new NatsCluster(dir, members);
-    await until('NATS to create a bucket', () =>
+    await eventually(() =>
       cluster.withBuckets((buckets) => buckets.create(natsBucket, { replicas: nodes })),
     );
     return cluster;
@@ -51,7 +51,7 @@ export class NatsCluster extends Processes<Member> implements Cluster {
       this.withBuckets(async (buckets) => {
         const { streamInfo } = await (await buckets.open(natsBucket)).status();
         const leader = this.members.find(({ name }) => name === streamInfo.cluster?.leader);
-        return leader?.address ?? null;
+        return leader?.address;
       }),
     );
   }
@@ -62,7 +62,7 @@ export class NatsCluster extends Processes<Member> implements Cluster {
 
   restartKilled(): Promise<void> {
     for (const member of this.members) {
-      if (!member.child.isRunning) member.child = launch(this.dir, member.name);
+      if (!member.program.isRunning) member.program = launch(this.dir, member.name);
     }
     return Promise.resolve();
   }
@@ -78,7 +78,7 @@ export class NatsCluster extends Processes<Member> implements Cluster {
   }
 }
 
-function launch(dir: string, name: string): Child {
+function launch(dir: string, name: string): Program {
   if (natsProgram === null) throw new Error('`npm run bench:peers` has not been run');
-  return Child.start(name, natsProgram, ['--config', join(dir, `${name}.conf`)], {});
+  return startChild(name, natsProgram, ['--config', join(dir, `${name}.conf`)]);
 }

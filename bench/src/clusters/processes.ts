@@ -1,8 +1,8 @@
 import { rm } from 'node:fs/promises';
-import type { Child } from './child.js';
+import type { Program } from '../../../tools/test-kit/index.mjs';
 
 /** The common part of the clusters that are compared. */
-export abstract class Processes<Member extends { readonly child: Child }> {
+export abstract class Processes<Member extends { readonly program: Program }> {
   /** @param dir directory of all volumes; `stop` deletes it */
   protected constructor(
     readonly dir: string,
@@ -10,19 +10,19 @@ export abstract class Processes<Member extends { readonly child: Child }> {
   ) {}
 
   get pids(): readonly number[] {
-    return this.running.map(({ child }) => child.pid);
+    return this.running.map(({ program }) => program.pid);
   }
 
   async killAll(): Promise<void> {
-    await Promise.all(this.members.map(({ child }) => child.end('SIGKILL')));
+    await Promise.all(this.members.map(({ program }) => program.end('SIGKILL')));
   }
 
   pause(): void {
-    for (const { child } of this.running) child.process.kill('SIGSTOP');
+    for (const { program } of this.running) program.signal('SIGSTOP');
   }
 
   resume(): void {
-    for (const { child } of this.running) child.process.kill('SIGCONT');
+    for (const { program } of this.running) program.signal('SIGCONT');
   }
 
   async stop(): Promise<void> {
@@ -31,6 +31,6 @@ export abstract class Processes<Member extends { readonly child: Child }> {
   }
 
   protected get running(): Member[] {
-    return this.members.filter(({ child }) => child.isRunning);
+    return this.members.filter(({ program }) => program.isRunning);
   }
 }

@@ -2,8 +2,8 @@ import { mkdtemp } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { NodeStatus } from '@quorate/contract';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
-import { Child, until } from './child.js';
+import { eventually, freePorts, Program, until } from '../../../tools/test-kit/index.mjs';
+import { startChild } from './child.js';
 import { type KvCluster, nodes } from './cluster.js';
 import { keyRequests } from './key-requests.js';
 import { longestPauseOf } from './longest-pause.js';
@@ -49,9 +49,9 @@ export class QuorateCluster extends HttpProcesses<Member> implements KvCluster {
     const httpPort = await freePorts(2);
     const raftPort = httpPort + 1;
     const address = { id, httpPort, raftPort, url: `http://127.0.0.1:${httpPort}` };
-    const member = { ...address, child: launchNode(this.dir, address, first, this.nodeOptions) };
+    const member = { ...address, program: launchNode(this.dir, address, first, this.nodeOptions) };
     this.members.push(member);
-    await until(`${id} to answer`, () => this.statusOf(member));
+    await eventually(() => this.statusOf(member));
     if (!first) {
       const leader = await this.leaderUrl();
       await fetch(`${leader}/join?nodeId=${id}&raftPort=${raftPort}`, { method: 'POST' });
@@ -61,9 +61,9 @@ export class QuorateCluster extends HttpProcesses<Member> implements KvCluster {
       async () => {
         const status = await this.statusOf(member);
         const self = status.members.find((one) => one.id === id);
-        return self?.role === 'voter' && status.leader ? true : null;
+        return self?.role === 'voter' && status.leader;
       },
-      300_000,
+      { withinMs: 300_000 },
     );
     return member.url;
   }
@@ -77,13 +77,13 @@ export class QuorateCluster extends HttpProcesses<Member> implements KvCluster {
    * started with `pauseMeter`.
    */
   async longestPause(): Promise<number> {
-    return longestPauseOf((await this.leader()).child.process);
+    return longestPauseOf((await this.leader()).program.child);
   }
 
   async restartKilled(): Promise<void> {
     for (const member of this.members) {
-      if (member.child.isRunning) continue;
-      member.child = launchNode(this.dir, member, false, this.nodeOptions);
+      if (member.program.isRunning) continue;
+      member.program = launchNode(this.dir, member, false, this.nodeOptions);
     }
     await until('all nodes to have the same log', async () => {
       const all = await Promise.all(this.members.map((member) => this.statusOf(member)));
@@ -94,7 +94,7 @@ export class QuorateCluster extends HttpProcesses<Member> implements KvCluster {
           status.leader !== null &&
           status.commitIndex === first?.commitIndex,
       );
-      return same ? true : null;
+      return same;
     });
   }
 
@@ -106,7 +106,7 @@ export class QuorateCluster extends HttpProcesses<Member> implements KvCluster {
       const all = answers.map((one) => (one.status === 'fulfilled' ? one.value : null));
       const term = Math.max(...all.map((status) => status?.term ?? 0));
       const at = all.findIndex((status) => status?.role === 'leader' && status.term === term);
-      return running[at] ?? null;
+      return running[at];
     });
   }
 
@@ -122,7 +122,7 @@ function launchNode(
   { id, httpPort, raftPort }: Pick<Member, 'id' | 'httpPort' | 'raftPort'>,
   first: boolean,
   nodeOptions: readonly string[] = [],
-): Child {
+): Program {
   const env = {
     NODE_ENV: 'production',
     RAFT_NODE_ID: id,
@@ -132,5 +132,5 @@ function launchNode(
     RAFT_BOOTSTRAP: String(first),
     LOG_LEVEL: 'warn',
   };
-  return Child.start(id, process.execPath, [...nodeOptions, main], env, true);
+  return startChild(id, process.execPath, [...nodeOptions, main], env, true);
 }

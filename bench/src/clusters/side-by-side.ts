@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { until } from './child.js';
+import { eventually } from '../../../tools/test-kit/index.mjs';
 import type { Cluster } from './cluster.js';
 
 /**
@@ -36,10 +36,7 @@ export async function alone<T>(cluster: Cluster, use: () => Promise<T>): Promise
 }
 
 async function untilWritable(cluster: Cluster): Promise<void> {
-  await until(`${cluster.name} to accept writes`, async () => {
-    await cluster.writeOnce();
-    return true;
-  });
+  await eventually(() => cluster.writeOnce());
 }
 
 /** Another system that does not recover from a pause must not end a long run. In Quorate, that is a fault to find. */

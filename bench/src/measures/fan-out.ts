@@ -1,6 +1,6 @@
 import { connect } from '@quorate/client';
 import { Etcd3 } from 'etcd3';
-import { until } from '../clusters/child.js';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { type KvCluster, value } from '../clusters/cluster.js';
 import { quantile } from '../stats.js';
 
@@ -39,9 +39,7 @@ export async function fanOut(cluster: KvCluster, writes: number): Promise<Delays
     for (let count = 1; count <= warmUpWrites + writes; count++) {
       sent = { text: `${count}${value}`.slice(0, value.length), at: performance.now() };
       await writer.set(sent.text);
-      await until('all watchers', () =>
-        Promise.resolve(delays.length === count * watchers || null),
-      );
+      await until('all watchers', () => delays.length === count * watchers);
     }
   } finally {
     for (const client of [writer, ...readers]) await client.close();

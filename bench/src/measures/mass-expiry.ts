@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/client';
-import { until } from '../clusters/child.js';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { value } from '../clusters/cluster.js';
 import type { QuorateCluster } from '../clusters/quorate.js';
 

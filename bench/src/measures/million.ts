@@ -1,5 +1,5 @@
 import { NodeStatus, SnapshotTaken } from '@quorate/contract';
-import { until } from '../clusters/child.js';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { rssOf } from '../clusters/process-usage.js';
 import type { QuorateCluster } from '../clusters/quorate.js';
 import { fill } from '../load/fill.js';
@@ -35,7 +35,7 @@ export async function million(cluster: QuorateCluster, keys: number): Promise<Mi
   const url = await cluster.add('new-node');
   await until('the new node to have all keys', async () => {
     const status = NodeStatus.parse(await (await fetch(`${url}/status`)).json());
-    return status.keys >= keys ? true : null;
+    return status.keys >= keys;
   });
   const installMs = performance.now() - installStart;
   const installMBps = snapshotBytes / 1e6 / (installMs / 1000);

@@ -7,7 +7,7 @@ export async function restartMs(parent: string, entries: number): Promise<number
     const until = { commands: entries };
     const load = { type: 'propose', bytes: 64, outstanding: 4096, until } as const;
     await cluster.leader.request(load, 'proposed');
-    await cluster.leader.end('SIGKILL');
+    await cluster.leader.end();
     const startedAt = performance.now();
     const restarted = await Member.start('a', cluster.dir);
     const { applied } = await restarted.request({ type: 'read' }, 'read');

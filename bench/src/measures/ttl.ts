@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/client';
-import { until } from '../clusters/child.js';
+import { until } from '../../../tools/test-kit/index.mjs';
 import type { QuorateCluster } from '../clusters/quorate.js';
 import type { TtlPlan } from '../plan.js';
 
@@ -112,7 +112,9 @@ async function busy(db: Client, url: string, openWrites: number, seconds: number
     ...Array.from({ length: openWrites }, write),
   ]);
   const endedAt = performance.now();
-  await until('all keys to expire', async () => (await db.status()).keys === 0 || null, 300_000);
+  await until('all keys to expire', async () => (await db.status()).keys === 0, {
+    withinMs: 300_000,
+  });
   const backlogMs = performance.now() - endedAt - ttlMs;
   return { openWrites, rate: (1000 * written) / (endedAt - startedAt), leaseLateMs, backlogMs };
 }
@@ -124,11 +126,9 @@ async function latenessOfLease(url: string): Promise<number> {
   await post(`${url}/locks/job?lease=${id}`);
   const observer = connect(url, { discover: false });
   try {
-    await until(
-      'the lock to be free',
-      async () => (await observer.holder('job')) === null || null,
-      300_000,
-    );
+    await until('the lock to be free', async () => (await observer.holder('job')) === null, {
+      withinMs: 300_000,
+    });
     return performance.now() - dueAt;
   } finally {
     await observer.close();

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/client';
-import { until } from '../clusters/child.js';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { value } from '../clusters/cluster.js';
 import type { QuorateCluster } from '../clusters/quorate.js';
 import { fill } from '../load/fill.js';
@@ -50,9 +50,7 @@ async function burstMs(url: string, count: number): Promise<number> {
     const names = Array.from({ length: keysOfStream }, (_, at) => `key=${keyAt(first + at)}`);
     streams.push(await Stream.open(url, names.join('&')));
   }
-  await until('the resets', () =>
-    Promise.resolve(streams.every(({ events }) => events > 0) || null),
-  );
+  await until('the resets', () => streams.every(({ events }) => events > 0));
   const db = connect(url);
   const writes = count * writesPerStream;
   const start = performance.now();
@@ -62,7 +60,7 @@ async function burstMs(url: string, count: number): Promise<number> {
   };
   await Promise.all(Array.from({ length: writers }, write));
   const arrived = () => streams.reduce((sum, { changes }) => sum + changes, 0) === writes;
-  await until('all changes', () => Promise.resolve(arrived() || null), limitMs);
+  await until('all changes', arrived, { withinMs: limitMs });
   const ms = Math.max(...streams.map(({ changedAt }) => changedAt)) - start;
   for (const stream of streams) stream.close();
   await db.close();
@@ -86,7 +84,7 @@ async function resetsMs(url: string, count: number, keys: number): Promise<numbe
   }
   const { index: latest } = await db.set(keyOf(0), value);
   const isCurrent = () => streams.every(({ index }) => index >= latest);
-  await until('the changes', () => Promise.resolve(isCurrent() || null), limitMs);
+  await until('the changes', isCurrent, { withinMs: limitMs });
   const ms = Math.max(...streams.map(({ changedAt }) => changedAt)) - start;
   for (const stream of streams) stream.close();
   await db.close();

@@ -1,8 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { chmodSync, cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { inject, onTestFailed, vi } from 'vitest';
+import { inject, onTestFailed } from 'vitest';
+import { eventually, Program } from '../../../tools/test-kit/index.mjs';
 import { Commands, pathOf } from '../shipped.js';
 
 /** A script for bash, or a program with its arguments. */
@@ -23,9 +22,7 @@ const environment = {
 
 /** A machine with its own network and files. It shares only /usr and Node.js with this one, to read. */
 export class Host {
-  /** The output of all its commands. */
-  log = '';
-  readonly #running = new Set<ChildProcess>();
+  readonly #programs: Program[] = [];
 
   constructor(
     readonly name: string,
@@ -41,6 +38,11 @@ export class Host {
     writeFileSync(this.path('/etc/nsswitch.conf'), 'hosts: files\n');
     chmodSync(this.path('/tmp'), 0o1777);
     onTestFailed(() => console.log(`${name}:\n${this.log.slice(-2000)}`));
+  }
+
+  /** The output of all its commands. */
+  get log(): string {
+    return this.#programs.map(({ output }) => output).join('');
   }
 
   /** Where a file of this host is on this machine. */
@@ -66,12 +68,9 @@ export class Host {
 
   /** Resolves with the output if the command succeeds. */
   async run(command: Command, options?: RunOptions): Promise<string> {
-    const child = this.start(command, options);
-    let output = '';
-    child.stdout.on('data', (text: string) => (output += text));
-    await once(child, 'close');
-    if (child.exitCode === 0) return output;
-    throw new Error(`${this.name}: ${String(command)}\n${this.log.slice(-600)}`);
+    const program = this.start(command, options);
+    if ((await program.exit).code === 0) return program.stdout;
+    throw program.failure('failed');
   }
 
   /** Runs a script in a shell that has the settings of `quorate init` for clients. */
@@ -88,28 +87,18 @@ export class Host {
     const words =
       typeof command === 'string' ? ['bash', '-eo', 'pipefail', '-c', command] : command;
     const enter = [pathOf('test/hosts/enter.sh'), this.root, join(process.execPath, '../..'), user];
-    const child = spawn('ip', ['netns', 'exec', this.namespace, 'sh', ...enter, ...words], {
+    const program = new Program('ip', ['netns', 'exec', this.namespace, 'sh', ...enter, ...words], {
+      name: `${this.name}: ${String(command)}`,
       env: { ...environment, ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: true,
     });
-    for (const stream of [child.stdout, child.stderr]) {
-      stream.setEncoding('utf8').on('data', (text: string) => (this.log += text));
-    }
-    this.#running.add(child);
-    child.on('exit', () => this.#running.delete(child));
-    return child;
+    this.#programs.push(program);
+    return program;
   }
 
   /** Ends all its commands. */
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-    for (const child of this.#running) {
-      process.kill(-child.pid!, signal);
-      await once(child, 'close');
-    }
+    for (const program of this.#programs) if (program.isRunning) await program.end(signal);
   }
-}
-
-export function eventually<T>(attempt: () => T | Promise<T>): Promise<T> {
-  return vi.waitFor(attempt, { timeout: 60_000, interval: 500 });
 }

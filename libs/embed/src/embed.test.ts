@@ -1,20 +1,13 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { freePorts } from '../../../tools/lib/free-ports.mjs';
+import { eventually, freePorts, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { readApplicationConfig } from './config/application-config.js';
 import { embed, type EmbedOptions, StartError } from './index.js';
-import { eventually, Stock } from './states/test/cluster.js';
-
-function emptyFolder(): string {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
-  return dir;
-}
+import { Stock } from './states/test/cluster.js';
 
 function stubEnvironment(variables: Record<string, string>): void {
   for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
@@ -31,7 +24,7 @@ async function start(options: EmbedOptions) {
 
 /** Returns a function that starts the node nN with a list of the first `listed` nodes. */
 async function places() {
-  const [dir, port] = [emptyFolder(), await freePorts(2)];
+  const [dir, port] = [temporaryFolder(onTestFinished), await freePorts(2)];
   const members = [`n1=127.0.0.1:${port}`, `n2=127.0.0.1:${port + 1}`];
   const open = (n: number, listed: number) =>
     start({
@@ -67,14 +60,14 @@ it('a single node keeps its keys and states, and later becomes one of two', asyn
 });
 
 it('a second process on the same volume gets an error that says what to do about workers', async () => {
-  const variables = { RAFT_VOLUME_DIR: emptyFolder() };
+  const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
   const { app } = await start({ variables });
   await expect(embed({ variables })).rejects.toThrow(/is in use by.*pm2 or node:cluster/s);
   await app.db.set('still', 'works');
 });
 
 it('a server that fails leaves the volume free', async () => {
-  const variables = { RAFT_VOLUME_DIR: emptyFolder() };
+  const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
   const server = {
     async start({ open }: { open: () => Promise<unknown> }): Promise<never> {
       await open();
@@ -86,7 +79,7 @@ it('a server that fails leaves the volume free', async () => {
 });
 
 it('a node in memory ignores the environment, writes no file, and leads at once', async () => {
-  const volume = join(emptyFolder(), 'volume');
+  const volume = join(temporaryFolder(onTestFinished), 'volume');
   stubEnvironment({ RAFT_VOLUME_DIR: volume, RAFT_INITIAL_MEMBERS: 'a=127.0.0.1:1,b=127.0.0.1:2' });
   const { app, stock } = await start({ inMemory: true });
   expect([app.node.status.role, await stock.add(2), existsSync(volume)]).toEqual([
@@ -97,7 +90,7 @@ it('a node in memory ignores the environment, writes no file, and leads at once'
 });
 
 it('closing makes the node unready at once, aborts the work of its locks, and ends its leases', async () => {
-  const variables = { RAFT_VOLUME_DIR: emptyFolder() };
+  const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
   const { app } = await start({ variables });
   await app.db.set('alive', '', { lease: await app.db.lease({ ttlMs: 600_000 }) });
   const work = await new Promise<AbortSignal>((resolve) => {
@@ -165,7 +158,7 @@ it('the example in docs/applications/embed.md prints what its comment says, and 
   const output = await promisify(execFile)(
     process.execPath,
     ['--input-type=module', '-e', program],
-    { cwd: import.meta.dirname, env: { RAFT_VOLUME_DIR: emptyFolder() } },
+    { cwd: import.meta.dirname, env: { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) } },
   );
   expect(output).toEqual({ stdout: /(?<=; \/\/ ).*\n/.exec(program)![0], stderr: '' });
 });

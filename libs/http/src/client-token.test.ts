@@ -1,14 +1,13 @@
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { clientToken, followedToken } from './client-token.js';
 
 afterEach(() => void vi.unstubAllEnvs());
 
 function fileWith(text: string): string {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-token-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const dir = temporaryFolder(onTestFinished);
   const file = join(dir, 'token.txt');
   writeFileSync(file, text);
   return file;

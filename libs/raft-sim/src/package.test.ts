@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 
 interface Packed {
   readonly filename: string;
@@ -12,8 +12,7 @@ interface Packed {
 }
 
 it('the package of the library is small, and simulates clusters after its installation', () => {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-raft-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const dir = temporaryFolder(onTestFinished);
   const options = ['--json', '--ignore-scripts', '--pack-destination', dir];
   const answer = execFileSync('npm', ['pack', ...options], {
     cwd: fileURLToPath(new URL('../../raft', import.meta.url)),

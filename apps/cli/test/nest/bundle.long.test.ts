@@ -2,10 +2,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type OutputOptions } from 'rolldown';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
-import { program, Replica, until } from './replica.js';
+import { program, Replica } from './replica.js';
 
 const install = exampleInstaller();
 let project: string;
@@ -41,13 +41,15 @@ it('as bundles that are minified in different ways, replicas of the example shar
     replicas.push(replica);
   }
 
-  for (const replica of replicas) await until(async () => (await replica.request('x')) !== null);
+  for (const replica of replicas) {
+    await until('the replica answers', async () => (await replica.request('x')) !== null);
+  }
   for (const [n, replica] of replicas.entries()) {
     expect(await replica.request('x', { method: 'POST' })).toBe(n + 1);
   }
   const runs = () => replicas.flatMap((replica) => replica.runs);
   const before = runs().length;
-  await until(() => runs().length >= before + 10);
+  await until('ten more runs', () => runs().length >= before + 10);
   await Promise.all(replicas.map((replica) => replica.end('SIGTERM')));
   expect(runs()).toEqual([...new Set(runs())]);
 });

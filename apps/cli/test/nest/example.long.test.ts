@@ -2,10 +2,10 @@ import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
-import { addWithKeys, Replica, until } from './replica.js';
+import { addWithKeys, Replica } from './replica.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const install = exampleInstaller();
@@ -47,11 +47,11 @@ describe.each([
     const port = await freePorts(2);
     const replica = new Replica(project, { PORT: `${port}`, HTTP_SERVER_PORT: `${port + 1}` });
     onTestFinished(() => replica.end('SIGKILL'));
-    await until(() => replica.request('x', { method: 'POST' }));
-    await until(() => replica.runs.length > 0);
+    await until('a write succeeds', () => replica.request('x', { method: 'POST' }));
+    await until('the job runs', () => replica.runs.length > 0);
     await replica.end('SIGTERM');
     replica.start();
-    expect(await until(() => replica.request('x'))).toBe(1);
+    expect(await until('a read succeeds', () => replica.request('x'))).toBe(1);
   });
 
   it.runIf(nest === 11)(
@@ -66,7 +66,9 @@ describe.each([
       const leader = () => replicas.reduce((a, b) => (b.ledIn > a.ledIn ? b : a));
 
       for (let round = 0; round < 20; round++) {
-        for (const replica of replicas) await until(() => replica.request('keyed'));
+        for (const replica of replicas) {
+          await until('the replica answers', () => replica.request('keyed'));
+        }
         const [victim, isKill, runsBefore] = [leader(), round % 2 === 0, runs().length];
         const survivor = replicas.find((replica) => replica !== victim)!;
         const adds = Array.from({ length: 20 }, () =>
@@ -77,7 +79,10 @@ describe.each([
         else victim.signal('SIGSTOP');
         expect(await Promise.all(adds)).not.toContain(null);
         unkeyed += adds.length;
-        await until(() => leader() !== victim && runs().length > runsBefore);
+        await until(
+          'a new leader runs the job',
+          () => leader() !== victim && runs().length > runsBefore,
+        );
         if (isKill) victim.start();
         else victim.signal('SIGCONT');
       }

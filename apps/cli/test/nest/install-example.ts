@@ -1,21 +1,19 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll } from 'vitest';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
 /** Packs the package before the tests of a file, and removes all installations after them. */
 export function exampleInstaller(): (nest: number, schedule: number) => string {
-  let dir: string;
+  const dir = temporaryFolder(afterAll);
   let packed: string;
   beforeAll(() => {
-    dir = mkdtempSync(join(tmpdir(), 'quorate-nest-'));
     packed = join(dir, run('npm', ['pack', '--silent', '--pack-destination', dir], root).trim());
   });
-  afterAll(() => rmSync(dir, { recursive: true }));
   return (nest, schedule) => install(join(dir, `nest-${nest}`), packed, nest, schedule);
 }
 

@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
-import { addWithKeys, Replica, until } from './replica.js';
+import { addWithKeys, Replica } from './replica.js';
 
 const install = exampleInstaller();
 const projects = { Express: '', Fastify: '' };
@@ -30,14 +30,14 @@ it.each(['Express', 'Fastify'] as const)(
 
     const killed = shop.leader;
     await killed.end('SIGKILL');
-    await until(() => shop.leader !== killed);
+    await until('another leader', () => shop.leader !== killed);
     await shop.logIn('ben');
     killed.start();
     await shop.ready();
 
     const blocked = shop.leader;
     blocked.signal('SIGURG');
-    await until(() => shop.leader !== blocked);
+    await until('another leader', () => shop.leader !== blocked);
     await shop.logOut('leaver', blocked);
     await shop.ready();
 
@@ -120,8 +120,11 @@ class Shop {
 
   async ready(urls = this.urls): Promise<void> {
     for (const url of urls) {
-      await until(async () => (await fetch(`${url}/health/ready`).catch(() => null))?.ok);
-      await until(async () => (await this.replicas[this.urls.indexOf(url)]!.request('x')) !== null);
+      await until('the node is ready', async () => (await fetch(`${url}/health/ready`)).ok);
+      await until(
+        'the replica answers',
+        async () => (await this.replicas[this.urls.indexOf(url)]!.request('x')) !== null,
+      );
     }
   }
 
@@ -137,7 +140,11 @@ class Shop {
   async followAdvice(verb: string): Promise<void> {
     const commands = this.quorate(['status']).stderr.match(/(?<=run: quorate ).*/g) ?? [];
     expect(commands).toEqual([4, 5].map((n): unknown => expect.stringContaining(`${verb} n${n}`)));
-    for (const command of commands) await until(() => this.replicas[0]!.output.includes(command));
+    for (const command of commands) {
+      await until('it prints the command', () =>
+        this.replicas[0]!.process.output.includes(command),
+      );
+    }
     for (const command of commands) this.quorate(command.split(' '));
   }
 

@@ -2,10 +2,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { freePorts, until } from '../../../../tools/test-kit/index.mjs';
 import { cloneInto, run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
-import { addWithKeys, Replica, until } from './replica.js';
+import { addWithKeys, Replica } from './replica.js';
 
 /** The last release that logged the calls of actions. */
 const olderCommit = '8e45652d';
@@ -68,7 +68,7 @@ it('the stock stays exact under load through an upgrade of Quorate, the move to 
   const replicas = [0, 1, 2].map((n) => start(older, n));
   const everywhere = (sku: string) => Promise.all(replicas.map((one) => one.request(sku)));
   const addPair = (key: string) =>
-    until(() =>
+    until('a write succeeds', () =>
       replicas[0]!.request('pair', { method: 'POST', headers: { 'idempotency-key': key } }),
     );
   expect(await addPair('first')).toBe(1);
@@ -79,7 +79,7 @@ it('the stock stays exact under load through an upgrade of Quorate, the move to 
   const answered = [0, 0, 0];
   const unkeyed = answered.map(async (_, n) => {
     while (!load.signal.aborted) {
-      await until(async () => load.signal.aborted || (await addUnkeyed(n)));
+      await until('a write succeeds', async () => load.signal.aborted || (await addUnkeyed(n)));
     }
   });
   async function addUnkeyed(n: number): Promise<boolean> {
@@ -91,10 +91,12 @@ it('the stock stays exact under load through an upgrade of Quorate, the move to 
   async function release(project: string): Promise<void> {
     for (const n of [0, 1, 2]) {
       const before = [...answered];
-      await until(() => answered.every((count, at) => count >= before[at]! + 20));
+      await until('more writes succeed', () =>
+        answered.every((count, at) => count >= before[at]! + 20),
+      );
       await replicas[n]!.end('SIGTERM');
       replicas[n] = start(project, n);
-      await until(() => replicas[n]!.request('pair'));
+      await until('the replica answers', () => replicas[n]!.request('pair'));
     }
   }
 
@@ -103,8 +105,14 @@ it('the stock stays exact under load through an upgrade of Quorate, the move to 
   await release(moving);
   expect(await addPair('upgraded')).toBe(2);
   for (const n of [0, 1, 2]) {
-    await until(async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/health/ready`)).ok);
-    await until(async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/states/stock`)).ok);
+    await until(
+      'the node is ready',
+      async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/health/ready`)).ok,
+    );
+    await until(
+      'the node has the state',
+      async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/states/stock`)).ok,
+    );
   }
   await release(changed);
   expect(await addPair('changed')).toBe(4);

@@ -1,11 +1,6 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { vi } from 'vitest';
-
-export const until = (holds: () => unknown) =>
-  vi.waitUntil(holds, { timeout: 60_000, interval: 20 });
+import { Program, until } from '../../../../tools/test-kit/index.mjs';
 
 /**
  * Sets the clock ahead, and marks what a job prints with the second in which its timer fired. SIGURG blocks the event loop
@@ -28,11 +23,9 @@ export const program = `
 export class Replica {
   /** The scheduled second of each report. */
   readonly runs: number[] = [];
-  output = '';
   /** The last term in which it was the leader. */
   ledIn = 0;
-  private child!: ChildProcess;
-  private closed!: Promise<unknown>;
+  process!: Program;
 
   constructor(
     private readonly cwd: string,
@@ -49,15 +42,13 @@ export class Replica {
 
   start(): void {
     const env = { CLOCK_AHEAD_MS: '0', REPORT_CRON: '* * * * * *', ...this.env };
-    const child = spawn(process.execPath, this.args, {
+    this.process = Program.node(this.args, {
+      name: `the replica at ${env.PORT}`,
       cwd: this.cwd,
       env,
-      stdio: ['ignore', 'pipe', 'inherit'],
     });
-    this.child = child;
-    this.closed = once(child, 'close');
-    createInterface(child.stdout).on('line', (line) => {
-      this.output += `${line}\n`;
+    this.process.child.stderr!.pipe(process.stderr);
+    createInterface(this.process.child.stdout!).on('line', (line) => {
       if (line.startsWith('run ')) this.runs.push(Number(line.slice('run '.length)));
       const [, leader = '', term] = /(n\d) leads(?:,| in) term (\d+)/.exec(line) ?? [];
       if (leader === env.RAFT_NODE_ID) this.ledIn = Number(term);
@@ -65,12 +56,11 @@ export class Replica {
   }
 
   signal(signal: NodeJS.Signals): void {
-    this.child.kill(signal);
+    this.process.signal(signal);
   }
 
   async end(signal: NodeJS.Signals): Promise<void> {
-    this.signal(signal);
-    await this.closed;
+    await this.process.end(signal);
   }
 
   fetch(path: string, init?: RequestInit): Promise<Response> {
@@ -97,7 +87,7 @@ export async function addWithKeys(
   let count = 0;
   while (!signal.aborted) {
     const init = { method: 'POST', headers: { 'idempotency-key': `add ${++count}` } };
-    await until(async () =>
+    await until('a write succeeds', async () =>
       (await Promise.all(replicas.map((replica) => replica.request('keyed', init)))).some(Boolean),
     );
     await sleep(20);

@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import type { ProcessList, SupervisorInfo, SupervisorToClient } from '@quorate/contract';
 import { Server } from 'socket.io';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { eventually } from '../../test/eventually.js';
 import { version } from '../../../../package.json';
+import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { listenToSupervisor, type SupervisorSkew } from './supervisor-stream.js';
 
 const info: SupervisorInfo = { pid: 1, version, startedAt: 0, dataDir: '/data', maxNodes: 9 };

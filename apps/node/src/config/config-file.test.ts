@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { readNodeConfig, splitConfigOption, variablesIn } from './config-file.js';
 
 function fileWith(content: string | Buffer): string {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-config-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const dir = temporaryFolder(onTestFinished);
   writeFileSync(join(dir, 'node.env'), content);
   return join(dir, 'node.env');
 }

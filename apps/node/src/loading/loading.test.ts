@@ -3,9 +3,8 @@ import { connect, createServer } from 'node:net';
 import { readConfig } from '@quorate/embed/internals';
 import { EventSource } from 'eventsource';
 import { expect, onTestFinished, test } from 'vitest';
-import { freePorts } from '../../../../tools/lib/free-ports.mjs';
+import { eventually, freePorts } from '../../../../tools/test-kit/index.mjs';
 import { failure, success } from '../../test/http-assertions.js';
-import { until } from '../../test/until.js';
 import { originGuardOf } from '../app.js';
 import { createAdapter } from '../http/adapter.js';
 import { answerWhileLoading } from './answer-while-loading.js';
@@ -16,7 +15,7 @@ test('a loading node is live and not ready, lets an EventSource try again, and f
   const volume = new EventEmitter();
   const server = () => createAdapter(originGuardOf(readConfig({}, false))).getInstance();
   const answering = answerWhileLoading(once(volume, 'loaded'), server, address);
-  await until('the node is live', () => success(fetch(`${url}/health/live`)));
+  await eventually(() => success(fetch(`${url}/health/live`)));
   connect(address)
     .on('error', () => undefined)
     .write('GET /sta');

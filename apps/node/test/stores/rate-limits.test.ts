@@ -7,7 +7,7 @@ import { maxTtlMs } from '@quorate/contract';
 import express from 'express';
 import { type Options, rateLimit } from 'express-rate-limit';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { until } from '../until.js';
+import { until } from '../../../../tools/test-kit/index.mjs';
 import { listening, oddKeys, oneNode, statusCounts } from './one-node.js';
 
 const newClient = oneNode({ QUORATE_QUOTA: '1MiB' });
@@ -37,7 +37,7 @@ describe('express-rate-limit', () => {
     const db = newClient();
     await fetch(url);
     const counter = () => db.get(`skipped/1-per-${hourMs}/127.0.0.1`);
-    await until('the hit is taken back', async () => (await counter()) === '0' || null);
+    await until('the hit is taken back', async () => (await counter()) === '0');
     expect((await fetch(url)).status).toBe(200);
   });
 

@@ -8,15 +8,15 @@ import { ErrorBody, NodeLog, NodeProcess, ProcessList, SupervisorInfo } from '@q
 import type { ClientToken } from '@quorate/http';
 import { io } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { eventually } from '../../test/eventually.js';
-import { type AtEnd, fakeFleet, startAll, temporaryDirectory } from '../../test/fixtures.js';
+import { eventually, temporaryFolder } from '../../../../tools/test-kit/index.mjs';
+import { type AtEnd, fakeFleet, startAll } from '../../test/fixtures.js';
 import { supervisorInfo } from '../info.js';
 import { asHttpError } from './failures.js';
 import { serve } from './server.js';
 
 async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: ClientToken = null) {
   const { fleet, data } = await fakeFleet(nodes, atEnd);
-  const pageDirs = { dashboard: temporaryDirectory(atEnd), playground: temporaryDirectory(atEnd) };
+  const pageDirs = { dashboard: temporaryFolder(atEnd), playground: temporaryFolder(atEnd) };
   const info = supervisorInfo('/data', 8080, token);
   const start = async () => {
     const failed = (error: unknown) => expect.unreachable(String(error));

@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
-import { temporaryDirectory } from '../../test/fixtures.js';
+import { expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { DataDirectory } from './data-directory.js';
 
 const n1 = { id: 'n1', httpPort: 8000, raftPort: 9000, toJoin: false };
 
 function withVolume() {
-  const data = new DataDirectory(temporaryDirectory());
+  const data = new DataDirectory(temporaryFolder(onTestFinished));
   data.save([n1]);
   mkdirSync(data.volumeOf('n1'), { recursive: true });
   return data;
@@ -35,7 +35,7 @@ it('removes one volume and keeps the others', () => {
 });
 
 it('refuses a directory with volumes but without cluster.json', () => {
-  const data = new DataDirectory(temporaryDirectory());
+  const data = new DataDirectory(temporaryFolder(onTestFinished));
   const theirs = join(data.path, 'volumes', 'music');
   mkdirSync(theirs, { recursive: true });
   expect(() => data.load()).toThrow('--data-dir');
@@ -48,7 +48,7 @@ it.each([
   '{"version":2}',
   '{"version":1,"nodes":[{"id":"..","httpPort":1,"raftPort":2,"toJoin":false}]}',
 ])('refuses to load an invalid cluster.json (%s), but can remove it', (text) => {
-  const data = new DataDirectory(temporaryDirectory());
+  const data = new DataDirectory(temporaryFolder(onTestFinished));
   writeFileSync(join(data.path, 'cluster.json'), text);
   expect(() => data.load()).toThrow(join(data.path, 'cluster.json'));
   data.empty();

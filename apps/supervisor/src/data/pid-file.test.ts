@@ -3,7 +3,8 @@ import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { fakeNode, temporaryDirectory } from '../../test/fixtures.js';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
+import { fakeNode } from '../../test/fixtures.js';
 import { writeJson } from './json-file.js';
 import { endLeftovers, PidFile } from './pid-file.js';
 import { identify, isAlive } from './process-identity.js';
@@ -29,7 +30,7 @@ function leave(dataDir: string, contents: object): void {
 }
 
 it('refuses a second supervisor, and names the first one and its dashboard', () => {
-  const directory = temporaryDirectory();
+  const directory = temporaryFolder(onTestFinished);
   const pids = PidFile.acquire(directory, 8080);
   const second = () => PidFile.acquire(directory, 8081);
   expect(second).toThrow(`pid ${process.pid}`);
@@ -40,7 +41,7 @@ it('refuses a second supervisor, and names the first one and its dashboard', () 
 });
 
 it('does not end the nodes of a running supervisor', async () => {
-  const directory = temporaryDirectory();
+  const directory = temporaryFolder(onTestFinished);
   const node = sleeper();
   PidFile.acquire(directory, 8080).record([{ id: 'n1', pid: node.pid }]);
   expect(await endLeftovers(directory)).toEqual([]);
@@ -48,7 +49,7 @@ it('does not end the nodes of a running supervisor', async () => {
 });
 
 it('resumes a paused node of a dead supervisor, so that it can shut down', async () => {
-  const directory = temporaryDirectory();
+  const directory = temporaryFolder(onTestFinished);
   const env = { ...process.env, HTTP_SERVER_PORT: '0', RAFT_VOLUME_DIR: directory };
   const node = fork(fakeNode, { env, silent: true });
   onTestFinished(() => void node.kill('SIGKILL'));
@@ -66,7 +67,7 @@ it('resumes a paused node of a dead supervisor, so that it can shut down', async
 });
 
 it('kills a node of a dead supervisor that does not end by itself', async () => {
-  const directory = temporaryDirectory();
+  const directory = temporaryFolder(onTestFinished);
   const node = sleeper();
   const left = once(node, 'exit');
   leave(directory, {
@@ -79,7 +80,7 @@ it('kills a node of a dead supervisor that does not end by itself', async () => 
 });
 
 it('never ends another process that has got the pid of a node', async () => {
-  const directory = temporaryDirectory();
+  const directory = temporaryFolder(onTestFinished);
   const other = sleeper();
   leave(directory, {
     supervisor: await deadProcess(),
@@ -100,5 +101,5 @@ it('tells a running process from an ended one on a system without /proc', async 
 });
 
 it('ends nothing in a new directory', async () => {
-  expect(await endLeftovers(temporaryDirectory())).toEqual([]);
+  expect(await endLeftovers(temporaryFolder(onTestFinished))).toEqual([]);
 });

@@ -2,8 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { eventually } from '../../test/eventually.js';
-import { temporaryDirectory } from '../../test/fixtures.js';
+import { eventually, temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { serve } from '../api/server.js';
 import { supervisorInfo } from '../info.js';
 import { RemoteCluster } from './remote-cluster.js';
@@ -105,7 +104,10 @@ it('keeps the path of its address, also for the requests of the page', async () 
   await fleet.start();
   const init = {
     info: supervisorInfo('', 0, null),
-    pageDirs: { dashboard: temporaryDirectory(), playground: temporaryDirectory() },
+    pageDirs: {
+      dashboard: temporaryFolder(onTestFinished),
+      playground: temporaryFolder(onTestFinished),
+    },
     failed: vi.fn(),
   };
   const app = await serve({ ...init, fleet, port: 0, token: null });

@@ -1,9 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import type { ProcessState } from '@quorate/contract';
 import { expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../../../tools/lib/free-ports.mjs';
-import { eventually } from '../../test/eventually.js';
-import { fakeNode, temporaryDirectory } from '../../test/fixtures.js';
+import { eventually, freePorts, temporaryFolder } from '../../../../tools/test-kit/index.mjs';
+import { fakeNode } from '../../test/fixtures.js';
 import { NodeProcess } from './node-process.js';
 
 async function nodeProcess(misbehaviour = '') {
@@ -17,7 +16,7 @@ async function nodeProcess(misbehaviour = '') {
       ...process.env,
       HTTP_SERVER_PORT: String(port),
       RAFT_NODE_ID: 'n1',
-      RAFT_VOLUME_DIR: temporaryDirectory(),
+      RAFT_VOLUME_DIR: temporaryFolder(onTestFinished),
       FAKE_NODE: misbehaviour,
     },
     changed: (what) => {

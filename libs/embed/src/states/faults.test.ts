@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
+import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import {
   Bookings,
   Cluster,
   contentOf,
-  eventually,
   makeLeader,
   type Member,
   set,

@@ -9,12 +9,12 @@ import {
 } from '@quorate/raft';
 import { machineOf } from '@quorate/raft/internals';
 import { expect, onTestFinished, test } from 'vitest';
+import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
 import {
   Bookings,
   Cluster,
   contentOf,
-  eventually,
   makeLeader,
   set,
   Stock,

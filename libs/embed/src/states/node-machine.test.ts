@@ -3,12 +3,12 @@ import { logPage } from '@quorate/observe';
 import { type RaftExtensions, RaftNode, readBackup, Replicated } from '@quorate/raft';
 import { checkStates, describeStateCommand, nameOf } from '@quorate/raft/internals';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
 import {
   Bookings,
   Cluster,
   contentOf,
-  eventually,
   makeLeader,
   set,
   Stock,

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { Log } from '../log/log.js';
 import { toLines } from '../log/sinks.js';
 import { Certificate } from './certificate.js';
@@ -10,7 +10,7 @@ import { readPems } from './pem-files.js';
 import { httpsProof, peerProof } from './proofs.js';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
-let dir: string;
+const dir = temporaryFolder(afterAll);
 
 const openssl = (command: string) =>
   execFileSync('openssl', command.split(' '), { cwd: dir, stdio: 'pipe' });
@@ -36,7 +36,6 @@ function issue(
 }
 
 beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-certificates-'));
   for (const name of ['ca', 'old-ca', 'middle', 'n1']) {
     openssl(
       `req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=${name} -keyout ${name}.key -out ${name}.csr`,
@@ -60,7 +59,6 @@ beforeAll(() => {
   openssl('pkey -in n1.key -aes128 -passout pass:sesame -out locked.key');
   openssl('pkcs12 -export -in right -inkey n1.key -passout pass: -out pfx');
 });
-afterAll(() => rmSync(dir, { recursive: true }));
 
 function provePeer(cert: string, ca?: string): Promise<void> {
   return peerProof('n1')(filesOf(cert, ca), readPems<'ca'>(filesOf(cert, ca)), null);

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { readTextFile } from '../text-file.js';
 import { digestOf, parseTokens, type Token } from './parse-tokens.js';
@@ -30,8 +30,7 @@ it.each([
   ['Notepad', 'utf8'],
   ['PowerShell', 'utf16le'],
 ] as const)('reads a file that %s has saved', (_program, encoding) => {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-tokens-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const dir = temporaryFolder(onTestFinished);
   const file = join(dir, 'tokens.txt');
   writeFileSync(file, '\uFEFFoperator 3f9c alice\r\nreader 77aa bob of support\r\n', encoding);
   expect(parseTokens(readTextFile(file))).toEqual([alice, bob]);

@@ -1,15 +1,12 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { replicate, Replicated } from '../typed/replicated.js';
 import { fromEnvironment } from './from-environment.js';
 
 const member = { RAFT_NODE_ID: 'a', RAFT_INITIAL_MEMBERS: 'a=localhost:9000' };
 
 test('without a list of members, a single node starts and keeps its state', async () => {
-  const dir = await mkdtemp(join(tmpdir(), 'quorate-alone-'));
-  onTestFinished(() => rm(dir, { recursive: true }));
+  const dir = temporaryFolder(onTestFinished);
   const Counter = Replicated({ n: 0 }, { next: (state) => ++state.n });
   for (const expected of [1, 2]) {
     const counter = new Counter();

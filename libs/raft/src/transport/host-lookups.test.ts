@@ -1,6 +1,7 @@
 import { type LookupAddress, promises as dns } from 'node:dns';
 import { afterEach, expect, test, vi } from 'vitest';
-import { eventually, n2, serveAsN2, startN1 } from './test/wire.js';
+import { eventually } from '../testing/eventually.js';
+import { n2, serveAsN2, startN1 } from './test/wire.js';
 
 const loopback = [{ address: '127.0.0.1', family: 4 }];
 const failure = (code: string) => Object.assign(new Error(`getaddrinfo ${code}`), { code });

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Message } from '../core/message.js';
+import { eventually } from '../testing/eventually.js';
 import { memoryNetwork } from './memory-transport.js';
 import type { Transport } from './transport.js';
 
@@ -21,8 +22,6 @@ const heartbeat = (commit: number): Message => ({
   known: 0,
   quorumAgeMs: 0,
 });
-
-const eventually = (holds: () => void) => vi.waitFor(holds, { timeout: 50_000, interval: 5 });
 
 async function start(nodeId: string, address = nodeId): Promise<Transport> {
   const transport = network.transport(address);

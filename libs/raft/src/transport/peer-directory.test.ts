@@ -1,11 +1,12 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { eventually } from '../testing/eventually.js';
 import { faultyTransport } from './faults/faulty-transport.js';
 import type { HelloRefusal } from './handshake.js';
 import type { LocalIdentity } from './hello-parts.js';
 import { memoryNetwork } from './memory-transport.js';
 import type { PeerDirectory } from './peer-directory.js';
 import { tcpTransport } from './tcp-transport.js';
-import { eventually, heartbeat, n1, n2, recorder } from './test/wire.js';
+import { heartbeat, n1, n2, recorder } from './test/wire.js';
 import type { Transport } from './transport.js';
 
 /** A directory whose answers each test sets. */

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Message } from '../core/message.js';
+import { eventually } from '../testing/eventually.js';
 import { frameOf, FrameParser, messageFrame } from './frame.js';
 import { decodeAnswer, encodeHello } from './handshake.js';
 import {
@@ -8,7 +9,6 @@ import {
   closed,
   dial,
   dialAsN2,
-  eventually,
   heartbeat,
   helloOf,
   n1,

@@ -1,12 +1,12 @@
 import { Socket } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Message } from '../core/message.js';
+import { eventually } from '../testing/eventually.js';
 import { frameOf, FrameParser, messageFrame } from './frame.js';
 import {
   appendOf,
   closed,
   dialAsN2,
-  eventually,
   heartbeat,
   n2,
   payloadsOf,

@@ -2,12 +2,13 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { connect, createServer } from 'node:tls';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { eventually } from '../testing/eventually.js';
 import { parseAddress } from './address.js';
 import { frameOf } from './frame.js';
 import { encodeHello } from './handshake.js';
 import { tcpTransport } from './tcp-transport.js';
 import { Authority, expired } from './test/certificates.js';
-import { closed, dial, eventually, helloOf, n2, recorder, startN1 } from './test/wire.js';
+import { closed, dial, helloOf, n2, recorder, startN1 } from './test/wire.js';
 import type { TcpTls } from './tls/tls-identity.js';
 
 let authority: Authority;

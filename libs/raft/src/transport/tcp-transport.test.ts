@@ -2,12 +2,11 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { eventually } from '../testing/eventually.js';
 import { describeSystemError } from './system-error.js';
 import { tcpTransport } from './tcp-transport.js';
 import type { TcpTransport, TcpTransportOptions } from './tcp-transport.js';
 import type { TransportHandler } from './transport.js';
-
-const eventually = (holds: () => void) => vi.waitFor(holds, { timeout: 50_000, interval: 5 });
 
 function handler(attributes: Record<string, string> = {}): TransportHandler {
   return {

@@ -1,8 +1,9 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { eventually } from '../testing/eventually.js';
 import { memoryNetwork } from './memory-transport.js';
 import type { ProtocolRange } from './protocol.js';
 import { tcpTransport } from './tcp-transport.js';
-import { eventually, heartbeat, n2, recorder, response } from './test/wire.js';
+import { heartbeat, n2, recorder, response } from './test/wire.js';
 import type { Transport } from './transport.js';
 
 /** These tests run as if the library also spoke a protocol 4, which does not exist yet. */

@@ -1,6 +1,7 @@
 import { encodeCommand, quotaAttributes } from '@quorate/kv';
 import { inMemory, memoryNetwork, RaftNode, Replicated } from '@quorate/raft';
-import { expect, onTestFinished, vi } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
+import { eventually } from '../../../../../tools/test-kit/index.mjs';
 import { NodeMachine, type NodeMachineOptions } from '../node-machine.js';
 
 export class Stock extends Replicated(
@@ -17,10 +18,6 @@ export class Bookings extends Replicated(
   { seats: [] as number[] },
   { book: (state, seat: number) => state.seats.push(seat) },
 ) {}
-
-export function eventually(check: () => unknown): Promise<unknown> {
-  return vi.waitFor(check, { timeout: 20_000, interval: 20 });
-}
 
 export interface Member {
   readonly node: RaftNode<unknown>;

@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 
 /**
  * A new copy of a volume that `replicate` of the last release without named states wrote, as n1 at 127.0.0.1:28001. Its
@@ -10,8 +10,7 @@ import { onTestFinished } from 'vitest';
  * after it holds `withKey('after').add(2)`.
  */
 export function releasedVolume(): string {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-former-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const dir = temporaryFolder(onTestFinished);
   const packed = readFileSync(new URL('released-volume.json.gz', import.meta.url));
   const files = JSON.parse(gunzipSync(packed).toString()) as Record<string, string>;
   for (const [name, content] of Object.entries(files)) {

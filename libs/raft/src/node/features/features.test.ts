@@ -1,7 +1,5 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 import { decodeConfiguration, encodeConfiguration } from '../../core/configuration.js';
 import { fileLog } from '../../storage/disk-stores.js';
 import { memoryLog } from '../../storage/memory-log.js';
@@ -174,8 +172,7 @@ it('a configuration with features has no members where versions without features
 it.each(['restored', 'recovered'])(
   'a %s cluster keeps features and deadlines, and its state machine learns of it once',
   async (how) => {
-    const dir = await mkdtemp(join(tmpdir(), 'quorate-features-'));
-    onTestFinished(() => rm(dir, { recursive: true }));
+    const dir = temporaryFolder(onTestFinished);
     const n1 = await open('n1', ['x'], { log: fileLog({ dir }) });
     await n1.node.bootstrap(patient);
     await write(n1, 'a 900000');

@@ -1,12 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Message } from '../../core/message.js';
+import { eventually } from '../../testing/eventually.js';
 import { memoryNetwork } from '../memory-transport.js';
 import type { FaultEffect, FaultEvent, FaultRequest } from './fault.js';
 import { faultyTransport } from './faulty-transport.js';
 import type { LostMessage } from '../transport.js';
 import type { FaultyTransport } from './faulty-transport.js';
-
-const eventually = (holds: () => void) => vi.waitFor(holds, { timeout: 50_000, interval: 5 });
 
 const heartbeat = (commit: number): Message => ({
   type: 'heartbeat',

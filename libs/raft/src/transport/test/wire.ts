@@ -39,9 +39,6 @@ export function appendOf(bytes: number): AppendRequest {
   };
 }
 
-export const eventually = (holds: () => void) =>
-  vi.waitFor(holds, { timeout: 50_000, interval: 5 });
-
 export function recorder() {
   return {
     identity: () => n1,

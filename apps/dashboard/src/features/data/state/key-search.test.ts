@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { eventually } from '../../../../test/eventually.js';
+import { eventually } from '../../../../../../tools/test-kit/index.mjs';
 import { FakeStore } from '../../../../test/fake-store.js';
 import { KeySearch } from './key-search.svelte.js';
 

@@ -20,7 +20,6 @@ let nextBlock = process.pid % blockCount;
 let next = 0;
 let end = 0;
 
-/** Returns the first of `count` consecutive free ports, which no other process gets from this function. */
 export async function freePorts(count) {
   if (count >= blockSize) throw new RangeError(`At most ${blockSize - 1} ports, not ${count}`);
   for (;;) {

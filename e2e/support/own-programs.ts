@@ -1,0 +1,21 @@
+import { createRequire } from 'node:module';
+import { test } from '@playwright/test';
+import { Program, temporaryFolder } from '../../tools/test-kit/index.mjs';
+
+export const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
+
+/** For a file that does not use the shared cluster. Its programs and folders are removed after its last test. */
+export function ownPrograms() {
+  const ends: (() => Promise<unknown>)[] = [];
+  test.afterAll(async () => {
+    for (const end of ends.splice(0).reverse()) await end();
+  });
+  return {
+    newFolder: () => temporaryFolder((remove) => ends.push(remove)),
+    start: (args: readonly string[], env: NodeJS.ProcessEnv, cwd?: string): Program => {
+      const program = Program.node(args, { env: { ...process.env, ...env }, cwd });
+      ends.push(() => program.stop());
+      return program;
+    },
+  };
+}

@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { eventually, Program, until } from './index.mjs';
+
+const soon = { withinMs: 0 };
+
+test('`until` accepts no falsy result, and `eventually` accepts no boolean', async () => {
+  for (const result of [false, undefined, null, 0]) {
+    await assert.rejects(
+      until('a result', () => result, soon),
+      /for this: a result/,
+    );
+  }
+  await assert.rejects(
+    eventually(() => false),
+    TypeError,
+  );
+});
+
+test('a timeout shows the last error and the output of a running program', async (t) => {
+  const program = new Program('sh', ['-c', 'echo $((6 * 7)); exec sleep 600']);
+  t.after(() => program.stop());
+  await program.printed('42');
+  await assert.rejects(
+    eventually(() => assert.fail('not yet'), soon),
+    /not yet\n.*\n42/,
+  );
+});
+
+test('a wait for a program fails as soon as the program has ended or cannot be started', async () => {
+  await assert.rejects(new Program('echo', ['bye']).printed('hello'), /ended before.*\nbye/);
+  await assert.rejects(new Program('./missing', []).printed('hello'), /ENOENT/);
+});

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { samplesOf } from '../../tools/test-kit/index.mjs';
 
 /** @param name relative to the folder `deploy` */
 export const pathOf = (name: string) => fileURLToPath(new URL(`../${name}`, import.meta.url));
@@ -11,7 +12,7 @@ export class Commands {
   readonly unused: Set<string>;
 
   constructor(...pages: string[]) {
-    this.#blocks = pages.flatMap((page) => textOf(page).match(/(?<=```sh\n).*?(?=```)/gs) ?? []);
+    this.#blocks = pages.flatMap((page) => samplesOf(`deploy/${page}`, 'shell'));
     this.unused = new Set(this.#blocks);
   }
 

@@ -1,4 +1,4 @@
-import type { Client } from '@quorate/client';
+import type { Client } from 'quorate/client';
 import { z } from 'zod';
 
 const prefix = 'config/';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Client, QuorateError } from '@quorate/client';
+import { type Client, QuorateError } from 'quorate/client';
 
 /** Keeps an address in the registry until the client is closed. If the process dies, it vanishes after `ttlMs`. */
 export async function register(db: Client, service: string, address: string, ttlMs = 10_000) {

@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { memoryLog, memoryNetwork, RaftNode } from '@quorate/raft';
 import { expect, onTestFinished, test } from 'vitest';
 import { Reservations, reserve } from './reservations.js';
@@ -17,10 +16,4 @@ test('a seat is reserved until its deadline passes', async () => {
   expect([await take('first'), await take('second')]).toEqual([true, false]);
   await take('first', 50);
   await expect.poll(() => take('second'), { timeout: 30_000 }).toBe(true);
-});
-
-test('the example in docs/library/deadlines.md is identical to the tested code', async () => {
-  const read = (path: string) => readFile(new URL(path, import.meta.url), 'utf8');
-  const code = (await read('reservations.ts')).replace('@quorate', 'quorate');
-  expect(await read('../../docs/library/deadlines.md')).toContain(code);
 });

@@ -1,4 +1,4 @@
-import { type Command, Deadlines, type RaftNode } from '@quorate/raft';
+import { type Command, Deadlines, type RaftNode } from 'quorate/raft';
 
 interface Reservation {
   seat: string;

@@ -1,9 +1,10 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inMemory, replicate, Replicated } from '@quorate/raft';
+import { embed } from '@quorate/embed';
+import { fromEnvironment, inMemory, replicate, Replicated } from '@quorate/raft';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { jobs, Stock, use, Warehouse } from './stock.js';
+import { Stock, use, Warehouse } from './stock.js';
 
 test('the example for typed state runs as a single node', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'quorate-stock-'));
@@ -26,9 +27,16 @@ test('the example for migrations keeps the counts of its first release', async (
   expect(await warehouse.read((all) => all)).toEqual({ items: { x: { count: 6, reserved: 1 } } });
 });
 
-test('the example for jobs runs both of them', async () => {
-  const node = await replicate(new Stock(), inMemory());
-  const sendInvoices = vi.fn(() => Promise.resolve());
-  await jobs(node, sendInvoices, () => node.close());
-  expect(sendInvoices).toHaveBeenCalledOnce();
+test('the state of `replicate` moves to an embedded node with formerState', async () => {
+  const dir = await mkdtemp(join(tmpdir(), 'quorate-stock-'));
+  vi.stubEnv('RAFT_VOLUME_DIR', dir);
+  onTestFinished(() => (vi.unstubAllEnvs(), rm(dir, { recursive: true })));
+  const [former, stock] = [new Stock(), new Stock()];
+  const before = await replicate(former, fromEnvironment());
+  await former.add('x', 5);
+  await before.close();
+
+  const app = await embed({ states: { stock }, formerState: 'stock' });
+  onTestFinished(() => app.close());
+  expect(await stock.add('x', 1)).toBe(6);
 });

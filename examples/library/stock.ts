@@ -1,8 +1,6 @@
-// The code of the first sections of docs/library/raft-node.md.
-import { embed, Replicated } from '@quorate/embed';
-import type { Leading, RaftNode } from '@quorate/raft';
+// The samples of docs/applications/typed-state.md and docs/applications/releases.md.
+import { embed, Replicated } from 'quorate/embed';
 
-// #region state
 const empty: Record<string, number> = {};
 
 export class Stock extends Replicated(empty, {
@@ -12,21 +10,17 @@ export class Stock extends Replicated(empty, {
     if (state[sku] < 0) throw new Error(`too few of ${sku}`); // undoes the line above
   },
 }) {}
-// #endregion
 
 export async function use() {
-  // #region use
   const stock = new Stock();
   const app = await embed({ states: { stock } });
   await stock.add('x', 5); // 5
   await stock.take('x', 2);
   const left = await stock.read((state) => state.x); // 3
   await app.close();
-  // #endregion
   return left;
 }
 
-// #region migrations
 const noItems: Record<string, { count: number; reserved: number }> = {};
 
 export class Warehouse extends Replicated(
@@ -48,15 +42,3 @@ export class Warehouse extends Replicated(
     },
   },
 ) {}
-// #endregion
-
-export async function jobs(
-  node: RaftNode<unknown>,
-  sendInvoices: () => Promise<void>,
-  followQueue: (leading: Leading) => Promise<void>,
-) {
-  // #region jobs
-  if (await node.once('invoices 2030-01-31')) await sendInvoices();
-  await node.whileLeading(({ signal, token }) => followQueue({ signal, token }));
-  // #endregion
-}

@@ -1,9 +1,12 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { memoryLog, memorySnapshots, type RaftNode, tcpTransport } from '@quorate/raft';
+import { connect } from 'node:tls';
+import { memoryLog, memorySnapshots, RaftNode, tcpTransport } from '@quorate/raft';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { freePorts } from '../../tools/test-kit/index.mjs';
+import { Authority } from '../../libs/raft/src/transport/test/certificates.js';
 import * as tour from './tour.js';
 
 /** On a busy machine, the nodes in this process may pause longer than the default timeouts. */
@@ -30,17 +33,21 @@ async function open(id: string) {
 async function addSecondVoter(node: RaftNode<number>) {
   const second = await open('n2');
   await tour.addMember(node, second.node.status.address);
-  for await (const { configuration } of second.node.watch()) {
+  await hasVoters(second.node, 2);
+}
+
+async function hasVoters(node: RaftNode<number>, count: number) {
+  for await (const { configuration, commitIndex } of node.watch()) {
     const voters = configuration.members.filter(({ role }) => role === 'voter');
-    if (voters.length === 2) return second;
+    if (voters.length === count && commitIndex >= configuration.index) return;
   }
-  throw new Error('n2 closed before it was a voter');
+  throw new Error(`The node closed before it had ${count} voters.`);
 }
 
 test('the examples for writes, reads, sessions and idempotency keys work', async () => {
   const { node, words } = await open('n1');
-  await tour.bootstrap(node);
-  const { index, result } = await tour.write(node);
+  await node.bootstrap();
+  const { index, result } = await node.propose(tour.word('quorum'));
   expect(result).toBe(1);
   expect(await tour.writeOrExplain(node)).toBe('counted: 2');
   expect(await tour.exactlyOnce(node)).toBe(1);
@@ -78,34 +85,14 @@ test('the example for a list of initial members founds a cluster of three', asyn
   );
   opened.push(...nodes);
   const [first] = nodes as [RaftNode<number>];
-  expect(await tour.write(first)).toMatchObject({ result: 1 });
+  expect(await first.propose(tour.word('quorum'))).toMatchObject({ result: 1 });
   expect(first.status.configuration.members).toHaveLength(3);
-});
-
-test('the example for a leadership transfer makes n2 the leader', async () => {
-  const { node } = await open('n1');
-  await tour.bootstrap(node);
-  const second = await addSecondVoter(node);
-  await tour.transferAndClose(node);
-  expect(second.node.status.leader?.id).toBe('n2');
-});
-
-test('the example for an election on request makes n2 the leader', async () => {
-  const { node } = await open('n1');
-  await tour.bootstrap(node);
-  const second = await addSecondVoter(node);
-  const term = await tour.campaign(second.node);
-  for await (const { role, term: currentTerm } of second.node.watch()) {
-    if (role !== 'leader') continue;
-    expect(currentTerm).toBeGreaterThanOrEqual(term);
-    return;
-  }
 });
 
 test('the examples for backup and restore create a new cluster with the data', async () => {
   const { node } = await open('n1');
-  await tour.bootstrap(node);
-  await tour.write(node);
+  await node.bootstrap();
+  await node.propose(tour.word('quorum'));
   await tour.backUp(node, join(dir, 'backup'));
   await opened.pop()?.close();
 
@@ -117,8 +104,8 @@ test('the examples for backup and restore create a new cluster with the data', a
 
 test('the example for a lost quorum recovers one of two members with its data', async () => {
   const { node } = await open('n1');
-  await tour.bootstrap(node);
-  await tour.write(node);
+  await node.bootstrap();
+  await node.propose(tour.word('quorum'));
   await addSecondVoter(node);
   await Promise.all(opened.splice(0).map((each) => each.close()));
 
@@ -133,35 +120,39 @@ test('the example for watching a node ends when its signal is aborted', async ()
   const { node } = await open('n1');
   const stop = new AbortController();
   const following = tour.follow(node, stop.signal);
-  await tour.bootstrap(node);
+  await node.bootstrap();
   stop.abort();
   expect((await following).length).toBeGreaterThan(0);
 });
 
-test('the example for a tap sees that a write is appended and committed', async () => {
+test('the example for several changes replaces the voter n3 by n4', async () => {
   const { node } = await open('n1');
-  await tour.bootstrap(node);
-  const { seen, end } = tour.tap(node);
-  const { index } = await tour.write(node);
-  expect(seen[0]).toBe(`${index} entries, ${index - 1} committed`);
-  expect(seen.at(-1)).toBe(`${index} entries, ${index} committed`);
-  end();
+  await node.bootstrap();
+  const addressOf = async (id: string) => (await open(id)).node.status.address;
+  await node.membership.add({ id: 'n3', address: await addressOf('n3') });
+  await node.membership.add({ id: 'n4', address: await addressOf('n4'), learner: true });
+  await hasVoters(node, 2);
+  await tour.change(node);
+  expect(node.status.configuration.members).toMatchObject([
+    { id: 'n1', role: 'voter' },
+    { id: 'n4', role: 'voter' },
+  ]);
 });
 
-test('the examples in docs/library/raft-node.md are identical to the tested code', async () => {
-  const page = await readFile(new URL('../../docs/library/raft-node.md', import.meta.url), 'utf8');
-  const files = ['stock.ts', '../nest/src/stock.spec.ts', 'tour.ts'];
-  const code = (
-    await Promise.all(files.map((name) => readFile(new URL(name, import.meta.url), 'utf8')))
-  ).join('');
-  const shown = [...page.matchAll(/```ts\n(.*?)```/gs)].map(([, block = '']) => block.trim());
-  const regions = [...code.matchAll(/\/\/ #region .*?\n(.*?)\n *\/\/ #endregion/gs)];
-  expect(shown.map((block) => block.replace(/^import .*\n\n/, ''))).toEqual(
-    regions.map(([, region = '']) => withoutIndent(region)),
-  );
+test('the example for TLS listens with the certificate of its node', async () => {
+  const tls = await (await Authority.create('cluster')).issue('n1');
+  const transport = tour.withTls('127.0.0.1', 0, tls);
+  const stateMachine = { apply: () => 0 };
+  const node = await RaftNode.open({ id: 'n1', stateMachine, log: memoryLog(), transport });
+  opened.push(node);
+  const [host, port] = node.status.address.split(':');
+  const socket = connect({ ...tls, host, port: Number(port), servername: 'n1' });
+  await once(socket, 'secureConnect');
+  socket.destroy();
 });
 
-function withoutIndent(code: string): string {
-  const indent = /^ */.exec(code)?.[0] ?? '';
-  return code.replaceAll(`\n${indent}`, '\n').trim();
-}
+test('the example for a test suite passes its first case with the file log', async () => {
+  const cases: (() => Promise<void>)[] = [];
+  tour.trySuite((_, run) => cases.push(run), dir);
+  await cases[0]!();
+});

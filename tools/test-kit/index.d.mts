@@ -7,6 +7,12 @@ export function freePorts(count: number): Promise<number>;
 /** @param atEnd registers the removal of the folder, for example `onTestFinished` or `afterAll` */
 export function temporaryFolder(atEnd: (remove: () => Promise<void>) => unknown): string;
 
+/**
+ * The fenced blocks of a Markdown page, in their order. `code` is TypeScript and JavaScript.
+ * @param page relative to the root of the repository
+ */
+export function samplesOf(page: string, ...kinds: ('code' | 'shell')[]): string[];
+
 export interface WaitOptions {
   /** The default of 100 seconds only has to end a test that hangs. */
   readonly withinMs?: number;

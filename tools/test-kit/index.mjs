@@ -1,4 +1,5 @@
 export { freePorts } from './free-ports.mjs';
 export { Program } from './program.mjs';
+export { samplesOf } from './samples.mjs';
 export { temporaryFolder } from './temporary-folder.mjs';
 export { eventually, until } from './wait.mjs';

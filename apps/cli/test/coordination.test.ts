@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { connectNode } from '@quorate/client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { Program, until } from '../../../tools/test-kit/index.mjs';
+import { Program, samplesOf, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
 import { NodeProcess } from '../../node/test/node-process.js';
 import { containing } from './fixtures.js';
@@ -205,14 +204,9 @@ it('a holder that is paused beyond its TTL can no longer write', async () => {
 });
 
 it('the commands in docs/applications/coordination.md succeed', () => {
-  const page = readFileSync(
-    new URL('../../../docs/applications/coordination.md', import.meta.url),
-    'utf8',
-  );
-  const commands = page
-    .match(/(?<=```sh\n).*?(?=```)/gs)!
+  const commands = samplesOf('docs/applications/coordination.md', 'shell')
     .join('')
-    .replaceAll('quorate ', '"$NODE" "$CLI" ');
+    .replaceAll('npx quorate ', '"$NODE" "$CLI" ');
   const env = {
     PATH: process.env.PATH,
     QUORATE_URL: node.url,

@@ -12,7 +12,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { NODE_EXTRA_CA_CERTS, QUORATE_NPM_CA_CERTS = NODE_EXTRA_CA_CERTS } = process.env;
 
 /** Without the settings of this repository, which `npm run` passes on. */
-const userEnvironment = {
+export const userEnvironment = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))),
   // `npm test` takes it from the other processes.
   NODE_EXTRA_CA_CERTS: QUORATE_NPM_CA_CERTS,

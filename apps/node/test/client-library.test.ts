@@ -1,10 +1,8 @@
-import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { connect, connectNode } from '@quorate/client';
 import { Consistency, maxValueBytes } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -14,7 +12,6 @@ import { clientKinds, losingAnswers } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 
-const root = new URL('../../../', import.meta.url);
 const dir = temporaryFolder(afterAll);
 let cluster: Cluster<HostedNode>;
 let urls: string[];
@@ -226,24 +223,3 @@ describe('the client over HTTP', () => {
     );
   });
 });
-
-it.each([
-  ['README.md', /(?<=```ts\n)import \{ connect \}.*?(?=```)/gs],
-  ['docs/applications/coordination.md', /(?<=```ts\n).*?(?=```)/gs],
-  ['docs/applications/client.md', /(?<=```ts\n).*?(?=```)/gs],
-])(
-  'the examples of the client in %s print what their comments say, and end',
-  async (page, examples) => {
-    const program = (await readFile(new URL(page, root), 'utf8'))
-      .match(examples)!
-      .join('')
-      .replace('quorate/client', new URL('libs/client/dist/index.js', root).href)
-      .replaceAll(/http:\/\/localhost:800(\d)/g, (_, i: string) => urls[Number(i)]!);
-    const { stdout } = await promisify(execFile)(
-      process.execPath,
-      ['--input-type=module', '-e', program],
-      { cwd: dir, env: {} },
-    );
-    expect(stdout).toBe(program.match(/(?<=; \/\/ ).*\n/g)!.join(''));
-  },
-);

@@ -1,9 +1,8 @@
-import { readFileSync } from 'node:fs';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { Log, readConfig, type StartingNode, startNode } from '@quorate/embed/internals';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { Program } from '../../../tools/test-kit/index.mjs';
+import { Program, samplesOf } from '../../../tools/test-kit/index.mjs';
 import { NeedsRole } from '../src/access/roles.js';
 import { createApp } from '../src/app.js';
 import { ClusterController } from '../src/cluster/cluster.controller.js';
@@ -112,8 +111,9 @@ it('the page /docs gets its script and style from the node', async () => {
 });
 
 it('the example in docs/reference/stream.md prints the events of a node', async () => {
-  const page = readFileSync(new URL('../../../docs/reference/stream.md', import.meta.url), 'utf8');
-  const example = /```js\n(.*?)```/s.exec(page)![1]!.replace('http://localhost:8000', node.url);
+  const example = samplesOf('docs/reference/stream.md', 'code')
+    .join('')
+    .replace('http://localhost:8000', node.url);
   await using program = Program.node(['--input-type=module', '--eval', example]);
   await program.printed('election won');
 });

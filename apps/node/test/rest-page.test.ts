@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
+import { samplesOf } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { newLease } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
@@ -19,8 +19,7 @@ const outputs = [
 ];
 
 it('each curl sample in docs/reference/rest.md gets the answer that the page describes', async () => {
-  const page = readFileSync(new URL('../../../docs/reference/rest.md', import.meta.url), 'utf8');
-  const samples = page.match(/(?<=```sh\n).*?(?=```)/gs)!;
+  const samples = samplesOf('docs/reference/rest.md', 'shell');
   expect(samples).toHaveLength(outputs.length);
 
   await using cluster = await Cluster.prepare(HostedNode, 3, { QUORATE_CHAOS: 'on' });

@@ -21,12 +21,10 @@ test('only what is in stock can be taken, also under fake timers', async () => {
 });
 
 test('replicas agree, and no count is negative, under faults', async () => {
-  // #region simulate
   const workload = workloadOf(Stock, {
     command: (random) => [random.pick(['add', 'take'] as const), 'x', random.integer([1, 9])],
     invariant: (state) => Object.values(state).every((count) => count >= 0),
   });
   const report = await simulate({ seed: 3, durationMs: 8000, workload });
   if (report.verdict !== 'passed') throw new Error(formatReport(report));
-  // #endregion
 }, 60_000);

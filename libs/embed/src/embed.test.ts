@@ -1,8 +1,6 @@
-import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually, freePorts, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { readApplicationConfig } from './config/application-config.js';
@@ -147,18 +145,4 @@ it.each([
   );
   expect(error).toBeInstanceOf(StartError);
   expect(String(error)).toContain(text);
-});
-
-it('the example in docs/applications/embed.md prints what its comment says, and ends', async () => {
-  const page = readFileSync(
-    new URL('../../../docs/applications/embed.md', import.meta.url),
-    'utf8',
-  );
-  const program = /```js\n(.*?)```/s.exec(page)![1]!.replace('quorate/embed', '@quorate/embed');
-  const output = await promisify(execFile)(
-    process.execPath,
-    ['--input-type=module', '-e', program],
-    { cwd: import.meta.dirname, env: { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) } },
-  );
-  expect(output).toEqual({ stdout: /(?<=; \/\/ ).*\n/.exec(program)![0], stderr: '' });
 });

@@ -4,7 +4,13 @@ import type { AutopilotOptions, FailedEntry, InitialMember } from '@quorate/raft
 import { allowedHostsIn } from './allowed-hosts.js';
 import { contradictions } from './contradictions.js';
 import { Environment } from './environment.js';
-import { httpEndpoint, isLoopback, peerEndpoint, type Endpoint, type PeerEndpoint } from './endpoints.js';
+import {
+  httpEndpoint,
+  isLoopback,
+  peerEndpoint,
+  type Endpoint,
+  type PeerEndpoint,
+} from './endpoints.js';
 import { memoryOfProcess, type MemoryPlan, memoryWarnings, planMemory } from './memory.js';
 import { unknownVariables } from './unknown-variables.js';
 import type { LogFormat, LogLevel } from './values.js';

@@ -14,8 +14,6 @@ export interface PeerEndpoint extends Endpoint {
   readonly address: string;
 }
 
-
-
 const defaultHost = '127.0.0.1';
 const defaultPort = 9000;
 

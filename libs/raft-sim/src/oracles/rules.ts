@@ -8,7 +8,7 @@ function rule(name: string, source: string): Rule {
   return { name, source };
 }
 
-const coordination = 'docs/applications/coordination.md';
+const guarantees = 'docs/applications/guarantees.md';
 
 export const rules = {
   oneCluster: rule('a cluster is founded once', 'node/founding/rule.ts'),
@@ -70,12 +70,12 @@ export const rules = {
   sameState: rule('the same commands lead to the same state and results', 'paper §2'),
   snapshotRestores: rule('a snapshot restores the same state', 'paper §7'),
   invariant: rule('the invariant holds after each entry', 'the option invariant'),
-  transactions: rule('conditions and one whole branch take effect at one index', coordination),
-  watches: rule('a watch gets every change once and in order, or a reset', coordination),
-  neverEarly: rule('nothing expires before its TTL has passed', coordination),
-  expiresInTime: rule('with a stable leader, expiry is at most one second late', coordination),
-  leases: rule('a lease ends once, with all its keys and locks', coordination),
-  locks: rule('a lock has one holder, in log order, and only its token is accepted', coordination),
+  transactions: rule('conditions and one whole branch take effect at one index', guarantees),
+  watches: rule('a watch gets every change once and in order, or a reset', guarantees),
+  neverEarly: rule('nothing expires before its TTL has passed', guarantees),
+  expiresInTime: rule('with a stable leader, expiry is at most one second late', guarantees),
+  leases: rule('a lease ends once, with all its keys and locks', guarantees),
+  locks: rule('a lock has one holder, in log order, and only its token is accepted', guarantees),
   liveness: rule('a cluster works again after all faults are healed', 'paper §5.6'),
 } as const;
 

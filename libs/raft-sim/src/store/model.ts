@@ -26,7 +26,7 @@ interface Request {
 /** The fields of the store's result that the guarantees determine. */
 type Expected = Readonly<Record<string, unknown>>;
 
-/** The guarantees of docs/applications/coordination.md as a program that shares no code with the store. It has no limits and no clock. */
+/** The guarantees of docs/applications/guarantees.md as a program that shares no code with the store. It has no limits and no clock. */
 export class Model {
   keys = new Map<string, Key>();
   readonly leases = new Map<

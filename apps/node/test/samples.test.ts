@@ -1,0 +1,61 @@
+import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { Program, samplesOf, temporaryFolder } from '../../../tools/test-kit/index.mjs';
+import { Cluster } from './cluster.js';
+import { HostedNode } from './hosted-node.js';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+
+/** Another test runs all samples of each of these pages. */
+const runElsewhere = [
+  'docs/applications/first-app.md', // apps/cli/test/nest/first-app.long.test.ts
+  'docs/reference/stream.md', // openapi.test.ts
+];
+
+const filesIn = (folder: string, extension: string) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith(extension) && !/^api\/|node_modules/.test(name))
+    .map((name) => `${folder}/${name}`);
+
+const withoutIndent = (code: string) => code.replaceAll(/^ +/gm, '').trim();
+const examples = filesIn('examples', '.ts').map((file) =>
+  withoutIndent(readFileSync(join(root, file), 'utf8')),
+);
+
+/** A sample may leave out what an example has between its paragraphs, such as the lines after the imports. */
+const isInExample = (sample: string) =>
+  examples.some((example) =>
+    sample.split('\n\n').every((paragraph) => example.includes(withoutIndent(paragraph))),
+  );
+
+/** The samples of a page that are in no example form one program. */
+const programs = ['README.md', ...filesIn('docs', '.md')]
+  .filter((page) => !runElsewhere.includes(page))
+  .map((page) => ({ page, samples: samplesOf(page, 'code').filter((one) => !isInExample(one)) }))
+  .filter(({ samples }) => samples.length > 0);
+
+const dir = temporaryFolder(afterAll);
+let cluster: Cluster<HostedNode>;
+
+beforeAll(async () => {
+  symlinkSync(join(root, 'node_modules'), join(dir, 'node_modules'));
+  cluster = await Cluster.start(HostedNode, 3);
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+it.each(programs)(
+  'each sample of $page is part of a file in examples, or runs as JavaScript and prints what its comments say',
+  async ({ samples }) => {
+    const code = samples
+      .join('')
+      .replaceAll("'quorate/stores'", "'quorate/client/stores'")
+      .replaceAll("'quorate/", "'@quorate/")
+      .replaceAll(/http:\/\/localhost:800(\d)/g, (_, i: string) => cluster.nodes[Number(i)]!.url);
+    const program = Program.node(['--input-type=module', '-e', code], { cwd: dir, env: {} });
+    onTestFinished(() => program.signal('SIGKILL'));
+    expect(await program.exit, program.output).toMatchObject({ code: 0 });
+    expect(program.output).toBe(code.match(/(?<=; \/\/ ).*\n/g)?.join('') ?? '');
+  },
+);

@@ -2,7 +2,6 @@
 // `npm run test:long`: the tests that take too long for `npm test`.
 import './lib/check-node.mjs';
 import { prepare } from './lib/prepare.mjs';
-import { Progress } from './lib/progress.mjs';
 import { runChecks } from './lib/run-checks.mjs';
 import { runTool } from './lib/workspace.mjs';
 
@@ -21,11 +20,15 @@ const parts = {
 };
 
 // One stage per workspace, so they run one after another: the first uses all cores, and the browser's tests measure times.
-const stages = Object.keys(parts).map((name) => [
-  { name, command: `npm run test:long --workspace ${name}`, needsBrowser: name === '@quorate/e2e' },
+const stages = Object.entries(parts).map(([name, minutes]) => [
+  {
+    name: `${name}, about ${minutes} min`,
+    command: `npm run test:long --workspace ${name}`,
+    needsBrowser: name === '@quorate/e2e',
+  },
 ]);
 
 await runTool(async () => {
   await prepare();
-  return runChecks(stages, { progress: new Progress(parts) });
+  return runChecks(stages);
 });

@@ -4,15 +4,15 @@ import './lib/check-node.mjs';
 import { runChecks } from './lib/run-checks.mjs';
 import { runTool } from './lib/workspace.mjs';
 
-// `static` prints the output of each project in one piece, as lib/command-output.mjs expects.
-const output = '--output-style=static';
+const nx = 'npx nx run-many --parallel=3 --output-style=static-failures-only';
+const toolReporters =
+  '--test-reporter=dot --test-reporter-destination=stdout --test-reporter=junit --test-reporter-destination=test-results/tools/junit.xml';
 
 const stages = [
   [
     {
       name: 'Types, lint, format and build',
-      command: 'npx nx run-many -t typecheck lint format-check build',
-      options: `--parallel=3 ${output}`,
+      command: `${nx} -t typecheck lint format-check build`,
     },
   ],
   [
@@ -20,15 +20,24 @@ const stages = [
     {
       name: 'End-to-end tests',
       command: 'npx playwright test --config e2e --project=journeys',
+      reports: 'test-results/e2e',
+      repeat: ({ file }) => `npx playwright test --config e2e --project=journeys ${file}`,
       needsBrowser: true,
     },
     {
       name: 'Unit and integration tests',
-      command: 'npx nx run-many -t test',
       // Everything is built. To build again would replace what the end-to-end tests use.
-      options: `--exclude-task-dependencies --parallel=3 ${output}`,
+      command: `${nx} -t test --exclude-task-dependencies`,
+      // nx.json names each report after the folder of its project.
+      reports: 'test-results/unit',
+      repeat: ({ report, file }) => `npx vitest run --root ${report} ${file}`,
     },
-    { name: 'Tests of the tools', command: 'npm run test:tools' },
+    {
+      name: 'Tests of the tools',
+      command: `node --test ${toolReporters} tools/*/*.test.mjs`,
+      reports: 'test-results/tools',
+      repeat: () => 'npm run test:tools',
+    },
   ],
 ];
 

@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
-import { createInterface } from 'node:readline';
 import { root, ToolError } from './workspace.mjs';
 
 /**
@@ -24,19 +23,15 @@ export function ended(child) {
 }
 
 /**
- * Runs a command in the root folder and returns its exit code. Prints its output, or passes each line to
- * `onLine` if that is given.
+ * Runs a command in the root folder and returns its exit code. Prints its output.
  * @throws ToolError when the command cannot be started, or when this process is asked to stop
  */
-export async function run(command, args, { env = {}, onLine } = {}) {
+export async function run(command, args, { env = {} } = {}) {
   const child = spawn(command, args, {
     cwd: root,
     env: { ...process.env, ...env },
-    stdio: onLine ? ['ignore', 'pipe', 'pipe'] : ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', 'inherit', 'inherit'],
   });
-  if (onLine) {
-    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine);
-  }
   const { code, stopped } = await ended(child).catch((error) => {
     throw new ToolError(`${command} could not be started: ${error.message}`);
   });

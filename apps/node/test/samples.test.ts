@@ -31,7 +31,7 @@ const isInExample = (sample: string) =>
   );
 
 /** The samples of a page that are in no example form one program. */
-const programs = ['README.md', ...filesIn('docs', '.md')]
+const programs = ['README.md', 'libs/raft/README.md', ...filesIn('docs', '.md')]
   .filter((page) => !runElsewhere.includes(page))
   .map((page) => ({ page, samples: samplesOf(page, 'code').filter((one) => !isInExample(one)) }))
   .filter(({ samples }) => samples.length > 0);

@@ -10,9 +10,11 @@ const parts = {
   '@quorate/raft-sim': 25,
   '@quorate/raft': 2,
   '@quorate/kv': 1,
+  '@quorate/client': 1,
   '@quorate/embed': 2,
   '@quorate/node': 12,
   '@quorate/dashboard': 1,
+  '@quorate/playground': 1,
   '@quorate/cli': 10,
   '@quorate/e2e': 22,
   // Last, because it fails without root and some programs: see deploy/vitest.long.config.ts.

@@ -4,6 +4,7 @@ import { sharedTestOptions } from '../../tools/vitest/shared.js';
 export default defineConfig({
   test: {
     ...sharedTestOptions,
+    isolate: false,
     // The built libraries need no transformation.
     server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
   },

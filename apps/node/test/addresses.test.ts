@@ -4,7 +4,6 @@ import { freePorts, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { HostedNode } from './hosted-node.js';
-import { NodeProcess } from './node-process.js';
 import { success } from './http-assertions.js';
 
 it('members find each other by the list of initial members if all of them have new addresses', async () => {
@@ -17,7 +16,7 @@ it('members find each other by the list of initial members if all of them have n
   const moved = (i: number) => {
     const { id, httpPort, volumeDir } = before.nodes[i]!;
     const location = { id, httpPort, volumeDir, raftPort: port + i };
-    return new NodeProcess(location, { RAFT_INITIAL_MEMBERS: list, ...quickElections });
+    return new HostedNode(location, { RAFT_INITIAL_MEMBERS: list, ...quickElections });
   };
   await using first = moved(0);
   await using second = moved(1);

@@ -4,6 +4,7 @@ import { readdir } from 'node:fs/promises';
 import type { Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../../../tools/test-kit/index.mjs';
+import { isDeep } from '../../../tools/vitest/properties.js';
 import { type ClusterNode, quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -103,12 +104,15 @@ describe('stopping a node', () => {
     expect(supervised.output).toContain('the supervisor has ended');
   });
 
-  it('with SIGINT is clean under a process manager that has an IPC channel', async () => {
-    await using cluster = await Cluster.prepare(NodeProcess, 1);
-    const [node] = cluster.nodes as [NodeProcess];
-    await node.start({}, ['ignore', 'pipe', 'pipe', 'ipc']);
-    expect(await node.end('SIGINT')).toEqual({ code: 0, signal: null });
-  });
+  it.runIf(isDeep)(
+    'with SIGINT is clean under a process manager that has an IPC channel',
+    async () => {
+      await using cluster = await Cluster.prepare(NodeProcess, 1);
+      const [node] = cluster.nodes as [NodeProcess];
+      await node.start({}, ['ignore', 'pipe', 'pipe', 'ipc']);
+      expect(await node.end('SIGINT')).toEqual({ code: 0, signal: null });
+    },
+  );
 
   it('makes it report that it is not ready, and refuse new requests', async () => {
     const env = { QUORATE_CHAOS: 'on' };

@@ -1,5 +1,6 @@
 import { type ErrorCode, errorKinds, type ErrorScope } from '@quorate/contract';
 import { describe, expect, it } from 'vitest';
+import { isDeep } from '../../../tools/vitest/properties.js';
 import type { Client } from './client.js';
 import { QuorateError } from './error.js';
 import { pass, untilAborted } from './test/coordination-helpers.js';
@@ -122,7 +123,13 @@ async function meet({ answer }: Fault, faultMs: number) {
   return { endings, seen };
 }
 
-describe.each(faults)('$name', (fault) => {
+/** The client treats most codes only by these two properties, so `npm test` tries one code for each pair. */
+const ownCases = ['older-member', 'unauthorized', 'lock-held', 'outside-limits'];
+const kindOf = ({ name, about, retryable }: Fault) =>
+  name in errorKinds && !ownCases.includes(name) ? `${about} ${retryable}` : name;
+const oneOfEachKind = [...new Map(faults.map((fault) => [kindOf(fault), fault])).values()];
+
+describe.each(isDeep ? faults : oneOfEachKind)('$name', (fault) => {
   const { code, about, retryable } = fault;
   const isAboutCall = about === 'call';
   const stream = isAboutCall ? code : 'runs';

@@ -1,5 +1,6 @@
 import { coreFaults } from '@quorate/raft-sim/core-faults';
 import { describe, expect, test } from 'vitest';
+import { isDeep } from '../../../../tools/vitest/properties.js';
 import type { Lesson } from '../lessons/lesson.js';
 import { faultNames } from '../protocol.js';
 import { ScriptedSimulation } from '../scripts/scripted-simulation.js';
@@ -23,8 +24,8 @@ async function violationsAtStops({ setup, steps }: Lesson, seed: number): Promis
 describe.each(brokenRules)('the run of $fault', (broken) => {
   const lesson = lessonOf(broken);
 
-  test('ends in its damage with 20 of 20 seeds, and the safety checks find it', async () => {
-    for (let seed = 1; seed <= 20; seed++) {
+  test('ends in its damage with each seed, and the safety checks find it', async () => {
+    for (let seed = 1; seed <= (isDeep ? 20 : 2); seed++) {
       const [before, after] = await violationsAtStops(lesson, seed);
       expect(before).toEqual([]);
       expect(after).toContain(broken.violates);
@@ -33,7 +34,9 @@ describe.each(brokenRules)('the run of $fault', (broken) => {
 
   test('ends without damage when the rule is in place', async () => {
     const repaired = lesson.sequel ?? expect.unreachable();
-    for (const seed of [1, 2, 3]) expect(await violationsAtStops(repaired, seed)).toEqual([[], []]);
+    for (const seed of isDeep ? [1, 2, 3] : [1]) {
+      expect(await violationsAtStops(repaired, seed)).toEqual([[], []]);
+    }
   });
 });
 

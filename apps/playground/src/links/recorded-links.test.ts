@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
 import { expect, test } from 'vitest';
+import { isDeep } from '../../../../tools/vitest/properties.js';
 import { replayed } from '../../test/replayed.js';
 import { sampleRuns, visits } from '../../test/sample-runs.js';
 import type { Run } from '../cluster/run.js';
@@ -32,15 +33,18 @@ async function fingerprintOf(query: string): Promise<string> {
   return hash.digest('hex').slice(0, 16);
 }
 
+/** Recording and `test:long` replay all links. `npm test` replays the five of free play, and a sample of the others. */
+const replayedLinks = recorded.filter((_, at) => isRecording || isDeep || at < 5 || at % 6 === 0);
+
 async function changedRuns(): Promise<string[]> {
   const changed = [];
-  for (const { name, query, fingerprint } of recorded) {
+  for (const { name, query, fingerprint } of replayedLinks) {
     if ((await fingerprintOf(query)) !== fingerprint) changed.push(name);
   }
   return changed;
 }
 
-test.skipIf(isRecording)('each recorded link of this version replays as it did', async () => {
+test.skipIf(isRecording)('recorded links of this version replay as they did', async () => {
   expect(await changedRuns(), advice).toEqual([]);
   expect(
     recorded.map(({ name }) => name),

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { isDeep } from '../../../../tools/vitest/properties.js';
 import type { Client } from '../client.js';
 import { after, FakeCluster, type Received, refusal, systemError } from '../test/fake-cluster.js';
 import { collect, Stream } from '../test/fake-stream.js';
@@ -44,8 +45,8 @@ async function busyClient(cluster: FakeCluster, urls?: string) {
 describe.each(Object.entries(faults))('when %s for long', (_, fault) => {
   it.each([
     ['http://n1,http://n2,http://n3', 3],
-    ['http://n1', 1],
-  ])(
+    ...(isDeep ? [['http://n1', 1] as const] : []),
+  ] as const)(
     'a client of %s sends each node about one request a second, and then returns',
     async (urls, nodes) => {
       const cluster = new FakeCluster();

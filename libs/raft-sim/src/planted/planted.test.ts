@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { isDeep } from '../../../../tools/vitest/properties.js';
 import { allPlanted } from './all.js';
 import { hunt, isFound, mostSeeds, simulatePlanted } from './hunt.js';
 import { readRecords, recordCommand } from './records.js';
@@ -8,10 +9,15 @@ import { readRecords, recordCommand } from './records.js';
  */
 let searches = 20;
 
+/** One fault for each rule shows that the simulator checks that rule. */
+const firstOfEachRule = allPlanted.filter(
+  (planted) => planted === allPlanted.find(({ breaks }) => breaks[0] === planted.breaks[0]),
+);
+
 describe('the simulator finds the planted fault', () => {
   const records = readRecords();
 
-  test.each(allPlanted)('$name', async (planted) => {
+  test.each(isDeep ? allPlanted : firstOfEachRule)('$name', async (planted) => {
     const seed = records[planted.name];
     if (seed !== undefined && isFound(planted, await simulatePlanted(planted, seed))) return;
 

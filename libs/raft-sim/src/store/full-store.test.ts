@@ -1,6 +1,7 @@
 import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import type { Configuration } from '@quorate/raft';
 import { expect, test } from 'vitest';
+import { isDeep } from '../../../../tools/vitest/properties.js';
 import { formatReport, simulate } from '../index.js';
 import { BatchClient } from './batch-client.js';
 import { Commands } from './commands.js';
@@ -17,7 +18,7 @@ class SmallStore extends KvStateMachine {
 
 test('under faults, all replicas of a full store count the same and refuse the same writes', async () => {
   let mostRefusals = 0;
-  for (const seed of [1, 2, 3]) {
+  for (const seed of isDeep ? [1, 2, 3] : [1]) {
     let commands: Commands | undefined;
     const report = await simulate<SmallStore>({
       ...storeRun(),

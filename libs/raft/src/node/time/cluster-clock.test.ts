@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { isDeep } from '../../../../../tools/vitest/properties.js';
 import { memoryLog } from '../../storage/memory-log.js';
 import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
 import { listOf, TestCluster, word } from '../test/cluster.js';
@@ -124,15 +125,18 @@ it('does not let a former leader end a deadline that was renewed without it', as
   for (const node of nodes) expectEnd('a', renewedAt + 8000, 300, node);
 });
 
-it('ends 100,000 equal deadlines in entries of 1,000, without an election', async () => {
-  const { clock, n1, send } = await start();
-  const { term } = n1.node.status;
-  await send('a 1000 100000');
-  while (n1.ends.size < 100_000 && clock.now() < 5000) await clock.pass(10);
-  expect(n1.ends.size).toBe(100_000);
-  expect(new Set([...n1.ends.values()].map(({ index }) => index)).size).toBe(100);
-  expect(n1.node.status.term).toBe(term);
-});
+it.runIf(isDeep)(
+  'ends 100,000 equal deadlines in entries of 1,000, without an election',
+  async () => {
+    const { clock, n1, send } = await start();
+    const { term } = n1.node.status;
+    await send('a 1000 100000');
+    while (n1.ends.size < 100_000 && clock.now() < 5000) await clock.pass(10);
+    expect(n1.ends.size).toBe(100_000);
+    expect(new Set([...n1.ends.values()].map(({ index }) => index)).size).toBe(100);
+    expect(n1.node.status.term).toBe(term);
+  },
+);
 
 it.each([0.5, 3, 20])('stops the clock while all nodes are paused for %d TTLs', async (ttls) => {
   const { clock, send, expectEnd } = await start();

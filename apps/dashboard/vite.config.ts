@@ -4,8 +4,6 @@ import { defineConfig } from 'vitest/config';
 import { gzip } from '../../tools/rolldown/gzip.js';
 import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
-const testOptions = { ...sharedTestOptions, isolate: false };
-
 /** Tests of plain TypeScript: no Svelte, no page. */
 const plainTests = [
   'src/{api,history}/**/*.test.ts',
@@ -30,23 +28,23 @@ export default defineConfig({
       {
         // Plain TypeScript, with Node's own packages: hardly any browser is imitated.
         test: {
-          ...testOptions,
+          ...sharedTestOptions,
           name: 'plain',
           environment: 'node',
           include: plainTests,
-          setupFiles: [...testOptions.setupFiles, 'test/window.ts'],
+          setupFiles: [...sharedTestOptions.setupFiles, 'test/window.ts'],
         },
       },
       {
         extends: true,
         plugins: [svelteTesting()],
         test: {
-          ...testOptions,
+          ...sharedTestOptions,
           name: 'page',
           environment: 'happy-dom',
           include: ['src/**/*.test.ts'],
           exclude: plainTests,
-          setupFiles: [...testOptions.setupFiles, 'test/page.ts'],
+          setupFiles: [...sharedTestOptions.setupFiles, 'test/page.ts'],
         },
       },
     ],

@@ -35,12 +35,5 @@ export default defineConfig({
       },
     },
   },
-  test: {
-    ...sharedTestOptions,
-    isolate: false,
-    // Import CommonJS packages like Node.js does.
-    deps: { interopDefault: false },
-    // The built libraries need no transformation.
-    server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
-  },
+  test: sharedTestOptions,
 });

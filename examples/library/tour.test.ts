@@ -1,11 +1,9 @@
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { memoryLog, memorySnapshots, RaftNode, tcpTransport } from '@quorate/raft';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { freePorts } from '../../tools/test-kit/index.mjs';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { freePorts, temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { Authority } from '../../libs/raft/src/transport/test/certificates.js';
 import * as tour from './tour.js';
 
@@ -15,11 +13,12 @@ const steadyElections = { electionMs: [5000, 10_000] } as const;
 let dir: string;
 const opened: { close(): Promise<void> }[] = [];
 
-beforeEach(async () => (dir = await mkdtemp(join(tmpdir(), 'quorate-tour-'))));
+beforeEach(() => {
+  dir = temporaryFolder(onTestFinished);
+});
 
 afterEach(async () => {
   await Promise.all(opened.splice(0).map((node) => node.close()));
-  await rm(dir, { recursive: true, force: true });
 });
 
 async function open(id: string) {

@@ -1,11 +1,4 @@
 import { defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
-export default defineConfig({
-  test: {
-    ...sharedTestOptions,
-    isolate: false,
-    // The built libraries need no transformation.
-    server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
-  },
-});
+export default defineConfig({ test: sharedTestOptions });

@@ -19,7 +19,6 @@ export default defineConfig({
         test: {
           ...sharedTestOptions,
           name: 'shared process',
-          isolate: false,
           exclude: [...configDefaults.exclude, ...countingTimers, ...alone],
         },
       },
@@ -27,11 +26,10 @@ export default defineConfig({
         test: {
           ...sharedTestOptions,
           name: 'timers',
-          isolate: false,
           include: countingTimers,
         },
       },
-      { test: { ...sharedTestOptions, name: 'own process', include: alone } },
+      { test: { ...sharedTestOptions, name: 'own process', isolate: true, include: alone } },
     ],
   },
 });

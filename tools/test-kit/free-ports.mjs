@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { createServer } from 'node:net';
 
 /**
@@ -30,6 +31,11 @@ export async function freePorts(count) {
     const free = await Promise.all(ports.map(isFree));
     if (free.every(Boolean)) return first;
   }
+}
+
+export async function listenOnFreePort(server) {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return server.address().port;
 }
 
 async function takeBlock() {

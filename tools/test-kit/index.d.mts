@@ -1,8 +1,12 @@
 // The kit is JavaScript and imports no test runner, so that Vitest, Playwright and the benchmark can all load it.
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
+import type { Server } from 'node:net';
 
 /** Returns the first of `count` consecutive free ports, which no other process gets from this function. */
 export function freePorts(count: number): Promise<number>;
+
+/** Lets the server listen at 127.0.0.1, and returns its port. */
+export function listenOnFreePort(server: Server): Promise<number>;
 
 /** @param atEnd registers the removal of the folder, for example `onTestFinished` or `afterAll` */
 export function temporaryFolder(atEnd: (remove: () => Promise<void>) => unknown): string;

@@ -1,4 +1,4 @@
-export { freePorts } from './free-ports.mjs';
+export { freePorts, listenOnFreePort } from './free-ports.mjs';
 export { Program } from './program.mjs';
 export { samplesOf } from './samples.mjs';
 export { temporaryFolder } from './temporary-folder.mjs';

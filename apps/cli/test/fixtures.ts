@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import {
   createServer,
   type IncomingMessage,
@@ -7,18 +6,18 @@ import {
   type Server,
   type ServerResponse,
 } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
 import { errorBody } from '@quorate/http';
 import { expect, onTestFinished } from 'vitest';
+import { listenOnFreePort } from '../../../tools/test-kit/index.mjs';
 
 export const containing = (text: string) => expect.stringContaining(text) as string;
 
 /** Listens until the end of the test. Resolves with `host:port`. */
 export async function listening(server: Server): Promise<string> {
-  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const port = await listenOnFreePort(server);
   onTestFinished(() => server.close().closeAllConnections());
-  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return `127.0.0.1:${port}`;
 }
 
 export const serving = (answer: RequestListener) => listening(createServer(answer));

@@ -1,13 +1,11 @@
-import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { connect, connectNode } from '@quorate/client';
 import { Consistency, maxValueBytes } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Authority } from '../../../libs/raft/src/transport/test/certificates.js';
-import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
+import { listenOnFreePort, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { clientKinds, losingAnswers } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -212,9 +210,8 @@ describe('the client over HTTP', () => {
 
   it('names an untrusted certificate, and a node without TLS', async () => {
     const { key, cert } = await (await Authority.create('unknown')).issue('localhost');
-    await using server = createServer({ key, cert }).listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    const { port } = server.address() as AddressInfo;
+    await using server = createServer({ key, cert });
+    const port = await listenOnFreePort(server);
     await expect(connect(`https://127.0.0.1:${port}`).set('a', '1')).rejects.toThrow(
       /not trusted.*NODE_EXTRA_CA_CERTS.*Nothing was changed/,
     );

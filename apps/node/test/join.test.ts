@@ -1,9 +1,8 @@
 import { createServer } from 'node:net';
-import { once } from 'node:events';
 import type { Written } from '@quorate/contract';
 import { RaftService } from '@quorate/nest';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { freePorts, until } from '../../../tools/test-kit/index.mjs';
+import { freePorts, listenOnFreePort, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -99,8 +98,7 @@ describe('/join', () => {
     await failure(join(n1, 'n2', unusedPort), 422, 'peer-unreachable');
 
     const otherServer = createServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
-    await once(otherServer.listen(0, '127.0.0.1'), 'listening');
-    const { port } = otherServer.address() as { port: number };
+    const port = await listenOnFreePort(otherServer);
     const refused = await join(n1, 'n2', port);
     otherServer.close();
     expect(refused.status).toBeGreaterThanOrEqual(400);

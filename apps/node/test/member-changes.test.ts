@@ -1,8 +1,7 @@
 import { createServer } from 'node:http';
-import { once } from 'node:events';
 import type { MemberChanges, NodeStatus, Probed, Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePorts, until } from '../../../tools/test-kit/index.mjs';
+import { freePorts, listenOnFreePort, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -44,8 +43,7 @@ describe('POST /probe', () => {
 
   it('does not reveal whether another server listens at an address', async () => {
     const otherServer = createServer();
-    await once(otherServer.listen(0, '127.0.0.1'), 'listening');
-    const { port } = otherServer.address() as { port: number };
+    const port = await listenOnFreePort(otherServer);
     const answerAt = async (address: string) => {
       const { message, ...body } = await failure(probe(address), 422, 'peer-unreachable');
       return { ...body, message: message.replace(address, 'ADDRESS'), at: performance.now() };

@@ -54,7 +54,7 @@ export interface FailedLeader {
   /** HTTP origins of the remaining nodes. */
   readonly survivors: readonly string[];
   /** Kills the process, if it still exists. */
-  end(): Promise<void>;
+  end(): Promise<unknown>;
 }
 
 /** Size of each cluster. */

@@ -28,7 +28,7 @@ export abstract class HttpProcesses<Member extends Process> extends Processes<Me
     const survivors = this.urls.filter((other) => other !== url);
     const at = performance.now();
     program.signal(signal);
-    return { at, survivors, end: async () => void (await program.end('SIGKILL')) };
+    return { at, survivors, end: () => program.end('SIGKILL') };
   }
 
   async writeOnce(): Promise<void> {

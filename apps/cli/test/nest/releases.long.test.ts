@@ -1,8 +1,7 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts, until } from '../../../../tools/test-kit/index.mjs';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { freePorts, temporaryFolder, until } from '../../../../tools/test-kit/index.mjs';
 import { cloneInto, run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
 import { addWithKeys, Replica } from './replica.js';
@@ -24,7 +23,7 @@ const changedStock = (options: string) => `
   }, { name: 'stock', ${options} }) {}`;
 const migration = 'migrations: { 1: (state) => (state.pair *= 100) }';
 
-let dir: string;
+const dir = temporaryFolder(afterAll);
 let older: string,
   upgraded: string,
   moving: string,
@@ -33,9 +32,7 @@ let older: string,
   migrating: string;
 
 beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-releases-'));
   older = installOlderExample();
-  return () => rmSync(dir, { recursive: true });
 });
 
 beforeAll(() => {

@@ -1,10 +1,9 @@
 import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import type { ProcessList, SupervisorInfo, SupervisorToClient } from '@quorate/contract';
 import { Server } from 'socket.io';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { version } from '../../../../package.json';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
+import { eventually, listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { listenToSupervisor, type SupervisorSkew } from './supervisor-stream.js';
 
 const info: SupervisorInfo = { pid: 1, version, startedAt: 0, dataDir: '/data', maxNodes: 9 };
@@ -17,8 +16,7 @@ let lists: ProcessList[];
 beforeEach(async () => {
   const http = createServer((_request, response) => response.end());
   supervisor = new Server(http, { transports: ['websocket'] });
-  await new Promise<void>((up) => http.listen(0, '127.0.0.1', up));
-  const { port } = http.address() as AddressInfo;
+  const port = await listenOnFreePort(http);
   skews = [];
   lists = [];
   const connected = new Promise((open) => supervisor.once('connection', open));

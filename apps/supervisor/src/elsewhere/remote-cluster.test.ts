@@ -1,8 +1,10 @@
-import { once } from 'node:events';
 import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { eventually, temporaryFolder } from '../../../../tools/test-kit/index.mjs';
+import {
+  eventually,
+  listenOnFreePort,
+  temporaryFolder,
+} from '../../../../tools/test-kit/index.mjs';
 import { serve } from '../api/server.js';
 import { supervisorInfo } from '../info.js';
 import { RemoteCluster } from './remote-cluster.js';
@@ -12,14 +14,13 @@ async function answering(body: (path?: string) => object, status = 200) {
   const server = createServer(
     ({ url }, response) => void response.writeHead(status).end(JSON.stringify(body(url))),
   );
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
+  const port = await listenOnFreePort(server);
   const close = () => {
     server.closeAllConnections();
     server.close();
   };
   onTestFinished(close);
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, close };
+  return { url: `http://127.0.0.1:${port}`, close };
 }
 
 function clusterAt(url: string): RemoteCluster {

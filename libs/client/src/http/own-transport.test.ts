@@ -1,8 +1,8 @@
 import { getEventListeners, once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { connectNode } from '../connect.js';
 import { ownTransport } from './own-transport.js';
 
@@ -10,10 +10,10 @@ const written = { index: 1, term: 1 };
 const found = { 'Quorate-Index': 3, 'quorate-created-index': 2, 'quorate-version': 1 };
 
 async function serve(listener: RequestListener) {
-  const server = createServer(listener).listen(0, '127.0.0.1');
-  await once(server, 'listening');
+  const server = createServer(listener);
+  const port = await listenOnFreePort(server);
   onTestFinished(() => server.close().closeAllConnections());
-  return { server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+  return { server, url: `http://127.0.0.1:${port}` };
 }
 
 /** Replaces the dispatcher as `setGlobalDispatcher` does, by one that records each request and passes it on. */

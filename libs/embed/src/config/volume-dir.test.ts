@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { volumeDirOf } from './volume-dir.js';
 
 const home = '/home/ann';
@@ -15,12 +15,9 @@ it('~ at the start of the path means the home directory; other paths are unchang
 });
 
 function enterEmptyDirectory(): void {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-home-'));
+  const dir = temporaryFolder(onTestFinished);
   const before = process.cwd();
-  onTestFinished(() => {
-    process.chdir(before);
-    rmSync(dir, { recursive: true });
-  });
+  onTestFinished(() => process.chdir(before));
   process.chdir(dir);
 }
 

@@ -1,5 +1,6 @@
 import { createServer } from 'node:net';
 import { once } from 'node:events';
+import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { readConfig } from '../config/config.js';
 import { RaftError, StorageError } from '@quorate/raft';
 import { expect, it } from 'vitest';
@@ -12,9 +13,8 @@ async function listenError(port: number, host: string): Promise<Error> {
 }
 
 it('the message for a port in use names the port and its variable', async () => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as { port: number };
+  const server = createServer();
+  const port = await listenOnFreePort(server);
   const error = await listenError(port, '127.0.0.1');
   server.close();
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
-import type { AddressInfo } from 'node:net';
 import { connect, createServer } from 'node:tls';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { eventually } from '../testing/eventually.js';
 import { parseAddress } from './address.js';
 import { frameOf } from './frame.js';
@@ -164,9 +164,8 @@ describe('with TLS', () => {
       socket.on('error', () => undefined);
     });
     onTestFinished(() => void server.close());
-    server.listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const port = await listenOnFreePort(server);
+    const address = `127.0.0.1:${port}`;
     node.setPeers([{ id: 'n2', address, incarnation: 'b' }]);
     await eventually(() => expect(handler.peerState).toHaveBeenCalledTimes(1));
     expect(handler.peerState).toHaveBeenLastCalledWith('n2', downWith(/unable to verify/));

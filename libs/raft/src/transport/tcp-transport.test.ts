@@ -1,7 +1,6 @@
-import { once } from 'node:events';
 import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { eventually } from '../testing/eventually.js';
 import { describeSystemError } from './system-error.js';
 import { tcpTransport } from './tcp-transport.js';
@@ -27,10 +26,9 @@ function transport(options: Partial<TcpTransportOptions> = {}): TcpTransport {
 /** A port that another server uses. That server never answers. */
 async function takenPort(): Promise<number> {
   const server = createServer();
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
+  const port = await listenOnFreePort(server);
   onTestFinished(() => void server.close());
-  return (server.address() as AddressInfo).port;
+  return port;
 }
 
 describe('a TCP transport', () => {

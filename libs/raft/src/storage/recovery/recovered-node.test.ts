@@ -1,7 +1,5 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 import type { Configuration } from '../../core/configuration.js';
 import type { Command } from '../../node/state-machine.js';
 import { leads, TestCluster, until, untilEvent, word } from '../../node/test/cluster.js';
@@ -12,14 +10,13 @@ import { planRecovery, recoverVolume } from './recover.js';
 let dir: string;
 let cluster: TestCluster;
 
-beforeEach(async () => {
-  dir = await mkdtemp(join(tmpdir(), 'quorate-recovery-'));
+beforeEach(() => {
+  dir = temporaryFolder(onTestFinished);
   cluster = new TestCluster();
 });
 
 afterEach(async () => {
   await cluster[Symbol.asyncDispose]();
-  await rm(dir, { recursive: true });
 });
 
 test('a recovered node leads alone, keeps its data, refuses its old cluster and accepts new members', async () => {

@@ -1,9 +1,9 @@
 import { execSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 import { diskFiles } from '../files/disk-files.js';
 import { runs } from '../../../../../tools/vitest/properties.js';
 import { lockVolume } from './lock.js';
@@ -14,14 +14,13 @@ import { Contender } from './test/contender.js';
 let dir: string;
 let contenders: Contender[];
 
-beforeEach(async () => {
-  dir = await mkdtemp(join(tmpdir(), 'quorate-lock-'));
+beforeEach(() => {
+  dir = temporaryFolder(onTestFinished);
   contenders = [];
 });
 
 afterEach(async () => {
   await Promise.all(contenders.map((each) => each.kill()));
-  await rm(dir, { recursive: true });
 });
 
 describe('the lock of a volume', () => {

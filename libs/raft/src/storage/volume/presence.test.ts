@@ -1,19 +1,18 @@
-import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 import { isPresent, showPresence } from './presence.js';
 
 const { platform } = process;
 let dir: string;
 
-beforeEach(async () => {
-  dir = await mkdtemp(join(tmpdir(), 'quorate-presence-'));
+beforeEach(() => {
+  dir = temporaryFolder(onTestFinished);
 });
 
-afterEach(async () => {
+afterEach(() => {
   Object.defineProperty(process, 'platform', { value: platform });
-  await rm(dir, { recursive: true });
 });
 
 test.runIf(platform !== 'win32').each([platform, 'darwin'])(

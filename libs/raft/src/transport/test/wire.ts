@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { onTestFinished, vi } from 'vitest';
+import { listenOnFreePort } from '../../../../../tools/test-kit/index.mjs';
 import type { AppendRequest } from '../../core/message.js';
 import { parseAddress } from '../address.js';
 import { frameOf, FrameParser } from '../frame.js';
@@ -100,9 +101,8 @@ export async function serve(onSocket: (socket: Socket) => void): Promise<string>
     for (const socket of sockets) socket.destroy();
     server.close();
   });
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const port = await listenOnFreePort(server);
+  return `127.0.0.1:${port}`;
 }
 
 /** Accepts the dialer's hello as n2. Resolves with that hello. */

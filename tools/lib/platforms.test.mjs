@@ -18,11 +18,11 @@ test('on native Windows, a tool says in one line to use WSL', () => {
 
 test('without a browser, all other checks run, and the run then fails with the remedy', () => {
   const { status, stdout } = run(`
-    import { runStages } from './stages.mjs';
-    process.exitCode = await runStages(
+    import { runChecks } from './run-checks.mjs';
+    process.env.CHROMIUM = '/no/browser';
+    process.exitCode = await runChecks(
       [[{ name: 'page', command: 'true', needsBrowser: true }], [{ name: 'units', command: 'true' }]],
-      { leftovers: { find: () => [] }, withoutBrowser: 'Install it.' },
     );`);
   assert.equal(status, 1);
-  assert.match(stdout, /^✓ units.*page: Install it\..*1 failed/s);
+  assert.match(stdout, /✓ units.*✗ page\n.*Set it to the path.*\n2 passed, 1 failed\n$/s);
 });

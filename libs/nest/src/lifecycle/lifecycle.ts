@@ -12,7 +12,6 @@ import {
 import {
   type AbstractHttpAdapter,
   DiscoveryModule,
-  DiscoveryService,
   HttpAdapterHost,
   ModuleRef,
   ModulesContainer,
@@ -20,25 +19,18 @@ import {
 import { Host } from '../hosts/host.js';
 import { ClusterJobs } from '../jobs/cluster-jobs.js';
 import { type Options, RAFT_OPTIONS } from '../options.js';
-import { Dependencies } from './dependencies.js';
+import { type HookOrder, orderHooks } from './hook-order.js';
 import { OpenRequests } from './open-requests.js';
 
 const LATER_MODULE = Symbol('AfterDependenciesModule');
 
 /**
  * Keeps the node open for as long as possible, but only while the providers of its state machine can be used.
- *
- * Nest orders hooks by the distance of their module from the root, not by dependencies, and version 10 does not reverse
- * that order at shutdown. So two modules call these hooks: `RaftModule` is placed before all others, and
- * `AfterDependenciesModule` directly after the dependencies. In both directions, one of them precedes the dependencies.
- *
- * Nest documents only an order by imports, which cannot express this. So `distance` and the metadata in `Dependencies` are
- * used, and `test:long` runs the tests of this folder with each supported major version.
+ * Both `RaftModule` and `AfterDependenciesModule` call these hooks, at the places that `orderHooks` gives them.
  */
 @Injectable()
 class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutdown {
-  readonly #opensLate: boolean;
-  readonly #closesEarly: boolean;
+  readonly #order: HookOrder;
   #requests: OpenRequests | null = null;
   #shutdownCalls = 0;
   #stopped: Promise<void> | null = null;
@@ -51,32 +43,20 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
     },
     @Inject(LATER_MODULE) later: Type,
     @Inject(RAFT_OPTIONS) options: Options,
-    @Inject(DiscoveryService) discovery: DiscoveryService,
     @Inject(ModulesContainer) modules: ModulesContainer,
   ) {
-    const dependencies = new Dependencies(discovery, options);
-    const starting = dependencies.distancesWith('onModuleInit');
-    const ending = dependencies.distancesWith('onModuleDestroy', 'beforeApplicationShutdown');
-    this.#opensLate = starting.length > 0;
-    this.#closesEarly = ending.length > 0;
-    // Global modules have a distance from which nothing can be subtracted.
-    const nearest =
-      this.#opensLate || this.#closesEarly ? Math.min(2 ** 32, ...starting, ...ending) : 0;
-    for (const module of modules.values()) {
-      if (module.providers.get(Host)?.instance === host) module.distance = Infinity;
-      if (module.metatype === later) module.distance = nearest - 0.5;
-    }
+    this.#order = orderHooks(modules, host, later, options);
   }
 
   async onModuleInit(): Promise<void> {
     const server = this.http.httpAdapter?.getHttpServer();
     if (server && this.host.drainMs > 0) this.#requests = new OpenRequests(server);
-    if (!this.#opensLate) await this.host.open();
+    if (!this.#order.opensLate) await this.host.open();
   }
 
   async onModuleDestroy(): Promise<void> {
     this.host.isStopping = true;
-    if (this.#closesEarly) await (this.#stopped ??= this.#stop());
+    if (this.#order.closesEarly) await (this.#stopped ??= this.#stop());
   }
 
   async beforeApplicationShutdown(): Promise<void> {

@@ -127,3 +127,13 @@ test('a backup of version 0.1 opens whole in a release with other actions and a 
   expect(await state.withKey('order-1').add('x', 40)).toBe(100);
   expect(await state.read((s) => s)).toEqual({ stock: { x: 100, y: 1 }, since: new Date(5) });
 });
+
+test('a program that lacks the action of an old call stops its own node, and the others continue', async () => {
+  const { cluster, all } = await oldCluster();
+  const lacking = async () => {
+    const { node } = await cluster.start('c', new (Replicated(initial, {}))());
+    await node.closed;
+  };
+  await expect(lacking()).rejects.toThrow('this program has no such action');
+  expect(await all[0]!.state.add('x', 1)).toBe(101);
+});

@@ -15,13 +15,13 @@ export interface Plan {
   /** How often the dashboard is opened during one load. Repeated, up to `maxOpenings`, for more accuracy. */
   readonly openings: number;
   readonly maxOpenings: number;
-  /** Of each round of the part `fanout`. */
+  /** The number of writes in each round of the part `fanout`. */
   readonly watchedWrites: number;
   /** The usual number of streams in the burst of the part `streams`. */
   readonly burstStreams: number;
   readonly entries: number;
   readonly keys: number;
-  /** Of the part `large`, which compares them with a tenth of the keys. */
+  /** The number of keys in the part `large`, which compares this store with one of a tenth of its size. */
   readonly largeKeys: number;
   readonly largeSeconds: number;
   readonly soakMinutes: number;

@@ -13,7 +13,7 @@ interface Stored {
   readonly index: number;
   readonly createdIndex: number;
   readonly version: number;
-  /** Of the write, for example `?ttlMs=5`. */
+  /** The query of the write, for example `?ttlMs=5`. */
   readonly query: string;
 }
 

@@ -12,7 +12,7 @@ export class Story {
   readonly #recorded: Recorded;
   readonly #processes = new Map<string, NodeProcess>();
 
-  /** By default, three nodes with n1 as leader. */
+  /** The default is three nodes with n1 as leader. */
   constructor(...words: readonly NodeStatus[]) {
     const all = words.length > 0 ? words : [leading(), status('n2'), status('n3')];
     this.#recorded = new Recorded(

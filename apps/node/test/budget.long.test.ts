@@ -36,7 +36,7 @@ interface Burst {
   readonly kind: string;
   readonly habit: Habit;
   readonly node: number;
-  /** Of the largest number of copies. */
+  /** The percentage of the largest number of copies. */
   readonly percent: number;
 }
 

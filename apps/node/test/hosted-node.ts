@@ -15,7 +15,7 @@ import { ClusterNode } from './cluster-node.js';
  * `NodeProcess`, which is only needed for signals and exit codes.
  */
 export class HostedNode extends ClusterNode {
-  /** Of the next start. */
+  /** The states for the next start. */
   states: NonNullable<EmbedOptions['states']> = {};
   server = serve();
   #running: RunningNode | null = null;

@@ -153,7 +153,7 @@ async function foreignState() {
   };
 }
 
-/** Of a stream, it reads the first event. */
+/** Reads the body, or only the first event of a stream. */
 async function textOf({ headers, body }: Response): Promise<string> {
   const isStream = headers.get('content-type')?.startsWith('text/event-stream') === true;
   let text = '';

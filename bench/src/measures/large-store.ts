@@ -19,7 +19,7 @@ const etcdClient =
 export interface AtSize extends OutcomeWithLongest {
   readonly keys: number;
   readonly seconds: number;
-  /** Of all keys and values. */
+  /** The size of all keys and values. */
   readonly dataBytes: number;
   readonly filledRssBytes: number;
   readonly peakRssBytes: number;

@@ -97,7 +97,7 @@ const randomBelow = (limit: number) => Math.floor(Math.random() * limit);
 class Stream {
   events = 0;
   changes = 0;
-  /** Of the latest complete event. */
+  /** The index of the latest complete event. */
   index = 0;
   changedAt = 0;
   #rest = '';

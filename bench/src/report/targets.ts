@@ -14,7 +14,7 @@ import { ttlTargets } from './ttl.js';
 const minCommandsPerSecond = 60_000;
 const minShareOfPlainFile = 0.7;
 const maxFailoverMs = { median: 150, longest: 600 };
-/** Of the time that the clients of etcd wait after a failure of the leader. */
+/** The longest outage, as a share of the time that the clients of etcd wait after a failure of the leader. */
 const maxShareOfOutage = 1 / 3;
 const maxRestartSeconds = 3;
 const maxSnapshotPauseMs = 20;

@@ -69,8 +69,8 @@ export abstract class ClusterCalls {
   }
 
   /**
-   * Everything that was acknowledged before the call, or with `local` what one node has. `timeoutMs` limits only
-   * silence, so a large backup may take any time.
+   * Downloads a backup with every write that was acknowledged before the call, or with `local` what one node has.
+   * `timeoutMs` limits each wait for more bytes, not the whole download. So a large backup may take any time.
    */
   async backup(
     options: CallOptions & { readonly consistency?: 'linearizable' | 'local' | undefined } = {},
@@ -105,7 +105,10 @@ export abstract class ClusterCalls {
     );
   }
 
-  /** Like `request`, for an answer of any kind and size. `timeoutMs` limits only silence. */
+  /**
+   * Like `request`, for an answer of any kind and size. `timeoutMs` limits each wait for more bytes, not the whole
+   * answer.
+   */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
     checkOptions('download', options);
     if (!this.nodes.isRemote) throw needsServer('download()');

@@ -108,7 +108,7 @@ export interface LeaseOptions extends CallOptions {
 
 /** `timeoutMs` limits single requests, and neither the wait nor the work. */
 export interface LockOptions extends LeaseOptions {
-  /** Instead of the lease that the client's locks with this `ttlMs` share. */
+  /** The lock uses this lease, instead of the one that the client's locks with the same `ttlMs` share. */
   readonly lease?: Lease | undefined;
   /** After this time in the queue, the call fails with `lock-held`. 0 takes only a free lock. Default: no limit. */
   readonly waitMs?: number | undefined;

@@ -10,7 +10,7 @@ export const minLeaseTtlMs = 1000;
 export const maxLeases = 100_000;
 /** One log entry removes all keys of a lease, and must not block a node for long. */
 export const maxLeaseKeys = 1000;
-/** Of one request. This many leases can hold all locks of a cluster. */
+/** The most leases that one request can renew. This many leases can hold all locks of a cluster. */
 export const maxRenewals = 100;
 
 /** When a written key ends. Give at most one of the two. */

@@ -3,7 +3,7 @@ import { KeyValue, Removed } from './kv.js';
 import { Counter } from './numbers.js';
 
 export const maxLockValueBytes = 4096;
-/** Of one lock. */
+/** The most requests that can wait for one lock. */
 export const maxLockWaiters = 1000;
 /** Locks that one lease holds or waits for. */
 export const maxLeaseLocks = 1000;
@@ -39,7 +39,7 @@ export type LockReleased = z.infer<typeof LockReleased>;
 
 /** A request that holds a lock or waits for it. */
 export const LockRequester = LockHolder.omit({ name: true, token: true }).extend({
-  /** Of its lease. */
+  /** The owner of its lease. */
   owner: z.string().optional(),
 });
 export type LockRequester = z.infer<typeof LockRequester>;

@@ -19,7 +19,7 @@ export const MetricsSample = z.object({
   store: z
     .object({
       keys: z.number().int(),
-      /** Of the quota. */
+      /** The used part of the quota. */
       usedBytes: z.number(),
       leases: z.number().int(),
       locks: z.number().int(),

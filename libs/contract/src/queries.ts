@@ -55,7 +55,7 @@ const setting = {
   ...changing,
 };
 
-/** Of a route that this node answers by itself. */
+/** The query of a route that this node answers by itself. */
 export const NoQuery = parameters(local);
 export type NoQuery = z.infer<typeof NoQuery>;
 
@@ -67,7 +67,7 @@ export const TokenQuery = parameters({
 });
 export type TokenQuery = z.infer<typeof TokenQuery>;
 
-/** Of a route that needs the leader. */
+/** The query of a route that needs the leader. */
 export const WriteQuery = parameters(forwarded);
 export type WriteQuery = z.infer<typeof WriteQuery>;
 

@@ -9,7 +9,7 @@ export const StateSummary = z.object({
   name: z.string(),
   /** What it counts towards the quota. */
   bytes: Count,
-  /** Of the last entry that has changed it. */
+  /** The index of the last entry that has changed the state. */
   index: Index,
   /** The number of its last migration; 0 if it has had none. */
   migration: Count,
@@ -59,7 +59,7 @@ export type StateChild = z.infer<typeof StateChild>;
 
 /** `GET /states/{name}`: one value, with a page of its children. */
 export const StateLevel = z.object({
-  /** Of the last entry that has changed the state. Pages with different indexes can overlap or leave gaps. */
+  /** The index of the last entry that has changed the state. Pages with different indexes can overlap or leave gaps. */
   index: Index,
   ...StateValue.shape,
   children: z.array(StateChild),

@@ -11,7 +11,7 @@ export const StoreEffect = z.object({
   type: z.enum(['set', 'remove', 'expire', 'lock', 'unlock', 'lease-expired', 'lease-revoked']),
   /** Keys, names of locks, or ids of leases. A long one is cut. */
   names: NameSample,
-  /** Of a single `lock`: the new holder's lease, and the beginning of its value if that is text. */
+  /** A single `lock` has the new holder's lease, and the beginning of its value if that is text. */
   holder: z.object({ lease: z.number().int(), value: z.string().nullable() }).optional(),
   /** What has ended with the leases. */
   keys: NameSample.optional(),

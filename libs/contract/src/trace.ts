@@ -80,7 +80,7 @@ export const TraceRecord = z.discriminatedUnion('kind', [
     durable: Index,
     commit: Index,
     applied: Index,
-    /** Of the entries that were applied since the previous mark. Missing if there are none. */
+    /** The effects of the entries that were applied since the previous mark. Missing if there are none. */
     effects: z.array(StoreEffect).optional(),
   }),
   /** Index and term of a write that had the header `Quorate-Trace`. */

@@ -4,7 +4,7 @@ import { Lifetime, WrittenLifetime } from './leases.js';
 import { Fence } from './locks.js';
 import { Counter } from './numbers.js';
 
-/** Of the conditions, and of each branch. */
+/** The most conditions of a transaction, and the most operations in each of its branches. */
 export const maxTxnOperations = 128;
 /** Limits the keys and values of a transaction together. */
 export const maxTxnBytes = 2 * 1024 * 1024;

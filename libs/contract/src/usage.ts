@@ -32,9 +32,9 @@ export type QuotaParts = z.infer<typeof QuotaParts>;
 /** `GET /usage`: what fills a prefix. The lists begin with the largest. */
 export const Usage = z.object({
   ...size,
-  /** Of those directly under the prefix. */
+  /** The largest folders directly under the prefix. */
   largestFolders: z.array(Folder),
-  /** Of all with the prefix, also in folders. */
+  /** The largest keys with the prefix, including those in folders. */
   largestKeys: z.array(z.object({ key: z.string(), usedBytes: z.int() })),
   quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable(), parts: QuotaParts }),
 });

@@ -26,7 +26,7 @@ const rules: Readonly<Record<keyof EmbedOptions, Rule>> = {
 };
 
 /**
- * An option that is dropped in silence could start a node on the wrong volume, or outside its cluster.
+ * An option that is ignored without an error could start a node on the wrong volume, or outside its cluster.
  * @throws StartError
  */
 export function checkOptions(options: EmbedOptions): void {

@@ -22,7 +22,7 @@ export interface RunningServer {
 }
 
 export interface EmbedOptions {
-  /** By their names in the cluster. Keep each name in all releases. */
+  /** The typed states, by their names in the cluster. Keep each name in all releases of your application. */
   readonly states?: Readonly<Record<string, State>> | undefined;
   /** The name under which the one state of a volume continues that `replicate` or `forRoot({ state })` has written. */
   readonly formerState?: string | undefined;

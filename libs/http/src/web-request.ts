@@ -1,6 +1,6 @@
 import { IncomingMessage } from 'node:http';
 
-/** Of this server, or of a node for which the supervisor passes it on. */
+/** The path of the WebSocket of this server, or of a node for which the supervisor passes it on. */
 const socketPath = /^(?:\/nodes\/[^/]+)?\/socket\.io\//;
 
 /**

@@ -28,7 +28,7 @@ const clientStatuses: ReadonlyMap<string, number> = new Map([
 /** A client can repeat the request at another replica. */
 const aboutThisReplica: readonly RaftErrorCode[] = ['stopped', 'older-program', 'state-differs'];
 
-/** By name, because an idempotency key keeps the name of an error, and not its class. */
+/** These errors are recognised by name, because an idempotency key keeps the name of an error, and not its class. */
 const programmingErrors: readonly unknown[] = [
   'TypeError',
   'ReferenceError',
@@ -83,7 +83,7 @@ export function rethrowWithStatus(error: unknown): never {
   throw Object.assign(new HttpException(thrown.response, thrown.status), fields);
 }
 
-/** By its fields, because an idempotency key keeps only those. */
+/** Recognises an HTTP exception by its fields, because an idempotency key keeps only those. */
 function thrownAnswerOf({ code, cause }: RaftError): { status: number; response: object } | null {
   const { status, response } = (cause ?? {}) as { status?: unknown; response?: object };
   const isHttp = code === 'command-failed' && typeof status === 'number' && response !== undefined;

@@ -28,7 +28,7 @@ export interface StoreOptions extends ApplicationOptions, Omit<EmbedOptions, 'st
 
 /** A cluster elsewhere. */
 export interface UrlOptions extends ApplicationOptions, ConnectOptions {
-  /** Of one or more nodes. The application does not start without one. */
+  /** The URL of a node, or the URLs of several nodes. The application does not start without one. */
   readonly url: string | readonly string[] | undefined;
 }
 

@@ -135,3 +135,11 @@ export class StorageError extends Error {
     this.code = code;
   }
 }
+
+/** An error of a call that has changed nothing, and that a repeat would meet again. */
+export function refusal(code: RaftErrorCode, message: string): RaftError {
+  return new RaftError(code, `${message} Nothing was changed.`, {
+    outcome: 'not-applied',
+    retryable: false,
+  });
+}

@@ -43,7 +43,7 @@ export function callAt(
 }
 
 /** A successful answer that has arrived completely. */
-export interface Answer {
+export interface CompleteResponse {
   readonly headers: Headers;
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
@@ -52,7 +52,7 @@ export interface Answer {
  * Sends one request and settles in a bounded time.
  * @throws {RequestFailure} on every answer that is no success, and when none came
  */
-export function request(call: ApiCall): Promise<Answer> {
+export function request(call: ApiCall): Promise<CompleteResponse> {
   return withClient(call, async (client, sent) => {
     const { headers, body } = await client.download(sent);
     // `Response` would replace the stream's error by one of its own.

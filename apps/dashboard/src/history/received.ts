@@ -9,7 +9,7 @@ export interface Received {
   readonly events: EventLog;
   readonly processes: Series<{ readonly t: number; readonly list: ProcessList }>;
   readonly clocks: Clocks;
-  /** By id, unsorted. */
+  /** The history of each node by its id, unsorted. */
   readonly nodes: ReadonlyMap<string, NodeHistory>;
   /** The history of one node. Created on first use. */
   of(id: string): NodeHistory;

@@ -1,7 +1,7 @@
 import { HttpError } from '@quorate/http';
 import { batchAnswer, hasWritten, type Outcome, valueBytesOf, withoutReads } from '@quorate/kv';
 import type { FastifyReply } from 'fastify';
-import type { Answer, LargeAnswers } from '../http/large-answers.js';
+import type { UnencodedJson, LargeAnswers } from '../http/large-answers.js';
 import { endIfSlow } from '../http/request-memory.js';
 
 /** If the budget has no room for the answer, only its reads are refused. The writes are applied already. */
@@ -19,7 +19,7 @@ export async function sendBatchAnswer(
   if (!outcomes.some(hasWritten)) endIfSlow(reply);
 }
 
-function answerOf(outcomes: readonly Outcome[]): Answer {
+function answerOf(outcomes: readonly Outcome[]): UnencodedJson {
   return {
     valueBytes: valueBytesOf(outcomes),
     encode: () => JSON.stringify(batchAnswer(outcomes)),

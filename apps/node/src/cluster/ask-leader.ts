@@ -4,7 +4,7 @@ import { errorBody, HttpError } from '@quorate/http';
 import type { RaftError } from '@quorate/raft';
 import { z } from 'zod';
 import { raftHttpError } from '@quorate/kv';
-import { type Answer, askNode } from './ask-node.js';
+import { type NodeResponse, askNode } from './ask-node.js';
 
 /** A leadership transfer ends within an election timeout, with or without success. */
 const TIMEOUT_MS = 15_000;
@@ -40,7 +40,7 @@ export async function askLeaderToTransfer(
   const isSignedByCa = ca !== undefined && (await isLeader({ headers, ca }));
   if (!isSignedByCa && !(await isLeader({ headers }))) throw refusal;
   const query = new URLSearchParams({ forward: 'false', ...(to !== undefined && { to }) });
-  let answer: Answer;
+  let answer: NodeResponse;
   try {
     const options = { method: 'POST', headers, ...(isSignedByCa && { ca }) };
     answer = await askNode(`${url}/leadership/transfer?${query.toString()}`, options, TIMEOUT_MS);

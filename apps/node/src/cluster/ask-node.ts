@@ -2,7 +2,7 @@ import http, { type IncomingMessage } from 'node:http';
 import https, { type RequestOptions } from 'node:https';
 import { json } from 'node:stream/consumers';
 
-export interface Answer {
+export interface NodeResponse {
   readonly status: number;
   readonly body: unknown;
 }
@@ -12,7 +12,7 @@ export async function askNode(
   url: string,
   options: RequestOptions,
   timeoutMs: number,
-): Promise<Answer> {
+): Promise<NodeResponse> {
   const { request } = url.startsWith('https:') ? https : http;
   const signal = AbortSignal.timeout(timeoutMs);
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {

@@ -23,7 +23,7 @@ const descriptions = {
 
 export type ErrorStatus = keyof typeof descriptions;
 
-/** Of every call that may need the leader. */
+/** The error statuses of every call that may need the leader. */
 export const clusterErrors = [409, 421, 503, 504] as const;
 
 /** Adds these answers of a route to the OpenAPI document. */

@@ -37,9 +37,9 @@ interface Client {
  * the oldest idle one. It is refused only if there is none.
  */
 export class ConnectionLimit {
-  /** By their TCP socket. The next one to check for idleness comes first. */
+  /** The clients by their TCP socket. The next one to check for idleness comes first. */
   readonly #clients = new Map<Socket, Client>();
-  /** By remote address. Nothing else connects a TLS socket with its TCP socket in public. */
+  /** The clients in a TLS handshake, by remote address. No other public property links a TLS socket to its TCP socket. */
   readonly #handshakes = new Map<string, Client>();
   readonly #lasting = new Set<Socket>();
   /** Those beyond the limit, by their TCP socket, oldest first. */

@@ -19,7 +19,7 @@ export class Connection {
   /** The answers that are not sent yet, oldest first. */
   readonly #unsent: ServerResponse[] = [];
   #waiting = 0;
-  /** Of the requests that wait. */
+  /** The memory that is reserved for the requests that wait. */
   #memory: RequestMemory | null = null;
   #unreserved = 0;
   #isEnding = false;

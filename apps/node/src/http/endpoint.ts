@@ -20,7 +20,7 @@ export interface EndpointOptions {
   readonly body?: MethodDecorator;
   /** The schema of a JSON answer, or the description of another one, for example `content('text/plain')`. */
   readonly answer: z.ZodType | MethodDecorator;
-  /** Of a successful answer. Default 200. */
+  /** The status of a successful answer. Default 200. */
   readonly status?: number;
   /** Whether the request can keep its connection for as long as the client likes. */
   readonly lasts?: boolean;

@@ -9,7 +9,7 @@ import { abandoned, isAbandoned, memoryOf, whenSent } from './request-memory.js'
 const PAUSE_FACTOR = 3;
 
 /** JSON that is not made yet. Escapes can make it six times as long as its values. */
-export interface Answer {
+export interface UnencodedJson {
   readonly valueBytes: number;
   readonly encode: () => string | Buffer;
 }
@@ -26,7 +26,7 @@ export class LargeAnswers {
   #excess: Promise<void> | null = null;
 
   /** @throws HttpError 429 if the budget has no room, or the client has given up */
-  async send(reply: FastifyReply, answer: Answer): Promise<void> {
+  async send(reply: FastifyReply, answer: UnencodedJson): Promise<void> {
     // Another call can end its wait first and start a new pause.
     while (this.#pause !== null && isLarge(answer)) await this.#pause;
     if (isLarge(answer) && isAbandoned(reply.request)) throw abandoned;
@@ -39,7 +39,7 @@ export class LargeAnswers {
    * For a request that has written, whose answer must not be lost. Its values may have grown since their room was
    * reserved. So one answer at a time may exceed the budget, and others without room wait for it.
    */
-  async sendWritten(reply: FastifyReply, answer: Answer): Promise<void> {
+  async sendWritten(reply: FastifyReply, answer: UnencodedJson): Promise<void> {
     const { request } = reply;
     let bytes = 0;
     for (;;) {
@@ -55,7 +55,7 @@ export class LargeAnswers {
   }
 
   /** Returns 0, or the room that the answer needs. Its JSON is not kept meanwhile. */
-  #trySend(reply: FastifyReply, answer: Answer): number {
+  #trySend(reply: FastifyReply, answer: UnencodedJson): number {
     const json = this.#encode(reply, answer);
     if (!memoryOf(reply.request).resize(json.length) && !reply.raw.destroyed) {
       if (this.#excess !== null) return json.length;
@@ -67,7 +67,7 @@ export class LargeAnswers {
     return 0;
   }
 
-  #encode(reply: FastifyReply, answer: Answer): string | Buffer {
+  #encode(reply: FastifyReply, answer: UnencodedJson): string | Buffer {
     if (reply.raw.destroyed) return '';
     const start = performance.now();
     const json = answer.encode();
@@ -86,7 +86,7 @@ export class LargeAnswers {
   }
 }
 
-function isLarge({ valueBytes }: Answer): boolean {
+function isLarge({ valueBytes }: UnencodedJson): boolean {
   return valueBytes > SMALL_REQUEST_BYTES;
 }
 

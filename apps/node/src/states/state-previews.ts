@@ -1,6 +1,6 @@
 import { type Child, kindOf, type StateValues } from './state-values.js';
 
-/** Of a value inside the preview of a collection. */
+/** The greatest length of a value inside the preview of a collection. */
 const innerLength = 24;
 const innerItems = 5;
 

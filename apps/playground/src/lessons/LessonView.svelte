@@ -4,7 +4,7 @@
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
   import { lessonAfter } from './catalogue.js';
   import { markFinished } from './finished.js';
-  import type { Answer, Language, Lesson } from './lesson.js';
+  import type { Prediction, Language, Lesson } from './lesson.js';
   import Prose from './Prose.svelte';
   import { panelWords } from './words.js';
 
@@ -29,8 +29,8 @@
   const rightAnswer = $derived(answers.find(({ isRight }) => isRight));
   const following = $derived(lessonAfter(lesson));
 
-  /** By step. The time bar plays a step without a prediction. */
-  const predictions = $state<Record<number, Answer | undefined>>({});
+  /** The visitor's prediction for each step. The time bar plays a step without a prediction. */
+  const predictions = $state<Record<number, Prediction | undefined>>({});
   const prediction = $derived(predictions[progress.step]);
   let view = $state<HTMLElement>();
 
@@ -47,7 +47,7 @@
     if (isAtStop && next === undefined) markFinished(lesson.id);
   });
 
-  function play(answer?: Answer): void {
+  function play(answer?: Prediction): void {
     predictions[progress.step + 1] = answer;
     playground.setSpeed(scriptSpeeds.slow);
     resetView();

@@ -43,10 +43,10 @@ export type Step = Stop & ({ readonly button: Text } | Question);
 
 export interface Question {
   readonly question: Text;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly Prediction[];
 }
 
-export type Answer = Text & { readonly isRight?: true };
+export type Prediction = Text & { readonly isRight?: true };
 
 export type Tone = 'good' | 'bad' | undefined;
 
@@ -79,7 +79,7 @@ export interface Client {
 
 export const t = (en: string, de: string): Text => ({ en, de });
 
-export const right = (answer: Text): Answer => ({ ...answer, isRight: true });
+export const right = (answer: Text): Prediction => ({ ...answer, isRight: true });
 
 export const yes = t('Yes', 'Ja');
 

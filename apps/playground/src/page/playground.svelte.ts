@@ -13,7 +13,7 @@ import { WorkerBackend } from './worker-backend.js';
 
 /** Slow enough to see a message travel, and fast enough to wait for an election. */
 const initialSpeed = 1 / 5;
-/** By this time a new cluster has its first leader, ms. */
+/** A new cluster has its first leader after this many milliseconds. */
 const foundedAt = 1_000;
 
 export type Problem =

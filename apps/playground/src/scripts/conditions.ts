@@ -60,7 +60,7 @@ export function refused(
 
 // --- logs ------------------------------------------------------------------------------------------
 
-/** Of the running nodes, exactly these have an entry with this value on their disks. */
+/** Exactly these running nodes have an entry with this value on their disks. */
 export function storedOn(value: string, ...ids: string[]): Condition {
   return (cluster) =>
     statuses(cluster)
@@ -69,7 +69,7 @@ export function storedOn(value: string, ...ids: string[]): Condition {
       .join() === ids.join();
 }
 
-/** Of the running nodes, exactly these know that the entry with this value is committed. */
+/** Exactly these running nodes know that the entry with this value is committed. */
 export function committedOn(value: string, ...ids: string[]): Condition {
   return (cluster) =>
     statuses(cluster)

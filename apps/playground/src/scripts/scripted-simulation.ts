@@ -43,7 +43,7 @@ interface Reply {
 /** A simulation that follows a script. The run is the same however its time is divided into calls of `runUntil`. */
 export class ScriptedSimulation extends Simulation {
   progress: ScriptProgress = { step: 0, state: 'playing' };
-  /** By the name of the call. Missing while the client waits. */
+  /** The reply to each call, by the name of the call. It is missing while the client waits. */
   readonly replies = new Map<string, Reply>();
   /** Whether the time of the latest `wait` move has passed. */
   hasWaited = false;

@@ -16,7 +16,7 @@ const otherNames: Partial<Record<CallName, readonly (readonly [RegExp, usage: st
 };
 
 /**
- * Makes sure that a call drops no option in silence. An unknown one that looks like an expiry or a condition is refused,
+ * Makes sure that a call ignores no option without a warning. An unknown one that looks like an expiry or a condition is refused,
  * because the call would do harm without it. Any other gets a warning.
  * @throws QuorateError `invalid-argument`
  */
@@ -101,4 +101,8 @@ function namesOf(call: CallName): string {
 
 function refuse(message: string): never {
   throw new QuorateError('invalid-argument', `${message} Nothing was changed.`);
+}
+
+export function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -12,7 +12,10 @@ import { RenewedLease } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 import { SharedLeases } from './shared-leases.js';
 
-/** Of each call for a further lease of a campaign. Short calls would start the router's back-off again and again. */
+/**
+ * The time limit of each call for a further lease of a campaign. Short calls would start the router's back-off again
+ * and again.
+ */
 const outageTimeoutMs = 30_000;
 
 /** Runs work under locks. */

@@ -39,10 +39,10 @@ export class RenewedLease implements Lease {
   readonly signal: AbortSignal = this.#control.signal;
   /** Whether the cluster has recorded each eviction since the start of this lease. Older ones record none. */
   readonly knowsEvictions: boolean;
-  /** Those that may hold a lock or wait for one. */
+  /** The requests that may hold a lock or wait for one. */
   readonly lockRequests = new Set<LeasedRequest>();
   lastRequestNumber = 0;
-  /** Of the latest renewal, unless one has succeeded since. */
+  /** The error of the latest renewal, unless one has succeeded since. */
   lastFailure: QuorateError | undefined;
   readonly #requests: Requests;
   #renewedAt: Instant;

@@ -17,7 +17,7 @@ interface Use {
 /** The leases of the locks that were given none. All locks with one TTL share a lease, as far as it has room. */
 export class SharedLeases {
   readonly #uses = new Map<RenewedLease, Use>();
-  /** By TTL: the callers that wait while another one asks for a lease. */
+  /** The callers that wait, for each TTL, while another caller asks for a lease. */
   readonly #waiting = new Map<number, Set<Call<void>>>();
 
   constructor(

@@ -6,7 +6,10 @@ export interface Download {
   readonly body: ReadableStream<Uint8Array>;
 }
 
-/** The body of a response, with a limit on silence. Time in which the reader asks for nothing does not count. */
+/**
+ * The body of a response. Each wait for more bytes has a time limit. Time in which the reader asks for nothing does
+ * not count.
+ */
 export function wholeBody(
   url: string,
   { headers, body }: Response,

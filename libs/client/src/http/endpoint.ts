@@ -4,7 +4,7 @@ import type { NodeOptions } from '../options.js';
 import { networkError } from './network-error.js';
 import { ownTransport } from './own-transport.js';
 import type { Tokens } from './tokens.js';
-import type { Answer, Transport } from './transport.js';
+import type { WholeResponse, Transport } from './transport.js';
 import { type Query, queryText } from './urls.js';
 
 export interface HttpRequest {
@@ -52,7 +52,7 @@ export class Endpoint {
   }
 
   /** The same for an answer that is not read as a stream, which is faster. */
-  ask(request: HttpRequest, signal: AbortSignal): Promise<Answer> {
+  ask(request: HttpRequest, signal: AbortSignal): Promise<WholeResponse> {
     return this.exchange(request, signal, this.#connection.fetch ?? ownTransport);
   }
 
@@ -60,13 +60,13 @@ export class Endpoint {
     return this.read(await this.ask(request, signal), schema);
   }
 
-  async read<T>(answer: Answer, schema: Schema<T>): Promise<T> {
+  async read<T>(answer: WholeResponse, schema: Schema<T>): Promise<T> {
     const result = schema.safeParse(parsed(await this.receive(answer.text())));
     if (!result.success) throw this.notANode(answer.status);
     return result.data;
   }
 
-  protected async exchange<A extends Answer>(
+  protected async exchange<A extends WholeResponse>(
     request: HttpRequest,
     signal: AbortSignal,
     send: Transport<A>,
@@ -124,7 +124,7 @@ export class Endpoint {
   }
 
   /** Reads a header that each node sends with this kind of answer. */
-  numberIn({ headers, status }: Answer, name: string): number {
+  numberIn({ headers, status }: WholeResponse, name: string): number {
     const text = headers.get(name) ?? '';
     if (!/^\d+$/.test(text)) {
       throw this.notANode(status, ` Or a proxy has removed its header ${name}.`);

@@ -1,5 +1,5 @@
 import { onAbort } from '../routing/on-abort.js';
-import type { Answer, Outgoing, Transport } from './transport.js';
+import type { WholeResponse, Outgoing, Transport } from './transport.js';
 
 /** Version 1 of the interface of undici, which the `fetch` of Node.js sends its requests through. */
 interface Dispatcher {
@@ -37,7 +37,7 @@ export const ownTransport: Transport = (url, request) => {
   return dispatcher === undefined ? fetch(url, request) : dispatch(dispatcher, url, request);
 };
 
-function dispatch(dispatcher: Dispatcher, url: string, request: Outgoing): Promise<Answer> {
+function dispatch(dispatcher: Dispatcher, url: string, request: Outgoing): Promise<WholeResponse> {
   const { method, headers, body, signal } = request;
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
@@ -78,7 +78,7 @@ function dispatch(dispatcher: Dispatcher, url: string, request: Outgoing): Promi
   });
 }
 
-class WholeAnswer implements Answer {
+class WholeAnswer implements WholeResponse {
   status = 0;
   namesAndValues: readonly Buffer[] = [];
   readonly chunks: Buffer[] = [];

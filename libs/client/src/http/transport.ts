@@ -8,9 +8,12 @@ export interface Outgoing {
 }
 
 /** The part of a `Response` that the client needs for an answer that it reads whole. */
-export interface Answer extends Pick<Response, 'ok' | 'status' | 'text' | 'arrayBuffer'> {
+export interface WholeResponse extends Pick<Response, 'ok' | 'status' | 'text' | 'arrayBuffer'> {
   readonly headers: Pick<Headers, 'get'>;
 }
 
 /** Sends one request, and fails like `fetch`, which is a transport itself. */
-export type Transport<A extends Answer = Answer> = (url: string, request: Outgoing) => Promise<A>;
+export type Transport<A extends WholeResponse = WholeResponse> = (
+  url: string,
+  request: Outgoing,
+) => Promise<A>;

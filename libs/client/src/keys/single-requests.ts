@@ -2,7 +2,7 @@ import { type FoundValue, Removed, TxnAnswer, Written } from '@quorate/contract'
 import type { QuorateError } from '../error.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import type { Endpoint, HttpRequest } from '../http/endpoint.js';
-import type { Answer } from '../http/transport.js';
+import type { WholeResponse } from '../http/transport.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
 import { isRead, type KeyCall, type KeySender, targetOf } from './key-call.js';
@@ -77,7 +77,7 @@ function requestOf({ operation, query }: KeyCall): HttpRequest {
   }
 }
 
-async function foundIn(node: Endpoint, response: Answer): Promise<FoundValue> {
+async function foundIn(node: Endpoint, response: WholeResponse): Promise<FoundValue> {
   const optional = (name: string) =>
     response.headers.get(name) === null ? undefined : node.numberIn(response, name);
   const { value, encoding } = encodeValue(

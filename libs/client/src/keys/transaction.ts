@@ -5,6 +5,7 @@ import {
   TxnRequest,
   type Written,
 } from '@quorate/contract';
+import { isObject } from '../arguments/check-options.js';
 import { habitOf } from '../arguments/habits.js';
 import { must, QuorateError } from '../error.js';
 import { Entry } from './entry.js';
@@ -45,11 +46,11 @@ export interface Transaction {
 
 export interface OperationResult {
   readonly type: Operation['type'];
-  /** Of a `get`; null if there is no such key. */
+  /** The entry that a `get` has read; null if there is no such key. */
   readonly found?: Entry | null;
-  /** Of a `remove` or a `touch`. */
+  /** Whether the key of a `remove` or a `touch` existed. */
   readonly existed?: boolean;
-  /** Of an `increment`: the new number. */
+  /** The new number after an `increment`. */
   readonly value?: number;
 }
 
@@ -110,10 +111,6 @@ function encodePart(part: unknown): unknown {
   if (!(part.value instanceof Uint8Array)) return encoded;
   checkValue(part.value);
   return { ...encoded, ...encodeValue(part.value) };
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 export function resultOf(request: TxnRequest, answer: TxnAnswer): TransactionResult {

@@ -9,7 +9,7 @@ export type Update<T> = (value: T | undefined) => T | Promise<T>;
 
 /** Runs a client's updates of one key one after the other, because all but one of those that run together would fail. */
 export class UpdateQueues {
-  /** By key: resolves when the latest update and all before it have ended. */
+  /** The promise of a key resolves when its latest update and all before it have ended. */
   readonly #ends = new Map<string, Promise<void>>();
 
   constructor(private readonly router: KnowsOutage) {}

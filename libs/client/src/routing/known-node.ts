@@ -1,7 +1,7 @@
 import { clusterHeader } from '@quorate/contract';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { type Connection, Endpoint, type HttpRequest } from '../http/endpoint.js';
-import type { Answer, Transport } from '../http/transport.js';
+import type { WholeResponse, Transport } from '../http/transport.js';
 import { type OwnCluster, Report } from './own-cluster.js';
 
 /** A node that does not report its status in this time counts as unreachable. */
@@ -66,7 +66,7 @@ export class KnownNode extends Endpoint {
     this.#lacksBatchUntil = performance.now() + upgradeMs;
   }
 
-  protected override async exchange<A extends Answer>(
+  protected override async exchange<A extends WholeResponse>(
     request: HttpRequest,
     signal: AbortSignal,
     send: Transport<A>,

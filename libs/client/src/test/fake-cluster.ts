@@ -19,7 +19,7 @@ export interface Received {
 }
 
 /** An error is the cause of a failed `fetch`. undefined stands for the usual answer. */
-type Answer = Response | Promise<Response> | Error | 'silence' | undefined;
+type FakeReply = Response | Promise<Response> | Error | 'silence' | undefined;
 
 export const systemError = (code: string) => Object.assign(new Error(code), { code });
 
@@ -38,7 +38,7 @@ export class FakeCluster {
   leader = 'n2';
   term = 1;
   published = (id: string) => `http://${id}`;
-  intercept: (request: Received) => Answer = () => undefined;
+  intercept: (request: Received) => FakeReply = () => undefined;
   #sessions = 0;
 
   constructor() {
@@ -60,7 +60,7 @@ export class FakeCluster {
   }
 
   /** Answers the next requests to a route in this order, and later ones as usual. */
-  answer(route: string, ...answers: Answer[]): void {
+  answer(route: string, ...answers: FakeReply[]): void {
     this.intercept = (request) => (request.route === route ? answers.shift() : undefined);
   }
 

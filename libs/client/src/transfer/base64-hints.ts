@@ -33,7 +33,7 @@ export class Base64Hints {
 
 class Tally {
   mayBeBase64 = true;
-  /** By how many the encoded texts outnumber the others. */
+  /** The number of encoded texts minus the number of other texts. */
   #lead = 0;
 
   add(text: unknown): void {

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { isObject } from '../arguments/check-options.js';
 import { jsonOf } from './text.js';
 import { BadLine } from './bad-line.js';
 import { Base64Hints, cutFromEtcd, isEncodedText } from './base64-hints.js';
@@ -85,8 +86,4 @@ function whyUnclear(record: Fields): string {
 function describe(issue: z.core.$ZodIssue): string {
   if (issue.code === 'unrecognized_keys') return `the field ${jsonOf(issue.keys[0])} is unknown`;
   return `"${issue.path.join('.')}" ${issue.message}`;
-}
-
-function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

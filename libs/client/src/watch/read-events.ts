@@ -13,7 +13,7 @@ const knownEvents = new Set(['reset', 'change', 'progress', 'end']);
 export interface Received {
   readonly event: Exclude<WatchEvent, { type: 'end' }>;
   readonly cursor: Cursor;
-  /** Of its JSON. */
+  /** The length of the event's JSON. */
   readonly length: number;
 }
 

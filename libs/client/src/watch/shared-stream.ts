@@ -9,7 +9,7 @@ const maxPauseMs = 1000;
 
 export interface StreamOwner {
   readonly router: Router;
-  /** Of each attempt to open a stream. */
+  /** The time limit of each attempt to open a stream. */
   readonly timeoutMs: number;
   /** A stream has started or closed. */
   changed(): void;

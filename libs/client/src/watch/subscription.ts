@@ -12,7 +12,7 @@ import type { WatchOptions } from '../options.js';
 import type { Change, WatchEvent } from './events.js';
 import type { Received } from './read-events.js';
 
-/** Of the JSON of the events that wait for the user's loop. */
+/** The greatest length of the JSON of the events that wait for the user's loop. */
 const maxQueuedLength = 8 * 1024 * 1024;
 
 /** One watch of the user: takes its own part of a stream's events, and keeps it until the loop asks for it. */

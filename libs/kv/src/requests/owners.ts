@@ -112,7 +112,7 @@ export function ownKey(key: string, { owner }: Caller): string {
   return `\x01${sha256(Buffer.from(JSON.stringify([owner, key]))).toString('base64')}`;
 }
 
-/** Of both branches of a transaction. */
+/** The leases that a command names, also in both branches of a transaction. */
 function leasesOf(command: KvCommand): number[] {
   const parts = command.type === 'txn' ? [...command.success, ...command.failure] : [command];
   return parts.flatMap((part) => ('lease' in part ? (part.lease ?? []) : []));

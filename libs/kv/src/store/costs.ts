@@ -5,7 +5,7 @@ import type { Lifetime } from '@quorate/contract';
 
 export const KEY_OVERHEAD = 48;
 const LEASE_OVERHEAD = 512;
-/** Of a TTL, or of the binding to a lease. */
+/** The cost of a TTL, or of the binding to a lease. */
 const LIFETIME_OVERHEAD = 256;
 const LOCK_REQUEST_OVERHEAD = 512;
 /** Text on the heap takes up to two bytes for each UTF-16 unit. */

@@ -44,7 +44,7 @@ export type LockReleased = KeyChanged & Evictions;
 
 /** The result of an `EndingCommand`. */
 export interface Ended extends LockReleased {
-  /** Of the lease concerned. Only the state before the entry has it. */
+  /** The owner of the lease concerned. Only the state before the entry has it. */
   readonly owner?: string;
 }
 

@@ -65,7 +65,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
   #loading: Store | null = null;
   #store = this.#emptyStore();
   readonly #watchers = new Watchers();
-  /** Of the entry that is being applied. */
+  /** The changes of the entry that is being applied. */
   readonly #changes: Change[] = [];
 
   get size(): number {

@@ -27,7 +27,7 @@ export function limitOf({ members, outgoing, features }: Configuration): number 
 export class Quota {
   limitBytes = Infinity;
   keptResultBytes = 0;
-  /** Of the named states beside the store. */
+  /** The size of the named states beside the store. */
   stateBytes = 0;
 
   /** The room for leases and locks in a full store, so that a clean-up job can take its lock. */

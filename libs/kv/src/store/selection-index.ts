@@ -12,7 +12,7 @@ export class SelectionIndex<Member extends object> {
   readonly members = new Set<Member>();
   readonly #byKey = new ByName<Member>();
   readonly #byLock = new ByName<Member>();
-  /** By the length of the prefix: a key needs one lookup for each length. */
+  /** Prefixes are grouped by their length, so a key needs one lookup for each length. */
   readonly #byPrefix = new Map<number, ByName<Member>>();
 
   /** @returns a function that removes the member */

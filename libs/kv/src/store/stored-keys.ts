@@ -120,7 +120,7 @@ export class StoredKeys extends KeysView {
     });
   }
 
-  /** Of all keys in UTF-8 and all values. It is the same on every node. */
+  /** The size of all keys in UTF-8 and all values. It is the same on every node. */
   get bytes(): number {
     return this.#bytes;
   }

@@ -53,10 +53,10 @@ function holds({ keys, locks }: Store, check: Check): boolean {
 /** The store as the operations so far would leave it. Nothing is written before all of them have succeeded. */
 class Draft {
   readBytes = 0;
-  /** Towards the quota. Negative if the operations make room. */
+  /** The bytes that the operations add to the used quota. Negative if the operations make room. */
   #addedBytes = 0;
   readonly #values = new Map<string, TimedValue | undefined>();
-  /** By lease. */
+  /** The number of added keys for each lease. */
   readonly #addedKeys = new Map<number, number>();
   readonly #writes: (() => void)[] = [];
 

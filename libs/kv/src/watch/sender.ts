@@ -27,7 +27,7 @@ export interface Stream extends FedStream {
   readonly sink: WatchSink;
   isOpen: boolean;
   sentAt: number;
-  /** Of the text that its sink holds. */
+  /** The size of the text that its sink holds. */
   unreadBytes: number;
 }
 

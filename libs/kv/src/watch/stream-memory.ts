@@ -15,11 +15,11 @@ const MIN_BACKLOG_BYTES = 4 * MIB;
 const MIN_UNREAD_BYTES = 2 * MIB;
 
 export interface MemoryLimits {
-  /** Of the open streams and their names. */
+  /** The limit for the open streams and their names. */
   readonly streamBytes: number;
-  /** Of the changes that wait for their streams, and the former values that resets need. */
+  /** The limit for the changes that wait for their streams, and the former values that resets need. */
   readonly backlogBytes: number;
-  /** Of the text that sinks hold. */
+  /** The limit for the text that sinks hold. */
   readonly unreadBytes: number;
 }
 

@@ -28,7 +28,7 @@ export interface WatchLimits extends MemoryLimits {
 
 export interface WatchRequest {
   readonly selection: Selection;
-  /** Of this node. */
+  /** The cluster id of this node. */
   readonly clusterId: string;
   readonly after: Cursor | null;
 }

@@ -8,7 +8,7 @@ export const claimTimeoutMs = 30_000;
 /** How an application reaches its cluster. The options of `RaftModule` choose the kind. */
 export abstract class Host {
   readonly drainMs: number;
-  /** From the start of the application's shutdown on. */
+  /** This is true from the start of the application's shutdown on. */
   isStopping = false;
 
   constructor({ drainMs = 10_000 }: ApplicationOptions) {

@@ -6,7 +6,7 @@ export type Guard = (run: () => unknown) => unknown;
 export interface MarkedMethod {
   readonly key: string | symbol;
   readonly name: string | undefined;
-  /** By instance. `ClusterJobs` sets them. */
+  /** The guard of each instance. `ClusterJobs` sets it. */
   readonly guards: WeakMap<object, Guard>;
 }
 

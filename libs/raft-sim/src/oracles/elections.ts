@@ -5,7 +5,7 @@ import type { Step, Subject } from './subject.js';
 
 /** Checks terms, votes and leaders (paper §5.1, §5.2). */
 export class Elections {
-  /** By cluster and term. */
+  /** The leader of each cluster and term. */
   private readonly leaders = new Map<string, Subject>();
   /** The vote of each volume in each term, as reported to other nodes. */
   private readonly votes = new Map<string, NodeId>();

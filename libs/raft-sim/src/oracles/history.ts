@@ -57,7 +57,7 @@ export interface WriteRequest {
 interface Known {
   outcome: Outcome | null;
   index: LogIndex | null;
-  /** Of the state after the write. */
+  /** The digest of the state after the write. */
   digest?: number;
 }
 

@@ -23,7 +23,7 @@ interface OpenWrite {
   inDoubt: boolean;
 }
 
-type Answer = Proposed<Observation> | Failure;
+type WriteEnding = Proposed<Observation> | Failure;
 
 /**
  * Sends batches in a session, as the product's client and nodes do together. Each attempt may have other writes, another
@@ -99,7 +99,7 @@ export class BatchClient {
   private attemptOf(
     id: number,
     writes: readonly OpenWrite[],
-  ): Attempt<{ index: number; answers: Answer[] }> {
+  ): Attempt<{ index: number; answers: WriteEnding[] }> {
     const acknowledgedBelow = Math.min(...writes.map(({ sequence }) => sequence));
     // Some nodes act as if they did not know yet that the feature is on.
     const isCurrent = this.random.chance(0.8);
@@ -118,7 +118,7 @@ export class BatchClient {
     };
   }
 
-  private staysOpen(write: OpenWrite, answer: Answer | undefined): boolean {
+  private staysOpen(write: OpenWrite, answer: WriteEnding | undefined): boolean {
     if (answer === undefined || 'index' in answer) {
       // Some answers are lost, so that repeats do not depend on faults.
       const isLost = answer === undefined || this.random.chance(0.3);

@@ -33,7 +33,7 @@ export class Model {
     number,
     { ttl: Ttl; endedRequest: number; owner: string | undefined }
   >();
-  /** Of the present entry. */
+  /** The effects of the present entry. */
   effects: Effect[] = [];
   /** The first request of each queue holds the lock. */
   private readonly queues = new Map<string, Request[]>();

@@ -37,7 +37,7 @@ export interface NetworkOptions {
 
 /** The connections between the nodes, and the messages on them. */
 export class Network {
-  /** By address, because a member and a copy of its volume have the same id. */
+  /** Ports are found by address, because a member and a copy of its volume have the same id. */
   private readonly ports = new Map<string, Port>();
 
   constructor(private readonly options: NetworkOptions) {}

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
 import { eventually } from '../testing/eventually.js';
-import { Claims } from './sessions/claims.js';
+import { OnceClaims } from './sessions/claims.js';
 import { sessionRules } from './sessions/session-rules.js';
 import { listOf, TestCluster } from './test/cluster.js';
 import type { Leading } from './while-leading.js';
@@ -28,7 +28,7 @@ test('once says that the state machine must list its feature', async () => {
 });
 
 test('a claim that is sent again still wins, and old claims are removed', () => {
-  const claims = new Claims();
+  const claims = new OnceClaims();
   const add = (claimant: number) => claims.add({ key: 'k', claimant, since: 0 });
   expect([add(1), add(2), add(1)]).toEqual([true, false, true]);
   claims.forget(sessionRules.keyTtlMs - 1, sessionRules);

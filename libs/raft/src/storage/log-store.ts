@@ -22,7 +22,7 @@ export interface Claimant {
 
 /** What a node has learned from others about its own volume, and must still know after a restart. */
 export interface VolumeNotes {
-  /** Not null while the volume has less than the node has acknowledged. */
+  /** This is not null while the volume has less than the node has acknowledged. */
   readonly rollback: Rollback | null;
   readonly claimants: readonly Claimant[];
 }

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Entries, Entry } from '../core/entry.js';
-import type { StorageErrorCode } from '../errors.js';
 import type { LogStore, StoredState } from '../storage/log-store.js';
-import type { SuiteCase } from './suite.js';
+import { type SuiteCase, rejects } from './suite.js';
 import { entryOf, logWrite } from './writes.js';
 
 /**
@@ -339,8 +338,4 @@ function plain(entries: Entries) {
     ...entry,
     data: Buffer.from(entry.data).toString('latin1'),
   }));
-}
-
-function rejects(promise: Promise<unknown>, code: StorageErrorCode, message = /./): Promise<void> {
-  return assert.rejects(promise, { name: 'StorageError', code, message });
 }

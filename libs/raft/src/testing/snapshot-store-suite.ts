@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 import type { SnapshotInfo, SnapshotMeta } from '../core/snapshot.js';
-import type { StorageErrorCode } from '../errors.js';
 import type { VolumeIdentity } from '../storage/log-store.js';
 import type { SnapshotStore } from '../storage/snapshot-store.js';
-import type { SuiteCase } from './suite.js';
+import { type SuiteCase, rejects } from './suite.js';
 
 /**
  * Creates an empty directory or its equivalent. The returned function makes a new store on it each time it is
@@ -271,8 +270,4 @@ async function checkLoads(store: SnapshotStore, snapshot: SnapshotInfo, chunks: 
 
 function plain(data: Uint8Array): string {
   return Buffer.from(data).toString('latin1');
-}
-
-function rejects(promise: Promise<unknown>, code: StorageErrorCode, message = /./): Promise<void> {
-  return assert.rejects(promise, { name: 'StorageError', code, message });
 }

@@ -1,3 +1,6 @@
+import assert from 'node:assert/strict';
+import type { StorageErrorCode } from '../errors.js';
+
 /**
  * One test of an interface, for any implementation. A suite is a list of these cases. Pass each one to your test
  * runner. `run` rejects when the implementation does not behave as `name` says.
@@ -6,4 +9,12 @@ export interface SuiteCase<Subject> {
   /** The expected behaviour. */
   readonly name: string;
   run(subject: Subject): Promise<void>;
+}
+
+export function rejects(
+  promise: Promise<unknown>,
+  code: StorageErrorCode,
+  message = /./,
+): Promise<void> {
+  return assert.rejects(promise, { name: 'StorageError', code, message });
 }

@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest';
 import { fc, test } from '../../../../tools/vitest/properties.js';
 import { MalformedMessageError } from '../codec/malformed.js';
 import { decodeAnswer, decodeHello, encodeAnswer, encodeHello, judgeHello } from './handshake.js';
-import type { Answer, Hello } from './handshake.js';
+import type { HelloReply, Hello } from './handshake.js';
 import type { LocalIdentity } from './hello-parts.js';
 import type { ProtocolRange } from './protocol.js';
 
@@ -45,7 +45,7 @@ const anyHello: fc.Arbitrary<Hello> = fc.record({
   from: identity,
   to: fc.option(fc.record({ nodeId: id, incarnation: id })),
 });
-const anyAnswer: fc.Arbitrary<Answer> = fc.oneof(
+const anyAnswer: fc.Arbitrary<HelloReply> = fc.oneof(
   fc.record({ welcome: identity, protocol: fc.nat() }),
   fc.record({ refusal: fc.record({ code: fc.string(), message: fc.string() }) }),
 );

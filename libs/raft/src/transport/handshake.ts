@@ -149,14 +149,14 @@ export interface Welcome {
   readonly protocol: number;
 }
 
-export type Answer = Welcome | { readonly refusal: HelloRefusal };
+export type HelloReply = Welcome | { readonly refusal: HelloRefusal };
 
 export function encodeHello({ protocols, lane, from, to }: Hello): Buffer {
   const { oldest, newest } = protocols;
   return Buffer.from(JSON.stringify({ protocol: oldest, newest, lane, from, to }));
 }
 
-export function encodeAnswer(answer: Answer): Buffer {
+export function encodeAnswer(answer: HelloReply): Buffer {
   return Buffer.from(JSON.stringify(answer));
 }
 
@@ -175,7 +175,7 @@ export function decodeHello(payload: Buffer): Hello {
 }
 
 /** @throws MalformedMessageError */
-export function decodeAnswer(payload: Buffer): Answer {
+export function decodeAnswer(payload: Buffer): HelloReply {
   const answer = parseJson(payload);
   if (answer.refusal === undefined) {
     const welcome = identityOf(answer.welcome, 'welcome');

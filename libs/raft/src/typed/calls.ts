@@ -11,7 +11,7 @@ const maxValueBytes = 4 * 1024 * 1024;
 export type Call = readonly [action: string, ...args: (Literal | Token[])[]];
 
 /** A result that is a number, or JSON: the tokens of another result, or `{ error }` with those of an error's fields. */
-export type Answer = number | string;
+export type EncodedResult = number | string;
 
 export const final = { outcome: 'not-applied', retryable: false } as const;
 
@@ -37,7 +37,7 @@ export function callsText(calls: readonly string[]): string {
 }
 
 /** @throws UnstorableError */
-export function resultAnswer(result: unknown): Answer {
+export function resultAnswer(result: unknown): EncodedResult {
   if (result === undefined) return noResult;
   if (isLiteral(result)) return typeof result === 'number' ? result : JSON.stringify([result]);
   return JSON.stringify(encode(result, 'result'));
@@ -57,7 +57,7 @@ export function errorAnswer(error: unknown): string {
 }
 
 /** A new copy of the result. @throws RaftError `command-failed` if the action threw */
-export function resultOf(action: string, answer: Answer): unknown {
+export function resultOf(action: string, answer: EncodedResult): unknown {
   if (typeof answer === 'number') return answer;
   if (answer === noResult) return undefined;
   const parsed = JSON.parse(answer) as Token[] | { error: Token[] };

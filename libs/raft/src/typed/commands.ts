@@ -1,7 +1,7 @@
 /** The commands of typed state: a line of JSON, followed by the bytes of a change if there is one. */
 import type { LogIndex, NodeId } from '../core/entry.js';
 import { RaftError } from '../errors.js';
-import { type Answer, final } from './calls.js';
+import { type EncodedResult, final } from './calls.js';
 import type { Part } from './changes/parts.js';
 
 export type Header = { readonly from: NodeId } & (
@@ -25,7 +25,7 @@ export type Header = { readonly from: NodeId } & (
 export type Verdict = boolean | 'full';
 
 /** An idempotency key keeps a list with its answer, and so does a list of old calls. */
-export type TypedResult = Verdict | readonly Answer[];
+export type TypedResult = Verdict | readonly EncodedResult[];
 
 /** See `RaftExtensions.resultBytes`. */
 export function typedResultBytes(result: TypedResult): number {

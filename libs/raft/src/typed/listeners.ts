@@ -1,7 +1,7 @@
 import { messageOf } from '../any-error.js';
 import type { LogIndex } from '../core/entry.js';
 import { warn } from '../platform.js';
-import { type Answer, argumentsOf, type Call, resultOf } from './calls.js';
+import { type EncodedResult, argumentsOf, type Call, resultOf } from './calls.js';
 
 export type Listener = (change: object) => unknown;
 
@@ -18,7 +18,7 @@ export class Listeners {
     return () => this.all.delete(listener);
   }
 
-  changed(call: Call, answer: Answer, index: LogIndex): void {
+  changed(call: Call, answer: EncodedResult, index: LogIndex): void {
     const [action] = call;
     this.report(() => ({
       action,

@@ -6,9 +6,9 @@ export type Question =
   | { readonly kind: 'at-risk' }
   | { readonly kind: 'change' }
   | { readonly kind: 'behind'; readonly node: string }
-  /** Of the entry at an index; null for the oldest that is not committed. */
+  /** Asks about the entry at an index; null stands for the oldest entry that is not committed. */
   | { readonly kind: 'pending'; readonly index: number | null }
-  /** Of a change of the membership, by the code of its error. */
+  /** Asks about a change of the membership, which the code of its error identifies. */
   | { readonly kind: 'refused'; readonly code: string; readonly node: string | null };
 
 /** The question about a verdict; null if there is nothing to explain. */

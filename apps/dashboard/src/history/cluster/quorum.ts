@@ -17,7 +17,7 @@ export function majorityOf(voters: readonly string[], nodes: readonly string[]):
   return { voters, quorum: Math.floor(voters.length / 2) + 1, working };
 }
 
-/** By how many voters these nodes exceed a quorum; negative if they are too few. */
+/** The number of voters by which these nodes exceed a quorum; negative if they are too few. */
 export function spareVoters(electorate: Electorate, nodes: readonly string[]): number {
   const majorities = electorate.map((voters) => majorityOf(voters, nodes));
   return Math.min(...majorities.map(({ working, quorum }) => working.length - quorum));

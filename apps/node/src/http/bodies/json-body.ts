@@ -6,7 +6,7 @@ import { mediaType, parseBody, unsupportedType } from './raw-body.js';
 interface JsonLimits {
   /** Default 64 KiB. */
   readonly maxBytes?: number;
-  /** Of all objects and lists together. Default 1000. */
+  /** The most values in all objects and lists together. Default 1000. */
   readonly maxValues?: number;
 }
 

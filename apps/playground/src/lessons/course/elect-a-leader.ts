@@ -29,7 +29,7 @@ const followers = ['n2', 'n3', 'n4', 'n5'];
 
 const beforeTheElection: Lesson['shows'] = ['roles', 'timers'];
 
-/** By enough to see it. */
+/** The timers differ by enough for a visitor to see it. */
 const timersDiffer: Condition = (cluster) => {
   const left = followers.map((id) => cluster.status(id)?.electionInMs ?? 0);
   const longest = Math.max(...left);

@@ -36,7 +36,7 @@ export function placeNote(
     for (let x = width / 2 + margin; x <= around.width - width / 2 - margin; x += grid) {
       const box = { x, y, width, height };
       const end = nearestIn(box, target);
-      // Of the places at the same gap, those that face the target squarely are best.
+      // A place that faces the target squarely is better than others at the same gap.
       let cost = Math.abs(distance(end, target) - gap) + distance(box, target) / 10;
       if (cost >= best.cost) continue;
       for (const other of around.boxes) cost += 10 * overlap(box, other);

@@ -2,7 +2,7 @@ import { type Address, type BufferTable, offsetOf, SLAB_BYTES } from './buffer-t
 
 /** A longer record has a buffer of its own, which is never written again. */
 export const MAX_SLOT_BYTES = 4096;
-/** Of the used slots of one size. With more free slots than this, records move so that a slab can be removed. */
+/** A share of the used slots of one size. With more free slots than this, records move so that a slab can be removed. */
 const MAX_FREE_SHARE = 1 / 8;
 
 /** Finds room for records. Records of about the same length share a buffer, called a slab. */

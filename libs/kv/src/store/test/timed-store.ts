@@ -18,7 +18,7 @@ export class TimedStore {
   readonly #replica = new Replica({ stateMachine: this.machine, tell: () => undefined });
   #configuration: Configuration = noConfiguration;
   index = 0;
-  /** Of the latest entry. */
+  /** The changes of the latest entry. */
   changes: readonly Change[] = [];
 
   constructor() {

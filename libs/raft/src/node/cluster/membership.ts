@@ -1,6 +1,6 @@
 import type { MembershipChange } from '../../core/configuration.js';
 import type { LogIndex, NodeId, Term } from '../../core/entry.js';
-import { RaftError, type RaftErrorCode } from '../../errors.js';
+import { refusal } from '../../errors.js';
 import { type HelloRefusal, howToMove } from '../../transport/handshake.js';
 import type { LocalIdentity } from '../../transport/hello-parts.js';
 import type { Transport } from '../../transport/transport.js';
@@ -189,11 +189,4 @@ function checkChanges({
   for (const id of [...promote, ...demote, ...remove]) checkId('id', id);
   checkUnique('add and remove', [...add.map(({ id }) => id), ...remove]);
   checkUnique('promote, demote and remove', [...promote, ...demote, ...remove]);
-}
-
-function refusal(code: RaftErrorCode, message: string): RaftError {
-  return new RaftError(code, `${message} Nothing was changed.`, {
-    outcome: 'not-applied',
-    retryable: false,
-  });
 }

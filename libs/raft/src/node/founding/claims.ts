@@ -17,7 +17,7 @@ const roundMs = 1000;
 /** Further claimants are not stored. They repeat their claims every second. */
 const maxClaimants = 32;
 
-export interface ClaimsParts {
+export interface FoundingClaimsParts {
   readonly identity: Pick<ClusterIdentity, 'id' | 'incarnation' | 'clusterId'>;
   readonly initialMembers: readonly InitialMember[];
   readonly core: Pick<RaftCore, 'configuration' | 'isBlank'>;
@@ -37,14 +37,14 @@ export interface ClaimsParts {
  * A member of a cluster without a leader may be a leftover machine. It is a claimant only for a blank node, and for a
  * founder that is the only voter. All others refuse and report it.
  */
-export class Claims {
+export class FoundingClaims {
   private wasBlank: boolean;
   private isRetired = false;
   private isStopped = true;
   private readonly probing = new Set<string>();
   private cancelTimer: (() => void) | null = null;
 
-  constructor(private readonly parts: ClaimsParts) {
+  constructor(private readonly parts: FoundingClaimsParts) {
     this.wasBlank = parts.core.isBlank;
   }
 

@@ -1,7 +1,7 @@
 import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import type { RaftCore } from '../../core/raft-core.js';
-import { RaftError, type RaftErrorCode } from '../../errors.js';
+import { RaftError, refusal } from '../../errors.js';
 import type { LocalIdentity, HelloTarget, InitialMember } from '../../transport/hello-parts.js';
 import type { Transport } from '../../transport/transport.js';
 import type { Caller } from '../calls/caller.js';
@@ -13,7 +13,7 @@ import type { RunnerEvent } from '../event.js';
 import { messageOf } from '../../any-error.js';
 import type { BootstrapOptions, Clock } from '../options.js';
 import { RepeatFilter } from '../watching/repeat-filter.js';
-import { Claims, type ClaimsParts } from './claims.js';
+import { FoundingClaims, type FoundingClaimsParts } from './claims.js';
 import { Founder, type Founding } from './founder.js';
 import { howToForget } from './obstacle.js';
 import { Readmission } from './readmission.js';
@@ -29,7 +29,7 @@ export interface FormationParts {
   readonly peers: Pick<Peers, 'isConnected'>;
   readonly caller: Pick<Caller<never>, 'begin' | 'prepare' | 'order'>;
   readonly membership: Pick<Membership, 'add'>;
-  readonly driver: ClaimsParts['driver'];
+  readonly driver: FoundingClaimsParts['driver'];
   readonly notes: Notes;
   /** See `RaftNodeOptions.foundingWaitMs`. */
   readonly waitMs: number;
@@ -41,7 +41,7 @@ export interface FormationParts {
  * members again that have lost theirs.
  */
 export class Formation {
-  readonly claims: Claims;
+  readonly claims: FoundingClaims;
   private readonly founder: Founder;
   private readonly readmission: Readmission;
   /** Failed attempts are repeated every second, but the same reason is reported only once a minute. */
@@ -51,7 +51,7 @@ export class Formation {
   constructor(private readonly parts: FormationParts) {
     const { id, clock, core, identity, peers, event, waitMs } = parts;
     this.reasons = new RepeatFilter(() => clock.now());
-    this.claims = new Claims({
+    this.claims = new FoundingClaims({
       ...parts,
       reasons: this.reasons,
       probe: (address, done) => this.probe(address, done),
@@ -232,12 +232,5 @@ function notStored(id: NodeId, cause: unknown): RaftError {
     outcome: 'not-applied',
     retryable: true,
     cause,
-  });
-}
-
-function refusal(code: RaftErrorCode, message: string): RaftError {
-  return new RaftError(code, `${message} Nothing was changed.`, {
-    outcome: 'not-applied',
-    retryable: false,
   });
 }

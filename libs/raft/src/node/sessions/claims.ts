@@ -18,7 +18,7 @@ export function newClaimant(): number {
 }
 
 /** The keys of `once` and of runs, oldest first. They are apart from idempotency keys, which could push them out. */
-export class Claims {
+export class OnceClaims {
   private readonly byKey: Map<string, Claim>;
 
   constructor(claims: readonly Claim[] = []) {

@@ -2,7 +2,7 @@ import type { Entry, LogIndex } from '../../core/entry.js';
 import type { Proposed } from '../proposed.js';
 import type { Command, LogPlace } from '../state-machine.js';
 import { type Applied, AppliedList } from './applied.js';
-import { Claims } from './claims.js';
+import { OnceClaims } from './claims.js';
 import { Jobs, runKey } from './jobs.js';
 import { fingerprintOf, type KeptResult, withResult } from './kept-result.js';
 import { KeyedResults } from './keyed-results.js';
@@ -44,7 +44,7 @@ export class SessionTable<Result> {
   private clusterTime = 0;
   private sessions = new Map<number, SessionState<Result>>();
   private keys = new KeyedResults<Result>();
-  private claims = new Claims();
+  private claims = new OnceClaims();
   private jobs = new Jobs();
   private large = new LargeResults();
   /** The shortest TTL of all sessions. null if it has to be found again. */
@@ -134,7 +134,7 @@ export class SessionTable<Result> {
     this.clusterTime = clusterTime;
     this.sessions = new Map(sessions.map((session) => [session.id, copyOf(session)]));
     this.keys = new KeyedResults(keys);
-    this.claims = new Claims(claims);
+    this.claims = new OnceClaims(claims);
     this.jobs = new Jobs(jobs);
     this.sessionTtlMs = null;
     this.ownerBytes = sessions.reduce((sum, { owner = '' }) => sum + owner.length, 0);

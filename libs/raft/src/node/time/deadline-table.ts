@@ -11,11 +11,11 @@ export interface SavedDeadlines extends Iterable<Deadline> {
 /** Finds deadlines by name and by time. No change rebuilds anything large. */
 export class DeadlineTable {
   size = 0;
-  /** Of all names together. */
+  /** The length of all names together. */
   nameLength = 0;
   private readonly records = new DeadlineRecords();
   private readonly index = new NameIndex(this.records);
-  /** Those that were set since the last time entry. */
+  /** The deadlines that were set since the last time entry. */
   private readonly unstarted = new DeadlineHeap(this.records);
   private readonly urgent = new DeadlineHeap(this.records);
   private readonly ordinary = new DeadlineHeap(this.records);

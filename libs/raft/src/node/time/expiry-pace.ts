@@ -13,7 +13,7 @@ const overheadBytes = 32;
  */
 export class ExpiryPace {
   private entries = 1;
-  /** Of the commands that were applied since the previous round. */
+  /** The size of the commands that were applied since the previous round. */
   private bytes = 0;
 
   applied({ data }: Entry): void {

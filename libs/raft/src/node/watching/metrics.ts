@@ -19,13 +19,13 @@ export interface RaftMetrics {
     readonly accepted: number;
     /** Proposals made at this node that failed, by error code. */
     readonly failed: Tally<RaftErrorCode>;
-    /** From `propose` to the result. */
+    /** The time from `propose` to the result. */
     readonly latency: HistogramData;
   };
   readonly reads: {
     readonly served: Tally<Consistency>;
     readonly failed: Tally<RaftErrorCode>;
-    /** Of reads that had to wait for a confirmation of leadership or for entries to be applied. */
+    /** The duration of reads that had to wait for a confirmation of leadership or for entries to be applied. */
     readonly latency: HistogramData;
   };
   readonly log: {
@@ -36,7 +36,7 @@ export interface RaftMetrics {
     /** Durable writes, each with one sync. */
     readonly writes: number;
     readonly writtenBytes: number;
-    /** From the start of a write until it was durable. */
+    /** The time from the start of a write until it was durable. */
     readonly writeDuration: HistogramData;
     /** Number of entries for each sync. */
     readonly batch: HistogramData;
@@ -66,7 +66,7 @@ export interface RaftMetrics {
     readonly sent: number;
     /** Snapshots that were received from a leader and saved. */
     readonly installed: number;
-    /** From the first piece until the snapshot was installed. */
+    /** The time from the first piece until the snapshot was installed. */
     readonly installDuration: HistogramData;
     /** Failed attempts, by kind. Each is repeated. */
     readonly failed: Tally<SnapshotAttempt>;

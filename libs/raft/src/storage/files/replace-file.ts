@@ -1,6 +1,6 @@
 import type { VolumeFiles } from './volume-files.js';
 import { dirname } from '../../platform.js';
-import { closeFailed } from './leftovers.js';
+import { closeFailed } from './close-failed.js';
 
 /** The path under which the new content is written until it is complete. */
 export function unfinishedPath(path: string): string {

@@ -1,9 +1,10 @@
 import { join } from '../../platform.js';
 import { encodeConfiguration, withFeatures } from '../../core/configuration.js';
 import type { Member } from '../../core/configuration.js';
+import { readIfThere } from '../files/if-there.js';
 import { replaceFile } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';
-import { attempt, isCode } from '../storage-fault.js';
+import { attempt } from '../storage-fault.js';
 import { indexAfterGap } from './index-gap.js';
 import type { RecoveryPlan } from './plan.js';
 
@@ -32,7 +33,8 @@ export async function appendRecord(
   const path = recordPath(dir);
   const line = Buffer.from(`${JSON.stringify(record)}\n`);
   const append = async () => {
-    await replaceFile(files, path, Buffer.concat([await earlierRecords(files, path), line]));
+    const earlier = (await readIfThere(files, path)) ?? Buffer.alloc(0);
+    await replaceFile(files, path, Buffer.concat([earlier, line]));
   };
   await attempt(`cannot write ${path}`, append());
 }
@@ -52,13 +54,4 @@ export function encodeRecovered(
     ...(firstClusterId !== undefined && { firstClusterId }),
   };
   return encodeConfiguration(withFeatures(configuration, features));
-}
-
-async function earlierRecords(files: VolumeFiles, path: string): Promise<Buffer> {
-  try {
-    return await files.read(path);
-  } catch (error) {
-    if (isCode(error, 'ENOENT')) return Buffer.alloc(0);
-    throw error;
-  }
 }

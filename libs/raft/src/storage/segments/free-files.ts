@@ -1,5 +1,5 @@
 import { join } from '../../platform.js';
-import { removeIfThere } from '../files/leftovers.js';
+import { removeIfThere } from '../files/if-there.js';
 import type { VolumeFile, VolumeFiles } from '../files/volume-files.js';
 import { attempt, isCode, storageFault } from '../storage-fault.js';
 import { segmentName } from './segment.js';

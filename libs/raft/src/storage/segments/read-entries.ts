@@ -3,7 +3,7 @@ import type { LogIndex } from '../../core/entry.js';
 import { EntryList } from '../../core/entry-list.js';
 import type { EntryRun } from '../../core/entry-run.js';
 import { StorageError } from '../../errors.js';
-import { closeFailed } from '../files/leftovers.js';
+import { closeFailed } from '../files/close-failed.js';
 import { blankLog } from '../log-summary.js';
 import { attempt, corrupt, isCode } from '../storage-fault.js';
 import { readFrame } from './frame.js';

@@ -1,5 +1,5 @@
 import { join } from '../../platform.js';
-import { closeFailed } from '../files/leftovers.js';
+import { closeFailed } from '../files/close-failed.js';
 import type { LogSummary } from '../log-summary.js';
 import { storageFault } from '../storage-fault.js';
 import type { FrameIndex } from './frame-index.js';

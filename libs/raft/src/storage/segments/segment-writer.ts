@@ -2,7 +2,7 @@ import { join } from '../../platform.js';
 import type { LogWrite } from '../../core/effects.js';
 import type { LogIndex } from '../../core/entry.js';
 import { StorageError } from '../../errors.js';
-import { closeFailed } from '../files/leftovers.js';
+import { closeFailed } from '../files/close-failed.js';
 import type { VolumeFile } from '../files/volume-files.js';
 import { blankLog, summaryAfter } from '../log-summary.js';
 import type { LogSummary } from '../log-summary.js';

@@ -1,5 +1,5 @@
 import { join } from '../../platform.js';
-import { closeFailed } from '../files/leftovers.js';
+import { closeFailed } from '../files/close-failed.js';
 import type { VolumeFile, VolumeFiles } from '../files/volume-files.js';
 import type { FreeFiles } from './free-files.js';
 import { segmentName } from './segment.js';

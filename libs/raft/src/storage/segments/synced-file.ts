@@ -1,4 +1,4 @@
-import { closeFailed } from '../files/leftovers.js';
+import { closeFailed } from '../files/close-failed.js';
 import type { VolumeFile, VolumeFiles } from '../files/volume-files.js';
 
 /** More concurrent writes would not keep the disk busier, but would occupy the threads that other files need. */

@@ -1,6 +1,6 @@
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
-import { closeFailed } from '../files/leftovers.js';
+import { closeFailed } from '../files/close-failed.js';
 import type { VolumeIdentity } from '../log-store.js';
 import type { DurableLog, SnapshotStore } from '../snapshot-store.js';
 import { afterDamage, attempt } from '../storage-fault.js';

@@ -1,6 +1,6 @@
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import type { ReadableFile, VolumeFile, VolumeFiles } from '../files/volume-files.js';
-import { closeFailed } from '../files/leftovers.js';
+import { closeFailed } from '../files/close-failed.js';
 import { StorageError } from '../../errors.js';
 import { corrupt, isCode } from '../storage-fault.js';
 import { sliceBytes } from './format.js';

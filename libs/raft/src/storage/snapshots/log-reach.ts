@@ -1,10 +1,11 @@
 import { join } from '../../platform.js';
 import { StorageError } from '../../errors.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
+import { readIfThere } from '../files/if-there.js';
 import { replaceFile } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 import type { DurableLog } from '../snapshot-store.js';
-import { afterDamage, isCode } from '../storage-fault.js';
+import { afterDamage } from '../storage-fault.js';
 
 /**
  * What the log on disk held when a snapshot was published: `term`, at least the snapshot's term; `entry`,
@@ -41,13 +42,7 @@ export async function readReach(
   dir: string,
   id: string,
 ): Promise<LogReach | null> {
-  let found: string;
-  try {
-    found = (await files.read(reachPath(dir))).toString();
-  } catch (error) {
-    if (isCode(error, 'ENOENT')) return null;
-    throw error;
-  }
+  const found = (await readIfThere(files, reachPath(dir)))?.toString();
   return (['term', 'entry'] as const).find((reach) => found === format(id, reach)) ?? null;
 }
 

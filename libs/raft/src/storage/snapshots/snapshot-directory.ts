@@ -1,7 +1,8 @@
 import { join } from '../../platform.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
-import { closeFailed, removeIfThere } from '../files/leftovers.js';
+import { removeIfThere } from '../files/if-there.js';
+import { closeFailed } from '../files/close-failed.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 import type { VolumeIdentity } from '../log-store.js';
 import { afterDamage, attempt, corrupt } from '../storage-fault.js';

@@ -1,7 +1,8 @@
 import { crc32 } from '../../platform.js';
 import type { SnapshotMeta } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
-import { closeFailed, removeIfThere } from '../files/leftovers.js';
+import { removeIfThere } from '../files/if-there.js';
+import { closeFailed } from '../files/close-failed.js';
 import type { VolumeFile, VolumeFiles } from '../files/volume-files.js';
 import { attempt } from '../storage-fault.js';
 import { encodeHeader, encodeTrailer, endMark, maxChunkBytes, sliceBytes, u32 } from './format.js';

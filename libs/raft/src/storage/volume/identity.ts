@@ -1,9 +1,9 @@
 import type { LogIndex } from '../../core/entry.js';
 import { crc32, join } from '../../platform.js';
 import { StorageError } from '../../errors.js';
+import { removeIfThere } from '../files/if-there.js';
 import type { VolumeIdentity } from '../log-store.js';
 import { attempt } from '../storage-fault.js';
-import { removeIfThere } from '../files/leftovers.js';
 import { readChecked } from '../files/checked-file.js';
 import { replaceFile, unfinishedPath } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';

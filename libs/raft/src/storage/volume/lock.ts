@@ -1,9 +1,9 @@
 import { dirname, join } from 'node:path';
 import { crc32 } from '../../platform.js';
 import { StorageError } from '../../errors.js';
+import { removeIfThere, readIfThere } from '../files/if-there.js';
 import { isCode } from '../storage-fault.js';
 import { diskFiles } from '../files/disk-files.js';
-import { removeIfThere } from '../files/leftovers.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 import { decodeHolder, encodeHolder, holderState, newHolder, socketOf } from './holder.js';
 import type { Holder } from './holder.js';
@@ -142,15 +142,6 @@ function locksOf(files: VolumeFiles): Set<string> {
   const locks = held.get(files) ?? new Set();
   held.set(files, locks);
   return locks;
-}
-
-async function readIfThere(files: VolumeFiles, path: string): Promise<Buffer | null> {
-  try {
-    return await files.read(path);
-  } catch (error) {
-    if (isCode(error, 'ENOENT')) return null;
-    throw error;
-  }
 }
 
 /** @throws StorageError `in-use` if the holder runs, or if this machine cannot find out */

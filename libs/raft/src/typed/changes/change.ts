@@ -1,13 +1,13 @@
 /** A change as bytes: a line of JSON, and a second one with the calls that have made it, which only listeners need. */
 import type { Token } from '../../values/tokens.js';
-import type { Answer, Call } from '../calls.js';
+import type { EncodedResult, Call } from '../calls.js';
 import { parseJson, splitLine } from '../commands.js';
 import type { Patch } from './patch.js';
 
 /** Every replica holds a whole change in memory, and serves nothing while it applies it. */
 export const maxChangeMiB = 128;
 
-export type KeptAnswer = readonly [key: string, fingerprint: number, answer: Answer];
+export type KeptAnswer = readonly [key: string, fingerprint: number, answer: EncodedResult];
 
 export interface Change {
   /** The first state of a cluster. */
@@ -42,9 +42,11 @@ export function decodeChange(bytes: Uint8Array): Change {
   return parseJson(splitLine(bytes)[0]) as Change;
 }
 
-export function* reportsOf(bytes: Uint8Array): Generator<[Call, Answer]> {
+export function* reportsOf(bytes: Uint8Array): Generator<[Call, EncodedResult]> {
   const list = parseJson(splitLine(bytes)[1]) as unknown[];
-  for (let at = 0; at < list.length; at += 2) yield [list[at] as Call, list[at + 1] as Answer];
+  for (let at = 0; at < list.length; at += 2) {
+    yield [list[at] as Call, list[at + 1] as EncodedResult];
+  }
 }
 
 export function tooLarge(): RangeError {

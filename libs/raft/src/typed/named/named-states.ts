@@ -54,7 +54,7 @@ export interface StateSummary {
   readonly name: string;
   /** What it counts towards the quota. */
   readonly bytes: number;
-  /** Of the last entry that has changed it. */
+  /** The index of the last entry that has changed the state. */
   readonly index: LogIndex;
   /** The number of its last migration. */
   readonly migration: number;
@@ -65,7 +65,7 @@ export interface StateSummary {
 /** The typed states in a log that they share with a store: see README.md. Its methods are those of a state machine. */
 export class NamedStates {
   readonly features = [onceFeature, oncePerPeriodFeature, changesFeature, namedStatesFeature];
-  /** Also those of which this program has no code. */
+  /** Includes the states for which this program has no code. */
   private readonly machines = new Map<string, TypedMachine>();
   private keys: KeyStore<TypedResult> | null = null;
   private mover: Mover | null = null;

@@ -7,7 +7,7 @@ import { Parents } from './parents.js';
 // What the parts of a state count towards the quota, in bytes. These numbers decide the results of commands, so a change
 // needs a new feature.
 const objectCost = 96;
-/** Of an item of an array or a Set, and of each key and each value of an object or a Map. */
+/** The cost of an item of an array or a Set, and of each key and each value of an object or a Map. */
 const itemCost = 16;
 /** Text on the heap takes up to two bytes for each UTF-16 unit. */
 const unitCost = 2;

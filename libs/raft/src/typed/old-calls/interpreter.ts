@@ -3,7 +3,7 @@ import { CannotApplyError } from '../../errors.js';
 import type { Command } from '../../node/state-machine.js';
 import { sha256 } from '../../platform.js';
 import { decode, type Token } from '../../values/tokens.js';
-import { type Answer, argumentsOf, type Call, errorAnswer, resultAnswer } from '../calls.js';
+import { type EncodedResult, argumentsOf, type Call, errorAnswer, resultAnswer } from '../calls.js';
 import type { Header, TypedResult } from '../commands.js';
 import type { Definition } from '../definition.js';
 import { applyEdit, ownContents } from '../drafts/content.js';
@@ -58,7 +58,7 @@ export class OldCalls {
     else this.stored.history = { ...noHistory, version: index, switchedAt: index };
   }
 
-  private perform(call: Call, index: LogIndex): Answer {
+  private perform(call: Call, index: LogIndex): EncodedResult {
     const action = this.definition.actions.get(call[0]);
     if (action === undefined) {
       throw new CannotApplyError(

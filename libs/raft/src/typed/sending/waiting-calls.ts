@@ -1,6 +1,6 @@
 import { RaftError } from '../../errors.js';
 import type { Settle } from '../../node/calls/call.js';
-import { type Answer, resultOf } from '../calls.js';
+import { type EncodedResult, resultOf } from '../calls.js';
 import type { TypedResult } from '../commands.js';
 import type { Action } from '../definition.js';
 import { tryAgain } from './proposer.js';
@@ -23,7 +23,7 @@ export interface Waiting extends Settle<unknown> {
   metFullStore?: boolean;
 }
 
-export type Ending = { readonly answer: Answer } | { readonly error: RaftError };
+export type Ending = { readonly answer: EncodedResult } | { readonly error: RaftError };
 
 /** The ending of a call from the result of its command, or of its idempotency key. */
 export function endingAt(result: TypedResult, position: number): Ending {

@@ -6,7 +6,7 @@ const capacity = 1_000;
 /** This many unread entries count as part of the fold before them. Otherwise each new one would shift all columns. */
 export const assumedEntries = 12;
 
-/** Of a fold, only one entry is kept. */
+/** Only one entry of each fold is kept. */
 type Known = Column & { readonly entry: LogEntry };
 
 /** The contents of the entries that the page has shown. Index and term identify an entry on all nodes (paper §5.3). */

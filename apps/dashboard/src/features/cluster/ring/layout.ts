@@ -15,7 +15,7 @@ export interface NodePosition extends Point {
 
 /** All lengths are px. */
 export interface Layout extends Size {
-  /** Of a node. */
+  /** The radius of a node. */
   readonly radius: number;
   readonly captionSize: Size;
   /** Clockwise. */

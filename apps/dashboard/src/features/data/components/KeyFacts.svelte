@@ -4,11 +4,11 @@
   import { useI18n, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import type { Found } from '../logic/kv-request.js';
-  import type { Answer } from '../state/live-read.svelte.js';
+  import type { Reading } from '../state/live-read.svelte.js';
   import TimeLeft from './TimeLeft.svelte';
 
   /** Where a value comes from: entry, version, node and consistency. */
-  const { answer, found }: { answer: Answer<unknown>; found: Found } = $props();
+  const { answer, found }: { answer: Reading<unknown>; found: Found } = $props();
 
   const router = useRouter();
   const i18n = useI18n();

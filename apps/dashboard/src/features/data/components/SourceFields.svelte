@@ -3,7 +3,7 @@
   import { useCluster, useI18n } from '../../../state/context.js';
 
   interface Props {
-    /** Of the list of nodes. */
+    /** The label of the list of nodes. */
     readonly label: string;
     readonly node: string | undefined;
     /** null if there is no choice. */

@@ -25,7 +25,7 @@ export class Branch {
   items: readonly TreeItem[] = [];
   /** The next page begins after this; null if there is none. */
   next: string | null = '';
-  /** Of the latest read; -1 before the first. */
+  /** The revision of the latest read; -1 before the first. */
   revision = -1;
   /** Why the latest read failed. */
   problem: Problem | null = null;

@@ -3,7 +3,7 @@ import { type Consistency, PrefixRemoved, Written } from '@quorate/contract';
 import { backend } from '../../../api/backend.js';
 import { RequestFailure } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
-import { type Answer, type ApiCall, request, requestJson } from '../../../api/request.js';
+import { type CompleteResponse, type ApiCall, request, requestJson } from '../../../api/request.js';
 import {
   type Found,
   type KeyOperation,
@@ -89,7 +89,7 @@ function callOf({ id, url }: Address, operation: KeyOperation | PrefixOperation)
   return { serverName: id, ...requestOf(url, operation), ...timeout };
 }
 
-function found({ headers, bytes }: Answer): Found {
+function found({ headers, bytes }: CompleteResponse): Found {
   const number = (name: string) => Number(headers.get(name));
   return {
     value: bytes,

@@ -4,7 +4,7 @@ import { pageTime } from '../../../state/page-clock.js';
 import type { Source } from './kv-api.js';
 import { useLiveStore } from './live-store.svelte.js';
 
-export interface Answer<T> {
+export interface Reading<T> {
   readonly value: T;
   readonly source: Source;
   /** Page time of its arrival. */
@@ -15,7 +15,7 @@ export interface Answer<T> {
 /** A read that is repeated when its revision or source changes, one at a time. Create it while a component is created. */
 export class LiveRead<T> {
   /** The last answer stays until the next one arrives. */
-  answer = $state.raw<Answer<T> | null>(null);
+  answer = $state.raw<Reading<T> | null>(null);
   problem = $state.raw<Problem | null>(null);
   #last: { readonly source: Source; readonly revision: unknown } | null = null;
   #isBusy = $state(false);

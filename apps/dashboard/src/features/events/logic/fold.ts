@@ -22,7 +22,7 @@ const sameTimeMs = 20;
 /** A longer burst of entries or terms becomes one line. */
 const longestBurst = 4;
 
-/** What happens after one of these is news, even if it has happened before. */
+/** An event that follows one of these kinds is not folded into an equal event from before it. */
 export const turningPoints = new Set<EventContent['kind']>([
   'process',
   'fault',

@@ -28,7 +28,7 @@ interface Values {
   /** A short duration, ms. */
   latency: number;
   bytes: number;
-  /** Of one core. */
+  /** A share of one processor core. */
   share: number;
 }
 

@@ -12,7 +12,7 @@ export interface Mark {
   readonly t: number;
   readonly kind: 'won' | 'election' | 'membership' | 'gap' | ProcessEvent['what'];
   readonly node: string;
-  /** Of an election. */
+  /** The term, if this is an election. */
   readonly term: number | null;
 }
 

@@ -1,15 +1,12 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { embed } from '@quorate/embed';
 import { fromEnvironment, inMemory, replicate, Replicated } from '@quorate/raft';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { Stock, use, Warehouse } from './stock.js';
 
 test('the example for typed state runs as a single node', async () => {
-  const dir = await mkdtemp(join(tmpdir(), 'quorate-stock-'));
-  vi.stubEnv('RAFT_VOLUME_DIR', dir);
-  onTestFinished(() => (vi.unstubAllEnvs(), rm(dir, { recursive: true })));
+  vi.stubEnv('RAFT_VOLUME_DIR', temporaryFolder(onTestFinished));
+  onTestFinished(() => void vi.unstubAllEnvs());
   expect(await use()).toBe(3);
 });
 
@@ -28,9 +25,8 @@ test('the example for migrations keeps the counts of its first release', async (
 });
 
 test('the state of `replicate` moves to an embedded node with formerState', async () => {
-  const dir = await mkdtemp(join(tmpdir(), 'quorate-stock-'));
-  vi.stubEnv('RAFT_VOLUME_DIR', dir);
-  onTestFinished(() => (vi.unstubAllEnvs(), rm(dir, { recursive: true })));
+  vi.stubEnv('RAFT_VOLUME_DIR', temporaryFolder(onTestFinished));
+  onTestFinished(() => void vi.unstubAllEnvs());
   const [former, stock] = [new Stock(), new Stock()];
   const before = await replicate(former, fromEnvironment());
   await former.add('x', 5);

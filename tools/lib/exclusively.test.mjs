@@ -1,21 +1,14 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, utimesSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
+import { temporaryFolder } from '../test-kit/index.mjs';
 import { exclusively } from './exclusively.mjs';
 
-async function withLock(work) {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-lock-'));
-  try {
-    await work(join(folder, 'lock'));
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-}
+const withLock = (work) => work(join(temporaryFolder(after), 'lock'));
 
 test('a task waits until the process that holds the lock has ended', () =>
   withLock(async (lock) => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
+import { temporaryFolder } from '../test-kit/index.mjs';
 import { isInstalled } from './install.mjs';
 
 const lockedPackages = {
@@ -14,19 +14,14 @@ const lockedPackages = {
 
 /** Whether a checkout with these packages in node_modules counts as installed; null for no node_modules. */
 function isInstalledWith(installedPackages) {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-install-'));
-  try {
-    const write = (path, packages) =>
-      writeFileSync(join(folder, path), JSON.stringify({ packages }));
-    write('package-lock.json', lockedPackages);
-    if (installedPackages) {
-      mkdirSync(join(folder, 'node_modules'));
-      write('node_modules/.package-lock.json', installedPackages);
-    }
-    return isInstalled(folder);
-  } finally {
-    rmSync(folder, { recursive: true });
+  const folder = temporaryFolder(after);
+  const write = (path, packages) => writeFileSync(join(folder, path), JSON.stringify({ packages }));
+  write('package-lock.json', lockedPackages);
+  if (installedPackages) {
+    mkdirSync(join(folder, 'node_modules'));
+    write('node_modules/.package-lock.json', installedPackages);
   }
+  return isInstalled(folder);
 }
 
 test('the dependencies are installed if node_modules has all packages that are not optional', () => {

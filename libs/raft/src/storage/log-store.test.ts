@@ -1,8 +1,8 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterEach, describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { runs } from '../../../../tools/vitest/properties.js';
 import type { LogWrite } from '../core/effects.js';
 import type { Entries, EntryType } from '../core/entry.js';
@@ -16,12 +16,6 @@ import { LogImage } from './log-image.js';
 import type { LogStore } from './log-store.js';
 import { memoryLog } from './memory-log.js';
 
-const cleanups: (() => Promise<void>)[] = [];
-
-afterEach(async () => {
-  for (const cleanup of cleanups.splice(0)) await cleanup();
-});
-
 const small = { segmentBytes: 16 * 1024, largeBytes: 1000 };
 
 /** Each creates an empty volume. The function that it returns makes a store on that volume. */
@@ -30,10 +24,9 @@ const kinds: Record<string, () => Promise<() => LogStore>> = {
     const log = memoryLog();
     return Promise.resolve(() => log);
   },
-  'on disk': async () => {
-    const dir = await mkdtemp(join(tmpdir(), 'quorate-log-'));
-    cleanups.push(() => rm(dir, { recursive: true }));
-    return () => new FileLog({ ...logParts(dir, diskFiles), ...small });
+  'on disk': () => {
+    const dir = temporaryFolder(onTestFinished);
+    return Promise.resolve(() => new FileLog({ ...logParts(dir, diskFiles), ...small }));
   },
   'on a disk in memory': () => {
     const files = new FaultyFiles({ random: () => 0.5 });
@@ -91,8 +84,7 @@ describe.each(Object.entries(kinds))('a log %s', (_, blank) => {
 
 describe('fileLog', () => {
   test('creates its directory, and the files of a volume in it', async () => {
-    const parent = await mkdtemp(join(tmpdir(), 'quorate-log-'));
-    cleanups.push(() => rm(parent, { recursive: true }));
+    const parent = temporaryFolder(onTestFinished);
     const dir = join(parent, 'a', 'b');
     const write = logWrite({ hardState: { term: 1, votedFor: 'n1' } });
     await withLog(fileLog({ dir }), (log) => log.write([write]));

@@ -1,7 +1,5 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, describe, test } from 'vitest';
+import { describe, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 import { snapshotStoreSuite } from '../../testing/snapshot-store-suite.js';
 import type { BlankSnapshots } from '../../testing/snapshot-store-suite.js';
 import { FaultyFiles } from '../files/faulty-files.js';
@@ -9,21 +7,14 @@ import { fileSnapshots } from '../disk-stores.js';
 import { FileSnapshots } from './file-snapshots.js';
 import { memorySnapshots } from './memory-snapshots.js';
 
-const cleanups: (() => Promise<void>)[] = [];
-
-afterEach(async () => {
-  for (const cleanup of cleanups.splice(0)) await cleanup();
-});
-
 const kinds: Record<string, BlankSnapshots> = {
   'in memory': () => {
     const store = memorySnapshots();
     return Promise.resolve(() => store);
   },
-  'on disk': async () => {
-    const dir = await mkdtemp(join(tmpdir(), 'quorate-snapshots-'));
-    cleanups.push(() => rm(dir, { recursive: true }));
-    return () => fileSnapshots({ dir });
+  'on disk': () => {
+    const dir = temporaryFolder(onTestFinished);
+    return Promise.resolve(() => fileSnapshots({ dir }));
   },
   'on a disk in memory': () => {
     const files = new FaultyFiles({ random: () => 0.5 });

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // `npm run prepare`: builds what the package `quorate` holds. npm runs it for `npm pack` and for a Git URL.
 import './lib/check-node.mjs';
-import { assemble } from './lib/assemble.mjs';
+import { run } from './lib/child.mjs';
 import { prepare } from './lib/prepare.mjs';
 import { runTool } from './lib/workspace.mjs';
 
@@ -16,6 +16,6 @@ function installsOnlyDependencies({ npm_command: command = '', npm_package_resol
 await runTool(async () => {
   if (installsOnlyDependencies(process.env)) return 0;
   await prepare();
-  await assemble();
-  return 0;
+  const runScript = (name) => run('npm', ['run', '--silent', name, '--workspace', 'packaging']);
+  return (await runScript('bundle')) || runScript('docs');
 });

@@ -15,6 +15,7 @@ const parts = {
   '@quorate/node': 12,
   '@quorate/dashboard': 1,
   '@quorate/playground': 1,
+  '@quorate/packaging': 1,
   '@quorate/cli': 10,
   '@quorate/e2e': 22,
   // Last, because it fails without root and some programs: see deploy/vitest.long.config.ts.

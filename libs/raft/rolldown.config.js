@@ -1,15 +1,21 @@
 import { program } from '../../tools/rolldown/program.js';
+import { bundledTypes } from '../../tools/rolldown/types.js';
 
-/** The published entries, and the one module that a browser replaces: see `browser` in package.json. */
-const entries = ['index', 'browser', 'internals', 'testing/index', 'platform', 'platform.browser'];
+const entries = ['index', 'browser', 'internals', 'testing/index'];
+
+/** A browser replaces the first with the second: see `browser` in package.json. */
+const platforms = ['platform', 'platform.browser'];
 
 /** Bundlers split by files. As entries, these get files of their own, so a page can load typed state later. */
 const apart = ['node/raft-node', 'typed/replicated'];
 
+const inputOf = (names, fileOf) => Object.fromEntries(names.map((name) => [name, fileOf(name)]));
+
 export default {
   ...program,
   external: /^node:/,
-  input: Object.fromEntries([...entries, ...apart].map((name) => [name, `src/${name}.ts`])),
+  input: inputOf([...entries, ...platforms, ...apart], (name) => `src/${name}.ts`),
+  plugins: [...program.plugins, bundledTypes(inputOf(entries, (name) => `built/${name}.d.ts`))],
   // The sources are not in the package, so a source map would lead nowhere.
   output: { ...program.output, chunkFileNames: 'shared/[name].js', sourcemap: false },
 };

@@ -12,9 +12,10 @@ const rootFiles = [
   'tools/rolldown/program.js',
   'tools/rolldown/gzip.js',
   'tools/rolldown/notices.js',
+  'tools/rolldown/types.js',
   'nx.json',
 ];
-const ignored = new Set(['node_modules', 'coverage', 'test', '.svelte-check']);
+const ignored = new Set(['node_modules', 'built', 'coverage', 'test', '.svelte-check']);
 
 /**
  * Whether no source or output file has changed since the last build. Nx could answer this too, but takes more

@@ -9,6 +9,8 @@ export const program = {
   plugins: [notices],
   // No comments with the paths of the source files.
   experimental: { attachDebugInfo: 'none' },
+  // On a busy machine, each plugin would be reported as slow.
+  checks: { bundlerTimings: false },
   output: {
     cleanDir: true,
     // Errors and NestJS show the names of classes.

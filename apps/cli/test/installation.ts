@@ -1,8 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { rename, symlink, writeFile } from 'node:fs/promises';
+import { readFile, rename, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'rolldown';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { freePorts, Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { documentedImports } from './documented-imports.js';
@@ -99,11 +98,9 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
     expect(node(script)).toBe('passed\n');
   });
 
-  it('the installed library and client can be bundled for a browser', async () => {
-    const input = join(dir, 'page.js');
-    await writeFile(input, "export * from 'quorate/raft'; export * from 'quorate/client';");
-    const { output } = await build({ input, platform: 'browser', write: false });
-    expect(output[0].imports).toEqual([]);
+  it('the installed package has the API reference, with the names that users import', async () => {
+    const page = await readFile(join(dir, 'node_modules/quorate/docs/api/index.html'), 'utf8');
+    expect(page.replaceAll('<wbr/>', '')).toContain('quorate/raft/simulation');
   });
 
   it('an installed Nest application can use the module', () => {
@@ -135,7 +132,7 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
       await app.close();`;
     await writeFile(join(dir, 'app.mjs'), script);
     expect(run(process.execPath, ['app.mjs', 'serve'], dir)).toBe('true 404\n');
-    const server = join(dir, 'node_modules/quorate/built/node/dist/server.js');
+    const server = join(dir, 'node_modules/quorate/built/server.js');
     await rename(server, `${server}.away`);
     onTestFinished(() => rename(`${server}.away`, server));
     expect(run(process.execPath, ['app.mjs'], dir)).toBe('true undefined\n');

@@ -8,6 +8,7 @@ import type { StorageErrorCode } from '../errors.js';
 export interface SuiteCase<Subject> {
   /** The expected behaviour. */
   readonly name: string;
+  /** Rejects if the subject behaves otherwise. */
   run(subject: Subject): Promise<void>;
 }
 

@@ -1,0 +1,22 @@
+import { fileURLToPath } from 'node:url';
+
+/** @param {string} path relative to the root of the repository */
+export const pathOf = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
+
+/** @param {string} path of a built module, without its extension */
+const built = (path) => ({ code: pathOf(`${path}.js`), types: pathOf(`${path}.d.ts`) });
+
+/** The built module behind each of the `exports` of the root's package.json. */
+export const entries = {
+  client: built('libs/client/dist/index'),
+  stores: built('libs/client/dist/stores/index'),
+  raft: built('libs/raft/dist/index'),
+  'raft/simulation': built('libs/raft-sim/dist/index'),
+  'raft/testing': built('libs/raft/dist/testing/index'),
+  embed: built('libs/embed/dist/index'),
+  server: { code: pathOf('apps/node/dist/server.js'), types: pathOf('apps/node/server.d.ts') },
+  nest: built('libs/nest/dist/index'),
+};
+
+/** A browser gets `raft/browser` for `quorate/raft`. */
+export const entriesWithBrowser = { ...entries, 'raft/browser': built('libs/raft/dist/browser') };

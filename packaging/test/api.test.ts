@@ -1,0 +1,83 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { Extractor, ExtractorConfig, ExtractorLogLevel } from '@microsoft/api-extractor';
+import { expect, it } from 'vitest';
+import { entriesWithBrowser, pathOf } from '../entries.js';
+
+/** Git ignores it. */
+const dir = pathOf('packaging/dist');
+
+interface Report {
+  readonly name: string;
+  readonly entries: RegExp;
+  /** The workspaces whose types the report has. It only imports other types, such as those of zod. */
+  readonly libraries: readonly string[];
+  /** Whether the report also has the base classes and types that an export names, but that no entry exports. */
+  readonly includeForgottenExports: boolean;
+}
+
+const reports: Report[] = [
+  // The library exports each type that its public signatures name.
+  { name: 'library', entries: /^raft/, libraries: ['raft'], includeForgottenExports: false },
+  {
+    name: 'applications',
+    entries: /^(?!raft)/,
+    libraries: ['client', 'contract', 'embed'],
+    includeForgottenExports: true,
+  },
+];
+
+it.each(reports)('the public API is the one in the report $name', async (report) => {
+  const hint = 'The public API has changed. If you intend that, run `npm run api`';
+  await expect(textOf(report), hint).toMatchFileSnapshot(`../api/${report.name}.txt`);
+});
+
+function textOf({ name, entries, libraries, includeForgottenExports }: Report): string {
+  const file = writeModuleOf(entries);
+  const paths = Object.fromEntries(
+    libraries.flatMap((library) => [
+      [`@quorate/${library}`, [pathOf(`libs/${library}/dist/index.d.ts`)]],
+      [`@quorate/${library}/*`, [pathOf(`libs/${library}/dist/*.d.ts`)]],
+    ]),
+  );
+  const compilerOptions = { module: 'nodenext', skipLibCheck: true, types: ['node'], paths };
+  const silent = { default: { logLevel: ExtractorLogLevel.None } };
+  const config = ExtractorConfig.prepare({
+    packageJsonFullPath: pathOf('package.json'),
+    configObjectFullPath: undefined,
+    configObject: {
+      projectFolder: dir,
+      mainEntryPointFilePath: file,
+      compiler: { overrideTsconfig: { compilerOptions, files: [file] } },
+      newlineKind: 'lf',
+      apiReport: {
+        enabled: true,
+        reportFileName: name,
+        reportFolder: dir,
+        reportTempFolder: dir,
+        reportVariants: ['public'],
+        includeForgottenExports,
+      },
+      messages: { extractorMessageReporting: silent, tsdocMessageReporting: silent },
+    },
+  });
+  expect(Extractor.invoke(config, { localBuild: true }).errorCount).toBe(0);
+  const text = readFileSync(join(dir, `${name}.public.api.md`), 'utf8');
+  // A new docstring is no change of the API.
+  return text.replaceAll(' (undocumented)', '').replace(/^ *\/\/( @public)?\n/gm, '');
+}
+
+/** API Extractor reads one module, so this writes one that has each entry as a namespace. */
+function writeModuleOf(entries: RegExp): string {
+  const lines = Object.entries(entriesWithBrowser)
+    .filter(([entry]) => entries.test(entry))
+    .map(([entry, { types }]) => {
+      const name = `quorate_${entry.replace('/', '_')}`;
+      const path = relative(dir, types).replace(/d\.ts$/, 'js');
+      return `import * as ${name} from '${path}'; export { ${name} };`;
+    });
+  const file = join(dir, 'entries.d.ts');
+  mkdirSync(dir, { recursive: true });
+  writeFileSync(file, lines.join('\n'));
+  return file;
+}

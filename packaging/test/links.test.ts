@@ -1,0 +1,29 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../tools/test-kit/index.mjs';
+import { pathOf } from '../entries.js';
+import { brokenLinks } from './links.js';
+
+it('each link of each Markdown page in the repository leads to a file or a heading', () => {
+  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+  const files = execFileSync('git', list, { cwd: pathOf('.'), encoding: 'utf8' })
+    .split('\0')
+    .filter((file) => file !== '' && existsSync(pathOf(file)));
+  expect(files).toContain('README.md');
+  expect(brokenLinks(pathOf('.'), files).join('\n')).toBe('');
+});
+
+it('the check of links reports missing files, images and headings, and nothing else', () => {
+  const dir = temporaryFolder(onTestFinished);
+  const page = [
+    "# The `node's` *log*",
+    '[a](#the-nodes-log) [b](a.md#the-nodes-log) [c](images/) [d](https://example.com) `[e](code)`',
+    '[f](b.md) ![g](images/b.png) [h](a.md#log) <img src="c.png">',
+  ];
+  writeFileSync(join(dir, 'a.md'), page.join('\n\n'));
+  expect(brokenLinks(dir, ['a.md', 'images/a.png'])).toEqual(
+    ['b.md', 'images/b.png', 'a.md#log', 'c.png'].map((link) => `a.md: ${link}`),
+  );
+});

@@ -1,0 +1,120 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { build } from 'rolldown';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
+import { temporaryFolder } from '../../tools/test-kit/index.mjs';
+import { entries, pathOf } from '../entries.js';
+import { brokenLinks } from './links.js';
+
+/** A project of a user, with the package installed. */
+const project = temporaryFolder(afterAll);
+const installed = join(project, 'node_modules/quorate');
+const archive = join(project, `quorate-${manifest.version}.tgz`);
+const names = Object.keys(entries).map((name) => `quorate/${name}`);
+let files: string[];
+
+/** Expects a command to succeed, and returns what it prints. */
+function run(command: string, args: readonly string[], cwd = project): string {
+  const { status, stdout, stderr } = spawnSync(command, args, { cwd, encoding: 'utf8' });
+  expect(status, `${command} failed:\n${stdout}${stderr}`).toBe(0);
+  return stdout;
+}
+
+const tool = (name: string) => pathOf(`node_modules/.bin/${name}`);
+
+beforeAll(() => {
+  // This writes only to `built`, which no other test reads.
+  run(tool('rolldown'), ['-c'], pathOf('packaging'));
+  // `prepare` could replace the builds that other tests use. npm 10 runs it in spite of --ignore-scripts.
+  run(
+    'npm',
+    ['pack', '--silent', '--script-shell=true', '--pack-destination', project],
+    pathOf('.'),
+  );
+  mkdirSync(installed, { recursive: true });
+  run('tar', ['-xzf', archive, '-C', installed, '--strip-components=1']);
+  for (const peer of ['@nestjs', '@types', 'rxjs']) {
+    symlinkSync(pathOf(`node_modules/${peer}`), join(project, 'node_modules', peer));
+  }
+  files = readdirSync(installed, { recursive: true, withFileTypes: true })
+    .filter((file) => file.isFile())
+    .map((file) => relative(installed, join(file.parentPath, file.name)));
+});
+
+it('the package exports each entry, and no other module', () => {
+  const exported = Object.keys(manifest.exports).map((path) => join('quorate', path));
+  expect(exported.toSorted()).toEqual([...names, 'quorate/package.json'].toSorted());
+});
+
+it('the package has the manuals, the files for deployments and the examples, without their tests', () => {
+  expect(files).toEqual(
+    expect.arrayContaining([
+      'docs/reference/rest.md',
+      'bench/README.md',
+      'deploy/kubernetes.yaml',
+      'examples/library/stock.ts',
+      'examples/nest/package.json',
+    ]),
+  );
+  expect(files.filter((file) => /\.test\.|\/test\/|node_modules|tokens$/.test(file))).toEqual([]);
+});
+
+it('each link of each Markdown page in the package leads to a file or a heading in the package', () => {
+  // The notices quote the licences of other packages.
+  const own = files.filter((file) => !file.endsWith('NOTICES.md'));
+  expect(brokenLinks(installed, own).join('\n')).toBe('');
+});
+
+it('arethetypeswrong finds no problem in any way to resolve modules', () => {
+  run(tool('attw'), [archive, '--no-definitely-typed', '--format=ascii']);
+});
+
+it('publint finds no problem', () => {
+  run(tool('publint'), ['run', archive, '--strict']);
+});
+
+it('a project with `module: node16` compiles with each entry, and has one type for each class', () => {
+  const imports = names.map((name, n) => `export * as entry${n} from '${name}';`);
+  const commonJs = `${imports.join('\n')}
+    import { connect } from 'quorate/client';
+    import type { RaftService } from 'quorate/nest';
+    export const db = connect('localhost:8000');
+    export declare const service: RaftService;`;
+  const esm = `${imports.join('\n')}
+    import type { Embedded } from 'quorate/embed';
+    import type { RaftNode } from 'quorate/raft';
+    import { db, service } from './a.cjs';
+    export const all: [Embedded['db'], RaftNode<unknown>] = [db, service.node];
+    // @ts-expect-error The types for CommonJS are not \`any\`.
+    db.get(1);
+    import { Lease } from 'quorate/client';
+    // @ts-expect-error This class is exported only as a type.
+    Lease.name;
+    export const inferred = [db.getEntry('a'), service.node.membership];`;
+  writeFileSync(join(project, 'a.cts'), commonJs);
+  writeFileSync(join(project, 'b.mts'), esm);
+  const options = ['--strict', '--declaration', '--module', 'node16', '--types', 'node'];
+  run(tool('tsc'), [...options, 'b.mts']);
+});
+
+it('each CommonJS copy exports the same names as its ES module, and the entries share their classes', () => {
+  const script = `const names = ${JSON.stringify(Object.keys(entries))};
+    for (const extension of ['js', 'cjs']) {
+      const all = names.map((name) => require('${installed}/built/' + name + '.' + extension));
+      const shared = ['Client', 'QuorateError', 'Replicated'];
+      const copies = shared.map((name) => new Set(all.flatMap((entry) => entry[name] ?? [])).size);
+      console.log(copies.join(), all.map((entry) => Object.keys(entry).sort()).join());
+    }`;
+  const [esm, commonJs] = run(process.execPath, ['-e', script]).split('\n');
+  expect(esm).toMatch(/^1,1,1 /);
+  expect(commonJs).toBe(esm);
+});
+
+it('a bundle of the library and the client for a browser imports no module of Node.js', async () => {
+  const input = join(project, 'page.js');
+  writeFileSync(input, "export * from 'quorate/raft'; export * from 'quorate/client';");
+  const { output } = await build({ input, platform: 'browser', write: false });
+  expect(output[0].imports).toEqual([]);
+});

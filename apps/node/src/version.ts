@@ -3,6 +3,4 @@ import type { NodeVersion } from '@quorate/contract';
 import manifest from '../../../package.json' with { type: 'json' };
 
 /** The versions of Quorate and Node.js. */
-export function readVersion(): NodeVersion {
-  return { version: manifest.version, nodejs: process.versions.node };
-}
+export const versions: NodeVersion = { version: manifest.version, nodejs: process.versions.node };

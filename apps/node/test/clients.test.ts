@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { KeyList, MemberList, NodeVersion, type Removed, type Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import manifest from '../../../package.json' with { type: 'json' };
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -90,11 +91,17 @@ describe('removing all keys', () => {
   });
 });
 
-it('GET /members and GET /version return the members and the version', async () => {
+it('GET /members returns the members', async () => {
   const { members } = MemberList.parse(await success(node.fetch('/members')));
   expect(members).toMatchObject([{ id: 'n1', role: 'voter', url: node.url }]);
-  const { version } = NodeVersion.parse(await success(node.fetch('/version')));
-  expect(version).toMatch(/^\d+\.\d+\.\d+/);
+});
+
+it('GET /version, GET /status and the metrics have the version of the package', async () => {
+  const { version } = manifest;
+  expect(NodeVersion.parse(await success(node.fetch('/version')))).toMatchObject({ version });
+  expect(await success(node.fetch('/status'))).toMatchObject({ version });
+  const metrics = await (await node.fetch('/metrics')).text();
+  expect(/^quorate_build_info\{.*/m.exec(metrics)?.[0]).toContain(`version="${version}"`);
 });
 
 describe('the HTTP methods', () => {

@@ -149,6 +149,8 @@ export const NodeStatus = z.object({
   tokenChecks: z.array(TokenCheck).optional(),
   /** The node cannot use its changed tokens file, and keeps its former tokens. Missing likewise. */
   isTokensFileInvalid: z.boolean().optional(),
+  /** The version of Quorate that this node runs. Missing in the status of an older node. */
+  version: z.string().optional(),
   /** Missing in the status of an older node. */
   quota: QuotaStatus.optional(),
   /**

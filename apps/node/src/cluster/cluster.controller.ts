@@ -9,7 +9,7 @@ import {
   TokenQuery,
 } from '@quorate/contract';
 import { Endpoint } from '../http/endpoint.js';
-import { readVersion } from '../version.js';
+import { versions } from '../version.js';
 import { ClusterService } from './cluster.service.js';
 import { TokenChecks } from './token-checks.js';
 
@@ -41,7 +41,7 @@ export class ClusterController {
     answer: NodeVersion,
   })
   getVersion(@Query({ schema: NoQuery }) _query: NoQuery): NodeVersion {
-    return readVersion();
+    return versions;
   }
 
   /** A member whose tokens differ may have none that this node knows. */

@@ -4,6 +4,7 @@ import type { Config, OpenNode } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { CONFIG } from '../config/config.module.js';
 import { OPEN_NODE } from '../host/host.module.js';
+import { versions } from '../version.js';
 import { TokenChecks } from './token-checks.js';
 
 /** Status and readiness of this node. */
@@ -18,7 +19,7 @@ export class ClusterService {
   get status(): NodeStatus {
     const status = this.open.status();
     const { unreadiness } = this.open.node;
-    return { ...status, unreadiness, ...this.tokenChecks.of(status) };
+    return { ...status, version: versions.version, unreadiness, ...this.tokenChecks.of(status) };
   }
 
   /** What the autopilot of this node would do now about members that have failed. */

@@ -1,6 +1,6 @@
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import type { MetricsSample } from '@quorate/contract';
-import manifest from '../../../../package.json' with { type: 'json' };
+import { versions } from '../version.js';
 
 /** Each measurement wakes an idle process, so a shorter interval would use noticeable processor time. */
 const RESOLUTION_MS = 50;
@@ -25,7 +25,7 @@ export class ProcessMeter {
     this.#delay?.reset();
     return {
       pid: process.pid,
-      version: manifest.version,
+      version: versions.version,
       uptimeMs: process.uptime() * 1000,
       rssBytes: rss,
       heapBytes: heapUsed,

@@ -3,7 +3,7 @@ import { DocumentBuilder, type OpenAPIObject, SwaggerModule } from '@nestjs/swag
 import { WatchEvent } from '@quorate/contract';
 import { z } from 'zod';
 import { listings } from '../kv/descriptions.js';
-import { readVersion } from '../version.js';
+import { versions } from '../version.js';
 import { convertSchema } from './convert-schema.js';
 
 const description =
@@ -15,7 +15,7 @@ export function createDocument(app: INestApplication): OpenAPIObject {
   const head = new DocumentBuilder()
     .setTitle('Quorate')
     .setDescription(description)
-    .setVersion(readVersion().version)
+    .setVersion(versions.version)
     .setLicense('MIT', 'https://opensource.org/license/mit')
     .addServer('.', 'this node')
     .addBearerAuth({ type: 'http', bearerFormat: 'token' })

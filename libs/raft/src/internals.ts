@@ -1,5 +1,5 @@
 /**
- * Exports for the simulator (`@quorate/raft/simulation`) only. They may change in any version.
+ * Exports for the simulator and the other projects of this repository. They may change in any version.
  *
  * @module
  */

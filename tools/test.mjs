@@ -12,7 +12,7 @@ const stages = [
   [
     {
       name: 'Types, lint, format and build',
-      command: `${nx} -t typecheck lint format-check build`,
+      command: `${nx} -t typecheck lint unused format-check build`,
     },
   ],
   [

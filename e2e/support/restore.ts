@@ -2,7 +2,7 @@ import type { NodeStatus } from '@quorate/contract';
 import type { Cluster } from './cluster.js';
 
 /** The initial nodes of a cluster. */
-export const founders: readonly string[] = ['n1', 'n2', 'n3'];
+const founders: readonly string[] = ['n1', 'n2', 'n3'];
 
 /**
  * Restores the initial state of a cluster after a test: the three founders run and agree on a leader, and there are no

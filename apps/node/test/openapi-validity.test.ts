@@ -1,6 +1,7 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { createConfig, lintFromString } from '@redocly/openapi-core';
-import Ajv from 'ajv';
+import { Ajv } from 'ajv';
+import formats from 'ajv-formats';
 import { beforeAll, expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
 import { newLease, send } from './coordination-requests.js';
@@ -10,13 +11,14 @@ import { success } from './http-assertions.js';
 let node: HostedNode;
 let document: OpenAPIObject;
 
-const ajv = new Ajv({ nullable: true, formats: { binary: () => true } });
+const ajv = formats.default(new Ajv());
 
 beforeAll(async () => {
   const cluster = await Cluster.start(HostedNode, 1, { QUORATE_CHAOS: 'on' });
   node = cluster.nodes[0]!;
   document = await success(node.fetch('/openapi.json'));
   // Ajv does not check what is below an unknown keyword such as `components`. The second test does that.
+  ajv.addVocabulary(Object.keys(document));
   ajv.addSchema(document, 'api');
   return () => cluster[Symbol.asyncDispose]();
 });

@@ -28,7 +28,7 @@ export function tokenLinesIn(
 }
 
 /** Leaves out a name that may be a token. */
-export function shownName({ name, number, isNameSafe }: TokenLine): string {
+function shownName({ name, number, isNameSafe }: TokenLine): string {
   return isNameSafe ? name : `line ${number}`;
 }
 

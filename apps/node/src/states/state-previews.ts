@@ -28,7 +28,7 @@ export function previewOf(value: unknown, maxLength: number, values: StateValues
   return cut(`${open}${items.join(', ')}${close}`, maxLength);
 }
 
-export function cut(text: string, maxLength: number): string {
+function cut(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text;
   // Not between the halves of a character.
   return `${text.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;

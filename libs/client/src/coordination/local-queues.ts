@@ -2,7 +2,7 @@ import { hasCode, QuorateError } from '../error.js';
 import { Call, type KnowsOutage } from '../routing/call.js';
 
 /** Far below the cluster's limit for one lock, which all clients share. Each of these requests also takes a connection. */
-export const maxRequestsForLock = 100;
+const maxRequestsForLock = 100;
 
 interface Queue {
   requests: number;

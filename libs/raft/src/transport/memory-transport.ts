@@ -61,7 +61,7 @@ interface Link {
   retryTimer: NodeJS.Timeout | undefined;
 }
 
-export class MemoryTransport implements Transport {
+class MemoryTransport implements Transport {
   private handler: TransportHandler | null = null;
   private closed = false;
   private readonly links = new Map<NodeId, Link>();

@@ -5,7 +5,7 @@ import { parseJson, splitLine } from '../commands.js';
 import type { Patch } from './patch.js';
 
 /** Every replica holds a whole change in memory, and serves nothing while it applies it. */
-export const maxChangeMiB = 128;
+const maxChangeMiB = 128;
 
 export type KeptAnswer = readonly [key: string, fingerprint: number, answer: EncodedResult];
 

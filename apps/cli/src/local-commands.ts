@@ -27,13 +27,15 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
   const dashboard = program
     .command('dashboard')
     .description('show a cluster that runs elsewhere in the browser')
-    .option('--connect <url>', 'HTTP address of one of its nodes (default: that of --url)')
+    .option(
+      '--connect <url>',
+      'HTTP addresses of its nodes; one is enough (default: those of --url)',
+    )
     .option('--host <address>', 'address to listen on, for a container (default: 127.0.0.1)')
     .option('--port <number>', 'port of the dashboard on this machine (default: 8080)');
   dashboard.action(({ connect }: { connect?: string }) => {
     const { url, lastUrls = url } = program.opts<{ url: string[]; lastUrls?: string[] }>();
-    const [first = ''] = lastUrls;
-    const address = connect === undefined ? [`--connect=${first}`] : [];
+    const address = connect === undefined ? [`--connect=${lastUrls.join()}`] : [];
     return run('supervisor', [...address, ...tokenFile(), ...optionsOf(dashboard)]);
   });
 

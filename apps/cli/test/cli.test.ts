@@ -234,6 +234,7 @@ it.each([
   ['--nodes 5', 'supervisor --nodes=5'],
   ['start --nodes 5 --fresh', 'supervisor --nodes=5 --fresh'],
   ['dashboard --url n1:80 --port 81', 'supervisor --connect=http://n1:80 --port=81'],
+  ['dashboard --url n1:80,n2:80', 'supervisor --connect=http://n1:80,http://n2:80'],
   ['dashboard --url n1:80 --url n2:80', 'supervisor --connect=http://n2:80'],
   ['start --token-file a', 'supervisor --token-file=a'],
   ['node --help', 'node --help'],

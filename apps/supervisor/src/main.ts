@@ -34,8 +34,8 @@ async function main(): Promise<void> {
     return;
   }
   if (options.connect !== null) {
-    const { connect: node, host, port, token } = options;
-    await showElsewhere({ node, host, port, token, pageDirs, say, failed });
+    const { connect: nodes, host, port, token } = options;
+    await showElsewhere({ nodes, host, port, token, pageDirs, say, failed });
     return;
   }
   if (!existsSync(nodeScript)) {

@@ -33,7 +33,8 @@ it('reads every option', () => {
 
 it('accepts the address of a node with and without a protocol', () => {
   for (const address of ['n1:8000', 'http://n1:8000']) {
-    expect(readOptions(['--connect', address]).connect?.href).toBe('http://n1:8000/');
+    const { connect } = readOptions(['--connect', `${address}, https://n2`]);
+    expect(connect?.map(String)).toEqual(['http://n1:8000/', 'https://n2/']);
   }
 });
 

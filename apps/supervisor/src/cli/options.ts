@@ -19,7 +19,7 @@ export function readOptions(args: readonly string[]) {
     httpPort: integer('--http-port', values['http-port'], 1, 65535),
     raftPort: integer('--raft-port', values['raft-port'], 1, 65535),
     dataDir: resolve(meantPath(values['data-dir'] ?? '.quorate')),
-    connect: values.connect === undefined ? null : nodeUrl(values),
+    connect: values.connect === undefined ? null : nodeUrls(values),
     token: tokenIn(values['token-file']),
     help: values.help ?? false,
   };
@@ -33,23 +33,25 @@ function parse(args: readonly string[]) {
   }
 }
 
-/** The address in `--connect`. `http://` may be left out. */
-function nodeUrl({
+/** The addresses in `--connect`, which commas separate. `http://` may be left out. */
+function nodeUrls({
   connect = '',
   host: _host,
   port: _,
   'token-file': _file,
   ...others
-}: ReturnType<typeof parse>): URL {
+}: ReturnType<typeof parse>): URL[] {
   const [other] = Object.keys(others);
   if (other !== undefined) {
     const message = `--connect starts no nodes, so it cannot be combined with --${other}.`;
     throw new SupervisorError('usage', message);
   }
-  const text = /^https?:\/\//i.test(connect) ? connect : `http://${connect}`;
-  if (URL.canParse(text)) return new URL(text);
-  const message = `--connect needs the HTTP address of a node, for example http://n1:8000, not '${connect}'.`;
-  throw new SupervisorError('usage', message);
+  return (connect.match(/[^\s,]+/g) ?? ['']).map((address) => {
+    const text = /^https?:\/\//i.test(address) ? address : `http://${address}`;
+    if (URL.canParse(text)) return new URL(text);
+    const message = `--connect needs the HTTP address of a node, for example http://n1:8000, not '${address}'.`;
+    throw new SupervisorError('usage', message);
+  });
 }
 
 /** The dashboard of a local cluster can start processes and delete data, so it stays on this machine. */

@@ -47,6 +47,18 @@ it('finds all members through one node, and continues to follow them when that n
   await eventually(() => expect(cluster.urlOf('n3').host).toBe('n3.example:8000'));
 });
 
+it('starts with the next address if the first does not answer, and fails if none does', async () => {
+  const stopped = await answering(() => ({}));
+  const running = await answering(() => ({ id: 'n2', members: [] }));
+  stopped.close();
+  const addresses = [new URL(stopped.url), new URL(running.url)];
+  const cluster = await RemoteCluster.atAnyOf(addresses, null);
+  cluster.stop();
+  expect(cluster.report().elsewhere).toEqual([{ id: 'n2', url: running.url }]);
+  running.close();
+  await expect(RemoteCluster.atAnyOf(addresses, null)).rejects.toThrow(stopped.url);
+});
+
 it('reaches each node at its own address if the first address is that of a load balancer', async () => {
   const members: object[] = [];
   const nodes = [];

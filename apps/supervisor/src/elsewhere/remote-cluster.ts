@@ -30,6 +30,21 @@ export class RemoteCluster {
     private readonly token: ClientToken,
   ) {}
 
+  /** Starts with the first of these addresses that answers. @throws SupervisorError of the first address if none does */
+  static async atAnyOf(addresses: readonly URL[], token: ClientToken): Promise<RemoteCluster> {
+    let failure: unknown;
+    for (const address of addresses) {
+      const cluster = new RemoteCluster(address, token);
+      try {
+        await cluster.start();
+        return cluster;
+      } catch (error) {
+        failure ??= error;
+      }
+    }
+    throw failure;
+  }
+
   /** @throws SupervisorError if the node at the first address does not answer as a node of Quorate */
   async start(): Promise<void> {
     const first = baseOf(this.first);

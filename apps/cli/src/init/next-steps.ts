@@ -97,7 +97,8 @@ function copySteps({ before, after, files }: Outcome): string[] {
       needsRestart
         ? 'Copy these files, and restart the nodes one at a time:'
         : 'Copy these files. The nodes need no restart to read them:',
-      copies,
+      // Nodes on one host can need the same file.
+      [...new Set(copies)],
     ),
   ];
 }

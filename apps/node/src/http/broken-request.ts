@@ -1,4 +1,4 @@
-import { STATUS_CODES } from 'node:http';
+import { maxHeaderSize, STATUS_CODES } from 'node:http';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 
 /** The whole answer to a request that is not valid HTTP or did not arrive in time. No controller receives it. */
@@ -18,8 +18,10 @@ export function rawAnswer({ status, body }: HttpError): string {
 
 function brokenRequest(code: string | undefined): HttpError {
   switch (code) {
-    case 'HPE_HEADER_OVERFLOW':
-      return new HttpError(431, errorBody('header-too-large', 'The header is too long.'));
+    case 'HPE_HEADER_OVERFLOW': {
+      const message = `The URL and the headers together are longer than ${maxHeaderSize} bytes. Nothing was changed. Shorten them.`;
+      return new HttpError(431, errorBody('header-too-large', message));
+    }
     case 'ERR_HTTP_REQUEST_TIMEOUT': {
       const message =
         'The request did not arrive completely in time. Nothing was changed. Send it again.';

@@ -44,9 +44,10 @@ function described(
     '',
     'Nothing was changed. Compare the remaining nodes, and choose the one whose log ends in the highest',
     'term, and among these the one with the highest index. Entries after that index are lost, even if they',
-    'were committed. Only if the other nodes will never return, turn it into a new cluster:',
+    'were committed. Only if the other nodes will never return, turn it into a new cluster.',
+    'To do that, repeat this command with a reason:',
     '',
-    "  recover --reason 'why the majority is lost'",
+    "  --reason 'why the majority is lost'",
     '',
   ].join('\n');
 }

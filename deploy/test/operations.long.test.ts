@@ -115,7 +115,7 @@ async function check(step: string) {
 
 async function tryOnOneMachine() {
   admin.start(`${docs.with('--dir trial')}wait`);
-  const commands = docs.with('client.sh').replace('quorate-cluster', 'trial');
+  const commands = docs.with('set greeting').replace('quorate-cluster', 'trial');
   expect(await eventually(() => admin.run(commands))).toContain('leader');
   await admin.stop();
   await admin.run('rm -r trial trial-data/n1');
@@ -126,7 +126,7 @@ async function setUp() {
   await install(n1, n2, n3);
   await start(n1, n2, n3);
   await ready(n1, n2, n3);
-  expect(await admin.run(docs.with('client.sh'))).toContain('leader');
+  expect(await admin.run(docs.with('set greeting'))).toContain('leader');
 
   admin.start(`. quorate-cluster/client.sh\n${docs.with('quorate dashboard')}`);
   await admin.reaches('http://localhost:8080/nodes/n3/kv/greeting');
@@ -160,7 +160,7 @@ async function refuseStrangers() {
 async function addToken() {
   await admin.run(docs.with('billing.token) billing'));
   for (const node of members) admin.copy('quorate-cluster/tokens', node, '/etc/quorate/tokens');
-  expect(await eventually(() => admin.run(docs.with('/kv/greeting')))).toBe('hello');
+  expect(await eventually(() => admin.run(docs.with(':8000/access')))).toContain('writer');
 }
 
 async function addTeam() {

@@ -311,7 +311,10 @@ export class Client extends ClusterCalls {
     );
   }
 
-  /** Refuses new calls, waits for open writes, and ends the client's watches, leases, locks and sessions. Never rejects. */
+  /**
+   * Refuses new calls, waits for open writes, and ends the client's watches, leases, locks and sessions. It aborts the work
+   * of each lock, and waits up to a second for it to stop. Never rejects.
+   */
   async close(): Promise<void> {
     const closing = this.scope.close();
     if (!this.scope.isRoot) return closing;

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { setTimeout as pause } from 'node:timers/promises';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -99,6 +100,21 @@ it('closing makes the node unready at once, aborts the work of its locks, and en
   await closing;
   expect(work.aborted).toBe(true);
   expect(await (await start({ variables })).app.db.get('alive')).toBeNull();
+});
+
+it('closing frees a lock whose work stops soon after its signal, but not one whose work goes on', async () => {
+  const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
+  const { app } = await start({ variables });
+  const hold = (name: string, ttlMs: number, work: (signal: AbortSignal) => Promise<unknown>) =>
+    new Promise<void>((resolve) => {
+      app.db.lock(name, ({ signal }) => (resolve(), work(signal)), { ttlMs }).catch(() => null);
+    });
+  await hold('stops', 600_000, (signal) => once(signal, 'abort').then(() => pause(50)));
+  await hold('goes on', 700_000, () => new Promise(() => undefined));
+  await app.close();
+  const { db } = (await start({ variables })).app;
+  expect(await db.holder('stops')).toBeNull();
+  expect(await db.holder('goes on')).not.toBeNull();
 });
 
 it('a node without a peer port says why it cannot add a member', async () => {

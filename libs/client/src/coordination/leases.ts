@@ -5,10 +5,13 @@ import { onAbort } from '../routing/on-abort.js';
 import type { Scope } from '../scope/scope.js';
 import { keepTrying } from './keep-trying.js';
 import { Renewals } from './renewals.js';
-import { RenewedLease } from './renewed-lease.js';
+import { type LeasedRequest, RenewedLease } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 
 export const defaultLeaseTtlMs = 10_000;
+
+/** How long closing waits for work that it has aborted. The process may end next, and a lock would then stay for its TTL. */
+const stopMs = 1000;
 
 /** The live leases of a client. */
 export class Leases {
@@ -65,8 +68,18 @@ export class Leases {
 async function closeLease(lease: RenewedLease): Promise<void> {
   const locks = [...lease.lockRequests];
   lease.end('has ended, because the client was closed.');
-  if (locks.some(({ isWorking }) => isWorking)) return;
+  if (!(await stopInTime(locks.filter(({ isWorking }) => isWorking)))) return;
   // A release that came after the revocation would find its grant ended.
   for (const { hasWorked, releasing } of locks) if (hasWorked) await releasing;
   await lease[Symbol.asyncDispose]();
+}
+
+function stopInTime(working: readonly LeasedRequest[]): Promise<boolean> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, stopMs, false);
+    void Promise.all(working.flatMap(({ running }) => running ?? [])).then(() => {
+      clearTimeout(timer);
+      resolve(true);
+    });
+  });
 }

@@ -27,6 +27,7 @@ export class LockRequest implements LeasedRequest {
   number = 0;
   hasWorked = false;
   isWorking = false;
+  running: Promise<unknown> | null = null;
   /** Why the lock or the place in its queue was lost, or may have been; null if it was not. */
   loss: QuorateError | null = null;
   releasing: Promise<unknown> | null = null;
@@ -57,7 +58,9 @@ export class LockRequest implements LeasedRequest {
 
   /** Resolves only if the grant held until its release. If it was lost, rejects with `lock-lost` after the work. */
   async run<T>(work: LockWork<T>, value: string, waitMs: number): Promise<T> {
-    const [ending] = await Promise.allSettled([this.#waitAndWork(work, value, waitMs)]);
+    const running = Promise.allSettled([this.#waitAndWork(work, value, waitMs)]);
+    this.running = running;
+    const [ending] = await running;
     const doubt = await (this.releasing = this.#release());
     this.releasing = null;
     if (ending.status === 'fulfilled') this.loss ??= doubt;
@@ -157,7 +160,7 @@ export class LockRequest implements LeasedRequest {
    */
   async #release(): Promise<QuorateError | null> {
     for (const stop of this.#stopListening) stop();
-    this.#control.abort(new QuorateError('lock-lost', 'The lock was released.'));
+    this.#control.abort(new QuorateError('aborted', 'The lock was released.'));
     const { lease } = this;
     if (this.#attempts.acquire === 0) lease.lockRequests.delete(this);
     if (this.isReleased || lease.signal.aborted) return this.loss;

@@ -154,6 +154,11 @@ describe('a lock', () => {
     },
   );
 
+  it('does not report a loss to the signal of its work when it is released', async () => {
+    const locked = connected().db.lock('a', ({ signal }) => signal);
+    expect(await after(1000, locked)).toMatchObject({ aborted: true, reason: { code: 'aborted' } });
+  });
+
   it('succeeds although the client closes during its release', async () => {
     const { cluster, db } = connected();
     cluster.answer('DELETE /locks', lost, lost, lost, lost);

@@ -11,6 +11,8 @@ export interface LeasedRequest {
   readonly number: number;
   readonly hasWorked: boolean;
   readonly isWorking: boolean;
+  /** The wait for the lock, and then the work. Never rejects. */
+  readonly running: Promise<unknown> | null;
   /** The release while the call waits for it. Never rejects. */
   readonly releasing: Promise<unknown> | null;
   readonly name: string;

@@ -1,5 +1,5 @@
 export { Client, QuorateError } from '@quorate/client';
-export { Replicated } from '@quorate/raft';
+export { RaftError, Replicated } from '@quorate/raft';
 export { httpExceptionOf } from './http-exceptions.js';
 export { OncePerCluster } from './jobs/once-per-cluster.js';
 export {

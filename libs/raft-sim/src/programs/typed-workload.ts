@@ -21,8 +21,9 @@ export interface TypedWorkload<State, A> {
 /** The workload for a class that extends `Replicated()`. */
 export function workloadOf<State, A>(
   Class: new () => ReplicatedState<State, A>,
-  { command, invariant }: TypedWorkload<State, A>,
+  options: TypedWorkload<State, A>,
 ): Workload {
+  const { command, invariant } = options;
   const workload: Workload<TypedMachine> = {
     program: { Class, call: command } as Program,
     create: () => machineOf(new Class()),

@@ -9,7 +9,6 @@ export interface SocketOptions {
 
 /** A socket of a node or the supervisor. That of socket.io has these members. */
 export interface BackendSocket {
-  readonly connected: boolean;
   connect(): unknown;
   close(): unknown;
   emit(name: string, message: unknown): unknown;

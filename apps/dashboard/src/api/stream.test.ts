@@ -35,7 +35,7 @@ test.each([
   );
   const events = new EventEmitter();
   const connect = () => events.emit('connect_error', new Error('websocket error'));
-  const socket = Object.assign(events, { connect, connected: false, close: vi.fn() });
+  const socket = Object.assign(events, { connect, close: vi.fn() });
   vi.spyOn(realBackend, 'socket').mockReturnValue(socket);
   const onLink = vi.fn();
   stream = openStream('http://localhost', '/health/live', onLink);

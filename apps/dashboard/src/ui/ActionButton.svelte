@@ -5,11 +5,9 @@
 
   interface Props {
     action: Action;
-    /** Show the full name, for example `Kill n1`, where the context does not name the node. */
-    named?: boolean;
   }
   /** A button for one action. A dangerous action needs a second click. */
-  const { action, named = false }: Props = $props();
+  const { action }: Props = $props();
 
   const confirmation = useConfirmation();
   const armed = $derived(confirmation.isArmed(action.id));
@@ -40,7 +38,7 @@
   title={action.unavailable ?? action.confirm?.impact}
   onclick={click}
 >
-  {armed ? action.confirm?.name : (action.busy ?? (named ? action.name : action.label))}
+  {armed ? action.confirm?.name : (action.busy ?? action.label)}
 </button>
 
 <style>

@@ -96,7 +96,6 @@ function addressOf(url: string): { readonly node: string | null; readonly path: 
 }
 
 class WorkerSocket implements BackendSocket {
-  connected = false;
   private readonly listeners = new Map<string, Hear>();
 
   /** @param node null for the supervisor */
@@ -112,7 +111,6 @@ class WorkerSocket implements BackendSocket {
   }
 
   close(): void {
-    this.connected = false;
     this.closed();
     this.send({ type: 'close', socket: this.id });
   }
@@ -126,8 +124,6 @@ class WorkerSocket implements BackendSocket {
   }
 
   hear(name: string, message: unknown): void {
-    if (name === 'connect') this.connected = true;
-    if (name === 'disconnect') this.connected = false;
     this.listeners.get(name)?.(message as never);
   }
 }

@@ -120,12 +120,11 @@ function differences(
   leader: NodeStatus | null,
 ): Omit<Differences, 'lagging'> {
   if (!status || !leader || status.id === leader.id || status.clusterId !== leader.clusterId) {
-    return { term: false, leader: false, configuration: false, behind: 0 };
+    return { term: false, leader: false, behind: 0 };
   }
   return {
     term: status.term !== leader.term,
     leader: status.leader?.id !== leader.id,
-    configuration: status.configurationIndex !== leader.configurationIndex,
     behind: Math.max(0, leader.commitIndex - status.commitIndex),
   };
 }

@@ -11,7 +11,6 @@ export type MemberState = 'voter' | 'learner' | 'blank' | 'outsider' | 'unknown'
 export interface Differences {
   readonly term: boolean;
   readonly leader: boolean;
-  readonly configuration: boolean;
   /** Entries that the leader has committed and this node has not; 0 when it has them all. */
   readonly behind: number;
   /** Whether it is behind for longer than normal replication takes. */

@@ -17,12 +17,7 @@ export type MessageKind = (typeof messageKinds)[number];
 /** null for an unknown type from a later version. */
 export function kindOf(message: TracedMessage): MessageKind | null {
   if (message.type.startsWith('vote-') && message.preVote === true) return 'pre-vote';
-  return kindOfType(message.type);
-}
-
-/** Like `kindOf`, if only the type is known: pre-votes count as votes. */
-export function kindOfType(type: string): MessageKind | null {
-  const stem = type.replace(/-(request|response)$/, '');
+  const stem = message.type.replace(/-(request|response)$/, '');
   return messageKinds.find((kind) => kind === stem) ?? null;
 }
 

@@ -26,11 +26,10 @@ test('votes are open, then coming, then there', () => {
   expect(states(recorded, 3)).toEqual(['refused', 'granted', 'granted']);
 });
 
-test('a refusal says why, and a ballot what it needs', () => {
+test('a ballot names its term and how many votes it needs', () => {
   const recorded = election();
   const ballot = ballotAt(recorded.history, 'n2', voters, recorded.t(9));
   expect(ballot).toMatchObject({ term: 4, preVote: false, needed: 2 });
-  expect(ballot?.votes[0]?.refusal).toBe('log-behind');
 });
 
 test('pre-votes are no votes, and those of an older term are none of this one', () => {

@@ -8,18 +8,14 @@ export type VoteState = 'granted' | 'refused' | 'coming' | 'open';
 export interface Vote {
   readonly voter: string;
   readonly state: VoteState;
-  /** Why it was refused, in the words of the contract; null when it was not. */
-  readonly refusal: string | null;
 }
 
 /** An election as its candidate sees it. */
 export interface Ballot {
-  readonly candidate: string;
   readonly preVote: boolean;
   readonly term: number;
   readonly needed: number;
   readonly votes: readonly Vote[];
-  readonly startedAt: number;
 }
 
 /** Votes after this time belong to another election, ms. */
@@ -38,15 +34,15 @@ export function ballotAt(
     ?.rounds.findLast((one) => one.t <= t);
   if (!round || round.t <= t - sinceMs) return null;
   const votes = voters.map((voter): Vote => {
-    if (voter === candidate) return { voter, state: 'granted', refusal: null };
+    if (voter === candidate) return { voter, state: 'granted' };
     const vote = round.votes.find((one) => one.voter === voter && one.castAt <= t);
     if (!vote?.counted || vote.t > t) {
-      return { voter, state: vote ? 'coming' : 'open', refusal: null };
+      return { voter, state: vote ? 'coming' : 'open' };
     }
-    return { voter, state: vote.refusal === null ? 'granted' : 'refused', refusal: vote.refusal };
+    return { voter, state: vote.refusal === null ? 'granted' : 'refused' };
   });
-  const { term, preVote, votesNeeded: needed, t: startedAt } = round;
-  return { candidate, term, preVote, needed, startedAt, votes };
+  const { term, preVote, votesNeeded: needed } = round;
+  return { term, preVote, needed, votes };
 }
 
 /** Whether a ballot still describes its candidate. It ends with its term, and a won one with the leadership. */

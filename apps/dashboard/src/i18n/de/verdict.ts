@@ -149,9 +149,6 @@ export const verdict: Catalogue['verdict'] = {
   },
   headlines,
   reasons: verdictReasons,
-  term: 'Term',
-  leader: 'Leader',
-  none: 'keiner',
   canLose: 'Toleriert',
   voters: (tolerance) =>
     tolerance > 0 ? count(tolerance, 'Ausfall', 'Ausfälle') : 'keinen Ausfall',

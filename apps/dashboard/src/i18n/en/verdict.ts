@@ -152,9 +152,6 @@ export const verdict = {
   health,
   headlines,
   reasons,
-  term: 'Term',
-  leader: 'Leader',
-  none: 'none',
   canLose: 'Tolerates',
   voters: (tolerance: number) => (tolerance > 0 ? count(tolerance, 'failure') : 'no failures'),
 };

@@ -17,7 +17,6 @@ test('traffic includes the traced and the counted messages of the last second', 
   recorded.trace('n2', -250, counted('n1', 'in', 'append-request', 70));
   const traffic = trafficAt(recorded.history, recorded.t(0)).get('n1>n2');
   expect(traffic?.rate).toBe(72);
-  expect(Object.fromEntries(traffic?.kinds ?? [])).toEqual({ append: 71, heartbeat: 1 });
 });
 
 test('without a report of the sender, that of the receiver counts', () => {

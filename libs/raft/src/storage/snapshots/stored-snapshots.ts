@@ -24,10 +24,6 @@ export class StoredSnapshots {
     this.ids = [...this.ids, id].sort(newestFirst);
   }
 
-  remove(id: string): void {
-    this.ids = this.ids.filter((other) => other !== id);
-  }
-
   /** Prevents the removal of this snapshot until the returned function is called. */
   hold(id: string): () => void {
     this.holds.set(id, (this.holds.get(id) ?? 0) + 1);

@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
-import { NodeProcess } from '../../node/test/node-process.js';
+import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing, listening, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 
 let url: string;
 
 beforeAll(async () => {
-  const cluster = await Cluster.start(NodeProcess, 1);
+  const cluster = await Cluster.start(HostedNode, 1);
   url = cluster.nodes[0]!.url;
   expect(await quorate(['set', 'first', '1'])).toMatchObject({ code: 0 });
   return () => cluster[Symbol.asyncDispose]();
@@ -398,16 +398,17 @@ describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
     ['ulimit -f 1; quorate get large >file', 1, /EFBIG/],
     ['quorate set a 1 >/dev/full', 5, /has succeeded: written by entry/],
     ['quorate list | head -c 1', 0, /^$/],
-  ])('`%s` ends with code %i', (line, code, errors) => {
+  ])('`%s` ends with code %i', async (line, code, errors) => {
     const shell = `set -o pipefail; quorate() { "$NODE" "$SCRIPT" "$@"; }; ${line}`;
     const env = { ...process.env, NODE: process.execPath, SCRIPT: script, QUORATE_URL: url };
-    const { status, stderr } = spawnSync('bash', ['-c', shell], {
+    await using bash = new Program('bash', ['-c', shell], {
       env,
       cwd: temporaryFolder(onTestFinished),
-      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'pipe'],
     });
-    expect(stderr).toMatch(errors);
-    expect(status).toBe(code);
+    const exit = await bash.exit;
+    expect(bash.stderr).toMatch(errors);
+    expect(exit.code).toBe(code);
   });
 });
 

@@ -4,15 +4,15 @@ import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { quickElections } from '../../node/test/cluster-node.js';
 import { Cluster } from '../../node/test/cluster.js';
-import { NodeProcess } from '../../node/test/node-process.js';
+import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
-let cluster: Cluster<NodeProcess>;
-let leader: NodeProcess;
+let cluster: Cluster<HostedNode>;
+let leader: HostedNode;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(NodeProcess, 3, { ...quickElections, QUORATE_CHAOS: 'on' });
+  cluster = await Cluster.start(HostedNode, 3, { ...quickElections, QUORATE_CHAOS: 'on' });
   return () => cluster[Symbol.asyncDispose]();
 });
 beforeEach(async () => {
@@ -20,7 +20,7 @@ beforeEach(async () => {
 });
 
 /** A port that leads to the nodes in turn. The URLs that they publish cannot be reached, as outside of containers. */
-function portFor(nodes: readonly NodeProcess[], { hasBackup = true } = {}): Promise<string> {
+function portFor(nodes: readonly HostedNode[], { hasBackup = true } = {}): Promise<string> {
   let turn = 0;
   return serving((request, response) => {
     const { url } = nodes[turn++ % nodes.length]!;
@@ -35,7 +35,7 @@ function portFor(nodes: readonly NodeProcess[], { hasBackup = true } = {}): Prom
   });
 }
 
-async function cutOffFollower(): Promise<NodeProcess> {
+async function cutOffFollower(): Promise<HostedNode> {
   const node = cluster.nodes.find((each) => each !== leader)!;
   for (const { id: peer } of cluster.nodes.filter((each) => each !== node)) {
     const fault = {

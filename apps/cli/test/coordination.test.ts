@@ -1,16 +1,16 @@
-import { spawnSync } from 'node:child_process';
 import { connectNode } from '@quorate/client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { Program, samplesOf, until } from '../../../tools/test-kit/index.mjs';
+import { isDeep } from '../../../tools/vitest/properties.js';
 import { Cluster } from '../../node/test/cluster.js';
-import { NodeProcess } from '../../node/test/node-process.js';
+import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 
-let node: NodeProcess;
+let node: HostedNode;
 
 beforeAll(async () => {
-  const cluster = await Cluster.start(NodeProcess, 1);
+  const cluster = await Cluster.start(HostedNode, 1);
   node = cluster.nodes[0]!;
   return () => cluster[Symbol.asyncDispose]();
 });
@@ -111,7 +111,7 @@ const worker = `sh -c 'trap "echo stopping; read line <&3; exit" TERM; echo star
 
 it.each([
   ['its script', `exec 3<&0; ${worker}; true`],
-  ...(process.platform === 'linux'
+  ...(isDeep && process.platform === 'linux'
     ? [['a script that gives it a group of its own', `exec 3<&0; timeout 600 ${worker}; true`]]
     : []),
 ])(
@@ -203,7 +203,7 @@ it('a holder that is paused beyond its TTL can no longer write', async () => {
   expect(await holder.exit).toMatchObject({ code: 5 });
 });
 
-it('the commands in docs/applications/coordination.md succeed', () => {
+it.runIf(isDeep)('the commands in docs/applications/coordination.md succeed', async () => {
   const commands = samplesOf('docs/applications/coordination.md', 'shell')
     .join('')
     .replaceAll('npx quorate ', '"$NODE" "$CLI" ');
@@ -213,8 +213,9 @@ it('the commands in docs/applications/coordination.md succeed', () => {
     NODE: process.execPath,
     CLI: script,
   };
-  expect(spawnSync('sh', ['-ec', commands], { env, encoding: 'utf8' })).toMatchObject({
-    status: 0,
-    stderr: '',
+  await using shell = new Program('sh', ['-ec', commands], {
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  expect([(await shell.exit).code, shell.stderr]).toEqual([0, '']);
 });

@@ -10,6 +10,7 @@ import {
 import { Log, readConfig } from '@quorate/embed/internals';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually, until } from '../../../tools/test-kit/index.mjs';
+import { isDeep } from '../../../tools/vitest/properties.js';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
@@ -47,22 +48,25 @@ describe('a transaction', () => {
     expect(await run()).toMatchObject({ results: [{ found: { value: 'open' } }] });
   });
 
-  it('is not applied again after its result was dropped for the limit of kept bytes', async () => {
-    await success(send(n1, 'PUT /kv/kept', 'x'.repeat(maxValueBytes)));
-    const txn = {
-      type: 'txn',
-      then: [
-        { type: 'increment', key: 'runs' },
-        { type: 'get', key: 'kept' },
-      ],
-    };
-    const all = Array.from({ length: 70 }, (_, i) => ({ ...txn, idempotencyKey: `kept ${i}` }));
-    for (const one of all) await batch(n1, [one]);
-    const [oldest, latest] = await batch(n2, [all[0]!, all[69]!]);
-    expect(oldest).toMatchObject({ status: 422, error: { code: 'command-failed' } });
-    expect(latest).toHaveProperty('results.0.value', 70);
-    expect(await (await n1.fetch('/kv/runs')).text()).toBe('70');
-  });
+  it.runIf(isDeep)(
+    'is not applied again after its result was dropped for the limit of kept bytes',
+    async () => {
+      await success(send(n1, 'PUT /kv/kept', 'x'.repeat(maxValueBytes)));
+      const txn = {
+        type: 'txn',
+        then: [
+          { type: 'increment', key: 'runs' },
+          { type: 'get', key: 'kept' },
+        ],
+      };
+      const all = Array.from({ length: 70 }, (_, i) => ({ ...txn, idempotencyKey: `kept ${i}` }));
+      for (const one of all) await batch(n1, [one]);
+      const [oldest, latest] = await batch(n2, [all[0]!, all[69]!]);
+      expect(oldest).toMatchObject({ status: 422, error: { code: 'command-failed' } });
+      expect(latest).toHaveProperty('results.0.value', 70);
+      expect(await (await n1.fetch('/kv/runs')).text()).toBe('70');
+    },
+  );
 
   it('is applied once with an idempotency key, and each node gives the first answer', async () => {
     const txn = {

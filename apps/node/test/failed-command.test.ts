@@ -2,11 +2,12 @@ import { NodeMachine } from '@quorate/embed/internals';
 import { fileLog, RaftNode, tcpTransport } from '@quorate/raft';
 import { expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
-import { NodeProcess } from './node-process.js';
+import { HostedNode } from './hosted-node.js';
+import { runToEnd } from './node-process.js';
 import { success } from './http-assertions.js';
 
 /** Commits a command that the node's program cannot decode. The node must be stopped. */
-async function commitUnreadable({ id, raftPort, volumeDir }: NodeProcess): Promise<void> {
+async function commitUnreadable({ id, raftPort, volumeDir }: HostedNode): Promise<void> {
   const node = await RaftNode.open({
     id,
     stateMachine: {
@@ -21,7 +22,7 @@ async function commitUnreadable({ id, raftPort, volumeDir }: NodeProcess): Promi
 }
 
 it('the last log line of a node that cannot apply a command names a setting that skips it, and this works', async () => {
-  await using cluster = await Cluster.prepare(NodeProcess, 1, {
+  await using cluster = await Cluster.prepare(HostedNode, 1, {
     RAFT_BOOTSTRAP: 'true',
     LOG_FORMAT: 'json',
   });
@@ -29,13 +30,12 @@ it('the last log line of a node that cannot apply a command names a setting that
   await node.start();
   await cluster.settled();
   await success(node.fetch('/kv/a', { method: 'PUT', body: 'x' }));
-  await node.end('SIGTERM');
+  await node.stop();
   await commitUnreadable(node);
 
-  // The node may start to answer before it reaches the command.
-  await node.start().catch(() => undefined);
-  expect(await node.exit).toEqual({ code: 1, signal: null });
-  const { text } = JSON.parse(node.output.trimEnd().split('\n').at(-1)!) as { text: string };
+  const { output, ...exit } = await runToEnd([], node.environment());
+  expect(exit).toEqual({ code: 1, signal: null });
+  const { text } = JSON.parse(output.trimEnd().split('\n').at(-1)!) as { text: string };
   expect(text).toMatch(/the state machine at entry \d+ of term \d+ threw: a command of version/);
 
   const [, RAFT_SKIP_COMMANDS] = /RAFT_SKIP_COMMANDS=(\S+)$/.exec(text)!;

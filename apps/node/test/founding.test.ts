@@ -1,6 +1,9 @@
 import { cp, rm } from 'node:fs/promises';
+import { readConfig } from '@quorate/embed/internals';
 import { describe, expect, it } from 'vitest';
 import { eventually, until } from '../../../tools/test-kit/index.mjs';
+import { isDeep } from '../../../tools/vitest/properties.js';
+import { recover } from '../src/offline/recover.js';
 import { type ClusterNode, quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -11,8 +14,11 @@ const initialMembers = (nodes: readonly ClusterNode[]) => ({
   RAFT_INITIAL_MEMBERS: nodes.map(({ id, raftPort }) => `${id}=127.0.0.1:${raftPort}`).join(),
 });
 
+/** These waits take seconds, and each attempt is a request. */
+const seldom = { everyMs: 100 };
+
 const ready = (node: ClusterNode) =>
-  until(`${node.id} is ready`, async () => (await node.fetch('/health/ready')).ok);
+  until(`${node.id} is ready`, async () => (await node.fetch('/health/ready')).ok, seldom);
 
 async function empty(node: ClusterNode): Promise<void> {
   await node.stop();
@@ -21,7 +27,13 @@ async function empty(node: ClusterNode): Promise<void> {
 
 it('no write is lost when all machines are replaced by empty ones, each as soon as the last one is ready', async () => {
   const snapshots = { RAFT_SNAPSHOT_ENTRIES: '50', RAFT_TRAILING_ENTRIES: '10' };
-  await using cluster = await Cluster.prepare(NodeProcess, 3, { ...snapshots, ...quickElections });
+  // Only `test:long` kills processes and writes without a pause, which takes much processor time.
+  const nodeClass = isDeep ? NodeProcess : HostedNode;
+  let wantedWrites = isDeep ? Infinity : 110;
+  await using cluster = await Cluster.prepare<ClusterNode>(nodeClass, 3, {
+    ...snapshots,
+    ...quickElections,
+  });
   const { nodes } = cluster;
   const env = initialMembers(nodes);
   await Promise.all(nodes.map((node) => node.start(env)));
@@ -33,6 +45,10 @@ it('no write is lost when all machines are replaced by empty ones, each as soon 
       const key = `${node.id}-${count}`;
       await eventually(() => success(node.fetch(`/kv/${key}`, { method: 'PUT', body: key })));
       acknowledged.push(key);
+      await until(
+        'more writes are wanted',
+        () => acknowledged.length < wantedWrites || replaced.signal.aborted,
+      );
     }
   });
   try {
@@ -40,6 +56,7 @@ it('no write is lost when all machines are replaced by empty ones, each as soon 
     for (const node of nodes) {
       await empty(node);
       await node.start(env);
+      wantedWrites += 30;
       await ready(node);
     }
   } finally {
@@ -118,11 +135,15 @@ describe('a node with RAFT_BOOTSTRAP that has founded a second cluster', () => {
 
 describe('a member whose cluster has no majority without it', () => {
   const advises = (node: ClusterNode, advice: string) =>
-    until(advice, async () => (await (await node.fetch('/health/ready')).text()).includes(advice));
+    until(
+      advice,
+      async () => (await (await node.fetch('/health/ready')).text()).includes(advice),
+      seldom,
+    );
 
   async function recoverAndJoin(survivor: HostedNode, emptied: HostedNode): Promise<void> {
     await survivor.stop();
-    await runToEnd(['recover', '--reason', 'no majority'], survivor.environment());
+    await recover(readConfig(survivor.environment(), false), 'no majority');
     await survivor.start();
     await success(survivor.fetch(`/join?nodeId=${emptied.id}&raftPort=${emptied.raftPort}`));
     await ready(emptied);
@@ -133,7 +154,7 @@ describe('a member whose cluster has no majority without it', () => {
     const [node, survivor] = cluster.nodes as [HostedNode, HostedNode];
     await eventually(() => success(survivor.fetch('/set?key=a&value=1')));
     await empty(node);
-    await until('no leader', async () => (await survivor.status()).leader === null);
+    await until('no leader', async () => (await survivor.status()).leader === null, seldom);
     await node.start(initialMembers([node]));
     await advises(node, 'recover the cluster from one of them');
     await recoverAndJoin(survivor, node);
@@ -150,7 +171,7 @@ describe('a member whose cluster has no majority without it', () => {
     await eventually(() => success(survivor.fetch('/set?key=a&value=1')));
     await empty(node);
     await cp(image, node.volumeDir, { recursive: true });
-    await until('no leader', async () => (await survivor.status()).leader === null);
+    await until('no leader', async () => (await survivor.status()).leader === null, seldom);
     await node.start();
     await advises(node, 'recover the cluster from the member with the most recent log');
     expect((await node.status()).rolledBack).toEqual(['n2']);

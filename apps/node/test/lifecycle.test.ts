@@ -72,30 +72,28 @@ describe('starting a node', () => {
 });
 
 describe('stopping a node', () => {
-  it('with SIGTERM is clean, even if clients keep their connections open', async () => {
-    await using cluster = await Cluster.prepare(HostedNode, 1);
-    await using node = asProcess(cluster, { RAFT_BOOTSTRAP: 'true' });
-    await node.start();
-    await cluster.settled();
-    await success(node.fetch('/set?key=a&value=1'));
-    // If a connection delayed the stop, the exit code would be 1.
-    expect(await node.end('SIGTERM')).toEqual({ code: 0, signal: null });
-    expect(node.output).toContain('stopped');
-  });
+  const signals: NodeJS.Signals[] = isDeep
+    ? ['SIGTERM', 'SIGINT', 'SIGHUP']
+    : ['SIGTERM', 'SIGINT'];
 
-  it('with Ctrl-C or by closing the terminal is clean, but a supervised node ignores these signals', async () => {
-    await using cluster = await Cluster.prepare(NodeProcess, 3);
-    const [one, other, supervised] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess];
-    const withChannel = supervised.start({ QUORATE_SUPERVISED: 'on' }, [
-      'ignore',
-      'pipe',
-      'pipe',
-      'ipc',
-    ]);
-    await Promise.all([one.start(), other.start(), withChannel]);
-    expect(await one.end('SIGINT')).toEqual({ code: 0, signal: null });
-    expect(await other.end('SIGHUP')).toEqual({ code: 0, signal: null });
+  it.each(signals)(
+    'with %s is clean, even if clients keep their connections open',
+    async (signal) => {
+      await using cluster = await Cluster.prepare(HostedNode, 1);
+      await using node = asProcess(cluster, { RAFT_BOOTSTRAP: 'true' });
+      await node.start();
+      await cluster.settled();
+      await success(node.fetch('/set?key=a&value=1'));
+      // If a connection delayed the stop, the exit code would be 1.
+      expect(await node.end(signal)).toEqual({ code: 0, signal: null });
+      expect(node.output).toContain('stopped');
+    },
+  );
 
+  it('with Ctrl-C or by closing the terminal has no effect if it is supervised', async () => {
+    await using cluster = await Cluster.prepare(NodeProcess, 1);
+    const [supervised] = cluster.nodes as [NodeProcess];
+    await supervised.start({ QUORATE_SUPERVISED: 'on' }, ['ignore', 'pipe', 'pipe', 'ipc']);
     supervised.signal('SIGINT');
     supervised.signal('SIGHUP');
     await success(supervised.fetch('/health/live'));
@@ -237,7 +235,9 @@ describe('a cluster of three', () => {
     expect((await failure(read, read.status)).outcome).toBe('not-applied');
 
     // Now it has stepped down, so the next write is certainly not applied.
-    await until('the leader steps down', async () => (await leader.status()).role !== 'leader');
+    await until('the leader steps down', async () => (await leader.status()).role !== 'leader', {
+      everyMs: 100,
+    });
     await failure(leader.fetch('/health/ready'), 503, 'not-ready');
     const late = await leader.fetch('/set?key=late&value=1');
     expect((await failure(late, 503, 'no-leader')).outcome).toBe('not-applied');
@@ -314,7 +314,8 @@ describe('after the leader is killed', () => {
     expect(await write(one, 'before')).toEqual(before);
     expect(await Promise.all(keys.map((key) => write(other, key)))).toEqual(written);
     await leader.exit;
-    await leader.start();
+    // No signal follows, so the node can return in this process.
+    await cluster.nodes[0]!.start();
     await cluster.settled();
     expect(await write(leader, 'before')).toEqual(before);
     const { headers } = await leader.fetch('/kv/while-0');

@@ -33,6 +33,7 @@ export class NodeProcess extends ClusterNode {
     await this.#process.until(
       'it answers',
       async () => (await this.fetch('/version')).status !== 503,
+      { everyMs: 100 },
     );
   }
 

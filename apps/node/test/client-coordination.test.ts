@@ -3,6 +3,7 @@ import { type Client, connectNode } from '@quorate/client';
 import { maxTxnOperations, maxValueBytes } from '@quorate/contract';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { until } from '../../../tools/test-kit/index.mjs';
+import { isDeep } from '../../../tools/vitest/properties.js';
 import { clientKinds, losingAnswers, lost } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -88,14 +89,17 @@ describe.each(kinds)('transactions of the client of %s at the same time', (_kind
     expect(await db.get('hits')).toBe('200');
   });
 
-  it('may have more operations and larger results than fit into one request', async () => {
-    const db = open();
-    await db.set('large', new Uint8Array(maxValueBytes).fill(255));
-    const add = { type: 'increment', key: 'parts', by: 1, ttlMs: 600_000 } as const;
-    await times(8, () => db.txn({ then: [add, { type: 'get', key: 'large' }] }));
-    await times(40, () => db.txn({ then: Array(maxTxnOperations).fill(add) }));
-    expect(await db.getJson('parts')).toBe(8 + 40 * maxTxnOperations);
-  });
+  it.runIf(isDeep)(
+    'may have more operations and larger results than fit into one request',
+    async () => {
+      const db = open();
+      await db.set('large', new Uint8Array(maxValueBytes).fill(255));
+      const add = { type: 'increment', key: 'parts', by: 1, ttlMs: 600_000 } as const;
+      await times(8, () => db.txn({ then: [add, { type: 'get', key: 'large' }] }));
+      await times(40, () => db.txn({ then: Array(maxTxnOperations).fill(add) }));
+      expect(await db.getJson('parts')).toBe(8 + 40 * maxTxnOperations);
+    },
+  );
 
   it('do not fail because of a wrong call among them', async () => {
     const db = open();

@@ -6,6 +6,7 @@ import { Consistency, maxValueBytes } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Authority } from '../../../libs/raft/src/transport/test/certificates.js';
 import { listenOnFreePort, temporaryFolder } from '../../../tools/test-kit/index.mjs';
+import { isDeep } from '../../../tools/vitest/properties.js';
 import { clientKinds, losingAnswers } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -74,7 +75,7 @@ describe.each(kinds)('the client of %s', (_kind, open) => {
       .toBeLessThanOrEqual(before);
   });
 
-  it('reads more large values at once than fit into an answer', async () => {
+  it.runIf(isDeep)('reads more large values at once than fit into an answer', async () => {
     const db = open();
     await db.set('large', new Uint8Array(maxValueBytes).fill(255));
     const values = await Promise.all(Array.from({ length: 8 }, () => db.getBytes('large')));

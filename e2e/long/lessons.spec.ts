@@ -89,7 +89,9 @@ async function checkStop(page: Page, name: string): Promise<void> {
   expect.soft(await page.locator('[data-node]').evaluateAll(tallyFaults), name).toEqual([]);
   for (const screen of screens) {
     await page.setViewportSize(screen);
-    expect.soft(await panel(page).evaluate(layoutFaults), `${name} at ${screen.width}`).toEqual([]);
+    await expect
+      .poll(() => panel(page).evaluate(layoutFaults), `${name} at ${screen.width}`)
+      .toEqual([]);
     if (shots) {
       await page.screenshot({
         path: `${shots}/${screen.width}-${name}.png`,

@@ -31,13 +31,17 @@ test('Cluster page of a recording: health, roles and messages before and after a
   await expect((await ring.messages()).getByRole('listitem')).toHaveCount(50);
 });
 
-test('Nodes page of a recording: comparison of the nodes, and the leader that each node knew', async ({
+test('Nodes page of a recording: comparison of a node with the leader, and the leader that each node knew', async ({
   dashboard,
 }) => {
   const { main } = dashboard;
-  await dashboard.goTo(at('nodes', second));
+  await dashboard.goTo(at(`nodes/${third}`, second));
   const comparison = main.getByRole('group', { name: 'Role and term' });
-  await expect(comparison.getByRole('columnheader')).toHaveCount(4);
+  await expect(comparison.getByRole('columnheader')).toHaveText([
+    'Role and term',
+    third,
+    `${second.leader} (leader)`,
+  ]);
   await expect(comparison.getByRole('row', { name: /^Role (?!and)/ })).toContainText('leader');
 
   await dashboard.goTo(at(`nodes/${third}`, first));

@@ -206,7 +206,8 @@ describe('every route', () => {
       };
       const own = withForeignAt(null);
       const statuses = await statusesOf(user, own);
-      if (takesPrefix && places === 0) {
+      // With `all`, a name is that of a fence, and selects nothing.
+      if (takesPrefix && (places === 0 || parameters.includes('all'))) {
         expect(statuses[0], `${own.method} ${own.path}`).toBeOneOf([400, 403]);
       } else ownStatuses.push(...statuses);
       if (statuses[0] === 400 || statuses.includes(403)) continue;

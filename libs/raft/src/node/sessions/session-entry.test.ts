@@ -52,7 +52,13 @@ describe('decodeSessionEntry', () => {
     // Commands can have any length, so only what precedes the command can be detected as truncated.
     const head = 'data' in each ? bytes.length - each.data.length : bytes.length;
     const cut = bytes.subarray(0, at % head);
-    expect(decodeSessionEntry(cut)).toBeNull();
+    // A list that is cut between two commands is a shorter list. The checksum of the log detects that.
+    const shorterLists =
+      each.type === 'list'
+        ? each.commands.map((_, n) => ({ ...each, commands: each.commands.slice(0, n + 1) }))
+        : [];
+    const shorter = shorterLists.find((list) => encodeSessionEntry(list).length === cut.length);
+    expect(decodeSessionEntry(cut)).toEqual(shorter ?? null);
   });
 
   test('returns null when a field is out of range', () => {

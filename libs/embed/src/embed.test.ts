@@ -102,7 +102,7 @@ it('closing makes the node unready at once, aborts the work of its locks, and en
   expect(await (await start({ variables })).app.db.get('alive')).toBeNull();
 });
 
-it('closing frees a lock whose work stops soon after its signal, but not one whose work goes on', async () => {
+it('closing frees a lock whose work stops soon after its signal, but not one whose work continues', async () => {
   const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
   const { app } = await start({ variables });
   const hold = (name: string, ttlMs: number, work: (signal: AbortSignal) => Promise<unknown>) =>
@@ -110,11 +110,11 @@ it('closing frees a lock whose work stops soon after its signal, but not one who
       app.db.lock(name, ({ signal }) => (resolve(), work(signal)), { ttlMs }).catch(() => null);
     });
   await hold('stops', 600_000, (signal) => once(signal, 'abort').then(() => pause(50)));
-  await hold('goes on', 700_000, () => new Promise(() => undefined));
+  await hold('continues', 700_000, () => new Promise(() => undefined));
   await app.close();
   const { db } = (await start({ variables })).app;
   expect(await db.holder('stops')).toBeNull();
-  expect(await db.holder('goes on')).not.toBeNull();
+  expect(await db.holder('continues')).not.toBeNull();
 });
 
 it('a node without a peer port says why it cannot add a member', async () => {

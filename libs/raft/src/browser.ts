@@ -179,3 +179,4 @@ export {
   type ReplicateOptions,
   type StateChange,
 } from './typed/replicated.js';
+export type { ActionOptions } from './typed/action-options.js';

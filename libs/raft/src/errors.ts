@@ -45,6 +45,8 @@ export type RaftErrorCode =
   | 'state-differs'
   /** A change would grow a named state, and the store is full. */
   | 'quota-exceeded'
+  /** The fence of an action no longer holds its lock. */
+  | 'lock-lost'
   | 'deadline'
   | 'stale'
   | 'aborted'

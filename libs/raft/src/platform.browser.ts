@@ -13,6 +13,10 @@ export function randomUUID(): string {
   return [0, 8, 12, 16, 20].map((from, at, all) => hex.slice(from, all[at + 1])).join('-');
 }
 
+export function asyncContext(): null {
+  return null;
+}
+
 export function warn(message: string): void {
   console.warn(`QuorateWarning: ${message}`);
 }

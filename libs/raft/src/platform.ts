@@ -1,4 +1,5 @@
 /** The functions of Node.js that the library also needs in a browser. There, platform.browser.ts replaces this file. */
+import { AsyncLocalStorage } from 'node:async_hooks';
 import * as crypto from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { clearTimeout, setImmediate as realImmediate, setTimeout } from 'node:timers';
@@ -29,6 +30,11 @@ export function soon(fire: () => void): void {
 export function sha256(bytes: Uint8Array): Buffer {
   // A digest as a Buffer gets memory of its own, which takes longer than hashing a short command.
   return Buffer.from(crypto.hash('sha256', bytes, 'binary'), 'binary');
+}
+
+/** null in a browser. */
+export function asyncContext<T>(): AsyncLocalStorage<T> | null {
+  return new AsyncLocalStorage();
 }
 
 export function warn(message: string): void {

@@ -2,6 +2,7 @@ import { messageOf } from '../any-error.js';
 import type { LogIndex } from '../core/entry.js';
 import { warn } from '../platform.js';
 import { type EncodedResult, argumentsOf, type Call, resultOf } from './calls.js';
+import { outsideOfOverrides } from './overrides.js';
 
 export type Listener = (change: object) => unknown;
 
@@ -35,7 +36,7 @@ export class Listeners {
   private report(change: () => object): void {
     for (const listener of this.all) {
       Promise.resolve()
-        .then(() => this.all.has(listener) && listener(change()))
+        .then(() => this.all.has(listener) && outsideOfOverrides(() => listener(change())))
         .catch((error: unknown) => warn(`A listener of onChange failed: ${messageOf(error)}`));
     }
   }

@@ -6,8 +6,10 @@ import { plainOptions } from '../node/mistakes.js';
 import type { RaftNodeOptions, ReadOptions } from '../node/options.js';
 import { RaftNode } from '../node/raft-node.js';
 import { checkTimeout, must } from '../node/settings.js';
+import { type ActionOptions, checkedOptions } from './action-options.js';
 import { type Action, definitionOf, type ReplicatedOptions } from './definition.js';
 import type { Listener } from './listeners.js';
+import { callOverride, followOverride, optionsFor } from './overrides.js';
 import { Proposer } from './sending/proposer.js';
 import { TypedMachine } from './typed-machine.js';
 import { TypedReplica } from './typed-replica.js';
@@ -53,7 +55,9 @@ export interface ReplicatedState<State = unknown, A = unknown> {
   read<T>(query: (state: State) => T, options?: ReadOptions): Promise<T>;
   /** Reports each change at this replica, also those that a restart applies again. Returns a function that ends this. */
   onChange(listener: (change: StateChange<A>) => unknown): () => void;
-  /** The actions with an idempotency key, for callers that repeat a request: see `ProposeOptions.key`. */
+  /** The actions with these options. A subclass's method with the name of an action is called in its place. */
+  with(options: ActionOptions): ActionMethods<A>;
+  /** Short for `with({ key })`. */
   withKey(key: string | undefined): ActionMethods<A>;
 }
 
@@ -72,6 +76,7 @@ export interface ReplicateOptions extends Omit<
 // Outside of the instances, so that actions and subclasses can use all other names.
 const machines = new WeakMap<object, TypedMachine>();
 const replicas = new WeakMap<object, TypedReplica | 'opening'>();
+const actionMethods = new WeakSet();
 const failureMappers = new WeakMap<object, (error: unknown) => never>();
 
 /**
@@ -84,7 +89,6 @@ export function Replicated<State extends object, A extends Actions<State>>(
   options: ReplicatedOptions<NoInfer<State>> = {},
 ): ReplicatedClass<State, A> {
   const definition = definitionOf(initial, actions, options);
-  const named = [...definition.actions];
 
   class TypedState {
     constructor() {
@@ -99,22 +103,46 @@ export function Replicated<State extends object, A extends Actions<State>>(
       return machineOf(this).listeners.add(listener);
     }
 
+    with(actionOptions: ActionOptions) {
+      return actionsWith(this, actionOptions);
+    }
+
     withKey(key: string | undefined) {
-      if (key === undefined) return this;
-      const method =
-        (name: string, act: Action) =>
-        (...args: unknown[]) =>
-          withReplica(this, (replica) => replica.actions.send(name, act, args, key));
-      return Object.fromEntries(named.map(([name, act]) => [name, method(name, act)]));
+      return key === undefined ? this : actionsWith(this, { key });
     }
   }
 
-  for (const [name, act] of named) {
-    Reflect.set(TypedState.prototype, name, function (this: object, ...args: unknown[]) {
-      return withReplica(this, (replica) => replica.actions.send(name, act, args));
-    });
+  for (const [name, act] of definition.actions) {
+    const method = function (this: object, ...args: unknown[]) {
+      return send(this, name, act, args, optionsFor(this, name));
+    };
+    actionMethods.add(method);
+    Reflect.set(TypedState.prototype, name, method);
   }
   return TypedState as ReplicatedClass<State, A>;
+}
+
+function actionsWith(state: object, given: ActionOptions): object {
+  const methods = Array.from(machineOf(state).definition.actions, ([name, act]) => [
+    name,
+    async (...args: unknown[]) => {
+      const options = { ...optionsFor(state, name), ...checkedOptions(given) };
+      const direct = () => send(state, name, act, args, options);
+      return await (isOverridden(state, name)
+        ? callOverride(state, name, options, args, direct)
+        : direct());
+    },
+  ]);
+  return Object.fromEntries(methods) as object;
+}
+
+function isOverridden(state: object, action: string): boolean {
+  const method: unknown = Reflect.get(state, action);
+  return typeof method === 'function' && !actionMethods.has(method);
+}
+
+function send(state: object, name: string, act: Action, args: unknown[], options: ActionOptions) {
+  return withReplica(state, (replica) => replica.actions.send(name, act, args, options));
 }
 
 /**
@@ -144,6 +172,9 @@ export function reserve(state: object, name: string, user: string): void {
 /** Makes the methods of the instance usable. */
 export function connect(state: object, replica: TypedReplica): void {
   replicas.set(state, replica);
+  for (const action of machineOf(state).definition.actions.keys()) {
+    if (isOverridden(state, action)) followOverride(state, action);
+  }
 }
 
 /** The name that the class of this instance has got from `Replicated`. null if it has none, or is another class. */

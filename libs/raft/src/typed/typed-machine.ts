@@ -8,6 +8,7 @@ import type { KeyStore } from '../node/sessions/keyed-results.js';
 import type { Command, Restoration, StateMachine } from '../node/state-machine.js';
 import { copy } from '../values/copy.js';
 import { decode } from '../values/tokens.js';
+import type { Fence } from './action-options.js';
 import { type Change, decodeChange, reportsOf } from './changes/change.js';
 import { noParts, partsUpTo } from './changes/parts.js';
 import { editsOf } from './changes/patch.js';
@@ -41,6 +42,8 @@ export interface SharedLog {
   readonly name: string;
   /** Why the state cannot grow by these bytes. null if it can. */
   refusalOfGrowth(addedBytes: number): RaftError | null;
+  /** Whether the grant holds its lock after the entries so far. */
+  holds(fence: Fence): boolean;
 }
 
 /** The state machine of typed state. The log holds what actions have changed, so it runs no code of the application. */
@@ -120,6 +123,10 @@ export class TypedMachine implements StateMachine<TypedResult> {
     return this.refusalOfGrowth(change, this.stored.size?.growthBy(root, edits) ?? 0);
   }
 
+  holds(fence: Fence): boolean {
+    return this.shared?.holds(fence) === true;
+  }
+
   /** For messages. */
   migrationName(number: number): string {
     return `migration ${number}${this.shared === undefined ? '' : ` of '${this.shared.name}'`}`;
@@ -192,7 +199,8 @@ export class TypedMachine implements StateMachine<TypedResult> {
   private change(bytes: Uint8Array, { index, term }: Command): Verdict {
     const { stored, history, listeners } = this;
     const change = decodeChange(bytes);
-    const { initial, fields, migration = history.migration, keys = [] } = change;
+    const { initial, fields, migration = history.migration, keys = [], fences = [] } = change;
+    if (!fences.every((fence) => this.holds(fence))) return false;
     const { root, edits } = this.effectOf(change);
     const fits = (addedBytes: number) => this.refusalOfGrowth(change, addedBytes) === null;
     if (stored.size?.count(root, edits, fits) === false) return 'full';

@@ -1,5 +1,8 @@
 import type { Clock } from '../options.js';
 
+/** A timer with a longer delay would fire at once. */
+const longestTimerMs = 2 ** 31 - 1;
+
 /** The limits of a wait, and the errors when they are reached. */
 export interface Bound {
   readonly clock: Clock;
@@ -14,7 +17,8 @@ export async function bounded<T>(work: Promise<T>, bound: Bound): Promise<T> {
   const { clock, signal } = bound;
   const ends: (() => void)[] = [];
   const limit = new Promise<never>((_resolve, reject) => {
-    ends.push(clock.setTimer(Math.max(0, bound.timeoutMs), () => reject(bound.timedOut())));
+    const delayMs = Math.min(Math.max(0, bound.timeoutMs), longestTimerMs);
+    ends.push(clock.setTimer(delayMs, () => reject(bound.timedOut())));
     if (signal === undefined) return;
     const abort = () => reject(bound.aborted?.(signal.reason) ?? bound.timedOut());
     signal.addEventListener('abort', abort, { once: true });

@@ -1,5 +1,6 @@
 /** A change as bytes: a line of JSON, and a second one with the calls that have made it, which only listeners need. */
 import type { Token } from '../../values/tokens.js';
+import type { Fence } from '../action-options.js';
 import type { EncodedResult, Call } from '../calls.js';
 import { parseJson, splitLine } from '../commands.js';
 import type { Patch } from './patch.js';
@@ -18,6 +19,8 @@ export interface Change {
   /** The number of the last migration that the state has had, and of the last one that each program needs. */
   readonly migration?: { readonly done: number; readonly required: number };
   readonly keys?: readonly KeptAnswer[];
+  /** The change is refused unless all these grants hold their locks. */
+  readonly fences?: readonly Fence[];
 }
 
 /** Changes nothing, but shows whether the state still has its version. */

@@ -11,6 +11,7 @@ import { oncePerPeriodFeature } from '../../node/sessions/jobs.js';
 import type { KeyStore } from '../../node/sessions/keyed-results.js';
 import { checkTimeout, must } from '../../node/settings.js';
 import type { Command, Restoration } from '../../node/state-machine.js';
+import { type Fence, fencesFeature } from '../action-options.js';
 import { decodeCommand, mustBeOwn, own, type TypedResult } from '../commands.js';
 import { checkStateName, definitionOf } from '../definition.js';
 import { stateDiffers } from '../old-calls/switch.js';
@@ -39,6 +40,7 @@ export interface StorePorts {
   restore(): Restoration;
   /** Why a state cannot grow by these bytes. null if it can. */
   refusalOfGrowth(state: string, addedBytes: number): RaftError | null;
+  holds(fence: Fence): boolean;
   /** Reports the size of all states together. */
   counted(bytes: number): void;
 }
@@ -64,7 +66,13 @@ export interface StateSummary {
 
 /** The typed states in a log that they share with a store: see README.md. Its methods are those of a state machine. */
 export class NamedStates {
-  readonly features = [onceFeature, oncePerPeriodFeature, changesFeature, namedStatesFeature];
+  readonly features = [
+    onceFeature,
+    oncePerPeriodFeature,
+    changesFeature,
+    namedStatesFeature,
+    fencesFeature,
+  ];
   /** Includes the states for which this program has no code. */
   private readonly machines = new Map<string, TypedMachine>();
   private keys: KeyStore<TypedResult> | null = null;
@@ -233,7 +241,7 @@ export class NamedStates {
 
   private add(name: string, machine: TypedMachine): TypedMachine {
     const refusalOfGrowth = (addedBytes: number) => this.store.refusalOfGrowth(name, addedBytes);
-    machine.shared = { name, refusalOfGrowth };
+    machine.shared = { name, refusalOfGrowth, holds: (fence) => this.store.holds(fence) };
     machine.stored.size = new StateSize();
     this.giveKeys(name, machine);
     this.machines.set(name, machine);

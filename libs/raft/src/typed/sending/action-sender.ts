@@ -1,6 +1,10 @@
+import type { RaftError } from '../../errors.js';
+import { bounded } from '../../node/calls/bounded.js';
+import type { CallOptions } from '../../node/options.js';
 import { partsOf } from '../../node/raft-node.js';
-import { checkKey } from '../../node/settings.js';
+import { must } from '../../node/settings.js';
 import { isScalar } from '../../values/kinds.js';
+import { type ActionOptions, fencesFeature } from '../action-options.js';
 import { encodeCall } from '../calls.js';
 import type { Action } from '../definition.js';
 import { sendOldCalls } from '../old-calls/sender.js';
@@ -25,6 +29,8 @@ export interface ActionSenderParts {
 export class ActionSender {
   private readonly waiting = new WaitingCalls();
   private isSending = false;
+  /** The latest deadline that a caller has chosen. The calls behind that call must not wait for it. */
+  private chosenDeadline = 0;
 
   constructor(private readonly parts: ActionSenderParts) {}
 
@@ -32,14 +38,64 @@ export class ActionSender {
     return this.isSending;
   }
 
-  send(action: string, act: Action, given: readonly unknown[], key?: string): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      if (key !== undefined) checkKey(key);
+  send(
+    action: string,
+    act: Action,
+    given: readonly unknown[],
+    options: ActionOptions = {},
+  ): Promise<unknown> {
+    const { proposer } = this.parts;
+    const { key, fence, signal, timeoutMs = proposer.timeoutMs } = options;
+    if (fence !== undefined && !proposer.node.features.has(fencesFeature)) {
+      return this.awaitFences({ timeoutMs, ...(signal && { signal }) }).then(() =>
+        this.send(action, act, given, options),
+      );
+    }
+    const deadline = proposer.clock.now() + timeoutMs;
+    if (this.waiting.isEmpty) this.chosenDeadline = 0;
+    let waiting: Waiting | undefined;
+    const ending = new Promise((resolve, reject) => {
       const call = encodeCall(action, given);
       const args = given.every(isScalar) ? given : null;
-      const deadline = this.parts.proposer.deadline();
-      this.waiting.add({ action, act, call, args, key, deadline, hasRun: false, resolve, reject });
+      waiting = { action, act, call, args, key, fence, deadline, hasRun: false, resolve, reject };
+      this.waiting.add(waiting);
       this.sendSoon();
+    });
+    if (options.timeoutMs !== undefined)
+      this.chosenDeadline = Math.max(this.chosenDeadline, deadline);
+    const limitMs =
+      options.timeoutMs ?? (deadline < this.chosenDeadline ? 2 * timeoutMs : Infinity);
+    if (waiting === undefined || (limitMs === Infinity && signal === undefined)) return ending;
+    return this.withinLimits(ending, waiting, limitMs, signal);
+  }
+
+  private async awaitFences(options: CallOptions): Promise<void> {
+    const { machine, proposer } = this.parts;
+    must(
+      machine.shared !== undefined,
+      'a state with a fence',
+      'on an embedded node, which has the locks',
+    );
+    await proposer.node.features.require(fencesFeature, options);
+  }
+
+  private withinLimits(
+    ending: Promise<unknown>,
+    waiting: Waiting,
+    timeoutMs: number,
+    signal?: AbortSignal,
+  ): Promise<unknown> {
+    const { clock, node } = this.parts.proposer;
+    const { failures } = partsOf(node).driver;
+    const terms = () =>
+      ({ timeoutMs, outcome: waiting.isInFlight ? 'unknown' : 'not-applied' }) as const;
+    const abandon = (error: RaftError) => (waiting.abandoned = error);
+    return bounded(ending, {
+      clock,
+      timeoutMs,
+      signal,
+      timedOut: () => abandon(failures.deadline(terms())),
+      aborted: (reason) => abandon(failures.aborted(terms(), reason)),
     });
   }
 
@@ -60,7 +116,11 @@ export class ActionSender {
         await changes.awaitTurn(deadline);
         // The state may have changed during the wait.
         if (upgrader.isPrepared()) await this.runAndSend();
-      } else this.sendAgain(batch, await sendOldCalls(proposer, batch, deadline));
+      } else {
+        const wanted = batch.filter(({ abandoned }) => abandoned === undefined);
+        for (const waiting of wanted) waiting.isInFlight = true;
+        this.sendAgain(batch, await sendOldCalls(proposer, wanted, deadline));
+      }
     } catch (error) {
       this.fail(batch, error);
     }
@@ -81,7 +141,7 @@ export class ActionSender {
     });
     const runMs = clock.now() - begun;
     const batch = endings.map(([waiting]) => waiting);
-    for (const waiting of batch) allowForRuns(waiting, runMs);
+    for (const waiting of batch) noteRun(waiting, runMs);
     try {
       const verdict = await changes.send(change, runMs, latestDeadline(batch));
       if (verdict === 'full') for (const waiting of batch) waiting.metFullStore = true;
@@ -103,7 +163,10 @@ export class ActionSender {
   private sendAgain(batch: readonly Waiting[], refused: readonly Waiting[]): void {
     const { proposer } = this.parts;
     const now = proposer.clock.now();
-    for (const waiting of refused) if (waiting.deadline <= now) waiting.reject(proposer.tooLate());
+    for (const waiting of refused) {
+      waiting.isInFlight = false;
+      if (waiting.deadline <= now) waiting.reject(proposer.tooLate());
+    }
     const again = refused.filter(({ deadline }) => deadline > now);
     this.waiting.remove(batch.length, again);
   }
@@ -114,7 +177,8 @@ function latestDeadline(calls: readonly Waiting[]): number {
 }
 
 /** A slow action loses its first run to faster replicas, and wins the second. These two do not count towards its timeout. */
-function allowForRuns(waiting: Waiting, runMs: number): void {
+function noteRun(waiting: Waiting, runMs: number): void {
   if (!waiting.hasRun) waiting.deadline += 2 * runMs;
   waiting.hasRun = true;
+  waiting.isInFlight = true;
 }

@@ -1,13 +1,16 @@
+import { RaftError } from '../../errors.js';
 import type { Failures } from '../../node/calls/failures.js';
 import type { SteadyClock } from '../../node/options.js';
 import { CommandFailure } from '../../node/sessions/command-failure.js';
 import { fingerprintOf } from '../../node/sessions/kept-result.js';
+import type { Fence } from '../action-options.js';
 import {
   actionFailed,
   argumentsOf,
   type Call,
   callsText,
   errorAnswer,
+  final,
   resultAnswer,
 } from '../calls.js';
 import { emptyChange, encodeChange, type KeptAnswer, tooLarge } from '../changes/change.js';
@@ -57,7 +60,7 @@ function runTogether(calls: readonly Waiting[], parts: BatchParts): BatchRun {
   const end = parts.clock.now() + limit.runMs;
   const endings: [Waiting, Ending][] = [];
   for (const call of calls) {
-    endings.push([call, call.key === undefined ? batch.run(call) : batch.runOnce(call, call.key)]);
+    endings.push([call, batch.add(call)]);
     if (batch.characters >= limit.characters || parts.clock.now() >= end) break;
   }
   const change = batch.change();
@@ -74,12 +77,20 @@ class Batch {
   private readonly workspace: Workspace;
   private readonly reports: string[] = [];
   private readonly keys = new Map<string, KeptAnswer>();
+  private readonly fences: Fence[] = [];
 
   constructor(private readonly parts: BatchParts) {
     this.workspace = new Workspace(parts.machine.stored.root);
   }
 
-  run({ action, act, call, args: scalars }: Waiting): Ending {
+  add(waiting: Waiting): Ending {
+    const { abandoned, key } = waiting;
+    if (abandoned !== undefined) return { error: abandoned };
+    if (key !== undefined) return this.runOnce(waiting, key);
+    return this.lostLock(waiting) ?? this.run(waiting);
+  }
+
+  private run({ action, act, call, args: scalars }: Waiting): Ending {
     try {
       const args = scalars ?? argumentsOf(JSON.parse(call) as Call);
       const { result: answer, hasChanged } = this.workspace.run((state) =>
@@ -93,13 +104,15 @@ class Batch {
     }
   }
 
-  runOnce(waiting: Waiting, key: string): Ending {
+  private runOnce(waiting: Waiting, key: string): Ending {
     const fingerprint = fingerprintOf(Buffer.from(callsText([waiting.call])));
     const earlier = this.earlierEnding(key);
     if (earlier !== null) {
       if (earlier.fingerprint === fingerprint) return earlier.ending;
       return { error: this.parts.failures.refusedBySessions('key-reused', false) };
     }
+    const lost = this.lostLock(waiting);
+    if (lost !== null) return lost;
     const ending = this.run(waiting);
     const answer = 'error' in ending ? errorAnswer(ending.error.cause) : ending.answer;
     this.keys.set(key, [key, fingerprint, answer]);
@@ -108,10 +121,25 @@ class Batch {
 
   /** null if it is too large. */
   change(): Uint8Array | null {
-    const { reports, keys, workspace } = this;
-    if (reports.length === 0 && keys.size === 0) return emptyChange;
-    const patch = workspace.patch();
-    return encodeChange(keys.size === 0 ? { patch } : { patch, keys: [...keys.values()] }, reports);
+    const { reports, keys, fences, workspace } = this;
+    if (reports.length + keys.size + fences.length === 0) return emptyChange;
+    const change = {
+      patch: workspace.patch(),
+      ...(keys.size > 0 && { keys: [...keys.values()] }),
+      ...(fences.length > 0 && { fences }),
+    };
+    return encodeChange(change, reports);
+  }
+
+  /** Only the log judges the first run, because this replica may not have applied the grant yet. After that run, it has. */
+  private lostLock({ action, fence, hasRun }: Waiting): Ending | null {
+    if (fence === undefined) return null;
+    if (!hasRun || this.parts.machine.holds(fence)) {
+      this.fences.push(fence);
+      return null;
+    }
+    const message = `the fence of ${action} no longer holds the lock '${fence.lock}'. Nothing was changed. Take the lock again.`;
+    return { error: new RaftError('lock-lost', message, final) };
   }
 
   private earlierEnding(key: string): { fingerprint: number; ending: Ending } | null {

@@ -1,5 +1,6 @@
 import { RaftError } from '../../errors.js';
 import type { Settle } from '../../node/calls/call.js';
+import type { Fence } from '../action-options.js';
 import { type EncodedResult, resultOf } from '../calls.js';
 import type { TypedResult } from '../commands.js';
 import type { Action } from '../definition.js';
@@ -17,8 +18,13 @@ export interface Waiting extends Settle<unknown> {
   /** null unless they are all scalars. Each run decodes other arguments anew, because an action may change them. */
   readonly args: readonly unknown[] | null;
   readonly key: string | undefined;
+  readonly fence?: Fence | undefined;
   deadline: number;
   hasRun: boolean;
+  /** Whether the log may still accept a change with this call. */
+  isInFlight?: boolean;
+  /** The caller has got this error, and no longer waits. The call keeps its place in the list, but does not run again. */
+  abandoned?: RaftError;
   /** Whether the log has refused its batch for the quota. */
   metFullStore?: boolean;
 }

@@ -1,0 +1,96 @@
+import { describe, expect, test } from 'vitest';
+import { eventually } from '../../../../tools/test-kit/index.mjs';
+import type { ActionOptions } from './action-options.js';
+import { Replicated } from './replicated.js';
+import { Cluster, open } from './test/cluster.js';
+
+class Account extends Replicated(
+  { paid: 0, notes: 0 },
+  { pay: (state, amount: number) => (state.paid += amount), note: (state) => ++state.notes },
+) {}
+
+describe('a subclass that overrides an action', () => {
+  class Checked extends Account {
+    readonly #least = 1;
+
+    override async pay(amount: number) {
+      await this.note();
+      if (amount < this.#least) throw new RangeError('too little');
+      return super.pay(amount);
+    }
+  }
+
+  test('checks the arguments of a call with a key, and no action of a repeated call is applied twice', async () => {
+    const { state } = await open(new Checked());
+    await expect(state.withKey('a').pay(-5)).rejects.toThrow('too little');
+    expect([await state.withKey('b').pay(5), await state.withKey('b').pay(5)]).toEqual([5, 5]);
+    expect(await state.read((whole) => whole)).toEqual({ paid: 5, notes: 2 });
+  });
+
+  test('passes each key to its own call while calls overlap, and none to a listener', async () => {
+    const { state } = await open(new Checked());
+    const stop = state.onChange(() => {
+      stop();
+      return state.pay(100);
+    });
+    await Promise.all([state.withKey('a').pay(1), state.pay(1), state.withKey('b').pay(1)]);
+    await eventually(async () => expect(await state.read(({ paid }) => paid)).toBe(103));
+  });
+
+  test('runs once if it calls withKey itself', async () => {
+    class InCents extends Account {
+      override async pay(euros: number) {
+        await this.read(() => null);
+        return this.withKey('only').pay(euros * 100);
+      }
+    }
+    const { state } = await open(new InCents());
+    expect([await state.pay(2), await state.with({}).pay(2)]).toEqual([200, 200]);
+  });
+});
+
+test.each([
+  [{ idempotencyKey: 'k' }, 'the option idempotencyKey of with()'],
+  [{ lock: 'a', token: 1 }, 'the option lock of with()'],
+  [{ fence: 7 }, 'fence must be { lock, token }'],
+  [{ fence: { lock: 'a', token: 1 } }, 'on an embedded node'],
+  [{ signal: new AbortController() }, 'an AbortSignal'],
+  ['key', 'an object'],
+])('a call with %j is refused, and changes nothing', async (options, message) => {
+  const { state } = await open(new Account());
+  await expect(state.with(options as ActionOptions).pay(1)).rejects.toThrow(message);
+  expect(await state.pay(0)).toBe(0);
+});
+
+test('a call that is aborted or out of time before it was sent is never applied', async () => {
+  const cluster = new Cluster('a', 'b');
+  const { state } = await cluster.start('a', new Account());
+  const control = new AbortController();
+  const patient = state.pay(1);
+  const aborted = state.with({ signal: control.signal }).pay(10);
+  control.abort();
+  await expect(aborted).rejects.toMatchObject({ code: 'aborted', outcome: 'not-applied' });
+  const late = state.with({ timeoutMs: 1 }).pay(100);
+  await expect(late).rejects.toMatchObject({ code: 'deadline', outcome: 'not-applied' });
+
+  await cluster.start('b', new Account());
+  expect([await patient, await state.pay(0)]).toEqual([1, 1]);
+});
+
+test('a call that is aborted after it was sent has the outcome unknown', async () => {
+  const control = new AbortController();
+  const abort = () => control.abort();
+  const { state } = await open(new (Replicated({}, { act: () => queueMicrotask(abort) }))());
+  const call = state.with({ signal: control.signal }).act();
+  await expect(call).rejects.toMatchObject({ code: 'aborted', outcome: 'unknown' });
+});
+
+test('a long timeout of one call does not delay the failure of the next call', async () => {
+  const options = { ...new Cluster('a', 'b').optionsOf('a'), timeoutMs: 20 };
+  const { state } = await open(new Account(), options);
+  state
+    .with({ timeoutMs: 3_600_000 })
+    .pay(1)
+    .catch(() => undefined);
+  await expect(state.pay(1)).rejects.toMatchObject({ code: 'deadline', outcome: 'not-applied' });
+});

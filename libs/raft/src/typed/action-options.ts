@@ -1,0 +1,40 @@
+import { checkKey, checkTimeout, must } from '../node/settings.js';
+import { isObject } from './calls.js';
+
+/** The feature with which a change can depend on locks. Older programs would apply it without them. */
+export const fencesFeature = 'state-fences';
+
+/** What `with` adds to the calls of actions. */
+export interface ActionOptions {
+  /** The action is applied only while this grant holds its lock, and fails with `lock-lost` otherwise. */
+  readonly fence?: { readonly lock: string; readonly token: number } | undefined;
+  /** An idempotency key, for callers that repeat a request: see `ProposeOptions.key`. */
+  readonly key?: string | undefined;
+  /** Ends the call with `aborted`. The error's `outcome` says whether the action may have been applied. */
+  readonly signal?: AbortSignal | undefined;
+  /** Ends the call with `deadline` after this time. It replaces the `timeoutMs` of the node. */
+  readonly timeoutMs?: number | undefined;
+}
+
+export type Fence = NonNullable<ActionOptions['fence']>;
+
+/** A copy without undefined options. A misspelt option is refused, because the call would lose its key or its fence. */
+export function checkedOptions(given: ActionOptions): ActionOptions {
+  const usage = '{ fence, key, signal, timeoutMs }';
+  must(isObject(given), 'the argument of with()', `an object: ${usage}`);
+  const { fence, key, signal, timeoutMs, ...others } = given;
+  // The grant of a lock can be passed whole.
+  const unknown = Object.keys(others).find((name) => name !== 'token' || fence === undefined);
+  must(unknown === undefined, `the option ${unknown} of with()`, `one of ${usage}`);
+  const isFence = typeof fence?.lock === 'string' && Number.isSafeInteger(fence.token);
+  must(fence === undefined || isFence, 'fence', '{ lock, token }, as the work of a lock gets it');
+  must(signal === undefined || typeof signal?.aborted === 'boolean', 'signal', 'an AbortSignal');
+  if (key !== undefined) checkKey(key);
+  if (timeoutMs !== undefined) checkTimeout(timeoutMs);
+  return {
+    ...(fence && { fence: { lock: fence.lock, token: fence.token } }),
+    ...(key !== undefined && { key }),
+    ...(signal && { signal }),
+    ...(timeoutMs !== undefined && { timeoutMs }),
+  };
+}

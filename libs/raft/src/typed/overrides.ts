@@ -1,0 +1,74 @@
+/**
+ * A subclass can override an action, for example to check its arguments. The options of `with` must then pass through the
+ * application's method to `super`. An asynchronous context carries them, because the method may await, and may need its own `this`.
+ */
+import { warnOnce } from '../node/mistakes.js';
+import { asyncContext, sha256 } from '../platform.js';
+import type { ActionOptions } from './action-options.js';
+
+type Method = (...args: unknown[]) => unknown;
+
+/** One call of an override. */
+interface Running {
+  readonly state: object;
+  readonly action: string;
+  readonly options: ActionOptions;
+  otherCalls: number;
+  /** Timers that the override has started keep its context. */
+  hasEnded: boolean;
+}
+
+const context = asyncContext<Running | undefined>();
+
+/** Wraps an override, so that `with` can see that it runs. Otherwise an override that uses `with` would call itself. */
+export function followOverride(state: object, action: string): void {
+  const own: unknown = Object.getOwnPropertyDescriptor(state, action)?.value;
+  Reflect.set(state, action, (...args: unknown[]) => {
+    const override = (own ?? Reflect.get(Object.getPrototypeOf(state) as object, action)) as Method;
+    return runAs(state, action, optionsFor(state, action), () => override.apply(state, args));
+  });
+}
+
+/** Calls the override of an action with these options, or `send` if that override is the caller. */
+export function callOverride(
+  state: object,
+  action: string,
+  options: ActionOptions,
+  args: unknown[],
+  send: () => unknown,
+): unknown {
+  if (context === null) {
+    warnOnce(`In a browser, with() skips the subclass's ${action}. Give that method another name.`);
+  }
+  if (context === null || runningAt(state)?.action === action) return send();
+  return runAs(state, action, options, () => (Reflect.get(state, action) as Method)(...args));
+}
+
+/** The options of the override that calls this action. Each call of another action gets a key of its own. */
+export function optionsFor(state: object, action: string): ActionOptions {
+  const running = runningAt(state);
+  if (running === undefined) return {};
+  const { options } = running;
+  if (running.action === action || options.key === undefined) return options;
+  const call = Buffer.from(`${++running.otherCalls} ${action} ${options.key}`);
+  return { ...options, key: sha256(call).toString('base64') };
+}
+
+/** For code that the node calls. It can inherit the context of any call that has made the node work. */
+export function outsideOfOverrides<T>(work: () => T): T {
+  return context?.getStore() === undefined ? work() : context.run(undefined, work);
+}
+
+function runningAt(state: object): Running | undefined {
+  const running = context?.getStore();
+  return running?.state === state && !running.hasEnded ? running : undefined;
+}
+
+function runAs(state: object, action: string, options: ActionOptions, work: () => unknown) {
+  const running = { state, action, options, otherCalls: 0, hasEnded: false };
+  const result = context === null ? work() : context.run(running, work);
+  const end = () => void (running.hasEnded = true);
+  if (result instanceof Promise) return result.finally(end);
+  end();
+  return result;
+}

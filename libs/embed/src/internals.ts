@@ -4,7 +4,6 @@ export { addressOf, isHost } from './config/address.js';
 export { type Config, ConfigError, readConfig } from './config/config.js';
 export type { Endpoint } from './config/endpoints.js';
 export { Environment } from './config/environment.js';
-export type { MemoryPlan } from './config/memory.js';
 export { shortenedNames } from './config/unknown-variables.js';
 export { onFileChange } from './files/on-file-change.js';
 export { Log } from './log/log.js';

@@ -30,6 +30,7 @@ export { AddressBook } from './node/cluster/address-book.js';
 export { setElectionDeadline } from './node/election-deadline.js';
 export type { Applied } from './node/sessions/applied.js';
 export type { NodeParts } from './node/node-parts.js';
+export { partsOf } from './node/raft-node.js';
 export { LogView } from './node/log-view.js';
 export type { SimulatedNodeOptions } from './node/node-parts.js';
 export { listsFeature } from './node/sessions/command-list.js';

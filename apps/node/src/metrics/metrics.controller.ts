@@ -1,12 +1,13 @@
 import { Controller, Get, Header, Inject, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { NoQuery } from '@quorate/contract';
-import { Certificates, type Config } from '@quorate/embed/internals';
+import { Certificates, type Config, type OpenNode } from '@quorate/embed/internals';
 import { KvStateMachine } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import type { FastifyRequest } from 'fastify';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { CONFIG } from '../config/config.module.js';
+import { OPEN_NODE } from '../host/host.module.js';
 import { content, Endpoint } from '../http/endpoint.js';
 import { WatchService } from '../watch/watch.service.js';
 import { backupExposition } from './backup-exposition.js';
@@ -34,7 +35,8 @@ export class MetricsController {
     private readonly certificates: Certificates,
     private readonly requests: RequestCounter,
     private readonly watches: WatchService,
-    @Inject(CONFIG) private readonly config: Config,
+    @Inject(OPEN_NODE) private readonly open: OpenNode,
+    @Inject(CONFIG) config: Config,
   ) {
     this.#volume = new VolumeSpace(config.volumeDir);
   }
@@ -57,7 +59,7 @@ export class MetricsController {
     return [
       raftExposition(node, this.machine.size),
       coordinationExposition(this.machine, node.features),
-      quotaExposition(this.machine, this.config.memory),
+      quotaExposition(this.machine, this.open.quota.bytes),
       backupExposition(this.machine),
       budgetExposition(request.server),
       processExposition(space),

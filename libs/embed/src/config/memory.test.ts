@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { readConfig } from './config.js';
-import { planMemory } from './memory.js';
+import { memoryOfProcess, planMemory } from './memory.js';
 import { Size } from './values.js';
 
 const MIB = 2 ** 20;
@@ -35,6 +35,12 @@ test.each([
 test('only a quota that may not fit into memory causes a warning', () => {
   expect(configWith('1m').warnings).toEqual([]);
   expect(configWith('100t').warnings).toEqual([expect.stringContaining('may run out of memory')]);
+});
+
+test('the heap limit leaves out the space for new objects if a flag sets the rest', () => {
+  vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=100 --max_old_space_size=200');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(memoryOfProcess().heap).toBe(200 * MIB);
 });
 
 test('the default quotas and budgets are those in the manual', () => {

@@ -1,5 +1,7 @@
-import type { KvResult } from '@quorate/kv';
+import { sizeText } from '@quorate/contract';
+import { type KvResult, quotaAttributes } from '@quorate/kv';
 import { type Faults, RaftNode } from '@quorate/raft';
+import { partsOf } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
 import { logEvents } from '../log/log-events.js';
 import { logProgress } from '../log/log-progress.js';
@@ -9,6 +11,7 @@ import { createServices, type Services } from '../services/services.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificates.js';
 import { findPeer, noPeerPort } from './find-peer.js';
+import { HeapQuota, type Reading, watchHeap } from './heap-quota.js';
 import { logMemberAdvice, memberAdvice } from './listed-members.js';
 import { placementOf, settingsOf } from './raft-options.js';
 
@@ -23,6 +26,8 @@ export interface Surroundings {
 
 export interface OpenNode extends Services {
   readonly machine: NodeMachine;
+  /** The quota that this node allows now. */
+  readonly quota: Pick<HeapQuota, 'bytes'>;
   /** Injected faults on the connections to the peers; null without `QUORATE_CHAOS=on`. */
   readonly faults: Faults | null;
 }
@@ -55,5 +60,20 @@ export async function openNode(
   });
   void logEvents(node, log);
   logMemberAdvice(node, config.initialMembers, log, ended);
-  return { ...services, machine, faults };
+  const quota = new HeapQuota(config.memory);
+  const announce = (reading: Reading) => {
+    partsOf(node).announce(quotaAttributes(quota.bytes));
+    logQuota(quota.bytes, reading, config, log);
+  };
+  watchHeap(quota, () => machine.store.quota.usedBytes, announce, ended);
+  return { ...services, machine, quota, faults };
+}
+
+function logQuota(bytes: number, reading: Reading, { memory }: Config, log: Log): void {
+  const text = `this node now allows a quota of ${sizeText(bytes)}: the process uses ${sizeText(reading.heapBytes)} of its heap limit of ${sizeText(memory.heap)}`;
+  if (bytes === memory.quotaBytes || reading.storeBytes < bytes / 2) log.info(text);
+  else
+    log.warn(
+      `${text}, and the store has ${sizeText(reading.storeBytes)}. Remove data, or give the process a larger heap.`,
+    );
 }

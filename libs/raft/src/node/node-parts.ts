@@ -253,6 +253,12 @@ export class NodeParts<Result> {
     });
   }
 
+  /** Changes attributes of this node while it runs. The cluster records them as soon as it can. */
+  announce(attributes: Readonly<Record<string, string>>): void {
+    this.identity.attributes = { ...this.identity.attributes, ...attributes };
+    this.recorder.look();
+  }
+
   get status(): RaftStatus {
     const { incarnation, clusterId, address } = this.identity;
     return {

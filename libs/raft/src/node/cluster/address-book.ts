@@ -93,8 +93,8 @@ export class AddressBook {
   }
 
   /**
-   * The members whose recorded address or attributes are wrong, with the correct values. Includes this node only if it
-   * is the only member, or if another member now has its recorded address. Otherwise the others correct its record.
+   * The members whose recorded address or attributes are wrong, with the correct values. This node corrects its own
+   * address only if it is the only member, or if another member now has its recorded address. Otherwise the others do that.
    * @param own this node's current identity
    */
   corrections({ members }: Configuration, own: LocalIdentity): readonly Member[] {
@@ -106,11 +106,12 @@ export class AddressBook {
       return id === this.id && incarnation === own.incarnation;
     });
     if (self === undefined) return others;
-    const { address = self.address, attributes } = own;
-    const isRight = address === self.address && isDeepStrictEqual(attributes, self.attributes);
     const isTaken = others.some((member) => member.address === self.address);
     const isOwnTask = isTaken || members.length === 1;
-    return isRight || !isOwnTask ? others : [...others, { ...self, address, attributes }];
+    const { attributes } = own;
+    const address = (isOwnTask ? own.address : undefined) ?? self.address;
+    const isRight = address === self.address && isDeepStrictEqual(attributes, self.attributes);
+    return isRight ? others : [...others, { ...self, address, attributes }];
   }
 
   /**

@@ -18,7 +18,7 @@ export class ClusterIdentity {
 
   constructor(
     stored: VolumeIdentity,
-    readonly attributes: Readonly<Record<string, string>>,
+    public attributes: Readonly<Record<string, string>>,
     private readonly log: Pick<LogStore, 'adopt'>,
   ) {
     this.id = stored.nodeId;

@@ -53,6 +53,8 @@ export class MemberAddress {
   current: string;
   private running: RunningMember | null = null;
   private isConnected = false;
+  /** The record has had the attributes from the handshake. After that, only the member knows whether they still hold. */
+  private wasRecorded = false;
   /** At the last attempt, the member did not answer at its recorded address. */
   private recordedFailed = false;
   /** The recorded address was checked again after the member had answered at another one, and it was not there. */
@@ -79,6 +81,7 @@ export class MemberAddress {
   record(member: Member): void {
     const { address } = this.recorded;
     this.recorded = member;
+    this.compareAttributes();
     if (member.address === address) return;
     this.recordedFailed = false;
     this.moveTo(member.address);
@@ -88,7 +91,8 @@ export class MemberAddress {
   get correction(): Pick<Member, 'address' | 'attributes'> | undefined {
     const { isConnected, isConfirmed, running, recorded, requested } = this;
     if (!isConnected || running === null) return undefined;
-    const { attributes, run } = running.identity;
+    const { run } = running.identity;
+    const { attributes } = this.wasRecorded ? recorded : running.identity;
     const address = isConfirmed ? running.address : recorded.address;
     const isRight =
       address === recorded.address && isDeepStrictEqual(attributes, recorded.attributes);
@@ -208,6 +212,13 @@ export class MemberAddress {
   private setRunning(running: RunningMember | null): void {
     if (running?.identity.run !== this.running?.identity.run) this.checkedRun = undefined;
     this.running = running;
+    this.wasRecorded = false;
+    this.compareAttributes();
+  }
+
+  private compareAttributes(): void {
+    const { running, recorded } = this;
+    this.wasRecorded ||= isDeepStrictEqual(running?.identity.attributes, recorded.attributes);
   }
 
   /** The address to try after this one. */

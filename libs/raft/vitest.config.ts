@@ -9,6 +9,7 @@ const countingTimers = [
 /** These tests replace modules or measure the whole process. So each file runs in its own process. */
 const alone = [
   'src/node/calls/open-calls.test.ts',
+  'src/typed/named/costs.test.ts',
   'src/transport/{frame,tcp-transport,versions}.test.ts',
 ];
 
@@ -29,7 +30,15 @@ export default defineConfig({
           include: countingTimers,
         },
       },
-      { test: { ...sharedTestOptions, name: 'own process', isolate: true, include: alone } },
+      {
+        test: {
+          ...sharedTestOptions,
+          name: 'own process',
+          isolate: true,
+          execArgv: ['--expose-gc'],
+          include: alone,
+        },
+      },
     ],
   },
 });

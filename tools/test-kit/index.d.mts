@@ -83,3 +83,6 @@ export class Program implements AsyncDisposable {
   stop(): Promise<Exit>;
   [Symbol.asyncDispose](): Promise<void>;
 }
+
+/** The shape of values for a seed, and a function that makes a new value of it. */
+export function shapeOf(seed: number): { readonly name: string; make(): unknown };

@@ -1,7 +1,7 @@
-import { encodeCommand, KvStateMachine } from '@quorate/kv';
+import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import { logPage } from '@quorate/observe';
 import { type RaftExtensions, RaftNode, readBackup, Replicated } from '@quorate/raft';
-import { checkStates, describeStateCommand, nameOf } from '@quorate/raft/internals';
+import { checkStates, describeStateCommand, nameOf, partsOf } from '@quorate/raft/internals';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
@@ -246,6 +246,79 @@ describe('the quota', () => {
     const before = await contentOf(member);
     await expect(stock.put('large', 1.5 * MIB)).rejects.toMatchObject(full);
     expect((await contentOf(member)) === before).toBe(true);
+  });
+
+  test('a change that no member could hold is refused before its first part, with a way to split it', async () => {
+    class Rows extends Replicated(
+      { rows: [] as object[], text: '' },
+      {
+        load: (state, length: number) =>
+          void (state.rows = Array.from({ length }, () => new Map())),
+        write: (state) => void (state.text = 'x'.repeat(9 * MIB)),
+      },
+    ) {}
+    const [cluster, rows] = [new Cluster('a'), new Rows()];
+    cluster.quotaBytes = 8 * MIB;
+    const { node } = await cluster.start('a', { rows });
+    await rows.load(30_000);
+    // The members hold the old and the new rows at the same time.
+    await rows.load(30_000);
+    const { applied } = node.marks;
+    const message = expect.stringContaining('Split it into 3 or more steps');
+    await expect(rows.load(100_000)).rejects.toMatchObject({ ...full, message });
+    await expect(rows.write()).rejects.toThrow('needs 10 MiB on each member');
+    expect(node.marks.applied).toBe(applied + 2);
+  });
+
+  test('a migration may exceed the quota by a quarter, but not by more', async () => {
+    const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warnings.mockRestore());
+    const adding = (length: number) => {
+      const migrations = { 1: (state: { note: string }) => (state.note = 'x'.repeat(length)) };
+      return new (Replicated({ note: '' }, { get: ({ note }) => note.length }, { migrations }))();
+    };
+    const [cluster, stock] = [new Cluster('a'), new Stock()];
+    cluster.quotaBytes = 8 * MIB;
+    await cluster.start('a', { stock });
+    await stock.put('first', 3.9 * MIB);
+
+    const [large, small] = [adding(2 * MIB), adding(MIB)];
+    await cluster.start('a', { stock: large });
+    await expect(large.get()).rejects.toThrow(/migration 1 of 'stock' failed.*store is full/);
+    await cluster.start('a', { stock: small });
+    expect(await small.get()).toBe(MIB);
+  });
+
+  test('states count as in version 0.2 until all members have the new costs', async () => {
+    const [cluster, stock, old] = [new Cluster('a', 'b'), new Stock(), new NodeMachine()];
+    Object.assign(old, { features: old.features.filter((name) => name !== 'state-costs') });
+    const { machine, node } = await cluster.start('a', { stock });
+    cluster.track(await RaftNode.open({ ...(await cluster.optionsOf('b')), stateMachine: old }));
+    await stock.put('x', 10);
+    await node.snapshot();
+    expect(machine.store.store.usedParts.states).toBe(346);
+
+    await cluster.start('b');
+    await eventually(() => expect(machine.store.store.usedParts.states).toBe(642));
+    const restarted = await cluster.start('a');
+    await restarted.node.barrier({ timeoutMs: 30_000 });
+    expect(restarted.machine.store.store.usedParts.states).toBe(642);
+  });
+
+  test('a member can lower and raise its quota while it runs, and the others do not undo that', async () => {
+    const cluster = new Cluster('a', 'b', 'c');
+    const members = await Promise.all(['a', 'b', 'c'].map((id) => cluster.start(id)));
+    for (const member of members) await untilReady(member);
+    const { node } = members.find((member) => member.node.status.role !== 'leader')!;
+    const changes = members.map(({ machine }) => vi.spyOn(machine, 'configurationApplied'));
+    for (const bytes of [1000, cluster.quotaBytes]) {
+      partsOf(node).announce(quotaAttributes(bytes));
+      for (const member of members) {
+        await eventually(() => expect(member.machine.store.quota.limitBytes).toBe(bytes));
+        await set(member, 'key');
+      }
+    }
+    expect(changes.map(({ mock }) => mock.calls.length)).toEqual([2, 2, 2]);
   });
 
   test('above its limit, a store takes migrations and changes that shrink, but no new state', async () => {

@@ -48,6 +48,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
       snapshot: () => store.snapshot(),
       restore: () => store.restore(),
       refusalOfGrowth: (state, addedBytes) => this.#refusalOfGrowth(state, addedBytes),
+      limitBytes: () => store.quota.limitBytes ?? Infinity,
       holds: (fence) => store.store.locks.holds(fence),
       counted: (bytes) => store.statesCounted(bytes),
     });

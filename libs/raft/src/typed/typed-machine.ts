@@ -9,9 +9,9 @@ import type { Command, Restoration, StateMachine } from '../node/state-machine.j
 import { copy } from '../values/copy.js';
 import { decode } from '../values/tokens.js';
 import type { Fence } from './action-options.js';
-import { type Change, decodeChange, reportsOf } from './changes/change.js';
+import { decodeChange, reportsOf } from './changes/change.js';
 import { noParts, partsUpTo } from './changes/parts.js';
-import { editsOf } from './changes/patch.js';
+import { editsOf, noEdits } from './changes/patch.js';
 import {
   decodeCommand,
   type Header,
@@ -24,6 +24,9 @@ import type { Definition } from './definition.js';
 import { applyEdit, ownContents } from './drafts/content.js';
 import { synchronous, Transaction } from './drafts/transaction.js';
 import { Listeners } from './listeners.js';
+import type { Costs } from './named/costs.js';
+import { type Quota, refusalBeforeSending } from './named/quota.js';
+import type { Growth } from './named/state-size.js';
 import { OldCalls } from './old-calls/interpreter.js';
 import { noHistory, StoredState } from './stored-state.js';
 
@@ -38,10 +41,9 @@ export interface MachineOwner {
 }
 
 /** What a state knows of the log that it shares with others. */
-export interface SharedLog {
+export interface SharedLog extends Quota {
+  costs(): Costs;
   readonly name: string;
-  /** Why the state cannot grow by these bytes. null if it can. */
-  refusalOfGrowth(addedBytes: number): RaftError | null;
   /** Whether the grant holds its lock after the entries so far. */
   holds(fence: Fence): boolean;
 }
@@ -115,12 +117,19 @@ export class TypedMachine implements StateMachine<TypedResult> {
     return verdict;
   }
 
-  /** Why the log would refuse this change of the present state for the quota. null if it would not. */
+  /** Why this change of the present state does not fit the quota. null if it does. */
   quotaRefusalOf(bytes: Uint8Array): RaftError | null {
-    if (bytes.length === 0) return null;
-    const change = decodeChange(bytes);
-    const { root, edits } = this.effectOf(change);
-    return this.refusalOfGrowth(change, this.stored.size?.growthBy(root, edits) ?? 0);
+    const { stored, shared } = this;
+    if (bytes.length === 0 || stored.size === null || shared === undefined) return null;
+    return refusalBeforeSending(bytes, shared, () => {
+      const { root, edits, isUpgrade } = this.effectOf(bytes);
+      let growth = { net: 0, added: 0 };
+      stored.size?.count(root, edits, shared.costs(), (counted) => {
+        growth = counted;
+        return false;
+      });
+      return { ...growth, isUpgrade };
+    });
   }
 
   holds(fence: Fence): boolean {
@@ -197,13 +206,13 @@ export class TypedMachine implements StateMachine<TypedResult> {
   }
 
   private change(bytes: Uint8Array, { index, term }: Command): Verdict {
-    const { stored, history, listeners } = this;
-    const change = decodeChange(bytes);
-    const { initial, fields, migration = history.migration, keys = [], fences = [] } = change;
+    const { stored, history, listeners, shared } = this;
+    const { root, edits, isInitial, isUpgrade, ...change } = this.effectOf(bytes);
+    const { fields, migration = history.migration, keys = [], fences = [] } = change;
     if (!fences.every((fence) => this.holds(fence))) return false;
-    const { root, edits } = this.effectOf(change);
-    const fits = (addedBytes: number) => this.refusalOfGrowth(change, addedBytes) === null;
-    if (stored.size?.count(root, edits, fits) === false) return 'full';
+    // The release of new fields or a migration could not even run the actions that make room. Their sender limits them.
+    const fits = ({ net }: Growth) => isUpgrade || shared?.refusalOfGrowth(net) === null;
+    if (shared && stored.size?.count(root, edits, shared.costs(), fits) === false) return 'full';
     stored.root = root;
     for (const [object, edit] of edits) {
       stored.preserve(object);
@@ -217,7 +226,7 @@ export class TypedMachine implements StateMachine<TypedResult> {
     stored.history = { ...history, version: index, migration, parts: noParts };
 
     if (migration !== history.migration) {
-      if (initial === undefined) listeners.replaced();
+      if (!isInitial) listeners.replaced();
       this.owner?.changed();
     }
     if (listeners.isEmpty) return true;
@@ -225,14 +234,13 @@ export class TypedMachine implements StateMachine<TypedResult> {
     return true;
   }
 
-  private effectOf({ initial, patch }: Change) {
-    const root = initial === undefined ? this.stored.root : (decode(initial) as object);
-    return { root, edits: patch === undefined ? [] : editsOf(root, patch) };
-  }
-
-  /** New fields and migrations may exceed the quota. Their release could not even run the actions that make room. */
-  private refusalOfGrowth({ initial, fields }: Change, addedBytes: number): RaftError | null {
-    const isUpgrade = initial === undefined && fields !== undefined;
-    return isUpgrade ? null : (this.shared?.refusalOfGrowth(addedBytes) ?? null);
+  /** Returns no tokens, so that those of a large change can be collected while it is counted. */
+  private effectOf(bytes: Uint8Array) {
+    const { initial, patch, ...others } = decodeChange(bytes);
+    const isInitial = initial !== undefined;
+    const root = isInitial ? (decode(initial) as object) : this.stored.root;
+    const edits = patch === undefined ? noEdits : editsOf(root, patch);
+    const isUpgrade = !isInitial && others.fields !== undefined;
+    return { root, edits, isInitial, isUpgrade, ...others };
   }
 }

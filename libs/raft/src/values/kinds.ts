@@ -1,3 +1,5 @@
+import { beforeName, hashNumbers } from './hash-tables.js';
+
 /** A kind of object that can be stored. Its content is a flat list of items, in which keys and values alternate. */
 export interface Kind<T extends object = object> {
   /** @param bytes the length of a byte array */
@@ -21,6 +23,7 @@ const object: Kind<Fields> = {
   },
   put(target, item, position, name) {
     if (position % 2 === 1) setField(target, String(name), item);
+    else beforeName(target, String(item), position === 0);
   },
 };
 
@@ -110,6 +113,8 @@ export function byteLengthOf(value: object): number {
 
 /** Like an assignment, but `__proto__` is a name like any other. */
 export function setField(target: Fields, name: string, value: unknown): void {
+  const first = name.charAt(0);
+  if (first >= '0' && first <= '9') hashNumbers(target);
   if (name === '__proto__') Object.defineProperty(target, name, fieldOf(value));
   else target[name] = value;
 }

@@ -36,7 +36,7 @@ export function isLiteral(value: unknown): value is Literal {
 /** Encodes a value in parts. */
 export class Encoder {
   private readonly ids = new Map<unknown, number>();
-  private readonly objects: [Kind, object][] = [];
+  private readonly objects: object[] = [];
   /** The number of objects whose items were read. */
   private read = 0;
   private items: unknown[];
@@ -67,16 +67,15 @@ export class Encoder {
   preserve(object: object): void {
     this.preserved ??= new Map();
     if ((this.ids.get(object) ?? Infinity) < this.read || this.preserved.has(object)) return;
-    this.preserved.set(object, kinds[kindOf(object) ?? 'Object'].itemsOf(object));
+    this.preserved.set(object, storedKind(object).itemsOf(object));
   }
 
   private next(): Token | undefined {
     if (this.position < this.items.length) return this.tokenOf(this.items[this.position++]);
-    const next = this.objects[this.read];
-    if (next === undefined) return undefined;
-    const [kind, object] = next;
+    const object = this.objects[this.read];
+    if (object === undefined) return undefined;
     this.read++;
-    this.items = this.preserved?.get(object) ?? kind.itemsOf(object);
+    this.items = this.preserved?.get(object) ?? storedKind(object).itemsOf(object);
     this.position = 0;
     return this.items.length;
   }
@@ -93,7 +92,7 @@ export class Encoder {
     const kind = kindOf(part);
     if (kind === null) throw new UnstorableError(part, this.value, this.name);
     this.ids.set(part, this.objects.length);
-    this.objects.push([kinds[kind], part]);
+    this.objects.push(part);
     const bytes = byteLengthOf(part);
     return bytes === 0 ? [kind] : [kind, bytes];
   }
@@ -102,7 +101,7 @@ export class Encoder {
 /** Decodes a value from its parts. */
 export class Decoder {
   private readonly result: unknown[] = [];
-  private readonly objects: [Kind, object][] = [];
+  private readonly objects: object[] = [];
   /** The number of objects whose content has begun. */
   private begun = 0;
   private kind = kinds.Array;
@@ -132,7 +131,7 @@ export class Decoder {
   private begin(count: Token): void {
     const next = this.objects[this.begun++];
     if (next === undefined || typeof count !== 'number') throw malformed();
-    [this.kind, this.target] = next;
+    [this.kind, this.target] = [storedKind(next), next];
     this.count = count;
     this.position = 0;
   }
@@ -148,16 +147,20 @@ export class Decoder {
     const [tag, detail = 0] = token;
     if (isKindName(tag)) {
       const object = kinds[tag].create(Number(detail));
-      this.objects.push([kinds[tag], object]);
+      this.objects.push(object);
       return object;
     }
     if (tag === 'undefined') return undefined;
     if (tag === 'number') return Number(detail);
     if (tag === 'bigint') return BigInt(detail);
-    const earlier = tag === 'at' ? this.known[Number(detail)] : this.objects[Number(detail)]?.[1];
+    const earlier = tag === 'at' ? this.known[Number(detail)] : this.objects[Number(detail)];
     if ((tag !== 'same' && tag !== 'at') || earlier === undefined) throw malformed();
     return earlier;
   }
+}
+
+function storedKind(object: object): Kind {
+  return kinds[kindOf(object) ?? 'Object'];
 }
 
 function malformed(): Error {

@@ -1,5 +1,3 @@
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { defaultLimits, defaultTiming } from '../../core/options.js';
 import { Read } from './call.js';
@@ -17,8 +15,7 @@ function heavyCall(): Read {
 }
 
 it('OpenCalls keeps no references to ended calls, so a minor garbage collection frees them', () => {
-  setFlagsFromString('--expose-gc');
-  const collect = runInNewContext('gc') as (options: { type: 'minor' }) => void;
+  const collect = globalThis.gc as (options: { type: 'minor' }) => void;
   const open = new OpenCalls<unknown>({ tuning: { timing: defaultTiming, limits } });
   // Move the list itself to the old generation, as in a process that has run for a while.
   let waiting = [heavyCall()];

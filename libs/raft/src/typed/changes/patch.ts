@@ -10,16 +10,18 @@ export interface Patch {
   readonly edits: readonly Token[];
 }
 
-export type ObjectEdit = readonly [object: object, edit: Edit];
+export type Edits = ReadonlyMap<object, Edit>;
+
+export const noEdits: Edits = new Map();
 
 /** Changes nothing. All paths are followed here, because an edit can move the objects of other edits. */
-export function editsOf(root: object, patch: Patch): ObjectEdit[] {
+export function editsOf(root: object, patch: Patch): Edits {
   const objects = objectsAt(root, patch.paths);
   const items = decode(patch.edits, objects) as unknown[];
-  const edits: ObjectEdit[] = [];
+  const edits = new Map<object, Edit>();
   for (let at = 0; at < items.length;) {
     const end = at + 2 + (items[at + 1] as number);
-    edits.push([mustExist(objects[items[at] as number]), items.slice(at + 2, end)]);
+    edits.set(mustExist(objects[items[at] as number]), items.slice(at + 2, end));
     at = end;
   }
   return edits;

@@ -1,3 +1,4 @@
+import { hashNames } from '../../values/hash-tables.js';
 import { type Fields, kindOf, setField } from '../../values/kinds.js';
 
 /**
@@ -109,6 +110,7 @@ class OwnFields implements WritableKeyed {
   }
 
   set(name: string, value: unknown): void {
+    if (!this.has(name)) hashNames(this.fields);
     setField(this.fields, name, value);
   }
 

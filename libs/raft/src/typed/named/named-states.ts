@@ -12,6 +12,7 @@ import type { KeyStore } from '../../node/sessions/keyed-results.js';
 import { checkTimeout, must } from '../../node/settings.js';
 import type { Command, Restoration } from '../../node/state-machine.js';
 import { type Fence, fencesFeature } from '../action-options.js';
+import { noEdits } from '../changes/patch.js';
 import { decodeCommand, mustBeOwn, own, type TypedResult } from '../commands.js';
 import { checkStateName, definitionOf } from '../definition.js';
 import { stateDiffers } from '../old-calls/switch.js';
@@ -20,6 +21,7 @@ import { Proposer, type Route } from '../sending/proposer.js';
 import { TypedMachine } from '../typed-machine.js';
 import { TypedReplica } from '../typed-replica.js';
 import { addressed, addresseeOf, isForStore, isUnnamedCommand } from './addressed.js';
+import { type Costs, costsFeature } from './costs.js';
 import {
   isOfFormerCluster,
   movedElsewhere,
@@ -40,6 +42,7 @@ export interface StorePorts {
   restore(): Restoration;
   /** Why a state cannot grow by these bytes. null if it can. */
   refusalOfGrowth(state: string, addedBytes: number): RaftError | null;
+  limitBytes(): number;
   holds(fence: Fence): boolean;
   /** Reports the size of all states together. */
   counted(bytes: number): void;
@@ -72,6 +75,7 @@ export class NamedStates {
     changesFeature,
     namedStatesFeature,
     fencesFeature,
+    costsFeature,
   ];
   /** Includes the states for which this program has no code. */
   private readonly machines = new Map<string, TypedMachine>();
@@ -79,6 +83,7 @@ export class NamedStates {
   private mover: Mover | null = null;
   /** Whether the entries so far have switched the feature on. */
   private isOn = false;
+  private costs: Costs = 'first';
   /** The only state of the log, while it has no name there. */
   private former: TypedMachine | null = null;
   private movedAt: LogIndex = 0;
@@ -135,7 +140,7 @@ export class NamedStates {
       .filter(([, { stored }]) => stored.fields !== null)
       .map(([name, { stored, history }]) => ({
         name,
-        bytes: stored.size?.bytes ?? 0,
+        bytes: stored.size?.bytes[this.costs] ?? 0,
         index: history.version,
         migration: history.migration.done,
         root: stored.root,
@@ -175,6 +180,8 @@ export class NamedStates {
   configurationApplied(configuration: Configuration): void {
     if (isOfFormerCluster(configuration)) this.beginFormer();
     this.isOn = configuration.features?.includes(namedStatesFeature) === true;
+    this.costs = configuration.features?.includes(costsFeature) ? 'heap' : 'first';
+    this.reportSize();
     for (const machine of this.machines.values()) machine.configurationApplied(configuration);
     this.mover?.look();
   }
@@ -240,8 +247,14 @@ export class NamedStates {
   }
 
   private add(name: string, machine: TypedMachine): TypedMachine {
-    const refusalOfGrowth = (addedBytes: number) => this.store.refusalOfGrowth(name, addedBytes);
-    machine.shared = { name, refusalOfGrowth, holds: (fence) => this.store.holds(fence) };
+    const { store } = this;
+    machine.shared = {
+      name,
+      costs: () => this.costs,
+      limitBytes: () => store.limitBytes(),
+      refusalOfGrowth: (addedBytes) => store.refusalOfGrowth(name, addedBytes),
+      holds: (fence) => store.holds(fence),
+    };
     machine.stored.size = new StateSize();
     this.giveKeys(name, machine);
     this.machines.set(name, machine);
@@ -257,7 +270,7 @@ export class NamedStates {
 
   private reportSize(): void {
     let bytes = 0;
-    for (const { stored } of this.machines.values()) bytes += stored.size?.bytes ?? 0;
+    for (const { stored } of this.machines.values()) bytes += stored.size?.bytes[this.costs] ?? 0;
     this.store.counted(bytes);
   }
 
@@ -288,7 +301,7 @@ export class NamedStates {
       throw new CannotApplyError(stateDiffers('this node', oldCalls.difference.from).message);
     }
     stored.size = new StateSize();
-    if (stored.fields !== null) stored.size.count(stored.root, [], () => true);
+    if (stored.fields !== null) stored.size.count(stored.root, noEdits, this.costs, () => true);
     this.keys?.rename((key) => keyOf(name, key));
     [this.former, this.movedAt] = [null, index];
     this.reportSize();

@@ -1,7 +1,7 @@
 import { expect, vi } from 'vitest';
 import { fc, runs, test } from '../../../../../tools/vitest/properties.js';
 import { Decoder, encode } from '../../values/tokens.js';
-import { editsOf } from '../changes/patch.js';
+import { editsOf, noEdits } from '../changes/patch.js';
 import { Workspace } from '../changes/workspace.js';
 import { applyEdit, ownContents } from '../drafts/content.js';
 import { Parents } from './parents.js';
@@ -9,7 +9,7 @@ import { StateSize } from './state-size.js';
 
 function measured(root: object): StateSize {
   const size = new StateSize();
-  size.count(root, [], () => true);
+  size.count(root, noEdits, 'heap', () => true);
   return size;
 }
 
@@ -22,13 +22,16 @@ function restored(root: object): StateSize {
   return size;
 }
 
-/** Returns the growth that was announced. */
+/** Refuses the change once, and then applies it. Returns the growth that was announced. */
 function change<T extends object>(root: T, size: StateSize, actions: ((state: T) => unknown)[]) {
   const workspace = new Workspace(root);
   for (const act of actions) workspace.run((state) => act(state as T));
   const edits = editsOf(root, workspace.patch());
-  const growth = size.growthBy(root, edits);
-  size.count(root, edits, () => true);
+  const before = { ...size.bytes };
+  let growth = 0;
+  size.count(root, edits, 'heap', ({ net }) => ((growth = net), false));
+  expect(size.bytes).toEqual(before);
+  size.count(root, edits, 'heap', () => true);
   for (const [object, edit] of edits) applyEdit(ownContents, object, edit);
   return growth;
 }
@@ -71,7 +74,7 @@ test.prop([changes], { numRuns: runs(20) })(
     const root = { ...knot(), list: [knot(), knot()] };
     const size = measured(root);
     for (const script of all) {
-      const before = size.bytes;
+      const before = size.bytes.heap;
       const actions = script.map(
         ([at, one, other, n]) =>
           (state: Knot) =>
@@ -79,7 +82,11 @@ test.prop([changes], { numRuns: runs(20) })(
       );
       const growth = change(root, size, actions);
       const { bytes } = measured(root);
-      expect([size.bytes, before + growth, restored(root).bytes]).toEqual([bytes, bytes, bytes]);
+      expect([size.bytes, before + growth, restored(root).bytes]).toEqual([
+        bytes,
+        bytes.heap,
+        bytes,
+      ]);
     }
   },
 );
@@ -87,7 +94,7 @@ test.prop([changes], { numRuns: runs(20) })(
 test('the costs that decide the results of commands stay as they are', () => {
   const shared = { bytes: Buffer.alloc(1000) };
   const root = { a: [shared, shared, 'xyz', 255n], b: new Map([[1, new Set([new Date(0)])]]) };
-  expect(measured(root).bytes).toBe(1918);
+  expect(measured(root).bytes).toEqual({ first: 1918, heap: 2950 });
 });
 
 test('removing an item of a large state looks at few objects, also if all refer to each other', () => {

@@ -1,16 +1,9 @@
-import { byteLengthOf, kindOf, kinds } from '../../values/kinds.js';
+import { kindOf, kinds } from '../../values/kinds.js';
 import { isObject } from '../calls.js';
-import type { ObjectEdit } from '../changes/patch.js';
+import type { Edits } from '../changes/patch.js';
 import { type Edit, ownContents } from '../drafts/content.js';
+import { type Costs, costs } from './costs.js';
 import { Parents } from './parents.js';
-
-// What the parts of a state count towards the quota, in bytes. These numbers decide the results of commands, so a change
-// needs a new feature.
-const objectCost = 96;
-/** The cost of an item of an array or a Set, and of each key and each value of an object or a Map. */
-const itemCost = 16;
-/** Text on the heap takes up to two bytes for each UTF-16 unit. */
-const unitCost = 2;
 
 /** The items that an edit takes from its object, and those that it puts in. */
 interface Exchange {
@@ -18,51 +11,48 @@ interface Exchange {
   readonly added: unknown[];
 }
 
-type Step = readonly [object: object, item: unknown, isAdded: boolean];
+type ExchangeOf = (object: object, edit: Edit) => Exchange;
+
+/** What a change does to the size of its state. */
+export interface Growth {
+  /** Negative if the state shrinks. */
+  readonly net: number;
+  /** All that the change adds. A member holds this beside what the change removes. */
+  readonly added: number;
+}
 
 /**
  * The size of a state: the cost of all objects that its root leads to, each counted once. It depends only on the content, so
- * a member that has restored a snapshot gets the same number. A change takes time only for what it adds and removes.
+ * a member that has restored a snapshot gets the same number. A change takes time only for what it adds and removes, and
+ * keeps no record for each item, because that would take several times the memory of the items.
  */
 export class StateSize {
-  bytes = 0;
-  /** Holds the root, so that a new root is an exchange like any other. */
-  private readonly top = {};
-  private root: object | null = null;
+  /** By both costs, so that the cluster can switch between them at any entry. */
+  readonly bytes: Record<Costs, number> = { first: 0, heap: 0 };
+  /** Holds the root, so that a new root is an edit like any other. */
+  private readonly top: object[] = [];
   private readonly parents = new Parents();
-  /** What the present change has done, so that it can be undone. */
-  private steps: Step[] | null = null;
 
   /** Counts a change if it fits. Call this before the edits are applied. */
-  count(root: object, edits: readonly ObjectEdit[], fits: (added: number) => boolean): boolean {
-    const before = this.bytes;
-    const exchanges = new Map(edits.map(([object, edit]) => [object, exchangeOf(object, edit)]));
-    if (root !== this.root) {
-      exchanges.set(this.top, { removed: this.root === null ? [] : [this.root], added: [root] });
-    }
-    const steps: Step[] = [];
-    this.steps = steps;
-    this.exchange(exchanges);
-    this.steps = null;
-    if (fits(this.bytes - before)) {
-      this.root = root;
+  count(root: object, given: Edits, by: Costs, fits: (growth: Growth) => boolean): boolean {
+    const { bytes, parents, top } = this;
+    const edits = root === top[0] ? given : new Map(given).set(top, [0, 1, 0, root]);
+    const before = bytes[by];
+    this.addItems(edits, exchangeOf);
+    const added = bytes[by] - before;
+    this.removeItems(edits, exchangeOf);
+    if (fits({ net: bytes[by] - before, added })) {
+      top[0] = root;
       return true;
     }
-    for (const [object, item, isAdded] of steps.toReversed()) {
-      if (isAdded) this.unlink(object, item);
-      else this.link(object, item);
+    // An object that the change has cut off returns as a whole, with the items that it still has.
+    const kept = new Map<object, Edit>();
+    for (const [object, edit] of edits) {
+      if (object === top || parents.has(object)) kept.set(object, edit);
     }
+    this.addItems(kept, inverseOf);
+    this.removeItems(kept, inverseOf);
     return false;
-  }
-
-  /** The bytes that a change would add. */
-  growthBy(root: object, edits: readonly ObjectEdit[]): number {
-    let growth = 0;
-    this.count(root, edits, (added) => {
-      growth = added;
-      return false;
-    });
-    return growth;
   }
 
   /** For a `Decoder`, so that a snapshot is measured while it arrives. */
@@ -72,12 +62,11 @@ export class StateSize {
 
   /** @param content all that was decoded, of which only the root counts */
   restored(content: object, root: object | null): void {
-    this.root = root;
-    if (root !== null) this.link(this.top, root);
-    this.removeUnreachable([content], new Map());
+    if (root !== null) this.link(this.top, (this.top[0] = root));
+    this.removeUnreachable([content], () => noExchange);
   }
 
-  private exchange(exchanges: ReadonlyMap<object, Exchange>): void {
+  private addItems(edits: Edits, itemsOfEdit: ExchangeOf): void {
     const fresh: object[] = [];
     const add = (object: object, items: readonly unknown[]) => {
       for (const item of items) {
@@ -85,23 +74,31 @@ export class StateSize {
         this.link(object, item);
       }
     };
-    for (const [object, { added }] of exchanges) add(object, added);
+    for (const [object, edit] of edits) add(object, itemsOfEdit(object, edit).added);
     for (const object of fresh) add(object, itemsOf(object));
+  }
+
+  private removeItems(edits: Edits, itemsOfEdit: ExchangeOf): void {
     const released: object[] = [];
-    for (const [object, { removed }] of exchanges) this.remove(object, removed, released);
-    this.removeUnreachable(released, exchanges);
+    for (const [object, edit] of edits) {
+      this.remove(object, itemsOfEdit(object, edit).removed, released);
+    }
+    this.removeUnreachable(released, (object) => {
+      const edit = edits.get(object);
+      return edit === undefined ? noExchange : itemsOfEdit(object, edit);
+    });
   }
 
   /** Counting references would miss objects that refer to each other. */
-  private removeUnreachable(suspects: object[], exchanges: ReadonlyMap<object, Exchange>): void {
-    const reachable = new Set([this.top]);
+  private removeUnreachable(suspects: object[], counted: (object: object) => Exchange): void {
+    const reachable = new Set<object>([this.top]);
     const gone = new Set<object>();
     for (const suspect of suspects) {
       if (gone.has(suspect)) continue;
       for (const object of this.parents.cutOff(suspect, reachable)) {
         gone.add(object);
         // The object still has the items from before its edit.
-        const { removed, added } = exchanges.get(object) ?? { removed: [], added: [] };
+        const { removed, added } = counted(object);
         for (const item of removed) this.link(object, item);
         this.remove(object, added, suspects);
         this.remove(object, itemsOf(object), suspects);
@@ -111,32 +108,28 @@ export class StateSize {
 
   private remove(object: object, items: readonly unknown[], released: object[]): void {
     for (const item of items) {
-      this.unlink(object, item);
-      if (isObject(item)) released.push(item);
+      if (isObject(item)) {
+        this.parents.remove(item, object);
+        released.push(item);
+      }
+      this.charge(object, item, -1);
     }
   }
 
   private link(object: object, item: unknown): void {
-    this.steps?.push([object, item, true]);
-    this.bytes += costAsItem(item);
-    if (!isObject(item)) return;
-    if (!this.parents.has(item)) this.bytes += objectCost + byteLengthOf(item);
-    this.parents.add(item, object);
+    this.charge(object, item, 1);
+    if (isObject(item)) this.parents.add(item, object);
   }
 
-  private unlink(object: object, item: unknown): void {
-    this.steps?.push([object, item, false]);
-    this.bytes -= costAsItem(item);
-    if (!isObject(item)) return;
-    this.parents.remove(item, object);
-    if (!this.parents.has(item)) this.bytes -= objectCost + byteLengthOf(item);
+  /** Call this while `parents` lacks this reference. */
+  private charge(object: object, item: unknown, sign: 1 | -1): void {
+    const isKnown = isObject(item) && this.parents.has(item);
+    this.bytes.first += sign * costs.first(object, item, isKnown);
+    this.bytes.heap += sign * costs.heap(object, item, isKnown);
   }
 }
 
-function costAsItem(item: unknown): number {
-  if (typeof item === 'string') return itemCost + unitCost * item.length;
-  return typeof item === 'bigint' ? itemCost + item.toString(16).length : itemCost;
-}
+const noExchange: Exchange = { removed: [], added: [] };
 
 function isLeaf(object: object): boolean {
   const kind = kindOf(object);
@@ -149,7 +142,12 @@ function itemsOf(object: object): unknown[] {
 
 function exchangeOf(object: object, edit: Edit): Exchange {
   if (Array.isArray(object)) return listExchange(object, edit);
-  return isLeaf(object) ? { removed: [], added: [] } : keyedExchange(object, edit);
+  return isLeaf(object) ? noExchange : keyedExchange(object, edit);
+}
+
+function inverseOf(object: object, edit: Edit): Exchange {
+  const { removed, added } = exchangeOf(object, edit);
+  return { removed: added, added: removed };
 }
 
 function listExchange(items: readonly unknown[], edit: Edit): Exchange {

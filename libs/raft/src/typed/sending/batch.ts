@@ -16,6 +16,7 @@ import {
 import { emptyChange, encodeChange, type KeptAnswer, tooLarge } from '../changes/change.js';
 import { Workspace } from '../changes/workspace.js';
 import { synchronous } from '../drafts/transaction.js';
+import { isLarge } from '../named/quota.js';
 import type { TypedMachine } from '../typed-machine.js';
 import { type Ending, endingAt, type Waiting } from './waiting-calls.js';
 
@@ -37,25 +38,37 @@ export interface BatchParts {
 
 /** Runs at least the first of the calls on the applied state, which it leaves as it is. */
 export function runBatch(calls: readonly Waiting[], parts: BatchParts): BatchRun {
-  return calls[0]?.metFullStore ? runInFullStore(calls, parts) : runTogether(calls, parts);
-}
-
-/** Runs each call alone, so that one that fits does not fail with the others. The first that fits ends the batch. */
-function runInFullStore(calls: readonly Waiting[], parts: BatchParts): BatchRun {
+  if (!calls[0]?.metFullStore) return runTogether(calls, parts);
+  // Each call runs alone, so that one that fits does not fail with the others. The first with a change ends the batch.
   const end = parts.clock.now() + limit.runMs;
-  const refused: [Waiting, Ending][] = [];
+  const endings: BatchRun['endings'][number][] = [];
   for (const call of calls) {
     if (!call.metFullStore) break;
-    const { endings, change } = runTogether([call], parts);
-    const error = parts.machine.quotaRefusalOf(change);
-    if (error === null) return { endings: [...refused, ...endings], change };
-    refused.push([call, { error }]);
-    if (parts.clock.now() >= end) break;
+    const run = runTogether([call], parts);
+    endings.push(...run.endings);
+    if (run.change.length > 0 || parts.clock.now() >= end) return { endings, change: run.change };
   }
-  return { endings: refused, change: emptyChange };
+  return { endings, change: emptyChange };
 }
 
 function runTogether(calls: readonly Waiting[], parts: BatchParts): BatchRun {
+  const { machine } = parts;
+  const { endings, change } = runAll(calls, parts);
+  const mayNotFit = change !== null && (calls[0]?.metFullStore || isLarge(change, machine.shared));
+  const refusal = mayNotFit ? machine.quotaRefusalOf(change) : null;
+  if (change !== null && refusal === null) return { endings, change };
+  if (endings.length > 1) return runTogether(calls.slice(0, endings.length >> 1), parts);
+  return {
+    endings: endings.map(([call]) => [
+      call,
+      { error: refusal ?? actionFailed(call.action, tooLarge()) },
+    ]),
+    change: emptyChange,
+  };
+}
+
+/** Its drafts can be collected when it returns, before the change is measured. */
+function runAll(calls: readonly Waiting[], parts: BatchParts) {
   const batch = new Batch(parts);
   const end = parts.clock.now() + limit.runMs;
   const endings: [Waiting, Ending][] = [];
@@ -63,13 +76,7 @@ function runTogether(calls: readonly Waiting[], parts: BatchParts): BatchRun {
     endings.push([call, batch.add(call)]);
     if (batch.characters >= limit.characters || parts.clock.now() >= end) break;
   }
-  const change = batch.change();
-  if (change !== null) return { endings, change };
-  if (endings.length > 1) return runTogether(calls.slice(0, endings.length >> 1), parts);
-  return {
-    endings: endings.map(([call]) => [call, { error: actionFailed(call.action, tooLarge()) }]),
-    change: emptyChange,
-  };
+  return { endings, change: batch.change() };
 }
 
 class Batch {

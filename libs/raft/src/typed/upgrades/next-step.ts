@@ -14,7 +14,7 @@ import type { TypedMachine } from '../typed-machine.js';
 export function nextStep(machine: TypedMachine): Uint8Array {
   if (machine.needsMigration) return migrationStep(machine);
   const change = machine.stored.fields === null ? initialStep(machine) : fieldsStep(machine);
-  return bytesOf(change);
+  return bytesOf(change, machine);
 }
 
 /** The initial state has the shape that all migrations of its program lead to. */
@@ -47,7 +47,7 @@ function migrationStep(machine: TypedMachine): Uint8Array {
     if (details === undefined) throw new Error('the state needs it, and this program lacks it');
     const change = fieldsStep(machine, (workspace) => migrate(workspace, details));
     const migration = { done, required: details.stopsOlderPrograms ? done : before.required };
-    return bytesOf({ ...change, migration });
+    return bytesOf({ ...change, migration }, machine);
   } catch (cause) {
     const wayBack =
       before.required === 0
@@ -69,8 +69,10 @@ function migrate(workspace: Workspace, migration: CheckedMigration): void {
   }
 }
 
-function bytesOf(change: Change): Uint8Array {
+function bytesOf(change: Change, machine: TypedMachine): Uint8Array {
   const bytes = encodeChange(change);
   if (bytes === null) throw tooLarge();
+  const refusal = machine.quotaRefusalOf(bytes);
+  if (refusal !== null) throw refusal;
   return bytes;
 }

@@ -12,6 +12,7 @@ type Names<Options> = Readonly<Record<keyof Options, true>>;
 export const callOptions: Names<CallOptions> = { signal: true, timeoutMs: true, forward: true };
 export const proposeOptions: Names<ProposeOptions> = {
   key: true,
+  keyOwner: true,
   session: true,
   placed: true,
   ...callOptions,

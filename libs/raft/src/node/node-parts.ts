@@ -66,7 +66,7 @@ export class NodeParts<Result> {
   readonly autopilot: Autopilot | null;
   readonly closed: Promise<void>;
   private readonly clock: Clock;
-  private readonly identity: ClusterIdentity;
+  readonly identity: ClusterIdentity;
   readonly core: RaftCore;
   readonly replica: Replica<Result>;
   private readonly logIo: LogIo;

@@ -123,6 +123,12 @@ export interface ProposeOptions extends CallOptions {
    */
   readonly key?: string | undefined;
   /**
+   * Whom `key` counts against: beyond the limit, the owner with the most keys loses its oldest. At most 255 bytes. Give it
+   * only when the feature `key-owners` is on.
+   * @internal
+   */
+  readonly keyOwner?: string | undefined;
+  /**
    * Instead of `key`, for a server whose clients number their own commands (thesis §6.3). The command is applied once
    * for each `sequence` of the open session `id`. The client no longer waits for numbers below `acknowledgedBelow`, so
    * the cluster drops their results and refuses them. It keeps at most 128 other results of a session. Default none.

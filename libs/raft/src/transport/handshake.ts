@@ -221,6 +221,7 @@ function identityOf(value: unknown, name: string): LocalIdentity {
       ? {}
       : { isRolledBack: booleanOf(isRolledBack, 'isRolledBack') }),
     ...(hasLeader === undefined ? {} : { hasLeader: booleanOf(hasLeader, 'hasLeader') }),
+    ...(identity.digest === undefined ? {} : { digest: stringOf(identity.digest, 'digest') }),
     ...(identity.features === undefined
       ? {}
       : {

@@ -25,6 +25,11 @@ export interface LocalIdentity {
   readonly hasLeader?: boolean;
   /** See `RaftExtensions.features`. Missing if the node has none. */
   readonly features?: readonly string[];
+  /**
+   * See `exchangeDigests`. Never log or store it. Missing if the node has none.
+   * @internal
+   */
+  readonly digest?: string;
 }
 
 /** What other nodes must know about a node with an empty log before they found a cluster with it. */

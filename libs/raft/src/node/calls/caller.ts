@@ -159,11 +159,11 @@ export class Caller<Result> {
 }
 
 /** @throws RaftError `invalid-argument` */
-function entryOf(data: Uint8Array, { key, session }: ProposeOptions): NewCommand {
+function entryOf(data: Uint8Array, { key, keyOwner: owner, session }: ProposeOptions): NewCommand {
   if (key !== undefined) {
     checkKey(key);
     must(session === undefined, 'key', 'left out for a command of a session');
-    return { type: 'session', data: encodeSessionEntry({ type: 'keyed', key, data }) };
+    return { type: 'session', data: encodeSessionEntry({ type: 'keyed', key, owner, data }) };
   }
   if (session === undefined) return { type: 'command', data };
   const { id, sequence, acknowledgedBelow } = session;

@@ -15,6 +15,8 @@ export class ClusterIdentity {
   address = '';
   /** See `RaftExtensions.features`. */
   features: readonly string[] = [];
+  /** See `exchangeDigests`. */
+  digest: string | undefined;
 
   constructor(
     stored: VolumeIdentity,
@@ -75,7 +77,7 @@ export class ClusterIdentity {
 
   /** The identity that peers get. */
   local(): LocalIdentity {
-    const { id, incarnation, clusterId, attributes, address, run, features } = this;
+    const { id, incarnation, clusterId, attributes, address, run, features, digest } = this;
     const identity = {
       nodeId: id,
       incarnation,
@@ -83,6 +85,7 @@ export class ClusterIdentity {
       attributes,
       run,
       ...(features.length > 0 && { features }),
+      ...(digest !== undefined && { digest }),
     };
     return address === '' ? identity : { ...identity, address };
   }

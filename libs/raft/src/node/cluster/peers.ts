@@ -86,6 +86,12 @@ export class Peers {
     return this.peers.get(id)?.connection.connected === true;
   }
 
+  connected(): readonly PeerAddress[] {
+    return [...this.peers.values()].flatMap((peer) =>
+      peer.connection.connected ? peer.address : [],
+    );
+  }
+
   list(): readonly PeerConnection[] {
     return [...this.peers.values()].map(({ connection }) => {
       const error = connection.connected ? this.tooOld.get(connection.id) : undefined;

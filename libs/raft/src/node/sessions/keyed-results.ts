@@ -2,7 +2,9 @@ import type { Proposed } from '../proposed.js';
 import { type KeptResult, withResult } from './kept-result.js';
 import type { CommandFailure } from './command-failure.js';
 import type { LargeResults } from './large-results.js';
-import type { SessionRules } from './session-rules.js';
+
+/** The feature that keyed entries with an owner need. */
+export const keyOwnersFeature = 'key-owners';
 
 /** The memory of a key besides its text, with a small result. State machines decide by it, so it must not change. */
 const keyOverheadBytes = 256;
@@ -10,6 +12,8 @@ const keyOverheadBytes = 256;
 /** The result of the first command with this key. Immutable, because a snapshot in progress may share it. */
 export interface KeyedResult<Result> extends KeptResult<Result> {
   readonly key: string;
+  /** See `ProposeOptions.keyOwner`. */
+  readonly owner?: string | undefined;
   /** Cluster time in milliseconds when the command was applied. */
   readonly since: number;
 }
@@ -25,12 +29,13 @@ export interface KeyStore<Result> {
 
 /** The results of commands with an idempotency key, oldest first. */
 export class KeyedResults<Result> {
-  private readonly byKey: Map<string, KeyedResult<Result>>;
+  private readonly byKey = new Map<string, KeyedResult<Result>>();
+  /** The keys of each owner, oldest first. Those without an owner are under ''. */
+  private readonly byOwner = new Map<string, Set<string>>();
   bytes = 0;
 
   constructor(results: readonly KeyedResult<Result>[] = []) {
-    this.byKey = new Map(results.map((result) => [result.key, result]));
-    for (const { key } of results) this.bytes += keyOverheadBytes + key.length;
+    for (const result of results) this.add(result);
   }
 
   get size(): number {
@@ -42,10 +47,8 @@ export class KeyedResults<Result> {
   }
 
   keep(result: KeyedResult<Result>, large: LargeResults): void {
-    const earlier = this.byKey.get(result.key);
-    if (earlier !== undefined) this.remove(earlier, large);
-    this.byKey.set(result.key, result);
-    this.bytes += keyOverheadBytes + result.key.length;
+    this.remove(result.key, large);
+    this.add(result);
   }
 
   replaceResult(key: string, result: Result): void {
@@ -53,19 +56,44 @@ export class KeyedResults<Result> {
     if (kept !== undefined) this.byKey.set(key, withResult(kept, result));
   }
 
-  /** Removes expired keys and those beyond the limit. Cluster time never decreases, so the oldest come first. */
-  forget(clusterTime: number, { maxKeys, keyTtlMs }: SessionRules, large: LargeResults): void {
-    for (const kept of this.byKey.values()) {
-      if (this.byKey.size <= maxKeys && clusterTime - kept.since < keyTtlMs) return;
-      this.remove(kept, large);
+  /** Removes the keys from this cluster time or earlier. Cluster time never decreases, so the oldest come first. */
+  expire(upTo: number, large: LargeResults): void {
+    for (const { key, since } of this.byKey.values()) {
+      if (since > upTo) return;
+      this.remove(key, large);
     }
+  }
+
+  /** Removes the oldest key of the owner that has the most keys. */
+  evict(large: LargeResults): void {
+    let largest = { owner: '', keys: new Set<string>() };
+    for (const [owner, keys] of this.byOwner) {
+      // The name decides a tie, because the order of the owners is different after a snapshot is restored.
+      const lead = keys.size - largest.keys.size;
+      if (lead > 0 || (lead === 0 && owner < largest.owner)) largest = { owner, keys };
+    }
+    const [oldest] = largest.keys;
+    if (oldest !== undefined) this.remove(oldest, large);
   }
 
   all(): readonly KeyedResult<Result>[] {
     return [...this.byKey.values()];
   }
 
-  private remove({ key }: KeyedResult<Result>, large: LargeResults): void {
+  private add(result: KeyedResult<Result>): void {
+    const { key, owner = '' } = result;
+    this.byKey.set(key, result);
+    this.byOwner.set(owner, (this.byOwner.get(owner) ?? new Set<string>()).add(key));
+    this.bytes += keyOverheadBytes + key.length;
+  }
+
+  private remove(key: string, large: LargeResults): void {
+    const kept = this.byKey.get(key);
+    if (kept === undefined) return;
+    const { owner = '' } = kept;
+    const keys = this.byOwner.get(owner);
+    keys?.delete(key);
+    if (keys?.size === 0) this.byOwner.delete(owner);
     this.byKey.delete(key);
     this.bytes -= keyOverheadBytes + key.length;
     large.release(key);

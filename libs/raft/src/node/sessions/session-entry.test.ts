@@ -26,7 +26,7 @@ const entry: fc.Arbitrary<SessionEntry> = fc.oneof(
     })),
   fc.record({ type: fc.constantFrom('keep-alive', 'close'), session: number }),
   fc.record({ type: fc.constant('time'), elapsedMs: number }),
-  fc.record({ type: fc.constant('keyed'), key, data }),
+  fc.record({ type: fc.constant('keyed'), key, owner: fc.option(key, { nil: undefined }), data }),
   fc.record({
     type: fc.constant('list'),
     session: number,
@@ -40,7 +40,7 @@ describe('decodeSessionEntry', () => {
     expect(decodeSessionEntry(encodeSessionEntry(each))).toEqual(each);
   });
 
-  test.prop([fc.integer({ min: 0, max: 8 }), fc.uint8Array({ maxLength: 60 })])(
+  test.prop([fc.integer({ min: 0, max: 11 }), fc.uint8Array({ maxLength: 60 })])(
     'never throws, whatever the bytes are',
     (kind, bytes) => {
       expect(() => decodeSessionEntry(Buffer.concat([Buffer.of(kind), bytes]))).not.toThrow();

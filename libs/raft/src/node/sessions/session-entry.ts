@@ -38,7 +38,12 @@ export type SessionEntry =
       readonly session: number;
     }
   /** A command with an idempotency key instead of a session. It is applied once for each key. */
-  | { readonly type: 'keyed'; readonly key: string; readonly data: Uint8Array };
+  | {
+      readonly type: 'keyed';
+      readonly key: string;
+      readonly owner?: string | undefined;
+      readonly data: Uint8Array;
+    };
 
 const tags = {
   register: 1,
@@ -50,6 +55,7 @@ const tags = {
   claim: 7,
   run: 8,
   list: 9,
+  keyedWithOwner: 10,
 } as const;
 
 /** Each command of a list begins with its sequence number u48 and its length u32. */
@@ -79,7 +85,9 @@ export function encodeSessionEntry(entry: SessionEntry): Buffer {
       return pack(tag, [start, claimant, session], packKey(job), packKey(olderKey));
     }
     case 'keyed':
-      return pack(tag, [], packKey(entry.key), entry.data);
+      return entry.owner === undefined
+        ? pack(tag, [], packKey(entry.key), entry.data)
+        : pack(tags.keyedWithOwner, [], packKey(entry.key), packKey(entry.owner), entry.data);
   }
 }
 
@@ -111,7 +119,8 @@ export function decodeSessionEntry(data: Uint8Array): SessionEntry | null {
 }
 
 function read(reader: Reader): SessionEntry | null {
-  switch (reader.u8()) {
+  const tag = reader.u8();
+  switch (tag) {
     case tags.register: {
       const ttlMs = reader.u48();
       if (ttlMs < minTtlMs || ttlMs > maxTtlMs) return null;
@@ -142,9 +151,12 @@ function read(reader: Reader): SessionEntry | null {
       if (!isKey(runKey(job, start))) return null;
       return { type: 'run', job, start, olderKey, claimant, session };
     }
-    case tags.keyed: {
+    case tags.keyed:
+    case tags.keyedWithOwner: {
       const key = reader.bytes(reader.u8()).toString();
-      return key === '' ? null : { type: 'keyed', key, data: reader.rest() };
+      const owner = tag === tags.keyed ? undefined : reader.bytes(reader.u8()).toString();
+      if (key === '' || (owner !== undefined && !isKey(owner))) return null;
+      return { type: 'keyed', key, owner, data: reader.rest() };
     }
     default:
       return null;

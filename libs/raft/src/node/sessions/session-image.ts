@@ -31,6 +31,7 @@ const versions = {
   withClaims: 4,
   withJobs: 5,
   withOwners: 6,
+  withKeyOwners: 7,
 } as const;
 const chunkBytes = 64 * 1024;
 const moreFollow = Buffer.of(1);
@@ -79,10 +80,11 @@ function* itemsOf<Result>(
       yield pack(kinds.result, numbers, results.encode(result));
     }
   }
-  for (const { key, since, fingerprint, answer } of keys) {
+  for (const { key, owner = '', since, fingerprint, answer } of keys) {
     const { index, term, result } = answer;
     const numbers = [since, fingerprint, index, term];
-    yield pack(kinds.keyed, numbers, packKey(key), results.encode(result));
+    const names = version >= versions.withKeyOwners ? [key, owner] : [key];
+    yield pack(kinds.keyed, numbers, ...names.map(packKey), results.encode(result));
   }
   for (const { key, claimant, since } of claims) {
     yield pack(kinds.claim, [claimant, since], packKey(key));
@@ -98,6 +100,7 @@ function* itemsOf<Result>(
 
 function versionOf(image: SessionImage<unknown>): number {
   const { sessions, keys, claims = [], jobs = [], deadlines = [] } = image;
+  if (keys.some(({ owner }) => owner !== undefined)) return versions.withKeyOwners;
   if (sessions.some(({ owner }) => owner !== undefined)) return versions.withOwners;
   if (jobs.length > 0) return versions.withJobs;
   if (claims.length > 0) return versions.withClaims;
@@ -139,6 +142,7 @@ function withFailures<Result>(results: ResultCodec<Result>): ResultCodec<Result 
 /** Decodes an image from its chunks. */
 export class ImageReader<Result> {
   private codec: ResultCodec<Result | CommandFailure>;
+  private hasKeyOwners = false;
   private clusterTime: number | null = null;
   private readonly sessions: SessionState<Result | CommandFailure>[] = [];
   private readonly keys: KeyedResult<Result | CommandFailure>[] = [];
@@ -204,7 +208,8 @@ export class ImageReader<Result> {
         const fingerprint = item.u48();
         const place = placeOf(item);
         const key = item.bytes(item.u8()).toString();
-        this.keys.push({ key, since, ...this.kept(item, fingerprint, place) });
+        const owner = this.hasKeyOwners ? item.bytes(item.u8()).toString() || undefined : undefined;
+        this.keys.push({ key, owner, since, ...this.kept(item, fingerprint, place) });
         return;
       }
       case kinds.claim: {
@@ -228,11 +233,12 @@ export class ImageReader<Result> {
 
   private head(item: Reader): number {
     const written = item.u48();
-    if (written < versions.plain || written > versions.withOwners) {
-      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withOwners}`;
+    if (written < versions.plain || written > versions.withKeyOwners) {
+      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withKeyOwners}`;
       throw new MalformedMessageError(reason);
     }
     this.codec = codecOf(written, this.results);
+    this.hasKeyOwners = written >= versions.withKeyOwners;
     return item.u48();
   }
 

@@ -7,7 +7,7 @@ export interface SessionRules {
   readonly maxSessions: number;
   /** Results stored for one session, so the number of calls after the oldest unanswered one is limited too. */
   readonly maxKeptResults: number;
-  /** Idempotency keys. When there are more, the oldest is removed. */
+  /** Idempotency keys. When there are more, the owner that has the most loses its oldest. */
   readonly maxKeys: number;
   /** How long a key is stored, in milliseconds of cluster time. */
   readonly keyTtlMs: number;

@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../../tools/vitest/properties.js';
+import { fc, runs, test } from '../../../../../tools/vitest/properties.js';
 import type { Applied } from './applied.js';
 import type { SessionEntry } from './session-entry.js';
 import { sessionRules } from './session-rules.js';
@@ -140,6 +140,38 @@ describe('limits of the session table', () => {
     expect(one.replica.sessions.status.keys).toBe(3);
     expect(one.keyed('l', 'l')).toMatchObject({ result: 'l is 2' });
     expect(one.keyed('k', 'k')).toMatchObject({ result: 'k is 5' });
+  });
+
+  test('beyond the limit, the owner with the most keys loses its oldest', () => {
+    const one = new TestReplica(rules);
+    const first = one.keyed('k', 'k', 'ann');
+    for (const key of ['l', 'm', 'n', 'o']) one.keyed(key, key, 'bob');
+    expect(one.replica.sessions.image().keys.map(({ key }) => key)).toEqual(['k', 'n', 'o']);
+    expect(one.keyed('k', 'k', 'ann')).toEqual(first);
+  });
+
+  const write = fc.tuple(fc.nat({ max: 9 }), fc.constantFrom(undefined, 'ann', 'bob', 'cy'));
+
+  test.prop([fc.array(write, { minLength: 12, maxLength: 12 })], { numRuns: runs(30) })(
+    'a node that restores a snapshot before each entry evicts the same keys',
+    (writes) => {
+      const one = new TestReplica(rules);
+      for (const [key, owner] of writes) {
+        const restored = one.copy(rules);
+        for (const each of [one, restored]) each.keyed(`k${key}`, 'x', owner);
+        expect(restored.replica.sessions.image()).toEqual(one.replica.sessions.image());
+      }
+    },
+  );
+
+  test('a key from before owners is still found, and only an owner needs snapshot version 7', () => {
+    const older = new TestReplica(rules);
+    const first = older.keyed('k', 'k');
+    expect(older.snapshot()[0]?.readUIntLE(6, 6)).toBe(1);
+    const upgraded = older.copy(rules);
+    upgraded.keyed('l', 'l', 'ann');
+    expect(upgraded.snapshot()[0]?.readUIntLE(6, 6)).toBe(7);
+    expect(upgraded.copy(rules).keyed('k', 'k', 'ann')).toEqual(first);
   });
 
   test('a key expires by cluster time', () => {

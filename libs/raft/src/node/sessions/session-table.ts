@@ -112,10 +112,10 @@ export class SessionTable<Result> {
     return this.keys.find(key);
   }
 
-  keepKey(key: string, fingerprint: number, answer: Proposed<Result>): void {
-    this.keys.keep({ key, since: this.clusterTime, fingerprint, answer }, this.large);
+  keepKey(key: string, fingerprint: number, answer: Proposed<Result>, owner?: string): void {
+    this.keys.keep({ key, owner, since: this.clusterTime, fingerprint, answer }, this.large);
     if (this.countBytes(key, answer)) this.dropOldest();
-    this.keys.forget(this.clusterTime, this.rules, this.large);
+    if (this.keys.size > this.rules.maxKeys) this.keys.evict(this.large);
   }
 
   /** The present content, for a snapshot. */
@@ -191,11 +191,11 @@ export class SessionTable<Result> {
     return answer;
   }
 
-  private keyed(place: Place, { key, data }: EntryOf<'keyed'>): Applied<Result> {
+  private keyed(place: Place, { key, owner, data }: EntryOf<'keyed'>): Applied<Result> {
     const earlier = this.keys.find(key);
     if (earlier !== undefined) return this.repeated(earlier, data) ?? 'key-reused';
     const answer = this.perform(this.commandAt(place, data));
-    this.keepKey(key, fingerprintOf(data), answer);
+    this.keepKey(key, fingerprintOf(data), answer, owner);
     return answer;
   }
 
@@ -257,7 +257,7 @@ export class SessionTable<Result> {
       if (idleSince === null) session.idleSince = now;
       else if (now - idleSince >= ttlMs && this.end(place, id)) expired++;
     }
-    this.keys.forget(now, this.rules, this.large);
+    this.keys.expire(now - this.rules.keyTtlMs, this.large);
     this.claims.forget(now, this.rules);
     if (expired > 0) {
       this.ports.tell({ type: 'sessions-expired', expired, open: this.sessions.size });

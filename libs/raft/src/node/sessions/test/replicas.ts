@@ -86,8 +86,8 @@ export class TestReplica {
     return this.take({ type: 'command', session, sequence, acknowledgedBelow, data });
   }
 
-  keyed(key: string, text: string): Applied<string> {
-    return this.take({ type: 'keyed', key, data: Buffer.from(text) });
+  keyed(key: string, text: string, owner?: string): Applied<string> {
+    return this.take({ type: 'keyed', key, owner, data: Buffer.from(text) });
   }
 
   elapse(elapsedMs: number): void {

@@ -13,7 +13,7 @@ import type {
 } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
-import { listsFeature } from '@quorate/raft/internals';
+import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
 import { kept, reserve } from '../budget/request-memory.js';
 import { reserveAnswer, txnBytes } from '../budget/txn-memory.js';
 import type { Caller } from './caller.js';
@@ -354,23 +354,26 @@ export class KvService {
     command: KvCommand,
     options: WriteOptions,
   ): Promise<Proposed<Result>> {
-    const { lists, trace } = options;
-    const data = encodeCommand(command, this.node.features.has(listsFeature));
+    const { features } = this.node;
+    const { lists, trace, forward, key, session, caller } = options;
+    const data = encodeCommand(command, features.has(listsFeature));
+    const hasKeyOwner = key !== undefined && features.has(keyOwnersFeature);
+    const terms = { forward, key, keyOwner: hasKeyOwner ? caller?.owner : undefined, session };
     let proposed: Promise<Proposed<KvResult>>;
-    if (lists && isKeyCommand(command)) proposed = lists.propose(data, keysOf(command), options);
-    else if (trace === undefined) proposed = this.proposeAlone(data, options);
-    else proposed = this.trace.traceWrite(trace, (at) => this.proposeAlone(data, options, at));
+    if (lists && isKeyCommand(command)) proposed = lists.propose(data, keysOf(command), terms);
+    else if (trace === undefined) proposed = this.proposeAlone(data, terms);
+    else proposed = this.trace.traceWrite(trace, (at) => this.proposeAlone(data, terms, at));
     return proposed.then(unlessRefused) as Promise<Proposed<Result>>;
   }
 
   private proposeAlone(
     data: Uint8Array,
-    { forward, key, session }: WriteOptions,
+    { forward, key, keyOwner, session }: ProposeOptions & Pick<WriteOptions, 'forward'>,
     placed?: ProposeOptions['placed'],
   ): Promise<Proposed<KvResult>> {
     const { node } = this;
     const feature = featureOf(data);
-    const propose = () => node.propose(data, { forward, key, session, placed });
+    const propose = () => node.propose(data, { forward, key, keyOwner, session, placed });
     if (feature === null || node.features.has(feature)) return propose();
     return node.features.require(feature, { forward }).then(propose);
   }

@@ -1,10 +1,12 @@
-import { RaftError } from '@quorate/raft';
+import { RaftError, type RaftNode } from '@quorate/raft';
 import { expect, it, vi } from 'vitest';
 import { writeEnding } from '../coordination/ending.js';
 import { LeaseService } from '../coordination/lease-service.js';
 import type { KvCommand } from '../store/kv-command.js';
+import type { KvResult } from '../store/kv-result.js';
 import { text } from '../store/test/machine.js';
 import { TimedStore } from '../store/test/timed-store.js';
+import { KvService } from './kv-service.js';
 import { Owners, ownKey } from './owners.js';
 
 const ann = { name: 'ann', owner: 'ann', limits: { read: [''], write: [''] } };
@@ -76,3 +78,21 @@ it('the idempotency key of a limited token stays as it is stored, and no other p
   expect(ownKey('b', { ...ann, owner: 'ann:a' })).not.toBe(stored);
   expect(ownKey(stored, { ...ann, owner: 'bob' })).not.toBe(stored);
 });
+
+it.each([
+  [['command-lists'], undefined],
+  [['command-lists', 'key-owners'], 'ann'],
+])(
+  'with the features %j, an idempotency key counts for %s, alone and in a batch',
+  async (enabled, keyOwner) => {
+    const propose = vi.fn().mockResolvedValue({ index: 1, term: 1, result: {} });
+    const features = { has: (name: string) => enabled.includes(name) };
+    const node = { propose, features } as unknown as RaftNode<KvResult>;
+    const { machine } = new TimedStore();
+    const kv = new KvService(node, machine, { traceWrite: vi.fn() }, { heartbeatMs: 1 });
+    const keyed = { forward: true, key: 'once', caller: { ...ann, limits: null } };
+    await kv.remove('a', keyed);
+    await kv.remove('a', { ...keyed, lists: kv.writeLists(keyed) });
+    expect(propose.mock.calls).toMatchObject([1, 2].map(() => [{}, { key: 'once', keyOwner }]));
+  },
+);

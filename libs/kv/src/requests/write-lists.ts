@@ -33,11 +33,11 @@ export class WriteLists<Result> {
   propose(
     data: Uint8Array,
     keys: readonly string[],
-    { key, session }: Pick<ProposeOptions, 'key' | 'session'>,
+    { key, keyOwner, session }: Pick<ProposeOptions, 'key' | 'keyOwner' | 'session'>,
   ): Promise<Proposed<Result>> {
     if (key !== undefined) {
       this.#send();
-      return this.node.propose(data, { forward: this.forward, key, session });
+      return this.node.propose(data, { forward: this.forward, key, keyOwner, session });
     }
     if (!this.#takes(data, keys, session)) this.#send();
     if (this.#list.length === 0) void Promise.resolve().then(() => this.#send());

@@ -7,7 +7,7 @@ import {
   type Restoration,
   type StateMachine,
 } from '@quorate/raft';
-import { listsFeature } from '@quorate/raft/internals';
+import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
 import { applyCommand } from './apply-command.js';
 import type { Change, Holder, StoreWatcher } from './changes.js';
 import { isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
@@ -42,6 +42,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     leasesFirstFeature,
     listsFeature,
     ownersFeature,
+    keyOwnersFeature,
   ];
   readonly otherEncoding = otherEncoding;
   readonly deadlines = new Deadlines({

@@ -53,6 +53,14 @@ it('a member that cannot use its tokens file is named, with both consequences', 
   expect(advice).toEqual([expect.stringMatching(/^n2 .*withdrawn token.*next start/)]);
 });
 
+it('the lines of a tokens file that give no access are named', () => {
+  const advice = tokenAdvice([
+    { id: 'n1', ignoredTokenLines: [] },
+    { id: 'n2', ignoredTokenLines: [2, 5] },
+  ]);
+  expect(advice).toEqual([containing('of n2, lines 2, 5 give no access')]);
+});
+
 it('an HTTPS server that is named without its scheme gets a hint at https', async () => {
   const address = await listening(createServer());
   const { errors } = await quorateAt(address, ['status', '--timeout=1s']);

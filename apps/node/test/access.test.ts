@@ -277,6 +277,28 @@ it('members with one tokens file report that their tokens are the same', async (
     .toEqual([{ id: 'n2', tokens: 'same' }]);
 });
 
+it('the route on which members of 0.2 compare tokens says nothing about them', async () => {
+  const answer = node.fetch(`/tokens/comparison?question=${'0'.repeat(64)}`, { headers: {} });
+  expect(await success(answer)).toEqual({ id: 'n1' });
+});
+
+it('a line whose token looks like a prefix gives no access, and the log, status and metrics report it', async () => {
+  const secret = '3f9c'.repeat(8);
+  const ignoredLines = async () => (await node.status()).ignoredTokenLines;
+  const metrics = async () => (await node.fetch('/metrics')).text();
+  writeFileSync(file, `${everyone}writer billing/ ${secret} billing\nreader ${secret}0 new\n`);
+  await expect.poll(ignoredLines, { timeout: 20_000 }).toEqual([4]);
+  for (const token of ['billing/', secret]) {
+    await failure(node.fetch('/status', { headers: as(token) }), 401);
+  }
+  await success(node.fetch('/status', { headers: as(`${secret}0`) }));
+  expect(node.output).toMatch(/WARN .*line 4 gives no access/);
+  expect(node.output).not.toContain(secret);
+  expect(await metrics()).toContain('quorate_tokens_line_ignored 1');
+  writeFileSync(file, everyone);
+  await expect.poll(ignoredLines, { timeout: 20_000 }).toEqual([]);
+});
+
 describe('a socket', () => {
   it('needs a token, from the page or from a proxy', async () => {
     expect(await refusalOf(connect({}))).toMatchObject({ data: { code: 'unauthorized' } });

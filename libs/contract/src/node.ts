@@ -69,19 +69,13 @@ export type QuotaStatus = z.infer<typeof QuotaStatus>;
 /** The tokens of another member, compared with those of this node: the tokens, and their roles, names and limits. */
 export const TokenCheck = z.object({
   id: z.string(),
-  /** `none`: it has no tokens file. `unknown`: it has an older program, or this node does not reach its HTTP port. */
+  /** `none`: it has no tokens file. `unknown`: it has an older program or no server, or is not connected to this node. */
   tokens: z.enum(['same', 'different', 'none', 'unknown']),
 });
 export type TokenCheck = z.infer<typeof TokenCheck>;
 
-const CurvePoint = z.string().regex(/^[\da-f]{64}$/);
-
-/** Random points of a curve, from which only the node that has asked learns whether the tokens are equal. */
-export const TokenAnswer = z.object({ yours: CurvePoint, mine: CurvePoint });
-export type TokenAnswer = z.infer<typeof TokenAnswer>;
-
-/** Answer of `GET /tokens/comparison`. `answer` is null on a node without tokens. */
-export const TokenComparison = z.object({ id: z.string(), answer: TokenAnswer.nullable() });
+/** Answer of `GET /tokens/comparison`. `answer` is null on a node without tokens, and missing otherwise. */
+export const TokenComparison = z.object({ id: z.string(), answer: z.null().optional() });
 export type TokenComparison = z.infer<typeof TokenComparison>;
 
 /** The state of a node as the node itself sees it: answer of `GET /status`, and part of each status frame. */
@@ -149,6 +143,8 @@ export const NodeStatus = z.object({
   tokenChecks: z.array(TokenCheck).optional(),
   /** The node cannot use its changed tokens file, and keeps its former tokens. Missing likewise. */
   isTokensFileInvalid: z.boolean().optional(),
+  /** The numbers of the first lines in its tokens file that give no access, because of a slip. Missing likewise. */
+  ignoredTokenLines: z.array(z.number().int()).optional(),
   /** The version of Quorate that this node runs. Missing in the status of an older node. */
   version: z.string().optional(),
   /** Missing in the status of an older node. */

@@ -63,7 +63,7 @@ export const TokenQuery = parameters({
   ...local,
   question: text('is not 64 hexadecimal digits')
     .regex(/^[\da-f]{64}$/)
-    .describe('A random multiple of the point that the asking node has made from its tokens.'),
+    .describe('Members of version 0.2 send it. It is ignored.'),
 });
 export type TokenQuery = z.infer<typeof TokenQuery>;
 

@@ -8,6 +8,6 @@ export { OpenConnections } from './open-connections.js';
 export { expandHome, meantPath, plainValue, readSecretFile, unquoted } from './settings.js';
 export { decodeText, readTextFile, refuseFolder } from './text-file.js';
 export { toHttpError } from './to-http-error.js';
-export { digestOf, parseTokenLines, parseTokens } from './tokens/parse-tokens.js';
+export { digestOf, digestOfAll, parseTokenLines, parseTokens } from './tokens/parse-tokens.js';
 export type { Token, TokenLine } from './tokens/parse-tokens.js';
 export { WebRequest } from './web-request.js';

@@ -1,13 +1,21 @@
 import type { NodeStatus, TokenCheck } from '@quorate/contract';
 
-type Checks = Pick<NodeStatus, 'id' | 'tokenChecks' | 'isTokensFileInvalid'>;
+type Checks = Pick<NodeStatus, 'id' | 'tokenChecks' | 'isTokensFileInvalid' | 'ignoredTokenLines'>;
 
-/** Sentences on the members that cannot use their tokens file, whose tokens differ, or that have none. */
+/** Sentences on the members that cannot use their tokens file or a line of it, whose tokens differ, or that have none. */
 export function tokenAdvice(statuses: readonly Checks[]): string[] {
   const advice = new Set<string>();
   for (const { id } of statuses.filter((status) => status.isTokensFileInvalid)) {
     advice.add(
       `${id} cannot use its tokens file and keeps its former tokens. A withdrawn token may still work, and its next start will fail. Correct the file: the log of ${id} has the reason.`,
+    );
+  }
+  for (const { id, ignoredTokenLines: lines = [] } of statuses) {
+    if (lines.length === 0) continue;
+    const which =
+      lines.length === 1 ? `line ${lines.join()} gives` : `lines ${lines.join(', ')} give`;
+    advice.add(
+      `In the tokens file of ${id}, ${which} no access. Correct the file: the log of ${id} has the reason.`,
     );
   }
   /** Pairs that a sentence has named, so that the other side does not repeat it. */

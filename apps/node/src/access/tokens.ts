@@ -1,12 +1,22 @@
 import { timingSafeEqual } from 'node:crypto';
 import { type Log, onFileChange } from '@quorate/embed/internals';
-import { decodeText, digestOf, parseTokens, readSecretFile, type Token } from '@quorate/http';
-import { pointOf } from './token-equality.js';
+import {
+  decodeText,
+  digestOf,
+  digestOfAll,
+  parseTokens,
+  readSecretFile,
+  type Token,
+} from '@quorate/http';
+
+/** Every status has their numbers. The log names all of them. */
+const MAX_IGNORED_LINES = 20;
 
 /** The tokens in `QUORATE_TOKENS_FILE`. Follows changes of the file. */
 export class Tokens {
-  #tokens: readonly Token[];
-  #point: string;
+  #tokens: readonly Token[] = [];
+  #digest = '';
+  #ignoredLines: number[] = [];
   #isFileInvalid = false;
   readonly #listeners: (() => void)[] = [];
 
@@ -19,14 +29,18 @@ export class Tokens {
     private readonly log: Log,
     ended: AbortSignal,
   ) {
-    this.#tokens = read(path, log);
-    this.#point = pointOf(this.#tokens);
+    this.read();
     onFileChange([path], () => this.reload(), ended);
   }
 
-  /** For the comparison with the tokens of another node. Never show it. */
-  get point(): string {
-    return this.#point;
+  /** For the comparison with the tokens of another member. Never show it: guesses could be tested against it. */
+  get digest(): string {
+    return this.#digest;
+  }
+
+  /** The numbers of the first lines that give no access, because of a slip. */
+  get ignoredLines(): number[] {
+    return this.#ignoredLines.slice(0, MAX_IGNORED_LINES);
   }
 
   /** The file is missing or wrong, so the tokens are those from before its change. */
@@ -62,25 +76,30 @@ export class Tokens {
   /** Keeps the present tokens if the file is wrong. */
   private reload(): void {
     try {
-      this.#tokens = read(this.path, this.log);
+      this.read();
       this.#isFileInvalid = false;
     } catch (error) {
       this.#isFileInvalid = true;
       this.log.error(`${(error as Error).message}. The tokens from before the change stay valid.`);
       return;
     }
-    this.#point = pointOf(this.#tokens);
     this.log.info(`QUORATE_TOKENS_FILE has changed: ${this.#tokens.length} tokens are valid now`);
     for (const listener of this.#listeners) listener();
   }
-}
 
-function read(path: string, log: Log): readonly Token[] {
-  const text = decodeText(readSecretFile('QUORATE_TOKENS_FILE', path));
-  try {
-    return parseTokens(text, (doubt) => log.warn(`QUORATE_TOKENS_FILE='${path}': ${doubt}.`));
-  } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new Error(`QUORATE_TOKENS_FILE='${path}': ${reason}`, { cause });
+  private read(): void {
+    const file = `QUORATE_TOKENS_FILE='${this.path}'`;
+    this.#ignoredLines = [];
+    const text = decodeText(readSecretFile('QUORATE_TOKENS_FILE', this.path));
+    try {
+      this.#tokens = parseTokens(text, (doubt, ignoredLine) => {
+        this.log.warn(`${file}: ${doubt}.`);
+        if (ignoredLine !== undefined) this.#ignoredLines.push(ignoredLine);
+      });
+    } catch (cause) {
+      const reason = cause instanceof Error ? cause.message : String(cause);
+      throw new Error(`${file}: ${reason}`, { cause });
+    }
+    this.#digest = digestOfAll(this.#tokens);
   }
 }

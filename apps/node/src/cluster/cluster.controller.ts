@@ -44,15 +44,14 @@ export class ClusterController {
     return versions;
   }
 
-  /** A member whose tokens differ may have none that this node knows. */
   @Get('tokens/comparison')
   @Endpoint({
-    summary: 'For other members: compare tokens without showing them',
+    summary: 'Deprecated: answers members of version 0.2, which compare tokens here',
     role: 'anyone',
     answer: TokenComparison,
   })
-  compareTokens(@Query({ schema: TokenQuery }) { question }: TokenQuery): TokenComparison {
-    return this.tokenChecks.answer(question);
+  compareTokens(@Query({ schema: TokenQuery }) _query: TokenQuery): TokenComparison {
+    return this.tokenChecks.olderAnswer;
   }
 
   @Get('health/live')

@@ -5,6 +5,7 @@ import { Exposition } from './exposition.js';
 export function tokenExposition({
   tokenChecks = [],
   isTokensFileInvalid = false,
+  ignoredTokenLines = [],
 }: NodeStatus): string {
   const known = tokenChecks.filter(({ tokens }) => tokens !== 'unknown');
   const to = new Exposition();
@@ -18,6 +19,11 @@ export function tokenExposition({
     'quorate_tokens_file_invalid',
     '1 while this node cannot use its changed tokens file, and keeps its former tokens.',
     Number(isTokensFileInvalid),
+  );
+  to.gauge(
+    'quorate_tokens_line_ignored',
+    '1 while a line of the tokens file gives no access, because of a slip.',
+    Number(ignoredTokenLines.length > 0),
   );
   return to.toString();
 }

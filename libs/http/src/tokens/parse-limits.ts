@@ -7,7 +7,8 @@ import { looksLikeLimit } from './token-doubts.js';
 /** Each key of a request is compared with all of them. */
 const MAX_PREFIXES = 100;
 const example = 'For example: writer:team-a/ reader:shared/ 3f9c0a… team-a';
-const limit = /^\s*(reader|writer|operator):("(?:[^"\\]|\\.)*"(?!\S)|\S*)/i;
+/** U+FEFF is invisible, so it does not end a prefix, although `\s` includes it. */
+const limit = /^\s*(reader|writer|operator):("(?:[^"\\]|\\.)*"(?!\S)|[\S\uFEFF]*)/i;
 
 /** What a prefix without quotes cannot have, because its author probably meant something else. */
 const slips: readonly (readonly [RegExp, string])[] = [
@@ -56,14 +57,9 @@ export function takeLimits(
 
 /** @param words those after the limits */
 export function checkLimitedLine(words: readonly string[], number: number): void {
-  if (/^(reader|writer|operator)$/i.test(words[0] ?? '')) {
-    throw new Error(
-      `line ${number} has a role without a prefix after its limits. To read every key, write reader:*`,
-    );
-  }
   if (words.some(looksLikeLimit)) {
     throw new Error(
-      `line ${number} has a token or a name that looks like a prefix. Write each prefix with its role before the token, and one with spaces in double quotes. ${example}`,
+      `line ${number} has a name that looks like a prefix. Write each prefix with its role before the token, and one with spaces in double quotes. ${example}`,
     );
   }
 }

@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { readTextFile } from '../text-file.js';
-import { digestOf, parseTokens, type Token } from './parse-tokens.js';
+import { digestOf, digestOfAll, parseTokens, type Token } from './parse-tokens.js';
 
 const alice = {
   role: 'operator',
@@ -42,7 +42,7 @@ it.each([
   ['operator 3f9c', /^line 2 has no name/],
   ['operator 3f9cü alice', /^the token in line 2 has a character/],
   ['reader 77aa bob\nwriter 77aa bob', /^line 3 has the same token as line 2/],
-  ['', /^there is no token in it/],
+  ['', /^there is no valid token in it/],
 ])('names the line and the reason for %j, but never the token', (lines, reason) => {
   const parse = () => parseTokens(`# tokens\n${lines}`);
   expect(parse).toThrow(reason);
@@ -93,6 +93,76 @@ it.each(['prometheus-eu-west-1', 'alice@mail.example', 'k8s-operator', 'Büro 2'
   },
 );
 
+it.each([
+  ...[
+    'writer billing/',
+    'writer billing',
+    'writer billing.',
+    'writer teams/billing',
+    'writer büro/',
+    'writer tenants/0123456789abcdef/',
+    'writer "Sales and support/"',
+    'writer : billing/',
+    'writer reader:shared/',
+    'reader *',
+    'writer:my team/',
+    'writer:a/ b',
+  ].map((start) => [start, 'looks like a prefix']),
+  ...['writer reader', 'reader Writer,', 'writer:a/ reader'].map((start) => [
+    start,
+    'looks like a role',
+  ]),
+  ...['writer:\u200Ba/', 'writer:\uFEFFa/', 'writer:a/ reader:b\u00AD/', 'writer:"a\u00A0b/"'].map(
+    (start) => [start, 'invisible character'],
+  ),
+])('a line that begins with %j gives no access, and the other lines stay valid', (start, cause) => {
+  const reports: unknown[] = [];
+  const text = `${start} ${first} team-a\nreader ${second} bob\n${start} ${first}0 team-b`;
+  const tokens = parseTokens(text, (message, line) => {
+    expect(message).not.toMatch(/3f9c3f9c|billing/);
+    if (line !== undefined) reports.push([line, message]);
+  });
+  expect(tokens).toMatchObject([{ name: 'bob' }]);
+  expect(reports).toEqual(
+    [1, 3].map((line): unknown => [
+      line,
+      expect.stringMatching(`^line ${line} gives no access.*${cause}`),
+    ]),
+  );
+});
+
+it('a random token in base64 may end with a slash', () => {
+  expect(withWarnings('writer q7Zk/3vBn0Xw8LrT5yHc2Md/ billing')).toMatchObject({
+    tokens: [{ name: 'billing' }],
+    warnings: [],
+  });
+});
+
+describe('the digest of a file', () => {
+  const file =
+    'reader 7c1f monitoring\nwriter 3f9c billing\nwriter:a/ reader:b/ reader:c/ 1d4e team\n';
+  const digestIn = (text: string) => digestOfAll(parseTokens(text));
+
+  it('does not depend on comments, order and spaces', () => {
+    const other =
+      '# ours\r\nWRITER  3f9c billing # new\r\n\r\nreader 7c1f monitoring\nreader:c/ reader:b/ writer:a/ 1d4e team';
+    expect(digestIn(other)).toBe(digestIn(file));
+    expect(digestIn(`${file}reader 9b2d 3f9c`)).toBe(digestIn(`reader 9b2d 3f9c\n${file}`));
+  });
+
+  it.each([
+    ['another token under the same name', file.replace('3f9c', '5e0a')],
+    ['another role', file.replace('writer', 'operator')],
+    ['another name', file.replace('billing', 'shop')],
+    ['another prefix', file.replace('b/', 'd/')],
+    ['a prefix that became writable', file.replace('reader:b/', 'writer:b/')],
+    ['a token that lost its limits', file.replace('writer:a/ reader:b/ reader:c/', 'writer')],
+    ['one more token', `${file}reader 9b2d alice`],
+  ])('changes with %s', (_, other) => {
+    expect(digestIn(other)).not.toBe(digestIn(file));
+  });
+});
+
 describe('a line with limits', () => {
   const lineWith = (limits: string) => withWarnings(`${limits} ${first} team-a # until May`);
 
@@ -129,10 +199,8 @@ describe('a line with limits', () => {
     ['writer:${TEAM}/', 'a variable'],
     ['writer:my%20team/', 'an escape'],
     ['writer:B\uFFFDro/', 'UTF-8'],
-    ['writer:my team/', 'looks like a prefix'],
     [`writer:a/ ${second} reader:b/`, 'looks like a prefix'],
-    ['writer:a/ reader', 'write reader:*'],
-    ['writer:a/ b', 'in the place of the name'],
+    [`writer:a/ ${second}`, 'in the place of the name'],
   ])('%s is refused with the cause, and without the token', (limits, cause) => {
     expect(() => lineWith(limits)).toThrow(cause);
     expect(() => lineWith(limits)).not.toThrow(/3f9c3f9c|a71b/);
@@ -143,9 +211,6 @@ describe('a line with limits', () => {
     `writer ${first} team-a prefix=a`,
     `writer ${first} a/* team-a`,
     `writer ${first} team-a "a/"`,
-    `writer a/ ${first} team-a`,
-    `writer : a/ ${first} team-a`,
-    `writer reader:b/ ${first} team-a`,
   ])('%s stays valid as it was, with a warning that it has no limits', (line) => {
     const { tokens, warnings } = withWarnings(line);
     expect(tokens).toMatchObject([{ limits: null }]);
@@ -163,8 +228,12 @@ describe('a line with limits', () => {
     })
     .filter((prefix) => !/\*$|\uFFFD/.test(prefix));
 
-  test.prop([anyPrefix])('can have any prefix in quotes', (prefix) => {
-    const { tokens } = lineWith(`writer:${JSON.stringify(prefix)}`);
+  test.prop([anyPrefix])('can have any prefix in quotes, with the escapes of JSON', (prefix) => {
+    const escaped = JSON.stringify(prefix).replaceAll(
+      /[^ -~]/g,
+      (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    );
+    const { tokens } = lineWith(`writer:${escaped}`);
     expect(tokens).toMatchObject([{ name: 'team-a', limits: { write: [prefix] } }]);
   });
 
@@ -189,7 +258,7 @@ describe('a line with limits', () => {
     } catch (error) {
       messages.push((error as Error).message);
     }
-    for (const message of messages) expect(message).toMatch(/\bline 1\b/);
+    for (const message of messages) expect(message).toMatch(/\bline 1\b|^there is no valid token/);
     for (const { limits } of tokens) expect(limits?.write).not.toHaveLength(0);
     expect([...messages, ...tokens.map(({ name }) => name)].join()).not.toContain(first);
   });

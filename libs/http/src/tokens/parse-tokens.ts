@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { AccessRole, type Limits } from '@quorate/contract';
 import { checkLimitedLine, takeLimits } from './parse-limits.js';
-import { doubtAbout, hidesLine } from './token-doubts.js';
+import { doubtAbout, hidesLine, slipIn } from './token-doubts.js';
 
 const roles = AccessRole.options;
 type Role = (typeof roles)[number];
@@ -30,6 +30,9 @@ export interface TokenLine extends Pick<Token, 'role' | 'name' | 'limits'> {
 
 type Line = Omit<TokenLine, 'isNameSafe'>;
 
+/** @param ignoredLine the number of the line, if it gives no access */
+type Warn = (message: string, ignoredLine?: number) => void;
+
 /** Every request compares its token with all of them. */
 const MAX_TOKENS = 1000;
 const MAX_OWNER_BYTES = 100;
@@ -39,13 +42,21 @@ export function digestOf(token: string): Buffer {
   return hash('sha256', token, 'buffer');
 }
 
+/** The same for files that give the same access. Members with different releases compare it, so it must not change. */
+export function digestOfAll(tokens: readonly Token[]): string {
+  const lines = tokens.map(({ digest, role, owner, limits }) =>
+    JSON.stringify([digest.toString('hex'), role, owner, limits?.read, limits?.write]),
+  );
+  return hash('sha256', lines.toSorted().join('\n'));
+}
+
 /**
  * Reads one token from each line: `role token name`, where limits can take the place of the role.
  * Ignores empty lines and comments, which begin with `#`.
- * @param warn gets a message for each line that is valid, but probably not what its author meant
+ * @param warn gets a message for each line that is probably not what its author meant, and for each that is left out
  * @throws Error that names the wrong line. It never contains a word of that line, which could be the token
  */
-export function parseTokens(text: string, warn?: (message: string) => void): readonly Token[] {
+export function parseTokens(text: string, warn?: Warn): readonly Token[] {
   return parseTokenLines(text, warn).map(({ number, role, token, name, limits, isNameSafe }) => ({
     role,
     name: isNameSafe ? name : `line ${number}`,
@@ -57,27 +68,35 @@ export function parseTokens(text: string, warn?: (message: string) => void): rea
 }
 
 /** Like `parseTokens`, for a program that edits the file. */
-export function parseTokenLines(text: string, warn?: (message: string) => void): TokenLine[] {
+export function parseTokenLines(text: string, warn?: Warn): TokenLine[] {
   const lines = new Map<string, Line>();
   for (const [index, whole] of text.split(/\r\n|\r|\n/).entries()) {
-    const { limits, rest } = takeLimits(whole, index + 1, warn);
-    const words = rest.replace(/(^|\s)#.*$/, '');
-    if (hidesLine(rest.slice(words.length))) {
+    const number = index + 1;
+    const { limits, rest } = takeLimits(whole, number, warn);
+    const content = rest.replace(/(^|\s)#.*$/, '');
+    if (hidesLine(rest.slice(content.length))) {
       warn?.(
-        `line ${index + 1} seems to lack a line end after its comment. A token in a comment is not valid`,
+        `line ${number} seems to lack a line end after its comment. A token in a comment is not valid`,
       );
     }
-    if (limits === null && words.trim() === '') continue;
-    const parsed = parseLine(words.match(/\S+/g) ?? [], limits, index + 1);
-    const rights = limits === null ? parsed.role : whole.slice(0, -rest.length).trim();
-    const line = { ...parsed, rights };
+    const words = Array.from(content.match(/\S+/g) ?? []);
+    if (limits === null && words.length === 0) continue;
+    const role = limits === null ? parseRole(words.shift(), number) : roleOf(limits);
+    const rights = limits === null ? role : whole.slice(0, whole.length - rest.length).trim();
+    const slip = slipIn(rights, words);
+    if (slip !== null) {
+      warn?.(`line ${number} gives no access, because ${slip}`, number);
+      continue;
+    }
+    if (limits !== null) checkLimitedLine(words, number);
+    const line = { number, role, rights, limits, ...parseWords(words, number) };
     const earlier = lines.get(line.token);
     if (earlier !== undefined) {
       throw new Error(`line ${line.number} has the same token as line ${earlier.number}`);
     }
     lines.set(line.token, line);
   }
-  if (lines.size === 0) throw new Error(`there is no token in it. ${example}`);
+  if (lines.size === 0) throw new Error(`there is no valid token in it. ${example}`);
   if (lines.size > MAX_TOKENS) throw new Error(`it has more than ${MAX_TOKENS} tokens`);
 
   const tokens = new Set(lines.keys());
@@ -101,19 +120,20 @@ function ownerOf(name: string): string {
   return `${Array.from(name).slice(0, 32).join('')}…${hash('sha256', name).slice(0, 32)}`;
 }
 
-function parseLine(
-  words: readonly string[],
-  limits: Limits | null,
-  number: number,
-): Omit<Line, 'rights'> {
-  if (limits !== null) checkLimitedLine(words, number);
-  const [first = '', token, ...name] = limits === null ? words : [roleOf(limits), ...words];
-  const role = roles.find((each) => each === first.toLowerCase());
+function parseRole(word: string | undefined, number: number): Role {
+  const role = roles.find((each) => each === word?.toLowerCase());
   if (role === undefined) {
     throw new Error(
       `line ${number} does not begin with ${roles.join(', ')}, or a limit such as writer:team-a/. ${example}`,
     );
   }
+  return role;
+}
+
+function parseWords(
+  [token, ...name]: readonly string[],
+  number: number,
+): Pick<Line, 'token' | 'name'> {
   if (token === undefined) throw new Error(`line ${number} has no token. ${example}`);
   if (!/^[\x21-\x7e]+$/.test(token)) {
     throw new Error(
@@ -121,7 +141,7 @@ function parseLine(
     );
   }
   if (name.length === 0) throw new Error(`line ${number} has no name after the token. ${example}`);
-  return { number, role, token, name: name.join(' '), limits };
+  return { token, name: name.join(' ') };
 }
 
 function roleOf({ write }: Limits): Role {

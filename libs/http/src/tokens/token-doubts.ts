@@ -7,10 +7,30 @@ export interface Doubt {
 
 const MIN_TOKEN_LENGTH = 16;
 
+/** Characters that an editor does not show, or shows as a space. */
+const invisible = /(?![ \t])[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/u;
+
+/**
+ * Why a line must give no access, without a word of that line. null if it may.
+ * @param rights the text of the role or the limits
+ * @param words those after the rights
+ */
+export function slipIn(rights: string, [token = '', ...name]: readonly string[]): string | null {
+  if (invisible.test(rights)) {
+    return 'a prefix has an invisible character. Type the prefix again. If the keys have that character, write it as in JSON: "a\\u200b/"';
+  }
+  if (/^\W*(reader|writer|operator)\W*$/i.test(token)) {
+    return 'its token looks like a role. Write one role, or a prefix after each role. To read every key, write reader:*';
+  }
+  return isPrefix(token, name)
+    ? 'its token looks like a prefix. Join each prefix to a role with a colon, and put one with spaces in double quotes: writer:team-a/ 3f9c0a… team-a'
+    : null;
+}
+
 /** @param tokens all tokens of the file */
 export function doubtAbout(token: string, name: string, tokens: ReadonlySet<string>): Doubt | null {
   const text = doubtAboutName(token, name, tokens);
-  const texts = [doubtAboutLimits(token, name), text, doubtAboutToken(token)].filter(
+  const texts = [doubtAboutLimits(name), text, doubtAboutToken(token)].filter(
     (each) => each !== null,
   );
   return texts.length === 0
@@ -30,9 +50,19 @@ export function looksLikeLimit(word: string): boolean {
   return isNamed || (/[/:*]["',)\]]*$/.test(word) && !looksRandom(word));
 }
 
-function doubtAboutLimits(token: string, name: string): string | null {
-  return [token, ...name.split(' ')].some(looksLikeLimit)
-    ? 'seems to have a prefix after its role, where it limits nothing: THIS TOKEN CAN USE EVERY KEY. Join role and prefix with a colon, as in: writer:team-a/ 3f9c0a… team-a'
+/** Whether the word in the place of the token was probably meant as a prefix. */
+function isPrefix(token: string, name: readonly string[]): boolean {
+  if (looksLikeLimit(token)) return true;
+  // Less is enough if the real token seems to follow.
+  const secretAt = name.findIndex(looksRandom);
+  if (secretAt === -1) return false;
+  if (looksRandom(token)) return /[/:*]["']?$/.test(token);
+  return secretAt < name.length - 1 || /\/|[._-]["']?$/.test(token);
+}
+
+function doubtAboutLimits(name: string): string | null {
+  return name.split(' ').some(looksLikeLimit)
+    ? 'seems to have a prefix after its token, where it limits nothing: THIS TOKEN CAN USE EVERY KEY. Join role and prefix with a colon, as in: writer:team-a/ 3f9c0a… team-a'
     : null;
 }
 

@@ -41,6 +41,12 @@ export type Risk =
   | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
   | { readonly kind: 'few-voters'; readonly voters: number }
   | { readonly kind: 'other-tokens'; readonly nodes: readonly string[]; readonly than: string }
+  | { readonly kind: 'tokens-file-refused'; readonly node: string }
+  | {
+      readonly kind: 'token-lines-ignored';
+      readonly node: string;
+      readonly lines: readonly number[];
+    }
   | StoreUse;
 
 /** A reason for a verdict, or an advice. */
@@ -48,7 +54,7 @@ export type Reason =
   | Risk
   | { readonly kind: 'waiting-for-list' | 'old' | 'start-cluster' | 'add-node' | 'bootstrap' }
   | { readonly kind: 'start-node' | 'add-voters' | 'joint' | 'make-room' | 'allow-proxy' }
-  | { readonly kind: 'copy-tokens' }
+  | { readonly kind: 'copy-tokens' | 'correct-tokens' }
   | { readonly kind: 'lost-if-down' | 'down-or-cut-off'; readonly nodes: readonly string[] }
   /** What to do about a refusal. */
   | { readonly kind: 'let-in'; readonly refusal: Refusal }
@@ -137,6 +143,16 @@ export function otherTokens({ nodes }: Situation): Risk[] {
     .filter((risk) => risk.nodes.length > 0)
     .sort((one, other) => one.nodes.length - other.nodes.length)
     .slice(0, 1);
+}
+
+/** The nodes that cannot use their tokens file, or some of its lines. */
+export function wrongTokensFiles({ nodes }: Situation): Risk[] {
+  return nodes.flatMap(({ id: node, liveness, status }): Risk[] => {
+    if (liveness !== 'live') return [];
+    if (status?.isTokensFileInvalid) return [{ kind: 'tokens-file-refused', node }];
+    const lines = status?.ignoredTokenLines ?? [];
+    return lines.length > 0 ? [{ kind: 'token-lines-ignored', node, lines }] : [];
+  });
 }
 
 export function campaigns({ nodes }: Situation): Reason[] {

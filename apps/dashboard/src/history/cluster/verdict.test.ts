@@ -273,3 +273,12 @@ test('a node that may be stopping is not taken for a broken link', () => {
   expect(headline({ n2: { ageMs: 5_000 }, n3: lost('n3') })).toBe('At risk: n3 cannot reach n2.');
   expect(headline({ n2: lost('n2'), n3: lost('n3') })).toContain('cannot exchange messages');
 });
+
+test.each([
+  [{ ignoredTokenLines: [2, 5] }, 'gives no access in lines 2 and 5.'],
+  [{ isTokensFileInvalid: true }, 'was refused, so its former tokens stay valid.'],
+])('a tokens file with %j puts the cluster at risk, and the node is named', (fields, text) => {
+  const verdict = verdictSaid(observed({ n2: { words: status('n2', fields) } }));
+  expect(verdict.headline).toBe(`At risk: the tokens file of n2 ${text}`);
+  expect(verdict.reasons).toContain('Correct the tokens file. The log of the node has the reason.');
+});

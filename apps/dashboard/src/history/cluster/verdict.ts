@@ -11,6 +11,7 @@ import {
   networkRisks,
   notes,
   otherTokens,
+  wrongTokensFiles,
   type Reason,
   type Risk,
   type Situation,
@@ -237,14 +238,17 @@ function noLeader(situation: Situation): Finding {
 
 function working(situation: Situation): Finding {
   const tokens = otherTokens(situation);
+  const files = wrongTokensFiles(situation);
   const [risk, ...others] = [
     ...failedVoters(situation),
     ...networkRisks(situation),
     ...laggingVoters(situation),
+    ...files,
     ...tokens,
   ];
   const reasons = [
     ...others,
+    ...files.slice(0, 1).map((): Reason => ({ kind: 'correct-tokens' })),
     ...tokens.map((): Reason => ({ kind: 'copy-tokens' })),
     ...agreement(situation),
     ...joint(situation),

@@ -84,6 +84,11 @@ const verdictReasons: Catalogue['verdict']['reasons'] = {
     `Auch diese Seite erhält keine Antwort von ${list(nodes)}. Falls ${verb(nodes, 'er', 'sie')} nicht hinter einer Partition ${verb(nodes, 'weiterläuft', 'weiterlaufen')}, ist Schreiben nicht möglich.`,
   'other-tokens': ({ nodes, than }) =>
     `Die Tokens von ${list(nodes)} weichen von denen von ${than} ab.`,
+  'tokens-file-refused': ({ node }) =>
+    `Die Token-Datei von ${node} wurde abgelehnt, daher gelten die bisherigen Tokens weiter.`,
+  'token-lines-ignored': ({ node, lines }) =>
+    `Die Token-Datei von ${node} gewährt in ${lines.length === 1 ? 'Zeile' : 'den Zeilen'} ${list(lines.map(String))} keinen Zugriff.`,
+  'correct-tokens': () => 'Korrigieren Sie die Token-Datei. Das Log des Knotens nennt den Grund.',
   'copy-tokens': () =>
     'Ein entzogenes Token gilt vielleicht noch. Kopieren Sie die richtige Token-Datei auf alle Mitglieder.',
   'almost-full': ({ percent }) => `Der Speicher ist zu ${percent} % voll.`,

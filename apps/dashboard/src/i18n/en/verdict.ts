@@ -96,6 +96,11 @@ const reasons: Sentences<Reason> = {
   'down-or-cut-off': ({ nodes }) =>
     `This page gets no answer from ${list(nodes)} either. Unless ${verb(nodes, 'it works', 'they work')} behind a partition, nothing can be written.`,
   'other-tokens': ({ nodes, than }) => `The tokens of ${list(nodes)} differ from those of ${than}.`,
+  'tokens-file-refused': ({ node }) =>
+    `The tokens file of ${node} was refused, so its former tokens stay valid.`,
+  'token-lines-ignored': ({ node, lines }) =>
+    `The tokens file of ${node} gives no access in ${lines.length === 1 ? 'line' : 'lines'} ${list(lines.map(String))}.`,
+  'correct-tokens': () => 'Correct the tokens file. The log of the node has the reason.',
   'copy-tokens': () =>
     'A withdrawn token may still work. Copy the right tokens file to all members.',
   'almost-full': ({ percent }) => `The store is ${percent} % full.`,

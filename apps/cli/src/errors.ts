@@ -1,4 +1,5 @@
 import { QuorateError } from '@quorate/client';
+import { jsonOf, printable } from '@quorate/client/transfer';
 
 /** Scripts rely on these codes. `quorate --help` lists them. */
 export const exitCodes = {
@@ -41,8 +42,15 @@ export function exitCodeOf(error: unknown): number {
 
 /** The message of an error, with the option or variable that may help. */
 export function messageOf(error: unknown): string {
-  if (error instanceof QuorateError) return error.message + adviceFor(error);
+  if (error instanceof QuorateError) return escaped(error.message) + adviceFor(error);
   return error instanceof Error ? error.message : String(error);
+}
+
+/** Writes control characters as JSON does. A message may have a key, which must not control the terminal. */
+export function escaped(text: string): string {
+  return text.replaceAll(/[^ -~]/gu, (one) =>
+    printable(one) === one ? one : jsonOf(one).slice(1, -1),
+  );
 }
 
 function adviceFor({ status, code, url, cause }: QuorateError): string {

@@ -7,7 +7,7 @@ import { verify } from './commands/backup.js';
 import { addCompletionCommand } from './completion/completion-command.js';
 import type { Context } from './context.js';
 import { addCoordinationCommands } from './coordination-commands.js';
-import { exitCodeOf, exitCodes, messageOf } from './errors.js';
+import { escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
 import { addInitCommand } from './init/init-command.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
 import { checkSeparator } from './lock/check-separator.js';
@@ -38,7 +38,9 @@ interface GlobalOptions {
 }
 
 /** Runs the command `quorate ARGS` and returns its exit code. */
-export async function execute(args: readonly string[], io: ProcessIo): Promise<number> {
+export async function execute(args: readonly string[], rawIo: ProcessIo): Promise<number> {
+  const printError = (text: string) => rawIo.printError(text.split('\n').map(escaped).join('\n'));
+  const io = { ...rawIo, printError };
   try {
     return await run(args, io);
   } catch (error) {

@@ -252,6 +252,17 @@ it('`list` escapes control characters in keys and values', async () => {
   expect(output).toBe('"control/\\u001b[2J\\n\\t\\u009b"\t"\\u007f\\u202e"\n');
 });
 
+it('an error escapes the control characters of a key or an argument', async () => {
+  const key = 'wrong/\x1b[2J\n\x9b\u202e';
+  await quorate(['set', key, '1']);
+  const { errors } = await quorate(['set', key, '2', '--if-absent']);
+  expect(errors).toContain('wrong/\\u001b[2J\\n\\u009b\\u202e');
+  const others = [['get', `${key}?`], ['lock', key, 'true', '--json'], [key]];
+  for (const args of others) {
+    expect((await quorate(args)).errors).not.toMatch(/(?!\n)\p{Cc}|\u202e/u);
+  }
+});
+
 it('`set` with a condition writes only while the condition holds', async () => {
   const { output } = await quorate(['set', 'once', '1', '--if-absent', '--json']);
   const { index } = JSON.parse(output) as { index: number };

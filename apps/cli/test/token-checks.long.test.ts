@@ -28,8 +28,6 @@ it('`status` and the metrics name a member with other tokens, and one without an
   };
   await restart(n2, { QUORATE_TOKENS_FILE: fileWith('forgotten', 'old') });
   await restart(n3, { QUORATE_TOKENS_FILE: undefined });
-  // A node compares at its start, so the test need not wait for the next round.
-  await restart(n1);
 
   writeFileSync(join(folder, 'token'), 'shared');
   await eventually(async () => {
@@ -43,10 +41,11 @@ it('`status` and the metrics name a member with other tokens, and one without an
   });
   const differences = async () =>
     (await (await n1.fetch('/metrics')).text()).match(/(?<=^quorate_peer_tokens_differ).*/gm);
-  expect(await differences()).toEqual(['{peer="n2"} 1', '{peer="n3"} 1', '{peer="n4"} 0']);
+  await eventually(async () => {
+    expect(await differences()).toEqual(['{peer="n2"} 1', '{peer="n3"} 1', '{peer="n4"} 0']);
+  });
 
   await n2.stop();
-  await restart(n1);
   await eventually(async () => {
     expect(await differences()).toEqual(['{peer="n3"} 1', '{peer="n4"} 0']);
   });

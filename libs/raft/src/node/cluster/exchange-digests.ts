@@ -6,8 +6,8 @@ import { partsOf, type RaftNode } from '../raft-node.js';
  * on, and asks each connected member for its own.
  * @returns the digests of the members that have answered with one
  */
-export async function exchangeDigests(
-  node: RaftNode<unknown>,
+export async function exchangeDigests<Result>(
+  node: RaftNode<Result>,
   own: string,
 ): Promise<ReadonlyMap<NodeId, string>> {
   const { identity, peers, membership } = partsOf(node);

@@ -67,6 +67,7 @@ export const errorKinds = {
   unreachable: { about: 'node', status: 502 },
   tls: { about: 'node' },
   'not-a-node': { about: 'node' },
+  'cached-answer': { about: 'node' },
   incomplete: { about: 'node' },
   forbidden: { about: 'node', status: 403 },
   'not-leader': { about: 'node', status: 421 },

@@ -1,4 +1,4 @@
-import { Controller, Get, Header, Inject, Query, Req } from '@nestjs/common';
+import { Controller, Get, Inject, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { LogPage, LogQuery } from '@quorate/contract';
 import { inTurn } from '@quorate/embed/internals';
@@ -22,7 +22,6 @@ export class EntriesController {
     limited: 'refused',
     answer: LogPage,
   })
-  @Header('cache-control', 'no-store')
   async getLog(
     @Query({ schema: LogQuery }) query: LogQuery,
     @Req() request: FastifyRequest,

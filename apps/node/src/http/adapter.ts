@@ -2,6 +2,7 @@ import type { Server } from 'node:http';
 import type { Server as HttpsServer } from 'node:https';
 import type { Socket } from 'node:net';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
+import { requestIdHeader, requestIdIn } from '@quorate/contract';
 import type { Certificate } from '@quorate/embed/internals';
 import { type OriginGuard, parseQuery, toHttpError, WebRequest } from '@quorate/http';
 import { NodeBudget } from '@quorate/kv';
@@ -90,6 +91,7 @@ export function createAdapter(
     Connection.of(request.socket).enqueue(reply.raw, budget, () => arrivals.wait(done));
   });
   enableCors(server, origins);
+  guardAgainstCaches(server);
   installRequestMemory(server, budget);
   installRawBodies(server);
   return adapter;
@@ -102,5 +104,15 @@ function enableCors(server: FastifyInstance, origins: OriginGuard): void {
     const preflight = origins.preflightHeaders(request.method, request);
     if (preflight === null) done();
     else void reply.code(204).headers(preflight).send();
+  });
+}
+
+/** Tells caches to keep no answer, and lets the client notice a cache that does. */
+function guardAgainstCaches(server: FastifyInstance): void {
+  server.addHook('onRequest', (request, reply, done) => {
+    const id = requestIdIn(request.headers.accept);
+    if (id !== undefined) void reply.header(requestIdHeader, id);
+    void reply.header('cache-control', 'no-store');
+    done();
   });
 }

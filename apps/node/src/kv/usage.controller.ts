@@ -1,4 +1,4 @@
-import { Controller, Get, Header, Query, Req } from '@nestjs/common';
+import { Controller, Get, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { FolderPage, FoldersQuery, Usage, UsageQuery } from '@quorate/contract';
 import { KvService, KvStateMachine, UsageService } from '@quorate/kv';
@@ -24,7 +24,6 @@ export class UsageController {
     answer: Usage,
     errors: clusterErrors,
   })
-  @Header('cache-control', 'no-store')
   getUsage(
     @Query({ schema: UsageQuery }) query: UsageQuery,
     @Req() request: FastifyRequest,
@@ -40,7 +39,6 @@ export class UsageController {
     answer: FolderPage,
     errors: clusterErrors,
   })
-  @Header('cache-control', 'no-store')
   listFolders(
     @Query({ schema: FoldersQuery }) query: FoldersQuery,
     @Req() request: FastifyRequest,

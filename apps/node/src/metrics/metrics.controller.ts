@@ -49,7 +49,6 @@ export class MetricsController {
     answer: content('text/plain'),
   })
   @Header('content-type', Exposition.contentType)
-  @Header('cache-control', 'no-store')
   async getMetrics(
     @Query({ schema: NoQuery }) _query: NoQuery,
     @Req() request: FastifyRequest,

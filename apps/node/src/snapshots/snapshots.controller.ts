@@ -98,7 +98,7 @@ export class SnapshotsController {
   ): Promise<void> {
     await this.raft.node.read(() => undefined, query);
     await withoutIdleTimeout(request, this.raft.node.snapshot());
-    await this.sendLatest(request, reply.header('cache-control', 'no-store'));
+    await this.sendLatest(request, reply);
   }
 
   /** If an error occurs while the file is sent, the connection is closed, so that the client notices. */

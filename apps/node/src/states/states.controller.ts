@@ -1,4 +1,4 @@
-import { Controller, Get, Header, Param, Query, Req } from '@nestjs/common';
+import { Controller, Get, Param, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { ReadQuery, StateLevel, StateList, StatePath, StateQuery } from '@quorate/contract';
 import { NodeMachine } from '@quorate/embed/internals';
@@ -26,7 +26,6 @@ export class StatesController {
     answer: StateList,
     errors: clusterErrors,
   })
-  @Header('cache-control', 'no-store')
   listStates(
     @Query({ schema: ReadQuery }) query: ReadQuery,
     @Req() { token }: FastifyRequest,
@@ -47,7 +46,6 @@ export class StatesController {
     answer: StateLevel,
     errors: [404, ...clusterErrors],
   })
-  @Header('cache-control', 'no-store')
   getState(
     @Param({ schema: StatePath }) { name }: StatePath,
     @Query({ schema: StateQuery }) query: StateQuery,

@@ -22,7 +22,7 @@ const maxPauseMs = 200;
 const firstReportsMs = 50;
 
 /** No node has handled the request at this URL. */
-const unreached = new Set(['unreachable', 'tls', 'not-a-node']);
+const unreached = new Set(['unreachable', 'tls', 'not-a-node', 'cached-answer']);
 
 /** Calls that travel together, through all their attempts. */
 interface Delivery {

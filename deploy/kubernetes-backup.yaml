@@ -7,7 +7,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOnce]
   resources:
-    # Room for 15 backups of a full store.
+    # Room for 22 backups of a full store: those of 14 days, and some that you take in between.
     requests: { storage: 10Gi }
 ---
 apiVersion: batch/v1
@@ -22,7 +22,7 @@ spec:
   jobTemplate:
     spec:
       activeDeadlineSeconds: 3600
-      # After exit code 5 the backup is saved. Each retry would replace an older one.
+      # After exit code 5 the backup is saved. A retry would only add another one.
       podFailurePolicy:
         rules:
           - { action: FailJob, onExitCodes: { operator: In, values: [2, 5] } }

@@ -23,11 +23,25 @@ beforeAll(async () => {
   return () => cluster[Symbol.asyncDispose]();
 });
 
+function setClock(now: string): void {
+  vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true });
+  vi.setSystemTime(now);
+  onTestFinished(() => void vi.useRealTimers());
+}
+
+/** A new hour in the middle of a test would keep one more backup. */
+const startOfHour = '2030-01-01T00:00Z';
+
 /** Changes the store, saves a backup, and returns its name. */
 async function save(folder: string, keep: number, { url } = node): Promise<string> {
   await quorateAt(url, ['set', 'a', '1']);
-  const { code, output } = await quorateAt(url, ['snapshot', folder, `--keep=${keep}`, '--json']);
-  expect(code).toBe(0);
+  const { code, output, errors } = await quorateAt(url, [
+    'snapshot',
+    folder,
+    `--keep=${keep}`,
+    '--json',
+  ]);
+  expect(code, errors).toBe(0);
   return basename((JSON.parse(output) as { file: string }).file);
 }
 
@@ -35,18 +49,39 @@ const namesIn = (folder: string) => new Set(readdirSync(folder));
 
 it('`--keep` creates the folder, and keeps the latest backups also if the clock is set back', async () => {
   const folder = join(temporaryFolder(onTestFinished), 'backups');
-  vi.useFakeTimers({ toFake: ['Date'], shouldAdvanceTime: true });
-  onTestFinished(() => void vi.useRealTimers());
   const names: string[] = [];
   for (const year of [2033, 2032, 2031, 2030]) {
-    vi.setSystemTime(`${year}-01-31T03:00:00Z`);
+    setClock(`${year}-01-31T03:00:00Z`);
     names.push(await save(folder, 2));
   }
   expect(names[3]).toMatch(/^quorate-20300131T03\d{4}Z-\w{8}-\d+\.snapshot$/);
   expect(namesIn(folder)).toEqual(new Set(names.slice(2)));
 });
 
+it.each([
+  [
+    'quick runs leave the backups of earlier days',
+    '01T03:00 02T03:00 03T03:00 04T09:00 04T09:01 04T09:02 04T09:03',
+    '02T03:00 03T03:00 04T09:01 04T09:02 04T09:03',
+  ],
+  [
+    'later days leave only the last of the quick runs',
+    '04T09:00 04T09:01 04T09:02 05T03:00 06T03:00',
+    '04T09:02 05T03:00 06T03:00',
+  ],
+  ['hourly runs leave three', '01T01:00 01T02:00 01T03:00 01T04:00', '01T02:00 01T03:00 01T04:00'],
+])('with `--keep 3`, %s', async (_, runs, kept) => {
+  const folder = temporaryFolder(onTestFinished);
+  const names = new Map<string, string>();
+  for (const time of runs.split(' ')) {
+    setClock(`2030-01-${time}Z`);
+    names.set(time, await save(folder, 3));
+  }
+  expect(namesIn(folder)).toEqual(new Set(kept.split(' ').map((time) => names.get(time))));
+});
+
 it('`--keep` removes no foreign file, and no backup of another cluster', async () => {
+  setClock(startOfHour);
   const folder = temporaryFolder(onTestFinished);
   const old = await save(folder, 1);
   await using founded = await Cluster.start(HostedNode, 1);
@@ -66,6 +101,7 @@ it.each<[string, (file: Buffer) => Uint8Array]>([
   ['is cut', (file) => file.subarray(0, 10)],
   ['has a changed byte', (file) => file.with(-25, ~file.at(-25)!)],
 ])('`--keep` names a backup that %s, leaves it, and does not count it', async (_, damage) => {
+  setClock(startOfHour);
   const folder = temporaryFolder(onTestFinished);
   await save(folder, 3);
   const [good, damaged] = [await save(folder, 3), await save(folder, 3)];

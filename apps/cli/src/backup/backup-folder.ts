@@ -8,11 +8,13 @@ import { refuseMissingFolder } from './create-file.js';
 /** What the name of a backup in a folder says. */
 interface Named {
   readonly name: string;
+  /** Its date and hour. */
+  readonly hour: string;
   readonly cluster: string;
   readonly index: number;
 }
 
-const namePattern = /^quorate-\d{8}T\d{6}Z-([\da-f]{8})-(\d+)\.snapshot$/;
+const namePattern = /^quorate-(\d{8}T\d\d)\d{4}Z-([\da-f]{8})-(\d+)\.snapshot$/;
 
 /**
  * For example `quorate-20260131T030000Z-5e0a91c4-1207.snapshot`. Two backups with one name have the same content.
@@ -32,7 +34,8 @@ export async function createFolder(folder: string): Promise<void> {
 }
 
 /**
- * Keeps `newest` and the `keep - 1` whole backups before it, and removes the earlier ones of the same cluster.
+ * Keeps the `keep` whole backups up to `newest`. So that quick runs do not use up the history, also keeps the last one of
+ * each of the last `keep` hours that have one. Removes the other earlier backups of the same cluster.
  *
  * The log index decides what is earlier, because a clock can be set back. A run removes only what is earlier than its
  * own backup, so runs at the same time need no lock: none of them can remove the latest.
@@ -43,25 +46,33 @@ export async function removeOldBackups(folder: string, newest: string, keep: num
   const backups = entries.flatMap((entry) => (entry.isFile() ? (parseName(entry.name) ?? []) : []));
   const ofCluster = backups
     .filter(({ cluster }) => cluster === parseName(newest)?.cluster)
-    .toSorted((a, b) => b.index - a.index || (a.name < b.name ? 1 : -1))
-    .map(({ name }) => name);
-  const position = ofCluster.indexOf(newest);
-  const earlier = position === -1 ? [] : ofCluster.slice(position + 1);
-  const { surplus: removed, faults } = await surplusOf(folder, earlier, keep - 1);
+    .toSorted((a, b) => b.index - a.index || (a.name < b.name ? 1 : -1));
+  const position = ofCluster.findIndex(({ name }) => name === newest);
+  const upToNewest = position === -1 ? [] : ofCluster.slice(position);
+  const { surplus: removed, faults } = await surplusOf(folder, upToNewest, keep);
   for (const name of removed) await rm(join(folder, name), { force: true });
   return { removed, faults, ofOtherClusters: backups.length - ofCluster.length };
 }
 
-/** The names after the first `wanted` whole backups. Reads only those that stay, and only while one could be removed. */
-async function surplusOf(folder: string, names: readonly string[], wanted: number) {
+/**
+ * Reads only the backups that stay, and none if too few exist to remove one.
+ * @param backups the latest first, which is already checked
+ */
+async function surplusOf(folder: string, backups: readonly Named[], keep: number) {
+  const surplus: string[] = [];
   const faults: string[] = [];
+  if (backups.length <= keep) return { surplus, faults };
+  const hours = new Set<string>();
   let whole = 0;
-  for (const [position, name] of names.entries()) {
-    if (whole === wanted) return { surplus: names.slice(position), faults };
-    if (names.length - position <= wanted - whole) break;
+  for (const { name, hour } of backups) {
+    if (whole >= keep && (hours.has(hour) || hours.size >= keep)) {
+      surplus.push(name);
+      continue;
+    }
     try {
-      await checkChecksums(join(folder, name));
+      if (whole > 0) await checkChecksums(join(folder, name));
       whole++;
+      hours.add(hour);
     } catch (error) {
       // Another run may have removed it.
       if (!hasCode(error, 'ENOENT')) {
@@ -69,10 +80,10 @@ async function surplusOf(folder: string, names: readonly string[], wanted: numbe
       }
     }
   }
-  return { surplus: [], faults };
+  return { surplus, faults };
 }
 
 function parseName(name: string): Named | null {
-  const [, cluster, index] = namePattern.exec(name) ?? [];
-  return cluster === undefined ? null : { name, cluster, index: Number(index) };
+  const [, hour = '', cluster, index] = namePattern.exec(name) ?? [];
+  return cluster === undefined ? null : { name, hour, cluster, index: Number(index) };
 }

@@ -3,6 +3,7 @@ import { appendFileSync, cpSync, existsSync, readdirSync, statSync } from 'node:
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
+import { readNodeConfig } from '../../node/src/config/config-file.js';
 import { CommandError } from '../src/errors.js';
 import { newPlan } from '../src/init/plan.js';
 import { nodeSettings } from '../src/init/settings.js';
@@ -19,6 +20,20 @@ it('issues each node a certificate for its id and its hosts only', async () => {
   expect(certificateOf('3').checkIP('fd00::3')).toBeDefined();
   expect(textOf('3/node.env')).toContain('=n1=a.example:9000,N_2=10.0.0.2:9000,3=[fd00::3]:9100\n');
 });
+
+it.each([
+  ['10.0.0.1', '', 'a.example'],
+  ['10.0.0.1', '10.0.0.1', '10.0.0.1'],
+  ['127.0.0.1', '', '127.0.0.1'],
+])(
+  'a node with HTTP_HOST=%s and the names "%s" accepts its own name, and publishes %s, which its certificate has',
+  async (HTTP_HOST, names, advertise) => {
+    await init('--members', 'n1=a.example', '--names', names);
+    const config = readNodeConfig(join(dir, 'n1/node.env'), { HTTP_HOST }, false);
+    expect(config.allowedHosts).toContain('a.example');
+    expect(config.http.advertise).toBe(advertise);
+  },
+);
 
 it('keeps the secrets from other users, git and the output, and the authority from the nodes', async () => {
   const { output } = await init('--members', 'n1=a');

@@ -133,6 +133,10 @@ describe('readConfig', () => {
       const raft = { host: '0.0.0.0', port: 9001, advertise: 'host2', address: 'host2:9001' };
       expect(read(env).raft).toEqual(raft);
       expect(read({ ...env, HTTP_HOST: '0.0.0.0' }).http.advertise).toBe('host2');
+      expect(read({ ...env, HTTP_HOST: '10.0.0.2' })).toMatchObject({
+        http: { advertise: '10.0.0.2' },
+        allowedHosts: ['host2'],
+      });
       expect(read({ ...env, RAFT_SERVER_PORT: '9' }).raft).toEqual({ ...raft, port: 9 });
       expect(read({ ...env, RAFT_ADVERTISE_HOST: 'other' }).raft.address).toBe('other:9001');
     });

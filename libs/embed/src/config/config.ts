@@ -7,6 +7,7 @@ import { Environment } from './environment.js';
 import {
   httpEndpoint,
   isLoopback,
+  listedHost,
   peerEndpoint,
   type Endpoint,
   type PeerEndpoint,
@@ -132,7 +133,7 @@ export function readConfig(
     isPeerPortOpen: isPeerPortOpen(values),
     chaos: values.QUORATE_CHAOS,
     allowedOrigins: values.QUORATE_ALLOWED_ORIGINS,
-    allowedHosts: allowed.hosts,
+    allowedHosts: allowed.hosts.concat(listedHost(values) ?? []),
     log: { level: values.LOG_LEVEL, format: values.LOG_FORMAT ?? (terminal ? 'pretty' : 'json') },
   };
 }

@@ -1,3 +1,6 @@
+import { X509Certificate } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { addressOf } from './address.js';
 import type { Environment } from './environment.js';
 
@@ -22,8 +25,28 @@ const defaultPort = 9000;
 /** The HTTP endpoint of this node. */
 export function httpEndpoint(values: Environment): Endpoint {
   const { HTTP_HOST: host, HTTP_SERVER_PORT: port, HTTP_ADVERTISE_HOST: advertised } = values;
-  const listed = isWildcard(host) ? listedAddress(values) : undefined;
-  return { host, port, advertise: advertised ?? (listed === undefined ? host : hostOf(listed)) };
+  const listed = listedHost(values) ?? host;
+  const needsListed =
+    isWildcard(host) || (hasCertificateFor(values, listed) && !hasCertificateFor(values, host));
+  return { host, port, advertise: advertised ?? (needsListed ? listed : host) };
+}
+
+/** The host of this node in the list of initial members. */
+export function listedHost(values: Environment): string | undefined {
+  const listed = listedAddress(values);
+  return listed === undefined ? undefined : hostOf(listed);
+}
+
+function hasCertificateFor({ QUORATE_TLS_CERT_FILE: file }: Environment, host: string): boolean {
+  try {
+    // A pipe can be read only once.
+    if (file === undefined || !statSync(file).isFile()) return false;
+    const own = new X509Certificate(readFileSync(file));
+    return (isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host)) !== undefined;
+  } catch {
+    // The start of the node reports what is wrong with the file.
+    return false;
+  }
 }
 
 /** The peer endpoint of this node. */

@@ -45,7 +45,7 @@ export const Environment = z.object({
     'Address on which this node listens for other nodes. Default: 127.0.0.1.',
   ),
   HTTP_ADVERTISE_HOST: Host.optional().describe(
-    'Host that clients use to reach this node. Default: HTTP_HOST, or, if that means all addresses, its host in RAFT_INITIAL_MEMBERS.',
+    'Host that clients use to reach this node. Default: HTTP_HOST, or its host in RAFT_INITIAL_MEMBERS if HTTP_HOST means all addresses or the HTTPS certificate names only the listed host.',
   ),
   RAFT_ADVERTISE_HOST: Host.optional().describe(
     'Host that other nodes use to reach this node. Default: its host in RAFT_INITIAL_MEMBERS, or RAFT_HOST.',

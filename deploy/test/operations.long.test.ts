@@ -253,6 +253,7 @@ async function retireFounder() {
 }
 
 async function loseEverything() {
+  expect(await admin.operate(docs.with('| gzip'))).toContain('is a complete backup');
   await admin.operate('mkdir backups; quorate snapshot backups --keep 14 --record');
   const file = (await admin.run('ls backups/*.snapshot')).trim();
   expect(await restore(file)).not.toContain('other members');

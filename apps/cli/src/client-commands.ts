@@ -49,8 +49,14 @@ export function addClientCommands(program: Command, withClient: WithClient): voi
     .action(withClient(transfer));
   program
     .command('snapshot <file>')
-    .description('save a backup with every write that was acknowledged until now')
-    .option('--keep <number>', '<file> is a folder: add a dated backup, and keep this many', keepIn)
+    .description(
+      'save a backup with every write that was acknowledged until now; - is standard output',
+    )
+    .option(
+      '--keep <number>',
+      '<file> is a folder: add a dated backup, and keep this many; quick runs do not use up older ones',
+      keepIn,
+    )
     .option('--record', 'write its time into the cluster, for the alert; needs the role writer')
     .addOption(
       new Option('--stale', 'save what a node has, also without a quorum').conflicts([

@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { become } from './commands/programs.js';
+import { processInput } from './input.js';
 import { processOutput } from './output/output.js';
 import { execute } from './program.js';
 
@@ -11,6 +12,6 @@ const scripts = {
 
 process.exitCode = await execute(process.argv.slice(2), {
   ...processOutput(),
-  input: () => process.stdin,
+  input: processInput,
   run: (project, args) => become(scripts[project], args),
 });

@@ -68,7 +68,7 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   addInitCommand(program, printer, withClient);
   program
     .command('verify <file>')
-    .description('check a backup, and print its index and number of keys')
+    .description('check a backup, and print its index and number of keys; - is standard input')
     .action((file: string) => verify(printer(), file));
   // A word that is not a command is a mistake, and not an argument of `start`.
   const startsByDefault = args[0]?.startsWith('-') ?? true;

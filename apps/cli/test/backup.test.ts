@@ -92,6 +92,38 @@ it.each<[string, string, () => Promise<string>]>([
   expect(readdirSync(folder)).toEqual([]);
 });
 
+it('`snapshot -` prints only the backup, which `verify -` reads', async () => {
+  const node = await sending((response) => response.end(backup));
+  expect(await quorateAt(node, ['snapshot', '-', '--json'])).toMatchObject({
+    code: 0,
+    output: backup.toString('latin1'),
+    errors: containing('"keys":3'),
+  });
+  expect(await quorateAt(node, ['verify', '-'], backup)).toMatchObject({ code: 0 });
+});
+
+it.each([
+  ['is empty', Buffer.alloc(0)],
+  ['is cut', half],
+  ['has a changed byte', backup.with(-25, 0xee)],
+])('`snapshot -` and `verify -` fail if the stream %s', async (_, bytes) => {
+  const node = await sending((response) => response.end(bytes), bytes.length);
+  expect(await quorateAt(node, ['snapshot', '-'])).toMatchObject({ code: 1 });
+  expect(await quorateAt(node, ['verify', '-'], bytes)).toMatchObject({
+    code: 1,
+    errors: containing('standard input'),
+  });
+});
+
+it.each([
+  ['--keep', ['--keep=1'], false],
+  ['--record', ['--record'], false],
+  ['a terminal', [], true],
+])('`snapshot -` refuses %s', async (cause, options, isTerminal) => {
+  const outcome = await quorateAt('localhost:1', ['snapshot', '-', ...options], '', isTerminal);
+  expect(outcome).toMatchObject({ code: 2, output: '', errors: containing(cause) });
+});
+
 it('`snapshot` leaves no file after Ctrl-C', async () => {
   const folder = temporaryFolder(onTestFinished);
   const node = await sending((response) => response.write(half, () => program.signal('SIGINT')));

@@ -332,6 +332,11 @@ it('--timeout ends the wait for a silent node', async () => {
 });
 
 describe('`import`', () => {
+  it('`export` warns if it prints no key, as when its prefix is taken for a file', async () => {
+    const errors = containing('No key begins with "-"');
+    expect(await quorate(['export', '-'])).toMatchObject({ code: 0, output: '', errors });
+  });
+
   it('restores the bytes that `export` has printed', async () => {
     const values = {
       'copy/bytes': '\0\xff\r\n',
@@ -398,7 +403,7 @@ describe('`import`', () => {
   });
 });
 
-describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
+describe.runIf(existsSync('/dev/full'))('a stream that cannot be written or read', () => {
   beforeAll(async () => {
     await quorate(['set', 'large'], { input: 'x'.repeat(500_000) });
   });
@@ -409,6 +414,8 @@ describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
     ['ulimit -f 1; quorate get large >file', 1, /EFBIG/],
     ['quorate set a 1 >/dev/full', 5, /has succeeded: written by entry/],
     ['quorate list | head -c 1', 0, /^$/],
+    ['quorate snapshot - | head -c 1', 1, /incomplete.*EPIPE/],
+    ['quorate set a <.', 1, /Standard input is a folder/],
   ])('`%s` ends with code %i', async (line, code, errors) => {
     const shell = `set -o pipefail; quorate() { "$NODE" "$SCRIPT" "$@"; }; ${line}`;
     const env = { ...process.env, NODE: process.execPath, SCRIPT: script, QUORATE_URL: url };

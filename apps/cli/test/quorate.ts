@@ -21,6 +21,7 @@ export async function quorateAt(
   urls: string,
   args: readonly string[],
   input: string | Uint8Array = '',
+  isTerminal = false,
 ): Promise<Outcome> {
   const output: Uint8Array[] = [];
   const progress: string[] = [];
@@ -33,6 +34,7 @@ export async function quorateAt(
       return Promise.resolve();
     },
     printError: (text) => void (errors += text),
+    isTerminal,
     progress: (line) => void progress.push(line),
     input: () => Readable.from([Buffer.from(input)]),
     run: (program, more) => {

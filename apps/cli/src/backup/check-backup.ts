@@ -5,9 +5,9 @@ import { checkStates } from '@quorate/raft/internals';
 
 /**
  * Checks all checksums of a backup and decodes all of its keys and states. The keys are not kept in memory.
- * @param name what errors call the file
+ * @param name what errors call the source
  */
-export async function checkBackup(path: string, name = path) {
+export async function checkBackup(source: AsyncIterable<Uint8Array>, name: string) {
   const store = new SnapshotReader();
   let keys = 0;
   const states: (string | null)[] = [];
@@ -16,7 +16,7 @@ export async function checkBackup(path: string, name = path) {
     finish: () => store.finish(),
   };
   const all = checkStates(ofStore, (state) => states.push(state));
-  const { index, term, configuration } = await readBackup(createReadStream(path), all, name);
+  const { index, term, configuration } = await readBackup(source, all, name);
   return { content: { index, term, keys, ...(states.length > 0 && { states }) }, configuration };
 }
 

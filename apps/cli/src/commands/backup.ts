@@ -1,15 +1,16 @@
-import { createWriteStream } from 'node:fs';
+import { createReadStream, createWriteStream } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '@quorate/client';
-import { type BackupDownload, downloadBackup } from '@quorate/client/transfer';
+import { downloadBackup, jsonOf } from '@quorate/client/transfer';
 import { lastBackupKey } from '@quorate/contract';
-import { meantPath, refuseFolder } from '@quorate/http';
+import { meantPath } from '@quorate/http';
 import { createFolder, datedName, removeOldBackups } from '../backup/backup-folder.js';
 import { checkBackup } from '../backup/check-backup.js';
 import { createFile, refuseExisting } from '../backup/create-file.js';
 import { type Context, type Printer, show, showChange } from '../context.js';
 import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
+import { bytesOf } from '../input.js';
 import { keyCount } from '../output/key-count.js';
 
 interface SnapshotOptions {
@@ -23,8 +24,10 @@ interface SnapshotOptions {
 export async function snapshot(
   context: Context,
   target: string,
-  { stale = false, keep, record = false }: SnapshotOptions,
+  options: SnapshotOptions,
 ): Promise<void> {
+  if (target === '-') return printBackup(context, options);
+  const { stale = false, keep, record = false } = options;
   const began = new Date();
   const saving =
     keep === undefined
@@ -49,12 +52,42 @@ export async function snapshot(
     await context.client.set(lastBackupKey, began.toISOString()).catch(failed('--record'));
   }
 
-  const caveat = stale ? ' (it may lack the latest writes)' : '';
   const lines = [
-    `saved the state up to entry ${content.index} in ${file}${caveat}`,
+    savedLine(content.index, file, stale),
     ...(removed ?? []).map((name) => `removed ${name}`),
   ];
   await showChange(context, { file, ...content, removed }, lines.join('\n'));
+}
+
+/** Checks the backup while it passes, so it needs no disk. Standard output gets nothing else. */
+async function printBackup(context: Context, { stale = false, keep, record }: SnapshotOptions) {
+  if (keep !== undefined || record) {
+    const message =
+      '--keep and --record need a path: with -, the command cannot know whether the backup gets stored. Nothing was changed.';
+    throw new CommandError(exitCodes.usage, message);
+  }
+  if (context.isTerminal) {
+    const message = 'Standard output is a terminal. Name a file, or send the backup into a pipe.';
+    throw new CommandError(exitCodes.usage, message);
+  }
+  async function* printed() {
+    for await (const chunk of chunksOfBackup(context, stale)) {
+      await context.print(chunk);
+      yield chunk;
+    }
+  }
+  // Unlike a list, a backup is useless if its reader stops early.
+  const { content } = await checkBackup(printed(), 'the download').catch((cause: unknown) => {
+    const message = `The backup on standard output is incomplete, so discard it: ${messageOf(cause)}${adviceOn(cause, stale)}`;
+    throw new CommandError(exitCodes.failed, message, { cause });
+  });
+  const text = savedLine(content.index, 'standard output', stale);
+  context.printError(`${context.json ? jsonOf({ file: '-', ...content }) : text}\n`);
+}
+
+function savedLine(index: number, place: string, stale: boolean): string {
+  const caveat = stale ? ' (it may lack the latest writes)' : '';
+  return `saved the state up to entry ${index} in ${place}${caveat}`;
 }
 
 async function saveAs(context: Context, path: string, stale: boolean) {
@@ -82,13 +115,11 @@ async function saveInto(context: Context, folder: string, time: Date) {
 }
 
 async function download(context: Context, partial: string, stale: boolean) {
-  context.progress('waiting for the snapshot');
-  const backup = await downloadBackup(context.client, stale);
   await pipeline(
-    withProgress(context, backup),
+    chunksOfBackup(context, stale),
     createWriteStream(partial, { flags: 'r+', flush: true }),
   );
-  return checkBackup(partial, 'the download');
+  return checkBackup(createReadStream(partial), 'the download');
 }
 
 async function removeOld(printer: Printer, newest: string, keep: number): Promise<string[]> {
@@ -107,28 +138,26 @@ async function removeOld(printer: Printer, newest: string, keep: number): Promis
   return removed;
 }
 
-export async function verify(printer: Printer, file: string): Promise<void> {
-  const path = meantPath(file);
-  refuseFolder(path);
-  const { content: found } = await checkBackup(path);
+export async function verify(io: Omit<Context, 'client'>, file: string): Promise<void> {
+  const source = file === '-' ? 'standard input' : file;
+  const { content: found } = await checkBackup(bytesOf(io, file), source);
   const states = (found.states ?? []).map((name) =>
     name === null ? 'a state without a name' : `the state '${name}'`,
   );
   const content = [keyCount(found.keys), ...states].join(', ');
-  const text = `${file} is a complete backup: ${content}, up to entry ${found.index}`;
-  await show(printer, { file, ...found }, text);
+  const text = `${source} is a complete backup: ${content}, up to entry ${found.index}`;
+  await show(io, { file, ...found }, text);
 }
 
-async function* withProgress(
-  printer: Printer,
-  { body, bytes }: BackupDownload,
-): AsyncGenerator<Uint8Array> {
+async function* chunksOfBackup(context: Context, stale: boolean): AsyncGenerator<Uint8Array> {
+  context.progress('waiting for the snapshot');
+  const { body, bytes } = await downloadBackup(context.client, stale);
   const megabytes = (count: number) => `${(count / 1e6).toFixed(1)} MB`;
   const total = bytes === null ? '' : ` of ${megabytes(bytes)}`;
   let received = 0;
   for await (const chunk of body) {
     received += chunk.length;
-    printer.progress(`received ${megabytes(received)}${total}`);
+    context.progress(`received ${megabytes(received)}${total}`);
     yield chunk;
   }
 }

@@ -1,4 +1,4 @@
-import { exportLines } from '@quorate/client/transfer';
+import { exportLines, jsonOf } from '@quorate/client/transfer';
 import type { Context } from '../context.js';
 import { keyCount } from '../output/key-count.js';
 
@@ -9,5 +9,8 @@ export async function exportKeys(context: Context, prefix = ''): Promise<void> {
     await context.print(line);
     keys += 1;
     context.progress(`exported ${keyCount(keys)}`);
+  }
+  if (keys === 0 && prefix !== '') {
+    context.printError(`quorate: warning: No key begins with ${jsonOf(prefix)}.\n`);
   }
 }

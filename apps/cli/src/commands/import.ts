@@ -1,4 +1,3 @@
-import { createReadStream } from 'node:fs';
 import {
   BadLine,
   type CheckedImport,
@@ -9,9 +8,9 @@ import {
   writeImport,
 } from '@quorate/client/transfer';
 import { Access, isWithin } from '@quorate/contract';
-import { meantPath } from '@quorate/http';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
+import { bytesOf } from '../input.js';
 import { keyCount } from '../output/key-count.js';
 import { readAll } from '../read-all.js';
 
@@ -33,8 +32,7 @@ export async function importKeys(context: Context, file = '-'): Promise<void> {
 
 async function readAndCheck(context: Context, file: string) {
   context.progress('checking the input');
-  const source = file === '-' ? context.input() : createReadStream(meantPath(file));
-  const bytes = await readAll(source, maxImportBytes, 'Import it in parts.');
+  const bytes = await readAll(bytesOf(context, file), maxImportBytes, 'Import it in parts.');
   try {
     return checkImport(bytes);
   } catch (cause) {

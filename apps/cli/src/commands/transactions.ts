@@ -1,10 +1,9 @@
-import { createReadStream } from 'node:fs';
 import type { IncrementOptions, OperationResult, Transaction } from '@quorate/client';
 import { decodeText, printable } from '@quorate/client/transfer';
 import { maxBatchBytes } from '@quorate/contract';
-import { meantPath } from '@quorate/http';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
+import { bytesOf } from '../input.js';
 import { readAll } from '../read-all.js';
 import { entryLine } from './keys.js';
 
@@ -19,8 +18,7 @@ export async function increment(
 
 /** Runs the transaction in a file, or in standard input. */
 export async function txn(context: Context, file = '-'): Promise<void> {
-  const source = file === '-' ? context.input() : createReadStream(meantPath(file));
-  const bytes = await readAll(source, maxBatchBytes, 'Use smaller transactions.');
+  const bytes = await readAll(bytesOf(context, file), maxBatchBytes, 'Use smaller transactions.');
   const answer = await context.client.txn(parse(bytes));
   const heading = `entry ${answer.index} ran "${answer.succeeded ? 'then' : 'else'}"`;
   await showChange(context, answer, [heading, ...answer.results.map(resultLine)].join('\n'));

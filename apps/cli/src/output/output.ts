@@ -3,6 +3,8 @@ import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
 
 /** Where a command prints. */
 export interface Output {
+  /** Whether `print` writes to a terminal. */
+  readonly isTerminal: boolean;
   /** Resolves when the text is written, so that a slow reader slows the command down. @throws CommandError */
   print(text: string | Uint8Array): Promise<void>;
   printError(text: string): void;
@@ -27,6 +29,7 @@ export function processOutput(): Output {
   process.once('exit', clearProgress);
 
   return {
+    isTerminal: stdout.isTTY,
     async print(text) {
       if (stdout.isTTY) clearProgress();
       try {

@@ -1,0 +1,18 @@
+import { createReadStream, fstatSync } from 'node:fs';
+import { meantPath, refuseFolder } from '@quorate/http';
+import type { Context } from './context.js';
+
+/** Standard input of this process. */
+export function processInput(): AsyncIterable<Uint8Array> {
+  // Node.js would give an empty stream.
+  if (fstatSync(0).isDirectory()) throw new Error('Standard input is a folder. Name a file in it');
+  return process.stdin;
+}
+
+/** The bytes of a file that the user has named. `-` is standard input. */
+export function bytesOf(io: Pick<Context, 'input'>, file: string): AsyncIterable<Uint8Array> {
+  if (file === '-') return io.input();
+  const path = meantPath(file);
+  refuseFolder(path);
+  return createReadStream(path);
+}

@@ -13,7 +13,9 @@ x-service: &service # Without `image`, each service gets its own name for the sa
 x-node: &node
   <<: *service
   command: [--config, /etc/quorate/node.env]
-  environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens }
+  # The link in a node's folder leads out of its container.
+  environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens/tokens }
+  depends_on: { tokens: { condition: service_healthy } }
   # The quota of the store follows this limit: see docs/operations/memory.md.
   mem_limit: 2g
 
@@ -24,10 +26,31 @@ x-files: &files
   read_only: true
   bind: { create_host_path: false }
 
-# The link in a node's folder leads out of its container.
-x-tokens: &tokens { <<: *files, source: ./quorate-cluster/tokens, target: /etc/quorate-tokens }
+x-tokens: &tokens 'tokens:/etc/quorate-tokens:ro'
 
 services:
+  # Copies the access tokens into volumes whenever they change. A mount of one file would keep its old content after
+  # `quorate init` or an editor has replaced it, and a mount of the whole folder would give ca.key to the nodes.
+  tokens:
+    <<: *service
+    network_mode: none
+    # To read a folder that only its owner can open.
+    user: '0:0'
+    cap_add: [DAC_OVERRIDE]
+    entrypoint: [sh, -c]
+    # Without its source a copy is removed, so that the nodes report the missing file.
+    command:
+      - |
+        trap exit TERM
+        copy() { cmp -s "$$1" "$$2" || { install -m 644 "$$1" "$$2.new" && mv "$$2.new" "$$2"; } || rm -f "$$2"; }
+        while true; do
+          copy /etc/quorate/tokens /nodes/tokens
+          copy /etc/quorate/reader.token /dashboard/token
+          sleep 1
+        done
+    healthcheck: { test: [CMD, cmp, -s, /etc/quorate/tokens, /nodes/tokens], start_period: 10s }
+    volumes:
+      [{ <<: *files, source: ./quorate-cluster }, 'tokens:/nodes', 'dashboard-token:/dashboard']
   n1:
     <<: *node
     ports: ['127.0.0.1:8000:8000']
@@ -43,16 +66,18 @@ services:
   dashboard:
     <<: *service
     entrypoint: [quorate, dashboard]
-    command: ['--connect=https://n1:8000', --host=0.0.0.0, --token-file=/etc/quorate/token]
+    command: ['--connect=https://n1:8000', --host=0.0.0.0, --token-file=/etc/quorate-token/token]
     environment: { NODE_EXTRA_CA_CERTS: /etc/quorate/ca.pem }
     depends_on: { n1: { condition: service_healthy } }
     healthcheck: { disable: true }
     ports: ['127.0.0.1:8080:8080']
     volumes:
       - { <<: *files, source: ./quorate-cluster/ca.pem, target: /etc/quorate/ca.pem }
-      - { <<: *files, source: ./quorate-cluster/reader.token, target: /etc/quorate/token }
+      - 'dashboard-token:/etc/quorate-token:ro'
 
 volumes:
   n1:
   n2:
   n3:
+  tokens:
+  dashboard-token:

@@ -9,12 +9,17 @@ import { Commands, textOf } from './shipped.js';
 interface Service {
   readonly entrypoint?: string[];
   readonly command: string[];
+  readonly user?: string;
+  readonly healthcheck?: { test?: string[] };
   readonly mem_limit?: string;
   readonly environment?: Record<string, string>;
   readonly volumes: (string | { source: string; target: string })[];
 }
 
-const { services } = parse(textOf('compose.yaml'), { merge: true }) as {
+const { services } = parse(
+  textOf('compose.yaml').replaceAll('$$', () => '$'),
+  { merge: true },
+) as {
   services: Record<string, Service>;
 };
 
@@ -23,7 +28,7 @@ it('each node has the memory that a pod has', () => {
   for (const name of ['n1', 'n2', 'n3']) expect(services[name]?.mem_limit).toBe('2g');
 });
 
-it('the services of compose.yaml form a healthy cluster, which their dashboard can only read', async () => {
+it('the services of compose.yaml form a healthy cluster, which their dashboard can only read, and follow each change of the tokens', async () => {
   await using network = new Network();
   const admin = network.add('admin');
   await installImage(admin);
@@ -33,12 +38,23 @@ it('the services of compose.yaml form a healthy cluster, which their dashboard c
     const host = network.add(name);
     await installImage(host);
     for (const mount of volumes) {
-      if (typeof mount !== 'string') admin.copy(mount.source, host, mount.target);
+      if (typeof mount !== 'string') host.mount(admin.path(mount.source), mount.target, true);
+      else {
+        const [volume = '', target = '', mode] = mount.split(':');
+        // A new volume begins as a copy of its folder in the image.
+        await admin.run(
+          `mkdir -p ${volume}; [ ! -d ${target} ] || chown --reference ${target} ${volume}`,
+        );
+        host.mount(admin.path(volume), target, mode === 'ro');
+      }
     }
-    host.start([...entrypoint, ...command], { ...image, env: { ...image.env, ...environment } });
+    const { user = image.user } = services[name]!;
+    host.start([...entrypoint, ...command], { user, env: { ...image.env, ...environment } });
     return host;
   };
 
+  const tokens = await start('tokens');
+  await eventually(() => tokens.run(services.tokens!.healthcheck!.test!.slice(1)));
   const n1 = await start('n1');
   await admin.reaches('https://n1:8000/health/live');
   await expect(n1.run(image.healthcheck, image)).rejects.toThrow();
@@ -56,6 +72,22 @@ it('the services of compose.yaml form a healthy cluster, which their dashboard c
   const key = `${page}/nodes/n2/kv/greeting`;
   expect(await admin.run(`curl -s ${key}`)).toBe('hello');
   expect(await admin.run(`curl -s -X DELETE ${key}`)).toContain('needs-writer');
+
+  const answersTo = (token: string, status: string) =>
+    eventually(async () => {
+      const curl = `curl -s -o /dev/null -w '%{http_code}' --cacert quorate-cluster/ca.pem`;
+      const header = `-H "Authorization: Bearer $(cat ${token})"`;
+      expect(await admin.run(`${curl} ${header} https://n2:8000/access`)).toBe(status);
+    });
+  await admin.run('cp quorate-cluster/reader.token old.token');
+  await admin.run('quorate init --replace-tokens monitoring; quorate init --withdraw-tokens');
+  await answersTo('old.token', '401');
+  await eventually(async () => expect(await admin.run(`curl -s ${key}`)).toBe('hello'));
+  await answersTo('quorate-cluster/writer.token', '200');
+  await admin.run(`sed -i '/ app$/d' quorate-cluster/tokens`);
+  await answersTo('quorate-cluster/writer.token', '401');
+  await admin.run('rm quorate-cluster/tokens');
+  await eventually(() => expect(n1.log).toContain('cannot be read: ENOENT'));
 });
 
 it('the image has the licences of what each of its parts bundles', async () => {

@@ -25,21 +25,26 @@ it.each(['quorate.service', 'quorate-backup.service', 'quorate-backup.timer'])(
   },
 );
 
+it.each(['quorate.service', 'quorate-backup.service'])(
+  '%s has no DynamicUser, with which a copy of its folder would be only a link',
+  (unit) => expect(textOf(unit)).not.toMatch(/^DynamicUser=/m),
+);
+
 it("the unit's command serves as the service's user, also after root has restored or recovered its volume", async () => {
   await using network = new Network();
   const host = network.add('n1.example');
   await host.install();
   await host.run('quorate init --members n1=n1.example; cp -rL quorate-cluster/n1 /etc/quorate');
-  await host.run(new Commands('../docs/operations/deploy.md').with('groupadd'));
-  const uid = 61_234;
+  await host.run(new Commands('../docs/operations/deploy.md').with('quorate-files'));
+  const user = setting('User');
   const state = `/var/lib/${setting('StateDirectory')}`;
-  // With DynamicUser, the state directory is a link.
+  // The units of earlier releases have DynamicUser, which makes the state directory a link.
   await host.run(
-    `install -d -o ${uid} -m ${setting('StateDirectoryMode')} /var/private; ln -s /var/private ${state}`,
+    `install -d -o ${user} -m ${setting('StateDirectoryMode')} /var/private; ln -s /var/private ${state}`,
   );
   const whileServing = async (script: string) => {
     host.start(['/usr/bin/python3', '-c', restricted, ...setting('ExecStart').split(' ')], {
-      user: `${uid}:${setting('SupplementaryGroups')}`,
+      user: `${user}:${setting('SupplementaryGroups')}`,
     });
     await host.reaches('https://n1.example:8000/health/ready');
     const output = await host.operate(script);
@@ -51,7 +56,7 @@ it("the unit's command serves as the service's user, also after root has restore
   await host.run(`find ${state}/ -mindepth 1 -delete`);
   for (const command of ['restore backup', 'recover --reason test']) {
     await host.run(`quorate ${command} --config /etc/quorate/node.env`);
-    expect(await host.run(`find ${state}/ ! -uid ${uid}`)).toBe('');
+    expect(await host.run(`find ${state}/ ! -user ${user}`)).toBe('');
     expect(await whileServing('quorate get a')).toBe('saved');
   }
 });
@@ -67,16 +72,17 @@ it("the backup unit's command saves and records a backup as the service's user, 
   await host.operate(new Commands('../docs/operations/deploy.md').with('/etc/quorate-backup/env'));
 
   const folder = `/var/lib/${ofUnit('StateDirectory')}`;
+  const user = ofUnit('User');
   const variables = `${ofUnit('Environment')} $(cat ${ofUnit('EnvironmentFile')})`;
-  const job = `env ${variables} setpriv --reuid 61235 --regid 61235 --clear-groups ${ofUnit('ExecStart')}`;
+  const job = `env ${variables} setpriv --reuid ${user} --regid ${user} --clear-groups ${ofUnit('ExecStart')}`;
   // A mount ends with the command that has made it.
   const output = await host.run(`
-    mkdir /var/private; ln -s /var/private ${folder}
-    mount -t tmpfs -o size=64k,uid=61235,mode=${ofUnit('StateDirectoryMode')} tmpfs /var/private
+    mkdir ${folder}
+    mount -t tmpfs -o size=64k,uid=$(id -u ${user}),mode=${ofUnit('StateDirectoryMode')} tmpfs ${folder}
     ${job}
     yes > ${folder}/filler || true
     ${job} 2>&1 || echo "exit code $?"
-    ls -A ${folder}/`);
+    ls -A ${folder}`);
   expect(output).toMatch(/Free some space.*\nexit code 1\nfiller\nquorate-\S+\.snapshot\n$/);
   expect(await host.operate('quorate get quorate/last-backup')).toMatch(/^\d{4}-/);
 });

@@ -1,5 +1,5 @@
-import { type Client, connectNode, QuorateError } from '@quorate/client';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { type Client, connect, connectNode, QuorateError } from '@quorate/client';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { clientKinds } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -195,4 +195,23 @@ describe.each(kinds)('with the client of %s', (_kind, openRoot) => {
     }
     await expect(db.get('a')).rejects.toMatchObject({ code: 'closed' });
   });
+});
+
+it.each([
+  ['a write', (db: Client) => db.increment('n'), 'unknown'],
+  ['a count', (db: Client) => db.count(), 'not-applied'],
+  ['a missing key', (db: Client) => db.get('none'), 'not-applied'],
+])('the answer to %s is refused when a cache replays it', async (_, call, outcome) => {
+  const kept = new Map<string, Response>();
+  const caching = async (target: string, init: RequestInit) => {
+    if (target.endsWith('/status')) return fetch(target, init);
+    if (!kept.has(target)) kept.set(target, await fetch(target, init));
+    return kept.get(target)!.clone();
+  };
+  const root = connect(url, { fetch: caching });
+  onTestFinished(() => root.close());
+  const { db } = withPrefix(root);
+  await call(db);
+  const message: unknown = expect.stringContaining('A cache has answered');
+  await expect(call(db)).rejects.toMatchObject({ code: 'cached-answer', outcome, message });
 });

@@ -68,6 +68,16 @@ describe('the dashboard', () => {
     }
   });
 
+  it.each(['/status', '/kv', '/kv/absent', '/nowhere'])(
+    'may read the id of its request in the answer to %s, which no cache may keep',
+    async (path) => {
+      const { headers } = await send(path, { origin: dashboard, accept: '*/*; request=7_a' });
+      expect(headers.get('quorate-request')).toBe('7_a');
+      expect(headers.get('access-control-expose-headers')).toContain('quorate-request');
+      expect(headers.get('cache-control')).toBe('no-store');
+    },
+  );
+
   it('gets permission for a preflight', async () => {
     const headers = { origin: dashboard, 'access-control-request-method': 'PUT' };
     const answer = await send('/kv/mine', headers, 'OPTIONS');

@@ -154,7 +154,7 @@ export class Client extends ClusterCalls {
 
   /** Succeeds even if there is no such key. */
   async remove(key: string, options: WriteOptions = {}): Promise<Removed> {
-    checkOptions('remove', options);
+    checkOptions('remove', options, { isCallback: arguments.length > 2 });
     return this.#perform(
       { type: 'remove', key, ...conditionOf(options), ...fenceOf(options) },
       options,
@@ -186,7 +186,7 @@ export class Client extends ClusterCalls {
     prefix: string,
     options: RemovePrefixOptions = {},
   ): Promise<{ removed: number }> {
-    checkOptions('removePrefix', options);
+    checkOptions('removePrefix', options, { isCallback: arguments.length > 2 });
     const full = this.scope.full(prefix, 'prefix');
     must(
       prefix !== '' || options.all === true,
@@ -217,7 +217,7 @@ export class Client extends ClusterCalls {
 
   /** True for at most one of all calls with this key, for `ttlMs` (default one day). The claim is the key `once/KEY`. */
   async once(key: string, options: OnceOptions = {}): Promise<boolean> {
-    checkOptions('once', options);
+    checkOptions('once', options, { isCallback: arguments.length > 2 });
     checkKey(key);
     const { ttlMs = defaultClaimTtlMs } = options;
     try {

@@ -92,7 +92,7 @@ export abstract class ClusterCalls {
 
   /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
-    checkOptions('request', options);
+    checkOptions('request', options, { isRead: effectOf({ ...request }) === 'read' });
     if (!this.nodes.isRemote) throw needsServer('request()');
     checkRequest(request);
     must(
@@ -110,7 +110,7 @@ export abstract class ClusterCalls {
    * answer.
    */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
-    checkOptions('download', options);
+    checkOptions('download', options, { isRead: effectOf({ ...request }) === 'read' });
     if (!this.nodes.isRemote) throw needsServer('download()');
     checkRequest(request);
     return this.#download(request, options, ({ headers }) => ({ headers }));

@@ -81,13 +81,14 @@ it('each method of the client has a list of its options', () => {
 });
 
 describe.each(Object.keys(calls) as CallName[])('%s', (name) => {
-  it('refuses a foreign expiry or condition, and options of the wrong type, before it sends anything', async () => {
+  const writes = /^(set|update|touch|txn|increment|once|lease|lock|campaign)/.test(name);
+  const changes = writes || /^(remove|unlock|changeMembers|transferLeadership)/.test(name);
+
+  it('refuses an expiry or a condition that it would lose, before it sends anything', async () => {
     const { cluster, call } = setUp();
-    expect(await call(name, { ttl: 60 })).toMatchObject(refused('ttlMs'));
-    expect(await call(name, { ifMatch: 7 })).toMatchObject(
-      refused(`${name} has no option ifMatch`),
-    );
-    for (const options of [60, 'NX', null, [], work, new AbortController().signal]) {
+    if (writes) expect(await call(name, { ttl: 60 })).toMatchObject(refused('ttlMs'));
+    const conditions = [{ ifMatch: 7 }, { version: 7 }, 60, 'NX', [], new AbortController().signal];
+    for (const options of changes ? [...conditions, null] : [null]) {
       expect(await call(name, options)).toMatchObject({ code: 'invalid-argument' });
     }
     expect(cluster.received).toEqual([]);
@@ -121,7 +122,6 @@ it.each<[CallName, object, string]>([
   ['increment', { ifIndex: 7 }, 'txn({ if, then })'],
   ['removePrefix', { ifAbsent: true }, 'txn({ if, then })'],
   ['once', { ifIndex: 7 }, 'txn({ if, then })'],
-  ['remove', { ttlMs: 1000 }, 'set or increment'],
   ['txn', { ttlMs: 1000 }, 'each operation'],
   ['txn', { fence }, 'if: [fence]'],
   ['campaign', { lease: 1 }, 'ttlMs'],
@@ -129,13 +129,11 @@ it.each<[CallName, object, string]>([
   ['lock', { ifAvailable: true }, 'waitMs'],
   ['unlock', { token: 7 }, 'ifToken'],
   ['changeMembers', { ifIndex: 7 }, 'expectedIndex'],
-  ['connect', { ttlMs: 1000 }, 'set or increment'],
   ['set', { headers: { 'If-Match': '"7"' } }, 'ifIndex'],
   ['set', { ifAbsent: 'false' }, 'boolean'],
   ['get', { timeoutMs: '5s' }, 'number'],
   ['get', { signal: new AbortController() }, 'AbortSignal'],
   ['watch', { onDisconnect: true }, 'function'],
-  ['connect', { discover: 'false' }, 'boolean'],
 ])('%s refuses %j, and says %j', async (name, options, advice) => {
   expect(await setUp().call(name, options)).toMatchObject(refused(advice));
 });
@@ -143,6 +141,11 @@ it.each<[CallName, object, string]>([
 it.each<[string, (db: Client) => unknown]>([
   ['Promise', (db) => db.setJson('a', Promise.resolve(1))],
   ['Map', (db) => db.setJson('a', new Map([['b', 1]]))],
+  ["Map in the field 'b'", (db) => db.setJson('a', { list: [{ b: new Map([['c', 1]]) }] })],
+  ["Set in the field '0'", (db) => db.setJson('a', [new Set([1])])],
+  ["Error in the field 'b'", (db) => db.setJson('a', { b: new Error('c') })],
+  ['ArrayBuffer', (db) => db.setJson('a', { toJSON: () => [new ArrayBuffer(1)] })],
+  ['set or increment', (db) => db.download({ method: 'PUT', path: '/kv/a' }, { ttl: 1 } as never)],
   ['first argument', () => connect({ hosts: 'http://n1' } as never)],
   ['list', (db) => db.changeMembers({ type: 'remove', id: 'n1' } as never)],
   ['id', (db) => db.transferLeadership({ to: 'n1' } as never)],
@@ -161,7 +164,7 @@ it.each<[string, (db: Client) => unknown]>([
   ['no option fence', (db) => db.get('a', { fence } as never)],
   ['lock has no option fence', (db) => db.lock('b', work, { fence } as never)],
   ['any holder', (db) => db.unlock('a', { ifToken: undefined })],
-  ['no option version', () => connect('http://n1', { version: 2 } as never)],
+  ['discover of connect', () => connect('http://n1', { discover: 'false' } as never)],
   ['maxStaleMs', (db) => db.get('a', { consistency: 'local', maxStaleMs: 10 })],
   ['no field after', (db) => db.watch({ key: 'a', after: 7 } as never).next()],
   ['no field data', (db) => db.request({ path: '/status', data: {} } as never, anything)],
@@ -171,6 +174,45 @@ it.each<[string, (db: Client) => unknown]>([
   expect(await run(() => call(db))).not.toMatchObject({ code: 'invalid-argument' });
   expect(warnings).toEqual([expect.stringContaining(text)]);
   await after(0, db.close());
+});
+
+it.each<[string, (db: Client) => Promise<unknown>]>([
+  ['remove has no option ttlMs', (db) => db.remove('a', { ttlMs: 1000 } as never)],
+  ['remove has no option lease', (db) => db.remove('a', { lease: 7 } as never)],
+  ['timeoutMs of get', (db) => db.get('a', { timeoutMs: '60000' } as never)],
+  ['options of remove', (db) => Promise.all(['a', 'b'].map(db.remove.bind(db) as never))],
+  ['options of get', (db) => Promise.all(['a', 'b'].map(db.get.bind(db) as never))],
+  ['connect has no option ttl', () => connect('http://n1', { ttl: 60 } as never).close()],
+  ['request has no option ttlMs', (db) => db.request({ path: '/status' }, anything, { ttlMs: 1 } as never)],
+  ['options of once', (db) => Promise.all(['a', 'b'].map(db.once.bind(db) as never))],
+])(
+  'a harmless call of an earlier release succeeds, with one warning that says %j',
+  async (text, call) => {
+    const { db, warnings } = setUp();
+    const result = await after(1000, call(db));
+    expect(result).not.toBeInstanceOf(Error);
+    expect(result).not.toBe('open');
+    expect(warnings).toEqual([expect.stringContaining(text)]);
+    await after(0, db.close());
+  },
+);
+
+it('a time limit that is given as text has its effect', async () => {
+  const { cluster } = setUp();
+  cluster.intercept = ({ route }) => (route === 'GET /kv' ? 'silence' : undefined);
+  const get = cluster.connect('http://n1', { timeoutMs: '500' } as never).get('a');
+  expect(await after(499, get)).toBe('open');
+  expect(await after(1, get)).toMatchObject({ retryable: true });
+});
+
+it('setJson stores empty objects, and objects that have their own JSON', async () => {
+  const { cluster, db, run } = setUp();
+  const map = Object.assign(new Map([[1, 2]]), { toJSON: () => [[1, 2]] });
+  const value = [{}, Object.create(null), new Date(0), map, new Uint8Array(), '{}'];
+  await run(() => db.setJson('a', value));
+  expect(cluster.to('POST /batch')[0]?.operations).toMatchObject([
+    { value: JSON.stringify(value) },
+  ]);
 });
 
 it('the index null is the condition that the key does not exist', async () => {

@@ -1,6 +1,6 @@
 import { QuorateError } from '../error.js';
 import { type Habit, habitOf } from './habits.js';
-import { type CallName, knownOptions, type OptionType } from './known-options.js';
+import { type CallName, type Kind, knownOptions, type OptionType } from './known-options.js';
 import { warnOnce } from './warn-once.js';
 
 const takesNoFence = new Set<CallName>(['lock', 'campaign', 'lease']);
@@ -16,24 +16,31 @@ const otherNames: Partial<Record<CallName, readonly (readonly [RegExp, usage: st
 };
 
 /**
- * Makes sure that a call ignores no option without a warning. An unknown one that looks like an expiry or a condition is refused,
- * because the call would do harm without it. Any other gets a warning.
+ * Makes sure that a call ignores no option without a warning. A change is refused if it would lose what looks like an
+ * expiry or a condition.
+ * @param use `isCallback`: the method has got more arguments than it takes, as from `keys.map(db.remove, db)`
  * @throws QuorateError `invalid-argument`
  */
-export function checkOptions(call: CallName, options: unknown): void {
-  if (!isOptions(options)) {
-    const given = tagOf(options);
-    refuse(`The options of ${call} must be an object with ${namesOf(call)}, not ${given}.`);
-  }
+export function checkOptions(
+  call: CallName,
+  options: unknown,
+  use?: { readonly isCallback?: boolean; readonly isRead?: boolean },
+): void {
   const { types } = knownOptions[call];
+  const kind = use?.isRead ? 'read' : knownOptions[call].kind;
+  if (!isOptions(options)) {
+    const message = `The options of ${call} must be an object with ${namesOf(call)}, not ${tagOf(options)}.`;
+    // In `set(key, value, 60)` and `remove(key, 7)`, the number is meant as an expiry or a condition.
+    if (options === null || options === undefined || (kind !== 'read' && !use?.isCallback))
+      refuse(message);
+    return warnOnce(`${message} The argument is ignored.`);
+  }
   for (const name in options) {
     const value = options[name];
     if (value === undefined) continue;
     const type = types.get(name);
-    if (type === undefined) reportUnknown(call, name, value);
-    else if (value !== null && !hasType(value, type)) {
-      refuse(`The option ${name} of ${call} must be of the type ${type}, not ${tagOf(value)}.`);
-    }
+    if (type === undefined) reportUnknown(call, kind, name, value);
+    else if (value !== null && !hasType(value, type)) reportType(call, name, value, type);
   }
 }
 
@@ -57,38 +64,57 @@ function isOptions(value: unknown): value is Record<string, unknown> {
 }
 
 function hasType(value: unknown, type: OptionType): boolean {
-  if (type !== 'AbortSignal') return type === 'other' || typeof value === type;
+  if (type !== 'AbortSignal') return type === 'other' || typeof value === nameOf(type);
   return typeof (value as Partial<AbortSignal>).addEventListener === 'function';
 }
 
-function reportUnknown(call: CallName, name: string, value: unknown): void {
-  const { kind } = knownOptions[call];
+function nameOf(type: OptionType): string {
+  return type === 'numeric' ? 'number' : type;
+}
+
+function reportType(call: CallName, name: string, value: unknown, type: OptionType): void {
+  const message = `The option ${name} of ${call} must be of the type ${nameOf(type)}, not ${tagOf(value)}.`;
+  if (type === 'numeric' && typeof value === 'string' && Number(value) >= 0) {
+    warnOnce(`${message} The text is read as a number.`);
+  } else if (type === 'boolean' && knownOptions[call].kind === 'read') {
+    warnOnce(`${message} The option is ignored.`);
+  } else refuse(message);
+}
+
+function reportUnknown(call: CallName, kind: Kind, name: string, value: unknown): void {
   const meant = otherNames[call]?.find(([pattern]) => pattern.test(name));
   if (meant !== undefined) refuse(`${call} has no option ${name}. Use ${meant[1]}.`);
-  const habit = name === 'headers' ? habitInHeaders(value) : habitOf(name);
-  // Programs pass one object of options to their reads and their writes.
-  // They also pass a grant on for its signal, and its fence means nothing to a further lock.
-  const isShared =
-    (kind === 'read' && name === habit?.option) || (name === 'fence' && takesNoFence.has(call));
-  if (habit !== undefined && !isShared && (kind === 'write' || !habit.isVague)) {
-    refuse(`${call} has no option ${name}. ${adviceOn(call, habit)}`);
-  }
+  const habits = (name === 'headers' ? namesIn(value) : [name]).flatMap(
+    (one) => habitOf(one) ?? [],
+  );
+  const lost = habits.find((habit) => wouldLose(call, kind, habit));
+  if (lost !== undefined) refuse(`${call} has no option ${name}. ${adviceOn(call, lost)}`);
   warnOnce(`${call} has no option ${name}, and ignores it. Its options are ${namesOf(call)}.`);
 }
 
-function habitInHeaders(headers: unknown): Habit | undefined {
-  const names = headers instanceof Headers ? [...headers.keys()] : Object.keys(headers ?? {});
-  return names.map(habitOf).find((habit) => habit !== undefined);
+/** Programs pass one object of options to all their calls, so an option that means nothing to a call is harmless. */
+function wouldLose(call: CallName, kind: Kind, habit: Habit): boolean {
+  // Programs also pass a grant on for its signal, and its fence means nothing to a further lock.
+  if (habit.option === 'fence' && takesNoFence.has(call)) return false;
+  return kind === 'write' || (kind === 'change' && !isLifetime(habit));
 }
 
-function adviceOn(call: CallName, { option, usage }: Habit): string {
+function isLifetime({ option }: Habit): boolean {
+  return option === 'ttlMs' || option === 'lease';
+}
+
+function namesIn(headers: unknown): string[] {
+  return headers instanceof Headers ? [...headers.keys()] : Object.keys(headers ?? {});
+}
+
+function adviceOn(call: CallName, habit: Habit): string {
+  const { option, usage } = habit;
   const { types } = knownOptions[call];
-  const isLifetime = option === 'ttlMs' || option === 'lease';
   if (option !== null && types.has(option)) return `Use ${usage}.`;
-  if (call === 'changeMembers' && !isLifetime) return 'Use expectedIndex.';
-  if (call === 'txn' && isLifetime) return `Give each operation its own ${usage}.`;
+  if (call === 'changeMembers') return 'Use expectedIndex.';
+  if (call === 'txn' && isLifetime(habit)) return `Give each operation its own ${usage}.`;
   if (option === 'lease' && types.has('ttlMs')) return 'Use ttlMs, in milliseconds from now.';
-  if (isLifetime) return `Pass ${usage}, to set or increment.`;
+  if (isLifetime(habit)) return `Pass ${usage}, to set or increment.`;
   if (option === 'fence') {
     return 'A fence can be a condition of a transaction: txn({ if: [fence] }).';
   }

@@ -4,8 +4,6 @@ export interface Habit {
   readonly option: string | null;
   /** How to write that option. */
   readonly usage: string;
-  /** Whether the name may also mean something harmless, unless it is passed to a write. */
-  readonly isVague: boolean;
 }
 
 const expiry = { option: 'ttlMs', usage: 'ttlMs, in milliseconds from now' };
@@ -17,29 +15,21 @@ const other = { option: null, usage: 'txn({ if, then })' };
 
 /** The patterns match a name as lower-case words. The first match counts. */
 const habits: readonly (readonly [RegExp, Habit])[] = [
-  [/^(ttl|expir|life ?time|time to live)|ttl$|^([ep]x ?(at)?|max age)$/, sure(expiry)],
-  [/^(lease|lease id|ignore lease)$/, sure(lease)],
-  [/^(nx|(only )?if (absent|missing|new|none match|not exists?)|create only)$/, sure(absent)],
-  [/^(if (index|match|version|revision)|cas|etag|version ?stamp|mod revision)$/, sure(index)],
-  [/^(expected|prev|modify) (index|version|revision)$/, sure(index)],
-  [/^(fence|fencing token)$/, sure(fence)],
-  [/^(only )?if\b|^(xx|if(eq|ne|deq|dne)|conditions?|prev (value|exists?))$/, sure(other)],
-  [/^(index|version|revision|rev)$/, vague(index)],
-  [/^(overwrite|exists|create)$/, vague(absent)],
-  [/^lock$/, vague(fence)],
-  [/^(checks?|compare|gt|lt|when|unless|where)$|^expect/, vague(other)],
+  [/^(ttl|expir|life ?time|time to live)|ttl$|^([ep]x ?(at)?|max age)$/, expiry],
+  [/^(lease|lease id|ignore lease)$/, lease],
+  [/^(nx|(only )?if (absent|missing|new|none match|not exists?)|create only)$/, absent],
+  [/^(if (index|match|version|revision)|cas|etag|version ?stamp|mod revision)$/, index],
+  [/^(expected|prev|modify) (index|version|revision)$/, index],
+  [/^(fence|fencing token)$/, fence],
+  [/^(only )?if\b|^(xx|if(eq|ne|deq|dne)|conditions?|prev (value|exists?))$/, other],
+  [/^(index|version|revision|rev)$/, index],
+  [/^(overwrite|exists|create)$/, absent],
+  [/^lock$/, fence],
+  [/^(checks?|compare|gt|lt|when|unless|where)$|^expect/, other],
 ];
 
 /** undefined unless the name looks like an expiry or a condition. */
 export function habitOf(name: string): Habit | undefined {
   const words = name.replace(/(?<=[a-z])(?=[A-Z])|[-_]/g, ' ').toLowerCase();
   return habits.find(([pattern]) => pattern.test(words))?.[1];
-}
-
-function sure(meaning: Omit<Habit, 'isVague'>): Habit {
-  return { ...meaning, isVague: false };
-}
-
-function vague(meaning: Omit<Habit, 'isVague'>): Habit {
-  return { ...meaning, isVague: true };
 }

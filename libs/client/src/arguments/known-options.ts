@@ -22,23 +22,26 @@ import type {
   WatchOptions,
 } from '../options.js';
 
-/** `other`: the code that uses the option checks its value. */
-export type OptionType = 'boolean' | 'number' | 'function' | 'AbortSignal' | 'other';
+/** `numeric`: a number, which also works as text. `other`: the code that uses the option checks its value. */
+export type OptionType = 'boolean' | 'number' | 'numeric' | 'function' | 'AbortSignal' | 'other';
+
+/** A `write` can lose an expiry or a condition, and a `change` only a condition. A `read` or a `connect` loses neither. */
+export type Kind = 'read' | 'change' | 'write';
 
 export interface KnownOptions {
-  readonly kind: 'read' | 'write' | 'connect';
+  readonly kind: Kind;
   readonly types: ReadonlyMap<string, OptionType>;
 }
 
 /** The compiler checks that such a list is complete. */
 type Types<Options> = Readonly<Record<keyof Options, OptionType>>;
 
-const node: Types<NodeOptions> = { token: 'other', timeoutMs: 'number', fetch: 'function' };
-const call: Types<CallOptions> = { signal: 'AbortSignal', timeoutMs: 'number' };
+const node: Types<NodeOptions> = { token: 'other', timeoutMs: 'numeric', fetch: 'function' };
+const call: Types<CallOptions> = { signal: 'AbortSignal', timeoutMs: 'numeric' };
 const reading: Types<ReadOptions> = {
   consistency: 'other',
-  maxStaleMs: 'number',
-  minIndex: 'number',
+  maxStaleMs: 'numeric',
+  minIndex: 'numeric',
   ...call,
 };
 const lifetime: Types<Lifetime> = { ttlMs: 'number', lease: 'other' };
@@ -48,7 +51,7 @@ const lease: Types<LeaseOptions> = { ttlMs: 'number', ...call };
 const campaign: Types<CampaignOptions> = { value: 'other', ...lease };
 const follow: Types<FollowOptions> = { signal: 'AbortSignal', onDisconnect: 'function' };
 
-function known<Options>(kind: KnownOptions['kind'], types: Types<Options>): KnownOptions {
+function known<Options>(kind: Kind, types: Types<Options>): KnownOptions {
   return { kind, types: new Map(Object.entries(types)) };
 }
 
@@ -59,8 +62,8 @@ const plainWrite = known<CallOptions>('write', call);
 
 /** The options that each call honours. */
 export const knownOptions = {
-  connect: known<ConnectOptions>('connect', { ...node, discover: 'boolean' }),
-  connectNode: known<NodeOptions>('connect', node),
+  connect: known<ConnectOptions>('read', { ...node, discover: 'boolean' }),
+  connectNode: known<NodeOptions>('read', node),
   get: read,
   getJson: read,
   getBytes: read,
@@ -78,23 +81,23 @@ export const knownOptions = {
   setJson: set,
   update: known<UpdateOptions>('write', { ...lifetime, keepTtl: 'boolean', ...fenced }),
   touch: known<TouchOptions>('write', { ...lifetime, ...fenced }),
-  remove: known<WriteOptions>('write', write),
-  removePrefix: known<RemovePrefixOptions>('write', { all: 'boolean', ...fenced }),
+  remove: known<WriteOptions>('change', write),
+  removePrefix: known<RemovePrefixOptions>('change', { all: 'boolean', ...fenced }),
   txn: plainWrite,
   increment: known<IncrementOptions>('write', { by: 'number', ...lifetime, ...fenced }),
   once: known<OnceOptions>('write', { ttlMs: 'number', ...fenced }),
   lease: known<LeaseOptions>('write', lease),
   lock: known<LockOptions>('write', { lease: 'other', waitMs: 'number', ...campaign }),
   campaign: known<CampaignOptions>('write', campaign),
-  unlock: known<UnlockOptions>('write', { ifToken: 'number', ...call }),
+  unlock: known<UnlockOptions>('change', { ifToken: 'number', ...call }),
   watch: known<WatchOptions>('read', { after: 'other', progress: 'boolean', ...follow }),
   mirror: known<FollowOptions>('read', follow),
   watchHolder: known<FollowOptions>('read', follow),
   status: plainRead,
   members: plainRead,
   memberStatuses: plainRead,
-  changeMembers: known<ChangeMembersOptions>('write', { expectedIndex: 'number', ...call }),
-  transferLeadership: plainWrite,
+  changeMembers: known<ChangeMembersOptions>('change', { expectedIndex: 'number', ...call }),
+  transferLeadership: known<CallOptions>('change', call),
   request: plainWrite,
   download: plainWrite,
 };

@@ -1,10 +1,11 @@
-import { acceptWithId, BatchFailure, requestIdHeader } from '@quorate/contract';
+import { acceptWithId, BatchFailure } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import type { NodeOptions } from '../options.js';
+import { checkRequestId, newRequestId, withoutCache } from './caches.js';
 import { networkError } from './network-error.js';
 import { ownTransport } from './own-transport.js';
 import type { Tokens } from './tokens.js';
-import { type WholeResponse, type Transport, withoutCache } from './transport.js';
+import type { WholeResponse, Transport } from './transport.js';
 import { type Query, queryText } from './urls.js';
 
 export interface HttpRequest {
@@ -74,8 +75,7 @@ export class Endpoint {
     const { method = 'GET', path, query, json, body = null } = request;
     const { tokens } = this.#connection;
     const token = tokens.current ?? (await tokens.ask(signal));
-    // A cache that compares headers, like that of Next.js, never finds this request. So older nodes are safe there, too.
-    const id = Math.random().toString(36).slice(2);
+    const id = newRequestId();
     const headers: Record<string, string> = { accept: acceptWithId(id), ...request.headers };
     if (token) headers.authorization = `Bearer ${token}`;
     if (json !== undefined) headers['content-type'] = 'application/json';
@@ -91,8 +91,7 @@ export class Endpoint {
         ...withoutCache(),
       }),
     );
-    // An older node does not repeat the id, and a proxy may remove it.
-    if (response.headers.get(requestIdHeader)?.includes(id) === false) throw cachedAnswer(this.url);
+    checkRequestId(this.url, id, response);
     if (!response.ok) {
       const error = await this.read(response, BatchFailure.shape.error);
       throw this.refusal({ status: response.status, error });
@@ -136,12 +135,6 @@ export class Endpoint {
     }
     return Number(text);
   }
-}
-
-function cachedAnswer(url: string): QuorateError {
-  const message = `A cache has answered for ${url} with the answer to an earlier request. Turn off the cache for this URL, in the proxy or in fetch.`;
-  // A cache may also pass the request on, to refresh its copy.
-  return new QuorateError('cached-answer', message, { outcome: 'unknown', url });
 }
 
 function adviceOn(status: number): string {

@@ -3,6 +3,7 @@ import { createServer, type RequestListener } from 'node:http';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
+import type { Client } from '../client.js';
 import { connectNode } from '../connect.js';
 import { ownTransport } from './own-transport.js';
 
@@ -16,22 +17,71 @@ async function serve(listener: RequestListener) {
   return { server, url: `http://127.0.0.1:${port}` };
 }
 
-/** Replaces the dispatcher as `setGlobalDispatcher` does, by one that records each request and passes it on. */
-function recordRequests(): { path: string; headers: object }[] {
+type Handler = Record<
+  'onConnect' | 'onHeaders' | 'onData' | 'onComplete' | 'onError',
+  () => unknown
+>;
+type Dispatch = (request: { path: string; headers: object }, handler: Handler) => unknown;
+
+/** Replaces the dispatcher as `setGlobalDispatcher` does. */
+function intercept(interceptor: (next: Dispatch) => Dispatch): void {
   const name = Symbol.for('undici.globalDispatcher.1');
   // Node.js sets the dispatcher when it loads this class.
   new Headers().has('a');
-  const before = Reflect.get(globalThis, name) as { dispatch(...all: unknown[]): unknown };
-  const requests: { path: string; headers: object }[] = [];
-  Reflect.set(globalThis, name, {
-    dispatch(request: (typeof requests)[number], handler: unknown) {
-      requests.push(request);
-      return before.dispatch(request, handler);
-    },
-  });
+  const before = Reflect.get(globalThis, name) as { dispatch: Dispatch };
+  Reflect.set(globalThis, name, { dispatch: interceptor(before.dispatch.bind(before)) });
   onTestFinished(() => void Reflect.set(globalThis, name, before));
+}
+
+function recordRequests(): Parameters<Dispatch>[0][] {
+  const requests: Parameters<Dispatch>[0][] = [];
+  intercept((next) => (request, handler) => {
+    requests.push(request);
+    return next(request, handler);
+  });
   return requests;
 }
+
+describe.each([
+  ['set', (db: Client) => db.set('a', '1', { ifAbsent: true })],
+  ['once', (db: Client) => db.once('a')],
+  ['remove', (db: Client) => db.remove('a', { ifIndex: 7 })],
+])('%s through a dispatcher that repeats failed requests', (_, write) => {
+  it.each(['still listens', 'has stopped'])(
+    'is sent once and is in doubt if the node %s',
+    async (node) => {
+      let arrived = 0;
+      const { server, url } = await serve(({ socket }) => {
+        arrived++;
+        if (node === 'has stopped') server.close();
+        socket.destroy();
+      });
+      intercept(
+        (next) => (request, handler) =>
+          next(request, { ...handler, onError: () => next(request, handler) }),
+      );
+      await expect(write(connectNode(url))).rejects.toMatchObject({ outcome: 'unknown' });
+      expect(arrived).toBe(1);
+    },
+  );
+});
+
+it('a dispatcher is told to follow no redirect and to use no cache', async () => {
+  const { url } = await serve((_, response) => response.writeHead(200, found).end());
+  const requests = recordRequests();
+  await connectNode(url).get('a');
+  expect(requests).toMatchObject([
+    { maxRedirections: 0, headers: { 'cache-control': 'no-cache' } },
+  ]);
+});
+
+it('a value that a dispatcher has dropped is not taken for an empty one', async () => {
+  const { url } = await serve((_, response) =>
+    response.writeHead(200, { ...found, 'content-length': 1 }).end('1'),
+  );
+  intercept((next) => (request, handler) => next(request, { ...handler, onData: () => true }));
+  await expect(connectNode(url).get('a')).rejects.toMatchObject({ code: 'unreachable' });
+});
 
 it('a call in Node.js uses the global dispatcher directly, also one that is set after connect', async () => {
   const { url } = await serve((_, response) => response.end(JSON.stringify(written)));

@@ -1,10 +1,18 @@
 import { onAbort } from '../routing/on-abort.js';
+import { FailedAfterSending } from './network-error.js';
 import type { WholeResponse, Outgoing, Transport } from './transport.js';
 
 /** Version 1 of the interface of undici, which the `fetch` of Node.js sends its requests through. */
 interface Dispatcher {
+  /** A mock compares the body, and so needs it whole. */
+  readonly isMockActive?: boolean;
   dispatch(
-    request: Pick<Outgoing, 'method' | 'headers' | 'body'> & { origin: string; path: string },
+    request: Pick<Outgoing, 'method' | 'headers'> & {
+      origin: string;
+      path: string;
+      body: Outgoing['body'] | BodyForOneAttempt;
+      maxRedirections: 0;
+    },
     handler: {
       onConnect(abort: () => void): void;
       onHeaders(status: number, namesAndValues: Buffer[]): boolean;
@@ -18,8 +26,12 @@ interface Dispatcher {
 /** Node.js sets it when it loads `fetch`, and `setGlobalDispatcher` replaces it. */
 const globalDispatcher = Symbol.for('undici.globalDispatcher.1');
 const globals: typeof globalThis & { [globalDispatcher]?: Dispatcher } = globalThis;
-/** Some firewalls refuse a request without a user agent. */
-const usualHeaders = { 'user-agent': 'node', 'accept-encoding': 'gzip, deflate' };
+/** `fetch` sends these. Some firewalls refuse a request without a user agent. */
+const usualHeaders = {
+  'user-agent': 'node',
+  'accept-encoding': 'gzip, deflate',
+  'cache-control': 'no-cache',
+};
 const decoder = new TextDecoder();
 
 let lastSeen: { readonly fetch: unknown; readonly isOfNode: boolean } | undefined;
@@ -48,8 +60,16 @@ function dispatch(dispatcher: Dispatcher, url: string, request: Outgoing): Promi
       reject(signal.reason as Error);
       cancel?.();
     });
+    const write = method === 'GET' || dispatcher.isMockActive ? null : new BodyForOneAttempt(body);
     dispatcher.dispatch(
-      { origin, path: pathname + search, method, headers: { ...usualHeaders, ...headers }, body },
+      {
+        origin,
+        path: pathname + search,
+        method,
+        headers: { ...usualHeaders, ...headers, ...write?.headers },
+        body: write ?? body,
+        maxRedirections: 0,
+      },
       {
         // Nothing has been sent yet, so a request that was aborted while it waited is never applied.
         onConnect(given) {
@@ -71,11 +91,33 @@ function dispatch(dispatcher: Dispatcher, url: string, request: Outgoing): Promi
         },
         onError(cause) {
           stopListening();
-          reject(new TypeError('fetch failed', { cause }));
+          reject(new (write?.isSent ? FailedAfterSending : TypeError)('fetch failed', { cause }));
         },
       },
     );
   });
+}
+
+/**
+ * Keeps a dispatcher such as `RetryAgent` from sending a write twice. Only the client knows whether that is safe. `fetch`
+ * would not prevent it for a write without a body.
+ */
+class BodyForOneAttempt {
+  isSent = false;
+
+  constructor(private readonly content: Outgoing['body']) {}
+
+  /** With a length of 0, HTTP/2 would not read the body. */
+  get headers(): Outgoing['headers'] {
+    const bytes = Buffer.byteLength(this.content ?? '');
+    return bytes === 0 ? {} : { 'content-length': String(bytes) };
+  }
+
+  *[Symbol.iterator](): Generator<string | Uint8Array> {
+    if (this.isSent) throw new Error('the global dispatcher has tried to repeat a write');
+    this.isSent = true;
+    if (this.content !== null) yield this.content;
+  }
 }
 
 class WholeAnswer implements WholeResponse {
@@ -99,6 +141,9 @@ class WholeAnswer implements WholeResponse {
   /** A node never compresses an answer, but a proxy may. */
   #bytes(): Uint8Array | Promise<ArrayBuffer> {
     const bytes = Buffer.concat(this.chunks);
+    if (bytes.length === 0 && Number(this.#header('content-length')) > 0) {
+      throw new Error('the global dispatcher has dropped the body');
+    }
     const coding = this.#header('content-encoding')?.toLowerCase();
     if (bytes.length === 0 || (coding !== 'gzip' && coding !== 'deflate')) return bytes;
     const plain = new Blob([bytes]).stream().pipeThrough(new DecompressionStream(coding));

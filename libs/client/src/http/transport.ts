@@ -5,21 +5,6 @@ export interface Outgoing {
   readonly body: string | Uint8Array<ArrayBuffer> | null;
   readonly signal: AbortSignal;
   readonly redirect: 'manual';
-  readonly cache?: 'no-store';
-}
-
-let cacheOption: Pick<Outgoing, 'cache'> | undefined;
-
-/** Turns off the cache of `fetch`. Cloudflare Workers with an early compatibility date throw at this option. */
-export function withoutCache(): Pick<Outgoing, 'cache'> {
-  if (cacheOption !== undefined) return cacheOption;
-  cacheOption = { cache: 'no-store' };
-  try {
-    void new Request('http://localhost', { method: 'GET', ...cacheOption });
-  } catch {
-    cacheOption = {};
-  }
-  return cacheOption;
 }
 
 /** The part of a `Response` that the client needs for an answer that it reads whole. */

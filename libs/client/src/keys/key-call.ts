@@ -99,7 +99,7 @@ export function conditionOf(
   const { ifIndex, ifAbsent } = options;
   if (ifIndex === null || (ifIndex === undefined && ifAbsent === true)) return { ifNoneMatch: '*' };
   if (ifIndex === undefined) {
-    if ('ifIndex' in options) {
+    if (Object.hasOwn(options, 'ifIndex')) {
       warnOnce(
         'A write with ifIndex: undefined has no condition. For a key that may be missing, pass ifIndex: entry?.index ?? null.',
       );

@@ -1,5 +1,5 @@
 import { type KeyValue, maxKeyBytes, maxValueBytes } from '@quorate/contract';
-import { tagOf } from '../arguments/check-options.js';
+import { isObject, tagOf } from '../arguments/check-options.js';
 import { must, QuorateError } from '../error.js';
 
 export type EncodedValue = Pick<KeyValue, 'value' | 'encoding'>;
@@ -27,17 +27,30 @@ export function decodeValue(value: string, encoding = 'utf8'): Uint8Array<ArrayB
 }
 
 export function jsonOf(value: unknown): string {
+  let json: string | undefined;
   try {
-    const json = JSON.stringify(value) as string | undefined;
-    // JSON drops the content of these.
-    const isLost = json === '{}' && /^(Map|Promise|Set)$/.test(tagOf(value));
-    if (json !== undefined && !isLost) return json;
+    json = JSON.stringify(value) as string | undefined;
+    // A replacer is slow, so it runs only if the content of an object may be missing.
+    if (json?.includes('{}')) JSON.stringify(value, refuseLostContent);
   } catch (cause) {
+    if (cause instanceof QuorateError) throw cause;
     throw new QuorateError('invalid-argument', `The value has no JSON: ${String(cause)}`, {
       cause,
     });
   }
-  throw new QuorateError('invalid-argument', `A value of the type ${tagOf(value)} has no JSON.`);
+  must(json !== undefined, `A value of the type ${tagOf(value)} has no JSON.`);
+  return json;
+}
+
+/** JSON writes `{}` for an object whose content is not in its fields, such as a Map, a Set, a Promise or an Error. */
+function refuseLostContent(field: string, value: unknown): unknown {
+  const type = tagOf(value);
+  if (type === 'Object' || !isObject(value) || ArrayBuffer.isView(value)) return value;
+  must(
+    JSON.stringify(value) !== '{}',
+    `JSON would store the ${type} in ${field === '' ? 'the value' : `the field '${field}'`} as {}. Nothing was changed. Convert it to an object, a list or text.`,
+  );
+  return value;
 }
 
 // A node checks keys and values, too. These checks keep one wrong call from failing a whole batch.

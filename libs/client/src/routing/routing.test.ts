@@ -292,6 +292,6 @@ describe('wrong settings', () => {
       cluster.connect('\ufeffHTTP://n1/, http://n2,\r\n', { token: '\ufeffabc\r\n' }).get('a'),
     );
     expect(bases(cluster)).toEqual(['http://n1', 'http://n2']);
-    expect(cluster.received[0]?.init.headers).toEqual({ authorization: 'Bearer abc' });
+    expect(cluster.received[0]?.init.headers).toMatchObject({ authorization: 'Bearer abc' });
   });
 });

@@ -1,117 +1,177 @@
-import { EventEmitter, once } from 'node:events';
 import { promisify } from 'node:util';
 import { sessionStore } from '@quorate/client/stores';
 import { maxTtlMs } from '@quorate/contract';
-import express from 'express';
-import session, { type CookieOptions, type SessionData } from 'express-session';
+import type { Request } from 'express';
+import session, { type SessionData, type SessionOptions, type Store } from 'express-session';
 import { expect, it } from 'vitest';
-import { listening, oddKeys, oneNode } from './one-node.js';
+import { fc, runs, test } from '../../../../tools/vitest/properties.js';
+import { oneNode } from './one-node.js';
+import { oneServer } from './one-server.js';
+import {
+  answersOf,
+  type Application,
+  hourMs,
+  hoursOf,
+  oddTexts,
+  sequencesOf,
+  type Step,
+} from './sequences.js';
 
 declare module 'express-session' {
   interface SessionData {
-    user?: string;
+    changes?: number;
   }
 }
 
 const newClient = oneNode();
-const hourMs = 3_600_000;
+const send = oneServer();
+const ttlMs = 3 * hourMs;
 
-async function replica(prefix: string, cookie: CookieOptions = {}) {
-  const slow = new EventEmitter();
-  const store = sessionStore(newClient(), session, { prefix });
-  const app = express()
-    .use(session({ store, secret: 'test', resave: false, saveUninitialized: false, cookie }))
-    .get('/login', (request, response) => {
-      request.session.regenerate(() => {
-        request.session.user = 'ann';
-        response.end();
-      });
-    })
-    .get('/logout', (request, response) => void request.session.destroy(() => response.end()))
-    .get('/user', (request, response) => void response.end(request.session.user))
-    .get('/rename', (request, response) => void response.end((request.session.user = 'bob')))
-    .get('/slow/:does', async (request, response) => {
-      const resumed = once(slow, 'resume');
-      slow.emit('begun');
-      await resumed;
-      if (request.params.does === 'change') request.session.user = 'bob';
-      response.end();
+/** `MemoryStore` with the differences that the docs list. */
+class ExpectedStore extends session.MemoryStore {
+  readonly #timeOfLastUse = new Map<string, number>();
+
+  override get(id: string, callback: Parameters<Store['get']>[1]): void {
+    this.#endIdle();
+    super.get(id, callback);
+  }
+
+  override all(callback: Parameters<session.MemoryStore['all']>[0]): void {
+    this.#endIdle();
+    super.all(callback);
+  }
+
+  /** A session that has ended does not come back. */
+  override set(id: string, data: SessionData, callback: () => void): void {
+    this.get(id, (_error, found) => {
+      if (!found && this.#timeOfLastUse.has(id)) return callback();
+      this.#use(id, data);
+      super.set(id, data, callback);
     });
-  const url = await listening(app);
-  const get = async (path: string, cookie: string) =>
-    (await fetch(url + path, { headers: { cookie } })).text();
-  const login = async (cookie = '') => {
-    const response = await fetch(`${url}/login`, { headers: { cookie } });
-    await response.text();
-    return response.headers.getSetCookie()[0]!.split(';')[0]!;
-  };
-  return { get, login, slow };
+  }
+
+  override touch(id: string, data: SessionData, callback: () => void): void {
+    this.#endIdle();
+    this.#use(id, data);
+    super.touch(id, data, callback);
+  }
+
+  #use(id: string, { cookie }: SessionData): void {
+    this.#timeOfLastUse.set(id, cookie.expires ? Infinity : Date.now());
+  }
+
+  /** A session whose cookie has no expiry ends `ttlMs` after its last request. */
+  #endIdle(): void {
+    for (const [id, time] of this.#timeOfLastUse) if (time + ttlMs <= Date.now()) this.destroy(id);
+  }
 }
 
-async function onlyEntry(prefix: string) {
-  return (await newClient().list(prefix).next()).value!;
-}
-
-it('a login, a change and a logout at one replica hold at another', async () => {
-  const [one, other] = [await replica('a/'), await replica('a/')];
-  const old = await one.login();
-  const cookie = await one.login(old);
-  expect([await other.get('/user', old), await other.get('/user', cookie)]).toEqual(['', 'ann']);
-  await other.get('/rename', cookie);
-  expect(await one.get('/user', cookie)).toBe('bob');
-  await other.get('/logout', cookie);
-  expect(await one.get('/user', cookie)).toBe('');
+const change = ({ session }: Request) => (session.changes = (session.changes ?? 0) + 1);
+const run = ({ session }: Request, method: 'save' | 'reload' | 'regenerate' | 'destroy') =>
+  promisify<unknown>(session[method].bind(session))();
+const shown = ({ cookie, ...data }: SessionData) => ({
+  ...data,
+  hoursLeft: cookie.expires && hoursOf(new Date(cookie.expires).getTime() - Date.now()),
 });
 
-it.each(['read', 'change'])(
-  'a slow request that does a %s does not undo a logout',
-  async (does) => {
-    const { get, login, slow } = await replica(`${does}/`);
-    const cookie = await login();
-    const request = get(`/slow/${does}`, cookie);
-    await once(slow, 'begun');
-    await get('/logout', cookie);
-    slow.emit('resume');
-    await request;
-    expect(await newClient().count(`${does}/`)).toBe(0);
+const actions = {
+  read: () => null,
+  change,
+  save: (request) => run(request, 'save'),
+  reload: (request) => run(request, 'reload').catch(String),
+  logIn: (request) => run(request, 'regenerate').then(() => change(request)),
+  logOut: (request) => run(request, 'destroy'),
+  remember: ({ session }) => (session.cookie.maxAge = 5 * hourMs),
+  endWithBrowser: ({ session }) => (session.cookie.expires = null),
+  expire: ({ session }) => (session.cookie.maxAge = -hourMs),
+  list: async ({ sessionStore: store }) => {
+    const all = (await promisify(store.all!.bind(store))()) as Record<string, SessionData>;
+    const ids = Object.keys(all).sort();
+    return [await promisify(store.length!.bind(store))(), ids.map((id) => [id, shown(all[id]!)])];
+  },
+  clear: ({ sessionStore: store }) => promisify(store.clear!.bind(store))(),
+} satisfies Record<string, (request: Request) => unknown>;
+type Action = keyof typeof actions;
+type Call = { browser: number; action: Action };
+type Settings = Pick<SessionOptions, 'rolling' | 'resave' | 'saveUninitialized' | 'cookie'>;
+
+/** Two browsers, which also send a cookie that has expired. */
+function application(store: Store, options: Settings): Application<Call> {
+  let ids = 0;
+  const genid = () => `${oddTexts[ids % oddTexts.length]}${ids++}`;
+  const middleware = session({ store, secret: 'test', genid, ...options });
+  const cookies: (string | undefined)[] = [];
+  return async ({ browser, action }, pause) => {
+    const { statusCode, headers, body } = await send(
+      [
+        middleware,
+        async (request, response) => {
+          const found = shown(request.session);
+          await pause();
+          response.json({ found, result: await actions[action](request) });
+        },
+      ],
+      cookies[browser],
+    );
+    const cookie = headers['set-cookie']?.[0];
+    cookies[browser] = cookie?.split(';')[0] ?? cookies[browser];
+    return { statusCode, cookie, body };
+  };
+}
+
+const settings = fc.record<Settings>({
+  rolling: fc.boolean(),
+  resave: fc.boolean(),
+  saveUninitialized: fc.boolean(),
+  cookie: fc.constantFrom({ maxAge: 3 * hourMs }, { maxAge: 2 * hourMs }, {}),
+});
+const calls = fc.record<Call>({
+  browser: fc.nat(1),
+  action: fc.oneof(
+    fc.constantFrom<Action>('read', 'change', 'save'),
+    fc.constantFrom(...(Object.keys(actions) as Action[])),
+  ),
+});
+
+const step = (action: Action, isSlow = false) => ({ call: { browser: 0, action }, isSlow });
+/** Sequences that a few random ones would miss. */
+const examples = [
+  [{ hours: 1 }, step('read'), { hours: 1 }, step('save'), step('read')],
+  [step('remember'), step('read'), { hours: 2 }, step('list')],
+  [step('change', true), step('read', true), step('logOut'), { resume: 0 }, { resume: 0 }],
+].map((steps): [Settings, Step<Call>[]] => [
+  { rolling: true, resave: false, saveUninitialized: false, cookie: { maxAge: 2 * hourMs } },
+  [step('logIn'), ...steps, step('list')],
+]);
+
+test.prop([settings, sequencesOf(calls)], { examples, numRuns: examples.length + runs(6) })(
+  'express-session answers as with its MemoryStore, except where the docs say otherwise',
+  async (options, steps) => {
+    const db = newClient();
+    const store = sessionStore(db, session, { ttlMs });
+    expect(await answersOf(steps, application(store, options), db)).toEqual(
+      await answersOf(steps, application(new ExpectedStore(), options)),
+    );
   },
 );
 
 it.each([
   [{}, 24 * hourMs],
-  [{ maxAge: hourMs }, hourMs],
   [{ maxAge: 10 * maxTtlMs }, maxTtlMs],
 ])(
-  'with the cookie %j, each request sets the TTL to %i ms without a write of the value',
-  async (options, ttlMs) => {
-    const prefix = `${ttlMs}/`;
-    const { get, login } = await replica(prefix, options);
-    const cookie = await login();
-    await newClient().touch((await onlyEntry(prefix)).key, { ttlMs: ttlMs / 4 });
-    await get('/user', cookie);
-    const entry = await onlyEntry(prefix);
-    expect(entry.version).toBe(1);
-    expect(entry.ttlMs).toBeGreaterThan(ttlMs / 2);
-    expect(entry.ttlMs).toBeLessThanOrEqual(ttlMs);
+  'with the cookie %j, a renewal sets the TTL to %i ms without a write of the value',
+  async (options, renewedMs) => {
+    const db = newClient();
+    const store = sessionStore(db, session);
+    const data = { cookie: Object.assign(new session.Cookie(), options) };
+    await promisify(store.set.bind(store))('id', data);
+    await db.touch('sessions/id', { ttlMs: hourMs });
+    await promisify(store.touch.bind(store))('id', data);
+    const entry = await db.getEntry('sessions/id');
+    expect([entry?.version, hoursOf(entry!.ttlMs!)]).toEqual([1, hoursOf(renewedMs)]);
+    expect(await promisify(store.get.bind(store))('id')).toEqual(entry?.json());
   },
 );
-
-it('lists, counts and clears sessions with any id, and removes one whose cookie has expired', async () => {
-  const store = sessionStore(newClient(), session);
-  const set = promisify(store.set.bind(store));
-  const length = promisify(store.length.bind(store));
-  const data = (maxAge: number): SessionData => ({
-    cookie: Object.assign(new session.Cookie(), { maxAge }),
-  });
-  for (const id of [...oddKeys, 'plain', 'past']) await set(id, data(hourMs));
-  await set('past', data(-1));
-  expect(await length()).toBe(oddKeys.length + 1);
-  expect(await promisify(store.all.bind(store))()).toMatchObject({
-    plain: { cookie: { path: '/' } },
-  });
-  await promisify(store.clear.bind(store))();
-  expect(await length()).toBe(0);
-});
 
 it('passes an error to the callback, and says what a call without the module lacks', async () => {
   const db = newClient();

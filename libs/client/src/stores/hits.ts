@@ -14,7 +14,8 @@ export function countHit(key: string, windowMs: number): Operation[] {
 export async function hitsAfter(
   db: Client,
   transaction: Transaction,
-): Promise<{ hits: number; leftMs: number }> {
-  const counter = (await db.txn(transaction)).results.at(-1)?.found;
-  return { hits: Number(counter?.value), leftMs: counter?.ttlMs ?? 0 };
+): Promise<{ succeeded: boolean; hits: number; leftMs: number }> {
+  const { succeeded, results } = await db.txn(transaction);
+  const counter = results.at(-1)?.found;
+  return { succeeded, hits: Number(counter?.value), leftMs: counter?.ttlMs ?? 0 };
 }

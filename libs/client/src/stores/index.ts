@@ -1,4 +1,4 @@
-// These files import only types from the rest of the client, and nothing from the packages that they serve.
+// These files use only the public methods of a client, and import nothing from the packages that they serve.
 
 export { type KeyvStore, keyvStore } from './keyv-store.js';
 export type { StoreOptions } from './options.js';

@@ -1,5 +1,6 @@
+import { warnOnce } from '../arguments/warn-once.js';
 import type { Client } from '../client.js';
-import { longestTtlMs, nameOf, ttlOf } from './limits.js';
+import { isHash, longestTtlMs, nameOf, ttlOf } from './limits.js';
 import { checkStoreOptions, type StoreOptions } from './options.js';
 
 interface Stored {
@@ -21,12 +22,27 @@ export function keyvStore(db: Client, options: StoreOptions = {}): KeyvStore {
 export class KeyvStore {
   /** Keyv 5 offers `iterator` only for a fixed list of dialects. */
   readonly opts = { dialect: 'etcd' };
-  /** Keyv sets it. */
-  namespace: string | undefined;
   readonly #allNamespaces: Client;
+  #namespace: string | undefined;
+  #keyvCount = 0;
+  #isNewKeyv = false;
+  #isShared = false;
 
   constructor(db: Client) {
     this.#allNamespaces = db;
+  }
+
+  /** Keyv 5 sets it. Of several that share a store, the last one sets it for all. */
+  get namespace(): string | undefined {
+    return this.#namespace;
+  }
+
+  set namespace(namespace: string | undefined) {
+    if (this.#isNewKeyv) this.#keyvCount++;
+    this.#isNewKeyv = false;
+    this.#isShared ||= this.#keyvCount > 1 && namespace !== this.#namespace;
+    this.#namespace = namespace;
+    if (this.#isShared) warnOnce(sharedStore(namespace));
   }
 
   async get<Value>(key: string): Promise<Value | undefined> {
@@ -41,7 +57,7 @@ export class KeyvStore {
 
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
     const [db, name] = await Promise.all([this.#ownNamespace(), nameOf(key)]);
-    const stored: Stored = name === key ? { value } : { key, value };
+    const stored: Stored = isHash(name) ? { key, value } : { value };
     // A value must not end early. Keyv removes one with a longer TTL when it finds it expired.
     const ttlMs = ttl && ttl <= longestTtlMs ? ttlOf(ttl) : undefined;
     await db.setJson(name, stored, { ttlMs });
@@ -54,6 +70,7 @@ export class KeyvStore {
   }
 
   async clear(): Promise<void> {
+    if (this.#isShared) throw new TypeError(sharedStore(this.#namespace));
     const db = await this.#ownNamespace();
     await db.removePrefix('', { all: true });
   }
@@ -61,13 +78,14 @@ export class KeyvStore {
   async *iterator<Value>(): AsyncGenerator<[string, Awaited<Value>], void> {
     const db = await this.#ownNamespace();
     for await (const entry of db.list()) {
-      const { key = entry.key, value } = entry.json() as Stored;
-      yield [key, value as Awaited<Value>];
+      const { key, value } = entry.json() as Stored;
+      yield [isHash(entry.key) ? (key as string) : entry.key, value as Awaited<Value>];
     }
   }
 
-  /** Each error is the rejection of a call, so there are no events. */
+  /** Each error is the rejection of a call, so there are no events. Each new Keyv calls this before it sets the namespace. */
   on(): this {
+    this.#isNewKeyv = true;
     return this;
   }
 
@@ -76,4 +94,11 @@ export class KeyvStore {
     const name = await nameOf((this.namespace ?? '').replace(/[%/]/g, encodeURIComponent));
     return this.#allNamespaces.withPrefix(`${name}/`);
   }
+}
+
+function sharedStore(namespace = ''): string {
+  return (
+    `One keyvStore serves several Keyv namespaces, and keeps the keys of all in the namespace '${namespace}'. ` +
+    'So clear() fails and removes nothing. Call keyvStore(db) once for each Keyv.'
+  );
 }

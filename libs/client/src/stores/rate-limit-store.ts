@@ -1,4 +1,6 @@
+import { warnOnce } from '../arguments/warn-once.js';
 import type { Client } from '../client.js';
+import type { QuorateError } from '../error.js';
 import { countHit, hitsAfter } from './hits.js';
 import { nameOf } from './limits.js';
 import { checkStoreOptions, type StoreOptions } from './options.js';
@@ -7,6 +9,10 @@ interface Hits {
   totalHits: number;
   resetTime: Date;
 }
+
+/** The prefixes of the counters of each client's limiters. An application may make limiters without end. */
+const usedPrefixes = new WeakMap<Client, Set<string>>();
+const maxUsedPrefixes = 1000;
 
 /** For `rateLimit({ store })` of `express-rate-limit`. Each limiter needs its own. The default prefix is `rate-limit/`. */
 export function rateLimitStore(db: Client, options: StoreOptions = {}): RateLimitStore {
@@ -19,21 +25,23 @@ export class RateLimitStore {
   /** The middleware warns if one request is counted twice under the same prefix. */
   prefix: string;
   readonly #prefix: string;
-  readonly #allLimiters: Client;
+  readonly #client: Client;
   #db: Client;
   #windowMs = 60_000;
 
   constructor(db: Client, prefix: string) {
     this.prefix = this.#prefix = prefix;
-    this.#db = this.#allLimiters = db.withPrefix(prefix);
+    this.#client = db;
+    this.#db = db.withPrefix(prefix);
   }
 
   /** Limiters with different settings count apart, also if they have the same prefix. */
   init({ windowMs, limit }: { readonly windowMs: number; readonly limit?: unknown }): void {
     const settings = `${typeof limit === 'number' ? limit : 'n'}-per-${windowMs}/`;
     this.prefix = this.#prefix + settings;
-    this.#db = this.#allLimiters.withPrefix(settings);
+    this.#db = this.#client.withPrefix(this.prefix);
     this.#windowMs = windowMs;
+    warnIfUsed(this.#client, this.prefix);
   }
 
   async get(key: string): Promise<Hits | undefined> {
@@ -47,22 +55,43 @@ export class RateLimitStore {
     return hitsOf(hits, leftMs);
   }
 
-  /** A request may outlast its window. It then neither creates a counter nor takes the next one below 0. */
+  /**
+   * A request may outlast its window. It then neither creates a counter nor takes the next one below 0.
+   * Never rejects: some versions of the middleware would leave that unhandled, which ends the process.
+   */
   async decrement(key: string): Promise<void> {
     const name = await nameOf(key);
-    await this.#db.txn({
-      if: [{ key: name, atLeast: 1 }],
-      then: [{ type: 'increment', key: name, by: -1 }],
-    });
+    await this.#db
+      .txn({ if: [{ key: name, atLeast: 1 }], then: [{ type: 'increment', key: name, by: -1 }] })
+      .catch(warnOfKeptHits);
   }
 
-  async resetKey(key: string): Promise<void> {
-    await this.#db.remove(await nameOf(key));
+  /** The middleware declares this without a result, so a caller need not handle the rejection. */
+  resetKey(key: string): Promise<void> {
+    const reset = nameOf(key).then(async (name) => void (await this.#db.remove(name)));
+    reset.catch(warnOfKeptHits);
+    return reset;
   }
 
   async resetAll(): Promise<void> {
     await this.#db.removePrefix('', { all: true });
   }
+}
+
+function warnIfUsed(client: Client, prefix: string): void {
+  const used = usedPrefixes.get(client) ?? new Set();
+  if (used.has(prefix)) {
+    warnOnce(
+      `Two rate limiters have the same windowMs and limit, so they share the counters under '${prefix}'. ` +
+        "Give each its own option prefix, as in rateLimitStore(db, { prefix: 'login-limit/' }).",
+    );
+  } else if (used.size < maxUsedPrefixes) usedPrefixes.set(client, used.add(prefix));
+}
+
+function warnOfKeptHits({ code }: QuorateError): void {
+  warnOnce(
+    `A rate limiter could not take back hits (${code}). They may count until their window ends.`,
+  );
 }
 
 function hitsOf(totalHits: number, leftMs: number): Hits {

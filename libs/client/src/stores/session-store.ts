@@ -1,5 +1,6 @@
 import type { Client } from '../client.js';
-import { nameOf, ttlOf } from './limits.js';
+import type { Entry } from '../keys/entry.js';
+import { isHash, nameOf, ttlOf } from './limits.js';
 import { checkStoreOptions, type StoreOptions } from './options.js';
 
 export interface SessionStoreOptions extends StoreOptions {
@@ -8,7 +9,9 @@ export interface SessionStoreOptions extends StoreOptions {
 }
 
 interface Session {
-  readonly cookie?: { readonly expires?: Date | string | null | undefined };
+  /** Stored only if the name in the cluster is its hash. `express-session` ignores a stored id. */
+  id?: string;
+  readonly cookie?: { expires?: Date | string | null | undefined };
 }
 
 type Callback<T = void> = (error: unknown, result?: T) => void;
@@ -81,7 +84,7 @@ export function sessionStore<Store extends BaseStore>(
   return new QuorateStore() as BaseStore as WithAllMethods<Store>;
 }
 
-/** One key for each session, which ends with its cookie. */
+/** One key for each session, which ends with its cookie. A renewal changes only the TTL of the key. */
 class Sessions {
   constructor(
     private readonly db: Client,
@@ -89,15 +92,17 @@ class Sessions {
   ) {}
 
   async get(id: string): Promise<Session | null> {
-    return (await this.db.getJson<Session>(await nameOf(id))) ?? null;
+    const entry = await this.db.getEntry(await nameOf(id));
+    return entry && sessionIn(entry);
   }
 
   /** @param wasLoaded such a session is only replaced, so that a request that began before a logout does not undo it */
   async set(id: string, session: Session, wasLoaded: boolean): Promise<void> {
-    const value = JSON.stringify(session);
+    const json = JSON.stringify(session);
     const leftMs = this.#leftMs(session);
     if (leftMs <= 0) return this.destroy(id);
     const key = await nameOf(id);
+    const value = isHash(key) ? JSON.stringify({ ...(JSON.parse(json) as Session), id }) : json;
     await this.db.txn({
       if: wasLoaded ? [{ key, exists: true }] : [],
       then: [{ type: 'set', key, value, ttlMs: ttlOf(leftMs) }],
@@ -107,7 +112,23 @@ class Sessions {
   async touch(id: string, session: Session): Promise<void> {
     const leftMs = this.#leftMs(session);
     if (leftMs <= 0) return this.destroy(id);
-    await this.db.touch(await nameOf(id), { ttlMs: ttlOf(leftMs) });
+    const [key, ttlMs] = [await nameOf(id), ttlOf(leftMs)];
+    const { results } = await this.db.txn({
+      then: [
+        { type: 'touch', key, ttlMs },
+        { type: 'get', key },
+      ],
+    });
+    const entry = results.at(-1)?.found;
+    if (!entry) return;
+    const stored = entry.json() as Session;
+    if (settingsOf(stored) === settingsOf(session)) return;
+    // A request that changes only the cookie, such as its maxAge, causes no `set`. A later write has its own cookie.
+    const value = JSON.stringify({ ...stored, cookie: session.cookie });
+    await this.db.txn({
+      if: [{ key, index: entry.index }],
+      then: [{ type: 'set', key, value, ttlMs }],
+    });
   }
 
   async destroy(id: string): Promise<void> {
@@ -116,13 +137,34 @@ class Sessions {
 
   async all(): Promise<Record<string, unknown>> {
     const all: [string, unknown][] = [];
-    for await (const entry of this.db.list()) all.push([entry.key, entry.json()]);
+    for await (const entry of this.db.list()) {
+      const id = isHash(entry.key) ? (entry.json() as Session).id : undefined;
+      all.push([id ?? entry.key, sessionIn(entry)]);
+    }
     return Object.fromEntries(all);
   }
 
   #leftMs({ cookie }: Session): number {
     return cookie?.expires ? new Date(cookie.expires).getTime() - Date.now() : this.defaultTtlMs;
   }
+}
+
+/** The cookie gets the expiry of the last renewal, which only the TTL of the key shows. */
+function sessionIn(entry: Entry): Session {
+  const session = entry.json() as Session;
+  const { cookie } = session;
+  if (isHash(entry.key)) delete session.id;
+  if (cookie?.expires) {
+    // The stored expiry is the later one if it is beyond the longest TTL.
+    const expires = Math.max(new Date(cookie.expires).getTime(), Date.now() + (entry.ttlMs ?? 0));
+    cookie.expires = new Date(expires).toISOString();
+  }
+  return session;
+}
+
+/** Equal for cookies that differ only in their expiry. */
+function settingsOf({ cookie }: Session): string {
+  return JSON.stringify(cookie, (name, value: unknown) => (name === 'expires' ? null : value));
 }
 
 function checkedModule<Module extends { readonly Store: unknown }>(module: Module): Module {

@@ -1,4 +1,5 @@
 import type { Client } from '../client.js';
+import type { Operation } from '../keys/transaction.js';
 import { countHit, hitsAfter } from './hits.js';
 import { nameOf, ttlOf } from './limits.js';
 import { checkStoreOptions, type StoreOptions } from './options.js';
@@ -19,6 +20,9 @@ export interface ThrottlerStorage {
   }>;
 }
 
+/** The value of a blocked counter. It is above every limit, because the limit may differ between requests. */
+const blockMark = 10 ** 15;
+
 /** For `ThrottlerModule.forRoot({ storage })`. The default prefix is `throttler/`. */
 export function throttlerStorage(client: Client, options: StoreOptions = {}): ThrottlerStorage {
   checkStoreOptions('throttlerStorage', options);
@@ -26,24 +30,21 @@ export function throttlerStorage(client: Client, options: StoreOptions = {}): Th
   return {
     async increment(tracked, ttl, limit, blockDuration, throttlerName) {
       const key = await nameOf(`${throttlerName}/${tracked}`);
-      const allowed = Math.floor(limit);
-      // The first hit above the limit makes the counter end with the block, so that the count starts again after it.
-      const block = {
-        if: [{ key, value: String(allowed) }],
-        then: [
-          { type: 'set', key, value: String(allowed + 1), ttlMs: ttlOf(blockDuration) },
+      const allowed = Math.min(Math.floor(limit), blockMark - 1);
+      const unlessAtLeast = (atLeast: number, write: Operation[]) =>
+        hitsAfter(db, { if: [{ key, atLeast }], then: [{ type: 'get', key }], else: write });
+      let counter = await unlessAtLeast(allowed, countHit(key, ttl));
+      const isBlocked = counter.succeeded || counter.hits > allowed;
+      if (isBlocked && blockDuration > 0 && counter.hits < blockMark) {
+        // The counter now ends with the block, so that the count starts again after it.
+        counter = await unlessAtLeast(blockMark, [
+          { type: 'set', key, value: String(blockMark), ttlMs: ttlOf(blockDuration) },
           { type: 'get', key },
-        ],
-        else: countHit(key, ttl),
-      } as const;
-      const { hits, leftMs } = await hitsAfter(
-        db,
-        blockDuration > 0 ? block : { then: block.else },
-      );
-      const seconds = Math.max(Math.ceil(leftMs / 1000), 1);
-      const isBlocked = hits > allowed;
+        ]);
+      }
+      const seconds = Math.max(Math.ceil(counter.leftMs / 1000), 1);
       return {
-        totalHits: Math.min(hits, allowed + 1),
+        totalHits: isBlocked ? allowed + 1 : counter.hits,
         timeToExpire: seconds,
         isBlocked,
         timeToBlockExpire: isBlocked ? seconds : 0,

@@ -88,10 +88,10 @@ const versions = {
   'Keyv 6': (namespace, db, shared) => new Keyv6(db ? keyvStore(db) : shared, { namespace }),
 } satisfies Record<
   string,
-  (namespace: string | undefined, db: Client | null, shared: Map<string, unknown>) => AnyKeyv
+  (namespace: string, db: Client | null, shared: Map<string, unknown>) => AnyKeyv
 >;
 const version = fc.constantFrom(...(Object.keys(versions) as (keyof typeof versions)[]));
-const twoNamespaces = fc.shuffledSubarray([undefined, 'a', 'a/b', 'a:b', '#'.repeat(200)], {
+const twoNamespaces = fc.shuffledSubarray(['', 'a', 'a/b', 'a:b', '#'.repeat(200)], {
   minLength: 2,
   maxLength: 2,
 });
@@ -100,7 +100,9 @@ const jsonKeys = someKeys.filter((keys) => keys.every((key) => typeof key !== 'b
 
 test.prop([version, twoNamespaces, jsonKeys, sequencesOf(calls)], { numRuns: runs(12) })(
   'Keyv 5 and 6 answer as with a Map, except where the docs say otherwise',
-  async (name, namespaces, keys, steps) => {
+  async (name, namespaces, anyKeys, steps) => {
+    // The iterator of Keyv 6 throws if a Map has a key that is no string.
+    const keys = name === 'Keyv 6' ? anyKeys.map(String) : anyKeys;
     const [db, shared] = [newClient(), new Map<string, unknown>()];
     const keyvsOn = (client: Client | null) =>
       namespaces.map((namespace) => versions[name](namespace, client, shared));

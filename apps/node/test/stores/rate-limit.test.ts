@@ -135,7 +135,9 @@ it('takes no counter below 0, and ends a window after one year at the latest', a
 
 it('fails a request that a full store cannot count, unless passOnStoreError is set', async () => {
   const db = newClient();
-  onTestFinished(async () => void (await db.removePrefix('', { all: true })));
+  onTestFinished(async () => {
+    await db.removePrefix('', { all: true });
+  });
   for (let bytes = 2 ** 19; bytes >= 64; bytes /= 2) {
     await db.set(String(bytes), 'x'.repeat(bytes)).catch(() => undefined);
   }

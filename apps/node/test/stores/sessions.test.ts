@@ -27,6 +27,9 @@ const newClient = oneNode();
 const send = oneServer();
 const ttlMs = 3 * hourMs;
 
+/** `all` returns the expiry as text. */
+type WithExpiry = { cookie: { expires?: Date | string | null | undefined } };
+
 /** `MemoryStore` with the differences that the docs list. */
 class ExpectedStore extends session.MemoryStore {
   readonly #timeOfLastUse = new Map<string, number>();
@@ -56,7 +59,7 @@ class ExpectedStore extends session.MemoryStore {
     super.touch(id, data, callback);
   }
 
-  #use(id: string, { cookie }: SessionData): void {
+  #use(id: string, { cookie }: WithExpiry): void {
     this.#timeOfLastUse.set(id, cookie.expires ? Infinity : Date.now());
   }
 
@@ -68,8 +71,8 @@ class ExpectedStore extends session.MemoryStore {
 
 const change = ({ session }: Request) => (session.changes = (session.changes ?? 0) + 1);
 const run = ({ session }: Request, method: 'save' | 'reload' | 'regenerate' | 'destroy') =>
-  promisify<unknown>(session[method].bind(session))();
-const shown = ({ cookie, ...data }: SessionData) => ({
+  promisify((done: (error: unknown) => void) => void session[method](done))();
+const shown = ({ cookie, ...data }: WithExpiry) => ({
   ...data,
   hoursLeft: cookie.expires && hoursOf(new Date(cookie.expires).getTime() - Date.now()),
 });
@@ -82,7 +85,7 @@ const actions = {
   logIn: (request) => run(request, 'regenerate').then(() => change(request)),
   logOut: (request) => run(request, 'destroy'),
   remember: ({ session }) => (session.cookie.maxAge = 5 * hourMs),
-  endWithBrowser: ({ session }) => (session.cookie.expires = null),
+  endWithBrowser: ({ session }) => (session.cookie.maxAge = undefined),
   expire: ({ session }) => (session.cookie.maxAge = -hourMs),
   list: async ({ sessionStore: store }) => {
     const all = (await promisify(store.all!.bind(store))()) as Record<string, SessionData>;

@@ -78,8 +78,8 @@ export class KeyvStore {
   async *iterator<Value>(): AsyncGenerator<[string, Awaited<Value>], void> {
     const db = await this.#ownNamespace();
     for await (const entry of db.list()) {
-      const { key, value } = entry.json() as Stored;
-      yield [isHash(entry.key) ? (key as string) : entry.key, value as Awaited<Value>];
+      const { key, value } = entry.json() as Required<Stored>;
+      yield [isHash(entry.key) ? key : entry.key, value as Awaited<Value>];
     }
   }
 

@@ -68,7 +68,9 @@ export class RateLimitStore {
 
   /** The middleware declares this without a result, so a caller need not handle the rejection. */
   resetKey(key: string): Promise<void> {
-    const reset = nameOf(key).then(async (name) => void (await this.#db.remove(name)));
+    const reset = nameOf(key).then(async (name) => {
+      await this.#db.remove(name);
+    });
     reset.catch(warnOfKeptHits);
     return reset;
   }

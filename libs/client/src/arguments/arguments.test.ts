@@ -183,7 +183,10 @@ it.each<[string, (db: Client) => Promise<unknown>]>([
   ['options of remove', (db) => Promise.all(['a', 'b'].map(db.remove.bind(db) as never))],
   ['options of get', (db) => Promise.all(['a', 'b'].map(db.get.bind(db) as never))],
   ['connect has no option ttl', () => connect('http://n1', { ttl: 60 } as never).close()],
-  ['request has no option ttlMs', (db) => db.request({ path: '/status' }, anything, { ttlMs: 1 } as never)],
+  [
+    'request has no option ttlMs',
+    (db) => db.request({ path: '/status' }, anything, { ttlMs: 1 } as never),
+  ],
   ['options of once', (db) => Promise.all(['a', 'b'].map(db.once.bind(db) as never))],
 ])(
   'a harmless call of an earlier release succeeds, with one warning that says %j',

@@ -31,8 +31,8 @@ export function checkOptions(
   if (!isOptions(options)) {
     const message = `The options of ${call} must be an object with ${namesOf(call)}, not ${tagOf(options)}.`;
     // In `set(key, value, 60)` and `remove(key, 7)`, the number is meant as an expiry or a condition.
-    if (options === null || options === undefined || (kind !== 'read' && !use?.isCallback))
-      refuse(message);
+    const isHarmless = kind === 'read' || use?.isCallback === true;
+    if (!isHarmless || options === null || options === undefined) refuse(message);
     return warnOnce(`${message} The argument is ignored.`);
   }
   for (const name in options) {

@@ -1,3 +1,5 @@
+import { hasNodeFunctions } from '../runtime.js';
+
 const maxWarnings = 100;
 const warned = new Set<string>();
 
@@ -6,7 +8,11 @@ export function warnOnce(message: string): void {
   if (warned.has(message) || warned.size >= maxWarnings) return;
   warned.add(message);
   // A browser has no process, and a bundler may add one without this method.
-  if (typeof process === 'object' && typeof process.emitWarning === 'function') {
+  if (
+    hasNodeFunctions() &&
+    typeof process === 'object' &&
+    typeof process.emitWarning === 'function'
+  ) {
     process.emitWarning(message, 'QuorateWarning');
   } else console.warn(`QuorateWarning: ${message}`);
 }

@@ -3,6 +3,7 @@ import { QuorateError } from '../error.js';
 import { type Query, queryText } from '../http/urls.js';
 import { type KeyCall, type KeySender, sizeOf, targetOf } from '../keys/key-call.js';
 import type { Router } from '../routing/router.js';
+import { hasNodeFunctions } from '../runtime.js';
 import { Batch } from './batch.js';
 import type { SessionPool } from './session-pool.js';
 
@@ -14,7 +15,7 @@ const maxUnfinishedCalls = 250_000;
 
 /** Runs after the other input of this turn of the event loop. A browser has only timers for that, which are slow. */
 function afterInput(run: () => void): void {
-  if (typeof setImmediate === 'function') setImmediate(run);
+  if (hasNodeFunctions()) setImmediate(run);
   else queueMicrotask(run);
 }
 

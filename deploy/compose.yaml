@@ -42,7 +42,8 @@ services:
     command:
       - |
         trap exit TERM
-        copy() { cmp -s "$$1" "$$2" || { install -m 644 "$$1" "$$2.new" && mv "$$2.new" "$$2"; } || rm -f "$$2"; }
+        umask 022
+        copy() { cmp -s "$$1" "$$2" || { cat "$$1" > "$$2.new" && mv "$$2.new" "$$2"; } || rm -f "$$2"; }
         while true; do
           copy /etc/quorate/tokens /nodes/tokens
           copy /etc/quorate/reader.token /dashboard/token

@@ -5,15 +5,17 @@ import { maxTtlMs } from '@quorate/contract';
 import { Keyv, type KeyvStoreAdapter } from 'keyv';
 import { Keyv as Keyv6, KeyvBridgeAdapter } from 'keyv6';
 import * as vitest from 'vitest';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { oneNode, warnings } from './one-node.js';
 import {
   answersOf,
   type Application,
   hourMs,
   keyIndex,
+  sampling,
   sequencesOf,
   someKeys,
+  type Step,
 } from './sequences.js';
 
 const { beforeAll, beforeEach, describe, expect, it } = vitest;
@@ -49,7 +51,14 @@ const calls = fc.record({
   ),
   value: fc.constantFrom<unknown>('', ':a\ud800', 0, null, undefined, { a: [1] }, Buffer.of(255)),
   // Keyv still returns a value in the millisecond of its expiry.
-  ttl: fc.constantFrom(undefined, 0, hourMs - 1, 3 * hourMs - 0.5, -hourMs, 2 * maxTtlMs),
+  ttl: fc.constantFrom<number | undefined>(
+    undefined,
+    0,
+    hourMs - 1,
+    3 * hourMs - 0.5,
+    -hourMs,
+    2 * maxTtlMs,
+  ),
 });
 type Call = typeof calls extends fc.Arbitrary<infer Value> ? Value : never;
 
@@ -91,14 +100,22 @@ const versions = {
   (namespace: string, db: Client | null, shared: Map<string, unknown>) => AnyKeyv
 >;
 const version = fc.constantFrom(...(Object.keys(versions) as (keyof typeof versions)[]));
-const twoNamespaces = fc.shuffledSubarray(['', 'a', 'a/b', 'a:b', '#'.repeat(200)], {
-  minLength: 2,
-  maxLength: 2,
-});
-
+/** The name of the first begins the name of the second. */
+const twoNamespaces = fc.constantFrom<string[]>(['a', 'a/b'], ['a', 'a:b'], ['', '/'.repeat(200)]);
 const jsonKeys = someKeys.filter((keys) => keys.every((key) => typeof key !== 'bigint'));
 
-test.prop([version, twoNamespaces, jsonKeys, sequencesOf(calls)], { numRuns: runs(12) })(
+const step = (keyv: number, action: Call['action']) => ({
+  call: { keyv, action, key: 0, value: 1, ttl: 0 },
+  isSlow: false,
+});
+const example: [keyof typeof versions, string[], string[], Step<Call>[]] = [
+  'Keyv 5',
+  ['a', 'a/b'],
+  ['\ud800'],
+  [step(1, 'set'), step(0, 'clear'), step(1, 'list')],
+];
+
+test.prop([version, twoNamespaces, jsonKeys, sequencesOf(calls)], sampling(10, [example]))(
   'Keyv 5 and 6 answer as with a Map, except where the docs say otherwise',
   async (name, namespaces, anyKeys, steps) => {
     // The iterator of Keyv 6 throws if a Map has a key that is no string.

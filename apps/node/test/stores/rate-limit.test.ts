@@ -3,7 +3,7 @@ import { maxTtlMs } from '@quorate/contract';
 import type { RequestHandler } from 'express';
 import { MemoryStore, type Options, rateLimit, type Store } from 'express-rate-limit';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { oneNode, warnings } from './one-node.js';
 import { oneServer } from './one-server.js';
 import {
@@ -12,8 +12,10 @@ import {
   hourMs,
   hoursOf,
   keyIndex,
+  sampling,
   sequencesOf,
   someKeys,
+  type Step,
 } from './sequences.js';
 
 const newClient = oneNode({ QUORATE_QUOTA: '1MiB' });
@@ -75,7 +77,7 @@ function application(
   };
 }
 
-const settings = fc.record({
+const settings = fc.record<Partial<Options>>({
   windowMs: fc.constantFrom(2 * hourMs, 5 * hourMs),
   skipFailedRequests: fc.boolean(),
   skipSuccessfulRequests: fc.boolean(),
@@ -89,7 +91,17 @@ const calls = fc.record<Call>({
   ),
 });
 
-test.prop([settings, someKeys, sequencesOf(calls)], { numRuns: runs(8) })(
+const step = (action: Call['action'], key = 0) => ({
+  call: { limiter: 0, key, action },
+  isSlow: false,
+});
+const example: [Partial<Options>, string[], Step<Call>[]] = [
+  { windowMs: hourMs, skipFailedRequests: true },
+  [undefined, null, 1n] as never,
+  [step('fail'), step('succeed'), step('succeed'), step('succeed', 1), step('succeed', 2)],
+];
+
+test.prop([settings, someKeys, sequencesOf(calls)], sampling(6, [example]))(
   'express-rate-limit answers as with its MemoryStore, except where the docs say otherwise',
   async (options, keys, steps) => {
     const db = newClient();

@@ -1,6 +1,6 @@
 import type { Client } from '@quorate/client';
 import { vi } from 'vitest';
-import { fc } from '../../../../tools/vitest/properties.js';
+import { fc, runs } from '../../../../tools/vitest/properties.js';
 
 /** All times in a sequence are whole hours, so that the real time of a test is lost in rounding. */
 export const hourMs = 3_600_000;
@@ -8,13 +8,14 @@ export const hoursOf = (ms: number): number => Math.round(ms / hourMs);
 
 /** Texts that cannot be part of a key as they are, or that resemble the name of one that cannot. */
 export const oddTexts = ['', '#a', '../\0?%', 'ü'.repeat(600), `${'ü'.repeat(600)}!`];
-/** Also what an application passes by mistake, or for a missing header. */
-const oddKeys = [...oddTexts, '\ud800', '\ud801', '1', 1, 1n, 'undefined', undefined, null];
 
-/** The keys of one sequence. They are few, so that its calls meet. */
+/** The keys of one sequence. They are few, so that its calls meet. An application may pass keys that are no strings. */
 export const someKeys = fc
-  .shuffledSubarray(oddKeys, { minLength: 2, maxLength: 2 })
-  .map((odd) => ['plain', ...odd] as string[]);
+  .tuple(
+    fc.shuffledSubarray(['1', ...oddTexts, '\ud800', '\ud801'], { minLength: 2, maxLength: 2 }),
+    fc.constantFrom(undefined, null, 1, 1n),
+  )
+  .map(([texts, other]) => [...texts, other] as string[]);
 export const keyIndex = fc.nat(2);
 
 /** Answers a call. A slow call waits in `pause` while later steps run. */
@@ -29,6 +30,14 @@ export function sequencesOf<Call>(call: fc.Arbitrary<Call>): fc.Arbitrary<Step<C
     { weight: 2, arbitrary: fc.record({ hours: fc.integer({ min: 1, max: 2 }) }) },
   );
   return fc.array(step, { maxLength: 50, size: 'max' });
+}
+
+/**
+ * The options of a property. The bias of fast-check would make most of so few sequences trivial.
+ * @param examples sequences that a few random ones would miss
+ */
+export function sampling<Values>(count: number, examples: Values[]): fc.Parameters<Values> {
+  return { examples, numRuns: examples.length + runs(count), plugins: [fc.unbiased()] };
 }
 
 /**

@@ -4,7 +4,7 @@ import { maxTtlMs } from '@quorate/contract';
 import type { Request } from 'express';
 import session, { type SessionData, type SessionOptions, type Store } from 'express-session';
 import { expect, it } from 'vitest';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { oneNode } from './one-node.js';
 import { oneServer } from './one-server.js';
 import {
@@ -13,6 +13,7 @@ import {
   hourMs,
   hoursOf,
   oddTexts,
+  sampling,
   sequencesOf,
   type Step,
 } from './sequences.js';
@@ -137,7 +138,6 @@ const calls = fc.record<Call>({
 });
 
 const step = (action: Action, isSlow = false) => ({ call: { browser: 0, action }, isSlow });
-/** Sequences that a few random ones would miss. */
 const examples = [
   [{ hours: 1 }, step('read'), { hours: 1 }, step('save'), step('read')],
   [step('remember'), step('read'), { hours: 2 }, step('list')],
@@ -147,7 +147,7 @@ const examples = [
   [step('logIn'), ...steps, step('list')],
 ]);
 
-test.prop([settings, sequencesOf(calls)], { examples, numRuns: examples.length + runs(6) })(
+test.prop([settings, sequencesOf(calls)], sampling(5, examples))(
   'express-session answers as with its MemoryStore, except where the docs say otherwise',
   async (options, steps) => {
     const db = newClient();

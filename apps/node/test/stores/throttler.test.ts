@@ -10,7 +10,7 @@ import {
 import { throttlerStorage } from '@quorate/client/stores';
 import type { FastifyRequest } from 'fastify';
 import { beforeAll, expect, onTestFinished } from 'vitest';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
 import { oneNode } from './one-node.js';
 import {
   answersOf,
@@ -18,8 +18,10 @@ import {
   hourMs,
   hoursOf,
   keyIndex,
+  sampling,
   sequencesOf,
   someKeys,
+  type Step,
 } from './sequences.js';
 
 const newClient = oneNode();
@@ -38,6 +40,8 @@ class ExpectedStorage extends ThrottlerStorageService {
     return record;
   }
 }
+
+type Call = { key: number; limit: number; isBurst: boolean };
 
 interface Settings {
   ttl: number;
@@ -89,7 +93,7 @@ function application(
   used: ThrottlerStorage,
   keys: string[],
   settings: Settings,
-): Application<{ key: number; limit: number; isBurst: boolean }> {
+): Application<Call> {
   storage = used;
   return async ({ key, limit, isBurst }, pause) => {
     const request = async () => {
@@ -109,13 +113,20 @@ const settings = fc.record<Settings>({
   blockDuration: fc.constantFrom(0, hourMs, 4 * hourMs),
   limits: fc.constantFrom([2, 2], [1, 4], [0, 0], [3, Infinity]),
 });
-const calls = fc.record({
+const calls = fc.record<Call>({
   key: keyIndex,
   limit: fc.nat(1),
   isBurst: fc.nat(4).map((n) => n === 1),
 });
 
-test.prop([settings, someKeys, sequencesOf(calls)], { numRuns: runs(8) })(
+const burst = (limit: number) => ({ call: { key: 0, limit, isBurst: true }, isSlow: false });
+const example: [Settings, string[], Step<Call>[]] = [
+  { ttl: hourMs, blockDuration: 3 * hourMs, limits: [2, 9] },
+  ['key'],
+  [burst(0), { hours: 2 }, burst(1), { hours: 1 }, burst(0)],
+];
+
+test.prop([settings, someKeys, sequencesOf(calls)], sampling(6, [example]))(
   'the guard of @nestjs/throttler answers as with its storage in memory, except where the docs say otherwise',
   async (options, keys, steps) => {
     const [db, expected] = [newClient(), new ExpectedStorage()];

@@ -55,7 +55,7 @@ const calls = fc.record({
     undefined,
     0,
     hourMs - 1,
-    3 * hourMs - 0.5,
+    3 * hourMs - 1.5,
     -hourMs,
     2 * maxTtlMs,
   ),

@@ -75,7 +75,7 @@ const run = ({ session }: Request, method: 'save' | 'reload' | 'regenerate' | 'd
   promisify((done: (error: unknown) => void) => void session[method](done))();
 const shown = ({ cookie, ...data }: WithExpiry) => ({
   ...data,
-  hoursLeft: cookie.expires && hoursOf(new Date(cookie.expires).getTime() - Date.now()),
+  hoursLeft: cookie.expires ? hoursOf(new Date(cookie.expires).getTime() - Date.now()) : null,
 });
 
 const actions = {

@@ -37,7 +37,11 @@ export function sequencesOf<Call>(call: fc.Arbitrary<Call>): fc.Arbitrary<Step<C
  * @param examples sequences that a few random ones would miss
  */
 export function sampling<Values>(count: number, examples: Values[]): fc.Parameters<Values> {
-  return { examples, numRuns: examples.length + runs(count), plugins: [fc.unbiased<Values>()] };
+  return {
+    examples,
+    numRuns: examples.length + runs(count),
+    plugins: [fc.unbiased() as fc.Plugin<Values>],
+  };
 }
 
 /**

@@ -36,6 +36,7 @@ it('an answer is accepted if a proxy has doubled its id', async () => {
 it('a call moves on from a URL at which a cache answers', async () => {
   const cluster = new FakeCluster();
   const headers = { [requestIdHeader]: 'earlier' };
-  cluster.intercept = ({ node }) => (node === 'n2' ? Response.json({}, { headers }) : undefined);
+  cluster.intercept = ({ node, route }) =>
+    node === 'n2' && route === 'GET /kv' ? Response.json({}, { headers }) : undefined;
   expect(await after(1000, cluster.connect('http://n2,http://n1').get('a'))).toBe('a');
 });

@@ -1,12 +1,20 @@
 import { createReadStream, fstatSync } from 'node:fs';
 import { meantPath, refuseFolder } from '@quorate/http';
 import type { Context } from './context.js';
+import { CommandError, exitCodes } from './errors.js';
 
 /** Standard input of this process. */
 export function processInput(): AsyncIterable<Uint8Array> {
   // Node.js would give an empty stream.
   if (fstatSync(0).isDirectory()) throw new Error('Standard input is a folder. Name a file in it');
   return process.stdin;
+}
+
+/** Otherwise the command would take the empty rest for its input. */
+export function refuseUsedInput(): never {
+  const message =
+    'Standard input cannot have both the token and the data. Nothing was changed. Put the token into QUORATE_TOKEN.';
+  throw new CommandError(exitCodes.usage, message);
 }
 
 /** The bytes of a file that the user has named. `-` is standard input. */

@@ -8,6 +8,7 @@ import { addCompletionCommand } from './completion/completion-command.js';
 import type { Context } from './context.js';
 import { addCoordinationCommands } from './coordination-commands.js';
 import { escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
+import { refuseUsedInput } from './input.js';
 import { addInitCommand } from './init/init-command.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
 import { checkSeparator } from './lock/check-separator.js';
@@ -129,8 +130,9 @@ function withClientOf(program: Command, io: ProcessIo, warn: (text: string) => v
       const token = followedToken(tokenFile);
       const urls = await urlsOfOneCluster(url, lastUrls, token, warn);
       const client = connect(urls, { token, timeoutMs: timeout });
+      const input = () => (tokenFile === '-' ? refuseUsedInput() : io.input());
       try {
-        await command({ ...io, client, json }, ...args);
+        await command({ ...io, input, client, json }, ...args);
       } finally {
         await client.close();
       }

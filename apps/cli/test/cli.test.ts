@@ -403,7 +403,7 @@ describe('`import`', () => {
   });
 });
 
-describe.runIf(existsSync('/dev/full'))('a stream that cannot be written or read', () => {
+describe.runIf(existsSync('/dev/full'))('standard input and output', () => {
   beforeAll(async () => {
     await quorate(['set', 'large'], { input: 'x'.repeat(500_000) });
   });
@@ -415,6 +415,11 @@ describe.runIf(existsSync('/dev/full'))('a stream that cannot be written or read
     ['quorate set a 1 >/dev/full', 5, /has succeeded: written by entry/],
     ['quorate list | head -c 1', 0, /^$/],
     ['quorate snapshot - | head -c 1', 1, /incomplete.*EPIPE/],
+    ['echo a b | quorate list --token-file -', 1, /must contain only a token/],
+    ['echo 3f9c | quorate set a --token-file -', 2, /both the token and the data/],
+    ['echo RAFT_PRIORITY=high | quorate node --config -', 1, /RAFT_PRIORITY='high'/],
+    ['quorate snapshot - | head -c -1 | RAFT_VOLUME_DIR=v quorate restore -', 1, /standard input/],
+    ['quorate snapshot - | RAFT_VOLUME_DIR=v quorate restore -', 0, /restore -: done/],
     ['quorate set a <.', 1, /Standard input is a folder/],
   ])('`%s` ends with code %i', async (line, code, errors) => {
     const shell = `set -o pipefail; quorate() { "$NODE" "$SCRIPT" "$@"; }; ${line}`;

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { meantPath, readSecretFile } from './settings.js';
 import { decodeText } from './text-file.js';
 
@@ -12,7 +12,8 @@ export type ClientToken = string | null | (() => string);
 export function followedToken(file: string | undefined): ClientToken {
   const first = clientToken(file);
   // A pipe can be read only once.
-  if (first === null || file === undefined || !statSync(meantPath(file)).isFile()) return first;
+  if (first === null || file === undefined || file === '-') return first;
+  if (!statSync(meantPath(file)).isFile()) return first;
   let latest = first;
   return () => {
     try {
@@ -26,7 +27,7 @@ export function followedToken(file: string | undefined): ClientToken {
 
 /**
  * Returns the token that this program sends to the nodes; null if it has none.
- * @param file contains nothing but the token. Without it, the token is the variable `QUORATE_TOKEN`
+ * @param file contains nothing but the token; `-` is standard input. Without it, the token is the variable `QUORATE_TOKEN`
  * @throws Error that says what to change. It does not contain the token
  */
 export function clientToken(file: string | undefined): string | null {
@@ -40,5 +41,7 @@ export function clientToken(file: string | undefined): string | null {
 }
 
 function contentOf(file: string): string {
-  return decodeText(readSecretFile('--token-file', meantPath(file)));
+  return decodeText(
+    file === '-' ? readFileSync(0) : readSecretFile('--token-file', meantPath(file)),
+  );
 }

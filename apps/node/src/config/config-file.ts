@@ -1,7 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseArgs, parseEnv } from 'node:util';
 import { type Config, ConfigError, readConfig, shortenedNames } from '@quorate/embed/internals';
-import { meantPath, readTextFile } from '@quorate/http';
+import { decodeText, meantPath, readTextFile } from '@quorate/http';
 
 /** Takes `--config FILE` out of the arguments. */
 export function splitConfigOption(args: readonly string[]) {
@@ -69,7 +70,7 @@ export function variablesIn(file: string, warnings: string[] = []): Record<strin
 
 function linesOf(file: string): string[] {
   try {
-    return readTextFile(file)
+    return (file === '-' ? decodeText(readFileSync(0)) : readTextFile(file))
       .split(/\r\n|\r|\n/)
       .map((line) => line.trim());
   } catch (error) {

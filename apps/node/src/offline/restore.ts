@@ -6,21 +6,23 @@ import type { Report } from './report.js';
 
 /**
  * Puts the data of a backup on this node's empty volume. The node founds a new cluster with it when it starts.
+ * @param file `-` is standard input
  * @param address peer address of the node in the new cluster. Default: the address recorded in the snapshot
  */
 export async function restore(config: Config, file: string, address?: string): Promise<Report> {
+  const name = file === '-' ? 'standard input' : file;
   const restored = await RaftNode.restore({
     id: config.id,
     ...(address !== undefined && { address }),
     fallbackAddress: config.raft.address,
     ...storesOf(config),
     source: chunksOf(file),
-    name: file,
+    name,
   });
   const text =
     config.initialMembers.length > 1
-      ? `${config.id} has the data from ${file}.\n${listedSteps(config, restored.formerMembers)}`
-      : `${config.id} is the first member of a new cluster, at ${restored.address}, with the data from ${file}.\n` +
+      ? `${config.id} has the data from ${name}.\n${listedSteps(config, restored.formerMembers)}`
+      : `${config.id} is the first member of a new cluster, at ${restored.address}, with the data from ${name}.\n` +
         `Start this node. Then join nodes with empty volumes to it.\n`;
   return { facts: { id: config.id, ...restored }, text };
 }
@@ -40,8 +42,8 @@ function listedSteps({ initialMembers }: Config, formerMembers: readonly string[
 /** Opens the file only when it is read. An earlier error would not reach a caller and would end the process. */
 async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
   try {
-    refuseFolder(file);
-    yield* createReadStream(file) as AsyncIterable<Buffer>;
+    if (file !== '-') refuseFolder(file);
+    yield* (file === '-' ? process.stdin : createReadStream(file)) as AsyncIterable<Buffer>;
   } catch (cause) {
     throw new Error(`Cannot read the backup ${file}: ${String(cause)}. Nothing was changed.`, {
       cause,

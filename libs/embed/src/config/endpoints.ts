@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import { isIP } from 'node:net';
+import { isFor } from '../tls/pem-files.js';
 import { addressOf } from './address.js';
 import type { Environment } from './environment.js';
 
@@ -41,8 +41,7 @@ function hasCertificateFor({ QUORATE_TLS_CERT_FILE: file }: Environment, host: s
   try {
     // A pipe can be read only once.
     if (file === undefined || !statSync(file).isFile()) return false;
-    const own = new X509Certificate(readFileSync(file));
-    return (isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host)) !== undefined;
+    return isFor(new X509Certificate(readFileSync(file)), host);
   } catch {
     // The start of the node reports what is wrong with the file.
     return false;

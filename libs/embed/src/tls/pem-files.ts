@@ -1,4 +1,5 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { decodeText, readSecretFile } from '@quorate/http';
 
@@ -37,6 +38,10 @@ export function readPems<Name extends string>(files: Each<Name, PemFile>): Each<
 
 export function readPem({ variable, path }: PemFile): string {
   return decodeText(readSecretFile(variable, path));
+}
+
+export function isFor(certificate: X509Certificate, host: string): boolean {
+  return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined;
 }
 
 /** Leaves out damaged ones. */

@@ -1,8 +1,14 @@
 import { X509Certificate } from 'node:crypto';
-import { isIP } from 'node:net';
 import { Chain } from './chain.js';
 import { handshake } from './handshake.js';
-import { type Each, fileError, firstCertificate, type PemFile, readPem } from './pem-files.js';
+import {
+  type Each,
+  fileError,
+  firstCertificate,
+  isFor,
+  type PemFile,
+  readPem,
+} from './pem-files.js';
 
 /**
  * Rejects, with the file and the cause, if others could not connect to a node that uses `pem`.
@@ -93,10 +99,6 @@ function currentCertificate({
     throw fileError(own.file, `the certificate is not valid before ${start.toISOString()}`);
   }
   return own.certificate;
-}
-
-function isFor(certificate: X509Certificate, host: string): boolean {
-  return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined;
 }
 
 function namesOf({ subjectAltName, subject }: X509Certificate): string {

@@ -24,7 +24,7 @@ export class OldCalls {
 
   constructor(
     private readonly definition: Definition,
-    private readonly stored: StoredState,
+    readonly stored: StoredState,
     private readonly listeners: Listeners,
   ) {}
 

@@ -6,7 +6,7 @@ import { RaftNode } from '../../node/raft-node.js';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';
 import { machineOf, Replicated } from '../replicated.js';
-import { Cluster, open, statesOf, untilReady } from '../test/cluster.js';
+import { Cluster, open, statesOf, type TestReplica, untilReady } from '../test/cluster.js';
 
 const initial = { stock: {} as Record<string, number> };
 type State = typeof initial;
@@ -25,6 +25,12 @@ class OldStock extends Stock {
       unreadiness: { value: null },
     });
   }
+}
+
+/** Like a replica that is still applying its log, it takes no part in the comparison. */
+function withoutDigest<T extends object>(state: T): T {
+  Object.defineProperty(machineOf(state).oldCalls, 'awaitsSwitch', { value: false });
+  return state;
 }
 
 async function oldCluster() {
@@ -88,6 +94,44 @@ test('a replica that differs from the majority stops serving and leading, and is
   const repaired = await untilReady(await cluster.start('a', new Doubling()));
   expect(await statesOf([repaired, second, third])).toEqual(thrice(101));
 });
+
+test('two replicas that differ wait for the third, and name it, so that the majority wins', async () => {
+  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  onTestFinished(() => warned.mockRestore());
+  const { cluster } = await oldCluster();
+  const odd = await untilReady(await cluster.start('a', new Doubling()));
+  const second = await untilReady(await cluster.start('b', new Stock()));
+  await cluster.start('c', withoutDigest(new Stock()));
+
+  const waits = expect.stringContaining('waits for the state of c,') as string;
+  await eventually(() => expect(warned).toHaveBeenCalledWith(waits, 'QuorateWarning'));
+  expect([odd.node.unreadiness, second.node.unreadiness]).toEqual([waits, waits]);
+
+  const third = await untilReady(await cluster.start('c', new Stock()));
+  expect(await statesOf([second, third])).toEqual(thrice(100).slice(1));
+  await eventually(() => expect(odd.node.unreadiness).toMatch('its state differs'));
+});
+
+test.each(['has another state too', 'is removed'])(
+  'one of two replicas that differ wins if the third %s',
+  async (what) => {
+    const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+    onTestFinished(() => warned.mockRestore());
+    const { cluster } = await oldCluster();
+    const all: TestReplica[] = [
+      await cluster.start('a', new Doubling()),
+      await cluster.start('b', new Stock()),
+    ];
+    if (what === 'is removed') {
+      await cluster.start('c', withoutDigest(new Stock()));
+      await eventually(() => expect(all[0]!.node.unreadiness).toMatch('waits for the state of c,'));
+      await all[0]!.node.membership.remove('c');
+    } else all.push(await cluster.start('c', new (Replicated(initial, { add: () => 0 }))()));
+    const differs = ({ node }: TestReplica) => node.unreadiness?.includes('its state differs');
+    await eventually(() => expect(all.filter(differs)).toHaveLength(all.length - 1));
+    await untilReady(all.find((replica) => !differs(replica))!);
+  },
+);
 
 test('a new action waits until the last older member is upgraded', async () => {
   const { cluster } = await oldCluster();

@@ -1,33 +1,58 @@
+import { everyMember } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
 import { changesFeature } from '../../node/features/support.js';
 import type { RaftNode } from '../../node/raft-node.js';
+import type { RaftStatus } from '../../node/status.js';
+import { warn } from '../../platform.js';
 import { encodeCommand } from '../commands.js';
 import type { Proposer } from '../sending/proposer.js';
 import type { TypedMachine } from '../typed-machine.js';
 import type { OldCalls } from './interpreter.js';
 
-/** How long a replica waits for a majority with one digest. Without one, the first replica to stop waiting decides. */
-const majorityMs = 3000;
+/** A member is usually only a moment behind the others, which is worth no warning. */
+const warnAfterMs = 2000;
 const pollMs = 10;
 
-/** Resolves when the cluster has switched from calls to changes: see README.md. */
+/**
+ * Resolves when the cluster has switched from calls to changes: see README.md. It also resolves when a snapshot has replaced
+ * the state, which then needs a new digest.
+ */
 export async function switchToChanges(oldCalls: OldCalls, proposer: Proposer): Promise<void> {
   const { id: from, clock, node } = proposer;
+  const { root } = oldCalls.stored;
   const digest = oldCalls.digest();
   await proposer.prepare(encodeCommand({ from, type: 'digest', digest }));
-  const end = clock.now() + majorityMs;
-  while (oldCalls.awaitsSwitch) {
-    const common = majorityOf(oldCalls.digests, node.status.configuration.members.length);
-    if (common === digest || (common === undefined && clock.now() >= end)) {
+  let warnAt = clock.now() + warnAfterMs;
+  while (oldCalls.awaitsSwitch && oldCalls.stored.root === root) {
+    const { majority, missing } = tally(oldCalls, node.status);
+    if (majority === digest || (majority === undefined && missing.length === 0)) {
       await proposer.prepare(encodeCommand({ from, type: 'switch', digest }));
-    } else await proposer.pause(pollMs);
+      continue;
+    }
+    if (majority === undefined && clock.now() >= warnAt) {
+      warn(waitsFor(from, missing));
+      warnAt = Infinity;
+    }
+    await proposer.pause(pollMs);
   }
 }
 
-function majorityOf(digests: ReadonlyMap<NodeId, string>, members: number): string | undefined {
-  const all = [...digests.values()];
-  return all.find((digest) => all.filter((other) => other === digest).length > members / 2);
+/** The digest of a majority of the members, and the members that have logged none. */
+function tally({ digests }: OldCalls, { configuration }: RaftStatus) {
+  const ids = everyMember(configuration).map(({ id }) => id);
+  const all = ids.flatMap((id) => digests.get(id) ?? []);
+  return {
+    majority: all.find((one) => all.filter((other) => other === one).length > ids.length / 2),
+    missing: ids.filter((id) => !digests.has(id)),
+  };
+}
+
+function waitsFor(id: NodeId, missing: readonly NodeId[]): string {
+  return (
+    `${id} has not finished the upgrade from Quorate 0.1: it waits for the state of ${missing.join(', ')}, because no ` +
+    'majority of the replicas has the same state yet. Actions wait too. If such a member is down, start it or remove it.'
+  );
 }
 
 /** Why this replica may still need the old actions, although all members are upgraded. undefined if it does not. */
@@ -41,6 +66,9 @@ export function unfinishedSwitch(
   const isDone =
     oldCalls.areOver && !oldCalls.awaitsSwitch && status.snapshotIndex >= history.switchedAt;
   if (waitsForOthers || isDone) return undefined;
+  const { majority, missing } = tally(oldCalls, status);
+  const isUndecided = oldCalls.awaitsSwitch && majority === undefined && missing.length > 0;
+  if (isUndecided && !missing.includes(status.id)) return waitsFor(status.id, missing);
   return `${status.id} has not finished the upgrade from Quorate 0.1: it compares its state with the others, and takes a snapshot.`;
 }
 

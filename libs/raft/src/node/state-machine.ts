@@ -75,6 +75,12 @@ export interface RaftExtensions<Result = unknown> {
   /** Called at the node that proposes a command. If it throws, the call rejects with that error, and nothing is sent. */
   checkProposal?(command: Uint8Array): void;
 
+  /**
+   * What `propose` waits for before `checkProposal`. null if it need not wait.
+   * @internal
+   */
+  delayProposal?(command: Uint8Array): Promise<void> | null;
+
   /** Deadlines that commands set. It must stay the same object, also in `restore`. */
   readonly deadlines?: Deadlines;
 

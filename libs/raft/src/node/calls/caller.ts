@@ -32,7 +32,7 @@ export class Caller<Result> {
   constructor(
     private readonly driver: Pick<Driver<Result>, 'calls' | 'failures'>,
     private readonly clock: Clock,
-    private readonly extensions?: Pick<RaftExtensions, 'checkProposal'>,
+    private readonly extensions?: Pick<RaftExtensions, 'checkProposal' | 'delayProposal'>,
   ) {}
 
   get failures(): Failures {
@@ -62,20 +62,31 @@ export class Caller<Result> {
   propose(command: Uint8Array, options: ProposeOptions): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
       warnOfUnknown('propose', options, proposeOptions);
-      this.check(command);
+      checkCommand(command);
       const entry = entryOf(command, options);
       const proposal = { repeatable: entry.type === 'session', placed: options.placed };
-      this.append(entry, this.begin(options), proposal, { resolve, reject });
+      const terms = this.begin(options);
+      const send = () => {
+        this.extensions?.checkProposal?.(command);
+        this.append(entry, terms, proposal, { resolve, reject });
+      };
+      const delay = this.extensions?.delayProposal?.(command);
+      if (delay) this.prepare(delay, terms).then(send).catch(reject);
+      else send();
     });
   }
 
   async proposeList(list: CommandList, options: CallOptions): Promise<ListOutcomes<Result>> {
+    const terms = this.begin(options);
+    const [first] = list.commands;
+    const delay = first && this.extensions?.delayProposal?.(first.data);
+    if (delay) await this.prepare(delay, terms);
     for (const { data } of list.commands) this.check(data);
     const data = encodeSessionEntry({ type: 'list', ...list });
     checkCommand(data);
     const proposal = { repeatable: list.session !== 0, commands: list.commands.length };
     const { result } = await new Promise<Proposed<unknown>>((resolve, reject) => {
-      this.append({ type: 'session', data }, this.begin(options), proposal, { resolve, reject });
+      this.append({ type: 'session', data }, terms, proposal, { resolve, reject });
     });
     // `Calls.endList` gives a list this result.
     return result as ListOutcomes<Result>;

@@ -103,6 +103,10 @@ export class NodeMachine implements StateMachine<NodeResult> {
     this.#states.opening(configuration);
   }
 
+  delayProposal(command: Uint8Array): Promise<void> | null {
+    return this.#states.delayProposal(command);
+  }
+
   checkProposal(command: Uint8Array): void {
     this.#states.checkProposal(command);
   }

@@ -119,7 +119,7 @@ export class NamedStates {
   /** Only the move counts, so that a state that this replica cannot serve does not stop the store. */
   get unreadiness(): string | null {
     const { former, mover, movedAt } = this;
-    return former?.unreadiness ?? mover?.unreadiness(former !== null, movedAt) ?? null;
+    return former?.unreadiness ?? mover?.unreadiness(movedAt) ?? null;
   }
 
   /** Why one of this program's states is not ready, such as a migration that has failed. */
@@ -162,7 +162,8 @@ export class NamedStates {
       const proposer: Proposer = new Proposer(node, scheduler, timeoutMs, route);
       connect(instance, new TypedReplica(proposer, machine));
       if (name !== this.formerState) continue;
-      this.mover = new Mover(name, machine, proposer, () => this.isOn && this.former !== null);
+      const log = { isFeatureOn: () => this.isOn, isFormer: () => this.former !== null };
+      this.mover = new Mover(name, machine, proposer, log);
       this.mover.look();
     }
   }
@@ -184,6 +185,10 @@ export class NamedStates {
     this.reportSize();
     for (const machine of this.machines.values()) machine.configurationApplied(configuration);
     this.mover?.look();
+  }
+
+  delayProposal(command: Uint8Array): Promise<void> | null {
+    return isForStore(command) ? (this.mover?.untilMoved() ?? null) : null;
   }
 
   checkProposal(command: Uint8Array): void {

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { encodeCommand } from '@quorate/kv';
 import {
   fileLog,
   fileSnapshots,
@@ -28,6 +29,13 @@ async function startOld(cluster: Cluster, id: string) {
   const stock = new Stock();
   const node = await replicate(stock, { ...(await cluster.optionsOf(id)), timeoutMs: 30_000 });
   return { stock, node: cluster.track(node) };
+}
+
+function withOldCalls(stock: Stock): Stock {
+  const machine = machineOf(stock);
+  const features = machine.features.filter((name) => name !== 'typed-changes');
+  Object.defineProperty(machine, 'features', { value: features });
+  return stock;
 }
 
 test.each(['log', 'snapshot'])(
@@ -90,6 +98,25 @@ test('a cluster moves replica by replica while it is used, and then takes a plai
   await eventually(() => expect(plain.machine.store.quota).toEqual(first.machine.store.quota));
 });
 
+test.each([1, 3])(
+  'the first writes of the store wait for the move, in their order, in a cluster of %i',
+  async (size) => {
+    const ids = ['a', 'b', 'c'].slice(0, size);
+    const cluster = new Cluster(...ids);
+    const [old] = await Promise.all(ids.map((id) => startOld(cluster, id)));
+    await old!.stock.add(1);
+    for (const id of ids.slice(1)) await cluster.start(id, { stock: new Stock() }, moving);
+    const last = await cluster.start('a', { stock: new Stock() }, moving);
+    const data = encodeCommand({ type: 'set', key: 'key', value: Buffer.alloc(2) });
+    const list = { session: 0, acknowledgedBelow: 0, commands: [{ sequence: 0, data }] };
+    const first = set(last, 'key', 1);
+    await last.node.features.require('command-lists', { timeoutMs: 30_000 });
+    await Promise.all([first, last.node.proposeList(list), set(last, 'key', 3)]);
+    expect(await first).toEqual({ existed: false });
+    expect(last.machine.store.store.get('key')?.value).toHaveLength(3);
+  },
+);
+
 test('formerState does no harm in a new cluster', async () => {
   const cluster = new Cluster('a');
   const stock = new Stock();
@@ -145,10 +172,7 @@ test('a backup of replicate moves after it was restored', async () => {
 });
 
 test('a log with the calls of version 0.1 moves in the release that ends them', async () => {
-  const [cluster, before] = [new Cluster('a'), new Stock()];
-  const machine = machineOf(before);
-  const features = machine.features.filter((name) => name !== 'typed-changes');
-  Object.defineProperty(machine, 'features', { value: features });
+  const [cluster, before] = [new Cluster('a'), withOldCalls(new Stock())];
   cluster.track(await replicate(before, await cluster.optionsOf('a')));
   await before.withKey('k').add(3);
 
@@ -156,6 +180,37 @@ test('a log with the calls of version 0.1 moves in the release that ends them', 
   const stock = new Stock();
   await cluster.start('a', { stock });
   expect([await stock.withKey('k').add(3), await stock.add(1)]).toEqual([3, 4]);
+});
+
+test('a replica that a member of version 0.1 refuses names the cause and the cure', async () => {
+  const cluster = new Cluster('a', 'b');
+  // That version refuses a program without the features of all actions, and sends it nothing.
+  const message = 'the cluster uses features that the program of b lacks (action:add): upgrade b';
+  const startOlder = async (id: string) => {
+    const options = await cluster.optionsOf(id);
+    const { transport } = options;
+    const listen = transport.listen.bind(transport);
+    transport.listen = (handler) => {
+      handler.directory!.refusalOf = ({ features }) => {
+        if (features?.includes('action:add')) return null;
+        transport.send = () => undefined;
+        return { code: 'older-program', message };
+      };
+      return listen(handler);
+    };
+    const stock = withOldCalls(new Stock());
+    cluster.track(await replicate(stock, { ...options, timeoutMs: 30_000 }));
+    return stock;
+  };
+  const [, stock] = await Promise.all([startOlder('a'), startOlder('b')]);
+  await stock.add(1);
+
+  const refused = await cluster.start('b', { stock: new Stock() }, moving);
+  const cause = /b knows no leader: a refuses it, .*action:add.* First upgrade Quorate/;
+  await eventually(async () => {
+    expect(refused.node.unreadiness).toMatch(cause);
+    await expect(refused.node.barrier({ timeoutMs: 100 })).rejects.toThrow(cause);
+  });
 });
 
 test('a replica with another formerState stops, and continues with the right one', async () => {

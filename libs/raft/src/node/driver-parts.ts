@@ -35,6 +35,8 @@ export interface DriverOwner {
   awaited(): string | null;
   /** Why the node does not serve beside a second cluster, and what to do. null if it knows none. */
   conflict(): string | null;
+  /** Why members refuse this node's program, and what to do. null if none does. */
+  refusal?(): string | null;
   /** The node needs connections to these peers: the members, and removed members that do not know it yet. */
   configured(peers: readonly Member[]): void;
   /** The status may have changed. */

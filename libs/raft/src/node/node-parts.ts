@@ -22,7 +22,7 @@ import { Driver } from './driver.js';
 import { LogIo } from './effects/log-io.js';
 import type { RunnerEvent } from './event.js';
 import { FeatureSwitch } from './features/features.js';
-import { mustSupport, whyTooOld } from './features/support.js';
+import { adviceBesideOldCalls, mustSupport, whyTooOld } from './features/support.js';
 import { Formation } from './founding/formation.js';
 import { messageOf } from '../any-error.js';
 import type { Clock, RaftNodeOptions } from './options.js';
@@ -177,6 +177,7 @@ export class NodeParts<Result> {
       node: {
         awaited: () => this.formation.awaited,
         conflict: () => this.formation.claims.conflict,
+        refusal: () => this.refusal,
         configured: (members) => {
           peers.configure(members, core.configuration);
           this.formation.claims.configured();
@@ -277,11 +278,13 @@ export class NodeParts<Result> {
   }
 
   get unreadiness(): string | null {
-    const { core, driver, status } = this;
+    const { core, driver, status, refusal } = this;
     if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
     const facts = { committed: core.committedConfiguration, stalenessMs: driver.staleness() };
     const { unreadiness = null } = this.replica.extensions;
-    return this.formation.claims.conflict ?? unreadinessOf(status, facts) ?? unreadiness;
+    return (
+      this.formation.claims.conflict ?? unreadinessOf(status, { ...facts, refusal }) ?? unreadiness
+    );
   }
 
   reconfigure(changes: Reconfiguration): Tuning {
@@ -302,6 +305,13 @@ export class NodeParts<Result> {
   close(): Promise<void> {
     this.shuttingDown ??= this.shutDown();
     return this.shuttingDown;
+  }
+
+  private get refusal(): string | null {
+    const { configuration } = this.core;
+    const reason = this.addresses.programRefusalBy(configuration.members);
+    if (reason === null) return null;
+    return `${reason} ${adviceBesideOldCalls(this.settings, configuration) ?? ''}`.trimEnd();
   }
 
   private async start({ stored, snapshot, olderTerm }: OpenedVolume): Promise<void> {

@@ -8,6 +8,8 @@ export interface ReadinessFacts {
   readonly committed: Configuration;
   /** The greatest possible age of the applied state, compared with the leader's commit index. */
   readonly stalenessMs: number;
+  /** See `DriverOwner.refusal`. */
+  readonly refusal: string | null;
 }
 
 /** See `RaftNode.unreadiness`. */
@@ -24,7 +26,9 @@ export function unreadinessOf(status: RaftStatus, facts: ReadinessFacts): string
   if (status.rolledBack.includes(id)) {
     return `${id} has less than it acknowledged, and does not vote until it has caught up. That needs a leader, which the other voters must elect. If they are no majority, recover the cluster from the member with the most recent log.`;
   }
-  if (status.leader === null) return `${id} knows no leader.`;
+  if (status.leader === null) {
+    return `${id} knows no leader${facts.refusal === null ? '.' : `: ${facts.refusal}`}`;
+  }
   const member = findMember(facts.committed, id);
   if (facts.stalenessMs > maxLagMs(status.timing) || member?.incarnation !== status.incarnation) {
     return `${id} has applied the log up to index ${status.appliedIndex}, and has not caught up with the leader yet.`;

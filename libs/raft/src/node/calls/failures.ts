@@ -25,7 +25,7 @@ export class Failures {
   constructor(
     private readonly id: NodeId,
     private readonly core: Pick<Core, 'configuration' | 'leader' | 'storageFault'>,
-    private readonly node: Pick<DriverOwner, 'awaited' | 'conflict'>,
+    private readonly node: Pick<DriverOwner, 'awaited' | 'conflict' | 'refusal'>,
   ) {}
 
   /** The leader that this node follows, or itself. */
@@ -154,7 +154,7 @@ export class Failures {
         return `${this.id} is not a leader: ${elsewhere}. Send the request there, or let this node forward it.`;
       case 'no-leader':
         return leader === null
-          ? `${this.id} knows no leader: an election is in progress, or a majority of the voters cannot be reached. Try again.`
+          ? `${this.id} knows no leader: ${this.node.refusal?.() ?? 'an election is in progress, or a majority of the voters cannot be reached. Try again.'}`
           : `${this.id} has no connection to the leader ${leader.id}. Try again.`;
       case 'leader-not-ready':
         return `the leader was just elected and is not ready yet. Try again.`;

@@ -45,6 +45,8 @@ export class PeerAddresses implements PeerDirectory {
   private readonly checks = new Map<NodeId, Promise<void>>();
   private readonly refused = new Map<NodeId, { readonly copy: RefusedCopy; readonly at: number }>();
   private readonly refusals: RepeatFilter;
+  /** The reasons of the members whose last answer has refused this node's program. */
+  private readonly programRefusals = new Map<NodeId, string>();
 
   constructor(
     private readonly book: AddressBook,
@@ -58,11 +60,18 @@ export class PeerAddresses implements PeerDirectory {
     return [...this.refused.values()].filter(({ at }) => at > since).map(({ copy }) => copy);
   }
 
+  /** Why one of these members refuses this node's program. null if none does. */
+  programRefusalBy(members: readonly { readonly id: NodeId }[]): string | null {
+    const by = members.find(({ id }) => this.programRefusals.has(id))?.id;
+    return by === undefined ? null : `${by} refuses it, because ${this.programRefusals.get(by)}.`;
+  }
+
   addressOf(peer: NodeId): string | undefined {
     return this.book.addressOf(peer);
   }
 
   answered(peer: NodeId, address: string, identity: LocalIdentity): void {
+    this.programRefusals.delete(peer);
     const unsure = this.book.answered(peer, address, identity);
     if (unsure.length > 0) this.check(identity, unsure);
     this.ports.answered(identity);
@@ -71,6 +80,8 @@ export class PeerAddresses implements PeerDirectory {
 
   failed(peer: NodeId, address: string, refusal: HelloRefusal | null): void {
     this.book.failed(peer, address, refusal?.code ?? null);
+    if (refusal?.code === 'older-program') this.programRefusals.set(peer, refusal.message);
+    else this.programRefusals.delete(peer);
     if (refusal?.code !== 'copy' || !this.refusals.isNew(refusal.message)) return;
     this.ports.event({ type: 'refused-as-copy', peer, reason: refusal.message });
   }

@@ -39,6 +39,17 @@ export function whyTooOld(
   return `the cluster uses features that the program of ${who} lacks (${names.join(', ')}): upgrade ${who}`;
 }
 
+/** Members of 0.1 do not know that `changesFeature` replaces the features of actions, so their advice to upgrade misleads. */
+export function adviceBesideOldCalls(program: WithFeatures, cluster: WithFeatures): string | null {
+  const { features = [] } = cluster;
+  if (!lacking(program, cluster).includes(changesFeature)) return null;
+  if (features.every((name) => program.features?.includes(name))) return null;
+  return (
+    'Members of Quorate 0.1 accept only a replica of replicate() or RaftModule.forRoot({ state }) with all their actions. ' +
+    'First upgrade Quorate on all replicas, in a release that changes nothing else. Use formerState in the next release.'
+  );
+}
+
 /** @throws CannotApplyError */
 export function mustSupport(who: string, program: WithFeatures, cluster: WithFeatures): void {
   const reason = whyTooOld(who, program, cluster);

@@ -26,6 +26,7 @@ export { isQuorum, majority, reachedByMajority } from './core/quorum.js';
 export { RaftCore } from './core/raft-core.js';
 export type { RaftState } from './core/raft-state.js';
 export type { ReadNeeds } from './node/calls/call.js';
+export { systemClock } from './node/clock.js';
 export { AddressBook } from './node/cluster/address-book.js';
 export { exchangeDigests } from './node/cluster/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';
@@ -40,6 +41,7 @@ export { Replica } from './node/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './node/sessions/session-entry.js';
 export type { FounderPorts } from './node/founding/founder.js';
 export type { Reply } from './node/founding/rule.js';
+export { realClock } from './placement/test-clock.js';
 export { sha256 } from './platform.js';
 export { FileLog } from './storage/file-log.js';
 export {

@@ -184,6 +184,7 @@ export class NodeParts<Result> {
           this.recorder.look();
         },
         changed: () => {
+          clock.awaitsDeadlines?.(this.replica.deadlines.size > 0);
           this.rollbacks.stepped();
           this.featureSwitch.look();
           this.tapping.changed();

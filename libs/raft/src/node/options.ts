@@ -23,6 +23,11 @@ export interface Clock extends SteadyClock {
   wall(): number;
   /** Calls `fire` after the input that already waits, never at once. Default: the event loop of this process. */
   soon?(fire: () => void): void;
+  /**
+   * The node reports whether its state machine has deadlines, after each change.
+   * @internal
+   */
+  awaitsDeadlines?(hasDeadlines: boolean): void;
 }
 
 /** What to do with a command that the state machine cannot apply. All members need the same values. */

@@ -1,8 +1,8 @@
-import type { Clock, RaftNodeOptions } from '../node/options.js';
-import { realTime } from '../platform.js';
+import type { RaftNodeOptions } from '../node/options.js';
 import { memoryLog } from '../storage/memory-log.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import { memoryNetwork } from '../transport/memory-transport.js';
+import { testClock } from './test-clock.js';
 
 /** The options that say who a node is, where it keeps its data, and how it reaches the other members. */
 export type Placement = Required<
@@ -12,19 +12,10 @@ export type Placement = Required<
   >
 >;
 
-const { performance, setTimeout, clearTimeout, soon } = realTime;
-
-const realClock: Clock = {
-  now: () => performance.now(),
-  wall: () => performance.timeOrigin + performance.now(),
-  setTimer(delayMs, fire) {
-    const timer = setTimeout(fire, Math.ceil(delayMs));
-    return () => clearTimeout(timer);
-  },
-  soon: (fire) => void soon(fire),
-};
-
-/** The options of a single node without files and ports, for tests. It leads at once, and ignores fake timers. */
+/**
+ * The options of a single node without files and ports, for tests. It leads at once, and keeps running under fake timers.
+ * These move its clock only while its state machine has deadlines.
+ */
 export function inMemory(): Placement & Pick<RaftNodeOptions<unknown>, 'clock'> {
   const [id, address] = ['n1', '127.0.0.1:9000'];
   return {
@@ -34,6 +25,6 @@ export function inMemory(): Placement & Pick<RaftNodeOptions<unknown>, 'clock'> 
     transport: memoryNetwork().transport(address),
     initialMembers: [{ id, address }],
     foundingWaitMs: 0,
-    clock: realClock,
+    clock: testClock(),
   };
 }

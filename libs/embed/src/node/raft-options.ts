@@ -1,5 +1,6 @@
 import { quotaAttributes } from '@quorate/kv';
 import { type Faults, inMemory, type RaftNodeOptions } from '@quorate/raft';
+import { realClock, systemClock } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
 import { logLimits } from '../config/memory.js';
 import type { Certificates } from '../tls/certificates.js';
@@ -16,10 +17,10 @@ export function placementOf(config: Config, certificates: Certificates): Options
     const { id, initialMembers } = config;
     return { id, initialMembers, ...storesOf(config), ...peerTransport(config, certificates) };
   }
-  const { clock, ...single } = inMemory();
+  const single = { ...inMemory(), faults: null };
   return config.placement === 'alone'
-    ? { ...single, ...storesOf(config), faults: null }
-    : { ...single, ...(clock && { clock }), faults: null };
+    ? { ...single, ...storesOf(config), clock: systemClock }
+    : { ...single, clock: realClock };
 }
 
 /** @param hasServer whether clients can reach this node */

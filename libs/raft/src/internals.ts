@@ -71,6 +71,7 @@ export type { PeerDirectory } from './transport/peer-directory.js';
 export { agreedProtocol, PROTOCOLS } from './transport/protocol.js';
 export { alsoRaftError } from './errors.js';
 export { keyOwnersFeature, type KeyStore } from './node/sessions/keyed-results.js';
+export { argumentsOf, type Call, callsText, encodeCall } from './typed/calls.js';
 export { type TypedResult, typedResultBytes } from './typed/commands.js';
 export { checkStates } from './typed/named/check-states.js';
 export { describeStateCommand } from './typed/named/describe.js';

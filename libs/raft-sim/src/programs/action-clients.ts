@@ -1,15 +1,16 @@
 import type { RaftError } from '@quorate/raft';
+import { machineOf } from '@quorate/raft/internals';
 import type { Caller, Ended } from '../load/caller.js';
 import type { Load } from '../load/load.js';
 import { rules } from '../oracles/rules.js';
 import { withGlobals } from '../time/globals.js';
 import type { Random } from '../time/random.js';
 import { textOf } from '../workload/text-of.js';
-import type { Program } from '../workload/workload.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Process } from '../world/process.js';
 import type { Weather } from '../weather.js';
 import { actionTimeoutMs, type ProgramRun } from './program-run.js';
+import { callIn } from './typed-workload.js';
 
 const burstChance = 0.2;
 const maxBurst = 6;
@@ -20,7 +21,7 @@ const limits = { read: { timeoutMs: actionTimeoutMs }, action: { timeoutMs: 2 * 
 /** After this time a client continues, because the process may have crashed or paused. */
 const patienceMs = 1000;
 
-type Call = ReturnType<Program['call']>;
+type Call = ReturnType<typeof callIn>;
 type Methods = Record<string, (...args: unknown[]) => Promise<unknown>>;
 /** The result or the refusal of an action, as text; null if the call has failed for another reason. */
 type Answered = (answer: string | null) => void;
@@ -97,9 +98,8 @@ export class ActionClients implements Load {
   /** Lets the workload choose calls for the state of a replica. Reports none if the replica serves no read. */
   private draw(process: Process, count: number, drawn: (calls: readonly Call[]) => void): void {
     const { release, state, globals } = this.programs.programOf(process.raft);
-    const one = (seen: unknown) =>
-      withGlobals(globals, () => release.program.call(this.random, seen));
-    const choose = (seen: unknown) => Array.from({ length: count }, () => one(seen));
+    const one = () => withGlobals(globals, () => release.command(this.random, machineOf(state)));
+    const choose = () => Array.from({ length: count }, () => callIn(one()));
     const read = () => state.read(choose, { consistency: 'local' });
     this.caller.call(process, 'local read', limits.read, read, {
       describe: () => 'done',

@@ -5,13 +5,14 @@ import { rules } from '../oracles/rules.js';
 import { type Globals, startDate, withGlobals } from '../time/globals.js';
 import type { Random } from '../time/random.js';
 import { difference, textOf } from '../workload/text-of.js';
-import type { Workload, Program } from '../workload/workload.js';
+import type { Workload } from '../workload/workload.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Lifetime } from '../world/lifetime.js';
 import type { NodeOptions } from '../world/process.js';
 import type { SimNode } from '../world/sim-node.js';
 import type { Programs } from '../world/world.js';
 import { giveGlobals } from './give-globals.js';
+import { contentOf, instanceOf, notOwn } from './typed-workload.js';
 
 /** The `timeoutMs` of each replica. */
 export const actionTimeoutMs = 2000;
@@ -19,11 +20,9 @@ export const actionTimeoutMs = 2000;
 const stateEvery = 4;
 const restoreEvery = 32;
 
-type Release = Workload & { readonly program: Program };
-
 /** The typed state of one process. */
 export interface RunningProgram {
-  readonly release: Release;
+  readonly release: Workload;
   readonly state: ReplicatedState;
   readonly globals: Globals;
 }
@@ -34,7 +33,7 @@ export class ProgramRun implements Programs {
   /** The state after an entry, as text. The first replica that applies the entry decides what is expected. */
   private readonly states = new Map<LogIndex, string>();
   /** The last entry after which the invariant of each release was checked. */
-  private readonly checkedUpTo = new Map<Release, LogIndex>();
+  private readonly checkedUpTo = new Map<Workload, LogIndex>();
 
   /**
    * @returns undefined unless the workload is typed state
@@ -42,7 +41,7 @@ export class ProgramRun implements Programs {
    */
   static of(given: Workload | readonly Workload[] | undefined, journal: Journal) {
     const workloads = [given ?? []].flat();
-    const releases = workloads.filter((each): each is Release => each.program !== undefined);
+    const releases = workloads.filter((each) => instanceOf(each.create()) !== undefined);
     if (releases.length > 0 && releases.length === workloads.length) {
       return new ProgramRun(releases, journal);
     }
@@ -52,7 +51,7 @@ export class ProgramRun implements Programs {
 
   private constructor(
     /** The oldest first. */
-    readonly releases: readonly Release[],
+    readonly releases: readonly Workload[],
     private readonly journal: Journal,
   ) {}
 
@@ -66,7 +65,8 @@ export class ProgramRun implements Programs {
     if (release === undefined) throw new RangeError(`there is no release ${position + 1}`);
     const date = () => Math.floor(startDate + lifetime.wall);
     const globals = { date, elapsed: () => lifetime.now, random };
-    const state = withGlobals(globals, () => new release.program.Class());
+    const state = instanceOf(withGlobals(globals, () => release.create()));
+    if (state === undefined) throw notOwn('create', 'machine');
     const running = { release, state, globals };
     const beforeStart: NodeOptions['beforeStart'] = (parts) => {
       options.beforeStart?.(parts);
@@ -104,7 +104,7 @@ export class ProgramRun implements Programs {
     const machine = machineOf(state);
     // Until the log brings an initial state, each release shows its own.
     if (machine.stored.fields === null) return;
-    const text = textOf(release.state?.(machine));
+    const text = stateText(release, machine);
     const expected = this.states.get(index);
     if (expected === undefined) {
       this.states.set(index, text);
@@ -130,16 +130,25 @@ export class ProgramRun implements Programs {
     }
   }
 
-  private checkSnapshot(release: Release, from: TypedMachine, text: string, index: LogIndex): void {
-    const machine = release.create();
-    const restoration = machine.restore?.();
-    for (const chunk of from.snapshot()) restoration?.write(chunk);
-    restoration?.finish();
-    const restored = textOf(release.state?.(machine));
+  private checkSnapshot(
+    release: Workload,
+    from: TypedMachine,
+    text: string,
+    index: LogIndex,
+  ): void {
+    const machine = release.create() as TypedMachine;
+    const restoration = machine.restore();
+    for (const chunk of from.snapshot()) restoration.write(chunk);
+    restoration.finish();
+    const restored = stateText(release, machine);
     if (restored === text) return;
     const detail = `the snapshot after entry ${index} restores ${difference(restored, text)}`;
     this.journal.violate(rules.snapshotRestores, detail);
   }
+}
+
+function stateText(release: Workload, machine: TypedMachine): string {
+  return textOf(release.state === undefined ? contentOf(machine) : release.state(machine));
 }
 
 /** Whether the state has all migrations of this program, and none that stops it. */

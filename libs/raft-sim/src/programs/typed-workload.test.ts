@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Replicated } from '@quorate/raft';
 import { machineOf } from '@quorate/raft/internals';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { rules } from '../oracles/rules.js';
 import { simulate } from '../simulate.js';
 import type { Workload } from '../workload/workload.js';
@@ -65,6 +65,27 @@ describe('typed state in the simulator', () => {
     };
     const report = await run(stock(takeWhatIsLeft, {}, differs));
     expect(report.violation?.rule).toEqual(rules.sameState);
+  });
+});
+
+describe('a workload that is built from that of workloadOf', () => {
+  const own = stock(takeWhatIsLeft);
+  const create = () => own.create();
+  const command: Workload['command'] = (random, machine) => own.command(random, machine);
+
+  test('gives the same run with wrapped fields, which are called', async () => {
+    const wrapped = { create, command: vi.fn(command) };
+    const report = await run(wrapped, 2000);
+    expect(report).toMatchObject(passed);
+    expect(report).toEqual(await run(own, 2000));
+    expect(wrapped.command).toHaveBeenCalled();
+  });
+
+  test('fails with a message that names the right form if it has its own bytes or machine', async () => {
+    const form = 'workloadOf(Class, { command, invariant })';
+    const report = await run({ create, command: () => Uint8Array.of(1) }, 2000);
+    expect(report.violation?.detail).toContain(form);
+    await expect(run({ create: () => new Proxy(create(), {}), command })).rejects.toThrow(form);
   });
 });
 

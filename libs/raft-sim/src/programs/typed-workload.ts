@@ -1,7 +1,14 @@
 import type { ActionArguments, ReplicatedState } from '@quorate/raft';
-import { machineOf, type TypedMachine } from '@quorate/raft/internals';
+import {
+  argumentsOf,
+  type Call,
+  callsText,
+  encodeCall,
+  machineOf,
+  type TypedMachine,
+} from '@quorate/raft/internals';
 import type { Random } from '../time/random.js';
-import type { Workload, Program } from '../workload/workload.js';
+import type { Workload } from '../workload/workload.js';
 
 /** The name of an action, followed by its arguments. */
 export type ActionCall<A> = {
@@ -18,6 +25,9 @@ export interface TypedWorkload<State, A> {
   readonly invariant?: (state: State) => unknown;
 }
 
+/** A workload is one of typed state if it creates one of these machines. So a test may copy or wrap each of its fields. */
+const instances = new WeakMap<object, ReplicatedState>();
+
 /** The workload for a class that extends `Replicated()`. */
 export function workloadOf<State, A>(
   Class: new () => ReplicatedState<State, A>,
@@ -25,14 +35,44 @@ export function workloadOf<State, A>(
 ): Workload {
   const { command, invariant } = options;
   const workload: Workload<TypedMachine> = {
-    program: { Class, call: command } as Program,
-    create: () => machineOf(new Class()),
-    command() {
-      throw new TypeError('Typed state takes no bytes. Pass this workload to simulate().');
+    create() {
+      const instance = new Class();
+      instances.set(machineOf(instance), instance as ReplicatedState);
+      return machineOf(instance);
+    },
+    command(random, machine) {
+      if (!instances.has(machine)) throw notOwn('create', 'machine');
+      const [action, ...args] = machine.query((state) => command(random, state as State));
+      return Buffer.from(callsText([encodeCall(action, args)]));
     },
     invariant: (machine) => machine.query((state) => invariant?.(state as State) !== false),
-    state: (machine) =>
-      Array.from(machine.snapshot(), (chunk): unknown => JSON.parse(Buffer.from(chunk).toString())),
+    state: contentOf,
   };
   return workload;
+}
+
+/** undefined unless `workloadOf` has created the machine. */
+export function instanceOf(machine: object): ReplicatedState | undefined {
+  return instances.get(machine);
+}
+
+export function contentOf(machine: TypedMachine): unknown {
+  return Array.from(machine.snapshot(), (chunk): unknown =>
+    JSON.parse(Buffer.from(chunk).toString()),
+  );
+}
+
+/** The call in a command of `workloadOf`. @throws TypeError */
+export function callIn(command: Uint8Array): readonly [action: string, ...args: unknown[]] {
+  const [, text] = /^\{"calls":\[(\[.*\])\]\}$/s.exec(Buffer.from(command).toString()) ?? [];
+  if (text === undefined) throw notOwn('command', 'bytes');
+  const call = JSON.parse(text) as Call;
+  return [call[0], ...argumentsOf(call)];
+}
+
+export function notOwn(field: string, result: string): TypeError {
+  return new TypeError(
+    `${field} must return the ${result} from the ${field} of workloadOf(), because the simulator calls the actions of typed ` +
+      'state. Put your changes into the class and the options: workloadOf(Class, { command, invariant }).',
+  );
 }

@@ -1,14 +1,8 @@
-import type { FailureOptions, LogIndex, StateMachine, ReplicatedState } from '@quorate/raft';
+import type { FailureOptions, LogIndex, StateMachine } from '@quorate/raft';
 import type { Caller } from '../load/caller.js';
 import type { Load } from '../load/load.js';
 import type { Random } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
-
-/** One release of an application, and the calls for it. */
-export interface Program {
-  readonly Class: new () => ReplicatedState;
-  readonly call: (random: Random, state: unknown) => readonly [action: string, ...args: unknown[]];
-}
 
 /** A state machine to test, and the commands for it. */
 export interface Workload<
@@ -35,11 +29,6 @@ export interface Workload<
    * @internal
    */
   clients?(cluster: Cluster, caller: Caller, random: Random): Pick<Load, 'start' | 'stop'>[];
-  /**
-   * Present for typed state, whose clients call actions instead of `command`.
-   * @internal
-   */
-  readonly program?: Program;
 }
 
 export interface AppliedCommand {

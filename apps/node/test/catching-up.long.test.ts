@@ -124,12 +124,17 @@ it.each([100, 10])(
   600_000,
 );
 
-it.each(['leader', 'follower'])(
-  'a snapshot of many pieces arrives if the %s runs an earlier release',
-  async (older) => {
+it.each([
+  ['leader', '02bbf9fd'],
+  ['follower', '02bbf9fd'],
+  ['leader', '141a84fc'],
+  ['follower', '141a84fc'],
+])(
+  'a snapshot of many pieces arrives if the %s runs the release %s',
+  async (older, release) => {
     const { leader, follower, load, current } = await distantCluster(
       100,
-      await olderProgram('02bbf9fd'),
+      await olderProgram(release),
     );
     await follower.stop();
     await load.writes(70 * MB);

@@ -6,8 +6,8 @@ import { cloneInto, run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
 import { addWithKeys, Replica } from './replica.js';
 
-/** The last release that logged the calls of actions. */
-const olderCommit = '8e45652d';
+/** The first of these releases logged the calls of actions, and its example had no store. */
+const olderCommits = ['8e45652d', '141a84fc'];
 
 const install = exampleInstaller();
 
@@ -24,116 +24,113 @@ const changedStock = (options: string) => `
 const migration = 'migrations: { 1: (state) => (state.pair *= 100) }';
 
 const dir = temporaryFolder(afterAll);
-let older: string,
-  upgraded: string,
-  moving: string,
-  whole: string,
-  changed: string,
-  migrating: string;
-
-beforeAll(() => {
-  older = installOlderExample();
-});
+let moving: string, whole: string, changed: string, migrating: string;
 
 beforeAll(() => {
   whole = install(11, 6);
-  const release = (name: string, source: string, files: Record<string, string> = {}) =>
-    releaseWith(whole, join(dir, name), source, files);
+  const release = (name: string, files: Record<string, string>) =>
+    releaseWith(whole, join(dir, name), whole, files);
   const module = readFileSync(join(whole, 'src/app.module.ts'), 'utf8');
-  upgraded = release('upgraded', older);
-  moving = release('moving', whole, {
+  moving = release('moving', {
     'app.module.ts': module.replace('store: true', "store: true, formerState: 'stock'"),
   });
-  changed = release('changed', whole, { 'stock.ts': changedStock('') });
-  migrating = release('migrating', whole, { 'stock.ts': changedStock(migration) });
+  changed = release('changed', { 'stock.ts': changedStock('') });
+  migrating = release('migrating', { 'stock.ts': changedStock(migration) });
 });
 
-it('the stock stays exact under load through an upgrade of Quorate, the move to a whole node, a changed action, a migration and a rollback', async () => {
-  const port = await freePorts(9);
-  const members = [0, 1, 2].map((n) => `n${n}=127.0.0.1:${port + 3 + n}`).join();
-  const start = (project: string, n: number) => {
-    const replica = new Replica(project, {
-      PORT: `${port + n}`,
-      HTTP_SERVER_PORT: `${port + 6 + n}`,
-      RAFT_NODE_ID: `n${n}`,
-      RAFT_INITIAL_MEMBERS: members,
-      RAFT_VOLUME_DIR: join(dir, `n${n}`),
-    });
-    onTestFinished(() => replica.end('SIGKILL'));
-    return replica;
-  };
-  const replicas = [0, 1, 2].map((n) => start(older, n));
-  const everywhere = (sku: string) => Promise.all(replicas.map((one) => one.request(sku)));
-  const addPair = (key: string) =>
-    until('a write succeeds', () =>
-      replicas[0]!.request('pair', { method: 'POST', headers: { 'idempotency-key': key } }),
-    );
-  expect(await addPair('first')).toBe(1);
-
-  const load = new AbortController();
-  onTestFinished(() => load.abort());
-  const keyed = addWithKeys(replicas, load.signal);
-  const answered = [0, 0, 0];
-  const unkeyed = answered.map(async (_, n) => {
-    while (!load.signal.aborted) {
-      await until('a write succeeds', async () => load.signal.aborted || (await addUnkeyed(n)));
-    }
-  });
-  async function addUnkeyed(n: number): Promise<boolean> {
-    const isAdded = (await replicas[n]!.request('unkeyed', { method: 'POST' })) !== null;
-    if (isAdded) answered[n]!++;
-    return isAdded;
-  }
-
-  async function release(project: string): Promise<void> {
-    for (const n of [0, 1, 2]) {
-      const before = [...answered];
-      await until('more writes succeed', () =>
-        answered.every((count, at) => count >= before[at]! + 20),
+it.for(olderCommits)(
+  'the stock stays exact under load through an upgrade from %s, the move to a whole node, a changed action, a migration and a rollback',
+  { timeout: 1_200_000 },
+  async (commit) => {
+    const own = temporaryFolder(onTestFinished);
+    const older = installExampleOf(commit, own);
+    const upgraded = releaseWith(whole, join(own, 'upgraded'), older, {});
+    const port = await freePorts(9);
+    const members = [0, 1, 2].map((n) => `n${n}=127.0.0.1:${port + 3 + n}`).join();
+    const start = (project: string, n: number) => {
+      const replica = new Replica(project, {
+        PORT: `${port + n}`,
+        HTTP_SERVER_PORT: `${port + 6 + n}`,
+        RAFT_NODE_ID: `n${n}`,
+        RAFT_INITIAL_MEMBERS: members,
+        RAFT_VOLUME_DIR: join(own, `n${n}`),
+      });
+      onTestFinished(() => replica.end('SIGKILL'));
+      return replica;
+    };
+    const replicas = [0, 1, 2].map((n) => start(older, n));
+    const everywhere = (sku: string) => Promise.all(replicas.map((one) => one.request(sku)));
+    const addPair = (key: string) =>
+      until('a write succeeds', () =>
+        replicas[0]!.request('pair', { method: 'POST', headers: { 'idempotency-key': key } }),
       );
-      await replicas[n]!.end('SIGTERM');
-      replicas[n] = start(project, n);
-      await until('the replica answers', () => replicas[n]!.request('pair'));
+    expect(await addPair('first')).toBe(1);
+
+    const load = new AbortController();
+    onTestFinished(() => load.abort());
+    const keyed = addWithKeys(replicas, load.signal);
+    const answered = [0, 0, 0];
+    const unkeyed = answered.map(async (_, n) => {
+      while (!load.signal.aborted) {
+        await until('a write succeeds', async () => load.signal.aborted || (await addUnkeyed(n)));
+      }
+    });
+    async function addUnkeyed(n: number): Promise<boolean> {
+      const isAdded = (await replicas[n]!.request('unkeyed', { method: 'POST' })) !== null;
+      if (isAdded) answered[n]!++;
+      return isAdded;
     }
-  }
 
-  await release(upgraded);
-  expect([await addPair('first'), await addPair('upgraded')]).toEqual([1, 2]);
-  await release(moving);
-  expect(await addPair('upgraded')).toBe(2);
-  for (const n of [0, 1, 2]) {
-    await until(
-      'the node is ready',
-      async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/health/ready`)).ok,
-    );
-    await until(
-      'the node has the state',
-      async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/states/stock`)).ok,
-    );
-  }
-  await release(changed);
-  expect(await addPair('changed')).toBe(4);
-  await release(migrating);
-  expect(await everywhere('pair')).toEqual([400, 400, 400]);
-  await release(whole);
-  expect([await addPair('first'), await addPair('rolled back')]).toEqual([1, 401]);
+    async function release(project: string): Promise<void> {
+      for (const n of [0, 1, 2]) {
+        const before = [...answered];
+        await until('more writes succeed', () =>
+          answered.every((count, at) => count >= before[at]! + 20),
+        );
+        await replicas[n]!.end('SIGTERM');
+        replicas[n] = start(project, n);
+        await until('the replica answers', () => replicas[n]!.request('pair'));
+      }
+    }
 
-  load.abort();
-  await Promise.all(unkeyed);
-  const exact = { keyed: await keyed, unkeyed: answered.reduce((a, b) => a + b), pair: 401 };
-  for (const [sku, count] of Object.entries(exact)) {
-    expect(await everywhere(sku)).toEqual([count, count, count]);
-  }
-});
+    await release(upgraded);
+    expect([await addPair('first'), await addPair('upgraded')]).toEqual([1, 2]);
+    await release(moving);
+    expect(await addPair('upgraded')).toBe(2);
+    for (const n of [0, 1, 2]) {
+      await until(
+        'the node is ready',
+        async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/health/ready`)).ok,
+      );
+      await until(
+        'the node has the state',
+        async () => (await fetch(`http://127.0.0.1:${port + 6 + n}/states/stock`)).ok,
+      );
+    }
+    await release(changed);
+    expect(await addPair('changed')).toBe(4);
+    await release(migrating);
+    expect(await everywhere('pair')).toEqual([400, 400, 400]);
+    await release(whole);
+    expect([await addPair('first'), await addPair('rolled back')]).toEqual([1, 401]);
 
-function installOlderExample(): string {
-  const checkout = cloneInto(dir);
-  run('git', ['checkout', '--quiet', olderCommit], checkout);
-  const packed = run('npm', ['pack', '--silent', '--pack-destination', dir], checkout).trim();
-  const project = join(dir, 'older');
+    load.abort();
+    await Promise.all(unkeyed);
+    const exact = { keyed: await keyed, unkeyed: answered.reduce((a, b) => a + b), pair: 401 };
+    for (const [sku, count] of Object.entries(exact)) {
+      expect(await everywhere(sku)).toEqual([count, count, count]);
+    }
+  },
+);
+
+function installExampleOf(commit: string, into: string): string {
+  const checkout = cloneInto(into);
+  run('git', ['checkout', '--quiet', commit], checkout);
+  const packed = run('npm', ['pack', '--silent', '--pack-destination', into], checkout).trim();
+  const project = join(into, 'older');
   cpSync(join(checkout, 'examples/nest'), project, { recursive: true });
   const flags = ['--loglevel=error', '--prefer-offline', '--no-audit'];
-  run('npm', ['install', ...flags, join(dir, packed)], project);
+  run('npm', ['install', ...flags, join(into, packed)], project);
   run('npm', ['run', 'build'], project);
   return project;
 }

@@ -76,7 +76,7 @@ export { type TypedResult, typedResultBytes } from './typed/commands.js';
 export { checkStates } from './typed/named/check-states.js';
 export { describeStateCommand } from './typed/named/describe.js';
 export { type AttachOptions, NamedStates, type StateSummary } from './typed/named/named-states.js';
-export { machineOf, mapFailures, nameOf, refusalOf } from './typed/replicated.js';
+export { machineOf, mapFailures, nameOf, refusalOf, releaseOnFailure } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';
 export { plainOptions } from './node/mistakes.js';

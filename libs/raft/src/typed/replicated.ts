@@ -156,17 +156,39 @@ export async function replicate(
   const { timeoutMs = defaultTimeoutMs, ...options } = plainOptions(given);
   const stateMachine = machineOf(state);
   checkTimeout(timeoutMs);
-  reserve(state, 'state', 'call of replicate');
-  const node = await RaftNode.open({ ...options, stateMachine });
+  const node = await releaseOnFailure([state], () => {
+    reserve(state, 'state', 'call of replicate');
+    return RaftNode.open({ ...options, stateMachine });
+  });
   const clock = schedulerOf(options.clock ?? systemClock);
   connect(state, new TypedReplica(new Proposer(node, clock, timeoutMs), stateMachine));
   return node as RaftNode<unknown>;
 }
 
-/** An instance belongs to one node for ever. @throws RaftError `invalid-argument` */
+/** An instance belongs to one node for ever, unless that fails to start. @throws RaftError `invalid-argument` */
 export function reserve(state: object, name: string, user: string): void {
   must(!replicas.has(state), name, `a new instance for each ${user}`);
   replicas.set(state, 'opening');
+}
+
+/**
+ * If the start fails, the instances that it has reserved are like new, but keep their listeners.
+ * @param start must reserve them before its first `await`
+ */
+export async function releaseOnFailure<T>(states: object[], start: () => Promise<T>): Promise<T> {
+  const unused = states.filter((state) => !replicas.has(state));
+  const starting = start();
+  const reserved = unused.filter((state) => replicas.has(state));
+  try {
+    return await starting;
+  } catch (error) {
+    for (const state of reserved) {
+      const { definition, listeners } = machineOf(state);
+      machines.set(state, new TypedMachine(definition, listeners));
+      replicas.delete(state);
+    }
+    throw error;
+  }
 }
 
 /** Makes the methods of the instance usable. */

@@ -55,7 +55,6 @@ export class TypedMachine implements StateMachine<TypedResult> {
   readonly features: readonly string[];
   readonly checkProposal = mustBeOwn;
   readonly resultBytes = typedResultBytes;
-  readonly listeners = new Listeners();
   readonly stored: StoredState;
   readonly oldCalls: OldCalls;
   /** The node sets this. */
@@ -65,7 +64,10 @@ export class TypedMachine implements StateMachine<TypedResult> {
   /** A value of `stored.fields` that has all fields of this program. */
   private completeFields?: ReadonlySet<string> | null;
 
-  constructor(readonly definition: Definition) {
+  constructor(
+    readonly definition: Definition,
+    readonly listeners = new Listeners(),
+  ) {
     const actions = Array.from(definition.actions.keys(), actionFeature);
     this.features = [onceFeature, oncePerPeriodFeature, changesFeature, ...actions];
     this.stored = new StoredState(definition.initial);

@@ -19,7 +19,7 @@ export class Mover {
     private readonly proposer: Proposer,
     private readonly log: { isFeatureOn(): boolean; isFormer(): boolean },
   ) {
-    this.closing.addEventListener('abort', () => this.cancelTimer?.());
+    partsOf(proposer.node).onClosing.push(() => this.cancelTimer?.());
   }
 
   /** Why this replica may still need the option, although all members are upgraded. null if it does not. */

@@ -32,7 +32,7 @@ export class Upgrader {
     private readonly proposer: Proposer,
     private readonly changes: ChangeSender,
   ) {
-    this.closing.addEventListener('abort', () => this.cancelTimer?.());
+    partsOf(proposer.node).onClosing.push(() => this.cancelTimer?.());
   }
 
   get isBusy(): boolean {

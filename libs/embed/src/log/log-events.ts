@@ -13,7 +13,7 @@ export async function logEvents(node: RaftNode<unknown>, log: Log): Promise<void
   log.info(`entering ${role} state, term ${term}`);
 
   const attempts = new ElectionAttempts((count) => {
-    log.info(
+    log.warn(
       `no leader after ${count} election attempts: from now on, one attempt per minute is logged`,
     );
   });

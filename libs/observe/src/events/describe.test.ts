@@ -161,3 +161,11 @@ it('a full disk is logged as an error, and a leader that steps down as a warning
     'warn',
   );
 });
+
+it.each<DescribedEvent>([
+  { type: 'election-timeout', term: 0, lastLeader: null, cause: 'timeout' },
+  { type: 'append-rejected', peer: 'n2', next: 1 },
+  { type: 'stepped-down', term: 2, reason: 'transferred' },
+])('$type is no warning in a healthy start or restart', (event) => {
+  expect(describeEvent(event).level).toBe('info');
+});

@@ -78,8 +78,10 @@ export function describe(event: DescribedEvent): Description {
       return info(
         `election won, term ${event.term}, tally ${event.tally}: this node became leader`,
       );
-    case 'stepped-down':
-      return warn(`stepping down, term ${event.term}: ${stepDownReasons[event.reason]}`);
+    case 'stepped-down': {
+      const level = event.reason === 'transferred' ? info : warn;
+      return level(`stepping down, term ${event.term}: ${stepDownReasons[event.reason]}`);
+    }
     case 'configuration-changed':
       return describeConfiguration(event);
     case 'removed':
@@ -91,7 +93,7 @@ export function describe(event: DescribedEvent): Description {
     case 'replication-stopped':
       return info(`removed peer ${event.peer}, stopping replication`);
     case 'append-rejected':
-      return warn(`append rejected by ${event.peer}, sending older entries, next ${event.next}`);
+      return info(`append rejected by ${event.peer}, sending older entries, next ${event.next}`);
     case 'progress-changed':
       return event.state === 'replicate'
         ? info(`pipelining replication to ${event.peer}, next ${event.next}`)
@@ -204,7 +206,10 @@ function describeTimeout({ cause, lastLeader, term }: Of<'election-timeout'>): D
   const leader = `last leader ${lastLeader ?? 'none'}, term ${term}`;
   switch (cause) {
     case 'timeout':
-      return warn(`heartbeat timeout reached, starting election, ${leader}`);
+      // Each first election begins without a leader.
+      return lastLeader === null
+        ? info(`no leader known, starting election, term ${term}`)
+        : warn(`heartbeat timeout reached, starting election, ${leader}`);
     case 'disconnected':
       return warn(`the leader's connection closed, starting election, ${leader}`);
     case 'transfer':

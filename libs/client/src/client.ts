@@ -78,7 +78,10 @@ export class Client extends ClusterCalls {
   readonly #watches: Watches;
   readonly #updates: UpdateQueues;
 
-  /** @param within for `withPrefix`: the client whose parts this one shares */
+  /**
+   * @param within for `withPrefix`: the client whose parts this one shares
+   * @internal
+   */
   constructor(
     nodes: Nodes,
     router: Router,
@@ -247,13 +250,28 @@ export class Client extends ClusterCalls {
     );
   }
 
-  /** Takes part in an election: like `lock`, but queues again after each loss, through outages of any length. */
-  async campaign<T>(name: string, work: LockWork<T>, options: CampaignOptions = {}): Promise<T> {
+  /**
+   * Takes part in an election: like `lock`, but queues again after each loss, through outages of any length. When the signal
+   * aborts or the client closes, it waits for the work, and ends without an error.
+   */
+  async campaign<T>(
+    name: string,
+    work: LockWork<T>,
+    options: CampaignOptions = {},
+  ): Promise<T | undefined> {
     checkOptions('campaign', options);
-    const { value, ttlMs } = options;
-    return this.scope.untilClosed(this.terms(options), (terms) =>
-      this.#locks.campaign(this.#lockName(name), work, { value, ttlMs }, terms),
-    );
+    const { value, ttlMs, signal } = options;
+    const isEnded = () => this.scope.isClosed || signal?.aborted === true;
+    // A campaign that begins too late fails, so that a loop around it ends.
+    const isLate = isEnded();
+    try {
+      return await this.scope.untilClosed(this.terms(options), (terms) =>
+        this.#locks.campaign(this.#lockName(name), work, { value, ttlMs }, terms),
+      );
+    } catch (error) {
+      if (isLate || !isEnded()) throw error;
+      return undefined;
+    }
   }
 
   /** The grant that holds a lock, with its value; null if the lock is free. */

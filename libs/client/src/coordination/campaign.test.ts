@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { QuorateError } from '../error.js';
 import { pass, untilAborted } from '../test/coordination-helpers.js';
 import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
+import type { HeldLock } from './lock-request.js';
 
 const down = () => systemError('ECONNREFUSED');
 
@@ -29,7 +30,7 @@ describe('a campaign', () => {
     expect(await after(20_000, call)).toBe('open');
     expect(aborted()).toEqual(expected);
     void db.close();
-    expect(await after(100, call)).toMatchObject({ code: 'closed' });
+    expect(await after(100, call)).toBeUndefined();
   });
 
   it.each([
@@ -81,13 +82,35 @@ describe('a campaign', () => {
     });
   });
 
-  it.each(['aborted', 'closed'])('ends at once in an outage when it is %s', async (code) => {
-    const control = new AbortController();
-    const { cluster, db, call } = await leading({ signal: control.signal });
-    cluster.intercept = down;
-    await pass(20_000);
-    if (code === 'aborted') control.abort();
-    else void db.close();
-    expect(await after(0, call)).toMatchObject({ code });
-  });
+  it.each(['aborted', 'closed'])(
+    'ends at once and without an error in an outage when it is %s',
+    async (code) => {
+      const control = new AbortController();
+      const { cluster, db, call } = await leading({ signal: control.signal });
+      cluster.intercept = down;
+      await pass(20_000);
+      if (code === 'aborted') control.abort();
+      else void db.close();
+      expect(await after(0, call)).toBeUndefined();
+    },
+  );
+
+  it.each(['signal', 'client', 'client for a prefix'])(
+    'ends without an error through its %s, although its work throws then, and cannot begin again',
+    async (what) => {
+      const [root, control] = [new FakeCluster().connect(), new AbortController()];
+      const db = what === 'client' ? root : root.withPrefix('p/');
+      const work = vi.fn((lock: HeldLock) =>
+        untilAborted(lock).then(() => lock.signal.throwIfAborted()),
+      );
+      const campaign = () => db.campaign('a', work, { signal: control.signal });
+      const call = campaign();
+      await after(100, call);
+      if (what === 'signal') control.abort();
+      else void db.close();
+      expect(await after(2000, call)).toBeUndefined();
+      expect(await after(100, campaign())).toBeInstanceOf(QuorateError);
+      expect(work).toHaveBeenCalledOnce();
+    },
+  );
 });

@@ -19,6 +19,7 @@ const rules: Readonly<Record<keyof EmbedOptions, Rule>> = {
   variables: [isObject, "an object, such as { RAFT_NODE_ID: 'n1' }"],
   inMemory: [(value) => typeof value === 'boolean', 'true or false'],
   timeoutMs: [(ms) => typeof ms === 'number' && ms > 0 && ms < 2 ** 31, 'a number of milliseconds'],
+  volumeWaitMs: [(ms) => typeof ms === 'number' && ms >= 0, 'a number of milliseconds from 0'],
   logger: [
     (logger) => hasMethods(logger, 'info', 'warn', 'error'),
     'an object with the methods info, warn and error, such as console',

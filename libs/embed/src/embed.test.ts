@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually, freePorts, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { readApplicationConfig } from './config/application-config.js';
-import { embed, type EmbedOptions, StartError } from './index.js';
+import { embed, type EmbedOptions, Replicated, StartError } from './index.js';
 import { Stock } from './states/test/cluster.js';
+
+const quiet = { info: vi.fn(), warn: vi.fn(), error: vi.fn() };
 
 function stubEnvironment(variables: Record<string, string>): void {
   for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
@@ -19,6 +21,18 @@ async function start(options: EmbedOptions) {
   const app = await embed({ states: { stock }, logger, ...options });
   onTestFinished(() => app.close());
   return { app, stock, warnings };
+}
+
+/** A server that opens its node, and then fails if it gets an error. */
+function serverThatFails(errorOf: () => Error | undefined | Promise<Error>) {
+  return {
+    async start({ open }: { open: () => Promise<unknown> }) {
+      await open();
+      const error = await errorOf();
+      if (error !== undefined) throw error;
+      return { close: () => Promise.resolve() };
+    },
+  };
 }
 
 /** Returns a function that starts the node nN with a list of the first `listed` nodes. */
@@ -61,20 +75,81 @@ it('a single node keeps its keys and states, and later becomes one of two', asyn
 it('a second process on the same volume gets an error that says what to do about workers', async () => {
   const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
   const { app } = await start({ variables });
-  await expect(embed({ variables })).rejects.toThrow(/is in use by.*pm2 or node:cluster/s);
+  await expect(embed({ variables, volumeWaitMs: 1, logger: quiet })).rejects.toThrow(
+    /is in use by.*pm2 or node:cluster/s,
+  );
   await app.db.set('still', 'works');
 });
 
-it('a server that fails leaves the volume free', async () => {
+it('waits for a holder that is stopping: for its volume, and then for the port of its server', async () => {
   const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
-  const server = {
-    async start({ open }: { open: () => Promise<unknown> }): Promise<never> {
-      await open();
-      throw new Error('no port');
-    },
-  };
-  await expect(embed({ variables, server })).rejects.toThrow('no port');
-  await start({ variables });
+  const holder = await start({ variables });
+  await holder.stock.add(3);
+  const refusals = [Object.assign(new Error('listen'), { code: 'EADDRINUSE', port: 8000 })];
+  const server = serverThatFails(() => refusals.pop());
+  const logger = { ...quiet, warn: vi.fn(() => void holder.app.close()) };
+  const { stock } = await start({ variables, server, logger });
+  expect(await stock.add(1)).toBe(4);
+  expect(logger.warn.mock.calls).toEqual([[expect.stringContaining('the volume is in use')]]);
+});
+
+it('a start that has failed can be repeated with the same states, which keep their listeners', async () => {
+  const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
+  const first = await start({ variables });
+  await first.stock.add(3);
+  await first.app.close();
+
+  const [stock, listener] = [new Stock(), vi.fn()];
+  stock.onChange(listener);
+  const server = serverThatFails(async () => (await stock.add(10), new Error('no port')));
+  await expect(embed({ variables, states: { stock }, server })).rejects.toThrow('no port');
+  // The state of the failed start must not remain in the instance.
+  await start({ inMemory: true, states: { stock } });
+  expect(await stock.add(1)).toBe(1);
+  expect(listener).toHaveBeenLastCalledWith(expect.objectContaining({ result: 1 }));
+  expect(await (await start({ variables })).stock.add(0)).toBe(13);
+});
+
+it('a start that fails leaves the state of a running node alone', async () => {
+  const { stock } = await start({ inMemory: true });
+  const other = new (Replicated({}, {}))();
+  await expect(embed({ inMemory: true, states: { other, stock } })).rejects.toThrow('new instance');
+  await start({ inMemory: true, states: { other } });
+  expect(await stock.add(1)).toBe(1);
+});
+
+it('ready waits for the other members, until its limit or the end of the node', async () => {
+  const { open } = await places();
+  const early = await open(1, 2);
+  await expect(early.app.ready({ timeoutMs: 1 })).rejects.toMatchObject({ code: 'deadline' });
+  await expect(early.app.ready({ signal: AbortSignal.abort() })).rejects.toMatchObject({
+    code: 'aborted',
+  });
+  await Promise.all([
+    expect(early.app.ready()).rejects.toMatchObject({ code: 'stopped' }),
+    early.app.close(),
+  ]);
+
+  const n1 = await open(1, 2);
+  const ready = n1.app.ready().then(() => n1.app.unreadiness);
+  await open(2, 2);
+  expect(await ready).toBeNull();
+});
+
+it('a single node with many states starts and restarts without a warning', async () => {
+  const emitWarning = vi.spyOn(process, 'emitWarning');
+  onTestFinished(() => emitWarning.mockRestore());
+  const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
+  for (let run = 0; run < 2; run++) {
+    const many = Array.from(
+      { length: 12 },
+      (_, n) => [`s${n}`, new (Replicated({}, {}))()] as const,
+    );
+    const { app, warnings } = await start({ variables, states: Object.fromEntries(many) });
+    await app.ready();
+    await app.close();
+    expect([warnings, emitWarning.mock.calls]).toEqual([[], []]);
+  }
 });
 
 it('a node in memory ignores the environment, writes no file, and leads at once', async () => {

@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { type RaftNode, StorageError } from '@quorate/raft';
+import type { RaftNode } from '@quorate/raft';
 import { checkOptions } from './check-options.js';
 import { directClient } from './client/direct-client.js';
 import { readApplicationConfig } from './config/application-config.js';
@@ -8,7 +8,9 @@ import { Log } from './log/log.js';
 import { toLogger } from './log/sinks.js';
 import { describeStartFailure } from './node/start-failure.js';
 import { type RunningNode, startNode } from './node/start-node.js';
-import type { EmbedOptions } from './options.js';
+import { untilReady } from './node/until-ready.js';
+import { isVolumeInUse } from './node/waiting-for-volume.js';
+import type { EmbedOptions, ReadyOptions } from './options.js';
 import { clearTimeout, setTimeout } from './services/real-timers.js';
 import { StartError } from './start-error.js';
 
@@ -26,6 +28,11 @@ export interface Embedded extends AsyncDisposable {
   readonly node: RaftNode<unknown>;
   /** Why this node or one of its states cannot serve requests now, for a readiness probe; null when all can. */
   readonly unreadiness: string | null;
+  /**
+   * Resolves when `unreadiness` is null, and logs meanwhile what it waits for.
+   * @throws RaftError `stopped` if the node closes first; `deadline`, `aborted`
+   */
+  ready(options?: ReadyOptions): Promise<void>;
   /** Closes `db`, transfers leadership, and closes all ports and files. Closing twice is no error. */
   close(): Promise<void>;
 }
@@ -33,27 +40,30 @@ export interface Embedded extends AsyncDisposable {
 /**
  * Starts a whole node in this process, with the variables of `quorate node`. Without variables it is a cluster by itself.
  * Resolves when its volume is loaded, and does not wait for other nodes.
- * @throws StartError
+ * @throws StartError; you can then call it again with the same states
  */
 export async function embed(options: EmbedOptions = {}): Promise<Embedded> {
   checkOptions(options);
   const config = configOf(options);
-  const running = await start(config, options);
+  const log = new Log(toLogger(options.logger));
+  const running = await start(config, log, options);
   const { node, machine } = running;
   const db = directClient(running, { timeoutMs: options.timeoutMs });
   if (config.placement === 'memory') await node.barrier();
   let closing: Promise<void> | undefined;
   const close = () => (closing ??= release(db).then(running.close));
-  return {
+  const app: Embedded = {
     db,
     node,
     get unreadiness() {
       if (closing !== undefined) return `${config.id} is stopping.`;
       return node.unreadiness ?? machine.unreadinessOfStates;
     },
+    ready: (limits) => untilReady(app, log, limits),
     close,
     [Symbol.asyncDispose]: close,
   };
+  return app;
 }
 
 function configOf(options: EmbedOptions): Config {
@@ -64,13 +74,15 @@ function configOf(options: EmbedOptions): Config {
   }
 }
 
-async function start(config: Config, options: EmbedOptions): Promise<RunningNode> {
+async function start(config: Config, log: Log, options: EmbedOptions): Promise<RunningNode> {
+  const { volumeWaitMs = 15_000 } = options;
   try {
-    return await startNode(config, new Log(toLogger(options.logger)), options);
+    return await startNode(config, log, { ...options, volumeWaitMs });
   } catch (cause) {
     const message = describeStartFailure(cause, config);
-    const isShared = cause instanceof StorageError && cause.code === 'in-use';
-    throw new StartError(isShared ? `${message}\n${oneProcessAdvice}` : message, { cause });
+    throw new StartError(isVolumeInUse(cause) ? `${message}\n${oneProcessAdvice}` : message, {
+      cause,
+    });
   }
 }
 

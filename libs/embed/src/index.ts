@@ -1,5 +1,20 @@
 export { Client, QuorateError } from '@quorate/client';
 export { type ActionOptions, RaftError, Replicated } from '@quorate/raft';
+// The package also exports the types of the client and the library here. These have the same name in both.
+export type {
+  CallOptions as RaftCallOptions,
+  Consistency as RaftConsistency,
+  Entry as RaftEntry,
+  Member as RaftMember,
+  ReadOptions as RaftReadOptions,
+} from '@quorate/raft';
 export { embed, type Embedded } from './embed.js';
-export type { EmbedOptions, Logger, Server } from './options.js';
+export type {
+  EmbedOptions,
+  Logger,
+  ReadyOptions,
+  RunningServer,
+  Server,
+  State,
+} from './options.js';
 export { StartError } from './start-error.js';

@@ -17,8 +17,15 @@ export interface Server<Node = never> {
   readonly start: (node: Node) => Promise<RunningServer>;
 }
 
+/** A server that listens. */
 export interface RunningServer {
   close(): Promise<void>;
+}
+
+/** The limits of a wait for readiness. By default it has none. */
+export interface ReadyOptions {
+  readonly timeoutMs?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface EmbedOptions {
@@ -34,6 +41,8 @@ export interface EmbedOptions {
   readonly inMemory?: boolean | undefined;
   /** How long a call is tried. Default 15,000 for `db`, and 5000 for states. */
   readonly timeoutMs?: number | undefined;
+  /** How long to wait for a volume that is in use, because its holder may be stopping. Default 15,000. */
+  readonly volumeWaitMs?: number | undefined;
   /** Default: only warnings and errors, on `console`. */
   readonly logger?: Logger | undefined;
 }

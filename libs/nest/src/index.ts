@@ -4,11 +4,12 @@ export { httpExceptionOf } from './http-exceptions.js';
 export { OncePerCluster } from './jobs/once-per-cluster.js';
 export {
   type ApplicationOptions,
+  type MachineOptions,
   RAFT_OPTIONS,
   type StateClass,
   type StateOptions,
   type StoreOptions,
   type UrlOptions,
 } from './options.js';
-export { RaftModule, type RaftModuleOptions } from './raft.module.js';
-export { RaftService } from './raft.service.js';
+export { RaftModule, type RaftModuleOptions, type WithState } from './raft.module.js';
+export { type NodeSource, RaftService } from './raft.service.js';

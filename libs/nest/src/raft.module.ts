@@ -21,7 +21,8 @@ import { RaftService } from './raft.service.js';
 /** Each `forFeature` provides its classes under this token. */
 const NAMED_STATES = Symbol('NamedStates');
 
-interface WithState {
+/** The option of a node with one state and no store. */
+export interface WithState {
   /**
    * The one state of a node without the store. All modules can inject this class.
    * @deprecated Use `store: true` and `RaftModule.forFeature`. `formerState` moves the data.

@@ -5,13 +5,20 @@ import {
   type OnModuleInit,
   Optional,
 } from '@nestjs/common';
-import { bootstrapIfBlank } from '@quorate/embed/internals';
+import type { Logger, ReadyOptions } from '@quorate/embed';
+import { bootstrapIfBlank, untilReady } from '@quorate/embed/internals';
 import type { BootstrapOptions, RaftNode } from '@quorate/raft';
 import { Host } from './hosts/host.js';
 import { MachineHost } from './hosts/machine-host.js';
+import { nestLogger } from './node-logger.js';
 import { type MachineOptions, RAFT_OPTIONS } from './options.js';
 
-type NodeSource = Pick<Host, 'node' | 'unreadiness'>;
+/** Where a `RaftService` gets its node. */
+export interface NodeSource {
+  readonly node: RaftNode<unknown>;
+  readonly unreadiness: string | null;
+  readonly logger?: Logger;
+}
 
 /** The Raft node of an application. `RaftModule` opens and closes it. Without that module, this service does. */
 @Injectable()
@@ -56,6 +63,14 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
    */
   async bootstrapIfBlank(options?: BootstrapOptions): Promise<void> {
     await bootstrapIfBlank(this.#source.node, options);
+  }
+
+  /**
+   * Resolves when `unreadiness` is null, and logs meanwhile what it waits for.
+   * @throws RaftError `stopped` if the node closes first; `deadline`, `aborted`
+   */
+  ready(options?: ReadyOptions): Promise<void> {
+    return untilReady(this.#source, this.#source.logger ?? nestLogger, options);
   }
 
   /** Why this replica cannot serve requests now, for a readiness probe; null when it can. */

@@ -28,7 +28,7 @@ function describeListenError({ code, port }: ListenError, config: Config): strin
 }
 
 /** Searches the causes too, because a library may have wrapped the system's error. */
-function findListenError(error: unknown): ListenError | null {
+export function findListenError(error: unknown): ListenError | null {
   if (!(error instanceof Error)) return null;
   const { code, port } = error as Partial<ListenError>;
   if (typeof code === 'string' && typeof port === 'number') return { code, port };

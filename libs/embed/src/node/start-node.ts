@@ -1,5 +1,6 @@
 import { sizeText } from '@quorate/contract';
 import { RaftError, type RaftNode } from '@quorate/raft';
+import { releaseOnFailure } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
 import { describeMemory } from '../config/memory.js';
 import { networkWarning, peerPortWarning } from '../config/network-warning.js';
@@ -10,6 +11,7 @@ import { Certificates } from '../tls/certificates.js';
 import { bootstrapIfBlank } from './bootstrap.js';
 import { ownUrl } from './member-url.js';
 import { type OpenNode, openNode, type Surroundings } from './open-node.js';
+import { waitingForVolume } from './waiting-for-volume.js';
 
 /** Members that know an earlier volume of this node connect every second. Then it must not create a second cluster. */
 const listenMs = 2000;
@@ -25,16 +27,24 @@ export interface RunningNode extends OpenNode {
   readonly close: () => Promise<void>;
 }
 
+type StartOptions = Omit<EmbedOptions, 'variables' | 'inMemory' | 'logger'>;
+
 /** Starts a whole node: that of `quorate node`, or one in an application. If a part fails, all are closed again. */
 export async function startNode(
   config: Config,
   log: Log,
-  options: Pick<EmbedOptions, 'states' | 'formerState' | 'server' | 'timeoutMs'>,
+  options: StartOptions,
 ): Promise<RunningNode> {
-  const { states, formerState, server } = options;
   for (const warning of [...config.warnings, networkWarning(config), peerPortWarning(config)]) {
     if (warning !== null) log.warn(warning);
   }
+  const states = Object.values(options.states ?? {});
+  const attempt = () => releaseOnFailure(states, () => startOnce(config, log, options));
+  return waitingForVolume(attempt, log, options.volumeWaitMs ?? 0);
+}
+
+async function startOnce(config: Config, log: Log, options: StartOptions): Promise<RunningNode> {
+  const { states, formerState, server } = options;
   const machine = new NodeMachine(states, { formerState });
   const end = new AbortController();
   let opening: Promise<OpenNode> | undefined;

@@ -4,6 +4,10 @@ import * as timers from 'node:timers';
 export const { setInterval, clearInterval, setTimeout, clearTimeout } = timers;
 const { setImmediate } = timers;
 
+export function pause(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
 /** Runs the task after the input that already waits for this process. */
 export function soon(task: () => void): void {
   setImmediate(task);

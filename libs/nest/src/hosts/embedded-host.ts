@@ -1,6 +1,5 @@
-import { Logger } from '@nestjs/common';
 import type { Client } from '@quorate/client';
-import { embed, type Embedded, type Logger as NodeLogger } from '@quorate/embed';
+import { embed, type Embedded } from '@quorate/embed';
 import type { Period, RaftNode } from '@quorate/raft';
 import { mapFailures, nameOf, refusalOf } from '@quorate/raft/internals';
 import { rethrowWithStatus } from '../http-exceptions.js';
@@ -41,7 +40,8 @@ export class EmbeddedHost extends Host {
 
   async open(): Promise<void> {
     this.#embedded ??= await embed({
-      logger: this.options.logEvents === false ? silence : nestLogger(),
+      logger: this.logger,
+      volumeWaitMs: this.volumeWaitMs,
       ...forwarded(this.options),
       states: byName(this.#states),
     });
@@ -94,15 +94,3 @@ function byName(states: ReadonlyMap<StateClass, State>): Record<string, State> {
   }
   return Object.fromEntries(named);
 }
-
-function nestLogger(): NodeLogger {
-  const logger = new Logger('Raft');
-  return {
-    info: (text) => logger.log(text),
-    warn: (text) => logger.warn(text),
-    error: (text) => logger.error(text),
-  };
-}
-
-const ignore = () => undefined;
-const silence: NodeLogger = { info: ignore, warn: ignore, error: ignore };

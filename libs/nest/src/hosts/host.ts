@@ -1,6 +1,8 @@
 import type { Client } from '@quorate/client';
+import type { Logger } from '@quorate/embed';
 import type { Period, RaftNode } from '@quorate/raft';
-import type { ApplicationOptions, StateClass } from '../options.js';
+import { nestLogger, silence } from '../node-logger.js';
+import type { ApplicationOptions, StateClass, StoreOptions } from '../options.js';
 
 /** Longer than a usual call, because a run is lost if the replica that has claimed it gives up waiting. */
 export const claimTimeoutMs = 30_000;
@@ -8,14 +10,25 @@ export const claimTimeoutMs = 30_000;
 /** How an application reaches its cluster. The options of `RaftModule` choose the kind. */
 export abstract class Host {
   readonly drainMs: number;
+  readonly logger: Logger;
   /** This is true from the start of the application's shutdown on. */
   isStopping = false;
 
-  constructor({ drainMs = 10_000 }: ApplicationOptions) {
+  constructor({
+    drainMs = 10_000,
+    logEvents,
+    logger,
+  }: ApplicationOptions & Pick<StoreOptions, 'logger'>) {
     if (!(drainMs >= 0 && drainMs < 2 ** 31)) {
       throw new RangeError('drainMs must be from 0 to 2,147,483,647.');
     }
     this.drainMs = drainMs;
+    this.logger = logger ?? (logEvents === false ? silence : nestLogger);
+  }
+
+  /** An earlier process of this application keeps the volume while its requests end, and then while its node closes. */
+  protected get volumeWaitMs(): number {
+    return this.drainMs + 5000;
   }
 
   abstract readonly db: Client;

@@ -1,5 +1,6 @@
 import { Logger } from '@nestjs/common';
 import { Client, QuorateError } from '@quorate/client';
+import { waitingForVolume } from '@quorate/embed/internals';
 import {
   fromEnvironment,
   type Period,
@@ -48,9 +49,11 @@ export class MachineHost extends Host {
     if (this.#node !== null) return;
     // Only now, because getters may use providers that had to start first.
     const options = forwarded(this.#options);
-    this.#node = await ('stateMachine' in options
-      ? RaftNode.open(options)
-      : replicate(this.state ?? new (Replicated({}, {}))(), completed(options)));
+    const open = () =>
+      'stateMachine' in options
+        ? RaftNode.open(options)
+        : replicate(this.state ?? new (Replicated({}, {}))(), completed(options));
+    this.#node = await waitingForVolume(open, this.logger, this.volumeWaitMs);
     if (this.#logsEvents) void logEvents(this.#node, new Logger('Raft'));
   }
 

@@ -136,3 +136,23 @@ test('the log says for which members the node waits', async () => {
     30_000,
   );
 });
+
+test('ready resolves when the other members have started, and logs that it waits', async () => {
+  const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  const [one, other] = members('n1', 'n2');
+  const raft = (await start({ imports: [RaftModule.forRoot(one)] }, logger)).app.get(RaftService);
+  const ready = raft.ready().then(() => raft.unreadiness);
+  expect(logger.log).toHaveBeenCalledWith(expect.stringContaining('not ready yet'), 'Raft');
+  await start({ imports: [RaftModule.forRoot(other)] });
+  expect(await ready).toBeNull();
+});
+
+test('a node without the store waits for its volume while an earlier application stops', async () => {
+  const { log } = inMemory();
+  const imports = () => [RaftModule.forRoot({ state: Counter, ...inMemory(), log })];
+  const earlier = await start({ imports: imports() });
+  await earlier.app.get(Counter).next();
+  const logger = { log: vi.fn(), warn: () => void earlier.close(), error: vi.fn() };
+  const { app } = await start({ imports: imports() }, logger);
+  expect(await app.get(Counter).next()).toBe(2);
+});

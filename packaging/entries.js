@@ -20,3 +20,12 @@ export const entries = {
 
 /** A browser gets `raft/browser` for `quorate/raft`. */
 export const entriesWithBrowser = { ...entries, 'raft/browser': built('libs/raft/dist/browser') };
+
+/** The entries whose types an entry also exports, because its signatures use them. */
+export const borrowedTypes = {
+  stores: ['client'],
+  'raft/simulation': ['raft'],
+  'raft/testing': ['raft'],
+  embed: ['client', 'raft'],
+  nest: ['embed', 'client', 'raft'],
+};

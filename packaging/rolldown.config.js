@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { notices } from '../tools/rolldown/notices.js';
 import { program } from '../tools/rolldown/program.js';
 import { bundledTypes } from '../tools/rolldown/types.js';
-import { entries, entriesWithBrowser, pathOf } from './entries.js';
+import { borrowedTypes, entries, entriesWithBrowser, pathOf } from './entries.js';
 
 const dir = pathOf('built');
 
@@ -64,7 +64,11 @@ export default [
       'raft/platform': pathOf('libs/raft/dist/platform.js'),
       'raft/platform.browser': pathOf('libs/raft/dist/platform.browser.js'),
     },
-    plugins: [notices, bundledTypes(inputOf(entriesWithBrowser, 'types'), peers), programs],
+    plugins: [
+      notices,
+      bundledTypes(inputOf(entriesWithBrowser, 'types'), peers, borrowedTypes),
+      programs,
+    ],
     output: { ...code, cleanDir: true, chunkFileNames: 'shared/[name].js' },
   },
   // For Jest, which cannot require ES modules. Node.js and bundlers take the ES modules also for `require`, by the

@@ -1,12 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { build } from 'rolldown';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { temporaryFolder } from '../../tools/test-kit/index.mjs';
-import { entries, pathOf } from '../entries.js';
+import { entries, entriesWithBrowser, pathOf } from '../entries.js';
 import { brokenLinks } from './links.js';
+import { unexportedTypes } from './used-types.js';
 
 /** A project of a user, with the package installed. */
 const project = temporaryFolder(afterAll);
@@ -97,6 +98,13 @@ it('a project with `module: node16` compiles with each entry, and has one type f
   writeFileSync(join(project, 'b.mts'), esm);
   const options = ['--strict', '--declaration', '--module', 'node16', '--types', 'node'];
   run(tool('tsc'), [...options, 'b.mts']);
+});
+
+it('each entry exports every type that its signatures use', () => {
+  const all = Object.keys(entriesWithBrowser);
+  const hint =
+    'Export each type, under another name if its own is taken, or mark its use @internal';
+  expect(unexportedTypes(realpathSync(join(installed, 'built')), all), hint).toEqual([]);
 });
 
 it('each CommonJS copy exports the same names as its ES module, and the entries share their classes', () => {

@@ -15,8 +15,9 @@ const compilerOptions = {
  * this work, because the plugin for Rolldown moves the `@ts-ignore` comments of zod.
  * @param {Record<string, string>} input the declaration file of each entry
  * @param {RegExp[]} packages that stay imports, like the modules of Node.js
+ * @param {Record<string, string[]>} borrowed for an entry, the entries whose types it also exports
  */
-export const bundledTypes = (input, packages = []) => ({
+export const bundledTypes = (input, packages = [], borrowed = {}) => ({
   name: 'bundled-types',
   async generateBundle(_options, scripts) {
     const types = await rollup({
@@ -31,16 +32,30 @@ export const bundledTypes = (input, packages = []) => ({
       chunkFileNames: 'types/shared-[hash].d.ts',
     });
     const emit = (fileName, source) => this.emitFile({ type: 'asset', fileName, source });
-    for (const { fileName, code, isEntry, name, exports } of output) {
+    const namesOf = (entry) =>
+      output.find(({ isEntry, name }) => isEntry && name === entry).exports;
+    for (const { fileName, code, isEntry, name } of output) {
       emit(fileName, code);
-      if (isEntry) emit(`${name}.d.ts`, entryOf(name, exports, scripts[`${name}.js`].exports));
+      if (!isEntry) continue;
+      const sources = [name, ...(borrowed[name] ?? [])];
+      emit(`${name}.d.ts`, entryOf(name, sources, namesOf, scripts[`${name}.js`].exports));
     }
   },
 });
 
-/** A chunk forgets which classes are exported only as types. An import of such a class would compile, and then fail. */
-function entryOf(entry, names, values) {
-  const path = `./${posix.relative(posix.dirname(entry), `types/${entry}.js`)}`;
-  const specifiers = names.map((name) => (values.includes(name) ? name : `type ${name}`));
-  return `export {\n  ${specifiers.join(',\n  ')},\n} from '${path}';\n`;
+/**
+ * A chunk forgets which classes are exported only as types. An import of such a class would compile, and then fail.
+ * Of several sources with the same name, the first wins.
+ */
+function entryOf(entry, sources, namesOf, values) {
+  const taken = new Set();
+  const statements = sources.map((source) => {
+    const isWanted = (name) => !taken.has(name) && (source === entry || /^[A-Z]/.test(name));
+    const names = namesOf(source).filter(isWanted);
+    for (const name of names) taken.add(name);
+    const path = `./${posix.relative(posix.dirname(entry), `types/${source}.js`)}`;
+    const specifiers = names.map((name) => (values.includes(name) ? name : `type ${name}`));
+    return `export {\n  ${specifiers.join(',\n  ')},\n} from '${path}';\n`;
+  });
+  return statements.join('');
 }

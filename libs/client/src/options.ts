@@ -2,7 +2,7 @@ import type { Consistency, Fence } from '@quorate/contract';
 import type { Lease } from './coordination/lease.js';
 import type { QuorateError } from './error.js';
 
-type Token = string | null | undefined;
+export type Token = string | null | undefined;
 
 export interface NodeOptions {
   /** For nodes that have tokens. A function is asked before the first request, and again after each refusal. */

@@ -47,11 +47,11 @@ export interface SimulationOptions<Machine extends StateMachine<unknown> = State
   readonly steps?: number;
   /** How many of the latest events the report contains. Default 50. */
   readonly storyLines?: number;
-  /** Conditions of the run that should not be random. */
+  /** Conditions of the run that should not be random. @internal */
   readonly weather?: Partial<Weather>;
-  /** Replaces parts of the product. Broken parts show what the oracles detect. */
+  /** Replaces parts of the product. Broken parts show what the oracles detect. @internal */
   readonly product?: Partial<Product>;
-  /** Watches the run while it happens. The run is the same as without one. */
+  /** Watches the run while it happens. The run is the same as without one. @internal */
   readonly spectator?: Spectator | undefined;
 }
 

@@ -2,6 +2,11 @@
 
 export { type KeyvStore, keyvStore } from './keyv-store.js';
 export type { StoreOptions } from './options.js';
-export { type RateLimitStore, rateLimitStore } from './rate-limit-store.js';
-export { sessionStore, type SessionStoreOptions } from './session-store.js';
+export { type Hits, type RateLimitStore, rateLimitStore } from './rate-limit-store.js';
+export {
+  type BaseStore,
+  sessionStore,
+  type SessionStoreOptions,
+  type WithAllMethods,
+} from './session-store.js';
 export { throttlerStorage, type ThrottlerStorage } from './throttler-storage.js';

@@ -5,7 +5,7 @@ import { countHit, hitsAfter } from './hits.js';
 import { nameOf } from './limits.js';
 import { checkStoreOptions, type StoreOptions } from './options.js';
 
-interface Hits {
+export interface Hits {
   totalHits: number;
   resetTime: Date;
 }

@@ -17,12 +17,12 @@ interface Session {
 type Callback<T = void> = (error: unknown, result?: T) => void;
 
 /** What this file uses of the class `Store` of `express-session`. */
-interface BaseStore {
+export interface BaseStore {
   createSession(request: object, session: object): object;
 }
 
 /** The class `Store` declares some methods as optional, and this store has them all. */
-type WithAllMethods<Store> = Store &
+export type WithAllMethods<Store> = Store &
   Required<Pick<Store, keyof Store & ('touch' | 'all' | 'length' | 'clear')>>;
 
 const dayMs = 24 * 60 * 60 * 1000;

@@ -1,7 +1,7 @@
 import type { LockHolder, ResetReason, WatchedChange } from '@quorate/contract';
 import type { Entry } from '../keys/entry.js';
 
-type Names = string | readonly string[] | undefined;
+export type Names = string | readonly string[] | undefined;
 
 /** What to watch. Text alone is a prefix. */
 export type Watched =

@@ -5,12 +5,12 @@ import session from 'express-session';
 import { Client, RaftModule } from 'quorate/nest';
 import { serve } from 'quorate/server';
 import { sessionStore, throttlerStorage } from 'quorate/stores';
-import { Bookings } from './bookings';
-import { BookingsController } from './bookings.controller';
-import { LoginController } from './login.controller';
-import { Report } from './report';
-import { Stock } from './stock';
-import { StockController } from './stock.controller';
+import { Bookings } from './bookings.js';
+import { BookingsController } from './bookings.controller.js';
+import { LoginController } from './login.controller.js';
+import { Report } from './report.js';
+import { Stock } from './stock.js';
+import { StockController } from './stock.controller.js';
 
 const secret = process.env.SESSION_SECRET ?? 'only for trying the example';
 const throttlers = [{ ttl: 60_000, limit: 10 }];

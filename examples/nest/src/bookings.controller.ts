@@ -1,6 +1,6 @@
 import { Controller, Get, Param, Post } from '@nestjs/common';
-import { Bookings } from './bookings';
-import { CurrentLogin, type Login, userOf } from './login';
+import { Bookings } from './bookings.js';
+import { CurrentLogin, type Login, userOf } from './login.js';
 
 @Controller('bookings')
 export class BookingsController {

@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { Controller, Delete, Get, Param, Post, UseGuards } from '@nestjs/common';
 import { ThrottlerGuard } from '@nestjs/throttler';
-import { CurrentLogin, type Login, userOf } from './login';
+import { CurrentLogin, type Login, userOf } from './login.js';
 
 @Controller('login')
 export class LoginController {

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Cron } from '@nestjs/schedule';
 import { OncePerCluster } from 'quorate/nest';
-import { Stock } from './stock';
+import { Stock } from './stock.js';
 
 @Injectable()
 export class Report {

@@ -1,6 +1,6 @@
 import { Controller, Delete, Get, Headers, Param, Post } from '@nestjs/common';
 import { Client } from 'quorate/nest';
-import { Stock } from './stock';
+import { Stock } from './stock.js';
 
 @Controller('stock/:sku')
 export class StockController {

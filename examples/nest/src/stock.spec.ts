@@ -1,11 +1,11 @@
 import { Test } from '@nestjs/testing';
 import { RaftModule } from 'quorate/nest';
 import { formatReport, simulate, workloadOf } from 'quorate/raft/simulation';
-import { Stock } from './stock';
-import { StockController } from './stock.controller';
+import { Stock } from './stock.js';
+import { StockController } from './stock.controller.js';
 
 test('only what is in stock can be taken, also under fake timers', async () => {
-  jest.useFakeTimers();
+  vi.useFakeTimers();
   const module = await Test.createTestingModule({
     imports: [RaftModule.forTest(), RaftModule.forFeature([Stock])],
     controllers: [StockController],
@@ -17,7 +17,7 @@ test('only what is in stock can be taken, also under fake timers', async () => {
   expect(await module.get(Stock).read((state) => state)).toStrictEqual({ x: 0 });
   expect(await Promise.all([controller.refill('x'), controller.refill('x')])).toEqual([10, 10]);
   await module.close();
-  jest.useRealTimers();
+  vi.useRealTimers();
 });
 
 test('replicas agree, and no count is negative, under faults', async () => {

@@ -18,19 +18,15 @@ describe.each([
   let project: string;
   beforeAll(() => void (project = install(nest, schedule)));
 
-  // Nest 12 has only ES modules, which Jest can require from Node.js 24.9 on.
-  it.skipIf(nest === 12 && Number.parseInt(process.versions.node) < 24)(
-    'the Jest tests of the example pass',
-    () => {
-      const flags = nest === 12 ? ['--experimental-vm-modules'] : [];
-      run(process.execPath, [...flags, 'node_modules/jest/bin/jest.js'], project);
-    },
-  );
+  it('the tests of the example pass', () => {
+    run('npm', ['test'], project);
+  });
 
   it('the tests of libs/nest pass with the installed module and Express', () => {
     const tests = join(project, 'module-tests');
     cpSync(join(root, 'libs/nest/src'), tests, { recursive: true });
-    symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
+    if (nest < 12)
+      symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
     const files = {
       'index.ts': "export * from 'quorate/nest';",
       'test/platform.ts': "export { ExpressAdapter as Adapter } from '@nestjs/platform-express';",
@@ -40,7 +36,7 @@ describe.each([
         "export default { test: { alias: { '@quorate/raft': 'quorate/raft' }, testTimeout: 60000, isolate: false } };",
     };
     for (const [name, text] of Object.entries(files)) writeFileSync(join(tests, name), text);
-    run(join(root, 'node_modules/.bin/vitest'), ['run'], tests);
+    run(process.execPath, [join(project, 'node_modules/vitest/vitest.mjs'), 'run'], tests);
   });
 
   it('without variables for a cluster, the example runs alone and keeps its stock', async () => {

@@ -20,20 +20,33 @@ export function exampleInstaller(): (nest: number, schedule: number) => string {
 /** Installs the example with the packed package and this version of Nest, and builds it. */
 function install(project: string, packed: string, nest: number, schedule: number): string {
   cpSync(join(root, 'examples/nest'), project, { recursive: true });
+  if (nest < 12) useOlderNest(project, nest, schedule);
+  run('npm', ['install', '--loglevel=error', '--prefer-offline', '--no-audit', packed], project);
+  run('npm', ['run', 'build'], project);
+  return project;
+}
+
+/** As in the projects that versions 10 and 11 make: CommonJS, TypeScript 5 and Jest. */
+function useOlderNest(project: string, nest: number, schedule: number): void {
   const replace = (name: string, pattern: RegExp, text: string) =>
     writeFileSync(
       join(project, name),
       readFileSync(join(project, name), 'utf8').replace(pattern, text),
     );
-  replace(
-    'package.json',
-    /(?<=nestjs\/(common|core|platform-express|testing)": ")[^"]+/g,
-    `${nest}`,
-  );
-  replace('package.json', /(?<=nestjs\/schedule": ")[^"]+/, `${schedule}`);
-  // As in the projects that version 10 makes.
+  const jest = { roots: ['src'], preset: 'ts-jest', moduleNameMapper: { '^(\\..*)\\.js$': '$1' } };
+  const versions = {
+    '@nestjs/(common|core|platform-express|testing)': nest,
+    '@nestjs/schedule': schedule,
+    '@nestjs/cli': 11,
+    typescript: 5,
+  };
+  for (const [name, version] of Object.entries(versions)) {
+    replace('package.json', new RegExp(`(?<="${name}": ")[^"]+`, 'g'), `${version}`);
+  }
+  replace('package.json', /"type": "module"/, `"jest": ${JSON.stringify(jest)}`);
+  replace('package.json', /vitest run[^"]*/, 'jest');
+  replace('package.json', /"vite": [^}]*/, '"jest": "30", "ts-jest": "29", "@types/jest": "30"');
+  replace('tsconfig.json', /vitest\/globals/, 'jest');
+  replace('src/stock.spec.ts', /\bvi\./g, 'jest.');
   if (nest === 10) replace('tsconfig.json', /nodenext/, 'commonjs');
-  run('npm', ['install', '--loglevel=error', '--prefer-offline', '--no-audit', packed], project);
-  run('npm', ['run', 'build'], project);
-  return project;
 }

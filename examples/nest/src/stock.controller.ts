@@ -28,9 +28,11 @@ export class StockController {
   /** An action cannot wait for a supplier. The lock keeps two replicas from ordering the same article. */
   @Post('refill')
   refill(@Param('sku') sku: string) {
-    return this.db.lock(`refill/${sku}`, async () => {
+    return this.db.lock(`refill/${sku}`, async ({ fence }) => {
       const count = await this.count(sku);
-      return count > 0 ? count : this.stock.add(sku, await orderFromSupplier());
+      if (count > 0) return count;
+      // The fence refuses the action if this replica has lost the lock meanwhile.
+      return this.stock.with({ fence }).add(sku, await orderFromSupplier());
     });
   }
 }

@@ -25,8 +25,9 @@ describe.each([
   it('the tests of libs/nest pass with the installed module and Express', () => {
     const tests = join(project, 'module-tests');
     cpSync(join(root, 'libs/nest/src'), tests, { recursive: true });
-    if (nest < 12)
+    if (nest < 12) {
       symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
+    }
     const files = {
       'index.ts': "export * from 'quorate/nest';",
       'test/platform.ts': "export { ExpressAdapter as Adapter } from '@nestjs/platform-express';",

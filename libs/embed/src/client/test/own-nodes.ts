@@ -1,5 +1,6 @@
 import { KvStateMachine } from '@quorate/kv';
 import { inMemory, memoryNetwork, RaftNode, type RaftNodeOptions } from '@quorate/raft';
+import { realClock } from '@quorate/raft/internals';
 import { vi } from 'vitest';
 import { memoryOfProcess, planMemory } from '../../config/memory.js';
 import { createServices, type Services } from '../../services/services.js';
@@ -12,7 +13,8 @@ export const settings = (node: RaftNode<unknown>) => ({
 /** The services of a node in memory, by default the only member of its cluster. */
 export async function openNode(options: Partial<RaftNodeOptions<never>> = {}): Promise<Services> {
   const store = new KvStateMachine();
-  const node = await RaftNode.open({ ...inMemory(), ...options, stateMachine: store });
+  const placement = { ...inMemory(), clock: realClock };
+  const node = await RaftNode.open({ ...placement, ...options, stateMachine: store });
   return createServices(node, store, settings(node));
 }
 

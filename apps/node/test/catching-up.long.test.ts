@@ -137,7 +137,7 @@ it.each([
       await olderProgram(release),
     );
     await follower.stop();
-    await load.writes(70 * MB);
+    await load.writes(120 * MB);
     await load.end();
     if (older === 'leader') follower.program = current;
     else {

@@ -1,5 +1,5 @@
 export { Client, QuorateError } from '@quorate/client';
-export { type ActionOptions, RaftError, Replicated } from '@quorate/raft';
+export { type ActionOptions, plainCopy, RaftError, Replicated } from '@quorate/raft';
 // The package also exports the types of the client and the library here. These have the same name in both.
 export type {
   CallOptions as RaftCallOptions,

@@ -1,5 +1,5 @@
 export { Client, QuorateError } from '@quorate/client';
-export { type ActionOptions, RaftError, Replicated } from '@quorate/raft';
+export { type ActionOptions, plainCopy, RaftError, Replicated } from '@quorate/raft';
 export { httpExceptionOf } from './http-exceptions.js';
 export { OncePerCluster } from './jobs/once-per-cluster.js';
 export {

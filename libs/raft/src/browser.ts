@@ -180,3 +180,4 @@ export {
   type StateChange,
 } from './typed/replicated.js';
 export type { ActionOptions } from './typed/action-options.js';
+export { plainCopy } from './values/copy.js';

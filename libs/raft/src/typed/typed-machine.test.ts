@@ -1,6 +1,10 @@
+import { inspect, isDeepStrictEqual } from 'node:util';
+import * as toolkit from 'es-toolkit';
+import _ from 'lodash';
 import { expect, it } from 'vitest';
 import { fc, test } from '../../../../tools/vitest/properties.js';
 import type { Command } from '../node/state-machine.js';
+import { plainCopy } from '../values/copy.js';
 import { encode } from '../values/tokens.js';
 import { encodeCall, resultOf } from './calls.js';
 import { splitIntoParts } from './changes/parts.js';
@@ -72,6 +76,12 @@ const initial = () => ({
 type State = ReturnType<typeof initial>;
 const nameOf = (n: number) => ['b', 'a', '7', '2'][n]!;
 const itemOf = (state: State, n: number) => state.list[n] ?? { n };
+const copiers: (<T>(value: T) => T)[] = [
+  (value) => _.cloneDeep(value),
+  (value) => _.clone(value),
+  toolkit.cloneDeep,
+  plainCopy,
+];
 const steps: ((state: State, n: number) => unknown)[] = [
   (s, n) => s.list.push({ n }, itemOf(s, n)),
   (s) => s.list.pop(),
@@ -99,6 +109,15 @@ const steps: ((state: State, n: number) => unknown)[] = [
   (s, n) => s.lists[n]?.shift(),
   (s, n) => s.date.setTime(n),
   (s, n) => s.bytes.fill(n, n),
+  (s, n) => (s.map = copiers[n]!(s.map)).size,
+  (s, n) => (s.set = copiers[n]!(s.set)).size,
+  (s, n) => [_.isEqual(s.set, new Set([1, n])), toolkit.isEqual(new Set([1, n]), s.set)],
+  (s, n) => isDeepStrictEqual(s.set, new Set([1, n])),
+  (s) => [_.size(s.map), _.isEmpty(s.set), _.toArray(s.set), _.isPlainObject(s.fields)],
+  (s, n) => _.merge(s.fields, { [nameOf(n)]: { n } }),
+  (s, n) => _.remove(s.list, { n }),
+  (s, n) => _.set((s.fields = {}), [nameOf(n), 'n'], n),
+  (s) => inspect([s.list, s.map, s.set]),
 ];
 function run(state: State, script: [number, number][], fails = false) {
   const results = script.map(([step, n]) => steps[step]!(state, n));

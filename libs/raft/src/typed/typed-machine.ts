@@ -22,13 +22,14 @@ import {
 } from './commands.js';
 import type { Definition } from './definition.js';
 import { applyEdit, ownContents } from './drafts/content.js';
-import { synchronous, Transaction } from './drafts/transaction.js';
+import { synchronous, transact } from './drafts/transaction.js';
 import { Listeners } from './listeners.js';
 import type { Costs } from './named/costs.js';
 import { type Quota, refusalBeforeSending } from './named/quota.js';
 import type { Growth } from './named/state-size.js';
 import { OldCalls } from './old-calls/interpreter.js';
 import { noHistory, StoredState } from './stored-state.js';
+import { addNewFields, hasNewFields } from './upgrades/new-fields.js';
 
 type ChangeHeader = Extract<Header, { type: 'change' }>;
 
@@ -80,10 +81,10 @@ export class TypedMachine implements StateMachine<TypedResult> {
 
   /** Whether the log lacks this program's initial state, or a field of it. */
   get needsInitial(): boolean {
-    const { stored, definition } = this;
+    const { stored } = this;
     if (stored.fields === this.completeFields) return false;
-    if (stored.fields === null || stored.newFields(definition.initial).length > 0) return true;
-    this.completeFields = stored.fields;
+    if (stored.fields === null || hasNewFields(this)) return true;
+    if (stored.history !== null) this.completeFields = stored.fields;
     return false;
   }
 
@@ -145,11 +146,10 @@ export class TypedMachine implements StateMachine<TypedResult> {
 
   /** Returns a copy of the query's result, and discards its changes. */
   query<T>(query: (state: unknown) => T): T {
-    const view = new Transaction().viewOf(this.stored.root);
-    if (this.stored.fields !== null && this.needsInitial) {
-      this.stored.addNewFields(view, this.definition.initial);
-    }
-    return copy(synchronous(query(view)), 'result');
+    return transact(this.stored.root, (view) => {
+      if (this.stored.fields !== null && this.needsInitial) addNewFields(view, this);
+      return copy(synchronous(query(view)), 'result');
+    });
   }
 
   snapshot(): Generator<Uint8Array> {

@@ -40,19 +40,21 @@ export class TypedReplica implements MachineOwner {
     this.upgrader.look();
   }
 
-  /** A query never sees a state that lacks a migration of its program. */
+  /** A query never sees a state that lacks a migration or the initial values of its program. */
   async read<T>(query: (state: unknown) => T, given?: ReadOptions): Promise<T> {
     const { machine, upgrader, proposer } = this;
     const { node, clock } = proposer;
-    const { timeoutMs = proposer.timeoutMs, signal } = given ?? {};
+    const { timeoutMs = proposer.timeoutMs } = given ?? {};
     const deadline = clock.now() + timeoutMs;
+    let needsLog = true;
     const serve = () => {
       upgrader.mustServe();
-      return machine.needsMigration ? notMigrated : machine.query(query);
+      const waits = machine.needsMigration || (needsLog && machine.needsInitial);
+      return waits ? notMigrated : machine.query(query);
     };
     let result: T | typeof notMigrated = await node.read(serve, { ...given, timeoutMs });
     while (result === notMigrated) {
-      await upgrader.awaitWork(deadline, signal);
+      needsLog = await upgrader.prepareForRead(deadline, given);
       // The state is now at least as recent as the one that the read has asked for.
       result = serve();
     }

@@ -2,6 +2,15 @@ import { byteLengthOf, isScalar, type Kind, kindOf, kinds } from './kinds.js';
 import { UnstorableError } from './unstorable.js';
 
 /**
+ * A deep copy of a part of the state, made of plain objects, arrays, Maps and Sets. Use it in an action or a query in the
+ * place of `structuredClone`, which refuses the state.
+ * @throws TypeError if the value holds something that cannot be stored
+ */
+export function plainCopy<T>(value: T): T {
+  return copy(value, 'the value');
+}
+
+/**
  * A deep copy. It uses no recursion, because the size of the stack differs between machines.
  * @param name of the value in an error
  * @param known objects that have their copy already. The new ones are added.
@@ -22,8 +31,12 @@ export function copy<T>(value: T, name: string, known = new Map<unknown, object>
   };
   const result = copyOf(value);
   for (const [kind, source, target] of unfilled) {
-    const items = kind.itemsOf(source).map(copyOf);
-    items.forEach((item, position) => kind.put(target, item, position, items[position - 1]));
+    let [position, previous]: [number, unknown] = [0, undefined];
+    for (const original of kind.itemsOf(source)) {
+      const item = copyOf(original);
+      kind.put(target, item, position++, previous);
+      previous = item;
+    }
   }
   return result as T;
 }

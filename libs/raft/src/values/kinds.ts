@@ -17,8 +17,14 @@ const bytesPerItem = 48 * 1024;
 const object: Kind<Fields> = {
   create: () => ({}),
   itemsOf(value) {
-    const items = [];
-    for (const name of Object.keys(value)) items.push(name, value[name]);
+    const names = Object.keys(value);
+    // An array that grows by `push` reserves room for 17 items.
+    const items = new Array<unknown>(2 * names.length);
+    let at = 0;
+    for (const name of names) {
+      items[at++] = name;
+      items[at++] = value[name];
+    }
     return items;
   },
   put(target, item, position, name) {
@@ -85,6 +91,8 @@ export function kindOf(value: unknown): KindName | null {
   const prototype = Reflect.getPrototypeOf(value);
   if (prototype === Object.prototype || prototype === null) return 'Object';
   if (prototype === Array.prototype) return 'Array';
+  if (prototype === Map.prototype) return 'Map';
+  if (prototype === Set.prototype) return 'Set';
   if (Buffer.isBuffer(value)) return 'Buffer';
   const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
   // Fake timers replace Date by a subclass.

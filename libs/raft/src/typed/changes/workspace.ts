@@ -12,13 +12,14 @@ import {
 import type { Views } from '../drafts/draft.js';
 import { KeyedChanges } from '../drafts/keyed-changes.js';
 import { ListChanges } from '../drafts/list-changes.js';
-import { Transaction } from '../drafts/transaction.js';
+import { transact, type Transaction } from '../drafts/transaction.js';
 import type { Patch } from './patch.js';
 import { Paths } from './paths.js';
 import { TracedKeyed, TracedList } from './traced-contents.js';
 
 /** The values in a workspace were checked and copied by the transaction that wrote them. */
 const asStored: Views = {
+  run: null,
   viewOf: (value) => value,
   baseOf: (value) => value,
   toStore: (value) => value,
@@ -48,12 +49,19 @@ export class Workspace implements Contents {
 
   /**
    * Calls `work` with a view of the state, and keeps its changes. If it throws, none of them is kept.
+   * @param call see `transact`
    * @throws what `work` throws; TypeError if it has written something that cannot be stored
    */
-  run<T>(work: (state: unknown) => T): { readonly result: T; readonly hasChanged: boolean } {
-    const transaction = new Transaction(this);
-    const result = work(transaction.viewOf(this.root));
-    const edits = transaction.edits();
+  run<T>(
+    work: (state: unknown, transaction: Transaction) => T,
+    call?: string,
+  ): { readonly result: T; readonly hasChanged: boolean } {
+    const { result, edits } = transact(
+      this.root,
+      (state, transaction) => ({ result: work(state, transaction), edits: transaction.edits() }),
+      this,
+      call,
+    );
     for (const [object, edit] of edits) {
       // An object that an earlier action has made belongs to this workspace alone.
       applyEdit(this.paths.has(object) ? this.changes : ownContents, object, edit);

@@ -1,7 +1,9 @@
 import { fieldOf } from '../../values/kinds.js';
 import type { Edit, List } from './content.js';
-import { type Draft, GuardedHandler, type Views } from './draft.js';
+import { type Draft, GuardedHandler, shownAs, type Views } from './draft.js';
 import { ListChanges } from './list-changes.js';
+
+const target = shownAs<unknown[]>([], (view) => [...view]);
 
 export class ArrayDraft extends GuardedHandler implements Draft, ProxyHandler<unknown[]> {
   readonly view: object;
@@ -10,30 +12,32 @@ export class ArrayDraft extends GuardedHandler implements Draft, ProxyHandler<un
   constructor(
     readonly base: unknown[],
     content: List,
-    views: Views,
+    private readonly views: Views,
   ) {
     super();
     this.changes = new ListChanges(content, views);
-    this.view = new Proxy(base, this);
+    this.view = new Proxy(target, this);
   }
 
   edit(): Edit | null {
     return this.changes.edit();
   }
 
-  get(base: unknown[], name: string | symbol): unknown {
+  get(_target: object, name: string | symbol): unknown {
     if (name === 'length') return this.changes.length;
     if (name === 'shift') return () => this.shift();
     const index = indexOf(name);
-    return index === null ? Reflect.get(base, name) : this.changes.at(index);
+    if (index !== null) return this.changes.at(index);
+    if (name === Symbol.iterator || name === 'concat') this.views.run?.listed(this.base);
+    return Reflect.get(this.base, name);
   }
 
-  has(base: unknown[], name: string | symbol): boolean {
+  has(_target: object, name: string | symbol): boolean {
     const index = indexOf(name);
-    return index === null ? name in base : index < this.changes.length;
+    return index === null ? name in this.base : index < this.changes.length;
   }
 
-  set(_base: object, name: string | symbol, value: unknown): boolean {
+  set(_target: object, name: string | symbol, value: unknown): boolean {
     const index = indexOf(name === 'length' ? String(value) : name);
     if (index === null) throw new TypeError(`an array cannot store this ${String(name)}`);
     if (name === 'length') this.changes.resize(index);
@@ -41,7 +45,7 @@ export class ArrayDraft extends GuardedHandler implements Draft, ProxyHandler<un
     return true;
   }
 
-  deleteProperty(_base: object, name: string | symbol): boolean {
+  deleteProperty(_target: object, name: string | symbol): boolean {
     const index = indexOf(name);
     if (index !== null && index < this.changes.length) this.changes.set(index, undefined);
     return true;
@@ -51,7 +55,7 @@ export class ArrayDraft extends GuardedHandler implements Draft, ProxyHandler<un
     return [...Array.from({ length: this.changes.length }, (_, at) => String(at)), 'length'];
   }
 
-  getOwnPropertyDescriptor(_base: object, name: string | symbol): PropertyDescriptor | undefined {
+  getOwnPropertyDescriptor(_target: object, name: string | symbol): PropertyDescriptor | undefined {
     const { changes } = this;
     if (name === 'length') return { value: changes.length, writable: true };
     const index = indexOf(name);

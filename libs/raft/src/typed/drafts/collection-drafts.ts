@@ -1,8 +1,16 @@
 import type { Keyed } from './content.js';
-import type { Draft, Views } from './draft.js';
+import { type Draft, shownAs, type Views } from './draft.js';
 import { KeyedChanges } from './keyed-changes.js';
 
 type Method = (...args: unknown[]) => unknown;
+
+/** The only content of a real view. So `structuredClone` throws, instead of returning an empty collection. */
+const uncloneable = Symbol('a part of the state: use plainCopy()');
+const create = {
+  Map: () => shownAs(new Map<unknown, unknown>([[uncloneable, null]]), (view) => new Map(view)),
+  Set: () => shownAs(new Set<unknown>([uncloneable]), (view) => new Set(view)),
+};
+const targets = { Map: create.Map(), Set: create.Set() };
 
 export function mapDraft(base: object, content: Keyed, views: Views): Draft {
   const changes = new KeyedChanges(content, views);
@@ -10,7 +18,7 @@ export function mapDraft(base: object, content: Keyed, views: Views): Draft {
     if (!changes.has(key)) changes.set(key, compute(key));
     return changes.get(key);
   };
-  const draft = draftOf(base, changes, {
+  const draft = draftOf(base, changes, views, {
     get: (key: unknown) => changes.get(key),
     set(key: unknown, value: unknown): object {
       changes.set(key, value);
@@ -25,7 +33,7 @@ export function mapDraft(base: object, content: Keyed, views: Views): Draft {
 
 export function setDraft(base: object, content: Keyed, views: Views): Draft {
   const changes = new KeyedChanges(content, views);
-  const draft = draftOf(base, changes, {
+  const draft = draftOf(base, changes, views, {
     add(key: unknown): object {
       changes.set(key, key);
       return draft.view;
@@ -36,7 +44,7 @@ export function setDraft(base: object, content: Keyed, views: Views): Draft {
 }
 
 /** @param own the methods in which a Map and a Set differ */
-function draftOf(base: object, changes: KeyedChanges, own: object): Draft {
+function draftOf(base: object, changes: KeyedChanges, views: Views, own: object): Draft {
   const memberOf = (name: string | symbol): unknown => {
     switch (name) {
       case 'size':
@@ -64,16 +72,35 @@ function draftOf(base: object, changes: KeyedChanges, own: object): Draft {
       case 'isDisjointFrom':
         return (Reflect.get(base, name) as Method | undefined)?.bind(new Set(changes.keys()));
       default:
+        if (name === Symbol.toStringTag || name === 'constructor') {
+          views.run?.needsRealCollections();
+        }
+        if (name === Symbol.iterator) views.run?.listed(base);
         return Reflect.get(Object.hasOwn(own, name) ? own : base, name);
     }
   };
-  const view = new Proxy(base, {
-    get: (_base, name) => memberOf(name),
+  const isReal = views.run?.hasRealCollections === true;
+  const view = (isReal ? realView : proxyView)(base instanceof Map ? 'Map' : 'Set', memberOf);
+  const edit = () => (isReal && Object.keys(view).length > 0 ? refuse() : changes.edit());
+  return { base, view, edit };
+}
+
+function proxyView(kind: 'Map' | 'Set', memberOf: (name: string | symbol) => unknown): object {
+  return new Proxy(targets[kind], {
+    get: (_target, name) => memberOf(name),
     set: refuse,
     defineProperty: refuse,
     setPrototypeOf: refuse,
   });
-  return { base, view, edit: () => changes.edit() };
+}
+
+/** lodash and `node:util` take a proxy for an empty object. They accept this view, but it takes longer to make than a whole action. */
+function realView(kind: 'Map' | 'Set', memberOf: (name: string | symbol) => unknown): object {
+  const view = create[kind]();
+  for (const name of Reflect.ownKeys(Reflect.getPrototypeOf(view) ?? {})) {
+    if (name !== 'constructor') Object.defineProperty(view, name, { get: () => memberOf(name) });
+  }
+  return view;
 }
 
 function* entriesOf(changes: KeyedChanges): Generator<[unknown, unknown]> {

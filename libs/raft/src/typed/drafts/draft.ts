@@ -12,8 +12,21 @@ export interface Draft {
   edit(): Edit | null;
 }
 
+/** What views report while an action or a query runs. */
+export interface Run {
+  /** Whether the views of Maps and Sets are real ones, instead of proxies. */
+  readonly hasRealCollections: boolean;
+  /** A library has asked a proxy for its type. @throws to start the run again with real collections */
+  needsRealCollections(): void;
+  wrote(value: unknown): void;
+  /** All content of this object was asked for, as `...` does. */
+  listed(base: object): void;
+}
+
 /** Translates between the values of the state and those that an action sees. */
 export interface Views {
+  /** null outside of a run, and for old calls, whose effects must stay as they were. */
+  readonly run: Run | null;
   viewOf(stored: unknown): unknown;
   /** The base of a view. Returns any other value as it is. */
   baseOf(value: unknown): unknown;
@@ -21,12 +34,30 @@ export interface Views {
   toStore(value: unknown, key: unknown): unknown;
 }
 
-/** The traps that keep a proxy from passing a change on to its base. */
-export abstract class GuardedHandler {
-  abstract set(base: object, name: string | symbol, value: unknown): boolean;
+/** Call this for a field that was missing when it was read. An older release may have made the object without it. */
+export function refuseNaN(name: string | symbol, value: unknown): void {
+  if (!Number.isNaN(value)) return;
+  throw new TypeError(
+    `it has computed NaN from the missing field ${String(name)}. Give the field a default with ??, or add it in a migration`,
+  );
+}
 
-  defineProperty(base: object, name: string | symbol, field: PropertyDescriptor): boolean {
-    return 'value' in field && this.set(base, name, field.value);
+/** `console.log` shows the target of a proxy, and calls no trap. With this method on the target, it shows a copy of the view. */
+export function shownAs<T extends object>(target: T, copyOf: (view: T) => object): T {
+  return Object.defineProperty(target, Symbol.for('nodejs.util.inspect.custom'), {
+    configurable: true,
+    value(this: T) {
+      return copyOf(this);
+    },
+  });
+}
+
+/** The traps that keep a proxy from passing a change on to its target. */
+export abstract class GuardedHandler {
+  abstract set(target: object, name: string | symbol, value: unknown): boolean;
+
+  defineProperty(target: object, name: string | symbol, field: PropertyDescriptor): boolean {
+    return 'value' in field && this.set(target, name, field.value);
   }
 
   preventExtensions(): boolean {

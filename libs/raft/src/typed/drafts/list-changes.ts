@@ -29,6 +29,7 @@ export class ListChanges implements WritableList {
 
   set(index: number, item: unknown): void {
     const at = this.start + index;
+    this.views.run?.wrote(item);
     this.written.set(at, item);
     this.end = Math.max(this.end, at + 1);
   }

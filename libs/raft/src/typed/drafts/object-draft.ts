@@ -1,47 +1,54 @@
 import { fieldOf, type Fields, setField } from '../../values/kinds.js';
 import type { Edit, Keyed } from './content.js';
-import { type Draft, GuardedHandler, type Views } from './draft.js';
+import { type Draft, GuardedHandler, refuseNaN, shownAs, type Views } from './draft.js';
 import { KeyedChanges } from './keyed-changes.js';
+
+const target: Fields = shownAs({}, (view) => ({ ...view }));
 
 /** The view inherits nothing, so that `constructor` and `__proto__` from a user are names like any other. */
 export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<Fields> {
   readonly view: object;
   private readonly changes: KeyedChanges;
+  private missingName: string | symbol | null = null;
 
   constructor(
     readonly base: Fields,
     private readonly content: Keyed,
-    views: Views,
+    private readonly views: Views,
   ) {
     super();
     this.changes = new KeyedChanges(content, views);
-    this.view = new Proxy(base, this);
+    this.view = new Proxy(target, this);
   }
 
   edit(): Edit | null {
     return this.changes.edit();
   }
 
-  get(_base: object, name: string | symbol): unknown {
-    return this.changes.get(name);
+  get(_target: object, name: string | symbol): unknown {
+    const value = this.changes.get(name);
+    if (value === undefined) this.missingName = name;
+    return value;
   }
 
-  has(_base: object, name: string | symbol): boolean {
+  has(_target: object, name: string | symbol): boolean {
     return this.changes.has(name);
   }
 
-  set(_base: object, name: string | symbol, value: unknown): boolean {
+  set(_target: object, name: string | symbol, value: unknown): boolean {
+    if (name === this.missingName && this.views.run !== null) refuseNaN(name, value);
     this.changes.set(name, value);
     return true;
   }
 
-  deleteProperty(_base: object, name: string | symbol): boolean {
+  deleteProperty(_target: object, name: string | symbol): boolean {
     this.changes.delete(name);
     return true;
   }
 
   ownKeys(): string[] {
     const { content } = this;
+    this.views.run?.listed(this.base);
     if (this.changes.isEmpty && !(content instanceof KeyedChanges)) return Object.keys(this.base);
     // An object lists names that are whole numbers first.
     const ordered: Fields = {};
@@ -49,7 +56,7 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
     return Object.keys(ordered);
   }
 
-  getOwnPropertyDescriptor(_base: object, name: string | symbol): PropertyDescriptor | undefined {
+  getOwnPropertyDescriptor(_target: object, name: string | symbol): PropertyDescriptor | undefined {
     return this.changes.has(name) ? fieldOf(this.changes.get(name)) : undefined;
   }
 }

@@ -1,21 +1,96 @@
 import { copy } from '../../values/copy.js';
 import { type Fields, isScalar, kindOf } from '../../values/kinds.js';
+import { isObject } from '../calls.js';
 import { ArrayDraft } from './array-draft.js';
 import { mapDraft, setDraft } from './collection-drafts.js';
 import { type Contents, type Edit, type Leaf, ownContents } from './content.js';
-import type { Draft, Views } from './draft.js';
+import type { Draft, Run, Views } from './draft.js';
+import { NewObjects } from './new-objects.js';
 import { ObjectDraft } from './object-draft.js';
+
+const startAgain = new Error('this action or query starts again, with real Maps and Sets');
+
+/**
+ * Calls `work` with a view of the root. It calls it a second time if a library inspects a Map or a Set.
+ * @param call the text of an action's arguments
+ */
+export function transact<T>(
+  root: object,
+  work: (state: unknown, transaction: Transaction) => T,
+  contents: Contents = ownContents,
+  call = '',
+): T {
+  for (let hasRealCollections = false; ; hasRealCollections = true) {
+    const transaction = new Transaction(contents);
+    const run = transaction.begin(root, call, hasRealCollections);
+    try {
+      const result = work(transaction.viewOf(root), transaction);
+      if (!run.startsAgain) return result;
+    } catch (error) {
+      if (!run.startsAgain) throw error;
+    } finally {
+      transaction.end();
+    }
+  }
+}
+
+class ActiveRun implements Run {
+  /** Stays set if the application catches the error. */
+  startsAgain = false;
+  hasListedRoot = false;
+  newObjects: NewObjects | null = null;
+
+  constructor(
+    private readonly root: object,
+    private readonly views: ReadonlyMap<unknown, object>,
+    private readonly call: string,
+    readonly hasRealCollections: boolean,
+  ) {}
+
+  needsRealCollections(): void {
+    if (this.hasRealCollections) return;
+    this.startsAgain = true;
+    throw startAgain;
+  }
+
+  wrote(value: unknown): void {
+    if (isObject(value)) (this.newObjects ??= new NewObjects(this.views, this.call)).add(value);
+  }
+
+  listed(base: object): void {
+    if (base === this.root) this.hasListedRoot = true;
+  }
+}
 
 /**
  * One action's or query's access to the state. It never changes the state, and no object of the state ever reaches
  * the application. The cost depends on the objects that are used, not on the size of the state.
  */
 export class Transaction implements Views {
+  run: ActiveRun | null = null;
   private readonly drafts = new Map<unknown, Draft>();
   /** The base of each view. In `edits`, also the copy of each new object. */
   private readonly bases = new Map<unknown, object>();
 
   constructor(private readonly contents: Contents = ownContents) {}
+
+  begin(root: object, call: string, hasRealCollections: boolean): ActiveRun {
+    return (this.run = new ActiveRun(root, this.bases, call, hasRealCollections));
+  }
+
+  end(): void {
+    this.run?.newObjects?.restore();
+    this.run = null;
+  }
+
+  get hasCopies(): boolean {
+    return this.bases.size > this.drafts.size;
+  }
+
+  /** After `edits`: the application's objects of which the state gets copies. */
+  copiedObjects(): object[] {
+    return [...this.bases.keys()].slice(this.drafts.size) as object[];
+  }
 
   viewOf(stored: unknown): unknown {
     if (typeof stored !== 'object' || stored === null) return stored;

@@ -4,15 +4,8 @@ import type { SteadyClock } from '../../node/options.js';
 import { CommandFailure } from '../../node/sessions/command-failure.js';
 import { fingerprintOf } from '../../node/sessions/kept-result.js';
 import type { Fence } from '../action-options.js';
-import {
-  actionFailed,
-  argumentsOf,
-  type Call,
-  callsText,
-  errorAnswer,
-  final,
-  resultAnswer,
-} from '../calls.js';
+import { ActionReview } from '../action-review.js';
+import { actionFailed, argumentsOf, type Call, callsText, errorAnswer, final } from '../calls.js';
 import { emptyChange, encodeChange, type KeptAnswer, tooLarge } from '../changes/change.js';
 import { Workspace } from '../changes/workspace.js';
 import { synchronous } from '../drafts/transaction.js';
@@ -99,10 +92,13 @@ class Batch {
 
   private run({ action, act, call, args: scalars }: Waiting): Ending {
     try {
-      const args = scalars ?? argumentsOf(JSON.parse(call) as Call);
-      const { result: answer, hasChanged } = this.workspace.run((state) =>
-        resultAnswer(synchronous(act(state, ...args))),
-      );
+      const { result: review, hasChanged } = this.workspace.run((state, transaction) => {
+        const result = synchronous(
+          act(state, ...(scalars ?? argumentsOf(JSON.parse(call) as Call))),
+        );
+        return new ActionReview(this.parts.machine.definition, action, transaction, state, result);
+      }, call);
+      const answer = review.finish(hasChanged);
       if (typeof answer === 'string') this.characters += answer.length;
       if (hasChanged) this.reports.push(call, JSON.stringify(answer));
       return { answer };

@@ -6,6 +6,7 @@ import { Workspace } from '../changes/workspace.js';
 import type { CheckedMigration } from '../definition.js';
 import { synchronous } from '../drafts/transaction.js';
 import type { TypedMachine } from '../typed-machine.js';
+import { addNewFields, firstShapes } from './new-fields.js';
 
 /**
  * The next change that brings the state closer to this program: its initial state, its new fields, or a migration.
@@ -23,22 +24,19 @@ function initialStep({ definition, stored }: TypedMachine): Change {
   const stopping = [...migrations].filter(([, { stopsOlderPrograms }]) => stopsOlderPrograms);
   return {
     initial: encode(initial, 'state'),
-    fields: stored.newFields(initial),
+    fields: [...stored.newFields(initial), ...firstShapes(initial)],
     migration: { done: lastMigration, required: stopping.at(-1)?.[0] ?? 0 },
   };
 }
 
-function fieldsStep(
-  { definition: { initial }, stored }: TypedMachine,
-  then?: (workspace: Workspace) => void,
-): Change {
-  const workspace = new Workspace(stored.root);
-  workspace.run((state) => stored.addNewFields(state, initial));
+function fieldsStep(machine: TypedMachine, then?: (workspace: Workspace) => void): Change {
+  const workspace = new Workspace(machine.stored.root);
+  const { result: fields } = workspace.run((state) => addNewFields(state, machine));
   then?.(workspace);
-  return { patch: workspace.patch(), fields: stored.newFields(initial) };
+  return { patch: workspace.patch(), fields };
 }
 
-/** The new fields are in the same change, so that a migration can use them, and changes nothing if it throws. */
+/** New fields at the top are in the same change, so that a migration can use them, and changes nothing if it throws. */
 function migrationStep(machine: TypedMachine): Uint8Array {
   const before = machine.history.migration;
   const done = before.done + 1;

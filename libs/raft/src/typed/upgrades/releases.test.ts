@@ -1,9 +1,10 @@
-import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
+import { expect, expectTypeOf, test, vi } from 'vitest';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';
 import type { ReplicatedOptions } from '../definition.js';
 import { Replicated } from '../replicated.js';
 import { Cluster, open, statesOf, type TestReplica, untilReady } from '../test/cluster.js';
+import { expectWarnings } from '../test/warnings.js';
 
 interface Account {
   euros?: number;
@@ -33,12 +34,6 @@ async function afterFirstRelease() {
     running = replica;
     return replica;
   };
-}
-
-function expectWarnings() {
-  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  onTestFinished(() => warned.mockRestore());
-  return warned;
 }
 
 test('changed, added and removed actions leave the past as it is, also after a rollback', async () => {

@@ -3,9 +3,12 @@ import type { LogIndex } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
 import { bounded } from '../../node/calls/bounded.js';
 import { changesFeature } from '../../node/features/support.js';
+import { warnOnce } from '../../node/mistakes.js';
+import type { ReadOptions } from '../../node/options.js';
 import { partsOf } from '../../node/raft-node.js';
 import { warn } from '../../platform.js';
 import { final } from '../calls.js';
+import { namedStatesFeature } from '../named/former-state.js';
 import { oldInitialCommand } from '../old-calls/sender.js';
 import { stateDiffers, switchToChanges, unfinishedSwitch } from '../old-calls/switch.js';
 import type { ChangeSender } from '../sending/change-sender.js';
@@ -26,6 +29,7 @@ export class Upgrader {
   private failure: { error: RaftError; version: LogIndex; at: number } | null = null;
   private cancelTimer: (() => void) | null = null;
   private reported: string | null = null;
+  private hasReadUnlogged = false;
 
   constructor(
     private readonly machine: TypedMachine,
@@ -75,8 +79,42 @@ export class Upgrader {
     while (!this.isPrepared()) await this.awaitWork(deadline);
   }
 
+  /**
+   * A read logs the initial values first, because each process can have others, such as a random secret. Resolves with false
+   * if the read must work although the log cannot take them: without a leader, beside older members, or in a full store.
+   */
+  async prepareForRead(deadline: number, options: ReadOptions = {}): Promise<boolean> {
+    const { machine, proposer } = this;
+    const { signal, consistency } = options;
+    const mayBeStale = consistency === 'local' || consistency === 'bounded';
+    const { features, status } = proposer.node;
+    const hasOlderMembers = features.status.waiting.some(
+      ({ feature, members }) => feature === namedStatesFeature && members.length > 0,
+    );
+    // Only the first read waits for a leader, which a start usually brings in time.
+    const isBlocked =
+      (mayBeStale && status.leader === null && this.hasReadUnlogged) ||
+      (hasOlderMembers && machine.stored.fields === null);
+    if (isBlocked && !machine.needsMigration) return this.readsUnlogged();
+    try {
+      await this.awaitWork(deadline, signal);
+      return true;
+    } catch (error) {
+      const isFull = error instanceof RaftError && error.code === 'quota-exceeded';
+      if (machine.needsMigration || signal?.aborted || !(mayBeStale || isFull)) throw error;
+      return this.readsUnlogged();
+    }
+  }
+
+  /** Call this when something may have become due. */
+  look(delayMs = 0): void {
+    if (this.cancelTimer !== null || this.closing.aborted) return;
+    if (!this.isDue && this.fault() === null) return;
+    this.cancelTimer = this.proposer.clock.setTimer(delayMs, () => void this.workAlone());
+  }
+
   /** Waits for one attempt to do all that is due. @throws RaftError with the outcome `not-applied` */
-  awaitWork(deadline: number, signal?: AbortSignal): Promise<void> {
+  private awaitWork(deadline: number, signal?: AbortSignal): Promise<void> {
     const { clock, id, node } = this.proposer;
     const { failures } = partsOf(node).driver;
     const timeoutMs = deadline - clock.now();
@@ -90,11 +128,13 @@ export class Upgrader {
     });
   }
 
-  /** Call this when something may have become due. */
-  look(delayMs = 0): void {
-    if (this.cancelTimer !== null || this.closing.aborted) return;
-    if (!this.isDue && this.fault() === null) return;
-    this.cancelTimer = this.proposer.clock.setTimer(delayMs, () => void this.workAlone());
+  private readsUnlogged(): false {
+    this.hasReadUnlogged = true;
+    warnOnce(
+      `${this.proposer.id} has answered a read with initial values that the log could not take yet. If they are random or ` +
+        'come from the clock, other replicas have others. Set such values in an action.',
+    );
+    return false;
   }
 
   private get closing(): AbortSignal {

@@ -1,0 +1,221 @@
+import { isDeepStrictEqual } from 'node:util';
+import _ from 'lodash';
+import { expect, test } from 'vitest';
+import { plainCopy } from '../values/copy.js';
+import { callsText, encodeCall } from './calls.js';
+import { machineOf, Replicated } from './replicated.js';
+import { open } from './test/cluster.js';
+import { expectWarnings } from './test/warnings.js';
+
+type Act<State> = (state: State, text: string) => unknown;
+let lastName = 0;
+
+/** A node with one action. Each has another name, because a process gives each warning once. */
+async function start<State extends object>(initial: State, action: Act<State>) {
+  const name = `act${++lastName}`;
+  const warned = expectWarnings();
+  const { state } = await open(new (Replicated(initial, { [name]: action }))());
+  return {
+    name,
+    act: (text = '') => state[name]!(text),
+    read: <T>(query: (all: State) => T) => state.read(query),
+    all: () => state.read((all) => all),
+    warnings: () => warned.mock.calls.map(([message]) => String(message)),
+  };
+}
+
+test('libraries see the content of Maps and Sets, in an action and in a query', async () => {
+  const doc = { tags: new Set([1]), parts: new Map([['a', new Set([2])]]) };
+  const { act, read } = await start({ doc, copies: [] as unknown[] }, (s) => {
+    s.doc.tags.add(3);
+    // A second run must not depend on the error that asks for it.
+    return _.attempt(() => s.copies.push(_.cloneDeep(s.doc)));
+  });
+  expect(await act()).toBe(1);
+  expect(await read((s) => s.copies)).toEqual([{ ...doc, tags: new Set([1, 3]) }]);
+  const compared = await read(({ doc: { tags, parts } }) => [
+    isDeepStrictEqual(tags, parts.get('a')),
+    isDeepStrictEqual(tags, new Set([3, 1])),
+    isDeepStrictEqual(new Set([3, 1]), tags),
+  ]);
+  expect(compared).toEqual([false, true, true]);
+});
+
+test.each<[string, (map: Map<number, number>) => unknown]>([
+  ['could not be cloned', (map) => structuredClone(map)],
+  ['Use set() or add()', (map) => void Object.assign(map, { a: 1 })],
+])('a Map that a library has inspected loses nothing silently: %s', async (message, mistake) => {
+  const { act } = await start(new Map([[1, 2]]), (map) => _.size(map) && mistake(map));
+  await expect(act()).rejects.toThrow(message);
+});
+
+test('plainCopy has the changes so far, and is independent of the state', async () => {
+  const { act, all } = await start({ tags: new Set<number>() }, (s) => {
+    s.tags.add(1);
+    const copy = plainCopy(s);
+    copy.tags.add(2);
+    return structuredClone(copy).tags;
+  });
+  expect([await act(), await all()]).toEqual([new Set([1, 2]), { tags: new Set([1]) }]);
+});
+
+interface Tree {
+  [name: string]: Tree;
+}
+const newObjects: [string, (state: Tree) => Tree][] = [
+  ['an empty object', (s) => (s.page ??= {})],
+  ['an object in a new object', (s) => (s.page ??= { words: {} }).words!],
+  ['a chain of new objects', (s) => ((s.site ??= {}).page ??= {})],
+];
+const words = ['constructor', '__proto__', 'toString'];
+
+test.each(newObjects)(
+  'any text is a safe key in %s that the action has just stored',
+  async (_name, place) => {
+    const { act, read } = await start<Tree>({}, (s) => {
+      const object = place(s);
+      for (const word of words) (object[word] ??= {}).seen = {};
+    });
+    await act();
+    expect(await read((s) => Object.entries(place(s)))).toEqual(
+      words.map((word) => [word, { seen: {} }]),
+    );
+    expect(['seen' in {}, 'seen' in Object]).toEqual([false, false]);
+  },
+);
+
+test.each(words)('the argument %s is a safe key in a new object that has fields', async (word) => {
+  const { act, read } = await start<Record<string, Record<string, number>>>({}, (s, text) => {
+    const counts = (s.page ??= { total: 1 });
+    counts[text] = (counts[text] ?? 0) + 1;
+  });
+  await act(word);
+  expect(await read((s) => Object.values(s.page!))).toEqual([1, 1]);
+});
+
+test.each<[string, Act<{ stats: Record<string, number>; page?: Record<string, number> }>]>([
+  ['an object of the state', (s) => s.stats.refunds!++],
+  ['a new object', (s) => (s.page ??= {}).refunds!++],
+])('arithmetic on a missing field of %s throws, instead of storing NaN', async (_name, count) => {
+  const { act } = await start({ stats: {} }, count);
+  await expect(act()).rejects.toThrow('NaN from the missing field refunds');
+});
+
+const newCart = () => ({
+  items: [] as string[],
+  notes: {} as Record<string, string>,
+  tags: new Set<string>(),
+  prices: new Map<string, number>(),
+  at: new Date(0),
+  flags: new Uint8Array(1),
+});
+type Cart = ReturnType<typeof newCart>;
+type Carts = {
+  byId: Record<string, Cart>;
+  map: Map<string, Cart>;
+  list: Cart[];
+  shop?: Record<string, Cart>;
+};
+const noCarts: Carts = { byId: {}, map: new Map(), list: [] };
+
+function fill(cart: Cart, user: string): Cart {
+  cart.items.push(user);
+  cart.notes[user] = user;
+  cart.tags.add(user);
+  cart.prices.set(user, 1);
+  cart.at.setTime(cart.at.getTime() + 1);
+  cart.flags[0]!++;
+  return cart;
+}
+
+test.each<[string, (state: Carts, user: string, cart: Cart) => Cart]>([
+  ['a field', (s, user, cart) => (s.byId[user] ??= cart)],
+  ['a Map', (s, user, cart) => s.map.set(user, cart).get(user)!],
+  ['an array', (s, _user, cart) => s.list[s.list.push(cart) - 1]!],
+  ['a new object', (s, user, cart) => ((s.shop = {} as Carts['byId'])[user] ??= cart)],
+  ['a shallow copy', (s, user, cart) => (s.byId[user] ??= { ...cart })],
+])(
+  'a constant that an action stores in %s and then changes stays as it was',
+  async (_name, store) => {
+    const emptyCart = newCart();
+    const { act, warnings } = await start(noCarts, (s, user) => {
+      const cart = fill(store(s, user, emptyCart), user);
+      if (user === 'bad') throw new Error('refused');
+      return cart;
+    });
+    await expect(act('bad')).rejects.toThrow('refused');
+    for (const user of ['a', 'b']) expect(await act(user)).toEqual(fill(newCart(), user));
+    expect([isDeepStrictEqual(emptyCart, newCart()), warnings()]).toEqual([true, []]);
+  },
+);
+
+test('a constant that an action changes before it stores it gets one warning', async () => {
+  const emptyCart = newCart();
+  const { name, act, warnings } = await start(noCarts, (s, user) => {
+    s.byId[user] = fill(s.byId[user] ?? emptyCart, user);
+  });
+  for (const user of ['a', 'b', 'c']) await act(user);
+  expect(warnings()).toEqual([expect.stringMatching(`${name} stores an object.*plainCopy`)]);
+});
+
+test('an action that returns a large collection of the state keeps its result, and gets one warning', async () => {
+  const users = new Map<string, number>();
+  const { name, act, warnings } = await start({ users }, (s, key) => s.users.set(key, 1));
+  await act('a');
+  expect(warnings()).toEqual([]);
+  await act('b'.repeat(20_000));
+  expect(await act('c')).toHaveProperty('size', 3);
+  expect(warnings()).toEqual([expect.stringMatching(`${name} returns a large part.*braces`)]);
+});
+
+const counter = { n: 1, list: [1], owner: null as string | null };
+const withCounter = (action: Act<typeof counter>) => () => start(counter, action);
+const withRecord = (action: Act<Record<string, number>>) => () => start({}, action);
+const withList = (action: Act<number[]>) => () => start([1, 2], action);
+
+test.each([
+  ['a changed field', withCounter((s) => ({ ...s, n: s.n + 1 }))],
+  ['a field that was null', withCounter((s) => ({ ...s, owner: 'a' }))],
+  ['a deep copy', withCounter((s) => _.set(plainCopy(s), 'list.0', 2))],
+  ['a new entry of a Record', withRecord((s) => ({ ...s, a: 1 }))],
+  ['a longer array', withList((s) => [...s, 3])],
+  ['a larger Map', () => start(new Map<number, number>(), (s) => new Map(s).set(1, 2))],
+])('an action that only returns a new state throws: %s', async (_name, begin) => {
+  const { act } = await begin();
+  await expect(act()).rejects.toThrow('Change the state in place');
+});
+
+test.each([
+  ['some fields', withCounter((s) => ({ n: s.n + 1 }))],
+  ['one more field', withCounter((s) => ({ ...s, total: 2 }))],
+  ['a shorter array', withList((s) => s.filter((n) => n > 1))],
+  ['a change beside it', withCounter((s) => (s.list.push(2), { ...s, n: 0 }))],
+])('a result that may be a new state is returned with one warning: %s', async (_name, begin) => {
+  const { name, act, warnings } = await begin();
+  await Promise.all([act(), act()]);
+  expect(warnings()).toEqual([expect.stringMatching(`${name} seems to return.*in place`)]);
+});
+
+test.each([
+  ['the state', withCounter((s) => s)],
+  ['a copy of the state', withCounter((s) => plainCopy(s))],
+  ['a copy after a change', withCounter((s) => (s.n++, { ...s, isDone: true }))],
+  ['a summary', withCounter((s) => ({ ...s, list: s.list.length }))],
+  ['other fields', withCounter((s) => ({ count: s.n }))],
+  ['removed items', withList((s) => s.splice(0))],
+])('an action can return %s', async (_name, begin) => {
+  const { act, warnings } = await begin();
+  await Promise.all([act(), act()]);
+  expect(warnings()).toEqual([]);
+});
+
+test('a call in a log of version 0.1 has the effect that it had there', () => {
+  const act = (s: Record<string, Record<string, unknown>>, word: string) => {
+    (s.stats!.refunds as number)++;
+    s.stats!.inherits = (s.page = {} as Record<string, unknown>)[word] !== undefined;
+  };
+  const machine = machineOf(new (Replicated({ stats: {} }, { act }))());
+  const data = Buffer.from(callsText([encodeCall('act', ['constructor'])]));
+  machine.apply({ index: 1, term: 1, data });
+  expect(machine.query((s) => s)).toEqual({ stats: { refunds: NaN, inherits: true }, page: {} });
+});

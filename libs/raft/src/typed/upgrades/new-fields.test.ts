@@ -102,14 +102,17 @@ it('an initial state with another random key at each start adds neither entries 
   expect([stored.root, stored.fields]).toEqual([first.stored.root, first.stored.fields]);
 });
 
-it('a migration can compute a new field below the top before it gets its initial value', () => {
+it('a migration finds a new field below the top missing, and a warning names one that it leaves out', () => {
+  const warned = expectWarnings();
   const migrations = { 1: (s: { stats: { sum?: number } }) => (s.stats.sum ??= 7) };
-  const { stored } = release(
+  const migrated = release(
     release(null, { stats: {} }),
     { stats: { sum: 0, max: 0 } },
     { migrations },
   );
-  expect(stored.root).toEqual({ stats: { sum: 7, max: 0 } });
+  const later = release(migrated, { stats: { sum: 0, max: 0, min: 0 } }, { migrations });
+  expect(later.stored.root).toEqual({ stats: { sum: 7, min: 0 } });
+  expect(warned).toHaveBeenCalledWith(expect.stringContaining('stats.max'), 'QuorateWarning');
 });
 
 it('all replicas read the same random initial values before any action, also those of a later release', async () => {

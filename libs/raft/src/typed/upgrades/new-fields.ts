@@ -1,7 +1,6 @@
 /**
  * Gives the state the fields that a release has added to its initial state, each once. For that, `StoredState.fields` also
- * holds the shape of each plain object below the top: the JSON of its path and its names. To version 0.2, a shape is the
- * name of a field that it does not have.
+ * holds the shape of each plain object below the top, as JSON. To version 0.2, a shape is the name of a field that it lacks.
  */
 import { warnOnce } from '../../node/mistakes.js';
 import { copy } from '../../values/copy.js';
@@ -12,6 +11,9 @@ import type { StoredState } from '../stored-state.js';
 /** Each shape repeats its path, so a long chain of objects would fill the log. */
 const maxDepth = 16;
 const shapeMark = '\0';
+
+/** The names of an object in the initial state of a release, and the last migration of that release. */
+type Shape = readonly [path: readonly string[], names: readonly string[], migration: number];
 
 interface Release {
   readonly definition: Definition;
@@ -43,17 +45,21 @@ export function addNewFields(view: unknown, release: Release): string[] {
   return [...stored.newFields(definition.initial), ...shapes.map(({ text }) => text)];
 }
 
-export function firstShapes(initial: object): string[] {
-  return newShapes(initial, initial, new Set()).map(({ text }) => text);
+export function firstShapes(definition: Definition): string[] {
+  return newShapes(definition.initial, definition, new Set()).map(({ text }) => text);
 }
 
-/** None while the log holds calls. None before the last migration either, so that migrations find these fields missing. */
+/** None while the log holds calls, or the state has other migrations than this program. */
 function dueShapes(state: unknown, { definition, stored }: Release): NewShape[] {
   if (stored.history?.migration.done !== definition.lastMigration) return [];
-  return newShapes(state, definition.initial, stored.fields ?? new Set());
+  return newShapes(state, definition, stored.fields ?? new Set());
 }
 
-function newShapes(state: unknown, initialState: object, fields: ReadonlySet<string>): NewShape[] {
+function newShapes(
+  state: unknown,
+  definition: Definition,
+  fields: ReadonlySet<string>,
+): NewShape[] {
   const logged = loggedShapes(fields);
   const shapes: NewShape[] = [];
   const seen = new Set<unknown>();
@@ -61,52 +67,52 @@ function newShapes(state: unknown, initialState: object, fields: ReadonlySet<str
     if (!isFields(initial) || !isFields(target) || seen.has(target)) return;
     seen.add(target);
     const names = Object.keys(initial);
-    const text = shapeMark + JSON.stringify([path, names]);
-    const present = (name: string) => Object.hasOwn(target, name);
-    let added: string[] | null = [];
+    const shape: Shape = [path, names, definition.lastMigration];
+    const text = shapeMark + JSON.stringify(shape);
+    let added: string[] | null = null;
     if (path.length > 0 && !fields.has(text)) {
-      const earlier = logged.get(JSON.stringify(path));
-      added = namesToAdd(path, initial, earlier, present);
+      added = namesToAdd(shape, logged.get(JSON.stringify(path)) ?? [], target);
       if (added !== null) shapes.push({ text, initial, target, added });
     }
     if (path.length === maxDepth) return;
     for (const name of names) {
-      if (present(name)) visit([...path, name], initial[name], target[name]);
+      if (Object.hasOwn(target, name)) visit([...path, name], initial[name], target[name]);
       else if (added?.includes(name)) visit([...path, name], initial[name], initial[name]);
     }
   };
-  visit([], initialState, state);
+  visit([], definition.initial, state);
   return shapes;
 }
 
 /** null if the shape must not be logged. */
 function namesToAdd(
-  path: readonly string[],
-  initial: Fields,
-  earlier: readonly (readonly string[])[] | undefined,
-  isPresent: (name: string) => boolean,
+  [path, names, migration]: Shape,
+  earlier: readonly Shape[],
+  target: Fields,
 ): string[] | null {
-  const known = new Set(earlier?.flat());
-  const missing = Object.keys(initial).filter((name) => !known.has(name) && !isPresent(name));
+  const known = new Set(earlier.flatMap(([, itsNames]) => itsNames));
+  const missing = names.filter((name) => !known.has(name) && !Object.hasOwn(target, name));
+  const [, lastNames = [], lastMigration] = earlier.at(-1) ?? [];
+  // A migration may have moved another object to this path, and version 0.2 has logged no shapes.
+  const isComparable = lastMigration === migration;
   // Otherwise the names may be data, such as a random id, of which each start would add another.
-  const hasOnlyGrown = earlier?.at(-1)?.every((name) => Object.hasOwn(initial, name));
-  if (hasOnlyGrown === true || missing.length === 0) return missing;
-  const reason =
-    earlier === undefined ? 'an action may have deleted it' : 'it may replace another field';
+  const hasOnlyGrown = new Set([...names, ...lastNames]).size === names.length;
+  if (missing.length === 0 || (isComparable && hasOnlyGrown)) return missing;
+  const reason = isComparable ? 'it may replace another field' : 'an action may have deleted it';
   warnOnce(
     `The state does not get ${[...path, missing[0]].join('.')} from its initial state, because ${reason}. If the state needs it, add it in a migration.`,
   );
-  return earlier === undefined ? [] : null;
+  return isComparable ? null : [];
 }
 
-/** The lists of names by the JSON of their path, the oldest first. */
-function loggedShapes(fields: ReadonlySet<string>): Map<string, string[][]> {
-  const shapes = new Map<string, string[][]>();
+/** By the JSON of their paths, the oldest first. */
+function loggedShapes(fields: ReadonlySet<string>): Map<string, Shape[]> {
+  const shapes = new Map<string, Shape[]>();
   for (const text of fields) {
     if (!text.startsWith(`${shapeMark}[[`)) continue;
-    const [path, names] = JSON.parse(text.slice(1)) as [string[], string[]];
-    const key = JSON.stringify(path);
-    shapes.set(key, [...(shapes.get(key) ?? []), names]);
+    const shape = JSON.parse(text.slice(1)) as Shape;
+    const key = JSON.stringify(shape[0]);
+    shapes.set(key, [...(shapes.get(key) ?? []), shape]);
   }
   return shapes;
 }

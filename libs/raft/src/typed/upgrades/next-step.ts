@@ -24,7 +24,7 @@ function initialStep({ definition, stored }: TypedMachine): Change {
   const stopping = [...migrations].filter(([, { stopsOlderPrograms }]) => stopsOlderPrograms);
   return {
     initial: encode(initial, 'state'),
-    fields: [...stored.newFields(initial), ...firstShapes(initial)],
+    fields: [...stored.newFields(initial), ...firstShapes(definition)],
     migration: { done: lastMigration, required: stopping.at(-1)?.[0] ?? 0 },
   };
 }

@@ -12,7 +12,7 @@ const parts = {
   '@quorate/kv': 1,
   '@quorate/client': 1,
   '@quorate/embed': 2,
-  '@quorate/node': 12,
+  '@quorate/node': 17,
   '@quorate/dashboard': 1,
   '@quorate/playground': 1,
   '@quorate/packaging': 1,

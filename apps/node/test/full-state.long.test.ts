@@ -98,6 +98,14 @@ it.each([5, 7])(
   1_800_000,
 );
 
+it('an action that needs more than the heap of its replica fails, and the replica keeps working', async () => {
+  const { ask } = await members({});
+  const rows = (await ask('fill', 5)) as number;
+  expect(await ask('load', 5, rows * 3)).toBe('command-failed');
+  expect(['command-failed', 'quota-exceeded']).toContain(await ask('mark'));
+  expect([await ask('count'), await ask('keep', 1)]).toEqual([rows, null]);
+}, 600_000);
+
 it('an application that fills its own heap lowers the quota until it has room again', async () => {
   const { n1, ask, quota, log } = await members({});
   await ask('hold', 170);

@@ -11,6 +11,7 @@ const table = new (Replicated(
   {
     add: (state, seed, length) => state.rows.push(...Array.from({ length }, makerOf(seed))),
     load: (state, seed, length) => void (state.rows = Array.from({ length }, makerOf(seed))),
+    mark: ({ rows }) => rows.forEach((row) => (row.isMarked = true)),
     keep: (state, length) => void (state.rows.length = length),
   },
 ))();
@@ -30,6 +31,7 @@ const tasks = {
     }
   },
   load: (seed, length) => table.load(seed, length),
+  mark: () => table.mark(),
   keep: (length) => table.keep(length),
   count: () => table.read(({ rows }) => rows.length),
   /** Data of the application itself. */

@@ -42,7 +42,7 @@ export { decodeSessionEntry, encodeSessionEntry } from './node/sessions/session-
 export type { FounderPorts } from './node/founding/founder.js';
 export type { Reply } from './node/founding/rule.js';
 export { realClock } from './placement/test-clock.js';
-export { sha256 } from './platform.js';
+export { heapUse, sha256 } from './platform.js';
 export { FileLog } from './storage/file-log.js';
 export {
   type Fault as FileFault,

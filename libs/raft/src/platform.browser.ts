@@ -17,6 +17,10 @@ export function asyncContext(): null {
   return null;
 }
 
+export function heapUse(): { usedBytes: number; limitBytes: number } {
+  return { usedBytes: 0, limitBytes: Infinity };
+}
+
 export function warn(message: string): void {
   console.warn(`QuorateWarning: ${message}`);
 }

@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import * as crypto from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { clearTimeout, setImmediate as realImmediate, setTimeout } from 'node:timers';
+import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import * as zlib from 'node:zlib';
 
 export { basename, dirname, join } from 'node:path';
@@ -35,6 +36,18 @@ export function sha256(bytes: Uint8Array): Buffer {
 /** null in a browser. */
 export function asyncContext<T>(): AsyncLocalStorage<T> | null {
   return new AsyncLocalStorage();
+}
+
+/** The part of the heap for objects that last. The limit that Node.js reports includes up to 192 MiB for new objects. */
+export function heapUse(): { usedBytes: number; limitBytes: number } {
+  const flags = [process.env.NODE_OPTIONS, ...process.execArgv].join(' ');
+  const lastFlag = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1);
+  const byFlag = Number(lastFlag?.[1]) * 2 ** 20 || Infinity;
+  const spaces = getHeapSpaceStatistics().filter(({ space_name }) => space_name !== 'new_space');
+  return {
+    usedBytes: spaces.reduce((sum, space) => sum + space.space_used_size, 0),
+    limitBytes: Math.min(getHeapStatistics().heap_size_limit, byFlag),
+  };
 }
 
 export function warn(message: string): void {

@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os';
-import { getHeapStatistics } from 'node:v8';
 import { sizeText } from '@quorate/contract';
 import type { Limits } from '@quorate/raft';
+import { heapUse } from '@quorate/raft/internals';
 
 const MIB = 1024 * 1024;
 
@@ -24,15 +24,7 @@ export interface MemoryPlan extends Memory {
 export function memoryOfProcess(): Memory {
   // Without a limit, this is 0, undefined or a huge number, depending on the system.
   const container = process.constrainedMemory() || Infinity;
-  const heap = Math.min(getHeapStatistics().heap_size_limit, oldSpaceLimit());
-  return { total: Math.min(container, totalmem()), heap };
-}
-
-/** The limit that Node.js reports includes up to 192 MiB for new objects, which cannot hold a store. The last flag applies. */
-function oldSpaceLimit(): number {
-  const flags = [process.env.NODE_OPTIONS, ...process.execArgv].join(' ');
-  const last = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1);
-  return Number(last?.[1]) * MIB || Infinity;
+  return { total: Math.min(container, totalmem()), heap: heapUse().limitBytes };
 }
 
 export function planMemory(memory: Memory, quotaBytes = defaultQuota(memory)): MemoryPlan {

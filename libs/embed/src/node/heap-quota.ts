@@ -1,6 +1,6 @@
 import { constants, performance, PerformanceObserver } from 'node:perf_hooks';
-import { getHeapStatistics } from 'node:v8';
 import * as vm from 'node:vm';
+import { heapUse } from '@quorate/raft/internals';
 import type { MemoryPlan } from '../config/memory.js';
 
 const MIB = 1024 * 1024;
@@ -91,7 +91,7 @@ export function watchHeap(
   let timer: NodeJS.Timeout | undefined;
   const observer = new PerformanceObserver((list) => {
     if (!list.getEntries().some(isFullCollection)) return;
-    const heapBytes = getHeapStatistics().used_heap_size;
+    const heapBytes = heapUse().usedBytes;
     const reading = { at: performance.now(), heapBytes, storeBytes: storeBytes() };
     if (quota.add(reading)) changed(reading);
     clearTimeout(timer);

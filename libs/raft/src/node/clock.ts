@@ -27,3 +27,6 @@ export function schedulerOf(clock: Clock): Scheduler {
     soon: (fire) => (clock.soon === undefined ? soon(fire) : clock.soon(fire)),
   };
 }
+
+/** The longest delay that a timer of Node.js supports. */
+export const maxTimerMs = 2 ** 31 - 1;

@@ -16,13 +16,19 @@ export function plainCopy<T>(value: T): T {
  * @param known objects that have their copy already. The new ones are added.
  * @throws UnstorableError
  */
-export function copy<T>(value: T, name: string, known = new Map<unknown, object>()): T {
+export function copy<T>(
+  value: T,
+  name: string,
+  known = new Map<unknown, object>(),
+  beforeObject?: () => void,
+): T {
   const unfilled: [Kind, source: object, target: object][] = [];
   const copyOf = (part: unknown): unknown => {
     if (isScalar(part)) return part;
     if (known.has(part)) return known.get(part);
     const kind = kindOf(part);
     if (kind === null) throw new UnstorableError(part, value, name);
+    beforeObject?.();
     const target = kinds[kind].create(byteLengthOf(part as object));
     known.set(part, target);
     if (ArrayBuffer.isView(part)) (target as Uint8Array).set(part as Uint8Array);

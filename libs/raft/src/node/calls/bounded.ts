@@ -1,7 +1,5 @@
+import { maxTimerMs } from '../clock.js';
 import type { Clock } from '../options.js';
-
-/** A timer with a longer delay would fire at once. */
-const longestTimerMs = 2 ** 31 - 1;
 
 /** The limits of a wait, and the errors when they are reached. */
 export interface Bound {
@@ -17,7 +15,7 @@ export async function bounded<T>(work: Promise<T>, bound: Bound): Promise<T> {
   const { clock, signal } = bound;
   const ends: (() => void)[] = [];
   const limit = new Promise<never>((_resolve, reject) => {
-    const delayMs = Math.min(Math.max(0, bound.timeoutMs), longestTimerMs);
+    const delayMs = Math.min(Math.max(0, bound.timeoutMs), maxTimerMs);
     ends.push(clock.setTimer(delayMs, () => reject(bound.timedOut())));
     if (signal === undefined) return;
     const abort = () => reject(bound.aborted?.(signal.reason) ?? bound.timedOut());

@@ -1,5 +1,6 @@
 import { RaftError } from '../../errors.js';
 import type { Caller } from '../calls/caller.js';
+import { maxTimerMs } from '../clock.js';
 import { callOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock } from '../options.js';
 import type { Proposed } from '../proposed.js';
@@ -157,5 +158,3 @@ export class Session<Result> implements AsyncDisposable {
 
 /** The shortest time between two keep-alives. */
 const minTimerMs = 50;
-/** The longest delay that a timer of Node.js supports. */
-const maxTimerMs = 2 ** 31 - 1;

@@ -1,6 +1,7 @@
 import { type Fields, kindOf, kinds } from '../../values/kinds.js';
 import { isObject } from '../calls.js';
 import { refuseNaN } from './draft.js';
+import type { HeapGuard } from './heap-guard.js';
 
 const inheritedName = new RegExp(Object.getOwnPropertyNames(Object.prototype).join('|'), 'i');
 
@@ -43,6 +44,7 @@ export class NewObjects {
   constructor(
     private readonly views: ReadonlyMap<unknown, object>,
     private readonly call: string,
+    private readonly heap: HeapGuard,
   ) {
     [active, missingName] = [this, null];
   }
@@ -53,6 +55,7 @@ export class NewObjects {
     for (let object = open.pop(); object !== undefined; object = open.pop()) {
       const kind = this.views.has(object) || this.items.has(object) ? null : kindOf(object);
       if (kind === null) continue;
+      this.heap.step();
       const items = kinds[kind].itemsOf(object);
       this.items.set(object, items);
       for (const item of items) if (isObject(item)) open.push(item);

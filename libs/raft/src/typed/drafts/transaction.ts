@@ -5,9 +5,11 @@ import { ArrayDraft } from './array-draft.js';
 import { mapDraft, setDraft } from './collection-drafts.js';
 import { type Contents, type Edit, type Leaf, ownContents } from './content.js';
 import type { Draft, Run, Views } from './draft.js';
+import { HeapGuard } from './heap-guard.js';
 import { NewObjects } from './new-objects.js';
 import { ObjectDraft } from './object-draft.js';
 
+const largeCount = 4096;
 const startAgain = new Error('this action or query starts again, with real Maps and Sets');
 
 /**
@@ -39,6 +41,7 @@ class ActiveRun implements Run {
   startsAgain = false;
   hasListedRoot = false;
   newObjects: NewObjects | null = null;
+  readonly heap = new HeapGuard();
 
   constructor(
     private readonly root: object,
@@ -54,7 +57,8 @@ class ActiveRun implements Run {
   }
 
   wrote(value: unknown): void {
-    if (isObject(value)) (this.newObjects ??= new NewObjects(this.views, this.call)).add(value);
+    if (isObject(value))
+      (this.newObjects ??= new NewObjects(this.views, this.call, this.heap)).add(value);
   }
 
   listed(base: object): void {
@@ -81,6 +85,8 @@ export class Transaction implements Views {
   end(): void {
     this.run?.newObjects?.restore();
     this.run = null;
+    // The workspace needs this memory, and a review still holds the transaction.
+    if (this.bases.size > largeCount) for (const map of [this.drafts, this.bases]) map.clear();
   }
 
   get hasCopies(): boolean {
@@ -96,6 +102,7 @@ export class Transaction implements Views {
     if (typeof stored !== 'object' || stored === null) return stored;
     let draft = this.drafts.get(stored);
     if (draft === undefined) {
+      this.run?.heap.step();
       draft = draftOf(stored, this.contents, this);
       this.drafts.set(stored, draft);
       this.bases.set(draft.view, stored);
@@ -109,7 +116,12 @@ export class Transaction implements Views {
 
   toStore(value: unknown, key: unknown): unknown {
     if (isScalar(value)) return value;
-    return copy(value, `the state's ${isScalar(key) ? String(key) : 'entry'}`, this.bases);
+    return copy(
+      value,
+      `the state's ${isScalar(key) ? String(key) : 'entry'}`,
+      this.bases,
+      this.run?.heap.step,
+    );
   }
 
   /**
@@ -119,6 +131,7 @@ export class Transaction implements Views {
   edits(): [object, Edit][] {
     const edits: [object, Edit][] = [];
     for (const draft of this.drafts.values()) {
+      this.run?.heap.step();
       const edit = draft.edit();
       if (edit !== null) edits.push([draft.base, edit]);
     }

@@ -118,12 +118,13 @@ export class Upgrader {
     const { clock, id, node } = this.proposer;
     const { failures } = partsOf(node).driver;
     const timeoutMs = deadline - clock.now();
-    const message = `${id} could not initialize or migrate its state in time. Nothing was changed. Try again.`;
+    const message = `${id} could not initialize or migrate its state in time. Nothing was changed.`;
     return bounded(this.start(), {
       clock,
       timeoutMs,
       signal,
-      timedOut: () => new RaftError('deadline', message, tryAgain),
+      timedOut: () =>
+        new RaftError('deadline', `${message} ${this.unreadiness ?? 'Try again.'}`, tryAgain),
       aborted: (reason) => failures.aborted({ timeoutMs, outcome: 'not-applied' }, reason),
     });
   }

@@ -1,4 +1,4 @@
-import { Controller, Get, Header, Query, Req } from '@nestjs/common';
+import { Controller, Get, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { Access, NoQuery } from '@quorate/contract';
 import type { FastifyRequest } from 'fastify';
@@ -15,7 +15,6 @@ export class AccessController {
     limited: 'allowed',
     answer: Access,
   })
-  @Header('cache-control', 'no-store')
   getAccess(@Query({ schema: NoQuery }) _query: NoQuery, @Req() request: FastifyRequest): Access {
     return accessOf(request.token);
   }

@@ -53,7 +53,8 @@ export class WorkerBackend implements Backend {
       node,
       method,
       path,
-      headers: Object.fromEntries(new Headers(headers)),
+      // The id of the request in `accept` would only lengthen a shared link.
+      headers: Object.fromEntries([...new Headers(headers)].filter(([name]) => name !== 'accept')),
       body: (body ?? null) as string | Uint8Array | null,
     };
     const answer = await new Promise<ClusterAnswer | null>((resolve) => {

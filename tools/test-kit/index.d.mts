@@ -85,4 +85,4 @@ export class Program implements AsyncDisposable {
 }
 
 /** The shape of values for a seed, and a function that makes a new value of it. */
-export function shapeOf(seed: number): { readonly name: string; make(): unknown };
+export function shapeOf(seed: number): { readonly name: string; readonly make: () => unknown };

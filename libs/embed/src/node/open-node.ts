@@ -71,9 +71,8 @@ export async function openNode(
 
 function logQuota(bytes: number, reading: Reading, { memory }: Config, log: Log): void {
   const text = `this node now allows a quota of ${sizeText(bytes)}: the process uses ${sizeText(reading.heapBytes)} of its heap limit of ${sizeText(memory.heap)}`;
-  if (bytes === memory.quotaBytes || reading.storeBytes < bytes / 2) log.info(text);
-  else
-    log.warn(
-      `${text}, and the store has ${sizeText(reading.storeBytes)}. Remove data, or give the process a larger heap.`,
-    );
+  if (bytes === memory.quotaBytes || reading.storeBytes < bytes / 2) return log.info(text);
+  log.warn(
+    `${text}, and the store has ${sizeText(reading.storeBytes)}. Remove data, or give the process a larger heap.`,
+  );
 }

@@ -70,6 +70,7 @@ describe('states beside the store', () => {
       opening: true,
       unreadiness: true,
       neverReplayUpTo: true,
+      delayProposal: true,
     } satisfies Record<keyof RaftExtensions, true>;
     expect(Object.keys(extensions).filter((name) => name in store && !(name in machine))).toEqual(
       [],
@@ -264,8 +265,9 @@ describe('the quota', () => {
     // The members hold the old and the new rows at the same time.
     await rows.load(30_000);
     const { applied } = node.marks;
-    const message = expect.stringContaining('Split it into 3 or more steps');
-    await expect(rows.load(100_000)).rejects.toMatchObject({ ...full, message });
+    const tooMany = rows.load(100_000);
+    await expect(tooMany).rejects.toMatchObject(full);
+    await expect(tooMany).rejects.toThrow('Split it into 3 or more steps');
     await expect(rows.write()).rejects.toThrow('needs 10 MiB on each member');
     expect(node.marks.applied).toBe(applied + 2);
   });

@@ -13,11 +13,11 @@ describe('a subclass that overrides an action', () => {
   class Checked extends Account {
     readonly #least = 1;
 
-    override async pay(amount: number) {
+    override pay = async (amount: number) => {
       await this.note();
       if (amount < this.#least) throw new RangeError('too little');
       return super.pay(amount);
-    }
+    };
   }
 
   test('checks the arguments of a call with a key, and no action of a repeated call is applied twice', async () => {
@@ -38,12 +38,14 @@ describe('a subclass that overrides an action', () => {
   });
 
   test('runs once if it calls withKey itself', async () => {
-    class InCents extends Account {
-      override async pay(euros: number) {
+    class InCents extends Account {}
+    // A method, as in JavaScript. TypeScript allows only a property in this place.
+    Object.assign(InCents.prototype, {
+      async pay(this: Account, euros: number) {
         await this.read(() => null);
         return this.withKey('only').pay(euros * 100);
-      }
-    }
+      },
+    });
     const { state } = await open(new InCents());
     expect([await state.pay(2), await state.with({}).pay(2)]).toEqual([200, 200]);
   });

@@ -28,7 +28,11 @@ export function checkedOptions(given: ActionOptions): ActionOptions {
   must(unknown === undefined, `the option ${unknown} of with()`, `one of ${usage}`);
   const isFence = typeof fence?.lock === 'string' && Number.isSafeInteger(fence.token);
   must(fence === undefined || isFence, 'fence', '{ lock, token }, as the work of a lock gets it');
-  must(signal === undefined || typeof signal?.aborted === 'boolean', 'signal', 'an AbortSignal');
+  must(
+    signal === undefined || (isObject(signal) && 'aborted' in signal),
+    'signal',
+    'an AbortSignal',
+  );
   if (key !== undefined) checkKey(key);
   if (timeoutMs !== undefined) checkTimeout(timeoutMs);
   return {

@@ -57,8 +57,8 @@ class ActiveRun implements Run {
   }
 
   wrote(value: unknown): void {
-    if (isObject(value))
-      (this.newObjects ??= new NewObjects(this.views, this.call, this.heap)).add(value);
+    if (!isObject(value)) return;
+    (this.newObjects ??= new NewObjects(this.views, this.call, this.heap)).add(value);
   }
 
   listed(base: object): void {

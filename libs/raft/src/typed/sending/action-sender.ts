@@ -61,8 +61,9 @@ export class ActionSender {
       this.waiting.add(waiting);
       this.sendSoon();
     });
-    if (options.timeoutMs !== undefined)
+    if (options.timeoutMs !== undefined) {
       this.chosenDeadline = Math.max(this.chosenDeadline, deadline);
+    }
     const limitMs =
       options.timeoutMs ?? (deadline < this.chosenDeadline ? 2 * timeoutMs : Infinity);
     if (waiting === undefined || (limitMs === Infinity && signal === undefined)) return ending;

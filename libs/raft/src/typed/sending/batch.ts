@@ -47,7 +47,8 @@ export function runBatch(calls: readonly Waiting[], parts: BatchParts): BatchRun
 function runTogether(calls: readonly Waiting[], parts: BatchParts): BatchRun {
   const { machine } = parts;
   const { endings, change } = runAll(calls, parts);
-  const mayNotFit = change !== null && (calls[0]?.metFullStore || isLarge(change, machine.shared));
+  const mayNotFit =
+    change !== null && (calls[0]?.metFullStore === true || isLarge(change, machine.shared));
   const refusal = mayNotFit ? machine.quotaRefusalOf(change) : null;
   if (change !== null && refusal === null) return { endings, change };
   if (endings.length > 1) return runTogether(calls.slice(0, endings.length >> 1), parts);

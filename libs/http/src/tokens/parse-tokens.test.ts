@@ -263,3 +263,10 @@ describe('a line with limits', () => {
     expect([...messages, ...tokens.map(({ name }) => name)].join()).not.toContain(first);
   });
 });
+
+it.each(['\u2764\uFE0F/', '\u0645\u06CC\u200C\u0631\u0648\u0645/'])(
+  'the prefix %j gives access, because its invisible character is part of its spelling',
+  (prefix) => {
+    expect(parseTokens(`writer:"${prefix}" ${first} team`)[0]?.limits?.write).toEqual([prefix]);
+  },
+);

@@ -9,6 +9,8 @@ const MIN_TOKEN_LENGTH = 16;
 
 /** Characters that an editor does not show, or shows as a space. */
 const invisible = /(?![ \t])[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/u;
+/** Emoji, Persian and other scripts are spelt with joiners and variation selectors. */
+const partOfSpelling = /(?<=[^\p{ASCII}\p{Script=Latin}])(?:\u200c|\u200d|\ufe0f)+/gu;
 
 /**
  * Why a line must give no access, without a word of that line. null if it may.
@@ -16,14 +18,14 @@ const invisible = /(?![ \t])[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Point}\u
  * @param words those after the rights
  */
 export function slipIn(rights: string, [token = '', ...name]: readonly string[]): string | null {
-  if (invisible.test(rights)) {
+  if (invisible.test(rights.replaceAll(partOfSpelling, ''))) {
     return 'a prefix has an invisible character. Type the prefix again. If the keys have that character, write it as in JSON: "a\\u200b/"';
   }
   if (/^\W*(reader|writer|operator)\W*$/i.test(token)) {
     return 'its token looks like a role. Write one role, or a prefix after each role. To read every key, write reader:*';
   }
   return isPrefix(token, name)
-    ? 'its token looks like a prefix. Join each prefix to a role with a colon, and put one with spaces in double quotes: writer:team-a/ 3f9c0a… team-a'
+    ? 'its token looks like a prefix. Join each prefix to a role with a colon, and put one with spaces in double quotes: writer:team-a/ 3f9c0a… team-a. If it is the token, replace it by a longer one'
     : null;
 }
 

@@ -107,7 +107,7 @@ it.each([
   ['ttlMs', 'ttl TTL ttlSeconds ttl_ms EX px EXAT PXAT expiration expireIn expiresAt maxAge'],
   ['lease', 'leaseId'],
   ['keepTtl', 'KEEPTTL keepTTL ignoreLease'],
-  ['ifAbsent', 'NX nx ifNoneMatch If-None-Match ifNotExists onlyIfAbsent overwrite'],
+  ['ifAbsent', 'NX nx ifabsent ifNoneMatch If-None-Match ifNotExists onlyIfAbsent overwrite'],
   ['ifIndex', 'ifMatch if-match etag cas versionstamp version index mod_revision prevIndex'],
   ['fence', 'lock fencingToken'],
   ['txn', 'XX IFEQ condition if ifExists ifValue prevValue check compare expected'],

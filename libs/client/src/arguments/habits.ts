@@ -30,6 +30,8 @@ const habits: readonly (readonly [RegExp, Habit])[] = [
 
 /** undefined unless the name looks like an expiry or a condition. */
 export function habitOf(name: string): Habit | undefined {
-  const words = name.replace(/(?<=[a-z])(?=[A-Z])|[-_]/g, ' ').toLowerCase();
+  const words = name
+    .replace(/(?<=[a-z])(?=[A-Z])|(?<=^if)(?=absent|exists|index|m[ai]|no|version)|[-_]/g, ' ')
+    .toLowerCase();
   return habits.find(([pattern]) => pattern.test(words))?.[1];
 }

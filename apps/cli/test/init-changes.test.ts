@@ -200,7 +200,7 @@ describe('secrets', () => {
   it('client.sh warns if it is loaded from a copy of the folder', () => {
     cpSync(dir, `${dir}2`, { recursive: true });
     const errorsIn = (cwd: string) =>
-      spawnSync('bash', ['-uc', '. ./client.sh'], { cwd, encoding: 'utf8' }).stderr;
+      spawnSync('bash', ['--norc', '-uc', '. ./client.sh'], { cwd, encoding: 'utf8' }).stderr;
     expect([errorsIn(dir), errorsIn(`${dir}2`)]).toEqual(['', expect.stringContaining('--update')]);
   });
 

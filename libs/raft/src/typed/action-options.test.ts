@@ -37,6 +37,14 @@ describe('a subclass that overrides an action', () => {
     await eventually(async () => expect(await state.read(({ paid }) => paid)).toBe(103));
   });
 
+  test('applies two equal calls under one key, and neither again at a repetition', async () => {
+    class Twice extends Account {
+      override pay = (amount: number) => super.pay(amount).then(() => super.pay(amount));
+    }
+    const { state } = await open(new Twice());
+    expect([await state.withKey('k').pay(1), await state.withKey('k').pay(1)]).toEqual([2, 2]);
+  });
+
   test('runs once if it calls withKey itself', async () => {
     class InCents extends Account {}
     // A method, as in JavaScript. TypeScript allows only a property in this place.

@@ -2,6 +2,7 @@
  * A subclass can override an action, for example to check its arguments. The options of `with` must then pass through the
  * application's method to `super`. An asynchronous context carries them, because the method may await, and may need its own `this`.
  */
+import { RaftError } from '../errors.js';
 import { warnOnce } from '../node/mistakes.js';
 import { asyncContext, sha256 } from '../platform.js';
 import type { ActionOptions } from './action-options.js';
@@ -13,7 +14,8 @@ interface Running {
   readonly state: object;
   readonly action: string;
   readonly options: ActionOptions;
-  otherCalls: number;
+  /** How often it has called each action. */
+  readonly calls: Map<string, number>;
   /** Timers that the override has started keep its context. */
   hasEnded: boolean;
 }
@@ -44,14 +46,33 @@ export function callOverride(
   return runAs(state, action, options, () => (Reflect.get(state, action) as Method)(...args));
 }
 
-/** The options of the override that calls this action. Each call of another action gets a key of its own. */
+/** The options of the override that calls this action. Its first call of its own action gets the key, and each other call a derived key. */
 export function optionsFor(state: object, action: string): ActionOptions {
   const running = runningAt(state);
-  if (running === undefined) return {};
-  const { options } = running;
-  if (running.action === action || options.key === undefined) return options;
-  const call = Buffer.from(`${++running.otherCalls} ${action} ${options.key}`);
+  if (running?.options.key === undefined) return running?.options ?? {};
+  const { options, calls } = running;
+  const earlier = calls.get(action) ?? 0;
+  calls.set(action, earlier + 1);
+  if (running.action === action && earlier === 0) return options;
+  const call = Buffer.from(`${earlier} ${action} ${options.key}`);
   return { ...options, key: sha256(call).toString('base64') };
+}
+
+/** Sends a call with `optionsFor`. After a retryable error, the override may repeat it, and then it needs the same key. */
+export function sendWithOptions(
+  state: object,
+  action: string,
+  send: (options: ActionOptions) => Promise<unknown>,
+): Promise<unknown> {
+  const calls = runningAt(state)?.calls;
+  const earlier = calls?.get(action) ?? 0;
+  const sent = send(optionsFor(state, action));
+  if (calls === undefined) return sent;
+  return sent.catch((error: unknown) => {
+    const isLatest = calls.get(action) === earlier + 1;
+    if (isLatest && error instanceof RaftError && error.retryable) calls.set(action, earlier);
+    throw error;
+  });
 }
 
 /** For code that the node calls. It can inherit the context of any call that has made the node work. */
@@ -65,7 +86,7 @@ function runningAt(state: object): Running | undefined {
 }
 
 function runAs(state: object, action: string, options: ActionOptions, work: () => unknown) {
-  const running = { state, action, options, otherCalls: 0, hasEnded: false };
+  const running = { state, action, options, calls: new Map<string, number>(), hasEnded: false };
   const result = context === null ? work() : context.run(running, work);
   const end = () => void (running.hasEnded = true);
   if (result instanceof Promise) return result.finally(end);

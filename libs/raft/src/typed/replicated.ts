@@ -9,7 +9,7 @@ import { checkTimeout, must } from '../node/settings.js';
 import { type ActionOptions, checkedOptions } from './action-options.js';
 import { type Action, definitionOf, type ReplicatedOptions } from './definition.js';
 import type { Listener } from './listeners.js';
-import { callOverride, followOverride, optionsFor } from './overrides.js';
+import { callOverride, followOverride, optionsFor, sendWithOptions } from './overrides.js';
 import { Proposer } from './sending/proposer.js';
 import { TypedMachine } from './typed-machine.js';
 import { TypedReplica } from './typed-replica.js';
@@ -114,7 +114,7 @@ export function Replicated<State extends object, A extends Actions<State>>(
 
   for (const [name, act] of definition.actions) {
     const method = function (this: object, ...args: unknown[]) {
-      return send(this, name, act, args, optionsFor(this, name));
+      return sendWithOptions(this, name, (given) => send(this, name, act, args, given));
     };
     actionMethods.add(method);
     Reflect.set(TypedState.prototype, name, method);

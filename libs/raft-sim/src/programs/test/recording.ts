@@ -60,17 +60,26 @@ export class Recording {
   }
 
   private record(replica: Replica, release: Release): void {
-    const recordAll = (methods: Readonly<Record<string, Method>>, hasKey: boolean) =>
-      Object.fromEntries(
-        Object.entries(release.actions).map(([name, action]) => [
-          name,
-          this.method(methods[name]!.bind(methods), action, { release, replica, hasKey }),
-        ]),
-      );
+    // `withKey` calls the overrides too, before it returns.
+    let hasKey = false;
+    const methods = replica as unknown as Record<string, Method>;
+    for (const [name, action] of Object.entries(release.actions)) {
+      const call = methods[name]!.bind(replica);
+      methods[name] = (...args) => this.method(call, action, { release, replica, hasKey })(...args);
+    }
     const withKey = replica.withKey.bind(replica);
+    const keyed =
+      (key: string, name: string): Method =>
+      (...args) => {
+        hasKey = true;
+        const result = withKey(key)[name]!(...args);
+        hasKey = false;
+        return result;
+      };
+    const names = Object.keys(release.actions);
     replica.onChange(this.listener());
-    Object.assign(replica, recordAll(replica, false), {
-      withKey: (key: string) => recordAll(withKey(key), true),
+    Object.assign(replica, {
+      withKey: (key: string) => Object.fromEntries(names.map((name) => [name, keyed(key, name)])),
     });
   }
 

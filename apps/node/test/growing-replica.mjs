@@ -12,6 +12,9 @@ const table = new (Replicated(
     add: (state, seed, length) => state.rows.push(...Array.from({ length }, makerOf(seed))),
     load: (state, seed, length) => void (state.rows = Array.from({ length }, makerOf(seed))),
     mark: ({ rows }) => rows.forEach((row) => (row.isMarked = true)),
+    push({ rows }, count, length) {
+      for (let at = 0; at < count; at++) rows.push(length === 0 ? at : String(at).padEnd(length));
+    },
     keep: (state, length) => void (state.rows.length = length),
   },
 ))();
@@ -32,6 +35,7 @@ const tasks = {
   },
   load: (seed, length) => table.load(seed, length),
   mark: () => table.mark(),
+  push: (count, length) => table.push(count, length),
   keep: (length) => table.keep(length),
   count: () => table.read(({ rows }) => rows.length),
   /** Data of the application itself. */

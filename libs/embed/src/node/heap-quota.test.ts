@@ -40,7 +40,8 @@ test('short peaks lower nothing, however often they come', () => {
 });
 
 test('a peak that nearly fills the heap leaves room for ordinary writes, but not for the whole quota', () => {
-  expect(node().read(0, 950, 200)).toBe(232);
+  const { quota, read } = node();
+  expect([read(0, 950, 200), quota.nextReadingMs, read(5, 240, 200)]).toEqual([232, 5000, 448]);
 });
 
 test('a small store works in any heap', () => {

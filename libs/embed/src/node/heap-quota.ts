@@ -51,7 +51,7 @@ export class HeapQuota {
     const wanted = Math.min(lasting, urgent);
     if (wanted === plan.quotaBytes || this.differs(wanted, storeBytes)) this.bytes = wanted;
 
-    if (this.differs(latest, storeBytes)) this.nextReadingMs = peakMs;
+    if (isNearlyFull || this.differs(latest, storeBytes)) this.nextReadingMs = peakMs;
     else this.nextReadingMs = this.bytes < plan.quotaBytes ? loweredMs : null;
     return this.bytes !== before;
   }

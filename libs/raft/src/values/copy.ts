@@ -20,15 +20,15 @@ export function copy<T>(
   value: T,
   name: string,
   known = new Map<unknown, object>(),
-  beforeObject?: () => void,
+  beforePart?: (part: unknown) => void,
 ): T {
   const unfilled: [Kind, source: object, target: object][] = [];
   const copyOf = (part: unknown): unknown => {
+    beforePart?.(part);
     if (isScalar(part)) return part;
     if (known.has(part)) return known.get(part);
     const kind = kindOf(part);
     if (kind === null) throw new UnstorableError(part, value, name);
-    beforeObject?.();
     const target = kinds[kind].create(byteLengthOf(part as object));
     known.set(part, target);
     if (ArrayBuffer.isView(part)) (target as Uint8Array).set(part as Uint8Array);

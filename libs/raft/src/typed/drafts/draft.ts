@@ -1,4 +1,5 @@
 import type { Edit } from './content.js';
+import type { HeapGuard } from './heap-guard.js';
 
 /** Collects the changes to one object of the state, its base, and leaves that object as it is. */
 export interface Draft {
@@ -18,6 +19,7 @@ export interface Run {
   readonly hasRealCollections: boolean;
   /** A library has asked a proxy for its type. @throws to start the run again with real collections */
   needsRealCollections(): void;
+  readonly heap: HeapGuard;
   wrote(value: unknown): void;
   /** All content of this object was asked for, as `...` does. */
   listed(base: object): void;

@@ -38,6 +38,7 @@ export class KeyedChanges implements WritableKeyed {
 
   set(key: unknown, value: unknown): void {
     if (this.knownSize !== null && !this.has(key)) this.knownSize++;
+    if (this.written?.has(key) === false) this.views.run?.heap.wrote();
     this.views.run?.wrote(key);
     this.views.run?.wrote(value);
     (this.written ??= new Map()).set(key, value);

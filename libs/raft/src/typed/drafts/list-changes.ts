@@ -29,6 +29,7 @@ export class ListChanges implements WritableList {
 
   set(index: number, item: unknown): void {
     const at = this.start + index;
+    if (!this.written.has(at)) this.views.run?.heap.wrote();
     this.views.run?.wrote(item);
     this.written.set(at, item);
     this.end = Math.max(this.end, at + 1);

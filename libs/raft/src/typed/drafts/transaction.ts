@@ -115,12 +115,13 @@ export class Transaction implements Views {
   }
 
   toStore(value: unknown, key: unknown): unknown {
+    if (typeof value === 'string') this.run?.heap.stores(value);
     if (isScalar(value)) return value;
     return copy(
       value,
       `the state's ${isScalar(key) ? String(key) : 'entry'}`,
       this.bases,
-      this.run?.heap.step,
+      this.run?.heap.stores,
     );
   }
 

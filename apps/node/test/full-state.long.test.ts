@@ -101,7 +101,7 @@ it.each([5, 7])(
 it('an action that needs more than the heap of its replica fails, and the replica keeps working', async () => {
   const { ask } = await members({});
   const rows = (await ask('fill', 5)) as number;
-  expect(await ask('load', 5, rows * 3)).toBe('command-failed');
+  expect(await ask('load', 5, rows * 1.25)).toBe('command-failed');
   expect(await ask('push', 5_000_000, 0)).toBe('command-failed');
   expect(await ask('push', 900, 100_000)).toBe('command-failed');
   expect(['command-failed', 'quota-exceeded']).toContain(await ask('mark'));

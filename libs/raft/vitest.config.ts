@@ -3,7 +3,8 @@ import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 /** These tests count the timers of the process. So they run separately, and must not leave timers behind. */
 const countingTimers = [
-  'src/node/{driver,calls/calls,sessions/session,watching/latest-watch}.test.ts',
+  'src/node/{driver,calls/calls,watching/latest-watch}.test.ts',
+  'src/replica/sessions/session.test.ts',
   'src/node/{snapshots/snapshot-taker,effects/stall-watch}.test.ts',
 ];
 /** These tests replace modules or measure the whole process. So each file runs in its own process. */

@@ -63,9 +63,9 @@ export {
   StorageError,
   type StorageErrorCode,
 } from './errors.js';
-export type { Autopilot } from './node/autopilot/autopilot.js';
-export type { AutopilotOptions } from './node/autopilot/options.js';
-export type { Kept, KeptBecause, Peer, Plan } from './node/autopilot/plan.js';
+export type { Autopilot } from './cluster/autopilot/autopilot.js';
+export type { AutopilotOptions } from './cluster/autopilot/options.js';
+export type { Kept, KeptBecause, Peer, Plan } from './cluster/autopilot/plan.js';
 export type { Proposed } from './node/proposed.js';
 export type {
   DroppedEvents,
@@ -80,8 +80,8 @@ export type {
   MembershipChanged,
   MembershipChanges,
   NewMember,
-} from './node/cluster/membership.js';
-export type { RefusedCopy } from './node/cluster/peer-addresses.js';
+} from './cluster/membership.js';
+export type { RefusedCopy } from './cluster/peer-addresses.js';
 export type {
   BootstrapOptions,
   CallOptions,
@@ -94,9 +94,9 @@ export type {
   SteadyClock,
 } from './node/options.js';
 export { RaftNode } from './node/raft-node.js';
-export type { ResultCodec } from './node/sessions/kept-result.js';
-export type { Session, SessionOptions, SessionPlace } from './node/sessions/session.js';
-export type { SessionEvent, SessionsStatus } from './node/sessions/session-event.js';
+export type { ResultCodec } from './replica/sessions/kept-result.js';
+export type { Session, SessionOptions, SessionPlace } from './replica/sessions/session.js';
+export type { SessionEvent, SessionsStatus } from './replica/sessions/session-event.js';
 export type { Reconfiguration } from './node/settings.js';
 export type { ExportOptions } from './node/snapshots/own-snapshots.js';
 export type { RestoredVolume, RestoreOptions } from './node/snapshots/restore-volume.js';
@@ -108,8 +108,8 @@ export type {
   StateMachine,
 } from './node/state-machine.js';
 export type { PeerConnection, RaftStatus } from './node/status.js';
-export type { Features, FeaturesStatus } from './node/features/features.js';
-export { Deadlines, type Urgency } from './node/time/deadlines.js';
+export type { Features, FeaturesStatus } from './cluster/features/features.js';
+export { Deadlines, type Urgency } from './replica/time/deadlines.js';
 export type { LaterEvents } from './node/watching/event-ring.js';
 export { type HistogramData, quantile } from './node/watching/histogram.js';
 export type { LoggedEntry, LogRun, LogView } from './node/log-view.js';

@@ -11,8 +11,8 @@ function rule(name: string, source: string): Rule {
 const guarantees = 'docs/applications/guarantees.md';
 
 export const rules = {
-  oneCluster: rule('a cluster is founded once', 'node/founding/rule.ts'),
-  noCopies: rule('no member accepts a copy of another', 'node/cluster/address-book.ts'),
+  oneCluster: rule('a cluster is founded once', 'cluster/founding/rule.ts'),
+  noCopies: rule('no member accepts a copy of another', 'cluster/address-book.ts'),
   trueRollbacks: rule('only a rolled-back volume is reported as one', 'core/rollback.ts'),
   electionSafety: rule('election safety: one leader a term', 'paper §5.2, figure 3'),
   oneVote: rule('one vote a term, restarts included', 'paper §5.2'),
@@ -45,7 +45,7 @@ export const rules = {
   ),
   featuresOfAll: rule(
     'a feature is only switched on when all members have it',
-    'node/features/features.ts',
+    'cluster/features/features.ts',
   ),
   appliedInOrder: rule('every node applies the same entries, in order, without gaps', 'paper §2'),
   appliedOnce: rule('a command is applied once, however often it is sent', 'paper §8, thesis §6.3'),

@@ -8,7 +8,7 @@ function withBook(broken: Partial<AddressBook>): Partial<Product> {
   return withNode(({ peers }) => Object.assign(peers.book, broken));
 }
 
-/** Faults in how members are found and checked (node/cluster/address-book.ts). */
+/** Faults in how members are found and checked (cluster/address-book.ts). */
 export const addressFaults: readonly Planted[] = [
   {
     name: 'listens-to-copies',

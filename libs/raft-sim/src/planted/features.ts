@@ -2,7 +2,7 @@ import { withNode } from './broken-node.js';
 import { upgrades } from './conditions.js';
 import type { Planted } from './planted.js';
 
-/** Faults in switching features on (node/features/features.ts). */
+/** Faults in switching features on (cluster/features/features.ts). */
 export const featureFaults: readonly Planted[] = [
   {
     name: 'switches-on-too-early',

@@ -21,7 +21,7 @@ function withAnswers(claimed: Claimed, changed: Partial<FounderPorts> = {}): Par
   });
 }
 
-/** Faults in forming a cluster (node/founding/rule.ts). */
+/** Faults in forming a cluster (cluster/founding/rule.ts). */
 export const foundingFaults: readonly Planted[] = [
   {
     name: 'founds-without-the-silent',

@@ -8,9 +8,9 @@ import type { SnapshotMeta } from '../core/snapshot.js';
 import type { CoreStatus } from '../core/status.js';
 import type { RaftError } from '../errors.js';
 import type { Scheduler } from './clock.js';
-import type { Peers } from './cluster/peers.js';
+import type { Peers } from '../cluster/peers.js';
 import type { LogIo } from './effects/log-io.js';
-import type { Replica } from './sessions/replica.js';
+import type { Replica } from '../replica/sessions/replica.js';
 import type { SnapshotIo } from './snapshots/snapshot-io.js';
 import type { EventRing } from './watching/event-ring.js';
 

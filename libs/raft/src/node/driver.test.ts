@@ -11,7 +11,7 @@ import { schedulerOf, systemClock } from './clock.js';
 import type { Core } from './driver-parts.js';
 import { Driver } from './driver.js';
 import type { Ending } from './ending.js';
-import { Replica } from './sessions/replica.js';
+import { Replica } from '../replica/sessions/replica.js';
 
 /** A core that answers each input with what the test has planned for its type. */
 class ScriptedCore implements Core {

@@ -18,9 +18,9 @@ import { LogWriter } from './effects/log-writer.js';
 import { Outbox } from './effects/outbox.js';
 import type { RunnerEvent } from './event.js';
 import { messageOf } from '../any-error.js';
-import type { Applied } from './sessions/applied.js';
+import type { Applied } from '../replica/sessions/applied.js';
 import { Snapshots } from './snapshots/snapshots.js';
-import { ClusterClock } from './time/cluster-clock.js';
+import { ClusterClock } from '../replica/time/cluster-clock.js';
 import { Meters } from './watching/meters.js';
 import type { RaftMetrics } from './watching/metrics.js';
 

@@ -1,7 +1,7 @@
 import type { CoreEvent } from '../core/event.js';
 import type { Limits, Timing } from '../core/options.js';
 import type { FaultEvent } from '../transport/faults/fault.js';
-import type { SessionEvent } from './sessions/session-event.js';
+import type { SessionEvent } from '../replica/sessions/session-event.js';
 
 /** Why a node with an empty log does not found a cluster yet. The message of `founding-waits` explains it. */
 export type FoundingObstacle =

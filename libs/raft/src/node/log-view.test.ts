@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest';
 import { fc, test } from '../../../../tools/vitest/properties.js';
 import type { Entry } from '../core/entry.js';
 import { RaftLog } from '../core/log.js';
-import { encodeSessionEntry } from './sessions/session-entry.js';
+import { encodeSessionEntry } from '../replica/sessions/session-entry.js';
 import { LogView, type LogRun } from './log-view.js';
 
 function entry(index: number, term: number): Entry {

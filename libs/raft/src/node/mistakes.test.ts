@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { RefusedCommandError } from '../errors.js';
 import { inMemory } from '../placement/in-memory.js';
 import { RaftNode } from './raft-node.js';
-import { Deadlines } from './time/deadlines.js';
+import { Deadlines } from '../replica/time/deadlines.js';
 
 const command = Uint8Array.of(1);
 

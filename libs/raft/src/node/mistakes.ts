@@ -1,7 +1,7 @@
 import { warn } from '../platform.js';
 import type { CallOptions, ProposeOptions, ReadOptions, RaftNodeOptions } from './options.js';
 import type { StateMachine } from './state-machine.js';
-import { Deadlines } from './time/deadlines.js';
+import { Deadlines } from '../replica/time/deadlines.js';
 
 const maxWarnings = 100;
 const warned = new Set<string>();

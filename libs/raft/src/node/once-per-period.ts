@@ -1,12 +1,12 @@
 import type { Caller } from './calls/caller.js';
-import type { Features } from './features/features.js';
+import type { Features } from '../cluster/features/features.js';
 import { callOptions, warnOfUnknown, warnOnce } from './mistakes.js';
 import type { CallOptions } from './options.js';
-import { newClaimant, onceFeature } from './sessions/claims.js';
-import { oncePerPeriodFeature, runKey } from './sessions/jobs.js';
-import { isKey } from './sessions/session-entry.js';
-import { sessionRules } from './sessions/session-rules.js';
-import type { Sessions } from './sessions/sessions.js';
+import { newClaimant, onceFeature } from '../replica/sessions/claims.js';
+import { oncePerPeriodFeature, runKey } from '../replica/sessions/jobs.js';
+import { isKey } from '../replica/sessions/session-entry.js';
+import { sessionRules } from '../replica/sessions/session-rules.js';
+import type { Sessions } from '../replica/sessions/sessions.js';
 import { must } from './settings.js';
 
 /** A node from which the cluster has heard nothing for this time no longer holds back the next runs of its job. */

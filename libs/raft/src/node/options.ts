@@ -4,9 +4,9 @@ import type { FailedEntry } from '../errors.js';
 import type { LogStore } from '../storage/log-store.js';
 import type { SnapshotStore } from '../storage/snapshot-store.js';
 import type { InitialMember } from '../transport/hello-parts.js';
-import type { ResultCodec } from './sessions/kept-result.js';
+import type { ResultCodec } from '../replica/sessions/kept-result.js';
 import type { Transport } from '../transport/transport.js';
-import type { AutopilotOptions } from './autopilot/options.js';
+import type { AutopilotOptions } from '../cluster/autopilot/options.js';
 import type { StateMachine } from './state-machine.js';
 
 /** A monotonic clock with timers. */

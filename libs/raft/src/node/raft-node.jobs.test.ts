@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
 import { eventually } from '../testing/eventually.js';
-import { OnceClaims } from './sessions/claims.js';
-import { sessionRules } from './sessions/session-rules.js';
+import { OnceClaims } from '../replica/sessions/claims.js';
+import { sessionRules } from '../replica/sessions/session-rules.js';
 import { listOf, TestCluster } from './test/cluster.js';
 import type { Leading } from './while-leading.js';
 

@@ -1,10 +1,10 @@
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import type { Tuning } from '../core/options.js';
 import type { SnapshotInfo } from '../core/snapshot.js';
-import type { Autopilot } from './autopilot/autopilot.js';
-import type { Membership } from './cluster/membership.js';
+import type { Autopilot } from '../cluster/autopilot/autopilot.js';
+import type { Membership } from '../cluster/membership.js';
 import type { DroppedEvents, RaftEvent } from './event.js';
-import type { Features } from './features/features.js';
+import type { Features } from '../cluster/features/features.js';
 import { LogView } from './log-view.js';
 import { plainOptions, readOptions, warnOfUnknown } from './mistakes.js';
 import { NodeParts } from './node-parts.js';
@@ -17,8 +17,12 @@ import type {
   ReadOptions,
 } from './options.js';
 import type { Proposed } from './proposed.js';
-import { type CommandList, type ListOutcomes, listsFeature } from './sessions/command-list.js';
-import type { Session, SessionOptions, SessionPlace } from './sessions/session.js';
+import {
+  type CommandList,
+  type ListOutcomes,
+  listsFeature,
+} from '../replica/sessions/command-list.js';
+import type { Session, SessionOptions, SessionPlace } from '../replica/sessions/session.js';
 import { checkedNeeds, must, type Reconfiguration } from './settings.js';
 import type { ExportOptions } from './snapshots/own-snapshots.js';
 import {

@@ -15,13 +15,13 @@ import {
   type AutopilotOptions,
   type AutopilotRules,
   defaultAutopilot,
-} from './autopilot/options.js';
-import { quietMs } from './founding/rule.js';
+} from '../cluster/autopilot/options.js';
+import { quietMs } from '../cluster/founding/rule.js';
 import { nodeOptions, warnOfUnknown, warnOfUnusedExtensions } from './mistakes.js';
 import type { ReadNeeds } from './calls/call.js';
 import type { Consistency, FailureOptions, RaftNodeOptions, ReadOptions } from './options.js';
-import { isKey } from './sessions/session-entry.js';
-import { maxKeyBytes, maxTtlMs, minTtlMs } from './sessions/session-rules.js';
+import { isKey } from '../replica/sessions/session-entry.js';
+import { maxKeyBytes, maxTtlMs, minTtlMs } from '../replica/sessions/session-rules.js';
 import type { SnapshotMachine } from './snapshots/snapshot-io.js';
 
 export const idPattern = /^[A-Za-z0-9._-]{1,63}$/;

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RaftNode } from '../node/raft-node.js';
-import { Deadlines } from '../node/time/deadlines.js';
+import { Deadlines } from '../replica/time/deadlines.js';
 import { inMemory } from './in-memory.js';
 
 /** Opens a node in memory under fake timers, and sets one deadline. */

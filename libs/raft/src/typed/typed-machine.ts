@@ -1,10 +1,10 @@
 import type { Configuration } from '../core/configuration.js';
 import type { LogIndex } from '../core/entry.js';
 import { CannotApplyError, type RaftError, RefusedCommandError } from '../errors.js';
-import { actionFeature, changesFeature } from '../node/features/support.js';
-import { onceFeature } from '../node/sessions/claims.js';
-import { oncePerPeriodFeature } from '../node/sessions/jobs.js';
-import type { KeyStore } from '../node/sessions/keyed-results.js';
+import { actionFeature, changesFeature } from '../cluster/features/support.js';
+import { onceFeature } from '../replica/sessions/claims.js';
+import { oncePerPeriodFeature } from '../replica/sessions/jobs.js';
+import type { KeyStore } from '../replica/sessions/keyed-results.js';
 import type { Command, Restoration, StateMachine } from '../node/state-machine.js';
 import { copy } from '../values/copy.js';
 import { decode } from '../values/tokens.js';
@@ -27,7 +27,7 @@ import { Listeners } from './listeners.js';
 import type { Costs } from './named/costs.js';
 import { type Quota, refusalBeforeSending } from './named/quota.js';
 import type { Growth } from './named/state-size.js';
-import { OldCalls } from './old-calls/interpreter.js';
+import { OldCalls } from '../legacy/old-calls/interpreter.js';
 import { noHistory, StoredState } from './stored-state.js';
 import { addNewFields, hasNewFields } from './upgrades/new-fields.js';
 

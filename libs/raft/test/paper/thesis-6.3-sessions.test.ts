@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { TestReplica } from '../../src/node/sessions/test/replicas.js';
+import { TestReplica } from '../../src/replica/sessions/test/replicas.js';
 
 describe('thesis §6.3 linearizable semantics', () => {
   test('the id of a session is the index of its log entry, so no two sessions share one', () => {

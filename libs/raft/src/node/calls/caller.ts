@@ -18,8 +18,8 @@ import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
 import { proposeOptions, warnOfUnknown } from '../mistakes.js';
 import type { CallOptions, Clock, ProposeOptions } from '../options.js';
-import type { CommandList, ListOutcomes } from '../sessions/command-list.js';
-import { encodeSessionEntry, type SessionEntry } from '../sessions/session-entry.js';
+import type { CommandList, ListOutcomes } from '../../replica/sessions/command-list.js';
+import { encodeSessionEntry, type SessionEntry } from '../../replica/sessions/session-entry.js';
 import { checkCommand, checkCounter, checkKey, checkTimeout, must } from '../settings.js';
 import type { RaftExtensions } from '../state-machine.js';
 

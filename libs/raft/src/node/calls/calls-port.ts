@@ -1,6 +1,6 @@
 import type { Refusal } from '../../core/message.js';
 import type { RaftError } from '../../errors.js';
-import type { Applied } from '../sessions/applied.js';
+import type { Applied } from '../../replica/sessions/applied.js';
 import type { Call, Read, Write } from './call.js';
 
 /** What the queues of calls may ask of `Calls`. Each queue picks the members that it uses. */

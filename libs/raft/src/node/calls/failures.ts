@@ -10,8 +10,12 @@ import {
   type RaftErrorCode,
 } from '../../errors.js';
 import type { Core, DriverOwner } from '../driver-parts.js';
-import type { SessionRefusal } from '../sessions/applied.js';
-import { type CommandFailure, droppedResult, refusalPrefix } from '../sessions/command-failure.js';
+import type { SessionRefusal } from '../../replica/sessions/applied.js';
+import {
+  type CommandFailure,
+  droppedResult,
+  refusalPrefix,
+} from '../../replica/sessions/command-failure.js';
 import { messageOf } from '../../any-error.js';
 
 /** The properties of a call that its error message contains. */

@@ -2,7 +2,7 @@ import { decodeConfiguration } from '../../core/configuration.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
 import type { DriverPort } from '../driver-port.js';
 import type { Proposed } from '../proposed.js';
-import { type Applied, AppliedList } from '../sessions/applied.js';
+import { type Applied, AppliedList } from '../../replica/sessions/applied.js';
 import type { Write } from './call.js';
 import type { CallsPort } from './calls-port.js';
 

@@ -2,7 +2,7 @@ import { type Entries, type Entry, entrySize, type LogIndex } from '../../core/e
 import { EntryList } from '../../core/entry-list.js';
 import type { Scheduler } from '../clock.js';
 import type { DriverPort } from '../driver-port.js';
-import { isTimeEntry } from '../sessions/session-entry.js';
+import { isTimeEntry } from '../../replica/sessions/session-entry.js';
 
 /** Time to apply entries without a break, so that a long backlog does not delay heartbeats and votes. */
 const sliceMs = 5;

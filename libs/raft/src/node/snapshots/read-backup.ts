@@ -1,5 +1,5 @@
 import type { SnapshotInfo } from '../../core/snapshot.js';
-import { ImageReader } from '../sessions/session-image.js';
+import { ImageReader } from '../../replica/sessions/session-image.js';
 import type { Restoration } from '../state-machine.js';
 import { readExport } from './snapshot-stream.js';
 

@@ -4,7 +4,7 @@ import { RaftLog } from '../../core/log.js';
 import { RaftError } from '../../errors.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import type { RaftNodeOptions } from '../options.js';
-import { Replica } from '../sessions/replica.js';
+import { Replica } from '../../replica/sessions/replica.js';
 import { type OpenedVolume, openVolume } from './open-volume.js';
 import { SnapshotIo, type SnapshotMachine } from './snapshot-io.js';
 

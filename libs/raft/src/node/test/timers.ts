@@ -1,5 +1,5 @@
 import type { Command, LogPlace } from '../state-machine.js';
-import { Deadlines } from '../time/deadlines.js';
+import { Deadlines } from '../../replica/time/deadlines.js';
 import { KeptWords } from './snapshots.js';
 
 /** The command `name ms` sets a deadline, and `name ms count` sets many. Notes everything that it learns. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/entry.js';
-import { fingerprintOf } from '../../node/sessions/kept-result.js';
+import { fingerprintOf } from '../../replica/sessions/kept-result.js';
 
 /** Small enough that a part delays no heartbeat. */
 const partBytes = 1024 * 1024;

@@ -1,5 +1,5 @@
-import type { KeyStore } from '../../node/sessions/keyed-results.js';
-import { maxKeyBytes } from '../../node/sessions/session-rules.js';
+import type { KeyStore } from '../../replica/sessions/keyed-results.js';
+import { maxKeyBytes } from '../../replica/sessions/session-rules.js';
 import { sha256 } from '../../platform.js';
 import type { TypedResult } from '../commands.js';
 

@@ -1,8 +1,8 @@
 import { RaftError } from '../../errors.js';
 import type { Failures } from '../../node/calls/failures.js';
 import type { SteadyClock } from '../../node/options.js';
-import { CommandFailure } from '../../node/sessions/command-failure.js';
-import { fingerprintOf } from '../../node/sessions/kept-result.js';
+import { CommandFailure } from '../../replica/sessions/command-failure.js';
+import { fingerprintOf } from '../../replica/sessions/kept-result.js';
 import type { Fence } from '../action-options.js';
 import { ActionReview } from '../action-review.js';
 import { actionFailed, argumentsOf, type Call, callsText, errorAnswer, final } from '../calls.js';

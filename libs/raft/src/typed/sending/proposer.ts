@@ -3,7 +3,7 @@ import { RaftError } from '../../errors.js';
 import type { Scheduler } from '../../node/clock.js';
 import type { CallOptions } from '../../node/options.js';
 import { partsOf, type RaftNode } from '../../node/raft-node.js';
-import type { Session } from '../../node/sessions/session.js';
+import type { Session } from '../../replica/sessions/session.js';
 import type { TypedResult } from '../commands.js';
 
 export const tryAgain = { outcome: 'not-applied', retryable: true } as const;

@@ -1,0 +1,220 @@
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
+import { decodeConfiguration, encodeConfiguration } from '../../core/configuration.js';
+import { fileLog } from '../../storage/disk-stores.js';
+import { memoryLog } from '../../storage/memory-log.js';
+import { recoverVolume } from '../../storage/recovery/recover.js';
+import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
+import type { RaftNodeOptions } from '../../node/options.js';
+import { RaftNode } from '../../node/raft-node.js';
+import { listOf, quickElections, TestCluster, until, word } from '../../node/test/cluster.js';
+import { Timers } from '../../node/test/timers.js';
+
+let cluster: TestCluster;
+beforeEach(() => void (cluster = new TestCluster(quickElections)));
+afterEach(() => cluster[Symbol.asyncDispose]());
+
+const patient = { timeoutMs: 30_000 };
+type Opened = Awaited<ReturnType<typeof open>>;
+
+async function open(id: string, features: string[], more: Partial<RaftNodeOptions<number>> = {}) {
+  const options = {
+    log: memoryLog(),
+    snapshots: memorySnapshots(),
+    limits: { trailingEntries: 0 },
+    ...more,
+  };
+  const stateMachine = new Timers(features);
+  return { ...(await cluster.open(id, { ...options, stateMachine })), options, stateMachine };
+}
+
+async function restart({ id, node, options }: Opened, features: string[]) {
+  await node.close();
+  return open(id, features, options);
+}
+
+async function found(first: string[], second: string[], third: string[]) {
+  const list = { initialMembers: listOf('n1', 'n2', 'n3') };
+  const nodes = await Promise.all([
+    open('n1', first, list),
+    open('n2', second, list),
+    open('n3', third, list),
+  ]);
+  for (const { node } of nodes) await node.barrier(patient);
+  return nodes;
+}
+
+const untilOn = (one: Opened) => until(one, () => one.node.features.has('x'));
+const write = ({ node }: Opened, key: string) => node.propose(word(key), { ...patient, key });
+const refusal = (text: string) => ({
+  code: 'older-member',
+  outcome: 'not-applied',
+  message: expect.stringContaining(text) as string,
+});
+
+it('a new cluster has the features of all its members in its first entry', async () => {
+  const [n1] = await found(['x', 'y'], ['y', 'x'], ['x']);
+  expect(n1.node.status.configuration).toMatchObject({ index: 1, features: ['x'] });
+  await expect(n1.node.features.require('y', patient)).rejects.toMatchObject(
+    refusal('Upgrade n3.'),
+  );
+  expect(n1.node.features.status).toEqual({
+    enabled: ['x'],
+    waiting: [{ feature: 'y', members: ['n3'] }],
+  });
+  await expect(n1.node.features.require('z')).rejects.toMatchObject({ code: 'invalid-argument' });
+});
+
+it('a request for a feature waits for the founding', async () => {
+  const { node } = await open('n1', ['x'], { initialMembers: listOf('n1') });
+  await node.features.require('x', patient);
+  expect(node.features.has('x')).toBe(true);
+});
+
+it('a feature stays off under an older leader, and while a learner is older or down', async () => {
+  const [old, n2] = await found([], ['x'], ['x']);
+  const learner = await open('n4', []);
+  await n2.node.membership.add({ id: 'n4', address: 'n4:1', learner: true }, patient);
+  await until(n2, ({ connections }) => connections.every(({ connected }) => connected));
+  await expect(n2.node.features.require('x', patient)).rejects.toMatchObject(
+    refusal('Upgrade n1, n4.'),
+  );
+
+  const upgraded = await restart(learner, ['x']);
+  await upgraded.node.barrier(patient);
+  await upgraded.node.close();
+  const n1 = await restart(old, ['x']);
+  await expect(n1.node.features.require('x', patient)).rejects.toMatchObject(
+    refusal('or remove: n4.'),
+  );
+  await Promise.all([n1, n2, await restart(upgraded, ['x'])].map(untilOn));
+});
+
+it('an older program cannot join, or open a log or snapshot with the feature', async () => {
+  const n1 = await open('n1', ['x']);
+  await n1.node.bootstrap();
+  await open('n2', []);
+  await expect(n1.node.membership.add({ id: 'n2', address: 'n2:1' })).rejects.toMatchObject(
+    refusal('(x): upgrade n2'),
+  );
+  await expect(restart(n1, [])).rejects.toThrow('(x): upgrade n1');
+  const again = await restart(n1, ['x']);
+  await write(again, 'a');
+  await again.node.snapshot();
+  await expect(restart(again, [])).rejects.toThrow('(x): upgrade n1');
+});
+
+it('a member that missed the switch and returns older gets nothing, until it is upgraded', async () => {
+  const [n1, n2, n3] = await found(['x'], ['x'], ['x']).then(async (nodes) => {
+    await open('n4', ['x']);
+    await nodes[0].node.membership.add({ id: 'n4', address: 'n4:1', learner: true }, patient);
+    return Promise.all([
+      restart(nodes[0], ['x', 'y']),
+      restart(nodes[1], ['x', 'y']),
+      restart(nodes[2], ['x', 'y']),
+    ]);
+  });
+  for (const one of [n1, n2]) {
+    await until(one, ({ connections }) => connections.every(({ connected }) => connected));
+  }
+  cluster.isolate(n3);
+  await write(n1, 'a');
+  await n1.node.membership.remove('n4', patient);
+  await n1.node.features.require('y', patient);
+  await write(n2, 'b');
+  for (const { node } of [n1, n2]) await node.snapshot();
+
+  const older = await restart(n3, ['x']);
+  cluster.network.heal();
+  for (const one of [n1, older]) {
+    await until(one, ({ connections }) =>
+      connections.some(({ error }) => error?.includes('(y): upgrade n3')),
+    );
+  }
+  await write(n1, 'c');
+  await expect(older.node.barrier({ timeoutMs: 300 })).rejects.toMatchObject({ code: 'no-leader' });
+  expect(older.node.unreadiness).toMatch(/refuses it, because .*\(y\): upgrade n3\.$/);
+  expect(older.stateMachine.list).toEqual([]);
+  const { node, stateMachine } = await restart(older, ['x', 'y']);
+  expect(await node.read(() => stateMachine.list, patient)).toEqual(['a', 'b', 'c']);
+  expect(node.features.has('y')).toBe(true);
+});
+
+it('downgraded members overwrite a switch that was never committed', async () => {
+  const [n1, n2, n3] = await found(['x'], [], []);
+  const { configuration } = n1.node.status;
+  await Promise.all([n1, n2, n3].map(({ node }) => node.close()));
+  const { entries, hardState, commitIndex: commit } = await n1.log.open('n1');
+  const data = encodeConfiguration({ ...configuration, features: ['x'] });
+  const term = entries.at(entries.length - 1)!.term;
+  await n1.log.write([
+    {
+      id: 0,
+      hardState,
+      base: null,
+      commit,
+      entries: [{ index: entries.length + 1, term, type: 'configuration', data }],
+    },
+  ]);
+  await n1.log.close();
+  const [again] = await Promise.all([restart(n1, ['x']), restart(n2, []), restart(n3, [])]);
+  await again.node.waitForApplied(entries.length + 1, patient);
+  await write(again, 'a');
+  expect(again.node.status.configuration.features).toBeUndefined();
+});
+
+it('a configuration with features has no members where versions without features look for them', () => {
+  const configuration = { members: [], outgoing: null, features: ['x'] };
+  const data = encodeConfiguration(configuration);
+  expect(JSON.parse(Buffer.from(data).toString())).not.toHaveProperty('members');
+  expect(decodeConfiguration(data)).toEqual(configuration);
+});
+
+it.each(['restored', 'recovered'])(
+  'a %s cluster keeps features and deadlines, and its state machine learns of it once',
+  async (how) => {
+    const dir = temporaryFolder(onTestFinished);
+    const n1 = await open('n1', ['x'], { log: fileLog({ dir }) });
+    await n1.node.bootstrap(patient);
+    await write(n1, 'a 900000');
+    const volume =
+      how === 'restored' ? { log: memoryLog(), snapshots: memorySnapshots() } : n1.options;
+    if (how === 'restored') {
+      await RaftNode.restore({ id: 'n1', ...volume, source: n1.node.exportSnapshot() });
+    }
+    await n1.node.close();
+    if (how === 'recovered') await recoverVolume({ dir, id: 'n1', reason: 'a test' });
+
+    await expect(open('n1', [], volume)).rejects.toThrow('lacks (x)');
+    const replaced = await open('n1', ['x'], volume);
+    await write(replaced, 'b');
+    const n2 = await open('n2', ['x']);
+    await cluster.join(n2, replaced);
+    for (const { node, stateMachine } of [n2, await restart(replaced, ['x'])]) {
+      expect(await node.read(() => stateMachine.list, patient)).toEqual([
+        'a 900000',
+        'replaced',
+        'b',
+      ]);
+      expect(stateMachine.deadlines.has('a')).toBe(true);
+    }
+  },
+);
+
+it('a state machine may use the names of extensions for members of its own', async () => {
+  const stateMachine = {
+    features: ['dark mode'],
+    deadlines: new Map<string, number>(),
+    sessionEnded: false,
+    resultBytes: 0,
+    apply: (): number => stateMachine.features.splice(0).length,
+  };
+  const { node } = await cluster.open('n1', { stateMachine });
+  await node.bootstrap(patient);
+  const session = await node.openSession(patient);
+  await session.propose(word('a'), patient);
+  await session.close(patient);
+  await cluster.open('n2');
+  await node.membership.add({ id: 'n2', address: 'n2:1' }, patient);
+  expect(node.features.status).toEqual({ enabled: [], waiting: [] });
+});

@@ -1,0 +1,146 @@
+import { everyMember, type PlacedConfiguration } from '../../core/configuration.js';
+import type { NodeId } from '../../core/entry.js';
+import type { RaftCore } from '../../core/raft-core.js';
+import { RaftError } from '../../errors.js';
+import type { CallTerms } from '../../node/calls/call.js';
+import type { Caller } from '../../node/calls/caller.js';
+import type { Peers } from '../peers.js';
+import type { CallOptions, SteadyClock } from '../../node/options.js';
+import { checkedNeeds, must } from '../../node/settings.js';
+import { lacking, type WithFeatures } from './support.js';
+
+const retryMs = 50;
+/** Members dial each other every second. One that is not connected after this time counts as down. */
+const connectMs = 1500;
+
+/** Which features of this program can be used. */
+export interface FeaturesStatus {
+  readonly enabled: readonly string[];
+  /** The others, each with the members that lack it or are not connected to this node. */
+  readonly waiting: readonly { readonly feature: string; readonly members: readonly NodeId[] }[];
+}
+
+/** The features that the cluster has switched on: see `RaftExtensions.features`. */
+export interface Features {
+  readonly status: FeaturesStatus;
+  /** Whether this node knows that the feature is on. It then stays on. */
+  has(name: string): boolean;
+  /**
+   * Resolves when the feature is on. Call it before you propose a command that needs the feature.
+   * @throws RaftError `older-member`, which names the members to upgrade or start; the errors of a read
+   */
+  require(name: string, options?: CallOptions): Promise<void>;
+}
+
+export interface FeatureSwitchParts {
+  readonly id: NodeId;
+  readonly program: WithFeatures;
+  readonly core: Pick<RaftCore, 'configuration' | 'committedConfiguration' | 'leader'>;
+  readonly peers: Pick<Peers, 'programOf'>;
+  readonly caller: Pick<Caller<never>, 'begin' | 'prepare' | 'order' | 'read'>;
+  readonly clock: SteadyClock;
+}
+
+/** On the leader, switches a feature on as soon as all members have it. */
+export class FeatureSwitch implements Features {
+  private cancelTimer: (() => void) | null = null;
+  private readonly stopped = new AbortController();
+  /** A configuration that has all features of this program, so that `look` has nothing to compare. */
+  private complete: PlacedConfiguration | null = null;
+
+  constructor(private readonly parts: FeatureSwitchParts) {}
+
+  get status(): FeaturesStatus {
+    const { program, core } = this.parts;
+    const committed = core.committedConfiguration;
+    return {
+      enabled: committed.features ?? [],
+      waiting: lacking(program, committed).map((feature) => ({
+        feature,
+        members: this.membersWithout(feature),
+      })),
+    };
+  }
+
+  has(name: string): boolean {
+    return this.parts.core.committedConfiguration.features?.includes(name) === true;
+  }
+
+  async require(name: string, options: CallOptions = {}): Promise<void> {
+    if (this.has(name)) return;
+    const { program, caller, clock, peers } = this.parts;
+    const isOwn = program.features?.includes(name) === true;
+    must(isOwn, `the feature ${name}`, 'listed in raftExtensions.features');
+    const terms = caller.begin(options);
+    const downAt = clock.now() + Math.min(connectMs, terms.timeoutMs / 2);
+    for (;;) {
+      await this.catchUp(terms);
+      if (this.has(name)) return;
+      const members = this.membersWithout(name);
+      const older = members.filter((id) => peers.programOf(id) !== undefined);
+      if (older.length > 0 || (members.length > 0 && clock.now() >= downAt)) {
+        throw stillOff(name, members, older);
+      }
+      await caller.prepare(new Promise<void>((done) => clock.setTimer(retryMs, done)), terms);
+    }
+  }
+
+  /** Call this when the leader, the members or the connections may have changed. */
+  look(delayMs = 0): void {
+    if (this.cancelTimer !== null || this.ready().length === 0) return;
+    this.cancelTimer = this.parts.clock.setTimer(delayMs, () => void this.switchOn());
+  }
+
+  stop(): void {
+    this.stopped.abort();
+    this.cancelTimer?.();
+  }
+
+  private catchUp(terms: CallTerms): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.parts.caller.read(() => undefined, checkedNeeds({}), terms, { resolve, reject });
+    });
+  }
+
+  /** The features that this node can switch on now. */
+  private ready(): readonly string[] {
+    const { id, core, program } = this.parts;
+    const { configuration, leader } = core;
+    if (leader !== id || configuration === this.complete || this.stopped.signal.aborted) return [];
+    const off = lacking(program, configuration);
+    if (off.length === 0) this.complete = configuration;
+    return off.filter((name) => this.membersWithout(name).length === 0);
+  }
+
+  /** Includes members that are not connected, because they may return with any program. */
+  private membersWithout(name: string): readonly NodeId[] {
+    const { id: self, core, peers } = this.parts;
+    return everyMember(core.configuration)
+      .map(({ id }) => id)
+      .filter((id) => id !== self && peers.programOf(id)?.features?.includes(name) !== true);
+  }
+
+  private async switchOn(): Promise<void> {
+    const { core, caller } = this.parts;
+    // The index makes sure that the members are still those that were checked.
+    const change = { changes: [], expectedIndex: core.configuration.index, features: this.ready() };
+    try {
+      const terms = caller.begin({ forward: false, signal: this.stopped.signal });
+      await caller.order({ type: 'change-membership', change, forward: false }, terms);
+    } catch {
+      // The leader or the members have changed. Tries again below if that is still this node's task.
+    }
+    this.cancelTimer = null;
+    this.look(retryMs);
+  }
+}
+
+function stillOff(name: string, members: readonly NodeId[], older: readonly NodeId[]): RaftError {
+  const down = members.filter((id) => !older.includes(id));
+  const message = [
+    `the feature ${name} stays off until all members have it. Nothing was changed.`,
+    ...(older.length > 0 ? [`Upgrade ${older.join(', ')}.`] : []),
+    ...(down.length > 0 ? [`Start with the new version, or remove: ${down.join(', ')}.`] : []),
+  ].join(' ');
+  return new RaftError('older-member', message, { outcome: 'not-applied', retryable: true });
+}

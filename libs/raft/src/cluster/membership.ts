@@ -1,0 +1,192 @@
+import type { MembershipChange } from '../core/configuration.js';
+import type { LogIndex, NodeId, Term } from '../core/entry.js';
+import { refusal } from '../errors.js';
+import { type HelloRefusal, howToMove } from '../transport/handshake.js';
+import type { LocalIdentity } from '../transport/hello-parts.js';
+import type { Transport } from '../transport/transport.js';
+import type { CallTerms } from '../node/calls/call.js';
+import type { Caller } from '../node/calls/caller.js';
+import type { ClusterIdentity } from './cluster-identity.js';
+import type { CallOptions } from '../node/options.js';
+import { checkAddress, checkId, checkUnique } from '../node/settings.js';
+
+/** A member to add. The node itself reports its incarnation and attributes. */
+export interface NewMember {
+  readonly id: NodeId;
+  /** `host:port` of its port for peers. */
+  readonly address: string;
+  /** Whether it stays a learner, instead of becoming a voter when it has caught up. Default false. */
+  readonly learner?: boolean;
+}
+
+/** The log entry of the committed configuration after a change. */
+export interface MembershipChanged {
+  readonly index: LogIndex;
+  /** 0 if nothing had to change, and this node has the entry only from a snapshot. */
+  readonly term: Term;
+}
+
+/** Changes that are made together: all or none. */
+export interface MembershipChanges {
+  readonly add?: readonly NewMember[];
+  /** Learners that become voters. */
+  readonly promote?: readonly NodeId[];
+  /** Voters that become learners. */
+  readonly demote?: readonly NodeId[];
+  readonly remove?: readonly NodeId[];
+}
+
+/** The condition and the time limit of a change. */
+export interface ChangeOptions extends CallOptions {
+  /**
+   * Make the change only if the cluster's configuration still has this index (`status.configuration.index`), so that it
+   * does not collide with another change. Default: make it with any configuration.
+   */
+  readonly expectedIndex?: LogIndex;
+}
+
+export interface MembershipPeers extends Pick<Transport, 'probe'> {
+  /** Resolves with the refusal if the server runs on a copy of a member's volume, otherwise with null. */
+  refusalOf(server: LocalIdentity): Promise<HelloRefusal | null>;
+  /** Why the server's program cannot be a member; null if it can. */
+  whyTooOld(server: LocalIdentity): string | null;
+}
+
+/**
+ * Changes the members of the cluster. Each change resolves when its configuration is committed. It waits while another
+ * change is in progress.
+ */
+export class Membership {
+  constructor(
+    private readonly caller: Pick<Caller<never>, 'begin' | 'prepare' | 'order'>,
+    private readonly identity: ClusterIdentity,
+    private readonly peers: MembershipPeers,
+  ) {}
+
+  /**
+   * Makes several changes together. If at most one voter is added or removed, this takes one step (thesis §4.1).
+   * Otherwise the cluster uses joint consensus (thesis §4.3): until the new configuration is committed, each decision
+   * needs a majority of the old voters and one of the new voters. Once the joint configuration is committed, the change
+   * completes even if the leader fails.
+   *
+   * Additions are applied first, then promotions, demotions and removals. The servers to add are probed before. A
+   * server that is added and promoted in one change votes before it has caught up. This is safe, but the cluster may
+   * have to wait for it.
+   * @throws RaftError `configuration-changed` (see `expectedIndex`), `unknown-member`, `last-voter`, `address-in-use`,
+   * `invalid-argument`, and the errors of `add`: nothing was changed; `deadline`: its `outcome` says whether the change
+   * may still happen
+   */
+  async change(
+    changes: MembershipChanges,
+    options: ChangeOptions = {},
+  ): Promise<MembershipChanged> {
+    checkChanges(changes);
+    const terms = this.caller.begin(options);
+    const { add = [], promote = [], demote = [], remove = [] } = changes;
+    const added = await Promise.all(add.map((member) => this.introduce(member, terms)));
+    const byId = (type: 'promote' | 'demote' | 'remove') => (id: NodeId) => ({ type, id }) as const;
+    const change = {
+      changes: [
+        ...added,
+        ...promote.map(byId('promote')),
+        ...demote.map(byId('demote')),
+        ...remove.map(byId('remove')),
+      ],
+      expectedIndex: options.expectedIndex ?? null,
+    };
+    const { forward } = terms;
+    const placed = await this.caller.order({ type: 'change-membership', change, forward }, terms);
+    if (placed === null) throw new Error('the core returned no log entry for a membership change');
+    return { index: placed.index, term: placed.term };
+  }
+
+  /**
+   * Adds a learner, which becomes a voter automatically when it has caught up. If the member exists, changes its
+   * address. The node at the address is probed first. A member that returns with an emptied volume starts again as a
+   * learner. If nothing has to change, the call resolves with the current configuration.
+   * @throws RaftError `peer-unreachable`, `peer-mismatch`, `cluster-mismatch`, `address-in-use`, `older-member`: nothing
+   * was changed; `not-bootstrapped` if this node belongs to no cluster, but the peer could be added to one
+   */
+  add(member: NewMember, options: ChangeOptions = {}): Promise<MembershipChanged> {
+    return this.change({ add: [member] }, options);
+  }
+
+  /** Makes a learner a voter, even if it has not caught up. */
+  promote(id: NodeId, options: ChangeOptions = {}): Promise<MembershipChanged> {
+    return this.change({ promote: [id] }, options);
+  }
+
+  /** Makes a voter a learner. */
+  demote(id: NodeId, options: ChangeOptions = {}): Promise<MembershipChanged> {
+    return this.change({ demote: [id] }, options);
+  }
+
+  /** Removes a member. A leader that removes itself remains the leader until that is committed. */
+  remove(id: NodeId, options: ChangeOptions = {}): Promise<MembershipChanged> {
+    return this.change({ remove: [id] }, options);
+  }
+
+  /**
+   * Resolves with the identity of the node that answers at an address, `host:port`. Changes nothing.
+   * @throws RaftError `peer-unreachable`, `peer-mismatch`, `invalid-argument`
+   */
+  probe(address: string, options: CallOptions = {}): Promise<LocalIdentity> {
+    return this.ask(address, this.caller.begin(options));
+  }
+
+  /** Probes a server that is to be added, and checks that it can be a member. */
+  private async introduce(member: NewMember, terms: CallTerms): Promise<MembershipChange> {
+    const { id, address, learner = false } = member;
+    const peer = await this.ask(address, terms);
+    this.checkPeer(member, peer);
+    const tooOld = this.peers.whyTooOld(peer);
+    if (tooOld !== null) throw refusal('older-member', `${tooOld}.`);
+    const copy = await this.caller.prepare(this.peers.refusalOf(peer), terms);
+    if (copy !== null) throw refusal('peer-mismatch', `${copy.message}.`);
+    const { incarnation, attributes } = peer;
+    return { type: 'add', member: { id, address, incarnation, attributes, promote: !learner } };
+  }
+
+  private ask(address: string, terms: CallTerms): Promise<LocalIdentity> {
+    return this.caller.prepare(this.peers.probe(address), terms);
+  }
+
+  private checkPeer({ id, address }: NewMember, peer: LocalIdentity): void {
+    const { id: self, incarnation, clusterId } = this.identity;
+    if (peer.nodeId !== id) {
+      throw refusal('peer-mismatch', `${peer.nodeId} answers at ${address}, not ${id}.`);
+    }
+    if (peer.incarnation === incarnation && clusterId === null) {
+      const message = `${id} is this node itself, and it belongs to no cluster. To add it to a cluster, send the request to a member of that cluster. To found a new cluster with ${id}, bootstrap it.`;
+      throw refusal('peer-mismatch', message);
+    }
+    if (peer.clusterId === null && peer.founding?.restored !== undefined) {
+      const message = `${id} at ${address} was restored from a backup, and founds a cluster of its own. To add it here, stop it, empty its volume and start it.`;
+      throw refusal('cluster-mismatch', message);
+    }
+    if (peer.clusterId !== null && peer.clusterId !== clusterId) {
+      const remedy =
+        clusterId === null
+          ? `and ${self} to none. To add ${self} to that cluster, send the request to ${id} and name ${self}.`
+          : `not to ${clusterId}. ${howToMove(id, clusterId)}. Its data is lost. If its present cluster has other members, remove it there first.`;
+      const message = `${id} at ${address} belongs to the cluster ${peer.clusterId}, ${remedy}`;
+      throw refusal('cluster-mismatch', message);
+    }
+  }
+}
+
+/** @throws RaftError `invalid-argument` */
+function checkChanges({
+  add = [],
+  promote = [],
+  demote = [],
+  remove = [],
+}: MembershipChanges): void {
+  for (const { id, address } of add) {
+    checkId('id', id);
+    checkAddress('address', address);
+  }
+  for (const id of [...promote, ...demote, ...remove]) checkId('id', id);
+  checkUnique('add and remove', [...add.map(({ id }) => id), ...remove]);
+  checkUnique('promote, demote and remove', [...promote, ...demote, ...remove]);
+}

@@ -1,0 +1,158 @@
+import type { NodeId } from '../core/entry.js';
+import type { HelloRefusal } from '../transport/handshake.js';
+import type { LocalIdentity, HelloTarget } from '../transport/hello-parts.js';
+import { isTemporary, type PeerDirectory } from '../transport/peer-directory.js';
+import type { RunnerEvent } from '../node/event.js';
+import { RepeatFilter } from '../node/watching/repeat-filter.js';
+import type { AddressBook } from './address-book.js';
+import type { CheckedAddress } from './member-address.js';
+
+/**
+ * A refused copy tries again at least once a second. After this time without an attempt, it no longer counts as
+ * running.
+ */
+const copyGoneMs = 10_000;
+
+/** A process that runs on a copy of a member's volume. This node refuses its connections. */
+export interface RefusedCopy {
+  readonly id: NodeId;
+  /** The address that it reports, `host:port`. */
+  readonly address: string;
+  /** The address at which the member itself answers. */
+  readonly original: string;
+}
+
+export interface PeerAddressesPorts {
+  now(): number;
+  /** This node's own identity. */
+  identity(): LocalIdentity;
+  probe(address: string): Promise<LocalIdentity>;
+  /** A member has accepted a connection from this node. */
+  answered(member: LocalIdentity): void;
+  /** Why the dialer's program cannot be a member; null if it can. */
+  whyTooOld?(dialer: LocalIdentity): string | null;
+  /** The addresses at which to dial members may have changed. */
+  moved(): void;
+  /** The configuration may have to be corrected. */
+  learned(): void;
+  event(event: RunnerEvent): void;
+}
+
+/**
+ * Connects the transport with the address book: answers the transport's questions, and probes addresses for the book.
+ */
+export class PeerAddresses implements PeerDirectory {
+  private readonly checks = new Map<NodeId, Promise<void>>();
+  private readonly refused = new Map<NodeId, { readonly copy: RefusedCopy; readonly at: number }>();
+  private readonly refusals: RepeatFilter;
+  /** The reasons of the members whose last answer has refused this node's program. */
+  private readonly programRefusals = new Map<NodeId, string>();
+
+  constructor(
+    private readonly book: AddressBook,
+    private readonly ports: PeerAddressesPorts,
+  ) {
+    this.refusals = new RepeatFilter(() => ports.now());
+  }
+
+  get copies(): readonly RefusedCopy[] {
+    const since = this.ports.now() - copyGoneMs;
+    return [...this.refused.values()].filter(({ at }) => at > since).map(({ copy }) => copy);
+  }
+
+  /** Why one of these members refuses this node's program. null if none does. */
+  programRefusalBy(members: readonly { readonly id: NodeId }[]): string | null {
+    const by = members.find(({ id }) => this.programRefusals.has(id))?.id;
+    return by === undefined ? null : `${by} refuses it, because ${this.programRefusals.get(by)}.`;
+  }
+
+  addressOf(peer: NodeId): string | undefined {
+    return this.book.addressOf(peer);
+  }
+
+  answered(peer: NodeId, address: string, identity: LocalIdentity): void {
+    this.programRefusals.delete(peer);
+    const unsure = this.book.answered(peer, address, identity);
+    if (unsure.length > 0) this.check(identity, unsure);
+    this.ports.answered(identity);
+    this.ports.learned();
+  }
+
+  failed(peer: NodeId, address: string, refusal: HelloRefusal | null): void {
+    this.book.failed(peer, address, refusal?.code ?? null);
+    if (refusal?.code === 'older-program') this.programRefusals.set(peer, refusal.message);
+    else this.programRefusals.delete(peer);
+    if (refusal?.code !== 'copy' || !this.refusals.isNew(refusal.message)) return;
+    this.ports.event({ type: 'refused-as-copy', peer, reason: refusal.message });
+  }
+
+  closed(peer: NodeId): void {
+    this.book.closed(peer);
+  }
+
+  /** Another node has identified itself. `to` is null for a probe. */
+  greeted(from: LocalIdentity, to: HelloTarget | null): void {
+    if (to === null) this.book.probedBy(from);
+  }
+
+  refusalOf(dialer: LocalIdentity): HelloRefusal | null {
+    const { nodeId: id, address = 'an unknown address' } = dialer;
+    const verdict = this.book.judge(dialer);
+    switch (verdict.type) {
+      case 'accepted': {
+        const message = this.ports.whyTooOld?.(dialer) ?? null;
+        return message === null ? null : { code: 'older-program', message };
+      }
+      case 'unchecked': {
+        this.check(dialer, verdict.addresses);
+        const { nodeId } = this.ports.identity();
+        const message = `${nodeId} first checks whether another process answers as ${id}`;
+        return { code: 'unchecked', message };
+      }
+      case 'copy': {
+        const { original } = verdict;
+        this.refused.set(id, { copy: { id, address, original }, at: this.ports.now() });
+        return {
+          code: 'copy',
+          message:
+            `${id} answers at ${original}, so the node at ${address} runs on a copy of its volume. ` +
+            'Together they could vote twice in one term, so stop one of them. ' +
+            'This process stays refused until it is restarted',
+        };
+      }
+    }
+  }
+
+  /**
+   * The refusal for a process that is to be added, if it runs on a copy. null if it does not, or if that is uncertain.
+   */
+  async copyRefusalOf(process: LocalIdentity): Promise<HelloRefusal | null> {
+    const refusal = this.refusalOf(process);
+    if (refusal === null || !isTemporary(refusal)) return refusal;
+    await this.checks.get(process.nodeId);
+    const checked = this.refusalOf(process);
+    return checked === null || isTemporary(checked) ? null : checked;
+  }
+
+  /** Runs only one check at a time for each member. A process that dials meanwhile has to try again anyway. */
+  private check(process: LocalIdentity, addresses: readonly string[]): void {
+    const { nodeId } = process;
+    if (this.checks.has(nodeId)) return;
+    const asked = Promise.all(addresses.map((address) => this.ask(address)));
+    const check = asked.then((answers) => {
+      this.checks.delete(nodeId);
+      this.book.checked(process, answers);
+      this.ports.moved();
+      this.ports.learned();
+    });
+    this.checks.set(nodeId, check);
+  }
+
+  private async ask(address: string): Promise<CheckedAddress> {
+    try {
+      return { address, identity: await this.ports.probe(address) };
+    } catch {
+      return { address, identity: null };
+    }
+  }
+}

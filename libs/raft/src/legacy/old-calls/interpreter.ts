@@ -1,0 +1,100 @@
+import type { LogIndex, NodeId } from '../../core/entry.js';
+import { CannotApplyError } from '../../errors.js';
+import type { Command } from '../../node/state-machine.js';
+import { sha256 } from '../../platform.js';
+import { decode, type Token } from '../../values/tokens.js';
+import {
+  type EncodedResult,
+  argumentsOf,
+  type Call,
+  errorAnswer,
+  resultAnswer,
+} from '../../typed/calls.js';
+import type { Header, TypedResult } from '../../typed/commands.js';
+import type { Definition } from '../../typed/definition.js';
+import { applyEdit, ownContents } from '../../typed/drafts/content.js';
+import { synchronous, Transaction } from '../../typed/drafts/transaction.js';
+import type { Listeners } from '../../typed/listeners.js';
+import { noHistory, type StoredState } from '../../typed/stored-state.js';
+
+type OldCommand = { readonly initial: Token[] } | { readonly calls: readonly Call[] };
+
+/** Applies the commands of version 0.1, and the switch that ends them. */
+export class OldCalls {
+  /** From the entry that switches the feature on. */
+  areOver = false;
+  /** The digests that replicas have logged. Snapshots leave them out, because the state does not depend on them. */
+  readonly digests = new Map<NodeId, string>();
+  /** Set if this replica had another state at the switch than the replica that has logged it. */
+  difference: { readonly from: NodeId } | null = null;
+
+  constructor(
+    private readonly definition: Definition,
+    readonly stored: StoredState,
+    private readonly listeners: Listeners,
+  ) {}
+
+  /** Whether the calls have ended, and the replicas have yet to compare the state that they have left. */
+  get awaitsSwitch(): boolean {
+    const { fields, history } = this.stored;
+    return this.areOver && fields !== null && history === null && this.difference === null;
+  }
+
+  digest(): string {
+    let digest: Buffer = Buffer.alloc(0);
+    for (const chunk of this.stored.snapshot()) digest = sha256(Buffer.concat([digest, chunk]));
+    return digest.toString('hex');
+  }
+
+  /** null if the bytes are no such command. */
+  apply({ index, data }: Command): TypedResult | null {
+    const text = new TextDecoder().decode(data);
+    if (!/^\{"(calls|initial)":\[/.test(text)) return null;
+    if (this.areOver) return false;
+    const command = JSON.parse(text) as OldCommand;
+    if ('calls' in command) return command.calls.map((call) => this.perform(call, index));
+    this.initialize(decode(command.initial) as object);
+    return [];
+  }
+
+  compare({ type, from, digest }: Extract<Header, { digest: string }>, index: LogIndex): void {
+    if (!this.awaitsSwitch) return;
+    if (type === 'digest') this.digests.set(from, digest);
+    else if (digest !== this.digest()) this.difference = { from };
+    else this.stored.history = { ...noHistory, version: index, switchedAt: index };
+  }
+
+  private perform(call: Call, index: LogIndex): EncodedResult {
+    const action = this.definition.actions.get(call[0]);
+    if (action === undefined) {
+      throw new CannotApplyError(
+        `the log holds a call of ${call[0]} from Quorate 0.1, and this program has no such action. Keep all actions until the cluster is upgraded`,
+      );
+    }
+    const transaction = new Transaction();
+    let answer, edits;
+    try {
+      const result = action(transaction.viewOf(this.stored.root), ...argumentsOf(call));
+      answer = resultAnswer(synchronous(result));
+      edits = transaction.edits();
+    } catch (error) {
+      return errorAnswer(error);
+    }
+    for (const [object, edit] of edits) {
+      this.stored.preserve(object);
+      applyEdit(ownContents, object, edit);
+    }
+    if (edits.length > 0) this.listeners.changed(call, answer, index);
+    return answer;
+  }
+
+  private initialize(initial: object): void {
+    const { stored } = this;
+    if (stored.fields === null) stored.root = initial;
+    else {
+      stored.preserve(stored.root);
+      stored.addNewFields(stored.root, initial);
+    }
+    stored.noteFields(stored.newFields(initial));
+  }
+}

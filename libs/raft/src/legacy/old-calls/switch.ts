@@ -1,0 +1,81 @@
+import { everyMember } from '../../core/configuration.js';
+import type { NodeId } from '../../core/entry.js';
+import { RaftError } from '../../errors.js';
+import { changesFeature } from '../../cluster/features/support.js';
+import type { RaftNode } from '../../node/raft-node.js';
+import type { RaftStatus } from '../../node/status.js';
+import { warn } from '../../platform.js';
+import { encodeCommand } from '../../typed/commands.js';
+import type { Proposer } from '../../typed/sending/proposer.js';
+import type { TypedMachine } from '../../typed/typed-machine.js';
+import type { OldCalls } from './interpreter.js';
+
+/** A member is usually only a moment behind the others, which is worth no warning. */
+const warnAfterMs = 2000;
+const pollMs = 10;
+
+/**
+ * Resolves when the cluster has switched from calls to changes: see README.md. It also resolves when a snapshot has replaced
+ * the state, which then needs a new digest.
+ */
+export async function switchToChanges(oldCalls: OldCalls, proposer: Proposer): Promise<void> {
+  const { id: from, clock, node } = proposer;
+  const { root } = oldCalls.stored;
+  const digest = oldCalls.digest();
+  await proposer.prepare(encodeCommand({ from, type: 'digest', digest }));
+  let warnAt = clock.now() + warnAfterMs;
+  while (oldCalls.awaitsSwitch && oldCalls.stored.root === root) {
+    const { majority, missing } = tally(oldCalls, node.status);
+    if (majority === digest || (majority === undefined && missing.length === 0)) {
+      await proposer.prepare(encodeCommand({ from, type: 'switch', digest }));
+      continue;
+    }
+    if (majority === undefined && clock.now() >= warnAt) {
+      warn(waitsFor(from, missing));
+      warnAt = Infinity;
+    }
+    await proposer.pause(pollMs);
+  }
+}
+
+/** The digest of a majority of the members, and the members that have logged none. */
+function tally({ digests }: OldCalls, { configuration }: RaftStatus) {
+  const ids = everyMember(configuration).map(({ id }) => id);
+  const all = ids.flatMap((id) => digests.get(id) ?? []);
+  return {
+    majority: all.find((one) => all.filter((other) => other === one).length > ids.length / 2),
+    missing: ids.filter((id) => !digests.has(id)),
+  };
+}
+
+function waitsFor(id: NodeId, missing: readonly NodeId[]): string {
+  return (
+    `${id} has not finished the upgrade from Quorate 0.1: it waits for the state of ${missing.join(', ')}, because no ` +
+    'majority of the replicas has the same state yet. Actions wait too. If such a member is down, start it or remove it.'
+  );
+}
+
+/** Why this replica may still need the old actions, although all members are upgraded. undefined if it does not. */
+export function unfinishedSwitch(
+  { oldCalls, history }: TypedMachine,
+  { features, status }: Pick<RaftNode<unknown>, 'features' | 'status'>,
+): string | undefined {
+  const waitsForOthers = features.status.waiting.some(
+    ({ feature, members }) => feature === changesFeature && members.length > 0,
+  );
+  const isDone =
+    oldCalls.areOver && !oldCalls.awaitsSwitch && status.snapshotIndex >= history.switchedAt;
+  if (waitsForOthers || isDone) return undefined;
+  const { majority, missing } = tally(oldCalls, status);
+  const isUndecided = oldCalls.awaitsSwitch && majority === undefined && missing.length > 0;
+  if (isUndecided && !missing.includes(status.id)) return waitsFor(status.id, missing);
+  return `${status.id} has not finished the upgrade from Quorate 0.1: it compares its state with the others, and takes a snapshot.`;
+}
+
+export function stateDiffers(id: NodeId, other: NodeId): RaftError {
+  const message =
+    `${id} does not serve, because its state differs from that of ${other}. Before Quorate 0.2, each replica ran the ` +
+    'actions itself, so a changed action, a clock or chance could cause this. Nothing was changed. To take the state of ' +
+    `${other}: stop ${id}, move its data directory away, and start it again. Repair one replica at a time.`;
+  return new RaftError('state-differs', message, { outcome: 'not-applied', retryable: false });
+}

@@ -66,3 +66,21 @@ it('asks a running node again if it has missed the first request for its status'
   vi.spyOn(fleet.nodes[0]!.client, 'status').mockResolvedValueOnce(null);
   expect((await form({ fleet, ...init })).id).toBe('n1');
 });
+
+it('asks for another election if the first one elects no leader', async () => {
+  const { fleet, init } = await fleetOf(1);
+  await startAll(fleet);
+  const node = fleet.nodes[0]!;
+  await bootstrap(node);
+  const leading = (await node.client.status())!;
+  const status = vi.spyOn(node.client, 'status');
+  status.mockResolvedValue({ ...leading, role: 'follower' });
+  const endsAs = (role: typeof leading.role) => () => {
+    status.mockResolvedValue({ ...leading, role });
+    return Promise.resolve();
+  };
+  vi.spyOn(node.client, 'campaign')
+    .mockImplementationOnce(endsAs('pre-candidate'))
+    .mockImplementationOnce(endsAs('leader'));
+  expect((await form({ fleet, ...init })).id).toBe('n1');
+});

@@ -18,6 +18,8 @@ const pollMs = 50;
 const silentWaitMs = 15_000;
 /** Milliseconds during which a change is repeated when a node refuses it for a temporary reason. */
 const retryForMs = 30_000;
+/** Milliseconds that a requested election gets before the next request. */
+const electionMs = 1000;
 
 interface Answer {
   node: NodeProcess;
@@ -36,7 +38,7 @@ class Formation {
   readonly #fleet: Fleet;
   readonly #say: (line: string) => void;
   readonly #signal: AbortSignal;
-  #electionAsked = false;
+  #nextElectionAt = 0;
 
   constructor({ fleet, say, signal }: FormationInit) {
     this.#fleet = fleet;
@@ -154,10 +156,12 @@ class Formation {
 
   /**
    * When all nodes start together, the first election would begin only after an election timeout. So one node is
-   * asked to campaign as soon as it is connected to the others. If it does not win, the timeouts apply.
+   * asked to campaign as soon as it is connected to the others. The request is repeated, because it can be lost, and
+   * because a node that has missed the request for its status may have a newer log.
    */
   async #askForElection(answers: readonly Answer[]): Promise<void> {
-    if (this.#electionAsked || answers.some(({ status }) => status.role !== 'follower')) return;
+    if (Date.now() < this.#nextElectionAt) return;
+    if (answers.some(({ status }) => status.leader !== null || status.role === 'candidate')) return;
     if (answers.every(({ status }) => status.lastIndex === 0)) return;
     const candidate = answers.find(
       ({ status }) =>
@@ -165,7 +169,7 @@ class Formation {
         !answers.some((other) => hasNewerLog(other.status, status)),
     );
     if (!candidate) return;
-    this.#electionAsked = true;
+    this.#nextElectionAt = Date.now() + electionMs;
     await candidate.node.client.campaign().catch(() => undefined);
   }
 

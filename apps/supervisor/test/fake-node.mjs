@@ -39,6 +39,7 @@ function status() {
     id,
     clusterId: founded ? 'c' : null,
     role: founded ? 'leader' : 'follower',
+    leader: null,
     term: 1,
     lastTerm: 1,
     lastIndex: 1,

@@ -10,6 +10,7 @@ const Status = NodeStatus.pick({
   id: true,
   clusterId: true,
   role: true,
+  leader: true,
   term: true,
   lastTerm: true,
   lastIndex: true,

@@ -184,8 +184,7 @@ export class Cluster {
   }
 
   /** Waits for a condition, and fails at once if the supervisor ends. */
-  readonly until: Program['until'] = (what, condition) =>
-    this.process.until(what, condition, { everyMs: 100 });
+  readonly until: Program['until'] = (what, condition) => this.process.until(what, condition);
 
   async get(id: string, key: string): Promise<string | null> {
     const url = await this.urlOf(id);

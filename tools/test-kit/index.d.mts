@@ -20,8 +20,6 @@ export function samplesOf(page: string, ...kinds: ('code' | 'shell')[]): string[
 export interface WaitOptions {
   /** The default of 100 seconds only has to end a test that hangs. */
   readonly withinMs?: number;
-  /** The pause between two attempts. The default is 20. */
-  readonly everyMs?: number;
 }
 
 /** A function that returns nothing is no condition, and does not compile as one. */

@@ -4,8 +4,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 export const running = new Set();
 
 /** @param giveUp returns an error if the condition can no longer change */
-export async function until(what, condition, { withinMs = 100_000, everyMs = 20, giveUp } = {}) {
-  const deadline = performance.now() + withinMs;
+export async function until(what, condition, { withinMs = 100_000, giveUp } = {}) {
+  const started = performance.now();
   for (;;) {
     // This comes first, so that the condition gets one more attempt after a program's end.
     const hopeless = giveUp?.();
@@ -17,12 +17,14 @@ export async function until(what, condition, { withinMs = 100_000, everyMs = 20,
       cause = error;
     }
     if (hopeless) throw Object.assign(hopeless, { cause });
-    if (performance.now() > deadline) {
+    const waitedMs = performance.now() - started;
+    if (waitedMs > withinMs) {
       const outputs = [...running].map((program) => program.failure('still runs').message);
       const lines = [`Waited ${withinMs / 1000} s for this: ${what}`, cause?.message, ...outputs];
       throw new Error(lines.filter(Boolean).join('\n'), { cause });
     }
-    await pause(everyMs);
+    // The pauses grow, because frequent attempts would take the processor from the programs that a test waits for.
+    await pause(Math.min(20 + waitedMs / 8, 250));
   }
 }
 

@@ -14,11 +14,8 @@ const initialMembers = (nodes: readonly ClusterNode[]) => ({
   RAFT_INITIAL_MEMBERS: nodes.map(({ id, raftPort }) => `${id}=127.0.0.1:${raftPort}`).join(),
 });
 
-/** These waits take seconds, and each attempt is a request. */
-const seldom = { everyMs: 100 };
-
 const ready = (node: ClusterNode) =>
-  until(`${node.id} is ready`, async () => (await node.fetch('/health/ready')).ok, seldom);
+  until(`${node.id} is ready`, async () => (await node.fetch('/health/ready')).ok);
 
 async function empty(node: ClusterNode): Promise<void> {
   await node.stop();
@@ -135,11 +132,7 @@ describe('a node with RAFT_BOOTSTRAP that has founded a second cluster', () => {
 
 describe('a member whose cluster has no majority without it', () => {
   const advises = (node: ClusterNode, advice: string) =>
-    until(
-      advice,
-      async () => (await (await node.fetch('/health/ready')).text()).includes(advice),
-      seldom,
-    );
+    until(advice, async () => (await (await node.fetch('/health/ready')).text()).includes(advice));
 
   async function recoverAndJoin(survivor: HostedNode, emptied: HostedNode): Promise<void> {
     await survivor.stop();
@@ -154,7 +147,7 @@ describe('a member whose cluster has no majority without it', () => {
     const [node, survivor] = cluster.nodes as [HostedNode, HostedNode];
     await eventually(() => success(survivor.fetch('/set?key=a&value=1')));
     await empty(node);
-    await until('no leader', async () => (await survivor.status()).leader === null, seldom);
+    await until('no leader', async () => (await survivor.status()).leader === null);
     await node.start(initialMembers([node]));
     await advises(node, 'recover the cluster from one of them');
     await recoverAndJoin(survivor, node);
@@ -171,7 +164,7 @@ describe('a member whose cluster has no majority without it', () => {
     await eventually(() => success(survivor.fetch('/set?key=a&value=1')));
     await empty(node);
     await cp(image, node.volumeDir, { recursive: true });
-    await until('no leader', async () => (await survivor.status()).leader === null, seldom);
+    await until('no leader', async () => (await survivor.status()).leader === null);
     await node.start();
     await advises(node, 'recover the cluster from the member with the most recent log');
     expect((await node.status()).rolledBack).toEqual(['n2']);

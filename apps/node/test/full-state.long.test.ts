@@ -9,7 +9,7 @@ import { likeContainer } from './memory-limit.js';
 import { NodeProcess } from './node-process.js';
 
 const MIB = 2 ** 20;
-const patiently = { withinMs: 600_000, everyMs: 100 };
+const patiently = { withinMs: 600_000 };
 const script = fileURLToPath(new URL('growing-replica.mjs', import.meta.url));
 
 /** Two plain nodes with 512 MiB, and an application. */

@@ -235,9 +235,7 @@ describe('a cluster of three', () => {
     expect((await failure(read, read.status)).outcome).toBe('not-applied');
 
     // Now it has stepped down, so the next write is certainly not applied.
-    await until('the leader steps down', async () => (await leader.status()).role !== 'leader', {
-      everyMs: 100,
-    });
+    await until('the leader steps down', async () => (await leader.status()).role !== 'leader');
     await failure(leader.fetch('/health/ready'), 503, 'not-ready');
     const late = await leader.fetch('/set?key=late&value=1');
     expect((await failure(late, 503, 'no-leader')).outcome).toBe('not-applied');

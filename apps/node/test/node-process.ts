@@ -4,7 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { type Exit, Program, type ProgramOptions } from '../../../tools/test-kit/index.mjs';
 import { ClusterNode } from './cluster-node.js';
 
-const main = fileURLToPath(new URL('../dist/split/main.js', import.meta.url));
+/** The program in one file starts in half the time. Tests of memory need the split program, which `quorate node` runs. */
+const main = fileURLToPath(new URL(process.env.NODE_PROGRAM ?? '../dist/main.js', import.meta.url));
 
 function startNode(command: readonly string[], env: NodeJS.ProcessEnv, options?: ProgramOptions) {
   return new Program(command[0]!, command.slice(1), {
@@ -33,7 +34,6 @@ export class NodeProcess extends ClusterNode {
     await this.#process.until(
       'it answers',
       async () => (await this.fetch('/version')).status !== 503,
-      { everyMs: 100 },
     );
   }
 

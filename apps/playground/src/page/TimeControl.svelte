@@ -30,8 +30,9 @@
   });
 
   $effect(() => {
-    if (!isLive && playhead.playing && playhead.time >= startTime + playground.elapsedMs)
+    if (!isLive && playhead.playing && playhead.time >= startTime + playground.elapsedMs) {
       showPresent();
+    }
   });
 
   function showPresent(): void {

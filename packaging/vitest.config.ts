@@ -1,4 +1,6 @@
-import { defineConfig } from 'vitest/config';
+import { configDefaults, defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../tools/vitest/shared.js';
 
-export default defineConfig({ test: { ...sharedTestOptions, isolate: false } });
+export default defineConfig({
+  test: { ...sharedTestOptions, exclude: [...configDefaults.exclude, '**/*.long.test.ts'] },
+});

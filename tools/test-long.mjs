@@ -1,37 +1,64 @@
 #!/usr/bin/env node
-// `npm run test:long`: the tests that take too long for `npm test`.
+// `npm run test:long -- [part …]`: the tests that take too long for `npm test`.
 import './lib/check-node.mjs';
+import { relative } from 'node:path';
 import { prepare } from './lib/prepare.mjs';
 import { runChecks } from './lib/run-checks.mjs';
-import { runTool } from './lib/workspace.mjs';
+import { runTool, say, ToolError } from './lib/workspace.mjs';
 
-/** Workspaces with a script `test:long`, and how many minutes each takes on two cores. */
+const sim = 'node libs/raft-sim/dist/cli/main.js';
+const browser = 'npx playwright test --config e2e';
+const vitest = (project, options) => `npm exec -w ${project} -- vitest run ${options}`;
+/** The files `*.long.test.ts` of a project. */
+const long = (project, filter = '') =>
+  vitest(project, `--config ${relative(project, 'tools/vitest/long.config.ts')} ${filter}`);
+/** The tests of `npm test`, with more seeds and variants. */
+const deep = (project, filter = '', depth = 10) =>
+  `PROPERTY_DEPTH=${depth} ${vitest(project, `--testTimeout=600000 ${filter}`)}`;
+
+/** Each part has its usual minutes on two cores, and its commands. Split a part that takes more than 15 minutes. */
 const parts = {
-  '@quorate/raft-sim': 25,
-  '@quorate/raft': 2,
-  '@quorate/kv': 1,
-  '@quorate/client': 1,
-  '@quorate/embed': 2,
-  '@quorate/node': 17,
-  '@quorate/dashboard': 1,
-  '@quorate/playground': 1,
-  '@quorate/packaging': 1,
-  '@quorate/cli': 10,
-  '@quorate/e2e': 22,
+  seeds: [10, `${sim} --seeds 3000 --nodes 1..7`],
+  'store-seeds': [12, `${sim} --store --seeds 3000 --nodes 1..5`],
+  planted: [3, `${sim} --planted`, deep('libs/raft-sim', 'plain-objects planted full-store', 40)],
+  library: [10, deep('libs/raft')],
+  store: [4, deep('libs/kv'), long('libs/kv'), deep('libs/client'), deep('libs/embed', '', 25)],
+  node: [12, deep('apps/node'), long('apps/node', "--exclude '**/{full-*,budget.*,*upgrade.*}'")],
+  'full-store': [9, long('apps/node', 'full-store budget')],
+  'full-state': [7, long('apps/node', 'full-state')],
+  upgrades: [12, long('apps/node', 'upgrade'), long('apps/cli', 'nest/releases')],
+  nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
+  package: [
+    5,
+    long('packaging'),
+    'npm run docs --workspace packaging -- --emit none --treatValidationWarningsAsErrors',
+    deep('apps/cli'),
+    long('apps/cli', "--exclude 'test/nest/**'"),
+  ],
+  pages: [2, deep('apps/dashboard'), deep('apps/playground')],
+  browser: [12, `${browser} --project=long --project=desktop --project=phone`],
+  soak: [11, `${browser} --project=soak`],
   // Last, because it fails without root and some programs: see deploy/vitest.long.config.ts.
-  '@quorate/deploy': 3,
+  deploy: [3, vitest('deploy', '--config vitest.long.config.ts')],
 };
 
-// One stage per workspace, so they run one after another: the first uses all cores, and the browser's tests measure times.
-const stages = Object.entries(parts).map(([name, minutes]) => [
-  {
-    name: `${name}, about ${minutes} min`,
-    command: `npm run test:long --workspace ${name}`,
-    needsBrowser: name === '@quorate/e2e',
-  },
-]);
+const titleOf = (name) => `${name}, about ${parts[name][0]} min`;
+
+/** A stage for each command: the simulator uses all cores, and the browser's tests measure times. */
+function stagesOf(name) {
+  const [, ...commands] = parts[name];
+  return commands.map((command) => [
+    { name: `${name}: ${command}`, command, needsBrowser: command.startsWith(browser) },
+  ]);
+}
 
 await runTool(async () => {
+  const all = Object.keys(parts);
+  const named = process.argv.slice(2);
+  say(`Parts, for \`npm run test:long -- PART\`:\n  ${all.map(titleOf).join('\n  ')}`);
+  if (named.includes('--help')) return 0;
+  const unknown = named.find((name) => !all.includes(name));
+  if (unknown !== undefined) throw new ToolError(`There is no part '${unknown}'.`, 2);
   await prepare();
-  return runChecks(stages);
+  return runChecks((named.length > 0 ? named : all).flatMap(stagesOf));
 });

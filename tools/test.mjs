@@ -1,44 +1,43 @@
 #!/usr/bin/env node
-// `npm test`: installs the dependencies if necessary and runs all checks.
+// `npm test`: installs the dependencies if necessary and runs all checks. Nx skips those whose inputs have not changed.
 import './lib/check-node.mjs';
 import { runChecks } from './lib/run-checks.mjs';
 import { runTool } from './lib/workspace.mjs';
 
-const nx = 'npx nx run-many --parallel=3 --output-style=static-failures-only';
-const toolReporters =
-  '--test-reporter=dot --test-reporter-destination=stdout --test-reporter=junit --test-reporter-destination=test-results/tools/junit.xml';
+const nx = 'npx nx run-many --output-style=static-failures-only';
+// To build again would replace files that running tests use.
+const withoutBuild = `${nx} --exclude-task-dependencies`;
 
+/**
+ * A browser and a cluster use the processors for as long as they run, but mostly wait for timeouts and disks. So they go
+ * first, and the checks that only compute use the rest.
+ */
 const stages = [
+  [{ name: 'Build', command: `${nx} -t build --parallel=3` }],
   [
+    { name: 'Tests in a browser', command: `${withoutBuild} -t e2e`, needsBrowser: true },
     {
-      name: 'Types, lint, format and build',
-      command: `${nx} -t typecheck lint unused format-check build`,
-    },
-  ],
-  [
-    // Beside the others from the start, because a browser and a cluster wait most of the time.
-    {
-      name: 'End-to-end tests',
-      command: 'npx playwright test --config e2e --project=journeys',
-      reports: 'test-results/e2e',
-      repeat: ({ file }) => `npx playwright test --config e2e --project=journeys ${file}`,
-      needsBrowser: true,
+      name: 'Tests with real clusters',
+      command: `${withoutBuild} -t test --projects=tag:real-clusters --parallel=3`,
     },
     {
-      name: 'Unit and integration tests',
-      // Everything is built. To build again would replace what the end-to-end tests use.
-      command: `${nx} -t test --exclude-task-dependencies`,
-      // nx.json names each report after the folder of its project.
-      reports: 'test-results/unit',
-      repeat: ({ report, file }) => `npx vitest run --root ${report} ${file}`,
-    },
-    {
-      name: 'Tests of the tools',
-      command: `node --test ${toolReporters} tools/*/*.test.mjs`,
-      reports: 'test-results/tools',
-      repeat: () => 'npm run test:tools',
+      name: 'Types, lint, format and other tests',
+      command: `nice -n 10 ${withoutBuild} -t typecheck lint unused format-check test test-tools --exclude=tag:real-clusters --parallel=2`,
     },
   ],
 ];
 
-await runTool(() => runChecks(stages));
+const reports = [
+  {
+    folder: 'test-results/e2e',
+    repeat: ({ file }) => `npx playwright test --config e2e --project=journeys ${file}`,
+  },
+  {
+    // nx.json names each report after the folder of its project.
+    folder: 'test-results/unit',
+    repeat: ({ report, file }) => `npx vitest run --root ${report} ${file}`,
+  },
+  { folder: 'test-results/tools', repeat: () => 'npm run test:tools' },
+];
+
+await runTool(() => runChecks(stages, reports));

@@ -1,7 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { letOthersGoFirst, sharedTestOptions } from '../../tools/vitest/shared.js';
-
-letOthersGoFirst();
+import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 export default defineConfig({
   test: {

@@ -14,26 +14,29 @@ const alone = [
   'src/transport/{frame,tcp-transport,versions}.test.ts',
 ];
 
+/** Many tests wait for timeouts of real nodes. */
+const options = { ...sharedTestOptions, maxWorkers: 2 };
+
 export default defineConfig({
   test: {
     projects: [
       {
         test: {
-          ...sharedTestOptions,
+          ...options,
           name: 'shared process',
           exclude: [...configDefaults.exclude, ...countingTimers, ...alone],
         },
       },
       {
         test: {
-          ...sharedTestOptions,
+          ...options,
           name: 'timers',
           include: countingTimers,
         },
       },
       {
         test: {
-          ...sharedTestOptions,
+          ...options,
           name: 'own process',
           isolate: true,
           execArgv: ['--expose-gc'],

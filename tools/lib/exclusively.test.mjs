@@ -58,7 +58,7 @@ test('of four processes that find a stale lock, only one at a time runs its task
         await exclusively(task, '${lock}').then(() => console.error('done'), console.error);
       }`;
     const processes = Array.from({ length: 4 }, () =>
-      spawn(process.execPath, ['--input-type=module', '-e', program], {
+      spawn(process.execPath, ['--no-warnings', '--input-type=module', '-e', program], {
         stdio: ['pipe', 'ignore', 'pipe'],
       }),
     );

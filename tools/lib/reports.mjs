@@ -18,11 +18,22 @@ export function testsIn(folder) {
     );
 }
 
+/** The files whose tests have taken the most time together, slowest first. */
+export function slowestFiles(tests, count) {
+  const files = new Map();
+  for (const { report, file, seconds = 0 } of tests) {
+    const name = report === 'junit' ? file : `${report}/${file}`;
+    files.set(name, { name, seconds: seconds + (files.get(name)?.seconds ?? 0) });
+  }
+  return [...files.values()].sort((a, b) => b.seconds - a.seconds).slice(0, count);
+}
+
 function testOf(xml) {
   const attribute = (name) => textOf(new RegExp(` ${name}="(.*?)"`, 's').exec(xml)?.[1] ?? '');
   const failed = /<(failure|error)\b(?:"[^"]*"|[^">])*?(?:\/>|>(?<text>.*?)<\/\1>)/s.exec(xml);
   const failure = failed ? textOf(failed.groups.text ?? '').trim() : undefined;
-  return { file: attribute('classname'), name: attribute('name'), failure };
+  const seconds = Number(attribute('time'));
+  return { file: attribute('classname'), name: attribute('name'), failure, seconds };
 }
 
 const entities = { lt: '<', gt: '>', quot: '"', apos: "'", amp: '&' };

@@ -5,77 +5,85 @@ import { run } from './child.mjs';
 import { exclusively } from './exclusively.mjs';
 import { install } from './install.mjs';
 import { LeftoverWatch } from './leftovers.mjs';
-import { testsIn } from './reports.mjs';
+import { slowestFiles, testsIn } from './reports.mjs';
 import { root, say, ToolError } from './workspace.mjs';
 
 /**
  * @typedef Check
  * @property {string} name
  * @property {string} command shell command that runs this check from the root folder
- * @property {string} [reports] the folder into which it writes JUnit reports. Without one, it counts as one test.
- * @property {(test) => string} [repeat] the command that repeats only a test of these reports
  * @property {boolean} [needsBrowser]
+ *
+ * @typedef Reports
+ * @property {string} folder into which the checks write JUnit reports
+ * @property {(test) => string} repeat the command that repeats only one test of these reports
  */
 
 /**
  * Installs missing dependencies, and runs the stages one after another until one fails. The checks of a stage run in
  * parallel. Removes processes and files that they leave behind. Returns the exit code.
  * @param {Check[][]} stages
+ * @param {Reports[]} reports
  */
-export async function runChecks(stages) {
+export async function runChecks(stages, reports = []) {
   await exclusively(install);
   const { chromium, remedy } = await browserOrRemedy();
   const canRun = ({ needsBrowser }) => !needsBrowser || chromium !== '';
   const waiting = stages.map((stage) => stage.filter(canRun));
-  const results = [];
+  const checks = [];
+  // Nx restores the reports of a cached result, so none of an earlier run is needed.
+  for (const { folder } of reports) {
+    rmSync(join(root, folder), { recursive: true, force: true });
+    mkdirSync(join(root, folder), { recursive: true });
+  }
   const leftovers = new LeftoverWatch();
   try {
     const env = { ...environment(), ...leftovers.env, CHROMIUM: chromium };
-    while (waiting.length > 0 && results.every(({ failure }) => failure === undefined)) {
-      const stage = waiting.shift();
-      results.push(...(await Promise.all(stage.map((check) => runCheck(check, env)))).flat());
+    while (waiting.length > 0 && checks.every(hasPassed)) {
+      checks.push(...(await Promise.all(waiting.shift().map((check) => runCheck(check, env)))));
     }
     const left = (await leftovers.find()).join('\n') || undefined;
-    results.push({ name: 'The tests leave no process or file behind', failure: left });
+    checks.push({ name: 'The tests leave no process or file behind', failure: left });
   } finally {
     leftovers.clear();
   }
   for (const check of stages.flat()) {
-    if (!canRun(check)) results.push({ name: check.name, failure: remedy });
+    if (!canRun(check)) checks.push({ name: check.name, failure: remedy });
   }
-  return summarize(results, waiting.flat());
+  const tests = reports.flatMap((each) => testsOf(each, checks.every(hasPassed)));
+  printTimes(checks, tests);
+  return summarize([...tests, ...checks], waiting.flat());
 }
 
-/** Returns the tests of a check, and one more failure if its reports do not explain how it has ended. */
-async function runCheck({ name, command, reports, repeat }, env) {
+const hasPassed = ({ failure }) => failure === undefined;
+
+async function runCheck({ name, command }, env) {
   const started = performance.now();
-  const folder = reports && join(root, reports);
-  if (folder) {
-    // Nx restores the reports of a cached result, so none of an earlier run is needed.
-    rmSync(folder, { recursive: true, force: true });
-    mkdirSync(folder, { recursive: true });
-  }
   say(`Started: ${name}`);
   // `npx` is for the person who repeats the command. It takes a second before it starts anything.
-  const code = await run('sh', ['-c', `exec ${command.replace(/^npx /, '')}`], { env });
-  say(`${code === 0 ? '✓' : '✗'} ${name} (${Math.round((performance.now() - started) / 1000)} s)`);
+  const code = await run('sh', ['-c', `exec env ${command.replace('npx ', '')}`], { env });
+  say(`${code === 0 ? '✓' : '✗'} ${name}`);
+  const failure = code === 0 ? undefined : `The exit code is ${code}. Its output is above.`;
+  return { name, command, failure, seconds: (performance.now() - started) / 1000 };
+}
 
-  const tests = folder ? testsIn(folder) : [];
-  const results = tests.map((test) => ({ ...test, command: repeat?.(test) ?? command }));
-  if (code !== 0 && tests.every(({ failure }) => failure === undefined)) {
-    results.push({
-      name,
-      command,
-      failure: `The exit code is ${code}. The cause is in the output above.`,
-    });
-  } else if (tests.length === 0) {
-    results.push({ name, command, failure: folder && `${reports} has no report of a test.` });
-  }
-  return results;
+function testsOf({ folder, repeat }, mustExist) {
+  const tests = testsIn(join(root, folder)).map((test) => ({ ...test, command: repeat(test) }));
+  if (tests.length > 0 || !mustExist) return tests;
+  return [{ name: folder, failure: 'This folder has no report of a test.' }];
+}
+
+function printTimes(checks, tests) {
+  const print = ({ name, seconds }) => say(`${seconds.toFixed(0).padStart(6)} s  ${name}`);
+  say('\nTimes:');
+  checks.filter(({ seconds }) => seconds !== undefined).forEach(print);
+  const slowest = slowestFiles(tests, 5);
+  if (slowest.length > 0) say('Slowest files, when they last ran:');
+  slowest.forEach(print);
 }
 
 function summarize(results, notRun) {
-  const failed = results.filter(({ failure }) => failure !== undefined);
+  const failed = results.filter((result) => !hasPassed(result));
   for (const { name, failure, command } of failed) {
     say(`\n✗ ${name}`);
     for (const line of failure.split('\n').slice(0, 12)) say(`    ${line}`);
@@ -106,6 +114,8 @@ function environment() {
     NODE_EXTRA_CA_CERTS: '',
     QUORATE_NPM_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '',
     NX_DAEMON: 'false',
+    // The compiler and the linter are written in Go. They end soon, so they need not collect garbage as often.
+    GOGC: '400',
     // Several runners share the terminal, so none may redraw it.
     NX_TUI: 'false',
     PLAYWRIGHT_FORCE_TTY: '0',

@@ -5,7 +5,7 @@ const setting = (name: string, otherwise: number) => Number(process.env[name] ??
 
 /** Multiplies the number of runs of each property. The suites with many properties set it, and `test:long` does. */
 const depth = setting('PROPERTY_DEPTH', 1);
-/** True in `test:long`. Its script must name each file that uses this to run more variants or seeds. */
+/** True in `test:long`, where a test may run more variants or seeds. */
 export const isDeep = depth > 1;
 /** A fixed seed, so that each run uses the same values. */
 const seed = setting('PROPERTY_SEED', 1);

@@ -1,4 +1,3 @@
-import { constants, getPriority, setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
 /** Options for the tests of all projects. */
@@ -16,11 +15,3 @@ export const sharedTestOptions = {
   server: { deps: { external: [/\/libs\/[^/]+\/dist\//] } },
   setupFiles: [fileURLToPath(new URL('properties.ts', import.meta.url))],
 };
-
-/**
- * For suites that only compute: lets those that wait for timeouts, disks and processes go first. Otherwise these would
- * still run when all others have ended, and leave processors unused.
- */
-export function letOthersGoFirst(): void {
-  setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-}

@@ -1,8 +1,8 @@
 import { allPlanted } from '../planted/all.js';
-import { simulatePlanted } from '../planted/hunt.js';
 import type { SimulationReport } from '../report.js';
 import { simulate, type SimulationOptions } from '../simulate.js';
 import { storeRun } from '../store/store-run.js';
+import type { Span } from '../time/random.js';
 import type { Spectator } from '../world/spectator.js';
 
 /** Everything that determines one run. Can be sent to a worker thread. */
@@ -21,5 +21,28 @@ export async function runJob(job: Job, spectator?: Spectator): Promise<Simulatio
   }
   const planted = allPlanted.find(({ name }) => name === job.name);
   if (planted === undefined) throw new RangeError(`there is no planted fault named ${job.name}`);
-  return simulatePlanted(planted, job.seed, spectator);
+  const { product = {}, store, nodes = 3 } = planted;
+  const run = store && storeRun(store);
+  const weather = { ...run?.weather, ...planted.weather };
+  return simulate({ ...run, seed: job.seed, nodes, weather, product, spectator });
+}
+
+/** Runs one job at a time: in a worker thread, or in this thread. */
+export type Runner = (job: Job) => Promise<SimulationReport>;
+
+/** Runs the job of each seed, until `ended` returns `enough`. Jobs that have started are still completed. */
+export async function runSeedsOn(
+  runners: readonly Runner[],
+  [first, last]: Span,
+  jobOf: (seed: number) => Job,
+  ended: (report: SimulationReport) => 'go on' | 'enough',
+): Promise<void> {
+  let next = first;
+  let isEnough = false;
+  const work = async (run: Runner) => {
+    while (!isEnough && next <= last) {
+      if (ended(await run(jobOf(next++))) === 'enough') isEnough = true;
+    }
+  };
+  await Promise.all(runners.map(work));
 }

@@ -2,10 +2,10 @@ import { availableParallelism } from 'node:os';
 import { formatReport } from '../report.js';
 import { runJob } from './job.js';
 import { help, nodesOf, type Options, readOptions, UsageError } from './options.js';
-import { huntAll } from './planted.js';
-import { recordAll } from './record.js';
+import { print } from './output.js';
+import { huntAll, recordAll } from './planted.js';
 import { runSeeds } from './seeds.js';
-import { Workers } from './workers.js';
+import { withWorkers } from './workers.js';
 
 const wholeStory = 10_000_000;
 
@@ -16,13 +16,10 @@ async function main(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (options.trace) return trace(options);
-  const workers = new Workers(options.workers);
-  try {
-    if (options.record) return await recordAll(workers);
-    return options.planted ? await huntAll(workers) : await runSeeds(workers, options);
-  } finally {
-    await workers.close();
-  }
+  return withWorkers(options.workers, (runners) => {
+    if (options.record) return recordAll(runners);
+    return options.planted ? huntAll(runners) : runSeeds(runners, options);
+  });
 }
 
 /** Repeats one run and prints all of its events. */
@@ -31,9 +28,9 @@ async function trace({ from: seed, nodes, steps, store }: Options): Promise<numb
   const size = nodesOf(seed, nodes);
   const run = { seed, nodes: size, ...bounds, storyLines: wholeStory };
   const report = await runJob({ type: 'seed', run, store });
-  for (const line of report.story) process.stdout.write(`${line}\n`);
+  for (const line of report.story) print(line);
   const violation = report.violation === null ? null : { ...report.violation, story: [] };
-  process.stdout.write(`${formatReport({ ...report, violation })}\n`);
+  print(formatReport({ ...report, violation }));
   return violation === null ? 0 : 1;
 }
 

@@ -1,23 +1,25 @@
 import { formatReport, type SimulationReport } from '../report.js';
-import type { Job } from './job.js';
-import { addressOfViolation } from './job-address.js';
+import { type Job, type Runner, runSeedsOn } from './job.js';
 import { nodesOf, type Options } from './options.js';
+import { addressToWatch, print } from './output.js';
 import { Tally } from './tally.js';
-import { version } from './version.js';
-import type { Workers } from './workers.js';
 
 const betweenProgressMs = 10_000;
 
 /** Runs many seeds and prints the results. @returns the exit code */
-export async function runSeeds(workers: Workers, options: Options): Promise<number> {
+export async function runSeeds(runners: readonly Runner[], options: Options): Promise<number> {
+  const { from, seeds } = options;
   const tally = new Tally();
-  const timer = setInterval(() => print(tally.progress(options.seeds)), betweenProgressMs);
+  const timer = setInterval(() => print(tally.progress(seeds)), betweenProgressMs);
+  const ended = (report: SimulationReport) => {
+    tally.add(report);
+    if (report.violation !== null) {
+      print(`\n${formatReport(report)}\n${waysToRepeat(report, options)}\n`);
+    }
+    return 'go on' as const;
+  };
   try {
-    await workers.run(jobs(options), (_, report) => {
-      tally.add(report);
-      if (report.violation !== null) print(describeViolation(report, options));
-      return 'go on';
-    });
+    await runSeedsOn(runners, [from, from + seeds - 1], (seed) => jobOf(seed, options), ended);
   } finally {
     clearInterval(timer);
   }
@@ -29,31 +31,13 @@ export async function runSeeds(workers: Workers, options: Options): Promise<numb
   return tally.violations.length === 0 ? 0 : 1;
 }
 
-function* jobs(options: Options) {
-  const { seeds, from, nodes } = options;
-  for (let seed = from; seed < from + seeds; seed++) {
-    yield jobOf({ seed, nodes: nodesOf(seed, nodes) }, options);
-  }
-}
-
-function jobOf(
-  { seed, nodes }: Pick<SimulationReport, 'seed' | 'nodes'>,
-  { steps, store }: Options,
-): Job {
-  return {
-    type: 'seed',
-    store,
-    run: steps === undefined ? { seed, nodes } : { seed, nodes, steps },
-  };
-}
-
-function describeViolation(report: SimulationReport, options: Options): string {
-  return `\n${formatReport(report)}\n${waysToRepeat(report, options)}\n`;
+function jobOf(seed: number, { nodes, steps, store }: Options): Job {
+  const run = { seed, nodes: nodesOf(seed, nodes), ...(steps !== undefined && { steps }) };
+  return { type: 'seed', store, run };
 }
 
 function waysToRepeat(report: SimulationReport, options: Options): string {
-  const at = report.violation?.at ?? 0;
-  const address = addressOfViolation(jobOf(report, options), at, version);
+  const address = addressToWatch(jobOf(report.seed, options), report);
   return `to repeat it: ${commandFor(report, options)}\nto watch it: npm run playground, then open ${address}`;
 }
 
@@ -61,8 +45,4 @@ function waysToRepeat(report: SimulationReport, options: Options): string {
 function commandFor({ seed, nodes }: SimulationReport, { steps, store }: Options): string {
   const bound = steps === undefined ? '' : ` --steps ${steps}`;
   return `npm run sim -- --seed ${seed} --nodes ${nodes}${bound}${store ? ' --store' : ''} --trace`;
-}
-
-function print(text: string): void {
-  process.stdout.write(`${text}\n`);
 }

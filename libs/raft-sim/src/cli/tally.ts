@@ -1,7 +1,7 @@
 import { addCounts, noCounts } from '../counts.js';
 import type { FaultKind } from '../faults/fault-kinds.js';
 import type { SimulationReport } from '../report.js';
-import { timeLeft } from './time-left.js';
+import { timeLeft } from './output.js';
 
 /** Adds up the counts of many runs. */
 export class Tally {

@@ -1,7 +1,4 @@
-import { addressFaults } from './addresses.js';
-import { catchingUpFaults } from './catching-up.js';
 import { commitFaults } from './committing.js';
-import { featureFaults } from './features.js';
 import { foundingFaults } from './founding.js';
 import { membershipFaults } from './membership.js';
 import type { Planted } from './planted.js';
@@ -21,14 +18,11 @@ export const allPlanted: readonly Planted[] = [
   ...commitFaults,
   ...replicationFaults,
   ...foundingFaults,
-  ...featureFaults,
   ...returningFaults,
-  ...addressFaults,
   ...membershipFaults,
   ...readFaults,
   ...storageFaults,
   ...snapshotFaults,
-  ...catchingUpFaults,
   ...sessionFaults,
   ...runnerFaults,
   ...storeFaults,

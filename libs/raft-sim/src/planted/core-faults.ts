@@ -20,6 +20,6 @@ export interface CoreFault {
 }
 
 export const coreFaults: readonly CoreFault[] = [...votingFaults, ...commitFaults].flatMap(
-  ({ name, what, product: { core } }) =>
-    names.includes(name) && core !== undefined ? [{ name, what, createCore: core }] : [],
+  ({ name, what, product }) =>
+    names.includes(name) && product?.core ? [{ name, what, createCore: product.core }] : [],
 );

@@ -1,60 +1,67 @@
-import {
-  type CoreOptions,
-  type Effects,
-  encodeConfiguration,
-  type Input,
-  isVoter,
-} from '@quorate/raft/internals';
-import { BrokenCore, reached, withCore } from './broken-core.js';
+import { encodeConfiguration, isVoter } from '@quorate/raft/internals';
+import { beforeStep, commitByCounting, withCore } from './broken-core.js';
+import { withNode } from './broken-node.js';
+import { changingMembers, movingNodes, upgrades } from './conditions.js';
 import type { Planted } from './planted.js';
-import { changingMembers } from './conditions.js';
 
-/** Starts a change before the previous one is committed (raft-dev 2015). */
-class ChangesTwiceAtOnce extends BrokenCore {
-  constructor(options: CoreOptions) {
-    super(options);
-    Object.defineProperty(this.raft, 'configurationCommitted', { get: () => true });
-  }
-}
-
-/** During joint consensus, counts only the new configuration (thesis §4.3). */
-class AsksOnlyTheNewHalf extends BrokenCore {
-  override step(now: number, input: Input): Effects {
-    const { raft } = this;
-    const { outgoing, members } = raft.configuration;
-    if (outgoing !== null && raft.leadership !== null) {
-      const index = reached(raft, (id) => isVoter({ members, outgoing: null }, id));
-      if (raft.log.termAt(index) === raft.term) raft.commitTo(index);
-    }
-    return super.step(now, input);
-  }
-}
-
-/** Starts the new configuration before the joint one is committed. */
-class LeavesJointTooSoon extends BrokenCore {
-  override step(now: number, input: Input): Effects {
-    const { raft } = this;
-    const { configuration } = raft;
-    if (configuration.outgoing !== null && raft.leadership !== null) {
-      const next = { ...configuration, outgoing: null };
-      raft.appendNew('configuration', encodeConfiguration(next));
-    }
-    return super.step(now, input);
-  }
-}
-
-/** Faults in membership changes (thesis §4.1, §4.3). */
+/** Faults in what the configuration holds: features, addresses, and changes of members (thesis §4.1, §4.3). */
 export const membershipFaults: readonly Planted[] = [
+  {
+    name: 'switches-on-too-early',
+    what: 'switches a feature on although a member lacks it',
+    product: withNode(({ featureSwitch }) => {
+      featureSwitch.membersWithout = () => [];
+    }),
+    breaks: ['featuresOfAll'],
+    weather: upgrades,
+  },
+  {
+    name: 'never-switches-on',
+    what: 'leaves a feature off although all members have it',
+    product: withNode(({ featureSwitch }) => {
+      featureSwitch.look = () => undefined;
+    }),
+    breaks: ['liveness'],
+    weather: upgrades,
+  },
+  {
+    name: 'listens-to-copies',
+    what: 'accepts a process that runs on a copy of a member’s volume',
+    product: withNode(({ peers: { book } }) => (book.judge = () => ({ type: 'accepted' }))),
+    breaks: ['noCopies'],
+  },
+  {
+    name: 'dials-recorded-addresses',
+    what: 'does not search for a member that has moved',
+    product: withNode(({ peers: { book } }) => (book.addressOf = () => undefined)),
+    breaks: ['liveness'],
+    weather: movingNodes,
+  },
+  {
+    name: 'records-no-address',
+    what: 'the configuration never gets the new address of a member',
+    product: withNode(({ peers: { book } }) => (book.corrections = () => [])),
+    breaks: ['liveness'],
+    weather: movingNodes,
+  },
   {
     name: 'changes-twice-at-once',
     what: 'starts a membership change before the previous one is committed',
-    product: withCore(ChangesTwiceAtOnce),
+    // raft-dev 2015
+    product: withCore((raft) =>
+      Object.defineProperty(raft, 'configurationCommitted', { get: () => true }),
+    ),
     breaks: ['oneChange'],
   },
   {
     name: 'asks-only-the-new-half',
     what: 'counts only the new configuration during joint consensus',
-    product: withCore(AsksOnlyTheNewHalf),
+    // Thesis §4.3
+    product: beforeStep((raft) => {
+      const { outgoing, members } = raft.configuration;
+      if (outgoing === null || raft.leadership === null) return;
+      commitByCounting(raft, (id) => isVoter({ members, outgoing: null }, id));
+    }),
     breaks: ['majorityCommit'],
     weather: changingMembers,
     nodes: 5,
@@ -62,7 +69,11 @@ export const membershipFaults: readonly Planted[] = [
   {
     name: 'leaves-joint-too-soon',
     what: 'starts the new configuration before the joint one is committed',
-    product: withCore(LeavesJointTooSoon),
+    product: beforeStep((raft) => {
+      const { configuration } = raft;
+      if (configuration.outgoing === null || raft.leadership === null) return;
+      raft.appendNew('configuration', encodeConfiguration({ ...configuration, outgoing: null }));
+    }),
     breaks: ['oneChange'],
     weather: changingMembers,
     nodes: 5,

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { isDeep } from '../../../../tools/vitest/properties.js';
+import { runJob } from '../cli/job.js';
+import { findSeeds, mostSeeds, readRecords } from '../cli/planted.js';
 import { allPlanted } from './all.js';
-import { hunt, isFound, mostSeeds, simulatePlanted } from './hunt.js';
-import { readRecords, recordCommand } from './records.js';
+
+const recordCommand = 'npm run sim -- --planted --record';
 
 /**
  * Remaining runs for faults whose recorded seed is stale. Shared by all faults, so that the test stays fast.
@@ -19,13 +21,13 @@ describe('the simulator finds the planted fault', () => {
 
   test.each(isDeep ? allPlanted : firstOfEachRule)('$name', async (planted) => {
     const seed = records[planted.name];
-    if (seed !== undefined && isFound(planted, await simulatePlanted(planted, seed))) return;
+    if (seed !== undefined && (await findSeeds([runJob], planted, [seed, seed])).length > 0) return;
 
     const isNew = seed === undefined;
     const advice = `${planted.name} has ${isNew ? 'no' : 'a stale'} recorded seed: ${recordCommand} records one.`;
     console.warn(advice);
     const most = isNew ? mostSeeds : searches;
-    const found = await hunt(planted, most);
+    const [found = null] = await findSeeds([runJob], planted, [1, most]);
     const tried = found?.seed ?? most;
     if (!isNew) searches -= tried;
     expect(

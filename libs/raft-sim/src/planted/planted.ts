@@ -11,13 +11,14 @@ export interface Planted {
   readonly name: string;
   /** The wrong behaviour. */
   readonly what: string;
-  readonly product: Partial<Product>;
+  /** The broken parts of the library. Default none. */
+  readonly product?: Partial<Product>;
   /** The key-value store that the nodes run. Default none. */
   readonly store?: typeof SimStore;
-  /** The rules of which one must be the first that is broken. */
+  /** The first rule that a run breaks must be in this list. */
   readonly breaks: readonly RuleName[];
-  /** Conditions in which the bug has an effect sooner than in random ones. */
+  /** Conditions in which the bug has an effect sooner than in random conditions. */
   readonly weather?: Partial<Weather>;
-  /** The number of nodes with which it is found soonest. Default 3. */
+  /** The number of nodes with which the bug is found soonest. Default 3. */
   readonly nodes?: number;
 }

@@ -1,73 +1,53 @@
-import type { LogIndex, SnapshotMeta } from '@quorate/raft';
-import type { CoreOptions, Effects, Input } from '@quorate/raft/internals';
-import { BrokenCore, withCore } from './broken-core.js';
+import { beforeStep, changeMessages, withCore, withOptions, withStep } from './broken-core.js';
 import { withDriver, withNode } from './broken-node.js';
 import type { Planted } from './planted.js';
 import { snapshotsOnFailingDisks, startsFromSnapshots } from './conditions.js';
-
-/** Installs a delayed snapshot over newer entries (etcd#1763). */
-class InstallsOlderSnapshots extends BrokenCore {
-  override step(now: number, input: Input): Effects {
-    const { raft } = this;
-    if (input.type === 'message' && input.message.type === 'snapshot-request') {
-      const { snapshot, term } = input.message;
-      const isOld = snapshot.index < raft.commitIndex && raft.snapshot?.id === snapshot.id;
-      if (isOld && term === raft.term && raft.leadership === null) raft.beginAnew(snapshot);
-    }
-    return super.step(now, input);
-  }
-}
-
-/** Reports a snapshot as installed before the new log is durable. */
-class InstallsBeforeTheSync extends BrokenCore {
-  override step(now: number, input: Input): Effects {
-    const effects = super.step(now, input);
-    effects.messages = effects.messages.map((outbound) =>
-      outbound.message.type === 'snapshot-response' ? { ...outbound, after: 0 } : outbound,
-    );
-    return effects;
-  }
-}
-
-/** Treats all entries on its disk as committed. */
-class CommitsAllThatItFinds extends BrokenCore {
-  constructor(options: CoreOptions) {
-    super({ ...options, commitIndex: options.base.index + options.entries.length });
-  }
-}
-
-/** A snapshot contains a configuration that is older than its index (redisraft 51c1b78). */
-class ForgetsTheConfiguration extends BrokenCore {
-  override snapshotMeta(index: LogIndex): SnapshotMeta {
-    const meta = super.snapshotMeta(index);
-    return { ...meta, configuration: this.raft.log.configurationAt(this.raft.log.base.index) };
-  }
-}
 
 /** Faults in snapshots, compaction and the start of a node (paper §7). */
 export const snapshotFaults: readonly Planted[] = [
   {
     name: 'installs-older-snapshots',
     what: 'installs a delayed snapshot over newer entries',
-    product: withCore(InstallsOlderSnapshots),
+    // etcd#1763
+    product: beforeStep((raft, input) => {
+      if (input.type !== 'message' || input.message.type !== 'snapshot-request') return;
+      const { snapshot, term } = input.message;
+      const isOld = snapshot.index < raft.commitIndex && raft.snapshot?.id === snapshot.id;
+      if (isOld && term === raft.term && raft.leadership === null) raft.beginAnew(snapshot);
+    }),
     breaks: ['commitRises', 'durableFirst', 'appliedInOrder', 'majorityCommit', 'liveness'],
   },
   {
     name: 'installs-before-the-sync',
     what: 'reports a snapshot as installed before the new log is durable',
-    product: withCore(InstallsBeforeTheSync),
+    product: withStep(
+      (step) => (input) =>
+        changeMessages(step(input), (sent) =>
+          sent.message.type === 'snapshot-response' ? { ...sent, after: 0 } : sent,
+        ),
+    ),
     breaks: ['durableFirst'],
   },
   {
     name: 'commits-all-that-it-finds',
     what: 'treats its whole log as committed when it starts',
-    product: withCore(CommitsAllThatItFinds),
+    product: withOptions((options) => ({
+      ...options,
+      commitIndex: options.base.index + options.entries.length,
+    })),
     breaks: ['stateMachineSafety', 'majorityCommit', 'ownTermCommit', 'leaderCompleteness'],
   },
   {
     name: 'forgets-the-configuration',
     what: 'snapshots contain an older configuration than that of their index',
-    product: withCore(ForgetsTheConfiguration),
+    // redisraft 51c1b78
+    product: withCore(({ log }, core) => {
+      const metaAt = core.snapshotMeta.bind(core);
+      core.snapshotMeta = (index) => ({
+        ...metaAt(index),
+        configuration: log.configurationAt(log.base.index),
+      });
+    }),
     breaks: ['stateMachineSafety'],
   },
   {

@@ -4,12 +4,12 @@ import {
   FileLog,
   FileSnapshots,
   isCode,
+  synced,
   type VolumeFile,
   type VolumeFiles,
   type VolumeParts,
 } from '@quorate/raft/internals';
 import type { Product } from '../product.js';
-import { wrappedFiles } from './wrapped-files.js';
 import type { Planted } from './planted.js';
 import { crashesInLargeWrites, crashesInWrites } from './conditions.js';
 
@@ -21,14 +21,37 @@ function withLog(Broken: new (parts: VolumeParts) => LogStore): Partial<Product>
   return { log: (parts) => new Broken(parts) };
 }
 
+/** The same file system, with `wrap` applied to each open file. */
+function wrappedFiles(files: VolumeFiles, wrap: (file: VolumeFile) => VolumeFile): VolumeFiles {
+  return {
+    create: async (path) => wrap(copied(await files.create(path))),
+    open: async (path) => wrap(copied(await files.open(path))),
+    openSynced: async (path) => synced(wrap(copied(await files.open(path)))),
+    openToRead: (path) => files.openToRead(path),
+    claim: (path, content) => files.claim(path, content),
+    read: (path) => files.read(path),
+    list: (directory) => files.list(directory),
+    makeDirectory: (path) => files.makeDirectory(path),
+    rename: (from, to) => files.rename(from, to),
+    remove: (path) => files.remove(path),
+    syncDirectory: (path) => files.syncDirectory(path),
+  };
+}
+
+/** A copy of the file with its methods as own properties, so that `{ ...file }` includes them. */
+function copied(file: VolumeFile): VolumeFile {
+  return {
+    size: () => file.size(),
+    read: (position, bytes) => file.read(position, bytes),
+    write: (bytes, position) => file.write(bytes, position),
+    datasync: () => file.datasync(),
+    close: () => file.close(),
+  };
+}
+
 /** Completes a write when the operating system has it, not when it is durable. */
 function neverSyncs(files: VolumeFiles): VolumeFiles {
   return wrappedFiles(files, (file) => ({ ...file, datasync: () => Promise.resolve() }));
-}
-
-/** Repeats a failed sync. The second one succeeds, although the data was lost (ATC 2020, Rebello et al.). */
-function syncsOnceMore(files: VolumeFiles): VolumeFiles {
-  return wrappedFiles(files, (file) => ({ ...file, datasync: () => syncedAtLast(file) }));
 }
 
 async function syncedAtLast(file: VolumeFile): Promise<void> {
@@ -37,58 +60,6 @@ async function syncedAtLast(file: VolumeFile): Promise<void> {
   } catch (error) {
     if (!isCode(error, 'EIO')) throw error;
     await syncedAtLast(file);
-  }
-}
-
-/**
- * Simultaneous writes use the same file descriptor, so only one of them receives an error that concerns all.
- */
-function sharesOneDescriptor(files: VolumeFiles): VolumeFiles {
-  const open = new Map<string, Promise<VolumeFile>>();
-  const openOnce = async (path: string): Promise<VolumeFile> => {
-    const file = await files.openSynced(path);
-    const close = () => {
-      open.delete(path);
-      return file.close();
-    };
-    return { ...file, close };
-  };
-  const openSynced = (path: string) => {
-    const file = open.get(path) ?? openOnce(path);
-    open.set(path, file);
-    return file;
-  };
-  return { ...wrappedFiles(files, (file) => file), openSynced };
-}
-
-/** Never syncs directories. A new file is lost after a power failure. */
-function forgetsDirectories(files: VolumeFiles): VolumeFiles {
-  const wrapped = wrappedFiles(files, (file) => file);
-  return { ...wrapped, syncDirectory: () => Promise.resolve() };
-}
-
-/** Writes term and vote first, and then the entries, although both must be one write (hashicorp/raft#661). */
-class WritesInTwo extends FileLog {
-  override async write(batch: readonly LogWrite[]): Promise<void> {
-    const entries = batch.map((write) => ({ ...write, hardState: null, base: null }));
-    await super.write(batch.map((write) => ({ ...write, entries: [] })));
-    await super.write(entries);
-  }
-}
-
-/** Completes simultaneous writes as soon as the first of them is durable. */
-class AcknowledgesTogether extends FileLog {
-  private first: Promise<void> | null = null;
-
-  override async write(batch: readonly LogWrite[]): Promise<void> {
-    const own = super.write(batch);
-    const first = this.first ?? own;
-    this.first = first;
-    const ended = () => {
-      if (this.first === first) this.first = null;
-    };
-    own.then(ended, ended);
-    await first;
   }
 }
 
@@ -188,34 +159,81 @@ export const storageFaults: readonly Planted[] = [
   {
     name: 'syncs-once-more',
     what: 'repeats a failed sync and trusts its success',
-    product: withFiles(syncsOnceMore),
+    // The second sync succeeds, although the data was lost (ATC 2020, Rebello et al.).
+    product: withFiles((files) =>
+      wrappedFiles(files, (file) => ({ ...file, datasync: () => syncedAtLast(file) })),
+    ),
     breaks: ['recovery'],
     weather: crashesInWrites,
   },
   {
     name: 'acknowledges-together',
     what: 'acknowledges a write when a simultaneous one is durable',
-    product: withLog(AcknowledgesTogether),
+    product: withLog(
+      class extends FileLog {
+        private first: Promise<void> | null = null;
+
+        override async write(batch: readonly LogWrite[]): Promise<void> {
+          const own = super.write(batch);
+          const first = this.first ?? own;
+          this.first = first;
+          const ended = () => {
+            if (this.first === first) this.first = null;
+          };
+          own.then(ended, ended);
+          await first;
+        }
+      },
+    ),
     breaks: ['recovery'],
     weather: crashesInLargeWrites,
   },
   {
     name: 'shares-one-descriptor',
     what: 'simultaneous writes use one file descriptor, on which Linux reports an error only once',
-    product: withFiles(sharesOneDescriptor),
+    product: withFiles((files) => {
+      const open = new Map<string, Promise<VolumeFile>>();
+      const openOnce = async (path: string): Promise<VolumeFile> => {
+        const file = await files.openSynced(path);
+        const close = () => {
+          open.delete(path);
+          return file.close();
+        };
+        return { ...file, close };
+      };
+      const openSynced = (path: string) => {
+        const file = open.get(path) ?? openOnce(path);
+        open.set(path, file);
+        return file;
+      };
+      return { ...wrappedFiles(files, (file) => file), openSynced };
+    }),
     breaks: ['recovery'],
     weather: crashesInLargeWrites,
   },
   {
     name: 'forgets-directories',
     what: 'does not sync the directory of a new segment',
-    product: withFiles(forgetsDirectories),
+    // A new file is lost after a power failure.
+    product: withFiles((files) => ({
+      ...wrappedFiles(files, (file) => file),
+      syncDirectory: () => Promise.resolve(),
+    })),
     breaks: ['recovery'],
   },
   {
     name: 'writes-in-two',
     what: 'writes term and vote first, and the entries in another write',
-    product: withLog(WritesInTwo),
+    // Both must be one write (hashicorp/raft#661).
+    product: withLog(
+      class extends FileLog {
+        override async write(batch: readonly LogWrite[]): Promise<void> {
+          const entries = batch.map((write) => ({ ...write, hardState: null, base: null }));
+          await super.write(batch.map((write) => ({ ...write, entries: [] })));
+          await super.write(entries);
+        }
+      },
+    ),
     breaks: ['recovery'],
     weather: crashesInWrites,
   },

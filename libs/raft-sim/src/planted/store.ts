@@ -4,73 +4,54 @@ import { SimStore } from '../store/sim-store.js';
 import { withDriver } from './broken-node.js';
 import type { Planted } from './planted.js';
 
-class AppliesHalf extends SimStore {
-  override apply(command: Command): KvResult {
-    const result = super.apply(command);
-    const txn = decodeCommand(command.data);
-    if (txn.type !== 'txn' || !('refused' in result)) return result;
-    const half = { ...txn, success: txn.success.slice(0, 1), failure: txn.failure.slice(0, 1) };
-    super.apply({ ...command, data: encodeCommand(half) });
-    return result;
-  }
-}
-
-class HidesMissingHistory extends SimStore {
-  override open(...[request, sink]: Parameters<SimStore['open']>) {
-    const { oldestIndex } = this.hub.metrics;
-    const after = request.after && {
-      ...request.after,
-      index: Math.max(request.after.index, oldestIndex),
-    };
-    return super.open({ ...request, after }, sink);
-  }
-}
-
-class CountsFromThePast extends SimStore {
-  constructor() {
-    super();
-    const { deadlines } = this;
-    let previous = 0;
-    deadlines.advance = (now, expired) => {
-      for (const time of [previous, now]) {
-        Deadlines.prototype.advance.call(deadlines, time, expired);
-      }
-      previous = now;
-    };
-  }
-}
-
-class AcceptsAnyToken extends SimStore {
-  override apply(command: Command): KvResult {
-    const write = decodeCommand(command.data);
-    if (write.type !== 'set' || !write.fence || this.holderOf(write.fence.lock) === null) {
-      return super.apply(command);
-    }
-    return super.apply({ ...command, data: encodeCommand({ ...write, fence: undefined }) });
-  }
-}
-
 /** Faults in transactions, watches, expiry and locks. */
 export const storeFaults: readonly Planted[] = [
   {
     name: 'applies-half-a-transaction',
     what: 'keeps the first write of a transaction that is refused',
-    store: AppliesHalf,
-    product: {},
+    store: class extends SimStore {
+      override apply(command: Command): KvResult {
+        const result = super.apply(command);
+        const txn = decodeCommand(command.data);
+        if (txn.type !== 'txn' || !('refused' in result)) return result;
+        const half = { ...txn, success: txn.success.slice(0, 1), failure: txn.failure.slice(0, 1) };
+        super.apply({ ...command, data: encodeCommand(half) });
+        return result;
+      }
+    },
     breaks: ['transactions'],
   },
   {
     name: 'hides-missing-history',
     what: 'resumes a watch at the oldest kept change, without a reset',
-    store: HidesMissingHistory,
-    product: {},
+    store: class extends SimStore {
+      override open(...[request, sink]: Parameters<SimStore['open']>) {
+        const { oldestIndex } = this.hub.metrics;
+        const after = request.after && {
+          ...request.after,
+          index: Math.max(request.after.index, oldestIndex),
+        };
+        return super.open({ ...request, after }, sink);
+      }
+    },
     breaks: ['watches'],
   },
   {
     name: 'expires-early',
     what: 'counts a TTL from the time entry before its command',
-    store: CountsFromThePast,
-    product: {},
+    store: class extends SimStore {
+      constructor() {
+        super();
+        const { deadlines } = this;
+        let previous = 0;
+        deadlines.advance = (now, expired) => {
+          for (const time of [previous, now]) {
+            Deadlines.prototype.advance.call(deadlines, time, expired);
+          }
+          previous = now;
+        };
+      }
+    },
     breaks: ['neverEarly'],
   },
   {
@@ -85,8 +66,15 @@ export const storeFaults: readonly Planted[] = [
   {
     name: 'accepts-a-former-holder',
     what: 'checks that a lock is held, but not with which token',
-    store: AcceptsAnyToken,
-    product: {},
+    store: class extends SimStore {
+      override apply(command: Command): KvResult {
+        const write = decodeCommand(command.data);
+        if (write.type !== 'set' || !write.fence || this.holderOf(write.fence.lock) === null) {
+          return super.apply(command);
+        }
+        return super.apply({ ...command, data: encodeCommand({ ...write, fence: undefined }) });
+      }
+    },
     breaks: ['locks'],
   },
 ];

@@ -1,72 +1,17 @@
-import { type CoreOptions, type Effects, type Input, RaftCore } from '@quorate/raft/internals';
-import { BrokenCore, withCore } from './broken-core.js';
+import { beforeStep, withCore, withInput, withOptions, withStep } from './broken-core.js';
+import { lossyElections, manyCandidates } from './conditions.js';
 import type { Planted } from './planted.js';
-import { manyCandidates, lossyElections } from './conditions.js';
-
-/**
- * For example, because term and vote are stored in two writes, with a crash between them
- * (hashicorp/raft#661).
- */
-class ForgetsItsVote extends RaftCore {
-  constructor(options: CoreOptions) {
-    super({ ...options, hardState: { ...options.hardState, votedFor: null } });
-  }
-}
-
-class ForgetsItsTerm extends RaftCore {
-  constructor(options: CoreOptions) {
-    super({ ...options, hardState: { term: 0, votedFor: null } });
-  }
-}
-
-/** A candidate or leader that steps down without a new term may vote again (CCF#8094). */
-class ForgetsItsVoteInDefeat extends BrokenCore {
-  override step(now: number, input: Input): Effects {
-    const { role, term } = this;
-    const effects = super.step(now, input);
-    if (role !== 'follower' && this.role === 'follower' && this.term === term) {
-      this.raft.votedFor = null;
-    }
-    return effects;
-  }
-}
-
-/** Votes for the first candidate, whatever its log (paper §5.4.1). */
-class VotesForAnyLog extends BrokenCore {
-  override step(now: number, input: Input): Effects {
-    this.raft.log.isUpToDate = () => true;
-    return super.step(now, input);
-  }
-}
-
-/** Counts every response as a vote (openraft#1220). */
-class TakesRefusalsForVotes extends BrokenCore {
-  override step(now: number, input: Input): Effects {
-    if (input.type !== 'message' || input.message.type !== 'vote-response') {
-      return super.step(now, input);
-    }
-    const term = input.message.preVote ? this.term + 1 : this.term;
-    return super.step(now, { ...input, message: { ...input.message, term, refusal: null } });
-  }
-}
-
-/** Adopts a later term from a message, but remains leader (hashicorp/raft#695). */
-class LeadsOnInALaterTerm extends BrokenCore {
-  override step(now: number, input: Input): Effects {
-    const { raft } = this;
-    if (raft.leadership !== null && input.type === 'message') {
-      raft.setTerm(input.message.term);
-    }
-    return super.step(now, input);
-  }
-}
 
 /** Faults in elections (paper §5.2, §5.4.1). */
 export const votingFaults: readonly Planted[] = [
   {
     name: 'forgets-its-vote',
     what: 'votes twice in a term if it is restarted',
-    product: withCore(ForgetsItsVote),
+    // As if it crashed between one write for the term and another for the vote (hashicorp/raft#661).
+    product: withOptions((options) => ({
+      ...options,
+      hardState: { ...options.hardState, votedFor: null },
+    })),
     breaks: ['oneVote', 'electionSafety'],
     weather: lossyElections,
     nodes: 5,
@@ -74,32 +19,49 @@ export const votingFaults: readonly Planted[] = [
   {
     name: 'forgets-its-term',
     what: 'starts with term 0 after a restart',
-    product: withCore(ForgetsItsTerm),
+    product: withOptions((options) => ({ ...options, hardState: { term: 0, votedFor: null } })),
     breaks: ['termsRise'],
   },
   {
     name: 'forgets-its-vote-in-defeat',
     what: 'votes again in the same term after it stepped down as a candidate or leader',
-    product: withCore(ForgetsItsVoteInDefeat),
+    // CCF#8094
+    product: withStep((step, raft) => (input) => {
+      const { role, term } = raft;
+      const effects = step(input);
+      if (role !== 'follower' && raft.role === 'follower' && raft.term === term) {
+        raft.votedFor = null;
+      }
+      return effects;
+    }),
     breaks: ['oneVote', 'electionSafety'],
     weather: manyCandidates,
   },
   {
     name: 'votes-for-any-log',
     what: 'votes for a candidate that lacks committed entries',
-    product: withCore(VotesForAnyLog),
+    // Paper §5.4.1
+    product: withCore(({ log }) => (log.isUpToDate = () => true)),
     breaks: ['leaderCompleteness'],
   },
   {
     name: 'takes-refusals-for-votes',
     what: 'counts a refused vote as a granted one',
-    product: withCore(TakesRefusalsForVotes),
+    // openraft#1220
+    product: withInput((input, raft) => {
+      if (input.type !== 'message' || input.message.type !== 'vote-response') return input;
+      const term = input.message.preVote ? raft.term + 1 : raft.term;
+      return { ...input, message: { ...input.message, term, refusal: null } };
+    }),
     breaks: ['electionSafety', 'leaderCompleteness', 'oneVote'],
   },
   {
     name: 'leads-on-in-a-later-term',
     what: 'remains leader when it adopts the term of a message',
-    product: withCore(LeadsOnInALaterTerm),
+    // hashicorp/raft#695
+    product: beforeStep((raft, input) => {
+      if (raft.leadership !== null && input.type === 'message') raft.setTerm(input.message.term);
+    }),
     breaks: ['electionSafety', 'leaderAppendOnly', 'durableFirst', 'oneVote', 'goodMessages'],
   },
 ];

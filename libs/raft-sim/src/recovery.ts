@@ -1,5 +1,5 @@
 import type { Administrator } from './load/administrator.js';
-import type { Load } from './load/load.js';
+import type { Load } from './load/client.js';
 import type { Cluster } from './world/cluster.js';
 
 /**

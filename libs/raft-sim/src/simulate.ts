@@ -7,7 +7,7 @@ import { tryToFoundAgain } from './trials/second-founding.js';
 import { Journal } from './journal.js';
 import { Administrator } from './load/administrator.js';
 import { Caller } from './load/caller.js';
-import { KeyLoad } from './load/key-load.js';
+import { keyLoad } from './load/key-clients.js';
 import { Oracles } from './oracles/oracles.js';
 import { rules } from './oracles/rules.js';
 import { type Product, product } from './product.js';
@@ -90,7 +90,7 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   const administrator = new Administrator(cluster, caller, random.fork());
   const load = programs
     ? new ActionClients(cluster, caller, programs, random.fork(), weather.clients)
-    : new KeyLoad(cluster, caller, random, weather, workload?.workload);
+    : keyLoad(cluster, caller, random, weather, workload?.workload);
   const releases = programs && new Releases(cluster, programs.releases.length - 1, random.fork());
   const context = { cluster, administrator, caller, random: random.fork() };
   const faults = new Faults(context, weather.faults);

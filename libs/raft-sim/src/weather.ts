@@ -2,8 +2,8 @@ import type { Elections, Limits, Timing } from '@quorate/raft';
 import { defaultElections, defaultLimits, defaultTiming } from '@quorate/raft/internals';
 import { type FaultKind, faultKinds } from './faults/fault-kinds.js';
 import type { FaultsOptions } from './faults/faults.js';
-import type { ClientsOptions } from './load/clients.js';
-import type { SessionClientsOptions } from './load/session-clients.js';
+import type { Pace } from './load/client.js';
+import type { SessionClientOptions } from './load/session-client.js';
 import type { Random, Span } from './time/random.js';
 import type { Conditions } from './world/conditions.js';
 
@@ -30,8 +30,13 @@ export interface Weather {
    * bootstraps it.
    */
   readonly hasInitialMembers: boolean;
-  readonly clients: ClientsOptions;
-  readonly sessionClients: SessionClientsOptions;
+  readonly clients: Pace & {
+    /** Number of different keys. */
+    readonly keys: number;
+    /** Maximum size of a command. A crash can only split commands that are larger than a disk sector. */
+    readonly maxBytes: number;
+  };
+  readonly sessionClients: SessionClientOptions & { readonly count: number };
   readonly faults: FaultsOptions;
   /** Virtual milliseconds before the first fault: 0, or enough for the cluster to form. */
   readonly faultsFromMs: number;

@@ -5,6 +5,7 @@ import type { Cluster } from '../world/cluster.js';
 import type { Process } from '../world/process.js';
 import type { SimNode } from '../world/sim-node.js';
 import type { Caller } from './caller.js';
+import { patienceMs } from './client.js';
 
 /**
  * Delay between two checks. It is long enough for an emptied node to run for a while before it is added
@@ -15,7 +16,7 @@ const timeoutMs = 2000;
 const togetherChance = 0.5;
 const expectingChance = 0.3;
 
-interface Change {
+interface WantedChange {
   readonly type: keyof MembershipChanges;
   readonly node: SimNode;
 }
@@ -88,20 +89,12 @@ export class Administrator {
     const options = { timeoutMs, ...expectation };
     const process = this.memberToAsk();
     if (process === null) return;
-    this.busy = true;
-    this.withTimeout((ended) => {
-      const wanted = together(changes);
-      const change = () => process.raft.membership.change(wanted, options);
-      this.caller.order(
-        process,
-        `change ${JSON.stringify(wanted)}`,
-        options,
-        change,
-        (succeeded) => {
-          if (succeeded) this.asked.clear();
-          ended();
-        },
-      );
+    const ended = this.beBusy();
+    const wanted = together(changes);
+    const change = () => process.raft.membership.change(wanted, options);
+    this.caller.order(process, `change ${JSON.stringify(wanted)}`, options, change, (succeeded) => {
+      if (succeeded) this.asked.clear();
+      ended();
     });
   }
 
@@ -120,17 +113,16 @@ export class Administrator {
   private bootstrap(): void {
     const founder = this.cluster.nodes[0]?.process;
     if (!founder || founder.core.lastIndex > 0) return;
-    this.busy = true;
     const options = { timeoutMs };
     const found = () => founder.raft.bootstrap(options);
-    this.withTimeout((ended) => this.caller.order(founder, 'bootstrap', options, found, ended));
+    this.caller.order(founder, 'bootstrap', options, found, this.beBusy());
   }
 
   /**
    * One of the wanted changes, or all of them at once. If a member has lost its data, only changes that add
    * it again: no other change can succeed before.
    */
-  private wantedChanges(): readonly Change[] {
+  private wantedChanges(): readonly WantedChange[] {
     const { nodes, committed } = this.cluster;
     const changes = this.random.shuffled(nodes).flatMap((node) => this.wantedFor(node) ?? []);
     const lost = committed.members.find((member) => !this.cluster.isIntact(member));
@@ -141,7 +133,7 @@ export class Administrator {
     return this.random.chance(togetherChance) ? possible : possible.slice(0, 1);
   }
 
-  private wantedFor(node: SimNode): Change | undefined {
+  private wantedFor(node: SimNode): WantedChange | undefined {
     const { id, volume } = node;
     if (volume === null) return undefined;
     const { incarnation } = volume;
@@ -166,25 +158,20 @@ export class Administrator {
     return initialMembers.length > 0 && world.checksIncarnation;
   }
 
-  /** Waits until a call ends, or its timeout is over, because its process may crash. */
-  private withTimeout(call: (ended: () => void) => void): void {
-    const { timeline } = this.cluster.world;
-    let isOver = false;
-    const over = () => {
-      if (isOver) return;
-      isOver = true;
+  /** No other check starts until the returned function is called, or the timeout of the call is over. */
+  private beBusy(): () => void {
+    this.busy = true;
+    return this.caller.waitAtMost(timeoutMs + patienceMs, () => {
       this.busy = false;
-      this.quietSince = timeline.now;
-    };
-    timeline.after(timeoutMs + 200, over);
-    call(over);
+      this.quietSince = this.cluster.world.timeline.now;
+    });
   }
 }
 
-function together(changes: readonly Change[]): MembershipChanges {
-  const nodes = (wanted: Change['type']) =>
+function together(changes: readonly WantedChange[]): MembershipChanges {
+  const nodes = (wanted: WantedChange['type']) =>
     changes.flatMap(({ type, node }) => (type === wanted ? node : []));
-  const ids = (wanted: Change['type']) => nodes(wanted).map(({ id }) => id);
+  const ids = (wanted: WantedChange['type']) => nodes(wanted).map(({ id }) => id);
   return {
     add: nodes('add').map(({ id, address }) => ({ id, address })),
     promote: ids('promote'),

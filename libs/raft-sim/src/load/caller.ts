@@ -138,6 +138,22 @@ export class Caller {
   }
 
   /**
+   * A call at a process that crashes never ends, so no caller waits for ever.
+   * @returns a function that calls `end` once. After `waitMs`, `end` is called without a result instead.
+   */
+  waitAtMost<T>(waitMs: number, end: (result?: T) => void): (result?: T) => void {
+    let isOver = false;
+    const once = (result?: T) => {
+      if (isOver) return;
+      isOver = true;
+      cancel();
+      end(result);
+    };
+    const cancel = this.timeline.after(waitMs, once);
+    return once;
+  }
+
+  /**
    * Runs the check when the deadline has passed on the clock of the process, and it had time to run since
    * then.
    */

@@ -1,14 +1,13 @@
 import type { RaftError } from '@quorate/raft';
 import { machineOf } from '@quorate/raft/internals';
 import type { Caller, Ended } from '../load/caller.js';
-import type { Load } from '../load/load.js';
+import { afterAll, Client, type Load, type Pace } from '../load/client.js';
 import { rules } from '../oracles/rules.js';
 import { withGlobals } from '../time/globals.js';
 import type { Random } from '../time/random.js';
 import { textOf } from '../workload/text-of.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Process } from '../world/process.js';
-import type { Weather } from '../weather.js';
 import { actionTimeoutMs, type ProgramRun } from './program-run.js';
 import { callIn } from './typed-workload.js';
 
@@ -27,24 +26,17 @@ type Methods = Record<string, (...args: unknown[]) => Promise<unknown>>;
 type Answered = (answer: string | null) => void;
 
 /** Clients that call the methods of typed state at any replica. Each has one call at a time, or one burst. */
-export class ActionClients implements Load {
-  private isStopped = false;
+export class ActionClients extends Client implements Load {
   private keys = 0;
 
   constructor(
-    private readonly cluster: Cluster,
-    private readonly caller: Caller,
+    cluster: Cluster,
+    caller: Caller,
     private readonly programs: ProgramRun,
-    private readonly random: Random,
-    private readonly options: Weather['clients'],
-  ) {}
-
-  start(): void {
-    for (let client = 0; client < this.options.count; client++) this.think();
-  }
-
-  stop(): void {
-    this.isStopped = true;
+    random: Random,
+    pace: Pace,
+  ) {
+    super(cluster, caller, random, pace);
   }
 
   write(process: Process, ended: Ended): void {
@@ -64,30 +56,16 @@ export class ActionClients implements Load {
     });
   }
 
-  private think(): void {
-    this.cluster.world.timeline.after(this.random.between(this.options.thinkMs), () => {
-      if (!this.isStopped) this.act();
-    });
-  }
-
-  private act(): void {
+  protected takeTurn(done: () => void): void {
     const { cluster, random } = this;
     const running = cluster.running();
-    if (running.length === 0) return this.think();
+    if (running.length === 0) return done();
     const process = random.pick(running);
-    let isOver = false;
-    const over = () => {
-      if (!isOver) this.think();
-      isOver = true;
-    };
-    cluster.world.timeline.after(patienceMs, over);
+    const over = this.caller.waitAtMost(patienceMs, done);
     if (random.chance(readChance)) return this.read(process, over);
     this.draw(process, random.chance(burstChance) ? random.integer([2, maxBurst]) : 1, (calls) => {
-      let missing = calls.length;
-      if (missing === 0) over();
-      const ended = () => {
-        if (--missing === 0) over();
-      };
+      if (calls.length === 0) over();
+      const ended = afterAll(calls.length, over);
       for (const call of calls) {
         if (random.chance(keyedChance)) this.sendTwice(process, call, ended);
         else this.send(process, call, undefined, ended);

@@ -1,9 +1,8 @@
 import { encodeCommand, type KeyCommand, keysOf, WriteLists } from '@quorate/kv';
 import { type CallOptions, type Proposed, RaftError, type RaftNode } from '@quorate/raft';
 import { listsFeature } from '@quorate/raft/internals';
-import { type Attempt, Attempts, type Failure, pauseMs } from '../load/attempt.js';
 import type { Caller } from '../load/caller.js';
-import { drawWrite } from '../load/clients.js';
+import { type Attempt, Client, drawWrite, type Failure, pauseMs } from '../load/client.js';
 import type { BegunWrite } from '../oracles/history.js';
 import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
@@ -14,6 +13,7 @@ import type { Observation } from '../world/ledger.js';
 const thinkMs: Span = [50, 400];
 const batchSize: Span = [4, 10];
 const sessionTtlMs = 3000;
+const keys = 4;
 const maxTries = 8;
 
 interface OpenWrite {
@@ -23,83 +23,75 @@ interface OpenWrite {
   inDoubt: boolean;
 }
 
-type WriteEnding = Proposed<Observation> | Failure;
+type WriteAnswer = Proposed<Observation> | Failure;
 
 /**
  * Sends batches in a session, as the product's client and nodes do together. Each attempt may have other writes, another
- * order and another encoding than the one before.
+ * order and another encoding than the attempt before.
  */
-export class BatchClient {
-  private readonly attempts: Attempts;
+export class BatchClient extends Client {
   private session: number | null = null;
   private nextSequence = 1;
-  private stopped = false;
 
   constructor(
-    private readonly cluster: Cluster,
+    cluster: Cluster,
     caller: Caller,
-    private readonly random: Random,
+    random: Random,
     private readonly draw: () => KeyCommand,
   ) {
-    this.attempts = new Attempts(cluster, caller, random);
+    super(cluster, caller, random, { thinkMs });
   }
 
-  start(): void {
-    this.attempts.after(thinkMs, () => {
-      if (!this.stopped) this.act();
-    });
-  }
-
-  stop(): void {
-    this.stopped = true;
-  }
-
-  private act(): void {
+  protected takeTurn(done: () => void): void {
     const { session, random } = this;
     if (session === null) {
-      this.attempts.openSession(sessionTtlMs, (id) => {
+      return this.openSession(sessionTtlMs, (id) => {
         this.session = id;
-        this.start();
+        done();
       });
-      return;
     }
     const writes = Array.from({ length: random.integer(batchSize) }, () => {
       const command = this.draw();
-      const request = drawWrite(random, { keys: 4, maxBytes: 0 });
+      const request = drawWrite(random, keys, 0);
       const begun = this.history.beginWrite({ ...request, payload: encodeCommand(command) });
       return { begun, command, sequence: this.nextSequence++, inDoubt: false };
     });
-    this.send(session, writes, 1);
+    this.send(session, writes, 1, done);
   }
 
   private get history() {
     return this.cluster.world.oracles.history;
   }
 
-  private send(session: number, wanted: readonly OpenWrite[], tries: number): void {
+  private send(
+    session: number,
+    wanted: readonly OpenWrite[],
+    tries: number,
+    done: () => void,
+  ): void {
     const { random } = this;
-    const isOver = tries > maxTries || this.stopped || this.session !== session;
+    const isOver = tries > maxTries || this.isStopped || this.session !== session;
     // Some callers give up.
     const writes = wanted.filter(() => !isOver && !random.chance(0.05));
     for (const write of wanted.filter((one) => !writes.includes(one))) {
       this.history.writeFailed(write.begun, write.inDoubt ? 'unknown' : 'not-applied');
     }
-    if (writes.length === 0) return this.start();
+    if (writes.length === 0) return done();
     if (tries > 1) this.cluster.world.journal.counts.writesRepeated += writes.length;
     if (random.chance(0.3)) writes.reverse();
     const name = `batch of the writes ${writes.map(({ begun }) => begun.id).join(', ')}, try ${tries}`;
-    this.attempts.send(name, this.attemptOf(session, writes), (answer) => {
+    this.attempt(name, this.attemptOf(session, writes), (answer) => {
       const open = writes.filter((write, at) =>
         this.staysOpen(write, 'answers' in answer ? answer.answers[at] : answer),
       );
-      this.attempts.after(pauseMs, () => this.send(session, open, tries + 1));
+      this.after(pauseMs, () => this.send(session, open, tries + 1, done));
     });
   }
 
   private attemptOf(
     id: number,
     writes: readonly OpenWrite[],
-  ): Attempt<{ index: number; answers: WriteEnding[] }> {
+  ): Attempt<{ index: number; answers: WriteAnswer[] }> {
     const acknowledgedBelow = Math.min(...writes.map(({ sequence }) => sequence));
     // Some nodes act as if they did not know yet that the feature is on.
     const isCurrent = this.random.chance(0.8);
@@ -118,7 +110,7 @@ export class BatchClient {
     };
   }
 
-  private staysOpen(write: OpenWrite, answer: WriteEnding | undefined): boolean {
+  private staysOpen(write: OpenWrite, answer: WriteAnswer | undefined): boolean {
     if (answer === undefined || 'index' in answer) {
       // Some answers are lost, so that repeats do not depend on faults.
       const isLost = answer === undefined || this.random.chance(0.3);

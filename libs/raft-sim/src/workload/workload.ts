@@ -1,6 +1,6 @@
 import type { FailureOptions, LogIndex, StateMachine } from '@quorate/raft';
 import type { Caller } from '../load/caller.js';
-import type { Load } from '../load/load.js';
+import type { Client } from '../load/client.js';
 import type { Random } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
 
@@ -28,7 +28,7 @@ export interface Workload<
    * Further clients, which start and stop with the others.
    * @internal
    */
-  clients?(cluster: Cluster, caller: Caller, random: Random): Pick<Load, 'start' | 'stop'>[];
+  clients?(cluster: Cluster, caller: Caller, random: Random): Client[];
 }
 
 export interface AppliedCommand {

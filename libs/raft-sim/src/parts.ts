@@ -14,7 +14,6 @@ export { calm } from './world/conditions.js';
 export { Disk, type Ending } from './world/disk.js';
 export { Lifetime } from './world/lifetime.js';
 export { type Lane, LinkConditions } from './world/link-conditions.js';
-export { Network } from './world/network.js';
-export { NetworkTransport } from './world/network-transport.js';
+export { Network, NetworkTransport } from './world/network.js';
 export type { Process } from './world/process.js';
 export type { Spectator } from './world/spectator.js';

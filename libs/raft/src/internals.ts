@@ -65,10 +65,10 @@ export {
   type TracedMessage,
 } from './transport/frame.js';
 export { unreachable } from './transport/failures.js';
-export { notSent } from './transport/loss.js';
-export type { HelloRefusal } from './transport/handshake.js';
-export type { PeerDirectory } from './transport/peer-directory.js';
-export { agreedProtocol, PROTOCOLS } from './transport/protocol.js';
+export type { Verdict } from './transport/handshake.js';
+export { MemoryTransport } from './transport/memory-transport.js';
+export type { DialHello, End, Wire } from './transport/memory-wire.js';
+export { PROTOCOLS } from './transport/protocol.js';
 export { alsoRaftError } from './errors.js';
 export { keyOwnersFeature, type KeyStore } from './replica/sessions/keyed-results.js';
 export { argumentsOf, type Call, callsText, encodeCall } from './typed/calls.js';

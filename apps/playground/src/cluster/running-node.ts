@@ -77,7 +77,7 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     new Budget(Infinity),
     { historyBytes },
   );
-  const transport = new NetworkTransport(address, network, lifetime);
+  const transport = new NetworkTransport({ id, lifetime, isCopy: false }, address, network);
   const log = new FileLog({ ...volume, files, newIncarnation: () => newIncarnation(random) });
   const faulty = faultyTransport(transport, { random: () => random.next() });
   const options: SimulatedNodeOptions<KvResult> = {

@@ -2,7 +2,7 @@ import type { NodeId, RaftNode } from '@quorate/raft';
 import type { RaftCore, SimulatedNodeOptions } from '@quorate/raft/internals';
 import type { Ledger, Observation } from './ledger.js';
 import type { Lifetime } from './lifetime.js';
-import type { NetworkTransport } from './network-transport.js';
+import type { NetworkTransport } from './network.js';
 
 /** The options of a node that do not depend on what it replicates. */
 export type NodeOptions = Omit<SimulatedNodeOptions<unknown>, 'stateMachine' | 'results'>;

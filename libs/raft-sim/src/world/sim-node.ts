@@ -17,7 +17,7 @@ import { damage } from './damage.js';
 import { Disk, type Ending } from './disk.js';
 import { Ledger, type Observation } from './ledger.js';
 import { Lifetime } from './lifetime.js';
-import { NetworkTransport } from './network-transport.js';
+import { NetworkTransport } from './network.js';
 import { allProtocols, nextFeature } from './next-version.js';
 import type { NodeOptions, Process } from './process.js';
 import { withSmallPieces } from './small-pieces.js';
@@ -84,9 +84,9 @@ export class SimNode {
     const { timeline, journal, network } = this.world;
     journal.log(this.id, () => 'starts');
     const lifetime = new Lifetime(timeline);
-    const { address, protocols, isCopy } = this;
+    const { id, address, protocols, isCopy } = this;
     this.lifetime = lifetime;
-    this.transport = new NetworkTransport(address, network, lifetime, protocols, isCopy);
+    this.transport = new NetworkTransport({ id, lifetime, isCopy }, address, network, protocols);
     timeline.expectPromises();
     this.open(lifetime, this.transport).then(
       (process) => lifetime.enter(() => this.opened(process)),

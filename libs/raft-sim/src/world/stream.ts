@@ -1,9 +1,11 @@
 import { FrameParser, readMessageFrame, type TracedMessage } from '@quorate/raft/internals';
+import type { Lane } from './link-conditions.js';
 
 const maxPayloadBytes = 4 * 1024 * 1024;
 
-/** The received bytes at one end of a connection, parsed by the product's own parser. */
+/** One direction of a connection. The product's own parser reads the bytes that have arrived. */
 export class Stream {
+  readonly lane: Lane = { busyUntil: 0 };
   /** Whether corrupted bytes have arrived. */
   isCorrupted = false;
   private readonly parser = new FrameParser(maxPayloadBytes);
@@ -22,7 +24,7 @@ export class Stream {
   }
 
   /**
-   * Parses all bytes except the last `left` ones.
+   * Parses all bytes except the last `left` bytes.
    * @returns the complete messages
    * @throws MalformedMessageError
    */

@@ -1,27 +1,19 @@
 import type { NodeId } from '../core/entry.js';
 import { isResponse } from '../core/message.js';
 import type { Message } from '../core/message.js';
-import {
-  alreadyListening,
-  failure,
-  notListening,
-  transportClosed,
-  unreachable,
-} from './failures.js';
+import { alreadyListening, failure, notListening, transportClosed } from './failures.js';
 import type { TracedMessage } from './frame.js';
 import { judgeHello } from './handshake.js';
-import type { Dialer } from './handshake.js';
+import type { Verdict } from './handshake.js';
 import type { LocalIdentity } from './hello-parts.js';
 import { notSent } from './loss.js';
 import { MemoryWire } from './memory-wire.js';
+import type { DialHello, End, Endpoint, Wire } from './memory-wire.js';
 import { isTemporary, refuseCopies } from './peer-directory.js';
 import { protocolRange } from './protocol.js';
 import type { ProtocolRange } from './protocol.js';
 import { samePeer } from './transport.js';
 import type { PeerAddress, Transport, TransportHandler } from './transport.js';
-
-/** Milliseconds until a failed connection is tried again. */
-const RETRY_MS = 20;
 
 /** Connects the nodes of one process, for tests and examples. An address may be any name. */
 export interface MemoryNetwork {
@@ -44,181 +36,195 @@ export function memoryNetwork(): MemoryNetwork {
   };
 }
 
-/** An accepted connection. It is open while both ends refer to it. */
-interface Connection {
-  readonly from: MemoryTransport;
-  readonly dialer: Dialer;
-  readonly protocol: number;
-  readonly to: MemoryTransport;
-  readonly peer: PeerAddress;
-}
-
 /** A peer, with the address that was dialled last. */
 interface Link {
   peer: PeerAddress;
-  connection: Connection | null;
+  /** null while there is no connection. */
+  end: End<MemoryTransport> | null;
   error: string | null;
-  retryTimer: NodeJS.Timeout | undefined;
+  cancelDial?: () => void;
 }
 
-class MemoryTransport implements Transport {
-  private handler: TransportHandler | null = null;
-  private closed = false;
+/** Dials, greets, refuses and reconnects, on any wire. All transports of one wire must be of the same class. */
+export class MemoryTransport implements Transport, Endpoint {
+  isClosed = false;
+  private listeningHandler: TransportHandler | null = null;
+  /** The peers that this node dials. These connections carry its requests. */
   private readonly links = new Map<NodeId, Link>();
-  private readonly inbound = new Map<NodeId, Connection>();
+  /** The latest accepted connection of each peer. These connections carry the peers' requests. */
+  private readonly inbound = new Map<NodeId, End<MemoryTransport>>();
 
   constructor(
-    private readonly address: string,
-    private readonly wire: MemoryWire<MemoryTransport>,
+    readonly address: string,
+    private readonly wire: Wire<MemoryTransport>,
     private readonly protocols: ProtocolRange,
   ) {}
 
+  // --- for the node --------------------------------------------------------------------------------
+
   async listen(handler: TransportHandler): Promise<string> {
-    await this.turn();
-    if (this.closed) throw transportClosed();
-    if (this.handler !== null) throw alreadyListening();
-    if (!this.wire.attach(this.address, this)) {
+    await this.wire.turn();
+    if (this.isClosed) throw transportClosed();
+    if (this.listeningHandler !== null) throw alreadyListening();
+    if (!this.wire.attach(this)) {
       throw failure('invalid-argument', `another node listens at ${this.address}`);
     }
-    this.handler = handler;
+    this.listeningHandler = handler;
     return this.address;
   }
 
   setPeers(peers: readonly PeerAddress[]): void {
-    if (this.closed) return;
-    if (this.handler === null) throw notListening();
+    if (this.isClosed) return;
+    if (this.listeningHandler === null) throw notListening();
     const wanted = new Map(peers.map((peer) => [peer.id, peer]));
     for (const link of this.links.values()) {
       if (!samePeer(link.peer, wanted.get(link.peer.id))) this.drop(link);
     }
     for (const peer of peers) {
       if (this.links.has(peer.id)) continue;
-      const link: Link = { peer, connection: null, error: null, retryTimer: undefined };
+      const link: Link = { peer, end: null, error: null };
       this.links.set(peer.id, link);
-      this.wire.later(() => this.dial(link));
+      link.cancelDial = this.wire.dialLater(this, false, () => this.dial(link));
     }
   }
 
   send(to: NodeId, message: Message, traceId?: number): void {
-    const response = isResponse(message);
-    const connection = response ? this.inbound.get(to) : this.links.get(to)?.connection;
-    if (!connection) {
-      this.handler?.lost?.(notSent(to, message, traceId, 'closed'));
-      return;
-    }
-    const target = response ? connection.from : connection.to;
-    const traced = { message, traceId };
-    this.wire.carry(this.address, target.address, () => target.receive(connection, traced));
+    const end = isResponse(message) ? this.inbound.get(to) : this.links.get(to)?.end;
+    if (end) this.wire.carry(end, message, traceId);
+    else this.listeningHandler?.lost?.(notSent(to, message, traceId, 'closed'));
   }
 
-  async probe(address: string): Promise<LocalIdentity> {
-    await this.turn();
-    if (this.closed) throw transportClosed();
-    if (this.handler === null) throw notListening();
-    const answering = this.wire.find(this.address, address);
-    if (!answering?.handler) throw unreachable(`${address}: no node listens there`);
-    answering.handler.greeted?.(this.handler.identity(), null);
-    return answering.handler.identity();
+  probe(address: string): Promise<LocalIdentity> {
+    return this.wire.probe(this, address);
   }
 
   async close(): Promise<void> {
-    if (!this.closed) {
-      this.closed = true;
-      if (this.handler !== null) this.wire.detach(this.address);
+    if (!this.isClosed) {
+      this.isClosed = true;
+      if (this.listeningHandler !== null) this.wire.detach(this);
       for (const link of this.links.values()) this.drop(link);
-      for (const connection of this.inbound.values()) {
-        this.wire.later(() => connection.from.lost(connection, `${this.address} closed`));
-      }
+      const accepted = [...this.inbound.values()];
       this.inbound.clear();
+      for (const end of accepted) this.closeEnd(end, `${this.address} closed`);
     }
-    await this.turn();
+    await this.wire.turn();
+  }
+
+  // --- for the wire --------------------------------------------------------------------------------
+
+  get identity(): LocalIdentity {
+    return this.handler.identity();
+  }
+
+  /** undefined if this node does not dial the peer. */
+  linkTo(peer: NodeId): Readonly<Link> | undefined {
+    return this.links.get(peer);
+  }
+
+  judge(hello: DialHello): Verdict {
+    return refuseCopies(judgeHello(this.identity, this.protocols, hello), this.handler.directory);
+  }
+
+  answerProbe(from: LocalIdentity): LocalIdentity {
+    this.handler.greeted?.(from, null);
+    return this.identity;
+  }
+
+  receive({ isOpen, sender }: End, traced: TracedMessage): void {
+    const { from, incarnation, clusterId, protocol } = sender;
+    if (isOpen) this.handler.received({ from, incarnation, clusterId, protocol, ...traced });
+  }
+
+  /** The node is only notified if it still uses the connection. */
+  closeEnd(end: End<MemoryTransport>, reason: string): void {
+    if (!end.isOpen) return;
+    end.isOpen = false;
+    if (end.opposite.isOpen) this.wire.hangUp(end, reason);
+    const peer = end.sender.from;
+    const link = this.links.get(peer);
+    if (link?.end === end) {
+      this.handler.directory?.closed(peer);
+      this.failed(link, reason);
+    } else if (this.inbound.get(peer) === end) {
+      this.inbound.delete(peer);
+      this.handler.disconnected(peer, reason);
+    }
+  }
+
+  // --- connections ---------------------------------------------------------------------------------
+
+  private get handler(): TransportHandler {
+    if (this.listeningHandler === null) throw notListening();
+    return this.listeningHandler;
   }
 
   private dial(link: Link): void {
-    const { id } = link.peer;
-    if (this.handler === null || this.links.get(id) !== link) return;
+    const { id, incarnation } = link.peer;
+    if (this.links.get(id) !== link) return;
     const { directory } = this.handler;
-    const peer = { ...link.peer, address: directory?.addressOf(id) ?? link.peer.address };
-    link.peer = peer;
-    const acceptor = this.wire.find(this.address, peer.address);
-    if (!acceptor?.handler) {
-      directory?.failed(id, peer.address, null);
-      return this.failed(link, `no node listens at ${peer.address}`);
+    const address = directory?.addressOf(id) ?? link.peer.address;
+    link.peer = { id, incarnation, address };
+    const listener = this.wire.find(this, address);
+    if (listener === null) {
+      directory?.failed(id, address, null);
+      return this.failed(link, `no node listens at ${address}`);
     }
 
-    const answering = acceptor.handler;
-    const from = this.handler.identity();
-    const to = { nodeId: id, incarnation: peer.incarnation };
-    answering.greeted?.(from, to);
-    const hello = { protocols: this.protocols, lane: 'control', from, to } as const;
-    const fit = judgeHello(answering.identity(), acceptor.protocols, hello);
-    const verdict = refuseCopies(fit, answering.directory);
+    const { identity: from, protocols } = this;
+    const to = { nodeId: id, incarnation };
+    listener.handler.greeted?.(from, to);
+    const verdict = this.wire.handshake(this, listener, { protocols, lane: 'control', from, to });
     if (verdict.type === 'refused') {
       const { refusal } = verdict;
-      if (!isTemporary(refusal)) answering.refused(this.address, refusal.message);
-      directory?.failed(id, peer.address, refusal);
+      if (!isTemporary(refusal)) listener.handler.refused(this.address, refusal.message);
+      directory?.failed(id, address, refusal);
       return this.failed(link, refusal.message);
     }
     const { dialer, protocol } = verdict;
-    link.connection = { from: this, dialer, protocol, to: acceptor, peer };
-    acceptor.accept(link.connection);
+    link.end = this.connect(listener, dialer.clusterId, protocol);
     link.error = null;
-    directory?.answered(id, peer.address, answering.identity());
-    this.handler.peerState(peer.id, { connected: true, error: null, protocol });
+    directory?.answered(id, address, listener.identity);
+    this.handler.peerState(id, { connected: true, error: null, protocol });
   }
 
-  private accept(connection: Connection): void {
-    const { nodeId } = connection.dialer;
-    const earlier = this.inbound.get(nodeId);
-    this.inbound.set(nodeId, connection);
-    if (earlier) {
-      this.wire.later(() => earlier.from.lost(earlier, 'replaced by a newer connection'));
-    }
-  }
-
-  private receive(connection: Connection, traced: TracedMessage): void {
-    const { dialer, protocol, peer } = connection;
-    const { nodeId: from, incarnation, clusterId } = dialer;
-    if (this.inbound.get(from) === connection) {
-      this.handler?.received({ from, incarnation, clusterId, protocol, ...traced });
-    } else if (this.links.get(peer.id)?.connection === connection) {
-      const { id: from, incarnation } = peer;
-      this.handler?.received({ from, incarnation, clusterId, protocol, ...traced });
-    }
-  }
-
-  /** The other end of a connection that this transport dialled was closed. */
-  private lost(connection: Connection, reason: string): void {
-    const { id } = connection.peer;
-    const link = this.links.get(id);
-    if (link?.connection !== connection) return;
-    this.handler?.directory?.closed(id);
-    this.failed(link, reason);
+  /** Opens a connection, which replaces an earlier connection from this node's id. @returns this node's end */
+  private connect(
+    listener: MemoryTransport,
+    clusterId: string,
+    protocol: number,
+  ): End<MemoryTransport> {
+    const senderOf = ({ nodeId: from, incarnation }: LocalIdentity) => ({
+      from,
+      incarnation,
+      clusterId,
+      protocol,
+    });
+    const near: End<MemoryTransport> = {
+      owner: this,
+      sender: senderOf(listener.identity),
+      isOpen: true,
+      get opposite() {
+        return far;
+      },
+    };
+    const far = { owner: listener, sender: senderOf(this.identity), isOpen: true, opposite: near };
+    const earlier = listener.inbound.get(far.sender.from);
+    listener.inbound.set(far.sender.from, far);
+    if (earlier) listener.closeEnd(earlier, 'replaced by a newer connection');
+    return near;
   }
 
   private failed(link: Link, error: string): void {
-    const changed = link.connection !== null || link.error !== error;
-    link.connection = null;
+    const changed = link.end !== null || link.error !== error;
+    link.end = null;
     link.error = error;
-    link.retryTimer = setTimeout(() => this.dial(link), RETRY_MS);
-    if (changed) this.handler?.peerState(link.peer.id, { connected: false, error, protocol: null });
+    link.cancelDial = this.wire.dialLater(this, true, () => this.dial(link));
+    if (changed) this.handler.peerState(link.peer.id, { connected: false, error, protocol: null });
   }
 
-  private drop({ peer, connection, retryTimer }: Link): void {
-    clearTimeout(retryTimer);
+  private drop({ peer, end, cancelDial }: Link): void {
+    cancelDial?.();
     this.links.delete(peer.id);
-    if (connection !== null) this.wire.later(() => connection.to.disconnected(connection));
-  }
-
-  private disconnected(connection: Connection): void {
-    const { nodeId } = connection.dialer;
-    if (this.inbound.get(nodeId) !== connection) return;
-    this.inbound.delete(nodeId);
-    this.handler?.disconnected(nodeId, `${connection.from.address} closed`);
-  }
-
-  /** Resolves when everything sent before has arrived. */
-  private turn(): Promise<void> {
-    return new Promise((resolve) => this.wire.later(resolve));
+    if (end !== null) this.closeEnd(end, `${this.address} closed`);
   }
 }

@@ -1,4 +1,4 @@
-/** The simulated time, disks and network, for programs that run whole nodes on them. */
+/** The simulated time, machines and network, for programs that run whole nodes on them. */
 export { Journal } from './journal.js';
 export {
   type FirstViolation,
@@ -11,9 +11,10 @@ export { Timeline } from './time/timeline.js';
 export type { Cluster } from './world/cluster.js';
 export { decodeCommand } from './world/command.js';
 export { calm } from './world/conditions.js';
-export { Disk, type Ending } from './world/disk.js';
+export type { CrashKind, Disk } from './world/disk.js';
 export { Lifetime } from './world/lifetime.js';
 export { type Lane, LinkConditions } from './world/link-conditions.js';
-export { Network, NetworkTransport } from './world/network.js';
+export { SimMachine, volumePlace } from './world/machine.js';
+export { Network } from './world/network.js';
 export type { Process } from './world/process.js';
 export type { Spectator } from './world/spectator.js';

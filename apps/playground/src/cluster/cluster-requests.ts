@@ -46,7 +46,7 @@ export class ClusterRequests {
   private isAwake(machine: Machine): Promise<boolean> {
     const { timeline } = this.simulation;
     return new Promise((resolve) => {
-      machine.enter(() => resolve(true));
+      machine.lifetime?.enter(() => resolve(true));
       timeline.after(patienceMs, () => {
         timeline.expectPromises();
         resolve(false);

@@ -2,13 +2,14 @@ import type { NodeProcess, NodeStatus } from '@quorate/contract';
 import type { KvStateMachine, WatchHub } from '@quorate/kv';
 import type { TraceService } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
-import type { Timeline } from '@quorate/raft-sim/parts';
-import type {
-  ClusterAnswer,
-  ClusterRequest,
-  Details,
-  Intervention,
-  SafetyViolation,
+import type { SimMachine, Timeline } from '@quorate/raft-sim/parts';
+import {
+  type ClusterAnswer,
+  type ClusterRequest,
+  type Details,
+  type Intervention,
+  type SafetyViolation,
+  startTime,
 } from '../protocol.js';
 import type { ScriptProgress } from '../scripts/progress.js';
 
@@ -33,6 +34,30 @@ export interface WatchedMachine {
   readonly node: WatchedNode | null;
   readonly isPaused: boolean;
   describe(): NodeProcess;
+}
+
+/** The HTTP address that a node reports. */
+export const urlOf = (id: string) => `http://${id}`;
+
+/** A machine in the words of the supervisor. @param exitSignal why its last process has ended */
+export function describeProcess(
+  { id, state, address, startedAt, starts }: SimMachine<unknown>,
+  exitSignal: string | null,
+): NodeProcess {
+  const port = Number(address.split(':')[1]);
+  return {
+    id,
+    state,
+    pid: null,
+    url: urlOf(id),
+    httpPort: port,
+    raftPort: port,
+    startedAt: startedAt === null ? null : startTime + startedAt,
+    restarts: Math.max(0, starts - 1),
+    exitCode: null,
+    exitSignal: state === 'exited' && starts > 0 ? exitSignal : null,
+    log: [],
+  };
 }
 
 /** A run that a page can watch: of the visitor's own cluster, or of the simulator. */

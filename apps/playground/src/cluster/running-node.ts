@@ -12,11 +12,10 @@ import {
 import {
   type Disk,
   type Lifetime,
-  type Network,
-  NetworkTransport,
   type Random,
   type SafetyWatch,
   type Timeline,
+  volumePlace,
 } from '@quorate/raft-sim/parts';
 import { startTime } from '../protocol.js';
 import type { Links } from './links.js';
@@ -24,32 +23,29 @@ import type { WatchedNode } from './run.js';
 import type { Setup } from './setup.js';
 
 /** Where and how a node stores its log. */
-export const volume = {
-  dir: '/volume',
-  segmentBytes: 256 * 1024,
-  largeBytes: 32 * 1024,
-  lock: () => Promise.resolve({ release: () => Promise.resolve() }),
-};
+export const volume = { ...volumePlace, segmentBytes: 256 * 1024, largeBytes: 32 * 1024 };
 const historyBytes = 1024 * 1024;
 
-export interface NodeParts {
+export interface SharedByNodes {
+  readonly timeline: Timeline;
+  readonly links: Links;
+  readonly safety: SafetyWatch;
+  /** `begin` replaces it if the setup has a fault. */
+  readonly createCore: (options: CoreOptions) => RaftCore;
+  readonly setup: Setup;
+}
+
+interface NodeParts {
   readonly id: string;
   /** Its HTTP address, which it publishes to the cluster. */
   readonly url: string;
-  /** `host:port` for other nodes. */
-  readonly address: string;
   /** Id of this run of the node. */
   readonly run: string;
   readonly initialMembers: readonly InitialMember[];
   readonly disk: Disk;
   readonly lifetime: Lifetime;
-  readonly timeline: Timeline;
-  readonly network: Network;
+  readonly transport: Transport;
   readonly random: Random;
-  readonly safety: SafetyWatch;
-  readonly createCore: (options: CoreOptions) => RaftCore;
-  readonly links: Links;
-  readonly setup: Setup;
   /** See `Machine`. */
   readonly electionTimeoutMs: () => number | null;
 }
@@ -58,12 +54,12 @@ export interface NodeParts {
 export interface RunningNode extends WatchedNode {
   readonly raft: RaftNode<KvResult>;
   readonly faults: FaultsService;
-  readonly transport: NetworkTransport;
 }
 
 /** Starts a node of the product on a simulated disk, network and clock. */
-export async function openNode(parts: NodeParts): Promise<RunningNode> {
-  const { id, url, address, run, disk, lifetime, timeline, network, random, safety } = parts;
+export async function openNode(parts: NodeParts, shared: SharedByNodes): Promise<RunningNode> {
+  const { id, url, run, disk, lifetime, transport, random } = parts;
+  const { timeline, safety } = shared;
   const files = disk.filesFor(lifetime);
   const store = new KvStateMachine();
   // A watch sets no timer, so that it cannot change the run.
@@ -77,16 +73,15 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     new Budget(Infinity),
     { historyBytes },
   );
-  const transport = new NetworkTransport({ id, lifetime, isCopy: false }, address, network);
   const log = new FileLog({ ...volume, files, newIncarnation: () => newIncarnation(random) });
   const faulty = faultyTransport(transport, { random: () => random.next() });
   const options: SimulatedNodeOptions<KvResult> = {
-    ...parts.setup.nodeOptions,
+    ...shared.setup.nodeOptions,
     id,
     stateMachine: store,
     log: safety.log(id, log),
     snapshots: new FileSnapshots({ dir: `${volume.dir}/snapshots`, files, retain: 2 }),
-    transport: watched(faulty, parts),
+    transport: watched(faulty, id, shared),
     attributes: { http: url },
     initialMembers: parts.initialMembers,
     // The visitor should see the first election at once.
@@ -94,7 +89,7 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     clock: lifetime.clock(startTime),
     random: () => random.next(),
     createCore: (coreOptions) =>
-      safety.core(id, parts.createCore(withFixedTimeouts(coreOptions, parts))),
+      safety.core(id, shared.createCore(withFixedTimeouts(coreOptions, parts))),
   };
   const raft = await RaftNode.open(options);
   const trace = new TraceService(raft, run, store);
@@ -106,7 +101,6 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
     trace,
     watches,
     faults: new FaultsService(id, faults),
-    transport,
     get status() {
       return nodeStatus(raft.status, store.size, faults.list());
     },
@@ -114,7 +108,7 @@ export async function openNode(parts: NodeParts): Promise<RunningNode> {
 }
 
 /** Reports discarded messages to the links, and hides closed connections if crashes are silent. */
-function watched(transport: Transport, { id, links, setup }: NodeParts): Transport {
+function watched(transport: Transport, id: string, { links, setup }: SharedByNodes): Transport {
   const listen = transport.listen.bind(transport);
   transport.listen = (handler) => {
     const lost = handler.lost?.bind(handler);

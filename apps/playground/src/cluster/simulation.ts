@@ -19,7 +19,7 @@ import type {
 import { ClusterRequests } from './cluster-requests.js';
 import { DetailCollector } from './details.js';
 import { Links, type MessageFilter } from './links.js';
-import { type Address, Machine, type Surroundings } from './machine.js';
+import { Machine, type Surroundings } from './machine.js';
 import type { Run } from './run.js';
 import type { RunningNode } from './running-node.js';
 import type { Setup } from './setup.js';
@@ -52,7 +52,7 @@ export class Simulation implements Run, Surroundings, Fleet {
   private readonly details = new DetailCollector();
   private all: readonly Machine[] = [];
   private groups: readonly (readonly string[])[] = [];
-  private lastNumber = 0;
+  private machinesAdded = 0;
 
   /** @param settled see `Timeline` */
   constructor(
@@ -78,9 +78,9 @@ export class Simulation implements Run, Surroundings, Fleet {
       journal: new Journal(timeline, storyLines),
       random: random.fork(),
     });
-    const addresses = Array.from({ length: founders }, () => this.nextAddress());
-    const initialMembers = addresses.map(({ id, peers: address }) => ({ id, address }));
-    this.all = addresses.map((address) => new Machine(this, address, initialMembers));
+    const machines = Array.from({ length: founders }, () => this.add());
+    const initialMembers = machines.map(({ id, address }) => ({ id, address }));
+    for (const machine of machines) machine.initialMembers = initialMembers;
   }
 
   get machines(): readonly Machine[] {
@@ -109,7 +109,7 @@ export class Simulation implements Run, Surroundings, Fleet {
   }
 
   add(): Machine {
-    const machine = new Machine(this, this.nextAddress(), []);
+    const machine = new Machine(this, this.machinesAdded++);
     this.all = [...this.all, machine];
     return machine;
   }
@@ -180,12 +180,6 @@ export class Simulation implements Run, Surroundings, Fleet {
       renewLongestFault(node, event);
     }
     this.events.splice(0, this.events.length - maxEvents);
-  }
-
-  private nextAddress(): Address {
-    const number = this.lastNumber++;
-    const [httpPort, raftPort] = [8000 + number, 9000 + number];
-    return { id: `n${number + 1}`, httpPort, raftPort, peers: `localhost:${raftPort}` };
   }
 }
 

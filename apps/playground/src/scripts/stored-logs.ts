@@ -3,13 +3,14 @@ import type { Entry } from '@quorate/raft';
 import { encodeConfiguration, FileLog } from '@quorate/raft/internals';
 import { Lifetime } from '@quorate/raft-sim/parts';
 import type { Machine } from '../cluster/machine.js';
+import { urlOf } from '../cluster/run.js';
 import { volume } from '../cluster/running-node.js';
 import type { Simulation } from '../cluster/simulation.js';
 
 /** For each node, the terms of its entries. */
 export type StoredLogs = Readonly<Record<string, readonly number[]>>;
 
-const incarnationOf = ({ address }: Machine) => String(address.raftPort).padStart(16, '0');
+const incarnationOf = ({ raftPort }: Machine) => String(raftPort).padStart(16, '0');
 
 /** Writes these logs to the disks, before the nodes start. All nodes are in the highest term of any entry. */
 export async function storeLogs(cluster: Simulation, logs: StoredLogs): Promise<void> {
@@ -19,11 +20,11 @@ export async function storeLogs(cluster: Simulation, logs: StoredLogs): Promise<
   const { features } = new KvStateMachine();
   const members = machines.map((machine) => ({
     id: machine.id,
-    address: machine.address.peers,
+    address: machine.address,
     incarnation: incarnationOf(machine),
     role: 'voter' as const,
     promote: false,
-    attributes: { http: machine.url },
+    attributes: { http: urlOf(machine.id) },
   }));
 
   function entryOf(term: number, position: number, terms: readonly number[]): Entry {

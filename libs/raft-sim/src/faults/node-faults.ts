@@ -1,12 +1,12 @@
 import type { InitialMember, ProtocolRange } from '@quorate/raft';
 import { type FileOperation, PROTOCOLS } from '@quorate/raft/internals';
 import { allProtocols } from '../world/next-version.js';
-import type { Ending } from '../world/disk.js';
+import type { CrashKind } from '../world/disk.js';
 import type { SimNode } from '../world/sim-node.js';
 import type { Fault, FaultContext } from './fault.js';
 
 const leaderChance = 0.4;
-const endings: readonly Ending[] = ['kill', 'power-loss'];
+const crashKinds: readonly CrashKind[] = ['kill', 'power-loss'];
 
 /** A random node. The leader is chosen more often, because its failures have more consequences. */
 export function victim({ cluster, random }: FaultContext): SimNode {
@@ -19,7 +19,7 @@ export const crash: Fault = {
   inject(context) {
     const node = victim(context);
     if (node.lifetime === null) return null;
-    node.crash(context.random.pick(endings));
+    node.crash(context.random.pick(crashKinds));
     return () => node.start();
   },
 };
@@ -69,7 +69,7 @@ export const restartStorm: Fault = {
     let isOver = false;
     const again = () => {
       if (isOver) return;
-      node.crash(random.pick(endings));
+      node.crash(random.pick(crashKinds));
       node.start();
       timeline.after(random.early([1, 400]), again);
     };
@@ -156,7 +156,7 @@ export const newAddress: Fault = {
     if (!canMove) return null;
     const moved = hasInitialMembers && random.chance(0.3) ? cluster.nodes : [victim(context)];
     for (const node of moved) {
-      node.crash(random.pick(endings));
+      node.crash(random.pick(crashKinds));
       node.address = `${node.id}:${random.integer([9001, 65_535])}`;
     }
     for (const node of cluster.nodes) node.initialMembers = cluster.initialMembers;
@@ -178,7 +178,7 @@ export const copiedVolume: Fault = {
   inject(context) {
     const node = victim(context);
     if (node.process === null) return null;
-    node.crash(context.random.pick(endings));
+    node.crash(context.random.pick(crashKinds));
     const copy = node.copy();
     node.start();
     copy.start();

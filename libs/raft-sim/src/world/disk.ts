@@ -11,7 +11,7 @@ import type { Lifetime } from './lifetime.js';
 import { type Operation, TimedFiles, type Turn } from './timed-files.js';
 
 /** How a process ends. After a power loss, writes without a sync may be lost. */
-export type Ending = 'kill' | 'power-loss';
+export type CrashKind = 'kill' | 'power-loss';
 
 /**
  * Operations that wait for the disk. The others only change the memory of the operating system, and take no
@@ -48,7 +48,8 @@ export class Disk {
   /** Operations that wait because the disk hangs; null if it does not. */
   private stalled: (() => void)[] | null = null;
   private files: FaultyFiles;
-  private ending: Ending | null = null;
+  /** How the last process ended, until its effect on the files is computed. */
+  private crash: CrashKind | null = null;
   private readonly options: FaultyFilesOptions;
 
   constructor(
@@ -70,14 +71,14 @@ export class Disk {
 
   /** The contents of the disk while no process runs. */
   get atRest(): FaultyFiles {
-    if (this.ending !== null) this.files = this.files.restart(this.ending, this.options);
-    this.ending = null;
+    if (this.crash !== null) this.files = this.files.restart(this.crash, this.options);
+    this.crash = null;
     return this.files;
   }
 
   /** The process has ended. */
-  loseProcess(ending: Ending): void {
-    this.ending = ending;
+  loseProcess(kind: CrashKind): void {
+    this.crash = kind;
     this.crashPoint = null;
   }
 
@@ -95,13 +96,13 @@ export class Disk {
     this.files = files.restart('kill', this.options);
     return () => {
       this.files = image;
-      this.ending = null;
+      this.crash = null;
     };
   }
 
   wipe(): void {
     this.files = new FaultyFiles(this.options);
-    this.ending = null;
+    this.crash = null;
   }
 
   /** New operations hang until `resume` is called. */

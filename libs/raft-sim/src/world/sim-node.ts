@@ -3,21 +3,21 @@ import {
   type Elections,
   type InitialMember,
   type NodeId,
-  type ProtocolRange,
   RaftNode,
   StorageError,
   type StoredState,
 } from '@quorate/raft';
-import type { RaftCore, VolumeLock } from '@quorate/raft/internals';
+import type { RaftCore } from '@quorate/raft/internals';
 import { Journal } from '../journal.js';
 import { Oracles } from '../oracles/oracles.js';
 import { rules } from '../oracles/rules.js';
-import type { Random, Span } from '../time/random.js';
+import type { Span } from '../time/random.js';
 import { damage } from './damage.js';
-import { Disk, type Ending } from './disk.js';
+import type { CrashKind } from './disk.js';
 import { Ledger, type Observation } from './ledger.js';
-import { Lifetime } from './lifetime.js';
-import { NetworkTransport } from './network.js';
+import type { Lifetime } from './lifetime.js';
+import { SimMachine, volumePlace } from './machine.js';
+import type { NetworkTransport } from './network.js';
 import { allProtocols, nextFeature } from './next-version.js';
 import type { NodeOptions, Process } from './process.js';
 import { withSmallPieces } from './small-pieces.js';
@@ -27,7 +27,6 @@ import { watchedLedger } from './watched-ledger.js';
 import { WatchedLog } from './watched-log.js';
 import type { World } from './world.js';
 
-const dir = '/volume';
 /** Delay before a process that could not start is started again. */
 const restartMs: Span = [100, 500];
 /** Delay before the administrator notices a damaged volume and empties it. */
@@ -36,62 +35,38 @@ const noticeMs: Span = [50, 1500];
 const readsLogChance = 0.8;
 const namesPlace = /\/volume\/\S+ (is damaged at byte \d+|is missing): /;
 
-/** One machine of the cluster. Its disk stays, and its process may end and start again. */
-export class SimNode {
-  readonly disk: Disk;
+/** A machine of the simulator. It reports all that it does to the journal and the oracles. */
+export class SimNode extends SimMachine<Process> {
   /** A model of the contents of the disk; null before the first start. */
   volume: Volume | null = null;
-  /** The running process; null while the machine is down or a process still reads its log. */
-  process: Process | null = null;
-  /** The lifetime of the process, from the beginning of its start; null if there is none. */
-  lifetime: Lifetime | null = null;
-  /**
-   * The protocol versions of processes that start from now on. Fewer versions simulate an older version of
-   * the product.
-   */
-  protocols: ProtocolRange = allProtocols;
+  override protocols = allProtocols;
   /** Whether processes that start from now on have `nextFeature`. */
   isUpgraded = false;
   /** The position of the program for the next start, in a run with several. */
   release = 0;
   /** The list of initial members for the next start; empty if the administrator bootstraps the cluster. */
   initialMembers: readonly InitialMember[] = [];
-  /** The address for the next start. */
-  address: string;
-  /** Whether its volume is a copy of another node's. */
-  isCopy = false;
   /** The volume refused to open because of damage, and has not been emptied yet. */
   private isKnownDamaged = false;
-  private transport: NetworkTransport | null = null;
   private volumes = 0;
-  private readonly random: Random;
 
   constructor(
-    readonly id: NodeId,
+    id: NodeId,
     private readonly elections: Elections,
     private readonly world: World,
   ) {
-    const { timeline } = world;
-    this.address = `${id}:9000`;
-    this.random = world.random.fork();
-    const died = () => this.died(this.random.pick(['kill', 'power-loss']));
-    this.disk = new Disk(world.diskMs, timeline, world.random.fork(), died);
+    super(id, `${id}:9000`, world.diskMs, world);
   }
 
   /** Starts a process. It runs when it has read its log. */
   start(): void {
     if (this.lifetime !== null || this.isKnownDamaged) return;
-    const { timeline, journal, network } = this.world;
-    journal.log(this.id, () => 'starts');
-    const lifetime = new Lifetime(timeline);
-    const { id, address, protocols, isCopy } = this;
-    this.lifetime = lifetime;
-    this.transport = new NetworkTransport({ id, lifetime, isCopy }, address, network, protocols);
-    timeline.expectPromises();
-    this.open(lifetime, this.transport).then(
-      (process) => lifetime.enter(() => this.opened(process)),
-      (error: unknown) => lifetime.enter(() => this.refused(error)),
-    );
+    this.world.journal.log(this.id, () => 'starts');
+    this.launch({
+      open: (lifetime, transport) => this.open(lifetime, transport),
+      opened: (process) => this.opened(process),
+      failed: (error) => this.refused(error),
+    });
   }
 
   /** Closes the node in order, and then ends the process. A process that still reads its log ends at once. */
@@ -101,25 +76,27 @@ export class SimNode {
     const exit = () =>
       lifetime.enter(() => {
         this.world.journal.log(this.id, () => 'exits');
-        this.stop('kill');
+        this.endProcess('kill');
       });
     // A node cannot close a disk that fails or hangs.
     lifetime.enter(() => void raft.close().then(exit, exit));
   }
 
   /** Ends the process at once. */
-  crash(ending: Ending): void {
-    if (this.lifetime !== null) this.died(ending);
+  crash(kind: CrashKind): void {
+    if (this.lifetime === null) return;
+    this.world.journal.log(this.id, () => `crashes (${kind})`);
+    this.endProcess(kind);
   }
 
-  pause(): void {
+  override pause(): void {
     this.world.journal.log(this.id, () => 'is paused');
-    this.lifetime?.pause();
+    super.pause();
   }
 
-  resume(): void {
+  override resume(): void {
     this.world.journal.log(this.id, () => 'resumes');
-    this.lifetime?.resume();
+    super.resume();
   }
 
   /** Ends the process and empties the volume. The node returns with the same id but another incarnation. */
@@ -184,17 +161,8 @@ export class SimNode {
     return copy;
   }
 
-  private died(ending: Ending): void {
-    this.world.journal.log(this.id, () => `crashes (${ending})`);
-    this.stop(ending);
-  }
-
-  private stop(ending: Ending): void {
-    this.lifetime?.end();
-    void this.transport?.close();
-    this.lifetime = null;
-    this.process = null;
-    this.disk.loseProcess(ending);
+  protected crashInDisk(): void {
+    this.crash(this.random.pick(['kill', 'power-loss']));
   }
 
   private recovered(stored: StoredState): Volume {
@@ -255,14 +223,16 @@ export class SimNode {
     const { product, segmentBytes, largeBytes } = this.world;
     const files = this.disk.filesFor(lifetime);
     const newIncarnation = () => `${this.id}.${++this.volumes}`;
-    const log = product.log({ dir, files, segmentBytes, largeBytes, newIncarnation, lock: noLock });
+    const log = product.log({ ...volumePlace, files, segmentBytes, largeBytes, newIncarnation });
     return {
       log: new WatchedLog(
         log,
         (stored) => this.recovered(stored),
         this.random.chance(readsLogChance),
       ),
-      snapshots: withSmallPieces(product.snapshots({ dir: `${dir}/snapshots`, files, retain: 2 })),
+      snapshots: withSmallPieces(
+        product.snapshots({ dir: `${volumePlace.dir}/snapshots`, files, retain: 2 }),
+      ),
     };
   }
 
@@ -276,14 +246,13 @@ export class SimNode {
     // Log and snapshots were read without an error.
     if (this.volume !== null) this.volume.isDamaged = false;
     journal.log(this.id, () => `is running with a log up to index ${lastIndex}`);
-    this.process = process;
     spectator?.processStarted(process);
   }
 
   private refused(error: unknown): void {
     const { journal, timeline } = this.world;
     journal.log(this.id, () => `cannot start: ${String(error)}`);
-    this.stop('kill');
+    this.endProcess('kill');
     const { random, volume } = this;
     if (error instanceof StorageError && error.code === 'corrupt' && volume?.isDamaged === true) {
       if (!namesPlace.test(error.message)) journal.violate(rules.damageReported, error.message);
@@ -303,9 +272,4 @@ export class SimNode {
 /** Acts within the time that a fault lasts. */
 function quickAutopilot({ timing }: World): AutopilotOptions {
   return { removeDeadAfterMs: timing.electionMs[1], stabilizationMs: 500, intervalMs: 200 };
-}
-
-/** A SimNode never runs two processes, so it needs no lock. */
-function noLock(): Promise<VolumeLock> {
-  return Promise.resolve({ release: () => Promise.resolve() });
 }

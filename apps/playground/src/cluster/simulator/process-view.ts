@@ -13,7 +13,7 @@ export class ProcessView implements WatchedNode {
   readonly raft: WatchedNode['raft'];
 
   constructor(
-    readonly process: Process,
+    private readonly process: Process,
     readonly run: string,
   ) {
     const log = { value: new KeyLogView(process.core.log) };

@@ -5,14 +5,15 @@ import { type Job, runJob } from '@quorate/raft-sim/job';
 import { type Cluster, type Process, safetyRules, type Spectator } from '@quorate/raft-sim/parts';
 import { type ClusterAnswer, type ClusterRequest, type SafetyViolation } from '../../protocol.js';
 import { json, queryIn } from '../messages.js';
-import type { Run } from '../run.js';
+import { describeProcess, type Run, type WatchedMachine } from '../run.js';
 import { PacedTimeline } from './paced-timeline.js';
-import { SimulatedMachine } from './simulated-machine.js';
+import { ProcessView } from './process-view.js';
 
 /** A run of `npm run sim`, with the same events at the same times. The page can watch it, but not change it. */
 export class SimulatorRun implements Run, Spectator {
   readonly timeline: PacedTimeline;
-  machines: readonly SimulatedMachine[] = [];
+  machines: readonly WatchedMachine[] = [];
+  private readonly views = new WeakMap<Process, ProcessView>();
   private cluster: Cluster | null = null;
 
   /** @param settled see `Timeline` */
@@ -72,15 +73,23 @@ export class SimulatorRun implements Run, Spectator {
 
   clusterCreated(cluster: Cluster): void {
     this.cluster = cluster;
-    this.machines = cluster.nodes.map((node) => {
-      return new SimulatedMachine(node, () => this.timeline.now);
-    });
+    const { views } = this;
+    this.machines = cluster.nodes.map((machine) => ({
+      id: machine.id,
+      get node() {
+        return (machine.process && views.get(machine.process)) ?? null;
+      },
+      get isPaused() {
+        return machine.isPaused;
+      },
+      describe: () => describeProcess(machine, 'simulated crash'),
+    }));
   }
 
   processStarted(process: Process): void {
-    const machine = this.machines.find(({ id }) => id === process.id);
+    const machine = this.cluster?.node(process.id);
     if (machine === undefined) throw new Error(`there is no machine ${process.id}`);
-    machine.watch(process);
+    this.views.set(process, new ProcessView(process, `${machine.id}.${machine.starts}`));
   }
 
   private get violation() {

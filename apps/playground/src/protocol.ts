@@ -106,7 +106,7 @@ export interface SafetyViolation {
 }
 
 /** Something that a node has done in a step. */
-export type Change = { readonly node: string } & (
+export type NodeChange = { readonly node: string } & (
   | { readonly type: 'started' | 'stopped' }
   | { readonly type: 'received' | 'sent'; readonly peer: string; readonly message: MessageType }
   | { readonly type: 'role'; readonly role: Role; readonly term: number }
@@ -137,7 +137,7 @@ export interface Report {
   /** null without a script. */
   readonly progress: ScriptProgress | null;
   /** What the latest step has done; null once something else has happened. */
-  readonly lastStep: readonly Change[] | null;
+  readonly lastStep: readonly NodeChange[] | null;
   /** null in a run of the simulator. */
   readonly details: Details | null;
   readonly violations: readonly SafetyViolation[];

@@ -9,7 +9,7 @@ import type { Condition, Move } from '../scripts/scripted-simulation.js';
 /** Faster than a lesson, because the whole run plays without a stop. */
 const slowestSpeed = 1 / 20;
 
-type Ending = Omit<Stop, 'moves'>;
+type LastStop = Omit<Stop, 'moves'>;
 
 /** One run that ends in damage with a planted fault, and without damage in correct Raft. */
 export interface BrokenRule {
@@ -23,8 +23,8 @@ export interface BrokenRule {
   readonly setup: Setup;
   readonly start: Stop;
   readonly moves: Stop['moves'];
-  readonly damage: Ending;
-  readonly noDamage: Ending;
+  readonly damage: LastStop;
+  readonly noDamage: LastStop;
 }
 
 function withoutLongWaits(moves: Stop['moves']): Move[] {
@@ -38,7 +38,7 @@ function withoutLongWaits(moves: Stop['moves']): Move[] {
 /** The run with the fault. Its sequel has the same seed and the same moves, on correct nodes. */
 export function lessonOf(broken: BrokenRule): Lesson {
   const { fault, title, rule, setup, start, moves, violates } = broken;
-  const endingIn = (ending: Ending, check: Condition) => ({
+  const endingIn = (ending: LastStop, check: Condition) => ({
     isBreakRaft: true,
     shows: ['roles', 'terms', 'votes', 'values', 'logs'] as const,
     source: { paper: broken.section },

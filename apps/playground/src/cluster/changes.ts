@@ -1,5 +1,5 @@
 import type { MessageType } from '@quorate/raft';
-import type { Change } from '../protocol.js';
+import type { NodeChange } from '../protocol.js';
 import type { Run, WatchedMachine } from './run.js';
 
 /** The longest time that a step waits for a change, ms. */
@@ -9,7 +9,7 @@ const longestStepMs = 10_000;
  * Runs until something happens that a visitor can see. Most events only set or cancel a timer.
  * @returns what has happened, causes first
  */
-export async function step(run: Run): Promise<Change[]> {
+export async function step(run: Run): Promise<NodeChange[]> {
   const { timeline } = run;
   const changes = watchChanges(run);
   const end = timeline.now + longestStepMs;
@@ -21,7 +21,7 @@ export async function step(run: Run): Promise<Change[]> {
 }
 
 /** @returns a function that lists what has changed since this call */
-function watchChanges(run: Run): () => Change[] {
+function watchChanges(run: Run): () => NodeChange[] {
   const before = new Set(run.machines.flatMap(factsOf).map((fact) => JSON.stringify(fact)));
   return () =>
     run.machines.flatMap((machine) => {
@@ -32,7 +32,7 @@ function watchChanges(run: Run): () => Change[] {
 }
 
 /** For each part of a node's state, the change that has led to its present value. */
-function factsOf({ id: node, node: running }: WatchedMachine): Change[] {
+function factsOf({ id: node, node: running }: WatchedMachine): NodeChange[] {
   if (running === null) return [{ type: 'stopped', node }];
   const { marks, traffic, status } = running.raft;
   const messages = (type: 'sent' | 'received') =>

@@ -5,7 +5,7 @@ import type { Links } from './links.js';
 import type { Machine } from './machine.js';
 import type { RunningNode } from './running-node.js';
 
-/** More than a page shows of a log with its values. */
+/** How many of the latest entries are read from each log. A page shows the values of fewer entries. */
 const latestEntries = 30;
 
 /** Collects what only a simulation can show to a page. */

@@ -1,4 +1,11 @@
-import type { Action, Change, ClusterRequest, FromWorker, Report, ToWorker } from '../protocol.js';
+import type {
+  Action,
+  NodeChange,
+  ClusterRequest,
+  FromWorker,
+  Report,
+  ToWorker,
+} from '../protocol.js';
 import { step } from './changes.js';
 import { onlyObserves } from './cluster-requests.js';
 import { nextTask, realNow, sleep } from './real-time.js';
@@ -28,7 +35,7 @@ export class Player {
   private number = 0;
   private speed = 0;
   private replaying = false;
-  private lastStep: readonly Change[] | null = null;
+  private lastStep: readonly NodeChange[] | null = null;
   private wake: () => void = () => undefined;
 
   constructor(private readonly report: (report: Report) => void) {}

@@ -1,11 +1,32 @@
 import { ProcessAction, type ProcessList, type SupervisorInfo } from '@quorate/contract';
+import type { MachineCommand } from '@quorate/dashboard/backend';
 import { checked, errorBody, HttpError } from '@quorate/http';
-import { type Timeline } from '@quorate/raft-sim/parts';
+import type { Timeline } from '@quorate/raft-sim/parts';
+import type { FileOperation } from '@quorate/raft/internals';
 import { version } from '../../../../package.json';
-import { type ClusterAnswer, type ClusterRequest, startTime } from '../protocol.js';
-import { type Machine } from './machine.js';
-import { isMachineCommand, machineCommands } from './machine-acts.js';
+import { startTime, type ClusterAnswer, type ClusterRequest } from '../protocol.js';
+import { noClockError, type Machine } from './machine.js';
 import { json } from './messages.js';
+
+const hourMs = 3_600_000;
+
+/** What a visitor can do to a machine, with the clocks and disks of the simulator. */
+const machineCommands: Readonly<Record<MachineCommand, (machine: Machine) => unknown>> = {
+  'clock-fast': (machine) => machine.setClock({ rate: 1.2, aheadMs: 0 }),
+  'clock-slow': (machine) => machine.setClock({ rate: 0.8, aheadMs: 0 }),
+  'clock-ahead': (machine) => machine.setClock({ rate: 1, aheadMs: hourMs }),
+  'clock-right': (machine) => machine.setClock(noClockError),
+  'power-cut': (machine) => machine.cutPower(),
+  'torn-write': ({ disk }) => {
+    const matches = ({ kind, path }: FileOperation) => kind === 'write' && path.endsWith('.log');
+    disk.crashPoint = { matches, left: 1 };
+  },
+  'lose-disk': async (machine) => {
+    machine.kill();
+    machine.disk.wipe();
+    await machine.start();
+  },
+};
 
 /** The machines of a simulation, as its supervisor sees them. */
 export interface Fleet {
@@ -59,4 +80,8 @@ function machineOf({ machines }: Fleet, id: string): Machine {
   const machine = machines.find((one) => one.id === id);
   if (machine !== undefined) return machine;
   throw new HttpError(404, errorBody('not-found', `There is no node '${id}' here.`));
+}
+
+function isMachineCommand(action: string): action is MachineCommand {
+  return Object.hasOwn(machineCommands, action);
 }

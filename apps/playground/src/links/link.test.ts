@@ -2,9 +2,8 @@ import { expect } from 'vitest';
 import { fc, test } from '../../../../tools/vitest/properties.js';
 import { replayed } from '../../test/replayed.js';
 import type { Moment } from '../protocol.js';
-import { linkQuery, readLink } from './link.js';
+import { linkQuery, pack, readLink } from './link.js';
 import firstLinks from './links-0.1.0.json' with { type: 'json' };
-import { pack } from './packing.js';
 
 const request = { node: 'n1', method: 'PUT', path: '/kv/a', headers: { 'if-match': '"3"' } };
 const moment: Moment = {

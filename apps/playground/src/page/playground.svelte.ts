@@ -3,7 +3,7 @@ import { openPage } from '@quorate/dashboard/page';
 import type { Job } from '@quorate/raft-sim/job';
 import type { Component } from 'svelte';
 import type { LinkProblem } from '../links/link.js';
-import type { Change, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
+import type { NodeChange, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
 import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
 import { tellWorker, worker } from './cluster-worker.js';
 import { SimulationView } from './simulation-view.svelte.js';
@@ -35,7 +35,7 @@ export class Playground implements Embedding {
   /** Whether the past of a run is being replayed. The visitor can only watch then. */
   replaying = $state(true);
   /** See `Report`. */
-  lastStep = $state.raw<readonly Change[] | null>(null);
+  lastStep = $state.raw<readonly NodeChange[] | null>(null);
   violations = $state.raw<readonly SafetyViolation[]>([]);
   problem = $state.raw<Problem | null>(null);
   offersLesson = $state(true);

@@ -1,8 +1,8 @@
-import type { Change } from '../protocol.js';
+import type { NodeChange } from '../protocol.js';
 import type { Words } from './words.js';
 
 /** What a step has done, in one sentence for each node. */
-export function stepSentence(changes: readonly Change[], words: Words['changes']): string {
+export function stepSentence(changes: readonly NodeChange[], words: Words['changes']): string {
   if (changes.length === 0) return words.nothing;
   const nodes = new Set(changes.map(({ node }) => node));
   return Array.from(nodes, (node) => {
@@ -12,7 +12,7 @@ export function stepSentence(changes: readonly Change[], words: Words['changes']
   }).join(' ');
 }
 
-function phrase(change: Change, all: readonly Change[], words: Words['changes']): string {
+function phrase(change: NodeChange, all: readonly NodeChange[], words: Words['changes']): string {
   switch (change.type) {
     case 'started':
     case 'stopped':

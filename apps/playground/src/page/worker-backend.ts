@@ -1,13 +1,12 @@
 import type { Backend, BackendSocket } from '@quorate/dashboard/backend';
 import {
+  startTime,
   type ClusterAnswer,
   type FromWorker,
   type RecordedAction,
   type Report,
-  startTime,
   type ToWorker,
 } from '../protocol.js';
-import { watchResponse } from './watch-response.js';
 
 type Hear = (message: never) => void;
 
@@ -127,4 +126,24 @@ class WorkerSocket implements BackendSocket {
   hear(name: string, message: unknown): void {
     this.listeners.get(name)?.(message as never);
   }
+}
+
+/** The answer to `GET /watch`. Its body comes through a socket, which ends with the node and is no part of the run. */
+function watchResponse(socket: BackendSocket, path: string): Response {
+  const text = new ReadableStream<string>({
+    start(stream) {
+      const end = () => {
+        socket.close();
+        stream.close();
+      };
+      socket.on('connect', () => socket.emit('watch', path));
+      socket.on('watch', (events) => stream.enqueue(events as string));
+      socket.on('connect_error', end);
+      socket.on('disconnect', end);
+      socket.connect();
+    },
+    cancel: () => void socket.close(),
+  });
+  const headers = { 'content-type': 'text/event-stream' };
+  return new Response(text.pipeThrough(new TextEncoderStream()), { headers });
 }

@@ -1,11 +1,12 @@
+import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
-import { formatReport } from '../report.js';
-import { runJob } from './job.js';
-import { help, nodesOf, type Options, readOptions, UsageError } from './options.js';
+import { Worker } from 'node:worker_threads';
+import { formatReport, type SimulationReport } from '../report.js';
+import { runJob, type Runner } from './job.js';
+import { help, nodesOf, readOptions, UsageError, type Options } from './options.js';
 import { print } from './output.js';
 import { huntAll, recordAll } from './planted.js';
 import { runSeeds } from './seeds.js';
-import { withWorkers } from './workers.js';
 
 const wholeStory = 10_000_000;
 
@@ -32,6 +33,31 @@ async function trace({ from: seed, nodes, steps, store }: Options): Promise<numb
   const violation = report.violation === null ? null : { ...report.violation, story: [] };
   print(formatReport({ ...report, violation }));
   return violation === null ? 0 : 1;
+}
+
+/** A run creates many short-lived objects. With a larger young generation, fewer of them are copied. */
+const resourceLimits = { maxYoungGenerationSizeMb: 192 };
+
+/** Calls `use` with one runner for each worker thread, and ends the threads afterwards. */
+async function withWorkers<T>(
+  count: number,
+  use: (runners: readonly Runner[]) => Promise<T>,
+): Promise<T> {
+  const file = new URL('./worker.js', import.meta.url);
+  const workers = Array.from({ length: count }, () => new Worker(file, { resourceLimits }));
+  try {
+    return await use(workers.map(runnerIn));
+  } finally {
+    await Promise.all(workers.map((worker) => worker.terminate()));
+  }
+}
+
+function runnerIn(worker: Worker): Runner {
+  return async (job) => {
+    worker.postMessage(job);
+    const [report] = (await once(worker, 'message')) as [SimulationReport];
+    return report;
+  };
 }
 
 try {

@@ -1,8 +1,8 @@
-import { type LogIndex, type RaftNode, replicate, type ReplicatedState } from '@quorate/raft';
-import { machineOf, type TypedMachine } from '@quorate/raft/internals';
+import { replicate, type LogIndex, type RaftNode, type ReplicatedState } from '@quorate/raft';
+import { machineOf, type TypedMachine, type TypedReplica } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import { rules } from '../oracles/rules.js';
-import { type Globals, startDate, withGlobals } from '../time/globals.js';
+import { startDate, withGlobals, type Globals } from '../time/globals.js';
 import type { Random } from '../time/random.js';
 import { difference, textOf } from '../workload/text-of.js';
 import type { Workload } from '../workload/workload.js';
@@ -11,7 +11,6 @@ import type { Lifetime } from '../world/lifetime.js';
 import type { NodeOptions } from '../world/process.js';
 import type { SimNode } from '../world/sim-node.js';
 import type { Programs } from '../world/world.js';
-import { giveGlobals } from './give-globals.js';
 import { contentOf, instanceOf, notOwn } from './typed-workload.js';
 
 /** The `timeoutMs` of each replica. */
@@ -154,4 +153,27 @@ function stateText(release: Workload, machine: TypedMachine): string {
 /** Whether the state has all migrations of this program, and none that stops it. */
 function fitsProgram({ needsMigration, history, definition }: TypedMachine): boolean {
   return !needsMigration && history.migration.required <= definition.lastMigration;
+}
+
+type Code = (state: unknown, ...args: unknown[]) => unknown;
+
+/**
+ * Makes the actions and migrations of one open replica run with these globals. Other instances of its class keep the
+ * real globals.
+ */
+function giveGlobals(machine: TypedMachine, globals: Globals): void {
+  const simulated =
+    (code: Code): Code =>
+    (...args) =>
+      withGlobals(globals, () => code(...args));
+
+  const { actions } = machine.owner as TypedReplica;
+  const send = actions.send.bind(actions);
+  actions.send = (name, act, ...rest) => send(name, simulated(act), ...rest);
+
+  const migrations = new Map(machine.definition.migrations);
+  for (const [number, one] of migrations) {
+    migrations.set(number, { ...one, migrate: simulated((state) => one.migrate(state)) });
+  }
+  Object.assign(machine, { definition: { ...machine.definition, migrations } });
 }

@@ -6,13 +6,16 @@ import type {
   TransportHandler,
 } from '@quorate/raft';
 import {
-  type DialHello,
-  type End,
+  FrameParser,
   MalformedMessageError,
   MemoryTransport,
   messageFrame,
   PROTOCOLS,
+  readMessageFrame,
   unreachable,
+  type DialHello,
+  type End,
+  type TracedMessage,
   type Verdict,
   type Wire,
 } from '@quorate/raft/internals';
@@ -21,9 +24,9 @@ import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
 import type { Lifetime } from './lifetime.js';
-import type { LinkConditions } from './link-conditions.js';
-import { Stream } from './stream.js';
+import type { Lane, LinkConditions } from './link-conditions.js';
 
+const maxPayloadBytes = 4 * 1024 * 1024;
 const dialMs: Span = [2, 40];
 const redialMs: Span = [50, 300];
 /** Some answers to a probe are outdated when they arrive. */
@@ -55,7 +58,7 @@ interface Host {
   readonly isCopy: boolean;
 }
 
-/** The product's memory transport in a simulated process. While the process is paused, its node hears nothing. */
+/** The product's memory transport in a simulated process. While the process is paused, its node receives nothing. */
 export class NetworkTransport extends MemoryTransport {
   constructor(
     readonly host: Host,
@@ -81,7 +84,7 @@ export class NetworkTransport extends MemoryTransport {
     });
   }
 
-  /** Whether it is connected to the peer, and that process still runs, which the dialler cannot know yet. */
+  /** Whether the connection to the peer is open at both ends. The node itself learns of a closed end only later. */
   reaches(peer: NodeId): boolean {
     return this.linkTo(peer)?.end?.opposite.isOpen === true;
   }
@@ -174,7 +177,7 @@ export class Network implements Wire<NetworkTransport> {
     });
   }
 
-  /** The opposite end closes when a message can reach it, or after it has heard nothing for too long. */
+  /** The opposite end closes when a message can reach it, or after it has received nothing for too long. */
   hangUp(end: NetworkEnd): void {
     const { timeline, random } = this.options;
     this.sendClose(end);
@@ -283,4 +286,39 @@ function corrupted(frame: Buffer, random: Random): Buffer {
   const at = random.integer([4, bytes.length - 1]);
   bytes.writeUInt8(bytes.readUInt8(at) ^ random.integer([1, 255]), at);
   return bytes;
+}
+
+/** One direction of a connection. The product's own parser reads the bytes that have arrived. */
+class Stream {
+  readonly lane: Lane = { busyUntil: 0 };
+  /** Whether corrupted bytes have arrived. */
+  isCorrupted = false;
+  private readonly parser = new FrameParser(maxPayloadBytes);
+  private waiting: Buffer = Buffer.alloc(0);
+  /** One for each frame that has arrived and was not taken yet. */
+  private readonly traceIds: (number | undefined)[] = [];
+
+  get waitingBytes(): number {
+    return this.waiting.length;
+  }
+
+  /** @param traceId not in the frame, because a run must be the same whether it is watched or not */
+  arrived(frame: Buffer, traceId?: number): void {
+    this.traceIds.push(traceId);
+    this.waiting = this.waiting.length === 0 ? frame : Buffer.concat([this.waiting, frame]);
+  }
+
+  /**
+   * Parses all bytes except the last `left` bytes.
+   * @returns the complete messages
+   * @throws MalformedMessageError
+   */
+  *take(left: number): Generator<TracedMessage> {
+    const chunk = this.waiting.subarray(0, this.waiting.length - left);
+    this.waiting = this.waiting.subarray(chunk.length);
+    this.parser.push(chunk);
+    for (let payload = this.parser.next(); payload !== null; payload = this.parser.next()) {
+      yield { ...readMessageFrame(payload), traceId: this.traceIds.shift() };
+    }
+  }
 }

@@ -1,18 +1,19 @@
 import {
+  RaftNode,
+  StorageError,
   type AutopilotOptions,
   type Elections,
   type InitialMember,
   type NodeId,
-  RaftNode,
-  StorageError,
+  type SnapshotStore,
+  type StateMachine,
   type StoredState,
 } from '@quorate/raft';
-import type { RaftCore } from '@quorate/raft/internals';
+import type { FaultyFiles, RaftCore } from '@quorate/raft/internals';
 import { Journal } from '../journal.js';
 import { Oracles } from '../oracles/oracles.js';
 import { rules } from '../oracles/rules.js';
-import type { Span } from '../time/random.js';
-import { damage } from './damage.js';
+import type { Random, Span } from '../time/random.js';
 import type { CrashKind } from './disk.js';
 import { Ledger, type Observation } from './ledger.js';
 import type { Lifetime } from './lifetime.js';
@@ -20,10 +21,8 @@ import { SimMachine, volumePlace } from './machine.js';
 import type { NetworkTransport } from './network.js';
 import { allProtocols, nextFeature } from './next-version.js';
 import type { NodeOptions, Process } from './process.js';
-import { withSmallPieces } from './small-pieces.js';
 import { Volume } from './volume.js';
 import { watchNode } from './watch-node.js';
-import { watchedLedger } from './watched-ledger.js';
 import { WatchedLog } from './watched-log.js';
 import type { World } from './world.js';
 
@@ -35,7 +34,7 @@ const noticeMs: Span = [50, 1500];
 const readsLogChance = 0.8;
 const namesPlace = /\/volume\/\S+ (is damaged at byte \d+|is missing): /;
 
-/** A machine of the simulator. It reports all that it does to the journal and the oracles. */
+/** A machine of the simulator. It reports everything to the journal and the oracles. */
 export class SimNode extends SimMachine<Process> {
   /** A model of the contents of the disk; null before the first start. */
   volume: Volume | null = null;
@@ -272,4 +271,62 @@ export class SimNode extends SimMachine<Process> {
 /** Acts within the time that a fault lasts. */
 function quickAutopilot({ timing }: World): AutopilotOptions {
   return { removeDeadAfterMs: timing.electionMs[1], stabilizationMs: 500, intervalMs: 200 };
+}
+
+/** A ledger as the state machine of a node. Calls `changed` after each command and each restored snapshot. */
+function watchedLedger(
+  ledger: Ledger,
+  changed: () => void,
+): Required<Omit<StateMachine<Observation>, 'hasImmutableResults'>> {
+  return {
+    raftExtensions: ledger.hooks,
+    apply: (command) => {
+      const observation = ledger.apply(command);
+      changed();
+      return observation;
+    },
+    snapshot: () => ledger.snapshot(),
+    restore: () => {
+      const state = ledger.restore();
+      return {
+        write: (chunk) => state.write(chunk),
+        finish: () => {
+          state.finish();
+          changed();
+        },
+      };
+    },
+  };
+}
+
+const leastPieceBytes = 100;
+const mostPieces = 8;
+
+/** Makes a store read pieces so small that most snapshot transfers need several, but at most 8. Returns the same store. */
+function withSmallPieces(store: SnapshotStore): SnapshotStore {
+  const read = store.read.bind(store);
+  store.read = (snapshot, offset) =>
+    read(snapshot, offset, Math.max(leastPieceBytes, Math.ceil(snapshot.bytes / mostPieces)));
+  return store;
+}
+
+/** Changes one used byte of a random file, or several in a row. @returns a description of the place */
+function damage(files: FaultyFiles, random: Random): string {
+  const [path] = random.shuffled(files.paths.filter((each) => usedBytes(files, each).length > 0));
+  if (path === undefined) return 'the disk is empty';
+  const node = files.node(path);
+  const bytes = node.content;
+  const from = random.pick(usedBytes(files, path));
+  const length = random.chance(0.7) ? 1 : random.integer([2, 300]);
+  for (let at = from; at < Math.min(bytes.length, from + length); at++) {
+    // Never write zeros: a log may end with sectors that were never written, which contain only zeros.
+    const mask = random.integer([1, 255]);
+    node.damage(at, mask === bytes[at] ? mask ^ 1 : mask);
+  }
+  return `${path}, ${length} bytes from ${from}`;
+}
+
+function usedBytes(files: FaultyFiles, path: string): number[] {
+  const { content } = files.node(path);
+  return [...content.keys()].filter((at) => content[at] !== 0);
 }

@@ -5,7 +5,7 @@ import { workloadOf } from '../typed-workload.js';
 import type { Action, Release, Result, State } from './generated-releases.js';
 
 /** A call that has changed the state, as `onChange` reports it. */
-export interface Change {
+export interface RecordedChange {
   readonly id: number;
   readonly result: Result;
 }
@@ -32,7 +32,7 @@ type Method = (id: number, choice: number) => Promise<Result>;
 export class Recording {
   readonly attempts: Attempt[] = [];
   /** In log order. */
-  readonly changes: Change[] = [];
+  readonly changes: RecordedChange[] = [];
   /** Changes that a replica has reported differently from the first one. */
   readonly disagreements: string[] = [];
   /** The latest state that each release has seen, as text. */

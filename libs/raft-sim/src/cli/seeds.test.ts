@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../index.js';
-import { Tally } from './tally.js';
+import { Tally } from './seeds.js';
 
 test('the summary adds up the counts of all runs, one line each', async () => {
   const tally = new Tally();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Story } from './story.js';
+import { Story } from './journal.js';
 
 test('a story keeps the latest lines in order', () => {
   const story = new Story(3);

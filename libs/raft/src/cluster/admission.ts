@@ -13,7 +13,7 @@ import type { ClusterIdentity } from './cluster-identity.js';
 export class Admission {
   constructor(
     private readonly identity: ClusterIdentity,
-    private readonly driver: Pick<Driver<unknown>, 'receive' | 'appliedIndex'>,
+    private readonly driver: Pick<Driver, 'receive' | 'appliedIndex'>,
     private readonly events: Pick<EventRing, 'push'>,
   ) {}
 

@@ -12,7 +12,7 @@ export class RollbackWatch {
   constructor(
     private readonly identity: Pick<ClusterIdentity, 'id' | 'incarnation' | 'clusterId'>,
     private readonly core: Pick<RaftCore, 'acknowledged' | 'rollback'>,
-    private readonly driver: Pick<Driver<unknown>, 'step'>,
+    private readonly driver: Pick<Driver, 'step'>,
     private readonly notes: Notes,
   ) {}
 

@@ -1,5 +1,5 @@
 import { soon } from '../platform.js';
-import type { Clock } from './options.js';
+import type { Clock, SteadyClock } from './options.js';
 
 /** The clock of the parts of a node. No callback runs before the call that set it has returned. */
 export interface Scheduler extends Clock {
@@ -26,6 +26,20 @@ export function schedulerOf(clock: Clock): Scheduler {
     setTimer: (delayMs, fire) => clock.setTimer(delayMs, fire),
     soon: (fire) => (clock.soon === undefined ? soon(fire) : clock.soon(fire)),
   };
+}
+
+/** Resolves after the delay, or as soon as the signal aborts. */
+export function sleep(clock: SteadyClock, delayMs: number, signal?: AbortSignal): Promise<void> {
+  if (signal?.aborted === true) return Promise.resolve();
+  return new Promise((resolve) => {
+    const wake = () => {
+      cancelTimer();
+      signal?.removeEventListener('abort', wake);
+      resolve();
+    };
+    const cancelTimer = clock.setTimer(delayMs, wake);
+    signal?.addEventListener('abort', wake);
+  });
 }
 
 /** The longest delay that a timer of Node.js supports. */

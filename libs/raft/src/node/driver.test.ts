@@ -4,17 +4,15 @@ import type { Effects } from '../core/effects.js';
 import type { Entry } from '../core/entry.js';
 import type { Input } from '../core/input.js';
 import { defaultLimits, defaultTiming } from '../core/options.js';
-import type { SnapshotMeta } from '../core/snapshot.js';
-import type { CoreStatus } from '../core/status.js';
+import type { RaftCore } from '../core/raft-core.js';
+import { memoryLog } from '../storage/memory-log.js';
 import { Proposal } from './calls/call.js';
 import { schedulerOf, systemClock } from './clock.js';
-import type { Core } from './driver-parts.js';
 import { Driver } from './driver.js';
-import type { Ending } from './ending.js';
 import { Replica } from '../replica/sessions/replica.js';
 
 /** A core that answers each input with what the test has planned for its type. */
-class ScriptedCore implements Core {
+class ScriptedCore {
   configuration = noConfiguration;
   leader: string | null = null;
   term = 1;
@@ -34,16 +32,8 @@ class ScriptedCore implements Core {
     return this.deadline;
   }
 
-  snapshotMeta(): SnapshotMeta {
-    throw new Error('not asked for here');
-  }
-
   staleness(): number {
     return Infinity;
-  }
-
-  status(): CoreStatus {
-    throw new Error('not asked for here');
   }
 }
 
@@ -52,30 +42,22 @@ const entry: Entry = { index: 1, term: 1, type: 'command', data: new Uint8Array(
 function setup(random = 0) {
   const core = new ScriptedCore();
   const told: string[] = [];
-  const writes: Ending<void>[] = [];
+  const writes: { resolve(): void; reject(error: Error): void }[] = [];
   const machine = { apply: (): string => 'applied' };
-  const { sessions, deadlines } = new Replica({ stateMachine: machine, tell: () => undefined });
+  const log = memoryLog();
+  log.write = () => {
+    told.push('write');
+    return new Promise((resolve, reject) => writes.push({ resolve, reject }));
+  };
   const driver = new Driver<string>({
     id: 'n1',
-    core,
+    core: core as unknown as RaftCore,
     tuning: { timing: defaultTiming, limits: defaultLimits },
     clock: schedulerOf(systemClock),
     random: () => random,
-    log: {
-      write: (_batch, ending) => {
-        told.push('write');
-        writes.push(ending);
-      },
-      takesBeside: () => false,
-    },
+    log,
     snapshots: null,
-    replica: {
-      extensions: {},
-      restored: () => undefined,
-      apply: ({ index, term }) => ({ index, term, result: machine.apply() }),
-      sessions,
-      deadlines,
-    },
+    replica: new Replica({ stateMachine: machine, tell: () => undefined }),
     peers: {
       send: (to, message) => void told.push(`send ${message.type} to ${to}`),
       isConnected: () => true,
@@ -107,7 +89,7 @@ beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
 describe('Driver', () => {
-  it('acts on what is durable before it tells the core, and then on what the core says', () => {
+  it('acts on what is durable before it tells the core, and then on what the core says', async () => {
     const { core, driver, told, writes } = setup();
     const hardState = { term: 1, votedFor: 'n2' };
     const write = { id: 1, hardState, base: null, commit: 0, entries: [] };
@@ -122,7 +104,8 @@ describe('Driver', () => {
     core.plan.persisted = () => ({ events: [{ type: 'storage-fault', fault: null }] });
     driver.receive({ from: 'n2', incarnation: 'volume', message: message });
     expect(told).toEqual(['write']);
-    writes[0]?.done();
+    writes[0]?.resolve();
+    await vi.advanceTimersByTimeAsync(0);
     expect(told).toEqual(['write', 'send vote-response to n2', 'event storage-fault']);
   });
 
@@ -223,7 +206,7 @@ describe('Driver', () => {
     ]);
   });
 
-  it('tells of a failed write, and takes it up again', () => {
+  it('tells of a failed write, and takes it up again', async () => {
     const { core, driver, told, writes } = setup();
     const write = { id: 1, hardState: null, base: null, commit: 0, entries: [entry] };
     core.plan.message = () => ({ write });
@@ -232,10 +215,12 @@ describe('Driver', () => {
       incarnation: 'volume',
       message: { type: 'timeout-now', term: 1, lastIndex: 0 },
     });
-    writes[0]?.failed(new Error('no space left'));
+    writes[0]?.reject(new Error('no space left'));
+    await vi.advanceTimersByTimeAsync(0);
     expect(told).toEqual(['write', 'event write-failed']);
     vi.advanceTimersByTime(100);
-    writes[1]?.done();
+    writes[1]?.resolve();
+    await vi.advanceTimersByTimeAsync(0);
     const types = core.inputs.map(({ type }) => type);
     expect(types).toEqual(['message', 'persist-failed', 'persisted']);
   });

@@ -1,3 +1,4 @@
+import { messageOf } from '../any-error.js';
 import { everyMember, type Member, type PlacedConfiguration } from '../core/configuration.js';
 import type { Effects } from '../core/effects.js';
 import type { Entry, LogIndex, NodeId } from '../core/entry.js';
@@ -5,36 +6,85 @@ import type { CoreEvent } from '../core/event.js';
 import type { Input } from '../core/input.js';
 import type { Message } from '../core/message.js';
 import type { Tuning } from '../core/options.js';
+import type { RaftCore } from '../core/raft-core.js';
 import type { SnapshotInfo, SnapshotMeta } from '../core/snapshot.js';
-import { type FailedEntry, StorageError } from '../errors.js';
+import { type FailedEntry, type RaftError, StorageError } from '../errors.js';
+import type { Applied } from '../replica/sessions/applied.js';
+import type { Replica } from '../replica/sessions/replica.js';
+import { ClusterClock } from '../replica/time/cluster-clock.js';
+import type { LogStore } from '../storage/log-store.js';
 import type { Received } from '../transport/transport.js';
 import { Calls } from './calls/calls.js';
 import { Failures } from './calls/failures.js';
-import type { DriverParts } from './driver-parts.js';
-import type { DriverPort } from './driver-port.js';
+import { type Scheduler, sleep } from './clock.js';
 import { Applier } from './effects/applier.js';
 import { ApplyBrake } from './effects/apply-brake.js';
 import { LogWriter } from './effects/log-writer.js';
 import { Outbox } from './effects/outbox.js';
 import type { RunnerEvent } from './event.js';
-import { messageOf } from '../any-error.js';
-import type { Applied } from '../replica/sessions/applied.js';
+import type { SnapshotIo } from './snapshots/snapshot-io.js';
 import { Snapshots } from './snapshots/snapshots.js';
-import { ClusterClock } from '../replica/time/cluster-clock.js';
+import type { EventRing } from './watching/event-ring.js';
 import { Meters } from './watching/meters.js';
 import type { RaftMetrics } from './watching/metrics.js';
 
+/** How long a closing node waits for its open calls, and how often it checks them, in milliseconds. */
+const finishMs = 1000;
+const finishCheckMs = 5;
+
+/** What a driver runs, and the disk, network and time that it uses. */
+interface DriverOptions<Result> {
+  readonly id: NodeId;
+  readonly core: RaftCore;
+  readonly replica: Replica<Result>;
+  readonly tuning: Tuning;
+  readonly clock: Scheduler;
+  /** Returns a number in [0, 1). */
+  readonly random: () => number;
+  readonly log: LogStore;
+  /** null on a node without a snapshot store, which keeps its whole log. */
+  readonly snapshots: SnapshotIo | null;
+  readonly peers: { send(to: NodeId, message: Message): void; isConnected(id: NodeId): boolean };
+  readonly events: Pick<EventRing, 'push'>;
+  readonly node: DriverOwner;
+}
+
+/** The node that a driver belongs to. */
+export interface DriverOwner {
+  /** What a blank node waits for before it joins a cluster automatically, as a sentence. null if it does not wait. */
+  awaited(): string | null;
+  /** Why the node does not serve beside a second cluster, and what to do. null if it knows no second cluster. */
+  conflict(): string | null;
+  /** Why members refuse this node's program, and what to do. null if no member refuses it. */
+  refusal?(): string | null;
+  /** The node needs connections to these peers: the members, and removed members that do not know of their removal yet. */
+  configured(peers: readonly Member[]): void;
+  /** The status may have changed. */
+  changed(): void;
+  /** The driver has stopped because of this error. */
+  failed(error: RaftError): void;
+}
+
 /**
- * Runs one core: passes it time, messages and requests, and performs the effects that it returns. Synchronous and
- * without promises, so that nothing happens between a step and its effects.
+ * The boundary of the core. Every input reaches the core through `step`, and every effect leaves it through `perform`.
+ * Both are synchronous, so that nothing happens between a step and its effects. Work on the disk ends later, and its
+ * result is a new input.
  */
-export class Driver<Result> implements DriverPort {
+export class Driver<Result = unknown> {
+  readonly id: NodeId;
+  /** Other classes may read the state of the core. They change it only through `step`. */
+  readonly core: RaftCore;
+  readonly replica: Replica<Result>;
+  readonly clock: Scheduler;
   readonly meters = new Meters();
   readonly failures: Failures;
   readonly calls: Calls<Result>;
   /** null on a node that keeps its whole log. */
   readonly snapshots: Snapshots | null;
   readonly outbox: Outbox;
+  private readonly peers: DriverOptions<Result>['peers'];
+  private readonly events: DriverOptions<Result>['events'];
+  private readonly node: DriverOwner;
   private readonly writer: LogWriter;
   private readonly applier: Applier;
   private readonly brake: ApplyBrake;
@@ -48,8 +98,16 @@ export class Driver<Result> implements DriverPort {
   private timerAt = Infinity;
   private cancelTimer: (() => void) | undefined;
 
-  constructor(private readonly parts: DriverParts<Result>) {
-    const { id, core, tuning, clock, random, log, snapshots, node } = parts;
+  constructor(options: DriverOptions<Result>) {
+    const { id, core, replica, tuning, clock, random, log, snapshots, peers, events, node } =
+      options;
+    this.id = id;
+    this.core = core;
+    this.replica = replica;
+    this.clock = clock;
+    this.peers = peers;
+    this.events = events;
+    this.node = node;
     this.currentTuning = tuning;
     this.failures = new Failures(id, core, node);
     this.calls = new Calls(this, clock, Math.floor(random() * 2 ** 40));
@@ -58,7 +116,7 @@ export class Driver<Result> implements DriverPort {
     this.applier = new Applier(this, clock);
     this.brake = new ApplyBrake(this, this.applier);
     this.snapshots = snapshots && new Snapshots(snapshots, this, this.writer, clock);
-    this.clusterClock = new ClusterClock(this, parts);
+    this.clusterClock = new ClusterClock(this);
   }
 
   get tuning(): Tuning {
@@ -88,6 +146,15 @@ export class Driver<Result> implements DriverPort {
     this.brake.started();
   }
 
+  /** Resolves when all calls have ended, when there is no leader to complete them, or after one second. */
+  async finishCalls(): Promise<void> {
+    const { calls, core, clock } = this;
+    const deadline = clock.now() + finishMs;
+    while (calls.size > 0 && core.leader !== null && clock.now() < deadline) {
+      await sleep(clock, finishCheckMs);
+    }
+  }
+
   /** Rejects all open calls. The driver does nothing afterwards. */
   stop(cause?: unknown): void {
     this.running = false;
@@ -100,11 +167,89 @@ export class Driver<Result> implements DriverPort {
     this.calls.stop(cause);
   }
 
+  /** Call this after `stop`. Resolves when the stores have no operation in progress. */
+  async idle(): Promise<void> {
+    await this.writer.idle();
+    await this.snapshots?.idle();
+  }
+
   /** Changes timing and limits, which the caller has checked. */
   reconfigure(tuning: Tuning): void {
     this.currentTuning = tuning;
     this.writer.stallMsChanged();
     this.step({ type: 'reconfigure', timing: tuning.timing, limits: tuning.limits });
+  }
+
+  // --- inputs and effects of the core --------------------------------------------------------------
+
+  /** Passes an input to the core, and performs its effects. */
+  step(input: Input): void {
+    if (!this.running) return;
+    const { core, clock } = this;
+    try {
+      this.perform(core.step(clock.now(), input, clock.wall()));
+    } catch (cause) {
+      this.fail('a step of the core', cause);
+    }
+  }
+
+  private perform({ write, messages, snapshots, answers, committed, events }: Effects): void {
+    // Messages first, because the peers' disks take longer to reach than this node's (thesis §10.2.1).
+    this.outbox.post(messages);
+    if (write !== null) this.writer.append(write);
+    for (const event of events) this.tell(event);
+    for (const task of snapshots) this.snapshots?.perform(task);
+    // Answers before entries, because an entry that is applied now may be the one that a call waits for.
+    for (const answer of answers) {
+      this.clusterClock.answer(answer);
+      this.calls.answer(answer);
+    }
+    this.meters.committed(committed);
+    this.applier.push(committed);
+    this.calls.stepped();
+    this.follow();
+  }
+
+  /** Reacts to changes of the core's configuration, leader and deadline. */
+  private follow(): void {
+    const { core, node } = this;
+    if (!this.running) return;
+    if (core.configuration !== this.configuration || core.leaving !== this.leaving) {
+      this.configuration = core.configuration;
+      this.leaving = core.leaving;
+      node.configured([...everyMember(core.configuration), ...core.leaving]);
+    }
+    if (core.leader !== this.leader) {
+      this.leader = core.leader;
+      if (core.leader === null) this.calls.retry();
+      else if (this.isLeaderReachable) this.calls.leaderFound(core.leader);
+    }
+    this.clusterClock.measure();
+    this.setTimer();
+    node.changed();
+  }
+
+  /** A later deadline leaves the timer unchanged, because every heartbeat moves the deadline. */
+  private setTimer(): void {
+    const { core, clock } = this;
+    const deadline = core.nextDeadline();
+    if (deadline >= this.timerAt) return;
+    this.cancelTimer?.();
+    this.timerAt = deadline;
+    const delayMs = Math.max(0, deadline - clock.now());
+    this.cancelTimer = clock.setTimer(delayMs, () => {
+      // After a pause of the process, messages that have arrived meanwhile are read before the core gets the new time.
+      clock.soon(() => this.tick());
+    });
+  }
+
+  private tick(): void {
+    const { core, clock } = this;
+    this.cancelTimer?.();
+    this.timerAt = Infinity;
+    if (!this.running) return;
+    if (core.nextDeadline() <= clock.now()) this.step({ type: 'tick' });
+    else this.setTimer();
   }
 
   // --- from the peers ------------------------------------------------------------------------------
@@ -132,73 +277,74 @@ export class Driver<Result> implements DriverPort {
 
   // --- for the parts of the driver -----------------------------------------------------------------
 
-  step(input: Input): void {
-    if (!this.running) return;
-    const { core, clock } = this.parts;
-    try {
-      this.perform(core.step(clock.now(), input, clock.wall()));
-    } catch (cause) {
-      this.fail('a step of the core', cause);
-    }
-  }
-
   send(to: NodeId, message: Message): void {
     if (this.brake.delays(to, message)) return;
     this.meters.traffic.sent(to, message.type);
-    this.parts.peers.send(to, message);
+    this.peers.send(to, message);
   }
 
+  /** Reports an event. */
   tell(event: CoreEvent | RunnerEvent): void {
-    this.meters.event(event, this.parts.clock.now());
-    this.parts.events.push(event);
+    this.meters.event(event, this.clock.now());
+    this.events.push(event);
   }
 
+  /** Stops the node. @param what threw the error */
   fail(what: string, cause: unknown, entry?: FailedEntry): void {
     const error = this.failures.fatal(what, cause, entry);
     this.stop(error);
-    this.parts.node.failed(error);
+    this.node.failed(error);
   }
 
+  /** The leader that this node follows, or itself. */
   get leaderId(): NodeId | null {
-    return this.parts.core.leader;
+    return this.core.leader;
   }
 
+  /** Whether this node is connected to the leader, or leads itself. */
   get isLeaderReachable(): boolean {
-    const { leaderId: leader, parts } = this;
-    return leader !== null && (leader === parts.id || parts.peers.isConnected(leader));
+    const { leader } = this.core;
+    return leader !== null && (leader === this.id || this.peers.isConnected(leader));
   }
 
+  /** Whether there is a leader, but no connection to it. A forwarded request would be lost without an answer. */
   get isLeaderCutOff(): boolean {
     return this.leaderId !== null && !this.isLeaderReachable;
   }
 
+  /** Whether this node is blank and will join a cluster automatically. */
   get awaitsCluster(): boolean {
-    return this.parts.node.awaited() !== null;
+    return this.node.awaited() !== null;
   }
 
+  /** The greatest possible age of this node's state, in milliseconds. */
   staleness(): number {
-    const { core, clock } = this.parts;
+    const { core, clock } = this;
     return core.staleness(clock.now(), clock.wall(), this.appliedIndex);
   }
 
   // --- from the log writer -------------------------------------------------------------------------
 
+  /** All log writes up to this id are durable. */
   persisted(write: number): void {
     this.outbox.release(write);
     this.step({ type: 'persisted', write });
   }
 
+  /** The log writes up to this id have failed. They will be repeated. */
   persistFailed(write: number, error: unknown): void {
     this.tell({ type: 'write-failed', error: messageOf(error) });
     const isFull = error instanceof StorageError && error.code === 'full';
     this.step({ type: 'persist-failed', write, fault: isFull ? 'full' : 'failed' });
   }
 
+  /** The disk has made no progress for `ms` milliseconds. */
   diskStalled(ms: number): void {
     this.tell({ type: 'disk-stalled', ms });
     this.step({ type: 'disk-stalled' });
   }
 
+  /** The stalled write has succeeded or failed, `ms` milliseconds after its last progress. */
   diskRecovered(ms: number): void {
     this.tell({ type: 'disk-recovered', ms });
   }
@@ -208,7 +354,7 @@ export class Driver<Result> implements DriverPort {
   apply(entry: Entry): void {
     let applied: Applied<Result>;
     try {
-      applied = this.parts.replica.apply(entry);
+      applied = this.replica.apply(entry);
     } catch (cause) {
       const { index, term } = entry;
       this.fail(`the state machine at entry ${index} of term ${term}`, cause, { index, term });
@@ -220,6 +366,7 @@ export class Driver<Result> implements DriverPort {
     this.clusterClock.applied(entry);
   }
 
+  /** Entries were applied. */
   advanced(): void {
     // The core keeps only two reports of the leader's commit index, so it must see each advance.
     this.staleness();
@@ -227,93 +374,36 @@ export class Driver<Result> implements DriverPort {
     this.snapshots?.advanced();
     this.brake.advanced();
     this.clusterClock.schedule();
-    this.parts.node.changed();
+    this.node.changed();
   }
 
+  /** The metadata of a snapshot of the present state. */
   snapshotMeta(): SnapshotMeta {
-    return this.parts.core.snapshotMeta(this.appliedIndex);
+    return this.core.snapshotMeta(this.appliedIndex);
   }
 
+  /** This node's place among the members, in [0, 1). */
   get snapshotTurn(): number {
-    const { members } = this.parts.core.configuration;
-    const place = members.findIndex(({ id }) => id === this.parts.id);
+    const { members } = this.core.configuration;
+    const place = members.findIndex(({ id }) => id === this.id);
     return place < 0 ? 0 : place / members.length;
   }
 
+  /** See `RaftExtensions.neverReplayUpTo`. */
   get neverReplayUpTo(): LogIndex {
-    return this.parts.replica.extensions.neverReplayUpTo ?? 0;
+    return this.replica.extensions.neverReplayUpTo ?? 0;
   }
 
+  /** The state is about to be replaced. No entries are applied until `stateRestored`. */
   holdState(): void {
     this.applier.hold();
   }
 
   stateRestored({ index, configuration }: SnapshotInfo): void {
-    this.parts.replica.restored(configuration);
+    this.replica.restored(configuration);
     this.calls.restored(index);
     this.clusterClock.restart();
     this.applier.resumeAt(index);
     this.tell({ type: 'snapshot-restored', index });
-  }
-
-  // --- effects of the core -------------------------------------------------------------------------
-
-  private perform({ write, messages, snapshots, answers, committed, events }: Effects): void {
-    // Messages first, because the peers' disks take longer to reach than this node's (thesis §10.2.1).
-    this.outbox.post(messages);
-    if (write !== null) this.writer.append(write);
-    for (const event of events) this.tell(event);
-    for (const task of snapshots) this.snapshots?.perform(task);
-    // Answers before entries, because an entry that is applied now may be the one that a call waits for.
-    for (const answer of answers) {
-      this.clusterClock.answer(answer);
-      this.calls.answer(answer);
-    }
-    this.meters.committed(committed);
-    this.applier.push(committed);
-    this.calls.stepped();
-    this.follow();
-  }
-
-  /** Reacts to changes of the core's configuration, leader and deadline. */
-  private follow(): void {
-    const { core, node } = this.parts;
-    if (!this.running) return;
-    if (core.configuration !== this.configuration || core.leaving !== this.leaving) {
-      this.configuration = core.configuration;
-      this.leaving = core.leaving;
-      node.configured([...everyMember(core.configuration), ...core.leaving]);
-    }
-    if (core.leader !== this.leader) {
-      this.leader = core.leader;
-      if (core.leader === null) this.calls.retry();
-      else if (this.isLeaderReachable) this.calls.leaderFound(core.leader);
-    }
-    this.clusterClock.measure();
-    this.setTimer();
-    node.changed();
-  }
-
-  /** A later deadline leaves the timer unchanged, because every heartbeat moves the deadline. */
-  private setTimer(): void {
-    const { core, clock } = this.parts;
-    const deadline = core.nextDeadline();
-    if (deadline >= this.timerAt) return;
-    this.cancelTimer?.();
-    this.timerAt = deadline;
-    const delayMs = Math.max(0, deadline - clock.now());
-    this.cancelTimer = clock.setTimer(delayMs, () => {
-      // After a pause of the process, messages that have arrived meanwhile are read before the core gets the new time.
-      clock.soon(() => this.tick());
-    });
-  }
-
-  private tick(): void {
-    const { core, clock } = this.parts;
-    this.cancelTimer?.();
-    this.timerAt = Infinity;
-    if (!this.running) return;
-    if (core.nextDeadline() <= clock.now()) this.step({ type: 'tick' });
-    else this.setTimer();
   }
 }

@@ -6,7 +6,6 @@ import type { RaftError } from '../errors.js';
 import type { LocalIdentity } from '../transport/hello-parts.js';
 import { Autopilot } from '../cluster/autopilot/autopilot.js';
 import { Caller } from './calls/caller.js';
-import { finishCalls } from './calls/finish-calls.js';
 import { schedulerOf, systemClock } from './clock.js';
 import { AddressBook } from '../cluster/address-book.js';
 import { AddressRecorder } from '../cluster/address-recorder.js';
@@ -19,7 +18,6 @@ import { PeerAddresses } from '../cluster/peer-addresses.js';
 import { Peers } from '../cluster/peers.js';
 import { RollbackWatch } from '../cluster/rollback-watch.js';
 import { Driver } from './driver.js';
-import { LogIo } from './effects/log-io.js';
 import type { RunnerEvent } from './event.js';
 import { FeatureSwitch } from '../cluster/features/features.js';
 import { adviceBesideOldCalls, mustSupport, whyTooOld } from '../cluster/features/support.js';
@@ -69,7 +67,6 @@ export class NodeParts<Result> {
   readonly identity: ClusterIdentity;
   readonly core: RaftCore;
   readonly replica: Replica<Result>;
-  private readonly logIo: LogIo;
   /** null on a node that keeps its whole log. */
   private readonly snapshotIo: SnapshotIo | null;
   readonly driver: Driver<Result>;
@@ -156,7 +153,6 @@ export class NodeParts<Result> {
     this.notes = notes;
     this.core = core;
     this.replica = new Replica({ ...options, tell: event });
-    this.logIo = new LogIo(log);
     this.snapshotIo =
       machine === null || snapshots === undefined
         ? null
@@ -171,7 +167,7 @@ export class NodeParts<Result> {
       tuning: settings,
       clock: schedulerOf(clock),
       random,
-      log: this.logIo,
+      log,
       snapshots: this.snapshotIo,
       replica: this.replica,
       peers,
@@ -394,7 +390,7 @@ export class NodeParts<Result> {
   }
 
   private async shutDown(): Promise<void> {
-    const { core, driver, clock, settings } = this;
+    const { driver, clock, settings } = this;
     this.ring.push({ type: 'stopping' });
     this.closing.abort();
     for (const stop of this.onClosing) stop();
@@ -407,21 +403,15 @@ export class NodeParts<Result> {
     this.caller.close();
     this.sessions.close();
     await handedOver;
-    if (this.failure === null) await finishCalls(driver.calls, core, clock);
+    if (this.failure === null) await driver.finishCalls();
     driver.stop();
     this.notes.stop();
     try {
-      await release({ ...this.options, idle: () => this.idle() }, clock);
+      await release({ ...this.options, idle: () => driver.idle() }, clock);
     } finally {
       this.ring.close();
       this.statuses.close();
       this.settleClosed();
     }
-  }
-
-  /** Resolves when the stores have no operation in progress. */
-  private async idle(): Promise<void> {
-    await this.logIo.idle();
-    await this.snapshotIo?.idle();
   }
 }

@@ -11,7 +11,7 @@ import { Tenure } from './tenure.js';
 
 export interface AutopilotParts {
   readonly core: Pick<RaftCore, 'status' | 'configuration'>;
-  readonly driver: Pick<Driver<unknown>, 'tuning'>;
+  readonly driver: Pick<Driver, 'tuning'>;
   readonly membership: Pick<Membership, 'remove'>;
   readonly events: Pick<EventRing, 'push'>;
   readonly clock: SteadyClock;

@@ -21,7 +21,7 @@ export interface FoundingClaimsParts {
   readonly identity: Pick<ClusterIdentity, 'id' | 'incarnation' | 'clusterId'>;
   readonly initialMembers: readonly InitialMember[];
   readonly core: Pick<RaftCore, 'configuration' | 'isBlank'>;
-  readonly driver: Pick<Driver<unknown>, 'step' | 'tell'>;
+  readonly driver: Pick<Driver, 'step' | 'tell'>;
   readonly notes: Notes;
   readonly reasons: Pick<RepeatFilter, 'isNew'>;
   readonly clock: Pick<Clock, 'setTimer'>;

@@ -120,13 +120,13 @@ export class Caller<Result> {
     outcome: RaftError['outcome'] = 'not-applied',
   ): Promise<T> {
     const { failures } = this.driver;
-    const ending = { timeoutMs: terms.timeoutMs, outcome };
+    const call = { timeoutMs: terms.timeoutMs, outcome };
     return bounded(work, {
       clock: this.clock,
       timeoutMs: terms.deadline - this.clock.now(),
       signal: terms.signal,
-      timedOut: () => failures.deadline(ending),
-      aborted: (reason) => failures.aborted(ending, reason),
+      timedOut: () => failures.deadline(call),
+      aborted: (reason) => failures.aborted(call, reason),
     });
   }
 

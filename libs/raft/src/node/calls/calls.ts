@@ -3,12 +3,11 @@ import type { Entry, LogIndex, NodeId, Term } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
 import { RaftError } from '../../errors.js';
 import type { Scheduler } from '../clock.js';
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import type { Proposed } from '../proposed.js';
 import { type Applied, AppliedList } from '../../replica/sessions/applied.js';
 import { CommandFailure } from '../../replica/sessions/command-failure.js';
 import type { Call, Placed, Read, Write } from './call.js';
-import type { CallsPort } from './calls-port.js';
 import { OpenCalls } from './open-calls.js';
 import { Orders } from './orders.js';
 import { PlacedWrites } from './placed-writes.js';
@@ -19,7 +18,7 @@ import { Reads } from './reads.js';
 const sweepMs = 50;
 
 type CallsDriver = Pick<
-  DriverPort,
+  Driver,
   | 'tuning'
   | 'failures'
   | 'meters'
@@ -36,7 +35,7 @@ type CallsDriver = Pick<
  * together are sent together. A call that is refused for a temporary reason, such as an election, waits here and is
  * sent again until its deadline. Repeatable proposals are also sent again after an unknown outcome.
  */
-export class Calls<Result> implements CallsPort<Result> {
+export class Calls<Result> {
   private readonly open: OpenCalls<Result>;
   private readonly proposals: Proposals<Result>;
   private readonly orders: Orders;
@@ -174,6 +173,7 @@ export class Calls<Result> implements CallsPort<Result> {
     return ++this.lastId;
   }
 
+  /** Sends later in this turn of the event loop, so that all calls of the turn go together. */
   flushSoon(): void {
     if (this.flushing) return;
     this.flushing = true;
@@ -211,12 +211,14 @@ export class Calls<Result> implements CallsPort<Result> {
     this.fail(call, this.driver.failures.refused(refusal, call.outcome));
   }
 
+  /** The attempt failed, or its outcome is unknown: sends the call again if that is safe, else rejects it. */
   lose(write: Write<Result>, error: RaftError): void {
     if (write.kind === 'proposal' && write.repeatable) {
       this.proposals.sendAgain(write, error.outcome);
     } else this.fail(write, error);
   }
 
+  /** The entry of this write is applied. */
   settle(write: Write<Result>, applied: Applied<Result>): void {
     const outcome = this.outcomeOf(write, applied);
     if (outcome instanceof RaftError) this.fail(write, outcome);

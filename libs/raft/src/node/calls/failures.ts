@@ -2,6 +2,7 @@ import { findMember } from '../../core/configuration.js';
 import type { StorageFault } from '../../core/disk-progress.js';
 import type { LogIndex, NodeId } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
+import type { RaftCore } from '../../core/raft-core.js';
 import {
   type FailedEntry,
   type LeaderHint,
@@ -9,7 +10,7 @@ import {
   RaftError,
   type RaftErrorCode,
 } from '../../errors.js';
-import type { Core, DriverOwner } from '../driver-parts.js';
+import type { DriverOwner } from '../driver.js';
 import type { SessionRefusal } from '../../replica/sessions/applied.js';
 import {
   type CommandFailure,
@@ -19,7 +20,7 @@ import {
 import { messageOf } from '../../any-error.js';
 
 /** The properties of a call that its error message contains. */
-interface Ending {
+interface FailedCall {
   readonly timeoutMs: number;
   readonly outcome: Outcome;
 }
@@ -28,7 +29,7 @@ interface Ending {
 export class Failures {
   constructor(
     private readonly id: NodeId,
-    private readonly core: Pick<Core, 'configuration' | 'leader' | 'storageFault'>,
+    private readonly core: Pick<RaftCore, 'configuration' | 'leader' | 'storageFault'>,
     private readonly node: Pick<DriverOwner, 'awaited' | 'conflict' | 'refusal'>,
   ) {}
 
@@ -66,13 +67,13 @@ export class Failures {
     return this.error(code, outcome, refusal === 'overloaded', message);
   }
 
-  deadline({ timeoutMs, outcome }: Ending): RaftError {
+  deadline({ timeoutMs, outcome }: FailedCall): RaftError {
     const message = `${this.id} got no answer within ${timeoutMs} ms: ${inWords(outcome)}`;
     return this.error('deadline', outcome, true, message);
   }
 
   /** @param ageMs the greatest possible age of this node's state; Infinity if it is unknown */
-  stale({ timeoutMs }: Ending, maxStaleMs: number, ageMs: number): RaftError {
+  stale({ timeoutMs }: FailedCall, maxStaleMs: number, ageMs: number): RaftError {
     const age =
       ageMs === Infinity
         ? 'does not know how old its state is'
@@ -82,12 +83,12 @@ export class Failures {
   }
 
   /** A read waited for an entry that this node did not apply in time. */
-  behind({ timeoutMs }: Ending, minIndex: LogIndex, appliedIndex: LogIndex): RaftError {
+  behind({ timeoutMs }: FailedCall, minIndex: LogIndex, appliedIndex: LogIndex): RaftError {
     const message = `${this.id} has applied the log up to index ${appliedIndex}, but did not reach index ${minIndex} within ${timeoutMs} ms. Try again.`;
     return this.error('deadline', 'not-applied', true, message);
   }
 
-  aborted({ outcome }: Ending, reason: unknown): RaftError {
+  aborted({ outcome }: FailedCall, reason: unknown): RaftError {
     const message = `the caller aborted the request: ${inWords(outcome)}`;
     return this.error('aborted', outcome, false, message, reason);
   }
@@ -113,7 +114,7 @@ export class Failures {
     return this.error('command-failed', 'unknown', false, explained, cause, { index, term });
   }
 
-  stopped({ outcome }: Pick<Ending, 'outcome'>, cause?: unknown): RaftError {
+  stopped({ outcome }: Pick<FailedCall, 'outcome'>, cause?: unknown): RaftError {
     const message = `${this.id} is stopped: ${inWords(outcome)}`;
     return this.error('stopped', outcome, false, message, cause);
   }

@@ -1,4 +1,4 @@
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import { type Call, callBytes } from './call.js';
 
 /**
@@ -12,7 +12,7 @@ export class OpenCalls<Result> {
   private readonly calls: Call<Result>[] = [];
   private bytes = 0;
 
-  constructor(private readonly driver: Pick<DriverPort, 'tuning'>) {}
+  constructor(private readonly driver: Pick<Driver, 'tuning'>) {}
 
   get size(): number {
     return this.calls.length;

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
 import type { Outcome } from '../../errors.js';
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import type { Proposal } from './call.js';
-import type { CallsPort } from './calls-port.js';
+import type { Calls } from './calls.js';
 import { type Handed, Unanswered } from './unanswered.js';
 
 /** A batch that was sent to the core and is not answered yet. */
@@ -33,10 +33,10 @@ export class Proposals<Result> {
 
   constructor(
     private readonly driver: Pick<
-      DriverPort,
+      Driver,
       'tuning' | 'leaderId' | 'isLeaderReachable' | 'isLeaderCutOff' | 'step'
     >,
-    private readonly calls: Pick<CallsPort<Result>, 'newId' | 'flushSoon' | 'refuseForGood'>,
+    private readonly calls: Pick<Calls<Result>, 'newId' | 'flushSoon' | 'refuseForGood'>,
   ) {}
 
   /** Whether a proposal is in flight whose index in the log is not known yet. */

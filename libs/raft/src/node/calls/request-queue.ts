@@ -1,9 +1,9 @@
 import type { NodeId } from '../../core/entry.js';
 import type { Input } from '../../core/input.js';
 import type { Refusal } from '../../core/message.js';
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import type { Read, Single } from './call.js';
-import type { CallsPort } from './calls-port.js';
+import type { Calls } from './calls.js';
 import { type Handed, Unanswered } from './unanswered.js';
 
 type RequestInput = Extract<Input, { readonly id: number }>;
@@ -17,11 +17,8 @@ export abstract class RequestQueue<C extends Read | Single> {
   private readonly handed = new Unanswered<Handed<C>>();
 
   constructor(
-    protected readonly driver: Pick<
-      DriverPort,
-      'leaderId' | 'isLeaderCutOff' | 'staleness' | 'step'
-    >,
-    protected readonly calls: Pick<CallsPort<unknown>, 'newId' | 'flushSoon' | 'refuse' | 'serve'>,
+    protected readonly driver: Pick<Driver, 'leaderId' | 'isLeaderCutOff' | 'staleness' | 'step'>,
+    protected readonly calls: Pick<Calls<unknown>, 'newId' | 'flushSoon' | 'refuse' | 'serve'>,
   ) {}
 
   /** Whether the core still has to answer a call. */

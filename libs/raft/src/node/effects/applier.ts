@@ -1,7 +1,7 @@
 import { type Entries, type Entry, entrySize, type LogIndex } from '../../core/entry.js';
 import { EntryList } from '../../core/entry-list.js';
 import type { Scheduler } from '../clock.js';
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import { isTimeEntry } from '../../replica/sessions/session-entry.js';
 
 /** Time to apply entries without a break, so that a long backlog does not delay heartbeats and votes. */
@@ -24,7 +24,7 @@ export class Applier {
   private stopped = false;
 
   constructor(
-    private readonly driver: Pick<DriverPort, 'apply' | 'advanced'>,
+    private readonly driver: Pick<Driver, 'apply' | 'advanced'>,
     private readonly clock: Pick<Scheduler, 'now' | 'soon'>,
   ) {}
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/entry.js';
 import type { Message } from '../../core/message.js';
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import type { Applier } from './applier.js';
 
 /**
@@ -15,7 +15,7 @@ export class ApplyBrake {
   private replayedBytes = 0;
 
   constructor(
-    private readonly driver: Pick<DriverPort, 'tuning' | 'send'>,
+    private readonly driver: Pick<Driver, 'tuning' | 'send'>,
     private readonly applier: Pick<Applier, 'waitingBytes'>,
   ) {}
 

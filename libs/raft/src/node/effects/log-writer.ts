@@ -1,8 +1,8 @@
 import type { LogWrite } from '../../core/effects.js';
 import { EntryRun } from '../../core/entry-run.js';
-import type { DriverPort } from '../driver-port.js';
+import type { LogStore } from '../../storage/log-store.js';
+import type { Driver } from '../driver.js';
 import type { SteadyClock } from '../options.js';
-import type { LogIo } from './log-io.js';
 import { StallWatch } from './stall-watch.js';
 
 const firstRetryMs = 100;
@@ -27,6 +27,7 @@ export class LogWriter {
   private queuedBytes = 0;
   /** Batches in flight, oldest first. */
   private readonly underWay: Batch[] = [];
+  private lastBatchEnded = Promise.resolve();
   /** Failed writes to repeat before any other. */
   private failures: LogWrite[] = [];
   /** Failed writes that cannot be repeated yet, because a later batch is still in flight. */
@@ -40,9 +41,9 @@ export class LogWriter {
   private stopped = false;
 
   constructor(
-    private readonly log: Pick<LogIo, 'write' | 'takesBeside'>,
+    private readonly log: Pick<LogStore, 'write' | 'takesBeside'>,
     private readonly driver: Pick<
-      DriverPort,
+      Driver,
       'tuning' | 'meters' | 'persisted' | 'persistFailed' | 'diskStalled' | 'diskRecovered'
     >,
     private readonly clock: SteadyClock,
@@ -75,6 +76,11 @@ export class LogWriter {
     this.watch.stop();
   }
 
+  /** Call this after `stop`. Resolves when no write is in flight. */
+  idle(): Promise<void> {
+    return this.lastBatchEnded;
+  }
+
   /** Starts the next batch, if there is one and it does not have to wait. */
   private writeNext(): void {
     if (this.cancelRetry !== null) return;
@@ -95,8 +101,12 @@ export class LogWriter {
   private leave(writes: readonly LogWrite[]): void {
     if (this.underWay.length === 0) this.watch.began();
     this.underWay.push({ writes, leftAt: this.clock.now() });
-    const ending = { done: () => this.ended(null), failed: (error: unknown) => this.ended(error) };
-    this.log.write(writes, ending, () => this.watch.progressed());
+    // The store ends its writes in the order of the calls.
+    const written = this.log.write(writes, () => this.watch.progressed());
+    this.lastBatchEnded = written.then(
+      () => this.ended(null),
+      (error: unknown) => this.ended(error),
+    );
   }
 
   /** @param error null if the oldest batch in flight is durable */

@@ -1,4 +1,4 @@
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import type { SteadyClock } from '../options.js';
 
 /**
@@ -13,7 +13,7 @@ export class StallWatch {
   private cancelTimer: (() => void) | null = null;
 
   constructor(
-    private readonly driver: Pick<DriverPort, 'tuning' | 'diskStalled' | 'diskRecovered'>,
+    private readonly driver: Pick<Driver, 'tuning' | 'diskStalled' | 'diskRecovered'>,
     private readonly clock: SteadyClock,
   ) {}
 

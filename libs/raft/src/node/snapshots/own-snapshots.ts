@@ -20,7 +20,7 @@ export class OwnSnapshots {
     /** undefined on a node that keeps its whole log. */
     private readonly store: SnapshotStore | undefined,
     private readonly core: Pick<RaftCore, 'snapshot'>,
-    private readonly driver: Pick<Driver<unknown>, 'appliedIndex' | 'failures' | 'snapshots'>,
+    private readonly driver: Pick<Driver, 'appliedIndex' | 'failures' | 'snapshots'>,
     private readonly caller: Pick<Caller<never>, 'begin' | 'prepare'>,
   ) {}
 

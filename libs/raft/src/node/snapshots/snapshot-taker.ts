@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from '../../core/entry.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import type { Ending } from '../ending.js';
 import type { SteadyClock } from '../options.js';
 import { isSnapshotDue, LogGrowth } from './schedule.js';
@@ -26,7 +26,7 @@ export class SnapshotTaker {
 
   constructor(
     private readonly snapshots: Pick<SnapshotsPort, 'present' | 'save' | 'taken' | 'failed'>,
-    private readonly driver: Pick<DriverPort, 'tuning' | 'snapshotTurn'>,
+    private readonly driver: Pick<Driver, 'tuning' | 'snapshotTurn'>,
     private readonly clock: SteadyClock,
   ) {}
 

@@ -25,6 +25,7 @@ function setup() {
   const told: string[] = [];
   const inputs: Input[] = [];
   const io: ConstructorParameters<typeof Snapshots>[0] = {
+    idle: () => Promise.resolve(),
     image: () => {
       if (state.refuses) throw new Error('not now');
       return [data];

@@ -1,7 +1,7 @@
 import type { Entry, LogIndex } from '../../core/entry.js';
 import type { SnapshotInfo, SnapshotMeta, SnapshotTask } from '../../core/snapshot.js';
 import type { Scheduler } from '../clock.js';
-import type { DriverPort } from '../driver-port.js';
+import type { Driver } from '../driver.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { Ending } from '../ending.js';
 import type { SnapshotAttempt } from '../event.js';
@@ -15,7 +15,7 @@ import { StartedChunks } from './started-chunks.js';
 
 type Task<T extends SnapshotTask['type']> = Extract<SnapshotTask, { readonly type: T }>;
 type SnapshotsDriver = Pick<
-  DriverPort,
+  Driver,
   | 'tuning'
   | 'step'
   | 'tell'
@@ -48,7 +48,7 @@ export class Snapshots implements SnapshotsPort {
   private stopped = false;
 
   constructor(
-    private readonly io: Omit<SnapshotIo, 'restore' | 'idle'>,
+    private readonly io: Omit<SnapshotIo, 'restore'>,
     private readonly driver: SnapshotsDriver,
     private readonly writer: Pick<LogWriter, 'whenDurable'>,
     private readonly clock: Scheduler,
@@ -114,6 +114,10 @@ export class Snapshots implements SnapshotsPort {
     this.taker.stop(cause);
     this.restorer.stop();
     this.pieces = [];
+  }
+
+  idle(): Promise<void> {
+    return this.io.idle();
   }
 
   present(): SnapshotMeta | null {

@@ -1,7 +1,6 @@
 import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
-import type { DriverParts } from '../../node/driver-parts.js';
-import type { DriverPort } from '../../node/driver-port.js';
+import type { Driver } from '../../node/driver.js';
 import { encodeSessionEntry, isTimeEntry } from '../sessions/session-entry.js';
 import { ExpiryPace } from './expiry-pace.js';
 
@@ -41,16 +40,11 @@ export class ClusterClock {
   private cancelTimer: (() => void) | undefined;
   private isStopped = false;
 
-  constructor(
-    private readonly driver: Pick<DriverPort, 'step' | 'tuning'> & {
-      readonly calls: { newId(): number };
-    },
-    private readonly parts: Pick<DriverParts<unknown>, 'id' | 'core' | 'clock' | 'replica'>,
-  ) {}
+  constructor(private readonly driver: Driver) {}
 
   /** Call this after each step of the core. Time counts while there is a leader, and something can expire. */
   measure(): void {
-    const { core, clock } = this.parts;
+    const { core, clock } = this.driver;
     const isIdle = this.intervalMs() === Infinity;
     if (isIdle) this.elapsedMs = 0;
     else {
@@ -91,7 +85,7 @@ export class ClusterClock {
     if (this.measuredAt + delayMs + 1 >= this.timerAt) return;
     this.cancelTimer?.();
     this.timerAt = this.measuredAt + delayMs;
-    this.cancelTimer = this.parts.clock.setTimer(delayMs, () => this.fire());
+    this.cancelTimer = this.driver.clock.setTimer(delayMs, () => this.fire());
   }
 
   stop(): void {
@@ -101,14 +95,14 @@ export class ClusterClock {
 
   /** Whether this node leads, and has applied all time entries in its log. */
   private get mayAppend(): boolean {
-    const { id, core } = this.parts;
+    const { id, core } = this.driver;
     if (this.isStopped || core.leader !== id) return false;
     return this.appliedTerm === core.term && this.own?.term !== core.term;
   }
 
   /** The time from the last time entry to the next. Infinity while nothing can expire. */
   private intervalMs(): number {
-    const { sessions, deadlines } = this.parts.replica;
+    const { sessions, deadlines } = this.driver.replica;
     const { nextInMs } = deadlines;
     if (nextInMs === 0) return 0;
     if (nextInMs < Infinity) return within(nextInMs, minIntervalMs, deadlineIntervalMs);
@@ -131,7 +125,7 @@ export class ClusterClock {
    */
   private append(): void {
     const elapsedMs = Math.floor(this.elapsedMs);
-    const entries = this.pace.nextRound(this.parts.replica.deadlines.nextInMs === 0);
+    const entries = this.pace.nextRound(this.driver.replica.deadlines.nextInMs === 0);
     // Further entries add no time. They only end deadlines that the first has left over.
     const commands = Array.from({ length: entries }, (_, i) => ({
       type: 'session' as const,

@@ -21,8 +21,8 @@ import { Applier } from './effects/applier.js';
 import { ApplyBrake } from './effects/apply-brake.js';
 import { LogWriter } from './effects/log-writer.js';
 import { Outbox } from './effects/outbox.js';
-import type { RunnerEvent } from './event.js';
-import type { SnapshotIo } from './snapshots/snapshot-io.js';
+import type { RunnerEvent, SnapshotAttempt } from './event.js';
+import type { SnapshotOptions } from './snapshots/snapshot-taker.js';
 import { Snapshots } from './snapshots/snapshots.js';
 import type { EventRing } from './watching/event-ring.js';
 import { Meters } from './watching/meters.js';
@@ -43,7 +43,7 @@ interface DriverOptions<Result> {
   readonly random: () => number;
   readonly log: LogStore;
   /** null on a node without a snapshot store, which keeps its whole log. */
-  readonly snapshots: SnapshotIo | null;
+  readonly snapshots: SnapshotOptions | null;
   readonly peers: { send(to: NodeId, message: Message): void; isConnected(id: NodeId): boolean };
   readonly events: Pick<EventRing, 'push'>;
   readonly node: DriverOwner;
@@ -115,7 +115,7 @@ export class Driver<Result = unknown> {
     this.writer = new LogWriter(log, this, clock);
     this.applier = new Applier(this, clock);
     this.brake = new ApplyBrake(this, this.applier);
-    this.snapshots = snapshots && new Snapshots(snapshots, this, this.writer, clock);
+    this.snapshots = snapshots && new Snapshots(snapshots, this, this.writer, log);
     this.clusterClock = new ClusterClock(this);
   }
 
@@ -141,7 +141,7 @@ export class Driver<Result = unknown> {
    */
   start(restored: SnapshotInfo | null): void {
     this.running = true;
-    if (restored !== null) this.snapshots?.restored(restored);
+    if (restored !== null) this.stateRestored(restored);
     this.step({ type: 'tick' });
     this.brake.started();
   }
@@ -361,7 +361,7 @@ export class Driver<Result = unknown> {
       return;
     }
     this.meters.applied(entry);
-    this.snapshots?.applied(entry);
+    this.snapshots?.taker.applied(entry);
     this.calls.applied(entry, applied);
     this.clusterClock.applied(entry);
   }
@@ -371,15 +371,15 @@ export class Driver<Result = unknown> {
     // The core keeps only two reports of the leader's commit index, so it must see each advance.
     this.staleness();
     this.calls.advanced(this.appliedIndex);
-    this.snapshots?.advanced();
+    this.snapshots?.taker.advanced();
     this.brake.advanced();
     this.clusterClock.schedule();
     this.node.changed();
   }
 
-  /** The metadata of a snapshot of the present state. */
-  snapshotMeta(): SnapshotMeta {
-    return this.core.snapshotMeta(this.appliedIndex);
+  /** The metadata of a snapshot of the present state. null while the state is being replaced. */
+  snapshotMeta(): SnapshotMeta | null {
+    return this.applier.isHeld ? null : this.core.snapshotMeta(this.appliedIndex);
   }
 
   /** This node's place among the members, in [0, 1). */
@@ -389,21 +389,22 @@ export class Driver<Result = unknown> {
     return place < 0 ? 0 : place / members.length;
   }
 
-  /** See `RaftExtensions.neverReplayUpTo`. */
-  get neverReplayUpTo(): LogIndex {
-    return this.replica.extensions.neverReplayUpTo ?? 0;
-  }
-
   /** The state is about to be replaced. No entries are applied until `stateRestored`. */
   holdState(): void {
     this.applier.hold();
   }
 
-  stateRestored({ index, configuration }: SnapshotInfo): void {
+  stateRestored(snapshot: SnapshotInfo): void {
+    const { index, configuration } = snapshot;
     this.replica.restored(configuration);
     this.calls.restored(index);
     this.clusterClock.restart();
     this.applier.resumeAt(index);
     this.tell({ type: 'snapshot-restored', index });
+    this.snapshots?.taker.restored(snapshot);
+  }
+
+  snapshotFailed(attempt: SnapshotAttempt, error: unknown): void {
+    this.tell({ type: 'snapshot-failed', attempt, error: messageOf(error) });
   }
 }

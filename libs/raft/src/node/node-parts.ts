@@ -35,10 +35,14 @@ import {
   reconfigured,
   type Settings,
 } from './settings.js';
-import { openVolume, type OpenedVolume } from './snapshots/open-volume.js';
+import {
+  type OpenedVolume,
+  openVolume,
+  restoreState,
+  skipIndexes,
+} from './snapshots/open-volume.js';
 import { OwnSnapshots } from './snapshots/own-snapshots.js';
-import { skipIndexes } from './snapshots/skip-indexes.js';
-import { SnapshotIo } from './snapshots/snapshot-io.js';
+import type { SnapshotOptions } from './snapshots/snapshot-taker.js';
 import type { PeerConnection, RaftStatus } from './status.js';
 import { EventRing } from './watching/event-ring.js';
 import { LatestWatch } from './watching/latest-watch.js';
@@ -68,7 +72,7 @@ export class NodeParts<Result> {
   readonly core: RaftCore;
   readonly replica: Replica<Result>;
   /** null on a node that keeps its whole log. */
-  private readonly snapshotIo: SnapshotIo | null;
+  private readonly snapshotOptions: SnapshotOptions | null;
   readonly driver: Driver<Result>;
   readonly caller: Caller<Result>;
   readonly sessions: Sessions<Result>;
@@ -153,10 +157,10 @@ export class NodeParts<Result> {
     this.notes = notes;
     this.core = core;
     this.replica = new Replica({ ...options, tell: event });
-    this.snapshotIo =
+    this.snapshotOptions =
       machine === null || snapshots === undefined
         ? null
-        : new SnapshotIo(this.replica.snapshots(machine), snapshots, log, this.identity);
+        : { machine: this.replica.snapshots(machine), store: snapshots, identity };
 
     const book = new AddressBook(id, initialMembers);
     const peers = new Peers(id, transport, book, this.tapping);
@@ -168,7 +172,7 @@ export class NodeParts<Result> {
       clock: schedulerOf(clock),
       random,
       log,
-      snapshots: this.snapshotIo,
+      snapshots: this.snapshotOptions,
       replica: this.replica,
       peers,
       events: this.ring,
@@ -197,7 +201,7 @@ export class NodeParts<Result> {
     this.admission = new Admission(identity, driver, this.ring);
     this.rollbacks = new RollbackWatch(identity, core, driver, notes);
     this.sessions = new Sessions(caller, clock);
-    this.snapshots = new OwnSnapshots(snapshots, core, driver, caller);
+    this.snapshots = new OwnSnapshots(snapshots, driver, caller);
     this.handover = new Handover(core, peers, caller);
     this.featureSwitch = new FeatureSwitch({ id, program: settings, core, peers, caller, clock });
     const judgeProgram = (peer: LocalIdentity) =>
@@ -320,7 +324,9 @@ export class NodeParts<Result> {
       const { index, term } = snapshot;
       this.ring.push({ type: 'log-older-than-snapshot', logTerm: olderTerm, index, term });
     }
-    if (snapshot !== null) await this.snapshotIo?.restore(snapshot);
+    if (snapshot !== null && this.snapshotOptions !== null) {
+      await restoreState(this.snapshotOptions.machine, this.snapshotOptions.store, snapshot);
+    }
     this.identity.address = await this.listen();
     const lastIndex = base.index + entries.length;
     this.ring.push({ type: 'started', lastIndex, term: hardState.term });

@@ -22,7 +22,7 @@ import type { ReadNeeds } from './calls/call.js';
 import type { Consistency, FailureOptions, RaftNodeOptions, ReadOptions } from './options.js';
 import { isKey } from '../replica/sessions/session-entry.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from '../replica/sessions/session-rules.js';
-import type { SnapshotMachine } from './snapshots/snapshot-io.js';
+import type { SnapshotMachine } from './state-machine.js';
 
 export const idPattern = /^[A-Za-z0-9._-]{1,63}$/;
 const addressPattern = /^(?:\[[0-9A-Fa-f:.]+\]|[^\s:[\]]+):(\d{1,5})$/;

@@ -167,3 +167,6 @@ export interface Restoration {
   /** All chunks were written. Replaces the state now, and not earlier. */
   finish(): void;
 }
+
+/** A state machine that can save and restore its state. */
+export type SnapshotMachine = Required<Pick<StateMachine<unknown>, 'snapshot' | 'restore'>>;

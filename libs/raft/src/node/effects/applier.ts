@@ -15,12 +15,13 @@ const smallEntryBytes = 1024;
 export class Applier {
   /** Size of the entries that wait to be applied. */
   waitingBytes = 0;
+  /** Whether the state is being replaced by a snapshot. */
+  isHeld = false;
   private backlog: Entries[] = [];
   /** The position of the next entry in `backlog[0]`. */
   private position = 0;
   private applied: LogIndex = 0;
   private paused = false;
-  private held = false;
   private stopped = false;
 
   constructor(
@@ -41,12 +42,12 @@ export class Applier {
     if (entries.length === 0) return;
     this.backlog.push(entries);
     this.waitingBytes += EntryList.of(entries).size;
-    if (!this.paused && !this.held) this.runSlice();
+    if (!this.paused && !this.isHeld) this.runSlice();
   }
 
   /** Stops applying before the state is replaced by a snapshot. Drops the backlog, because the snapshot covers it. */
   hold(): void {
-    this.held = true;
+    this.isHeld = true;
     this.backlog = [];
     this.waitingBytes = 0;
     this.position = 0;
@@ -54,7 +55,7 @@ export class Applier {
 
   /** The state now includes all entries up to `index`. Continues with the entry after it. */
   resumeAt(index: LogIndex): void {
-    this.held = false;
+    this.isHeld = false;
     this.applied = index;
     if (!this.paused) this.runSlice();
   }
@@ -99,7 +100,7 @@ export class Applier {
     this.clock.soon(() => {
       if (this.stopped) return;
       this.paused = false;
-      if (!this.held) this.runSlice();
+      if (!this.isHeld) this.runSlice();
     });
   }
 }

@@ -197,21 +197,29 @@ describe('LogWriter', () => {
     expect(told).toEqual(['stalled for 1000 ms', 'recovered after 1000 ms', 'durable 1']);
   });
 
-  it('runs a whenDurable callback when all earlier writes are durable', async () => {
+  it('resolves whenDurable when all earlier writes are durable', async () => {
     const { writer, told, finish } = setup();
-    const wait = (name: string) => writer.whenDurable(() => told.push(name));
-    wait('nothing written');
+    const wait = (name: string) => writer.whenDurable().then(() => told.push(name));
+    await wait('nothing written');
     writer.append(write(1));
-    wait('first');
+    void wait('first');
     writer.append(write(2));
-    wait('second');
+    void wait('second');
     await finish();
     await finish('full');
     vi.advanceTimersByTime(100);
     await finish();
-    wait('all');
+    await wait('all');
     const ends = ['durable 1', 'first', 'failed 2: full', 'durable 2', 'second', 'all'];
     expect(told).toEqual(['nothing written', ...ends]);
+  });
+
+  it('resolves whenDurable with false when it stops, and afterwards', async () => {
+    const { writer } = setup();
+    writer.append(write(1));
+    const before = writer.whenDurable();
+    writer.stop();
+    expect(await Promise.all([before, writer.whenDurable()])).toEqual([false, false]);
   });
 
   it('does not count the time between two attempts as a stall', async () => {

@@ -32,8 +32,9 @@ export class LogWriter {
   private failures: LogWrite[] = [];
   /** Failed writes that cannot be repeated yet, because a later batch is still in flight. */
   private failedBeside: LogWrite[] = [];
-  /** Callbacks of `whenDurable`, each with the id of the write that it waits for. */
-  private waiting: { readonly write: number; readonly act: () => void }[] = [];
+  /** Calls of `whenDurable`, each with the id of the write that it waits for. */
+  private waiting: { readonly write: number; readonly resolve: (isDurable: boolean) => void }[] =
+    [];
   private lastWrite = 0;
   private durableWrite = 0;
   private retryMs = firstRetryMs;
@@ -58,10 +59,13 @@ export class LogWriter {
     this.writeNext();
   }
 
-  /** Calls `act` when all previous writes are durable. If they already are, calls it at once. */
-  whenDurable(act: () => void): void {
-    if (this.durableWrite === this.lastWrite) act();
-    else this.waiting.push({ write: this.lastWrite, act });
+  /** Resolves with true when all previous writes are durable, or with false if the writer stops before that. */
+  whenDurable(): Promise<boolean> {
+    return new Promise((resolve) => {
+      if (this.stopped) resolve(false);
+      else if (this.durableWrite === this.lastWrite) resolve(true);
+      else this.waiting.push({ write: this.lastWrite, resolve });
+    });
   }
 
   /** Call this when `stallMs` has changed. */
@@ -74,6 +78,7 @@ export class LogWriter {
     this.stopped = true;
     this.cancelRetry?.();
     this.watch.stop();
+    for (const { resolve } of this.waiting.splice(0)) resolve(false);
   }
 
   /** Call this after `stop`. Resolves when no write is in flight. */
@@ -135,7 +140,7 @@ export class LogWriter {
   private release(): void {
     const due = this.waiting.filter(({ write }) => write <= this.durableWrite);
     this.waiting = this.waiting.filter(({ write }) => write > this.durableWrite);
-    for (const { act } of due) act();
+    for (const { resolve } of due) resolve(true);
   }
 
   private failed({ writes }: Batch, error: unknown): void {

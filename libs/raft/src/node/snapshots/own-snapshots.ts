@@ -1,4 +1,3 @@
-import type { RaftCore } from '../../core/raft-core.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
@@ -19,9 +18,8 @@ export class OwnSnapshots {
   constructor(
     /** undefined on a node that keeps its whole log. */
     private readonly store: SnapshotStore | undefined,
-    private readonly core: Pick<RaftCore, 'snapshot'>,
-    private readonly driver: Pick<Driver, 'appliedIndex' | 'failures' | 'snapshots'>,
-    private readonly caller: Pick<Caller<never>, 'begin' | 'prepare'>,
+    private readonly driver: Driver,
+    private readonly caller: Caller<unknown>,
   ) {}
 
   async take(options: CallOptions): Promise<SnapshotInfo> {
@@ -30,14 +28,11 @@ export class OwnSnapshots {
     const { snapshots } = driver;
     if (snapshots === null) throw noSnapshots();
     if (driver.appliedIndex === 0) throw driver.failures.refused('not-bootstrapped');
-    const taken = new Promise<SnapshotInfo>((resolve, reject) => {
-      snapshots.ask({ done: resolve, failed: reject });
-    });
-    return caller.prepare(taken, terms, 'unknown');
+    return caller.prepare(snapshots.taker.ask(), terms, 'unknown');
   }
 
   async *export({ chosen, ...options }: ExportOptions): AsyncGenerator<Uint8Array> {
-    const snapshot = this.core.snapshot ?? (await this.take(options));
+    const snapshot = this.driver.core.snapshot ?? (await this.take(options));
     if (this.store === undefined) throw noSnapshots();
     const release = this.store.hold?.(snapshot);
     try {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { entryOverhead } from '../../core/entry.js';
 import { defaultLimits } from '../../core/options.js';
-import { isSnapshotDue, LogGrowth } from './schedule.js';
+import { isSnapshotDue, LogGrowth } from './snapshot-taker.js';
 
 const entryBytes = 100_000;
 const data = new Uint8Array(entryBytes - entryOverhead);

@@ -5,7 +5,9 @@ import { RaftError } from '../../errors.js';
 import type { ReadableFile } from '../../storage/files/volume-files.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import { SnapshotReader } from '../../storage/snapshots/snapshot-reader.js';
-import { pieceBytes } from './snapshot-io.js';
+
+/** Bytes of a snapshot that are exported, or sent to a follower, in one piece. */
+export const pieceBytes = 256 * 1024;
 
 /** An exported snapshot consists of this line, the length of its description (u32), the description, and the state. */
 const firstLine = Buffer.from('quorate snapshot 1\n');

@@ -1,120 +1,252 @@
-import type { Entry, LogIndex } from '../../core/entry.js';
-import type { SnapshotInfo } from '../../core/snapshot.js';
+import { firstClusterOf } from '../../core/configuration.js';
+import { type Entry, entrySize, type LogIndex } from '../../core/entry.js';
+import type { Limits } from '../../core/options.js';
+import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
+import type { SnapshotStore } from '../../storage/snapshot-store.js';
+import type { Settle } from '../calls/call.js';
 import type { Driver } from '../driver.js';
-import type { Ending } from '../ending.js';
-import type { SteadyClock } from '../options.js';
-import { isSnapshotDue, LogGrowth } from './schedule.js';
-import type { SnapshotsPort } from './snapshots-port.js';
+import type { LogWriter } from '../effects/log-writer.js';
+import type { SnapshotMachine } from '../state-machine.js';
+import { StartedChunks } from './started-chunks.js';
 
 const firstRetryMs = 1000;
 const lastRetryMs = 60_000;
+/** Entries are evicted from memory whenever this share of the snapshot limits was applied. */
+const evictedShare = 1 / 8;
+
+/** What a node needs for snapshots. */
+export interface SnapshotOptions {
+  readonly machine: SnapshotMachine;
+  readonly store: SnapshotStore;
+  readonly identity: { readonly clusterId: string | null };
+}
 
 /**
- * Takes a snapshot when enough was applied since the last one, or on request. It takes one at a time, and repeats a
- * failed one later.
+ * Keeps the log short. Takes a snapshot when enough entries were applied since the last snapshot, or on request. It saves
+ * one snapshot at a time, and tries again later after a failure.
  */
 export class SnapshotTaker {
-  private growth = new LogGrowth();
+  private sinceSnapshot = new LogGrowth();
+  private sinceEviction = new LogGrowth();
+  private droppedUpTo: LogIndex = 0;
   private latest: SnapshotInfo | null = null;
-  /** Requests that wait for the snapshot that is being saved. null if none is being saved. */
-  private saving: readonly Ending<SnapshotInfo>[] | null = null;
+  /** Requests that wait for the snapshot that is being saved. null if no snapshot is being saved. */
+  private saving: readonly Settle<SnapshotInfo>[] | null = null;
   /** Requests that wait for the next snapshot. */
-  private asking: Ending<SnapshotInfo>[] = [];
+  private asking: Settle<SnapshotInfo>[] = [];
+  private lastSaveEnded = Promise.resolve();
   private retryMs = firstRetryMs;
   private cancelRetry: (() => void) | null = null;
-  private stopped = false;
+  private readonly stopped = new AbortController();
 
   constructor(
-    private readonly snapshots: Pick<SnapshotsPort, 'present' | 'save' | 'taken' | 'failed'>,
-    private readonly driver: Pick<Driver, 'tuning' | 'snapshotTurn'>,
-    private readonly clock: SteadyClock,
+    private readonly options: SnapshotOptions,
+    private readonly driver: Driver,
+    private readonly writer: Pick<LogWriter, 'whenDurable'>,
   ) {}
 
-  /** Whether there is a snapshot, and no attempt has failed since the last one was taken. */
-  get isHealthy(): boolean {
-    return this.latest !== null && this.retryMs === firstRetryMs;
-  }
-
-  /** 0 without a snapshot. */
-  get latestIndex(): LogIndex {
-    return this.latest?.index ?? 0;
-  }
-
   applied(entry: Entry): void {
-    this.growth.add(entry);
+    this.sinceSnapshot.add(entry);
+    this.sinceEviction.add(entry);
   }
 
-  /** Call this after entries were applied. Takes a snapshot if one is due. */
-  look(): void {
-    const { tuning, snapshotTurn } = this.driver;
-    const isDue = isSnapshotDue(this.growth, this.latest?.bytes ?? 0, tuning.limits, snapshotTurn);
-    if ((isDue && this.cancelRetry === null) || this.asking.length > 0) this.take();
-  }
-
-  /** Takes a snapshot that is not due, unless one is being taken or waits for its retry. */
-  takeEarly(): void {
-    if (this.cancelRetry === null) this.take();
-  }
-
-  /** Requests a snapshot that includes everything applied so far. */
-  ask(ending: Ending<SnapshotInfo>): void {
-    this.asking.push(ending);
-    this.take();
+  /** Call this after entries were applied. */
+  advanced(): void {
+    this.takeIfWanted();
+    this.dropUnrepeatableEntries();
+    // While snapshots fail, a follower can only catch up from the entries in memory.
+    if (this.latest !== null && this.retryMs === firstRetryMs) this.evict();
   }
 
   /** The state was replaced by this snapshot. */
   restored(snapshot: SnapshotInfo): void {
     this.latest = snapshot;
-    this.growth = new LogGrowth();
-    this.look();
+    this.sinceSnapshot = new LogGrowth();
+    this.takeIfWanted();
+    this.dropUnrepeatableEntries();
   }
 
-  stop(cause: unknown): void {
-    this.stopped = true;
-    this.cancelRetry?.();
-    for (const ending of [...(this.saving ?? []), ...this.asking]) ending.failed(cause);
-    this.asking = [];
-  }
-
-  private take(): void {
-    if (this.stopped || this.saving !== null) return;
-    const meta = this.snapshots.present();
-    if (meta === null) return;
-    this.cancelRetry?.();
-    this.cancelRetry = null;
-    const askers = this.asking;
-    this.asking = [];
-    if (this.latest?.index === meta.index) {
-      for (const ending of askers) ending.done(this.latest);
-      return;
-    }
-    this.saving = askers;
-    this.growth = new LogGrowth();
-    this.snapshots.save(meta, {
-      done: (snapshot) => this.saved(snapshot, askers),
-      failed: (error) => this.failed(error, askers),
+  /** Resolves with a snapshot that includes everything applied so far. */
+  ask(): Promise<SnapshotInfo> {
+    return new Promise((resolve, reject) => {
+      this.asking.push({ resolve, reject });
+      this.take();
     });
   }
 
-  private saved(snapshot: SnapshotInfo, askers: readonly Ending<SnapshotInfo>[]): void {
-    if (this.stopped) return;
-    this.saving = null;
-    this.retryMs = firstRetryMs;
-    if (snapshot.index > this.latestIndex) this.latest = snapshot;
-    this.snapshots.taken(snapshot);
-    for (const ending of askers) ending.done(snapshot);
-    this.look();
+  /** Takes a snapshot that is not due, unless a snapshot is being saved or waits for its retry. */
+  takeEarly(): void {
+    if (this.cancelRetry === null) this.take();
   }
 
-  private failed(error: unknown, askers: readonly Ending<SnapshotInfo>[]): void {
-    if (this.stopped) return;
+  stop(cause: unknown): void {
+    this.stopped.abort();
+    this.cancelRetry?.();
+    for (const request of [...(this.saving ?? []), ...this.asking]) request.reject(cause);
+    this.asking = [];
+  }
+
+  /** Call this after `stop`. Resolves when no snapshot is being saved. */
+  idle(): Promise<void> {
+    return this.lastSaveEnded;
+  }
+
+  // --- taking a snapshot ---------------------------------------------------------------------------
+
+  private takeIfWanted(): void {
+    const { tuning, snapshotTurn } = this.driver;
+    const lastBytes = this.latest?.bytes ?? 0;
+    const isDue = isSnapshotDue(this.sinceSnapshot, lastBytes, tuning.limits, snapshotTurn);
+    if ((isDue && this.cancelRetry === null) || this.asking.length > 0) this.take();
+  }
+
+  private take(): void {
+    if (this.stopped.signal.aborted || this.saving !== null) return;
+    const meta = this.driver.snapshotMeta();
+    if (meta === null) return;
+    this.cancelRetry?.();
+    this.cancelRetry = null;
+    const requests = this.asking.splice(0);
+    if (this.latest?.index !== meta.index) this.lastSaveEnded = this.save(meta, requests);
+    else for (const request of requests) request.resolve(this.latest);
+  }
+
+  private async save(meta: SnapshotMeta, requests: readonly Settle<SnapshotInfo>[]): Promise<void> {
+    const { driver } = this;
+    const begun = driver.clock.now();
+    this.saving = requests;
+    this.sinceSnapshot = new LogGrowth();
+    let snapshot: SnapshotInfo;
+    try {
+      snapshot = await this.write(meta);
+    } catch (error) {
+      if (this.stopped.signal.aborted) return;
+      this.saving = null;
+      this.retryLater();
+      driver.snapshotFailed('take', error);
+      for (const request of requests) request.reject(error);
+      return;
+    }
+    const { index, term, bytes } = snapshot;
+    const durationMs = driver.clock.now() - begun;
+    driver.tell({ type: 'snapshot-taken', index, term, bytes, durationMs });
+    if (this.stopped.signal.aborted) return;
     this.saving = null;
-    this.cancelRetry = this.clock.setTimer(this.retryMs, () => {
+    this.retryMs = firstRetryMs;
+    // A leader's newer snapshot may have been restored meanwhile.
+    if (index > this.latestIndex) this.latest = snapshot;
+    driver.step({ type: 'snapshot-taken', snapshot });
+    this.dropUnrepeatableEntries();
+    for (const request of requests) request.resolve(snapshot);
+    this.takeIfWanted();
+  }
+
+  /** The log goes first, so that a log that is older than a snapshot can be detected (storage/snapshots/log-reach.ts). */
+  private async write(meta: SnapshotMeta): Promise<SnapshotInfo> {
+    const { machine, store, identity } = this.options;
+    // The first chunk fixes the state. It is read before any `await`, while the state is still that of `meta`.
+    const chunks = new StartedChunks(untilAborted(machine.snapshot(), this.stopped.signal));
+    try {
+      if (!(await this.writer.whenDurable())) throw new Error('the node is stopped');
+      return await store.save(withFirstCluster(meta, identity.clusterId), chunks);
+    } catch (error) {
+      try {
+        // The store may have failed before it read any chunk.
+        chunks.return();
+      } catch (cause) {
+        this.driver.snapshotFailed('take', cause);
+      }
+      throw error;
+    }
+  }
+
+  private retryLater(): void {
+    this.cancelRetry = this.driver.clock.setTimer(this.retryMs, () => {
       this.cancelRetry = null;
       this.take();
     });
     this.retryMs = Math.min(this.retryMs * 2, lastRetryMs);
-    this.snapshots.failed('take', error);
-    for (const ending of askers) ending.failed(error);
   }
+
+  /** 0 without a snapshot. */
+  private get latestIndex(): LogIndex {
+    return this.latest?.index ?? 0;
+  }
+
+  // --- removing entries from memory ----------------------------------------------------------------
+
+  private evict(): void {
+    const { driver } = this;
+    const { limits } = driver.tuning;
+    if (!limits.snapshotPercent || this.sinceEviction.shareOf(limits) < evictedShare) return;
+    const appliedIndex = this.sinceEviction.lastIndex;
+    this.sinceEviction = new LogGrowth();
+    // Later, because the driver may still be performing the effects of a step.
+    driver.clock.soon(() => driver.step({ type: 'evict-entries', appliedIndex }));
+  }
+
+  /** The disk can keep these entries for long, because it removes only whole files. So this is repeated after each start. */
+  private dropUnrepeatableEntries(): void {
+    const { driver } = this;
+    const upTo = driver.replica.extensions.neverReplayUpTo ?? 0;
+    if (upTo <= this.droppedUpTo) return;
+    if (this.latestIndex < upTo) return this.takeEarly();
+    this.droppedUpTo = upTo;
+    driver.clock.soon(() => driver.step({ type: 'drop-entries', upTo }));
+  }
+}
+
+/** Throws after the current chunk when the signal aborts, so that closing a node does not wait for a long snapshot. */
+function* untilAborted(chunks: Iterable<Uint8Array>, signal: AbortSignal): Generator<Uint8Array> {
+  for (const chunk of chunks) {
+    signal.throwIfAborted();
+    yield chunk;
+  }
+}
+
+/** A snapshot may become a backup, from which a restored cluster learns whose data it continues. */
+function withFirstCluster(meta: SnapshotMeta, clusterId: string | null): SnapshotMeta {
+  const firstClusterId = firstClusterOf(meta.configuration, clusterId) ?? clusterId;
+  if (firstClusterId === null) return meta;
+  return { ...meta, configuration: { ...meta.configuration, firstClusterId } };
+}
+
+/** Counts the entries that were applied since some moment. */
+export class LogGrowth {
+  entries = 0;
+  bytes = 0;
+  lastIndex: LogIndex = 0;
+
+  add(entry: Entry): void {
+    this.entries++;
+    this.bytes += entrySize(entry);
+    this.lastIndex = entry.index;
+  }
+
+  /** 1 when the entries reach `snapshotEntries` or `snapshotBytes`. */
+  shareOf({ snapshotEntries, snapshotBytes }: Limits): number {
+    return Math.max(this.entries / snapshotEntries, this.bytes / snapshotBytes);
+  }
+}
+
+/**
+ * Whether the log has grown enough since a snapshot of `lastBytes` for the next one: see `Limits.snapshotPercent`.
+ * @param turn the member's place among the members, in [0, 1)
+ */
+export function isSnapshotDue(
+  growth: LogGrowth,
+  lastBytes: number,
+  limits: Limits,
+  turn: number,
+): boolean {
+  if (growth.entries === 0) return false;
+  if (!limits.snapshotPercent) return growth.shareOf(limits) >= 1;
+  const allowedBytes = (lastBytes * limits.snapshotPercent) / 100;
+  const share = Math.min(growth.shareOf(limits), growth.bytes / allowedBytes);
+  // The indexes are divided into rounds, in which each member has its turn. A round fits into half of the log's limit.
+  // Its length is a power of two, so that members with similar counts get the same one without any message.
+  const half = growth.entries / share / 2;
+  const round = 2 ** Math.floor(Math.log2(half));
+  const earliest = growth.lastIndex - growth.entries + half;
+  return growth.lastIndex >= (Math.ceil(earliest / round - turn) + turn) * round;
 }

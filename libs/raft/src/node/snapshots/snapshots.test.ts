@@ -1,92 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Input } from '../../core/input.js';
-import { defaultLimits, defaultTiming } from '../../core/options.js';
-import type { SnapshotInfo } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
-import { systemClock } from '../clock.js';
-import type { Ending } from '../ending.js';
-import { Snapshots } from './snapshots.js';
+import { heldSnapshots as setup, settle, snapshotAt } from '../test/held-snapshots.js';
 
-const snapshot: SnapshotInfo = {
-  index: 9,
-  term: 2,
-  configuration: { index: 1, members: [], outgoing: null },
-  id: 's9',
-  bytes: 30,
-};
+const snapshot = snapshotAt(9);
 const data = new Uint8Array(10);
-
-/** Snapshots with stores whose operations wait until the test completes them. */
-function setup() {
-  const work: { readonly name: string; readonly ending: Ending<never> }[] = [];
-  const begin = (name: string, ending: Ending<never>) => void work.push({ name, ending });
-  const state = { chunks: [] as number[], finished: 0, refuses: false, logIsDurable: true };
-  const waiting: (() => void)[] = [];
-  const told: string[] = [];
-  const inputs: Input[] = [];
-  const io: ConstructorParameters<typeof Snapshots>[0] = {
-    idle: () => Promise.resolve(),
-    image: () => {
-      if (state.refuses) throw new Error('not now');
-      return [data];
-    },
-    replace: () => {
-      const chunks: number[] = [];
-      return {
-        write: (chunk) => {
-          if (state.refuses) throw new Error('cannot be read');
-          chunks.push(chunk.length);
-        },
-        finish: () => {
-          state.chunks = chunks;
-          state.finished++;
-        },
-      };
-    },
-    save: (meta, chunks, ending) => {
-      for (const chunk of chunks) told.push(`chunk of ${chunk.length}`);
-      begin(`save ${meta.index}`, ending);
-    },
-    load: ({ index }) => ({
-      next: (ending) => begin(`load ${index}`, ending),
-      cancel: () => told.push(`cancelled ${index}`),
-    }),
-    read: (_snapshot, offset, ending) => begin(`read ${offset}`, ending),
-    readEntries: (from, _maxBytes, ending) => begin(`read entries ${from}`, ending),
-    receive: (_snapshot, offset, _data, ending) => begin(`receive ${offset}`, ending),
-    compact: (upTo, ending) => begin(`compact ${upTo}`, ending),
-  };
-  const driver: ConstructorParameters<typeof Snapshots>[1] = {
-    tuning: { timing: defaultTiming, limits: defaultLimits },
-    snapshotTurn: 0,
-    neverReplayUpTo: 0,
-    snapshotMeta: () => ({ ...snapshot, index: 5 }),
-    step: (input) => void inputs.push(input),
-    tell: (event) => {
-      if (event.type === 'snapshot-failed') told.push(`${event.attempt} failed: ${event.error}`);
-    },
-    holdState: () => void told.push('restoring'),
-    stateRestored: ({ index }) => void told.push(`restored ${index}`),
-    fail: (what, cause) => void told.push(`${what} failed: ${String(cause)}`),
-  };
-  const writer = {
-    whenDurable: (act: () => void) => (state.logIsDurable ? act() : void waiting.push(act)),
-  };
-  const clock = { ...systemClock, soon: (fire: () => void) => void setTimeout(fire, 0) };
-  const snapshots = new Snapshots(io, driver, writer, clock);
-  /** Completes the oldest operation. */
-  const done = (value?: unknown) => {
-    work.shift()!.ending.done(value as never);
-    vi.advanceTimersByTime(0);
-  };
-  const fail = (error: unknown) => work.shift()!.ending.failed(error);
-  const pending = () => work.map(({ name }) => name);
-  const logIsDurable = () => {
-    state.logIsDurable = true;
-    for (const act of waiting.splice(0)) act();
-  };
-  return { snapshots, state, told, inputs, done, fail, pending, logIsDurable };
-}
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
@@ -94,158 +11,203 @@ afterEach(() => vi.useRealTimers());
 describe('reading a piece of a snapshot for a follower', () => {
   const task = { type: 'read', to: 'n2', session: 7, snapshot, offset: 10 } as const;
 
-  it('passes the piece to the core', () => {
+  it('passes the piece to the core', async () => {
     const { snapshots, inputs, done } = setup();
     snapshots.perform(task);
-    done(data);
+    await done(data);
     expect(inputs).toEqual([{ ...task, type: 'snapshot-read', data }]);
   });
 
-  it('reports a failure as an event and to the core', () => {
+  it('reports a failure as an event and to the core', async () => {
     const { snapshots, inputs, told, fail } = setup();
     snapshots.perform(task);
-    fail(new Error('gone'));
+    await fail(new Error('gone'));
     expect(inputs).toMatchObject([{ type: 'snapshot-read', data: null }]);
     expect(told).toEqual(['send failed: gone']);
   });
 });
 
 describe('receiving pieces of a snapshot from a leader', () => {
-  it('stores them one at a time', () => {
+  it('stores them one at a time', async () => {
     const { snapshots, inputs, done, pending } = setup();
     snapshots.perform({ type: 'store', snapshot, offset: 0, data });
     snapshots.perform({ type: 'store', snapshot, offset: 10, data });
-    expect(pending()).toEqual(['receive 0']);
-    done(10);
-    expect(pending()).toEqual(['receive 10']);
-    done(20);
+    expect(await pending()).toEqual(['receive 0']);
+    await done(10);
+    expect(await pending()).toEqual(['receive 10']);
+    await done(20);
     const received = inputs.map((input) => input.type === 'snapshot-stored' && input.received);
     expect(received).toEqual([10, 20]);
   });
 
-  it('reports zero bytes to the core when a piece cannot be stored', () => {
+  it('reports zero bytes to the core when a piece cannot be stored', async () => {
     const { snapshots, inputs, told, fail } = setup();
     snapshots.perform({ type: 'store', snapshot, offset: 20, data });
-    fail(new StorageError('corrupt', 'it is not what its id says'));
+    await fail(new StorageError('corrupt', 'it is not what its id says'));
     expect(inputs).toMatchObject([{ type: 'snapshot-stored', received: 0 }]);
     expect(told).toEqual(['receive failed: it is not what its id says']);
   });
 });
 
 describe('while log writes are in flight', () => {
-  it('no snapshot is saved or received, so that the log on disk is never older than a snapshot', () => {
-    const { snapshots, state, pending, logIsDurable } = setup();
-    state.logIsDurable = false;
-    snapshots.ask({ done: () => undefined, failed: () => undefined });
-    snapshots.perform({ type: 'store', snapshot, offset: 0, data });
-    expect(pending()).toEqual([]);
-    logIsDurable();
-    expect(pending()).toEqual(['save 5', 'receive 0']);
+  function withWriteInFlight() {
+    const held = setup();
+    let end!: (isDurable: boolean) => void;
+    const ended = new Promise<boolean>((resolve) => (end = resolve));
+    held.writer.whenDurable = () => ended;
+    held.state.applied = 5;
+    held.ask('a');
+    held.snapshots.perform({ type: 'store', snapshot, offset: 0, data });
+    return { ...held, end };
+  }
+
+  it('no snapshot is saved or received, so that the log on disk is never older than a snapshot', async () => {
+    const { pending, end } = withWriteInFlight();
+    expect(await pending()).toEqual([]);
+    end(true);
+    expect(await pending()).toEqual(['save 5', 'receive 0']);
+  });
+
+  it('a node that stops saves and receives nothing afterwards', async () => {
+    const { snapshots, told, pending, end } = withWriteInFlight();
+    end(false);
+    snapshots.stop('stopped');
+    await snapshots.idle();
+    expect(await pending()).toEqual([]);
+    expect(told).toEqual(['a failed: stopped']);
   });
 });
 
 describe('restoring a snapshot', () => {
-  it('passes one chunk at a time to the state machine, and yields to the event loop in between', () => {
+  it('passes one chunk at a time to the state machine, and yields to the event loop in between', async () => {
     const { snapshots, state, told, done, pending } = setup();
     snapshots.perform({ type: 'restore', snapshot });
     expect(told).toEqual(['restoring']);
-    done(data);
-    done(new Uint8Array(3));
+    await done(data);
+    await done(new Uint8Array(3));
     expect(state.finished).toBe(0);
-    expect(pending()).toEqual(['load 9']);
-    done(null);
+    expect(await pending()).toEqual(['load 9']);
+    await done(null);
     expect(state.chunks).toEqual([10, 3]);
     expect(told).toEqual(['restoring', 'restored 9']);
   });
 
-  it('is cancelled when a newer snapshot has to be restored', () => {
-    const { snapshots, state, told, done } = setup();
+  it('is cancelled when a newer snapshot has to be restored', async () => {
+    const { snapshots, state, told, closedLoads, done } = setup();
     snapshots.perform({ type: 'restore', snapshot });
     snapshots.perform({ type: 'restore', snapshot: { ...snapshot, index: 12 } });
-    done(null);
+    await done(null);
     expect(state.finished).toBe(0);
-    done(null);
+    await done(null);
     expect(state.finished).toBe(1);
-    expect(told).toEqual(['restoring', 'restoring', 'cancelled 9', 'restored 12']);
+    expect(told).toEqual(['restoring', 'restoring', 'restored 12']);
+    expect(closedLoads).toEqual([9, 12]);
   });
 
-  it('starts again from the beginning when the disk fails', () => {
+  it('starts again from the beginning when the disk fails', async () => {
     const { snapshots, state, told, done, fail } = setup();
     snapshots.perform({ type: 'restore', snapshot });
-    done(data);
-    fail(new Error('EIO'));
+    await done(data);
+    await fail(new Error('EIO'));
     vi.advanceTimersByTime(1000);
-    done(data);
-    done(null);
+    await done(data);
+    await done(null);
     expect(state.chunks).toEqual([10]);
     expect(told).toEqual(['restoring', 'restore failed: EIO', 'restored 9']);
   });
 
-  it('stops the node if the snapshot is damaged', () => {
+  it('stops the node if the snapshot is damaged', async () => {
     const { snapshots, told, fail, pending } = setup();
     snapshots.perform({ type: 'restore', snapshot });
-    fail(new StorageError('corrupt', 'snapshot 9 is damaged'));
+    await fail(new StorageError('corrupt', 'snapshot 9 is damaged'));
     vi.advanceTimersByTime(60_000);
     expect(told).toContain('the snapshot of a leader failed: StorageError: snapshot 9 is damaged');
-    expect(pending()).toEqual([]);
+    expect(await pending()).toEqual([]);
   });
 
-  it('stops the node if the state machine throws', () => {
+  it('stops the node if the state machine throws', async () => {
     const { snapshots, state, told, done } = setup();
     snapshots.perform({ type: 'restore', snapshot });
     state.refuses = true;
-    done(data);
+    await done(data);
     expect(told.at(-1)).toBe('the snapshot of a leader failed: Error: cannot be read');
   });
 
-  it('delays a requested snapshot until the state is restored', () => {
-    const { snapshots, done, pending } = setup();
+  it('delays a requested snapshot until the state is restored', async () => {
+    const { snapshots, told, ask, done, pending } = setup();
     snapshots.perform({ type: 'restore', snapshot });
-    snapshots.ask({ done: () => undefined, failed: () => undefined });
-    expect(pending()).toEqual(['load 9']);
-    done(null);
-    expect(pending()).toEqual(['save 5']);
+    ask('a');
+    expect(await pending()).toEqual(['load 9']);
+    await done(null);
+    expect(told).toEqual(['restoring', 'restored 9', 'a got 9']);
   });
 
-  it('is cancelled when the node stops', () => {
-    const { snapshots, told, done } = setup();
+  it('is cancelled when the node stops', async () => {
+    const { snapshots, state, told, closedLoads, done } = setup();
     snapshots.perform({ type: 'restore', snapshot });
     snapshots.stop('stopped');
-    done(null);
-    expect(told).toEqual(['restoring', 'cancelled 9']);
+    state.refuses = true;
+    await done(data);
+    expect(closedLoads).toEqual([9]);
+    expect(told).toEqual(['restoring']);
+  });
+
+  it('is not repeated when a newer snapshot arrives after the disk has failed', async () => {
+    const { snapshots, fail, pending } = setup();
+    snapshots.perform({ type: 'restore', snapshot });
+    await fail(new Error('EIO'));
+    snapshots.perform({ type: 'restore', snapshot: snapshotAt(12) });
+    vi.advanceTimersByTime(1000);
+    expect(await pending()).toEqual(['load 12']);
   });
 });
 
 describe('taking a snapshot', () => {
-  it('saves the state, and reports the snapshot to the core', () => {
-    const { snapshots, inputs, told, done } = setup();
-    snapshots.ask({ done: ({ index }) => told.push(`got ${index}`), failed: () => undefined });
-    done(snapshot);
-    expect(told).toEqual(['chunk of 10', 'got 9']);
+  it('saves the state, and reports the snapshot to the core', async () => {
+    const { inputs, told, saves, ask, done } = setup();
+    ask('a');
+    await done(snapshot);
+    expect(saves).toMatchObject([{ chunks: [10] }]);
+    expect(told).toEqual(['taken 9', 'a got 9']);
     expect(inputs).toEqual([{ type: 'snapshot-taken', snapshot }]);
   });
 
-  it('is repeated when the state machine throws', () => {
-    const { snapshots, state, told, pending } = setup();
+  it('is repeated when the state machine throws', async () => {
+    const { state, told, ask, pending } = setup();
+    state.applied = 5;
     state.refuses = true;
-    snapshots.ask({ done: () => undefined, failed: (error) => told.push(String(error)) });
-    vi.advanceTimersByTime(0);
-    expect(told).toEqual(['take failed: not now', 'Error: not now']);
+    ask('a');
+    await settle();
+    expect(told).toEqual(['take failed: not now', 'a failed: not now']);
     state.refuses = false;
     vi.advanceTimersByTime(1000);
-    expect(pending()).toEqual(['save 5']);
+    expect(await pending()).toEqual(['save 5']);
   });
 });
 
+it('a stopped node is idle only when the stores have ended all operations', async () => {
+  const { snapshots, ask, done } = setup();
+  snapshots.perform({ type: 'compact', upTo: 5, keepAfter: 5 });
+  ask('a');
+  await settle();
+  snapshots.stop('stopped');
+  const idle = vi.fn();
+  void snapshots.idle().then(idle);
+  await done();
+  expect(idle).not.toHaveBeenCalled();
+  await done(snapshot);
+  expect(idle).toHaveBeenCalled();
+});
+
 describe('compacting the log', () => {
-  it('continues with the latest request when the previous compaction has succeeded or failed', () => {
+  it('continues with the latest request when the previous compaction has succeeded or failed', async () => {
     const { snapshots, told, done, fail, pending } = setup();
     for (const upTo of [5, 10, 15]) snapshots.perform({ type: 'compact', upTo, keepAfter: upTo });
-    expect(pending()).toEqual(['compact 5']);
-    fail(new Error('EIO'));
-    expect(pending()).toEqual(['compact 15']);
-    done();
-    expect(pending()).toEqual([]);
+    expect(await pending()).toEqual(['compact 5']);
+    await fail(new Error('EIO'));
+    expect(await pending()).toEqual(['compact 15']);
+    await done();
+    expect(await pending()).toEqual([]);
     expect(told).toEqual(['compact failed: EIO']);
   });
 });

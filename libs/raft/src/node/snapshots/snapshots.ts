@@ -1,60 +1,44 @@
-import type { Entry, LogIndex } from '../../core/entry.js';
-import type { SnapshotInfo, SnapshotMeta, SnapshotTask } from '../../core/snapshot.js';
-import type { Scheduler } from '../clock.js';
+import { messageOf } from '../../any-error.js';
+import { EntryRun } from '../../core/entry-run.js';
+import type { SnapshotInfo, SnapshotTask } from '../../core/snapshot.js';
+import { StorageError } from '../../errors.js';
+import type { LogStore } from '../../storage/log-store.js';
+import { sleep } from '../clock.js';
 import type { Driver } from '../driver.js';
 import type { LogWriter } from '../effects/log-writer.js';
-import type { Ending } from '../ending.js';
 import type { SnapshotAttempt } from '../event.js';
-import { messageOf } from '../../any-error.js';
-import { Restorer } from './restorer.js';
-import { LogGrowth } from './schedule.js';
-import type { SnapshotIo } from './snapshot-io.js';
-import { SnapshotTaker } from './snapshot-taker.js';
-import type { SnapshotsPort } from './snapshots-port.js';
-import { StartedChunks } from './started-chunks.js';
+import type { Restoration } from '../state-machine.js';
+import { pieceBytes } from './snapshot-stream.js';
+import { type SnapshotOptions, SnapshotTaker } from './snapshot-taker.js';
 
 type Task<T extends SnapshotTask['type']> = Extract<SnapshotTask, { readonly type: T }>;
-type SnapshotsDriver = Pick<
-  Driver,
-  | 'tuning'
-  | 'step'
-  | 'tell'
-  | 'snapshotMeta'
-  | 'snapshotTurn'
-  | 'neverReplayUpTo'
-  | 'holdState'
-  | 'stateRestored'
-  | 'fail'
->;
 
-/** Entries are evicted from memory whenever this share of the snapshot limits was applied. */
-const evictedShare = 1 / 8;
+/** Only a few pieces are in flight, and a transfer must be faster than the log grows. So large snapshots have larger pieces. */
+const large = { snapshotBytes: 64 * 1024 * 1024, pieceBytes: 1024 * 1024 };
+const restoreRetryMs = 1000;
 
 /**
- * Takes a node's snapshots and performs the core's snapshot tasks. Before a snapshot is stored, the log writes that it
- * depends on are durable. So a log that is older than a snapshot can be detected (storage/snapshots/log-reach.ts).
+ * Performs the core's snapshot tasks. A result goes back to the core as an input, and only after an `await`, because the
+ * driver still performs the effects of a step when a task starts. The core drops results that no longer fit its state.
  */
-export class Snapshots implements SnapshotsPort {
-  private readonly taker: SnapshotTaker;
-  private readonly restorer: Restorer;
-  /** Pieces from a leader that wait to be stored. */
-  private pieces: Task<'store'>[] = [];
-  private isStoring = false;
+export class Snapshots {
+  readonly taker: SnapshotTaker;
+  private readonly running = new Set<Promise<void>>();
+  /** Resolves when all pieces that a leader has sent so far are stored. */
+  private piecesStored = Promise.resolve();
   /** The latest compaction that has not started. */
-  private compaction: Task<'compact'> | null = null;
+  private nextCompaction: Task<'compact'> | null = null;
   private isCompacting = false;
-  private sinceEviction = new LogGrowth();
-  private droppedUpTo: LogIndex = 0;
-  private stopped = false;
+  /** Aborts the latest `restore`. */
+  private restoring = new AbortController();
 
   constructor(
-    private readonly io: Omit<SnapshotIo, 'restore'>,
-    private readonly driver: SnapshotsDriver,
+    private readonly options: SnapshotOptions,
+    private readonly driver: Driver,
     private readonly writer: Pick<LogWriter, 'whenDurable'>,
-    private readonly clock: Scheduler,
+    private readonly log: Pick<LogStore, 'compact' | 'readEntries'>,
   ) {
-    this.restorer = new Restorer(io, this, clock);
-    this.taker = new SnapshotTaker(this, driver, clock);
+    this.taker = new SnapshotTaker(options, driver, writer);
   }
 
   perform(task: SnapshotTask): void {
@@ -62,182 +46,140 @@ export class Snapshots implements SnapshotsPort {
       case 'take':
         return this.taker.takeEarly();
       case 'read':
-        return this.read(task);
+        return this.track(this.readPiece(task));
       case 'read-entries':
-        return this.readEntries(task);
+        return this.track(this.readEntries(task));
       case 'store':
-        this.pieces.push(task);
-        return this.storeNext();
+        this.piecesStored = this.piecesStored.then(() => this.storePiece(task));
+        return this.track(this.piecesStored);
       case 'restore':
-        this.driver.holdState();
-        return this.restorer.restore(task.snapshot);
+        this.restoring.abort();
+        this.restoring = new AbortController();
+        return this.track(this.restore(task.snapshot, this.restoring.signal));
       case 'compact':
-        this.compaction = task;
-        return this.compact();
+        this.nextCompaction = task;
+        if (!this.isCompacting) this.track(this.compact());
     }
   }
 
-  applied(entry: Entry): void {
-    this.taker.applied(entry);
-    this.sinceEviction.add(entry);
-  }
-
-  /** Call this after entries were applied. */
-  advanced(): void {
-    this.taker.look();
-    this.dropUnrepeatableEntries();
-    // While snapshots fail, a follower can only catch up from the entries in memory.
-    if (this.taker.isHealthy) this.evict();
-  }
-
-  /** Requests a snapshot that includes everything applied so far. */
-  ask(ending: Ending<SnapshotInfo>): void {
-    this.taker.ask(ending);
-  }
-
-  restored(snapshot: SnapshotInfo): void {
-    this.driver.stateRestored(snapshot);
-    this.taker.restored(snapshot);
-    this.dropUnrepeatableEntries();
-  }
-
-  broken(cause: unknown): void {
-    this.driver.fail('the snapshot of a leader', cause);
-  }
-
-  failed(attempt: SnapshotAttempt, error: unknown): void {
-    this.driver.tell({ type: 'snapshot-failed', attempt, error: messageOf(error) });
-  }
-
+  /** @param cause rejects the open requests for a snapshot */
   stop(cause: unknown): void {
-    this.stopped = true;
     this.taker.stop(cause);
-    this.restorer.stop();
-    this.pieces = [];
+    this.restoring.abort();
   }
 
-  idle(): Promise<void> {
-    return this.io.idle();
+  /** Call this after `stop`. Resolves when no task uses a store any more. */
+  async idle(): Promise<void> {
+    await Promise.allSettled([...this.running, this.taker.idle()]);
   }
 
-  present(): SnapshotMeta | null {
-    return this.restorer.isBusy ? null : this.driver.snapshotMeta();
+  // --- on the leader -------------------------------------------------------------------------------
+
+  /** If the snapshot no longer exists, a newer snapshot has replaced it. The core then sends the newer snapshot. */
+  private async readPiece({ to, session, snapshot, offset }: Task<'read'>): Promise<void> {
+    // The transport may drop messages that are longer than `maxAppendBytes`.
+    const { maxAppendBytes } = this.driver.tuning.limits;
+    const largest = Math.max(pieceBytes, Math.min(large.pieceBytes, maxAppendBytes));
+    const bytes = snapshot.bytes < large.snapshotBytes ? pieceBytes : largest;
+    const data = await this.attempt('send', () => this.options.store.read(snapshot, offset, bytes));
+    this.driver.step({ type: 'snapshot-read', to, session, snapshot, offset, data });
   }
 
-  save(meta: SnapshotMeta, ending: Ending<SnapshotInfo>): void {
-    const begun = this.clock.now();
-    let chunks: StartedChunks;
+  /** The core also gets an error if the store throws at once, or returns something other than entries. */
+  private async readEntries({ to, from, maxBytes }: Task<'read-entries'>): Promise<void> {
+    const read = async () => EntryRun.of((await this.log.readEntries?.(from, maxBytes)) ?? []);
+    const result = await read().catch((error: unknown) => ({ error: messageOf(error) }));
+    this.driver.step({ type: 'entries-read', to, from, result });
+  }
+
+  // --- on a follower -------------------------------------------------------------------------------
+
+  /** The log goes first, so that a log that is older than a snapshot can be detected (storage/snapshots/log-reach.ts). */
+  private async storePiece({ snapshot, offset, data }: Task<'store'>): Promise<void> {
+    if (!(await this.writer.whenDurable())) return;
+    const { store } = this.options;
+    const received = await this.attempt('receive', () => store.receive(snapshot, offset, data));
+    this.driver.step({ type: 'snapshot-stored', snapshot, received: received ?? 0 });
+  }
+
+  /**
+   * Replaces the state machine's state by a snapshot. If the disk fails, it starts again, because the old state is already
+   * lost. If the snapshot is damaged or the state machine throws, the node has to stop.
+   * @param signal aborts when a newer snapshot has to be restored, or the node stops
+   */
+  private async restore(snapshot: SnapshotInfo, signal: AbortSignal): Promise<void> {
+    const { driver } = this;
+    driver.holdState();
     try {
-      chunks = new StartedChunks(this.untilStopped(this.io.image()));
-    } catch (cause) {
-      this.clock.soon(() => ending.failed(cause));
-      return;
-    }
-    const failed = (error: unknown) => {
-      try {
-        // The store may have failed before it read any chunk.
-        chunks.return();
-      } catch (cause) {
-        this.failed('take', cause);
+      while (!signal.aborted) {
+        const state = this.options.machine.restore();
+        if (await this.load(snapshot, state, signal)) {
+          // No `await` from here on: the state and its applied index change together, and only if they are still wanted.
+          signal.throwIfAborted();
+          state.finish();
+          driver.stateRestored(snapshot);
+          return;
+        }
+        await sleep(driver.clock, restoreRetryMs, signal);
       }
-      ending.failed(error);
-    };
-    const done = (snapshot: SnapshotInfo) => {
-      const { index, term, bytes } = snapshot;
-      const durationMs = this.clock.now() - begun;
-      this.driver.tell({ type: 'snapshot-taken', index, term, bytes, durationMs });
-      ending.done(snapshot);
-    };
-    this.writer.whenDurable(() => this.io.save(meta, chunks, { done, failed }));
-  }
-
-  taken(snapshot: SnapshotInfo): void {
-    this.driver.step({ type: 'snapshot-taken', snapshot });
-    this.dropUnrepeatableEntries();
-  }
-
-  /** Throws after the current chunk when the node stops, so that closing it does not wait for a long snapshot. */
-  private *untilStopped(chunks: Iterable<Uint8Array>): Generator<Uint8Array> {
-    for (const chunk of chunks) {
-      if (this.stopped) throw new Error('the node is stopped');
-      yield chunk;
+    } catch (cause) {
+      if (!signal.aborted) driver.fail('the snapshot of a leader', cause);
     }
   }
 
-  /** If the snapshot no longer exists, a newer one has replaced it. The core then sends the newer one. */
-  private read({ to, session, snapshot, offset }: Task<'read'>): void {
-    const read = (data: Uint8Array | null) =>
-      this.driver.step({ type: 'snapshot-read', to, session, snapshot, offset, data });
-    const ending: Ending<Uint8Array> = {
-      done: read,
-      failed: (error) => {
-        this.failed('send', error);
-        read(null);
-      },
-    };
-    this.io.read(snapshot, offset, ending, this.driver.tuning.limits.maxAppendBytes);
+  /**
+   * Writes a snapshot's chunks to `state`, one chunk in each turn of the event loop. Returns false if the disk has failed.
+   * @throws if another attempt cannot help
+   */
+  private async load(
+    snapshot: SnapshotInfo,
+    state: Restoration,
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    let isInStateMachine = false;
+    try {
+      for await (const chunk of this.options.store.load(snapshot)) {
+        signal.throwIfAborted();
+        isInStateMachine = true;
+        state.write(chunk);
+        isInStateMachine = false;
+        await new Promise<void>((resolve) => this.driver.clock.soon(resolve));
+        signal.throwIfAborted();
+      }
+      return true;
+    } catch (error) {
+      const isDamaged = error instanceof StorageError && error.code === 'corrupt';
+      if (signal.aborted || isInStateMachine || isDamaged) throw error;
+      this.driver.snapshotFailed('restore', error);
+      return false;
+    }
   }
 
-  private readEntries({ to, from, maxBytes }: Task<'read-entries'>): void {
-    const read = { type: 'entries-read', to, from } as const;
-    this.io.readEntries(from, maxBytes, {
-      done: (result) => this.driver.step({ ...read, result }),
-      failed: (error) => this.driver.step({ ...read, result: { error: messageOf(error) } }),
-    });
-  }
+  // --- on every node -------------------------------------------------------------------------------
 
-  private storeNext(): void {
-    const piece = this.pieces[0];
-    if (piece === undefined || this.isStoring) return;
-    this.pieces.shift();
-    this.isStoring = true;
-    const { snapshot, offset, data } = piece;
-    const stored = (received: number) => {
-      this.isStoring = false;
-      this.driver.step({ type: 'snapshot-stored', snapshot, received });
-      this.storeNext();
-    };
-    const failed = (error: unknown) => {
-      this.failed('receive', error);
-      stored(0);
-    };
-    this.writer.whenDurable(() =>
-      this.io.receive(snapshot, offset, data, { done: stored, failed }),
-    );
-  }
-
-  private evict(): void {
-    const { limits } = this.driver.tuning;
-    if (!limits.snapshotPercent || this.sinceEviction.shareOf(limits) < evictedShare) return;
-    const appliedIndex = this.sinceEviction.lastIndex;
-    this.sinceEviction = new LogGrowth();
-    // Later, because the driver may still be performing the effects of a step.
-    this.clock.soon(() => this.driver.step({ type: 'evict-entries', appliedIndex }));
-  }
-
-  /** The disk can keep these entries for long, because it removes only whole files. So this is repeated after each start. */
-  private dropUnrepeatableEntries(): void {
-    const upTo = this.driver.neverReplayUpTo;
-    if (upTo <= this.droppedUpTo) return;
-    if (this.taker.latestIndex < upTo) return this.taker.takeEarly();
-    this.droppedUpTo = upTo;
-    this.clock.soon(() => this.driver.step({ type: 'drop-entries', upTo }));
-  }
-
-  /** Entries that remain after a failure are removed with the next snapshot. */
-  private compact(): void {
-    const { compaction } = this;
-    if (this.isCompacting || compaction === null) return;
-    this.compaction = null;
+  /** Removes the log entries that a snapshot covers. Entries that remain after a failure go with the next snapshot. */
+  private async compact(): Promise<void> {
     this.isCompacting = true;
-    const done = () => {
-      this.isCompacting = false;
-      this.compact();
-    };
-    const failed = (error: unknown) => {
-      this.failed('compact', error);
-      done();
-    };
-    this.io.compact(compaction.upTo, { done, failed }, compaction.keepAfter);
+    while (this.nextCompaction !== null) {
+      const { upTo, keepAfter } = this.nextCompaction;
+      this.nextCompaction = null;
+      await this.attempt('compact', () => this.log.compact(upTo, keepAfter));
+    }
+    this.isCompacting = false;
+  }
+
+  /** If the work fails, reports the error and resolves with null. */
+  private async attempt<T>(name: SnapshotAttempt, work: () => Promise<T>): Promise<T | null> {
+    try {
+      return await work();
+    } catch (error) {
+      this.driver.snapshotFailed(name, error);
+      return null;
+    }
+  }
+
+  private track(task: Promise<void>): void {
+    this.running.add(task);
+    void task.finally(() => this.running.delete(task));
   }
 }

@@ -7,9 +7,9 @@ import type {
   Command,
   RaftExtensions,
   Restoration,
+  SnapshotMachine,
   StateMachine,
 } from '../../node/state-machine.js';
-import type { SnapshotMachine } from '../../node/snapshots/snapshot-io.js';
 import { StartedChunks } from '../../node/snapshots/started-chunks.js';
 import { Deadlines } from '../time/deadlines.js';
 import type { Applied } from './applied.js';

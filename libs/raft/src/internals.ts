@@ -39,7 +39,6 @@ export { listsFeature } from './replica/sessions/command-list.js';
 export { applyWith } from './replica/sessions/apply-with.js';
 export { Replica } from './replica/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './replica/sessions/session-entry.js';
-export type { FounderPorts } from './cluster/founding/founder.js';
 export type { Reply } from './cluster/founding/rule.js';
 export { realClock } from './placement/test-clock.js';
 export { heapUse, sha256 } from './platform.js';

@@ -1,3 +1,4 @@
+import { messageOf } from '../any-error.js';
 import type { Member } from '../core/configuration.js';
 import type { NodeId } from '../core/entry.js';
 import { isResponse, type Message } from '../core/message.js';
@@ -7,6 +8,7 @@ import { whyTooOld, type WithFeatures } from './features/support.js';
 import type { PeerConnection } from '../node/status.js';
 import type { Tapping } from '../node/watching/tap.js';
 import type { AddressBook } from './address-book.js';
+import type { Reply } from './founding/rule.js';
 
 const unconnected: PeerState = { connected: false, error: null, protocol: null };
 
@@ -22,7 +24,7 @@ export class Peers {
 
   constructor(
     private readonly self: NodeId,
-    private readonly transport: Pick<Transport, 'setPeers' | 'send'>,
+    private readonly transport: Transport,
     private readonly book: AddressBook,
     private readonly tapping: Pick<Tapping, 'sent'>,
   ) {}
@@ -69,6 +71,15 @@ export class Peers {
   send(to: NodeId, message: Message): void {
     if (this.tooOld.has(to) && !isResponse(message)) return;
     this.transport.send(to, message, this.tapping.sent(to, message));
+  }
+
+  /** Asks which node answers at an address. Never rejects. */
+  async probe(address: string): Promise<Reply> {
+    try {
+      return { identity: await this.transport.probe(address) };
+    } catch (error) {
+      return { error: messageOf(error) };
+    }
   }
 
   /** Stores the new state of a connection. Returns its previous state. undefined if the peer is not a member. */

@@ -21,7 +21,9 @@ import { Driver } from './driver.js';
 import type { RunnerEvent } from './event.js';
 import { FeatureSwitch } from '../cluster/features/features.js';
 import { adviceBesideOldCalls, mustSupport, whyTooOld } from '../cluster/features/support.js';
-import { Formation } from '../cluster/founding/formation.js';
+import { FoundingClaims } from '../cluster/founding/claims.js';
+import { Founder } from '../cluster/founding/founder.js';
+import { Readmission } from '../cluster/founding/readmission.js';
 import { messageOf } from '../any-error.js';
 import type { Clock, RaftNodeOptions } from './options.js';
 import { unreadinessOf } from './readiness.js';
@@ -78,7 +80,9 @@ export class NodeParts<Result> {
   readonly sessions: Sessions<Result>;
   readonly snapshots: OwnSnapshots;
   private readonly admission: Admission;
-  readonly formation: Formation;
+  readonly claims: FoundingClaims;
+  readonly founder: Founder;
+  private readonly readmission: Readmission;
   private readonly notes: Notes;
   private readonly rollbacks: RollbackWatch;
   readonly peers: Peers;
@@ -177,12 +181,12 @@ export class NodeParts<Result> {
       peers,
       events: this.ring,
       node: {
-        awaited: () => this.formation.awaited,
-        conflict: () => this.formation.claims.conflict,
+        awaited: () => this.founder.awaited,
+        conflict: () => this.claims.conflict,
         refusal: () => this.refusal,
         configured: (members) => {
           peers.configure(members, core.configuration);
-          this.formation.claims.configured();
+          this.claims.configured();
           this.recorder.look();
         },
         changed: () => {
@@ -233,21 +237,9 @@ export class NodeParts<Result> {
       refusalOf: (server) => this.addresses.copyRefusalOf(server),
       whyTooOld: judgeProgram,
     });
-    this.formation = new Formation({
-      id,
-      initialMembers,
-      clock,
-      core,
-      identity,
-      transport,
-      peers,
-      caller,
-      membership: this.membership,
-      driver,
-      notes,
-      waitMs: settings.foundingWaitMs,
-      event,
-    });
+    this.claims = new FoundingClaims(initialMembers, driver, identity, peers, notes);
+    this.founder = new Founder(settings, driver, caller, identity, peers, this.claims);
+    this.readmission = new Readmission(driver, identity, peers, this.membership);
     const { membership, ring: events } = this;
     this.autopilot =
       settings.autopilot &&
@@ -276,7 +268,7 @@ export class NodeParts<Result> {
       sessions: this.replica.sessions.status,
       connections: this.peers.list(),
       copies: this.addresses.copies,
-      awaited: this.formation.awaited,
+      awaited: this.founder.awaited,
     };
   }
 
@@ -285,9 +277,7 @@ export class NodeParts<Result> {
     if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
     const facts = { committed: core.committedConfiguration, stalenessMs: driver.staleness() };
     const { unreadiness = null } = this.replica.extensions;
-    return (
-      this.formation.claims.conflict ?? unreadinessOf(status, { ...facts, refusal }) ?? unreadiness
-    );
+    return this.claims.conflict ?? unreadinessOf(status, { ...facts, refusal }) ?? unreadiness;
   }
 
   reconfigure(changes: Reconfiguration): Tuning {
@@ -332,7 +322,8 @@ export class NodeParts<Result> {
     this.ring.push({ type: 'started', lastIndex, term: hardState.term });
     this.compareAddress();
     this.driver.start(snapshot);
-    this.formation.start();
+    this.claims.start();
+    this.founder.start();
     this.autopilot?.start();
   }
 
@@ -341,11 +332,17 @@ export class NodeParts<Result> {
     const refusals = new RepeatFilter(() => this.clock.now());
     const slowHosts = new RepeatFilter(() => this.clock.now());
     return this.options.transport.listen({
-      identity: () => ({ ...this.formation.identity, ...this.rollbacks.report }),
+      identity: () => ({
+        ...this.identity.local(),
+        ...this.founder.report,
+        ...this.rollbacks.report,
+      }),
       greeted: (from, to) => {
         this.rollbacks.greeted(from);
         this.addresses.greeted(from, to);
-        this.formation.greeted(from, to);
+        this.claims.greeted(from, to);
+        this.founder.greeted(from, to);
+        this.readmission.greeted(from, to);
       },
       directory: this.addresses,
       received: (received) => {
@@ -401,7 +398,8 @@ export class NodeParts<Result> {
     this.closing.abort();
     for (const stop of this.onClosing) stop();
     this.autopilot?.stop();
-    this.formation.stop();
+    this.claims.stop();
+    this.founder.stop();
     this.recorder.stop();
     this.featureSwitch.stop();
     const handedOver =

@@ -130,7 +130,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    * volume; `not-bootstrapped` if it has `initialMembers`, which found the cluster automatically; `storage-fault`
    */
   bootstrap(options: BootstrapOptions = {}): Promise<void> {
-    return this.parts.formation.bootstrap(options);
+    return this.parts.founder.bootstrap(options);
   }
 
   /**
@@ -230,7 +230,7 @@ export class RaftNode<Result> implements AsyncDisposable {
       const needs = checkedNeeds(options);
       const { consistency, minIndex } = needs;
       const isOwn = consistency === 'local' || consistency === 'bounded';
-      if (isOwn && (core.lastIndex === 0 || this.parts.formation.claims.otherCluster !== null)) {
+      if (isOwn && (core.lastIndex === 0 || this.parts.claims.otherCluster !== null)) {
         throw driver.failures.refused(core.isBlank ? 'not-bootstrapped' : 'removed');
       }
       if (consistency === 'local' && minIndex <= driver.appliedIndex) {

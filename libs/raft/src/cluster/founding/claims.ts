@@ -1,33 +1,20 @@
 import { everyMember, isVoter } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
-import type { RaftCore } from '../../core/raft-core.js';
+import { sleep } from '../../node/clock.js';
+import type { Driver } from '../../node/driver.js';
+import { RepeatFilter } from '../../node/watching/repeat-filter.js';
 import type { Claimant } from '../../storage/log-store.js';
 import { howToMove } from '../../transport/handshake.js';
-import type { LocalIdentity, HelloTarget, InitialMember } from '../../transport/hello-parts.js';
+import type { HelloTarget, InitialMember, LocalIdentity } from '../../transport/hello-parts.js';
 import type { ClusterIdentity } from '../cluster-identity.js';
 import type { Notes } from '../notes.js';
-import type { Driver } from '../../node/driver.js';
-import type { Clock } from '../../node/options.js';
-import type { RepeatFilter } from '../../node/watching/repeat-filter.js';
+import type { Peers } from '../peers.js';
 import { howToForget } from './obstacle.js';
-import type { Reply } from './rule.js';
 
 /** Time between two rounds of probes, in milliseconds. */
 const roundMs = 1000;
 /** Further claimants are not stored. They repeat their claims every second. */
 const maxClaimants = 32;
-
-export interface FoundingClaimsParts {
-  readonly identity: Pick<ClusterIdentity, 'id' | 'incarnation' | 'clusterId'>;
-  readonly initialMembers: readonly InitialMember[];
-  readonly core: Pick<RaftCore, 'configuration' | 'isBlank'>;
-  readonly driver: Pick<Driver, 'step' | 'tell'>;
-  readonly notes: Notes;
-  readonly reasons: Pick<RepeatFilter, 'isNew'>;
-  readonly clock: Pick<Clock, 'setTimer'>;
-  /** Asks which node answers at an address. Calls `done` once, after this call has returned. */
-  probe(address: string, done: (reply: Reply) => void): void;
-}
 
 /**
  * Keeps two clusters from serving under the same names. A node neither serves nor founds a cluster while it knows a
@@ -40,12 +27,22 @@ export interface FoundingClaimsParts {
 export class FoundingClaims {
   private wasBlank: boolean;
   private isRetired = false;
-  private isStopped = true;
+  private isStarted = false;
+  private readonly stopped = new AbortController();
+  private runsRounds = false;
+  /** The addresses whose probe has not ended. */
   private readonly probing = new Set<string>();
-  private cancelTimer: (() => void) | null = null;
+  private readonly reasons: RepeatFilter;
 
-  constructor(private readonly parts: FoundingClaimsParts) {
-    this.wasBlank = parts.core.isBlank;
+  constructor(
+    private readonly initialMembers: readonly InitialMember[],
+    private readonly driver: Driver,
+    private readonly identity: ClusterIdentity,
+    private readonly peers: Peers,
+    private readonly notes: Notes,
+  ) {
+    this.wasBlank = driver.core.isBlank;
+    this.reasons = new RepeatFilter(() => driver.clock.now());
   }
 
   /** The id of a cluster that claims this node; null if none is known. */
@@ -57,7 +54,7 @@ export class FoundingClaims {
   get conflict(): string | null {
     const { otherCluster } = this;
     if (otherCluster === null || !this.isRetired) return null;
-    const { id } = this.parts.identity;
+    const { id } = this.identity;
     const others = this.claimants.map(({ nodeId }) => nodeId).join(' and ');
     return (
       `${id} does not serve, because there is a second cluster, ${otherCluster}, with ${others}. Decide whose data to keep. ` +
@@ -68,39 +65,39 @@ export class FoundingClaims {
 
   /** Call this when the driver runs, before it gets a message or a call. */
   start(): void {
-    this.isStopped = false;
+    this.isStarted = true;
     this.configured();
   }
 
   stop(): void {
-    this.isStopped = true;
-    this.cancelTimer?.();
+    this.stopped.abort();
   }
 
   /** The members of this node's cluster have changed. */
   configured(): void {
-    const { core, identity } = this.parts;
-    const hasJoined = this.wasBlank && !core.isBlank;
-    this.wasBlank = core.isBlank;
-    const isOther = ({ clusterId }: Claimant) => core.isBlank || clusterId !== identity.clusterId;
+    const { isBlank } = this.driver.core;
+    const hasJoined = this.wasBlank && !isBlank;
+    this.wasBlank = isBlank;
+    const isOther = ({ clusterId }: Claimant) => isBlank || clusterId !== this.identity.clusterId;
     this.store(hasJoined ? [] : this.claimants.filter(isOther));
   }
 
   /** Another node has identified itself. `to` is the node that it expects here; null for a probe. */
   greeted(from: LocalIdentity, to: HelloTarget | null): void {
-    const { identity, core } = this.parts;
-    if (to?.nodeId !== identity.id) return;
-    const isClaim = core.isBlank ? to.incarnation !== identity.incarnation : this.isRival(from);
+    const { id, incarnation } = this.identity;
+    const { isBlank } = this.driver.core;
+    if (to?.nodeId !== id) return;
+    const isClaim = isBlank ? to.incarnation !== incarnation : this.isRival(from);
     if (isClaim) this.add(from);
-    else if (!core.isBlank && !this.isRetired && this.isStranger(from)) this.report(from);
+    else if (!isBlank && !this.isRetired && this.isStranger(from)) this.report(from);
   }
 
   private get claimants(): readonly Claimant[] {
-    return this.parts.notes.current.claimants;
+    return this.notes.current.claimants;
   }
 
   private isStranger({ clusterId, founding }: LocalIdentity): boolean {
-    return clusterId !== this.parts.identity.clusterId && founding === undefined;
+    return clusterId !== this.identity.clusterId && founding === undefined;
   }
 
   /** A cluster with a leader takes writes, so this node must not. Without one, only a cluster founded by mistake stops. */
@@ -113,17 +110,16 @@ export class FoundingClaims {
    * restored or recovered cluster. A node that joins sees earlier configurations in its log, but is not their only voter.
    */
   private get mayBeEmptiedFounder(): boolean {
-    const { identity, core } = this.parts;
-    const { configuration } = core;
+    const { configuration } = this.driver.core;
     if (configuration.restored !== undefined || configuration.recovery !== undefined) return false;
     return everyMember(configuration)
       .filter(({ id }) => isVoter(configuration, id))
-      .every(({ incarnation }) => incarnation === identity.incarnation);
+      .every(({ incarnation }) => incarnation === this.identity.incarnation);
   }
 
   private report({ nodeId: peer, clusterId, address }: LocalIdentity): void {
     if (clusterId === null) return;
-    const { identity, driver, reasons } = this.parts;
+    const { identity, driver, reasons } = this;
     const message =
       `${peer} at ${address ?? 'an unknown address'} belongs to another cluster, ${clusterId}, which also has a member ${identity.id}. ` +
       `That cluster has no leader, so ${identity.id} refuses ${peer} and keeps serving. It stops if that cluster elects one. ` +
@@ -140,11 +136,11 @@ export class FoundingClaims {
   }
 
   private store(claimants: readonly Claimant[]): void {
-    if (this.isStopped) return;
-    const { core, driver, notes } = this.parts;
+    if (!this.isStarted || this.stopped.signal.aborted) return;
+    const { driver, notes } = this;
     notes.change({ claimants });
-    this.probeLater();
-    const isRetired = claimants.length > 0 && !core.isBlank;
+    if (!this.runsRounds) void this.runRounds();
+    const isRetired = claimants.length > 0 && !driver.core.isBlank;
     if (isRetired === this.isRetired) return;
     this.isRetired = isRetired;
     const { otherCluster: clusterId, conflict: message } = this;
@@ -155,32 +151,32 @@ export class FoundingClaims {
 
   /** The other members in the list, while this node is alone in its cluster. */
   private get missingMembers(): readonly InitialMember[] {
-    const { core, identity, initialMembers } = this.parts;
-    const { members } = core.configuration;
+    const { identity, initialMembers } = this;
+    const { members } = this.driver.core.configuration;
     const isAlone = members.length === 1 && members[0]?.id === identity.id;
     return isAlone ? initialMembers.filter(({ id }) => id !== identity.id) : [];
   }
 
   /** The probe of an emptied node also asks the claimant to take it back: see `Readmission`. */
-  private probeLater(): void {
-    if (this.cancelTimer !== null || this.claimants.length + this.missingMembers.length === 0) {
-      return;
+  private async runRounds(): Promise<void> {
+    const { signal } = this.stopped;
+    this.runsRounds = true;
+    while (this.claimants.length + this.missingMembers.length > 0) {
+      await sleep(this.driver.clock, roundMs, signal);
+      if (signal.aborted) return;
+      // A round does not wait for its answers, so that a silent node does not delay the probes of the others.
+      for (const { nodeId, address } of this.claimants) void this.probe(nodeId, address);
+      for (const { id, address } of this.missingMembers) void this.probe(id, address);
     }
-    this.cancelTimer = this.parts.clock.setTimer(roundMs, () => {
-      this.cancelTimer = null;
-      for (const { nodeId, address } of this.claimants) this.probe(nodeId, address);
-      for (const { id, address } of this.missingMembers) this.probe(id, address);
-      this.probeLater();
-    });
+    this.runsRounds = false;
   }
 
-  private probe(id: NodeId, address: string | null): void {
+  private async probe(id: NodeId, address: string | null): Promise<void> {
     if (address === null || this.probing.has(address)) return;
     this.probing.add(address);
-    this.parts.probe(address, (reply) => {
-      this.probing.delete(address);
-      if ('identity' in reply && reply.identity.nodeId === id) this.answered(reply.identity);
-    });
+    const reply = await this.peers.probe(address);
+    this.probing.delete(address);
+    if ('identity' in reply && reply.identity.nodeId === id) this.answered(reply.identity);
   }
 
   private answered(node: LocalIdentity): void {

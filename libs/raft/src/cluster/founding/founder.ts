@@ -1,12 +1,21 @@
+import { messageOf } from '../../any-error.js';
 import type { NodeId } from '../../core/entry.js';
+import { RaftError, refusal } from '../../errors.js';
+import type { Caller } from '../../node/calls/caller.js';
+import { sleep } from '../../node/clock.js';
+import type { Driver } from '../../node/driver.js';
+import type { BootstrapOptions } from '../../node/options.js';
+import { RepeatFilter } from '../../node/watching/repeat-filter.js';
 import type {
-  LocalIdentity,
   FoundingClaim,
   HelloTarget,
   InitialMember,
+  LocalIdentity,
 } from '../../transport/hello-parts.js';
-import type { Clock } from '../../node/options.js';
-import { inWords, type Obstacle } from './obstacle.js';
+import type { ClusterIdentity } from '../cluster-identity.js';
+import type { Peers } from '../peers.js';
+import type { FoundingClaims } from './claims.js';
+import { howToForget, inWords, type Obstacle } from './obstacle.js';
 import { decideFounding, type FoundingDecision, quietMs, type Reply } from './rule.js';
 
 /** Time between two rounds of probes of the other listed members, in milliseconds. */
@@ -14,145 +23,180 @@ const roundMs = 1000;
 /** A shorter delay is not reported, because nodes that are started together do not all run at the same moment. */
 const reportAfterMs = 1000;
 
-export type Founding = Extract<FoundingDecision, { type: 'found' }>;
-
-export interface FounderPorts extends Pick<Clock, 'now' | 'setTimer'> {
-  identity(): LocalIdentity;
-  /** Whether this node knows no members. */
-  isEmpty(): boolean;
-  /** See `FoundingClaim`. */
-  claim(): Omit<FoundingClaim, 'initialMembers'>;
-  /** See `RaftNodeOptions.foundingWaitMs`. */
-  readonly waitMs: number;
-  /** Asks which node answers at an address. Calls `done` once, after this call has returned. */
-  probe(address: string, done: (reply: Reply) => void): void;
-  /** The time since the last message from a leader, in milliseconds; null if there was none. */
-  leaderContactMs(): number | null;
-  /** Makes this node leave the cluster that it has voted in. */
-  leave(): void;
-  /** Founds the cluster. Calls `done` when the first entry is in the log, or the attempt has failed. */
-  found(founding: Founding, done: () => void): void;
-  /** The cluster cannot be founded yet. Called once for each new reason. */
-  waits(why: Obstacle['type'], message: string): void;
-}
+type Founding = Extract<FoundingDecision, { type: 'found' }>;
 
 /**
- * While this node's log is empty, probes the other members in its list, and founds the cluster when `decideFounding`
- * says so.
+ * Founds a cluster: on request, or with the list of initial members. While this node's log is empty, it probes the other
+ * members in its list, and founds the cluster when `decideFounding` says so.
  */
 export class Founder {
-  private readonly replies = new Map<NodeId, Reply>();
+  private readonly list: readonly InitialMember[];
   private readonly others: readonly InitialMember[];
-  private listeningSince = 0;
-  /** Number of unanswered probes in this round. */
-  private open = 0;
-  private isFounding = false;
-  private isStopped = true;
-  /** A listed member has started since this round began, so the next round follows at once. */
-  private isOutdated = false;
-  private cancelTimer: (() => void) | undefined;
+  private readonly waitMs: number;
+  /** The latest reply of each of the other listed members. */
+  private readonly replies = new Map<NodeId, Reply>();
+  /** null until the node listens, and after it has stopped. */
+  private listeningSince: number | null = null;
+  private readonly stopped = new AbortController();
+  /** Aborts when a listed member has started since this round began, or the node stops. That ends the pause after the round. */
+  private round = new AbortController();
+  private obstacle: Obstacle = { type: 'listening' };
   /** Identifies the current obstacle, with the time since which it exists, and whether it was reported. */
   private waiting = { key: '', since: 0, isReported: false };
-  private obstacle: Obstacle = { type: 'listening' };
+  /** Failed attempts are repeated every second, but the same reason is reported only once a minute. */
+  private readonly reasons: RepeatFilter;
 
   constructor(
-    private readonly id: NodeId,
-    private readonly list: readonly InitialMember[],
-    private readonly ports: FounderPorts,
+    settings: {
+      readonly initialMembers: readonly InitialMember[];
+      readonly foundingWaitMs: number;
+    },
+    private readonly driver: Driver,
+    private readonly caller: Caller<unknown>,
+    private readonly identity: ClusterIdentity,
+    private readonly peers: Peers,
+    private readonly claims: FoundingClaims,
   ) {
-    this.others = list.filter((member) => member.id !== id);
+    this.list = this.foundingList(settings.initialMembers);
+    this.others = this.list.filter(({ id }) => id !== driver.id);
+    this.waitMs = settings.foundingWaitMs;
+    this.reasons = new RepeatFilter(() => driver.clock.now());
+  }
+
+  /** Why this node has not joined a cluster yet. null if it has a log, or no list of initial members. */
+  get awaited(): string | null {
+    if (this.list.length === 0 || !this.driver.core.isBlank) return null;
+    return inWords(this.obstacle, this.driver.id, this.list);
+  }
+
+  /** The fields for this node's handshakes. While its log is empty, they contain what other nodes need to found a cluster. */
+  get report(): Pick<LocalIdentity, 'founding' | 'hasLeader'> {
+    const { isBlank, leader } = this.driver.core;
+    return { ...(isBlank && { founding: this.claim }), hasLeader: leader !== null };
   }
 
   /** Call this when the node listens. */
   start(): void {
-    this.isStopped = false;
-    this.listeningSince = this.ports.now();
-    if (this.list.length > 0) this.ask();
+    this.listeningSince = this.driver.clock.now();
+    if (this.list.length > 0) void this.runRounds();
   }
 
   stop(): void {
-    this.isStopped = true;
-    this.cancelTimer?.();
-  }
-
-  /** For how long other nodes have been able to contact this one, in milliseconds. */
-  get listeningMs(): number {
-    return this.isStopped ? 0 : this.ports.now() - this.listeningSince;
-  }
-
-  /** A description of the current obstacle; null if this node has a log, or no list. */
-  get awaited(): string | null {
-    if (this.list.length === 0 || !this.ports.isEmpty()) return null;
-    return inWords(this.obstacle, this.id, this.list);
-  }
-
-  /**
-   * The identity that other nodes get. While this node's log is empty, it contains what they need to found a cluster.
-   */
-  get identity(): LocalIdentity {
-    const identity = this.ports.identity();
-    return this.ports.isEmpty() ? { ...identity, founding: this.claim } : identity;
+    this.listeningSince = null;
+    this.stopped.abort();
+    this.round.abort();
   }
 
   /** Another node has identified itself. `to` is the node that it expects here; null for a probe. */
-  greeted(from: LocalIdentity, to: HelloTarget | null): void {
-    if (to === null && this.hasStarted(from)) this.askAgain();
-  }
-
-  /** Whether this is a listed member that has not answered since its last start. */
-  private hasStarted({ nodeId, run }: LocalIdentity): boolean {
+  greeted({ nodeId, run }: LocalIdentity, to: HelloTarget | null): void {
+    if (to !== null || !this.others.some(({ id }) => id === nodeId)) return;
     const reply = this.replies.get(nodeId);
-    const isKnown = reply !== undefined && 'identity' in reply && reply.identity.run === run;
-    return !isKnown && this.others.some(({ id }) => id === nodeId);
+    const hasAnswered = reply !== undefined && 'identity' in reply && reply.identity.run === run;
+    // A listed member has started since its last answer, so probe it without waiting for the next round.
+    if (!hasAnswered) this.round.abort();
   }
 
-  private get claim(): FoundingClaim {
-    return { initialMembers: this.list, ...this.ports.claim() };
-  }
-
-  /** A listed member has started, so probe it without waiting for the next round. */
-  private askAgain(): void {
-    if (this.open > 0 || this.isFounding) this.isOutdated = true;
-    else this.ask();
-  }
-
-  private ask(): void {
-    this.cancelTimer?.();
-    if (this.isStopped || !this.ports.isEmpty()) return;
-    this.isOutdated = false;
-    this.open = this.others.length;
-    for (const { id, address } of this.others) {
-      this.ports.probe(address, (reply) => {
-        this.replies.set(id, reply);
-        this.open--;
-        if (this.open === 0) this.decide();
-      });
+  /** See `RaftNode.bootstrap`. */
+  async bootstrap({ listenMs = 0, ...options }: BootstrapOptions): Promise<void> {
+    const { identity, caller } = this;
+    const { id, core, clock } = this.driver;
+    const terms = caller.begin({ ...options, forward: true });
+    if (core.configuration.restored !== undefined) {
+      throw refusal(
+        'already-bootstrapped',
+        `${id} has the data of a backup, and needs no bootstrapping.`,
+      );
     }
-    if (this.others.length === 0) this.decide();
+    if (core.isBlank) {
+      if (this.list.length > 0) {
+        throw refusal('not-bootstrapped', foundedFromList(id, this.awaited));
+      }
+      const leftMs = listenMs - this.listeningMs;
+      await caller.prepare(leftMs > 0 ? sleep(clock, leftMs) : Promise.resolve(), terms);
+      const { otherCluster } = this.claims;
+      if (otherCluster !== null) {
+        throw refusal('already-bootstrapped', knownElsewhere(id, otherCluster));
+      }
+    }
+    await caller.prepare(identity.found(), terms, 'unknown').catch((cause: unknown) => {
+      throw cause instanceof RaftError ? cause : notStored(id, cause);
+    });
+    const { incarnation, address, attributes } = identity;
+    const member = { id, address, incarnation, attributes, role: 'voter', promote: false } as const;
+    await caller.order({ type: 'bootstrap', member, features: identity.features }, terms);
   }
 
-  private decide(): void {
-    const { ports, listeningMs } = this;
-    if (this.isStopped || !ports.isEmpty()) return;
-    const self = { ...ports.identity(), founding: this.claim };
-    const replies = this.repliesInOrder();
-    const waitLeftMs = ports.waitMs - listeningMs;
-    const decision = decideFounding({ self, hasListened: waitLeftMs <= 0, replies });
-    if (decision.type === 'found') {
-      this.isFounding = true;
-      ports.found(decision, () => {
-        this.isFounding = false;
-        this.askLater(roundMs);
-      });
-      return;
+  // --- founding with a list ------------------------------------------------------------------------
+
+  private async runRounds(): Promise<void> {
+    const { driver, identity } = this;
+    while (this.mayFound()) {
+      this.round = new AbortController();
+      const replies = new Map(await Promise.all(this.others.map((member) => this.ask(member))));
+      // During the probes, a leader may have sent its log, or the node may have stopped.
+      if (!this.mayFound()) return;
+      const self = { ...identity.local(), founding: this.claim };
+      const waitLeftMs = this.waitMs - this.listeningMs;
+      const decision = decideFounding({ self, hasListened: waitLeftMs <= 0, replies });
+      let pauseMs = roundMs;
+      if (decision.type === 'found') await this.found(decision);
+      else {
+        this.waitFor(decision.obstacle);
+        if (this.mayLeaveCluster) {
+          identity.leave();
+          continue;
+        }
+        if (decision.obstacle.type === 'listening') pauseMs = waitLeftMs;
+      }
+      const { signal } = this.round;
+      // Even an outdated round ends with a timer, so that probes that are answered at once cannot block the event loop.
+      if (signal.aborted) await sleep(driver.clock, 0, this.stopped.signal);
+      else await sleep(driver.clock, pauseMs, signal);
     }
-    this.report(decision.obstacle);
-    if (this.mayLeaveCluster) {
-      ports.leave();
-      this.ask();
-      return;
+  }
+
+  private mayFound(): boolean {
+    return !this.stopped.signal.aborted && this.driver.core.isBlank;
+  }
+
+  private async ask({ id, address }: InitialMember): Promise<[NodeId, Reply]> {
+    const reply = await this.peers.probe(address);
+    this.replies.set(id, reply);
+    return [id, reply];
+  }
+
+  /** Resolves when the first entry is in the log, or the attempt has failed. */
+  private async found({ clusterId, members, features }: Founding): Promise<void> {
+    const { driver, identity, caller, reasons } = this;
+    const member = members.find(({ id }) => id === driver.id);
+    const others = members.filter(({ id }) => id !== driver.id);
+    if (member === undefined) return;
+    try {
+      await identity.found();
+      const ids = members.map(({ id }) => id);
+      if (reasons.isNew(clusterId)) driver.tell({ type: 'founding', clusterId, members: ids });
+      await caller.order({ type: 'bootstrap', member, others, features }, caller.begin({}));
+    } catch (error) {
+      // After a timeout the first entry is in the log, and the core continues when a majority answers.
+      const continues = error instanceof RaftError && error.code === 'deadline';
+      const reason = messageOf(error);
+      if (continues || this.stopped.signal.aborted || !reasons.isNew(reason)) return;
+      driver.tell({ type: 'founding-failed', error: reason });
     }
-    this.askLater(decision.obstacle.type === 'listening' ? waitLeftMs : roundMs);
+  }
+
+  /** Reports each new obstacle once, when it has lasted for a while. */
+  private waitFor(obstacle: Obstacle): void {
+    const { driver } = this;
+    this.obstacle = obstacle;
+    const delayMs = isUsual(obstacle) ? this.waitMs + reportAfterMs : reportAfterMs;
+    const now = driver.clock.now();
+    const key = keyOf(obstacle);
+    if (key !== this.waiting.key) this.waiting = { key, since: now, isReported: false };
+    if (this.waiting.isReported || now - this.waiting.since < delayMs) return;
+    this.waiting.isReported = true;
+    const message = inWords(obstacle, driver.id, this.list);
+    driver.tell({ type: 'founding-waits', why: obstacle.type, message });
   }
 
   /**
@@ -161,39 +205,35 @@ export class Founder {
    * contact this node. So it waits for `quietMs` without a message from a leader.
    */
   private get mayLeaveCluster(): boolean {
-    const { obstacle, ports } = this;
-    if (obstacle.type !== 'bound' || obstacle.id !== this.id) return false;
-    const quietFor = Math.min(
-      ports.now() - this.waiting.since,
-      ports.leaderContactMs() ?? Infinity,
-    );
-    return quietFor >= quietMs;
+    const { id, core, clock } = this.driver;
+    if (this.obstacle.type !== 'bound' || this.obstacle.id !== id) return false;
+    const now = clock.now();
+    const { leaderContactMs } = core.status(now);
+    return Math.min(now - this.waiting.since, leaderContactMs ?? Infinity) >= quietMs;
   }
 
-  /** The replies in the order of the list, so that the same replies always lead to the same report. */
-  private repliesInOrder(): Map<NodeId, Reply> {
-    const replies = new Map<NodeId, Reply>();
-    for (const { id } of this.others) {
-      const reply = this.replies.get(id);
-      if (reply !== undefined) replies.set(id, reply);
-    }
-    return replies;
+  /** For how long other nodes have been able to contact this node, in milliseconds. */
+  private get listeningMs(): number {
+    return this.listeningSince === null ? 0 : this.driver.clock.now() - this.listeningSince;
   }
 
-  private askLater(delayMs: number): void {
-    if (this.isStopped) return;
-    this.cancelTimer = this.ports.setTimer(this.isOutdated ? 0 : delayMs, () => this.ask());
+  private get claim(): FoundingClaim {
+    const { configuration, lastIndex: index } = this.driver.core;
+    const { restored } = configuration;
+    return {
+      initialMembers: this.list,
+      contactedBy: this.claims.otherCluster,
+      ...(restored && { restored: { backup: restored.backup, index } }),
+    };
   }
 
-  private report(obstacle: Obstacle): void {
-    this.obstacle = obstacle;
-    const delayMs = isUsual(obstacle) ? this.ports.waitMs + reportAfterMs : reportAfterMs;
-    const now = this.ports.now();
-    const key = keyOf(obstacle);
-    if (key !== this.waiting.key) this.waiting = { key, since: now, isReported: false };
-    if (this.waiting.isReported || now - this.waiting.since < delayMs) return;
-    this.waiting.isReported = true;
-    this.ports.waits(obstacle.type, inWords(obstacle, this.id, this.list));
+  /** A restored node without a list founds its cluster alone. */
+  private foundingList(initialMembers: readonly InitialMember[]): readonly InitialMember[] {
+    const { id, clusterId, incarnation } = this.identity;
+    const { restored } = this.driver.core.configuration;
+    const hasJoined = clusterId !== null && clusterId !== incarnation;
+    if (initialMembers.length > 0 || restored === undefined || hasJoined) return initialMembers;
+    return [{ id, address: restored.address }];
   }
 }
 
@@ -208,4 +248,21 @@ function isUsual({ type }: Obstacle): boolean {
 function keyOf(obstacle: Obstacle): string {
   if (obstacle.type !== 'unanswered') return JSON.stringify(obstacle);
   return `unanswered ${obstacle.silent.map(({ id }) => id).join()}`;
+}
+
+function foundedFromList(id: NodeId, awaited: string | null): string {
+  return `${id} founds its cluster automatically, with the initial members in its list. ${awaited ?? ''} To found a cluster with only ${id}, start it without the list.`;
+}
+
+function knownElsewhere(id: NodeId, clusterId: string): string {
+  return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not found a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members. Then ${howToForget(id, clusterId)}.`;
+}
+
+function notStored(id: NodeId, cause: unknown): RaftError {
+  const message = `${id} cannot store the id of its cluster: ${messageOf(cause)}. No cluster was founded. Repair its disk, and try again.`;
+  return new RaftError('storage-fault', message, {
+    outcome: 'not-applied',
+    retryable: true,
+    cause,
+  });
 }

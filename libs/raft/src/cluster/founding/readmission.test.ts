@@ -1,5 +1,9 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Member } from '../../core/configuration.js';
+import type { RaftCore } from '../../core/raft-core.js';
+import { schedulerOf, systemClock } from '../../node/clock.js';
+import type { Driver } from '../../node/driver.js';
 import type { LocalIdentity } from '../../transport/hello-parts.js';
 import { Readmission } from './readmission.js';
 import type { Reply } from './rule.js';
@@ -18,6 +22,7 @@ const members = ['n1', 'n2', 'n3'].map(member);
 const emptied: LocalIdentity = {
   nodeId: 'n3',
   incarnation: 'n3-new',
+  address: 'n3-new:1',
   clusterId: null,
   attributes: {},
   founding: { initialMembers: members, contactedBy: 'c1' },
@@ -37,50 +42,56 @@ function setup({
   answering = { identity: emptied },
 }: Situation = {}) {
   const done: string[] = [];
-  const readmission = new Readmission('n1', {
-    clusterId: () => 'c1',
-    configuration: () => ({ index: 4, members, outgoing: null }),
-    leader: () => leader,
-    isConnected: () => connected,
-    probe: (_, answer) => answer(answering),
-    replace: ({ id }, by, { index }, end) => {
-      done.push(`replace ${id} by ${by.incarnation} in configuration ${index}`);
-      end(null);
+  const driver: Partial<Driver> = {
+    id: 'n1',
+    clock: schedulerOf(systemClock),
+    core: { leader, configuration: { index: 4, members, outgoing: null } } as unknown as RaftCore,
+    tell: (event) => {
+      if (event.type === 'not-taken-back') done.push(`refuse ${event.peer}: ${event.reason}`);
     },
-    takesBack: () => undefined,
-    refuses: (id, reason) => done.push(`refuse ${id}: ${reason}`),
+  };
+  const peers = { isConnected: () => connected, probe: () => Promise.resolve(answering) };
+  const readmission = new Readmission(driver as Driver, { clusterId: 'c1' }, peers, {
+    add: ({ id, address }, options) => {
+      done.push(`add ${id} at ${address} to configuration ${options?.expectedIndex}`);
+      return Promise.resolve({ index: 5, term: 1 });
+    },
   });
-  return { done, asked: (from = emptied) => readmission.greeted(from, null) };
+  const asked = async (from = emptied) => {
+    readmission.greeted(from, null);
+    await setImmediate();
+  };
+  return { done, asked };
 }
 
-const replaced = 'replace n3 by n3-new in configuration 4';
+const replaced = 'add n3 at n3-new:1 to configuration 4';
 
-it('a leader adds a member again that probes it with a new volume', () => {
+it('a leader adds a member again that probes it with a new volume', async () => {
   const { done, asked } = setup();
-  asked();
+  await asked();
   expect(done).toEqual([replaced]);
 });
 
-it('a follower requests the same only after several probes, so that the leader can act first', () => {
+it('a follower requests the same only after several probes, so that the leader can act first', async () => {
   const { done, asked } = setup({ leader: 'n2' });
-  for (let i = 0; i < 3; i++) asked();
+  for (let i = 0; i < 3; i++) await asked();
   expect(done).toEqual([]);
-  asked();
+  await asked();
   expect(done).toEqual([replaced]);
 });
 
-it('a follower does not add a member again while there is no leader', () => {
+it('a follower does not add a member again while there is no leader', async () => {
   const { done, asked } = setup({ leader: null });
-  for (let i = 0; i < 10; i++) asked();
+  for (let i = 0; i < 10; i++) await asked();
   expect(done).toEqual([]);
 });
 
 it.each([
   ['is connected', { connected: true }],
   ['answers', { answering: { identity: { ...emptied, incarnation: 'n3-old' } } }],
-])('does not replace a member whose old volume %s', (_, situation) => {
+])('does not replace a member whose old volume %s', async (_, situation) => {
   const { done, asked } = setup(situation);
-  asked();
+  await asked();
   expect(done).toEqual([expect.stringContaining('refuse n3: n3 still runs')]);
 });
 
@@ -89,8 +100,8 @@ it.each([
   ['still has its volume', { incarnation: 'n3-old' }],
   ['has joined a cluster', { clusterId: 'c2' }],
   ['has no list', { founding: { initialMembers: [], contactedBy: null } }],
-])('does not add a node again that %s', (_, difference) => {
+])('does not add a node again that %s', async (_, difference) => {
   const { done, asked } = setup();
-  asked({ ...emptied, ...difference });
+  await asked({ ...emptied, ...difference });
   expect(done).toEqual([]);
 });

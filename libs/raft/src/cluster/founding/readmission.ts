@@ -1,82 +1,47 @@
-import { findMember, type Member, type PlacedConfiguration } from '../../core/configuration.js';
-import type { NodeId } from '../../core/entry.js';
+import { messageOf } from '../../any-error.js';
+import { findMember, type Member } from '../../core/configuration.js';
+import type { LogIndex, NodeId } from '../../core/entry.js';
+import { RaftError } from '../../errors.js';
+import type { Driver } from '../../node/driver.js';
+import { RepeatFilter } from '../../node/watching/repeat-filter.js';
 import { asksToReturn } from '../../transport/handshake.js';
-import type { LocalIdentity, HelloTarget } from '../../transport/hello-parts.js';
-import type { Reply } from './rule.js';
-
-export interface ReadmissionPorts {
-  clusterId(): string | null;
-  configuration(): PlacedConfiguration;
-  leader(): NodeId | null;
-  isConnected(peer: NodeId): boolean;
-  /** Asks which node answers at an address. Calls `done` once. */
-  probe(address: string, done: (reply: Reply) => void): void;
-  /**
-   * Replaces the member's old volume by the new one, if the configuration has not changed since. Calls `done` with null
-   * when that is committed, or with the reason why it failed.
-   */
-  replace(
-    member: Member,
-    by: LocalIdentity,
-    configuration: PlacedConfiguration,
-    done: (error: string | null) => void,
-  ): void;
-  takesBack(id: NodeId): void;
-  refuses(id: NodeId, reason: string): void;
-}
+import type { HelloTarget, LocalIdentity } from '../../transport/hello-parts.js';
+import type { ClusterIdentity } from '../cluster-identity.js';
+import type { Membership } from '../membership.js';
+import type { Peers } from '../peers.js';
 
 /** A node probes the others every second. After this number of probes, a follower asks the leader to add it again. */
 const probesBeforeFollower = 3;
 
 /**
  * Adds members again that have lost their volume. Such a node has a new volume and a list of initial members. It probes
- * these, and the members that have dialled it. It joins like any new server, but only if its old volume is not in use.
+ * the listed members, and the members that have dialled it. It joins like any new server, but only if its old volume is not in use.
  */
 export class Readmission {
   private readonly underWay = new Set<NodeId>();
-  /** How often each of them has probed this follower. */
+  /** How often each emptied member has probed this follower. */
   private readonly probes = new Map<NodeId, number>();
+  private readonly reasons: RepeatFilter;
 
   constructor(
-    private readonly id: NodeId,
-    private readonly ports: ReadmissionPorts,
-  ) {}
+    private readonly driver: Driver,
+    private readonly identity: Pick<ClusterIdentity, 'clusterId'>,
+    private readonly peers: Pick<Peers, 'isConnected' | 'probe'>,
+    private readonly membership: Pick<Membership, 'add'>,
+  ) {
+    this.reasons = new RepeatFilter(() => driver.clock.now());
+  }
 
   /** Another node has identified itself. `to` is null for a probe. */
   greeted(from: LocalIdentity, to: HelloTarget | null): void {
-    const { ports, underWay } = this;
-    const configuration = ports.configuration();
+    const { configuration } = this.driver.core;
     const member = findMember(configuration, from.nodeId);
     if (to !== null || member === undefined || member.incarnation === from.incarnation) return;
     // A node with an empty log can have this cluster's id already, if it has voted for a candidate. The candidate's
     // configuration contained the new volume, but was never committed.
-    const isFree = from.clusterId === null || from.clusterId === ports.clusterId();
-    if (!isFree || !asksToReturn(from) || underWay.has(member.id)) return;
-    if (!this.isResponsible(member.id)) return;
-
-    this.probes.delete(member.id);
-    underWay.add(member.id);
-    const end = () => underWay.delete(member.id);
-    const refuse = (reason: string) => {
-      end();
-      ports.refuses(member.id, reason);
-    };
-    const inUse = `${member.id} still runs with its old volume at ${member.address}: give the new node a different id`;
-    if (ports.isConnected(member.id)) {
-      refuse(inUse);
-      return;
-    }
-    ports.probe(member.address, (reply) => {
-      if ('identity' in reply && reply.identity.incarnation === member.incarnation) {
-        refuse(inUse);
-        return;
-      }
-      ports.takesBack(member.id);
-      ports.replace(member, from, configuration, (error) => {
-        if (error === null) end();
-        else refuse(error);
-      });
-    });
+    const isFree = from.clusterId === null || from.clusterId === this.identity.clusterId;
+    if (!isFree || !asksToReturn(from) || this.underWay.has(member.id)) return;
+    if (this.isResponsible(member.id)) void this.takeBack(member, from, configuration.index);
   }
 
   /**
@@ -84,10 +49,51 @@ export class Readmission {
    * reacted: the leader may not be in the node's list, or may run an older version.
    */
   private isResponsible(prober: NodeId): boolean {
-    const leader = this.ports.leader();
-    if (leader === null || leader === this.id) return leader !== null;
+    const { leader } = this.driver.core;
+    if (leader === null || leader === this.driver.id) return leader !== null;
     const probes = (this.probes.get(prober) ?? 0) + 1;
     this.probes.set(prober, probes);
     return probes > probesBeforeFollower;
+  }
+
+  /** Replaces the member's old volume by that of `emptied`, if the configuration still has the index `expectedIndex`. */
+  private async takeBack(
+    member: Member,
+    emptied: LocalIdentity,
+    expectedIndex: LogIndex,
+  ): Promise<void> {
+    const { id, address, role, promote } = member;
+    this.probes.delete(id);
+    this.underWay.add(id);
+    try {
+      if (this.peers.isConnected(id) || (await this.answersWithOldVolume(member))) {
+        this.refuse(
+          id,
+          `${id} still runs with its old volume at ${address}: give the new node a different id`,
+        );
+        return;
+      }
+      this.driver.tell({ type: 'taking-back', peer: id });
+      const learner = role === 'learner' && !promote;
+      await this.membership.add(
+        { id, address: emptied.address ?? address, learner },
+        { expectedIndex },
+      );
+    } catch (error) {
+      // Another member has added the node already, or the node's next probe is compared with the new configuration.
+      const isOutdated = error instanceof RaftError && error.code === 'configuration-changed';
+      if (!isOutdated) this.refuse(id, messageOf(error));
+    } finally {
+      this.underWay.delete(id);
+    }
+  }
+
+  private async answersWithOldVolume({ address, incarnation }: Member): Promise<boolean> {
+    const reply = await this.peers.probe(address);
+    return 'identity' in reply && reply.identity.incarnation === incarnation;
+  }
+
+  private refuse(peer: NodeId, reason: string): void {
+    if (this.reasons.isNew(reason)) this.driver.tell({ type: 'not-taken-back', peer, reason });
   }
 }

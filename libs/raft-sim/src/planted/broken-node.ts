@@ -1,5 +1,13 @@
-import type { InitialMember, LogIndex, Message, NodeId, Outcome, Term } from '@quorate/raft';
-import type { AddressBook, FounderPorts, Outbound, Replica } from '@quorate/raft/internals';
+import type {
+  InitialMember,
+  LogIndex,
+  LogStore,
+  Message,
+  NodeId,
+  Outcome,
+  Term,
+} from '@quorate/raft';
+import type { AddressBook, Outbound, Replica, Reply } from '@quorate/raft/internals';
 import type { Product } from '../product.js';
 
 /** Members of a node that planted faults change. Most are private. */
@@ -7,10 +15,12 @@ export interface Inside {
   readonly clock: { setTimer(delayMs: number, fire: () => void): void };
   readonly replica: Replica<unknown>;
   readonly peers: { readonly book: AddressBook; send(to: NodeId, message: Message): void };
-  readonly logIo: { write(...args: unknown[]): void };
-  readonly snapshotIo: { image(): Iterable<Uint8Array> };
-  readonly formation: {
-    readonly founder: { readonly list: readonly InitialMember[]; readonly ports: FounderPorts };
+  readonly snapshotOptions: { readonly machine: { snapshot(): Iterable<Uint8Array> } };
+  readonly founder: {
+    readonly list: readonly InitialMember[];
+    readonly waitMs: number;
+    readonly claims: { readonly otherCluster: string | null };
+    readonly peers: { probe(address: string): Promise<Reply> };
   };
   readonly featureSwitch: { membersWithout(name: string): readonly NodeId[]; look(): void };
   readonly driver: {
@@ -18,7 +28,7 @@ export interface Inside {
     readonly applier: { resumeAt(index: LogIndex): void };
     readonly clusterClock: { intervalMs(): number };
     readonly outbox: { hold(outbound: Outbound): void; release(write: number): void };
-    readonly writer: { whenDurable(act: () => void): void };
+    readonly writer: { readonly log: LogStore; whenDurable(): Promise<boolean> };
     readonly calls: {
       readonly reads: { serveFrom(index: LogIndex, reads: readonly unknown[]): void };
       readonly proposals: { sendAgain(proposal: unknown, outcome: Outcome): void };

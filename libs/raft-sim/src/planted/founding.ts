@@ -1,23 +1,22 @@
 import type { FoundingClaim } from '@quorate/raft';
-import type { FounderPorts, Reply } from '@quorate/raft/internals';
+import type { Reply } from '@quorate/raft/internals';
 import type { Product } from '../product.js';
-import { withNode } from './broken-node.js';
+import { type Inside, withNode } from './broken-node.js';
 import type { Planted } from './planted.js';
 import { wrongLists } from './conditions.js';
 
 type Claimed = (reply: Reply, blank: FoundingClaim, id: string) => Reply;
 
 /** The product with a founder that gets changed answers from the other nodes. */
-function withAnswers(claimed: Claimed, changed: Partial<FounderPorts> = {}): Partial<Product> {
-  return withNode(({ formation }) => {
-    const { list: initialMembers, ports } = formation.founder;
+function withAnswers(claimed: Claimed, changed: Partial<Inside['founder']> = {}): Partial<Product> {
+  return withNode(({ founder }) => {
+    const { list: initialMembers, peers } = founder;
     const blank = { initialMembers, contactedBy: null };
-    const ask = ports.probe.bind(ports);
-    const probe: FounderPorts['probe'] = (address, done) => {
+    const probe = async (address: string) => {
       const asked = initialMembers.find((each) => each.address === address)?.id ?? '';
-      ask(address, (reply) => done(claimed(reply, blank, asked)));
+      return claimed(await peers.probe(address), blank, asked);
     };
-    Object.assign(ports, changed, { probe });
+    Object.assign(founder, changed, { peers: { probe } });
   });
 }
 
@@ -48,7 +47,7 @@ export const foundingFaults: readonly Planted[] = [
         if (!('identity' in reply)) return reply;
         return { identity: { ...reply.identity, founding, clusterId: null } };
       },
-      { claim: () => ({ contactedBy: null }) },
+      { claims: { otherCluster: null } },
     ),
     breaks: ['oneCluster', 'goodMessages'],
     weather: { hasInitialMembers: true },

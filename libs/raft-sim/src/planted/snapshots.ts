@@ -73,11 +73,13 @@ export const snapshotFaults: readonly Planted[] = [
   {
     name: 'saves-before-the-log',
     what: 'saves a snapshot before the log is durable up to its index, so a node cannot detect at its start that its log is too old',
-    product: withNode(({ driver: { writer }, logIo: log, clock }) => {
-      writer.whenDurable = (act) => act();
+    product: withNode(({ driver: { writer }, clock }) => {
+      const { log } = writer;
+      writer.whenDurable = () => Promise.resolve(true);
       // Simulates a slower disk for the log. Otherwise the log is nearly always durable first.
       const write = log.write.bind(log);
-      log.write = (...args) => clock.setTimer(100, () => write(...args));
+      log.write = (...args) =>
+        new Promise((resolve) => clock.setTimer(100, () => resolve(write(...args))));
     }),
     breaks: ['recovery'],
     weather: snapshotsOnFailingDisks,
@@ -85,10 +87,10 @@ export const snapshotFaults: readonly Planted[] = [
   {
     name: 'takes-the-state-later-than-its-index',
     what: 'a snapshot contains commands that were applied while it was written',
-    product: withNode(({ snapshotIo }) => {
-      const image = snapshotIo.image.bind(snapshotIo);
+    product: withNode(({ snapshotOptions: { machine } }) => {
+      const image = machine.snapshot.bind(machine);
       // Reads the state when the second chunk is needed, not when the snapshot begins.
-      snapshotIo.image = function* () {
+      machine.snapshot = function* () {
         yield* [...image()].slice(0, 1);
         yield* [...image()].slice(1);
       };

@@ -2,10 +2,14 @@ import type { NodeId } from '../core/entry.js';
 import type { HelloRefusal } from '../transport/handshake.js';
 import type { LocalIdentity, HelloTarget } from '../transport/hello-parts.js';
 import { isTemporary, type PeerDirectory } from '../transport/peer-directory.js';
-import type { RunnerEvent } from '../node/event.js';
+import type { Driver } from '../node/driver.js';
 import { RepeatFilter } from '../node/watching/repeat-filter.js';
 import type { AddressBook } from './address-book.js';
+import type { AddressRecorder } from './address-recorder.js';
+import { whyTooOld } from './features/support.js';
 import type { CheckedAddress } from './member-address.js';
+import type { Peers } from './peers.js';
+import type { RollbackWatch } from './rollback-watch.js';
 
 /**
  * A refused copy tries again at least once a second. After this time without an attempt, it no longer counts as
@@ -22,22 +26,6 @@ export interface RefusedCopy {
   readonly original: string;
 }
 
-export interface PeerAddressesPorts {
-  now(): number;
-  /** This node's own identity. */
-  identity(): LocalIdentity;
-  probe(address: string): Promise<LocalIdentity>;
-  /** A member has accepted a connection from this node. */
-  answered(member: LocalIdentity): void;
-  /** Why the dialer's program cannot be a member; null if it can. */
-  whyTooOld?(dialer: LocalIdentity): string | null;
-  /** The addresses at which to dial members may have changed. */
-  moved(): void;
-  /** The configuration may have to be corrected. */
-  learned(): void;
-  event(event: RunnerEvent): void;
-}
-
 /**
  * Connects the transport with the address book: answers the transport's questions, and probes addresses for the book.
  */
@@ -49,14 +37,17 @@ export class PeerAddresses implements PeerDirectory {
   private readonly programRefusals = new Map<NodeId, string>();
 
   constructor(
+    private readonly driver: Driver,
     private readonly book: AddressBook,
-    private readonly ports: PeerAddressesPorts,
+    private readonly peers: Peers,
+    private readonly recorder: AddressRecorder,
+    private readonly rollbacks: RollbackWatch,
   ) {
-    this.refusals = new RepeatFilter(() => ports.now());
+    this.refusals = new RepeatFilter(() => driver.clock.now());
   }
 
   get copies(): readonly RefusedCopy[] {
-    const since = this.ports.now() - copyGoneMs;
+    const since = this.driver.clock.now() - copyGoneMs;
     return [...this.refused.values()].filter(({ at }) => at > since).map(({ copy }) => copy);
   }
 
@@ -74,8 +65,9 @@ export class PeerAddresses implements PeerDirectory {
     this.programRefusals.delete(peer);
     const unsure = this.book.answered(peer, address, identity);
     if (unsure.length > 0) this.check(identity, unsure);
-    this.ports.answered(identity);
-    this.ports.learned();
+    this.peers.answered(identity);
+    this.rollbacks.answered(identity);
+    this.recorder.look();
   }
 
   failed(peer: NodeId, address: string, refusal: HelloRefusal | null): void {
@@ -83,7 +75,7 @@ export class PeerAddresses implements PeerDirectory {
     if (refusal?.code === 'older-program') this.programRefusals.set(peer, refusal.message);
     else this.programRefusals.delete(peer);
     if (refusal?.code !== 'copy' || !this.refusals.isNew(refusal.message)) return;
-    this.ports.event({ type: 'refused-as-copy', peer, reason: refusal.message });
+    this.driver.tell({ type: 'refused-as-copy', peer, reason: refusal.message });
   }
 
   closed(peer: NodeId): void {
@@ -100,18 +92,17 @@ export class PeerAddresses implements PeerDirectory {
     const verdict = this.book.judge(dialer);
     switch (verdict.type) {
       case 'accepted': {
-        const message = this.ports.whyTooOld?.(dialer) ?? null;
+        const message = this.whyTooOld(dialer);
         return message === null ? null : { code: 'older-program', message };
       }
       case 'unchecked': {
         this.check(dialer, verdict.addresses);
-        const { nodeId } = this.ports.identity();
-        const message = `${nodeId} first checks whether another process answers as ${id}`;
+        const message = `${this.driver.id} first checks whether another process answers as ${id}`;
         return { code: 'unchecked', message };
       }
       case 'copy': {
         const { original } = verdict;
-        this.refused.set(id, { copy: { id, address, original }, at: this.ports.now() });
+        this.refused.set(id, { copy: { id, address, original }, at: this.driver.clock.now() });
         return {
           code: 'copy',
           message:
@@ -121,6 +112,11 @@ export class PeerAddresses implements PeerDirectory {
         };
       }
     }
+  }
+
+  /** Why the peer's program cannot be a member; null if it can. */
+  whyTooOld(peer: LocalIdentity): string | null {
+    return whyTooOld(peer.nodeId, peer, this.driver.core.committedConfiguration);
   }
 
   /**
@@ -142,17 +138,14 @@ export class PeerAddresses implements PeerDirectory {
     const check = asked.then((answers) => {
       this.checks.delete(nodeId);
       this.book.checked(process, answers);
-      this.ports.moved();
-      this.ports.learned();
+      this.peers.dial();
+      this.recorder.look();
     });
     this.checks.set(nodeId, check);
   }
 
   private async ask(address: string): Promise<CheckedAddress> {
-    try {
-      return { address, identity: await this.ports.probe(address) };
-    } catch {
-      return { address, identity: null };
-    }
+    const reply = await this.peers.probe(address);
+    return { address, identity: 'identity' in reply ? reply.identity : null };
   }
 }

@@ -1,4 +1,3 @@
-import type { RaftCore } from '../core/raft-core.js';
 import type { LocalIdentity } from '../transport/hello-parts.js';
 import type { Driver } from '../node/driver.js';
 import type { ClusterIdentity } from './cluster-identity.js';
@@ -10,15 +9,15 @@ import type { Notes } from './notes.js';
  */
 export class RollbackWatch {
   constructor(
-    private readonly identity: Pick<ClusterIdentity, 'id' | 'incarnation' | 'clusterId'>,
-    private readonly core: Pick<RaftCore, 'acknowledged' | 'rollback'>,
-    private readonly driver: Pick<Driver, 'step'>,
+    private readonly driver: Driver,
+    private readonly identity: ClusterIdentity,
     private readonly notes: Notes,
   ) {}
 
   /** The fields for this node's handshakes. */
   get report(): Pick<LocalIdentity, 'acknowledged' | 'isRolledBack'> {
-    return { acknowledged: this.core.acknowledged, isRolledBack: this.core.rollback !== null };
+    const { acknowledged, rollback } = this.driver.core;
+    return { acknowledged, isRolledBack: rollback !== null };
   }
 
   /** A peer has dialled this node. */
@@ -41,7 +40,7 @@ export class RollbackWatch {
 
   /** Call this after each step of the core. */
   stepped(): void {
-    const { rollback } = this.core;
+    const { rollback } = this.driver.core;
     if (rollback !== this.notes.current.rollback) this.notes.change({ rollback });
   }
 }

@@ -1,10 +1,11 @@
 import { findMember, firstClusterOf } from '../core/configuration.js';
+import type { NodeId } from '../core/entry.js';
 import type { CoreEvent } from '../core/event.js';
 import type { CoreOptions, Tuning } from '../core/options.js';
 import { RaftCore } from '../core/raft-core.js';
-import type { RaftError } from '../errors.js';
-import type { LocalIdentity } from '../transport/hello-parts.js';
+import { RaftError } from '../errors.js';
 import { Autopilot } from '../cluster/autopilot/autopilot.js';
+import { bounded } from './calls/bounded.js';
 import { Caller } from './calls/caller.js';
 import { schedulerOf, systemClock } from './clock.js';
 import { AddressBook } from '../cluster/address-book.js';
@@ -20,14 +21,13 @@ import { RollbackWatch } from '../cluster/rollback-watch.js';
 import { Driver } from './driver.js';
 import type { RunnerEvent } from './event.js';
 import { FeatureSwitch } from '../cluster/features/features.js';
-import { adviceBesideOldCalls, mustSupport, whyTooOld } from '../cluster/features/support.js';
+import { adviceBesideOldCalls, mustSupport } from '../cluster/features/support.js';
 import { FoundingClaims } from '../cluster/founding/claims.js';
 import { Founder } from '../cluster/founding/founder.js';
 import { Readmission } from '../cluster/founding/readmission.js';
 import { messageOf } from '../any-error.js';
 import type { Clock, RaftNodeOptions } from './options.js';
 import { unreadinessOf } from './readiness.js';
-import { release } from './release.js';
 import { Replica } from '../replica/sessions/replica.js';
 import { Sessions } from '../replica/sessions/sessions.js';
 import {
@@ -61,6 +61,9 @@ export interface SimulatedNodeOptions<Result> extends RaftNodeOptions<Result> {
   /** Called when the parts are connected, and before any of them runs. It may watch them, or plant a fault. */
   readonly beforeStart?: (parts: NodeParts<Result>) => void;
 }
+
+/** How long a closing node waits for its transport and its stores, in milliseconds. */
+const releaseMs = 5000;
 
 const standardCore = (options: CoreOptions) => new RaftCore(options);
 
@@ -203,39 +206,17 @@ export class NodeParts<Result> {
     this.driver = driver;
     this.caller = caller;
     this.admission = new Admission(identity, driver, this.ring);
-    this.rollbacks = new RollbackWatch(identity, core, driver, notes);
+    this.rollbacks = new RollbackWatch(driver, identity, notes);
     this.sessions = new Sessions(caller, clock);
     this.snapshots = new OwnSnapshots(snapshots, driver, caller);
     this.handover = new Handover(core, peers, caller);
-    this.featureSwitch = new FeatureSwitch({ id, program: settings, core, peers, caller, clock });
-    const judgeProgram = (peer: LocalIdentity) =>
-      whyTooOld(peer.nodeId, peer, core.committedConfiguration);
-
-    this.recorder = new AddressRecorder({
-      caller,
-      clock,
-      book,
-      configuration: () => core.configuration,
-      identity: () => identity.local(),
-      event,
-    });
-    this.addresses = new PeerAddresses(book, {
-      now,
-      identity: () => identity.local(),
-      probe: (address) => transport.probe(address),
-      answered: (member) => {
-        peers.answered(member);
-        this.rollbacks.answered(member);
-      },
-      whyTooOld: judgeProgram,
-      moved: () => peers.dial(),
-      learned: () => this.recorder.look(),
-      event,
-    });
+    this.featureSwitch = new FeatureSwitch(settings, driver, caller, peers);
+    this.recorder = new AddressRecorder(driver, caller, identity, book);
+    this.addresses = new PeerAddresses(driver, book, peers, this.recorder, this.rollbacks);
     this.membership = new Membership(caller, identity, {
       probe: (address) => transport.probe(address),
       refusalOf: (server) => this.addresses.copyRefusalOf(server),
-      whyTooOld: judgeProgram,
+      whyTooOld: (server) => this.addresses.whyTooOld(server),
     });
     this.claims = new FoundingClaims(initialMembers, driver, identity, peers, notes);
     this.founder = new Founder(settings, driver, caller, identity, peers, this.claims);
@@ -411,11 +392,32 @@ export class NodeParts<Result> {
     driver.stop();
     this.notes.stop();
     try {
-      await release({ ...this.options, idle: () => driver.idle() }, clock);
+      const timedOut = () => stillOpen(driver.id);
+      await bounded(this.release(), { clock, timeoutMs: releaseMs, timedOut });
     } finally {
       this.ring.close();
       this.statuses.close();
       this.settleClosed();
     }
   }
+
+  /** Closes the transport and the stores, in an order that interrupts no write. */
+  private async release(): Promise<void> {
+    const { transport, snapshots, log } = this.options;
+    try {
+      await transport.close();
+    } finally {
+      await this.driver.idle();
+      try {
+        await snapshots?.close();
+      } finally {
+        await log.close();
+      }
+    }
+  }
+}
+
+function stillOpen(id: NodeId): RaftError {
+  const message = `${id} could not close its connections and log within ${releaseMs} ms. End the process to let go of them.`;
+  return new RaftError('deadline', message, { outcome: 'unknown', retryable: false });
 }

@@ -1,12 +1,11 @@
-import type { Caller } from './calls/caller.js';
 import type { Features } from '../cluster/features/features.js';
 import { callOptions, warnOfUnknown, warnOnce } from './mistakes.js';
+import type { NodeParts } from './node-parts.js';
 import type { CallOptions } from './options.js';
 import { newClaimant, onceFeature } from '../replica/sessions/claims.js';
 import { oncePerPeriodFeature, runKey } from '../replica/sessions/jobs.js';
 import { isKey } from '../replica/sessions/session-entry.js';
 import { sessionRules } from '../replica/sessions/session-rules.js';
-import type { Sessions } from '../replica/sessions/sessions.js';
 import { must } from './settings.js';
 
 /** A node from which the cluster has heard nothing for this time no longer holds back the next runs of its job. */
@@ -26,15 +25,10 @@ export interface Period {
   readonly waitForCompletion?: boolean | undefined;
 }
 
-interface Parts<Result> {
-  readonly caller: Pick<Caller<Result>, 'begin'>;
-  readonly sessions: Pick<Sessions<Result>, 'open' | 'wins'>;
-}
-
 /** See `RaftNode.oncePerPeriod`. */
 export async function oncePerPeriod<Result, T>(
   node: { readonly features: Features; barrier(options: CallOptions): Promise<unknown> },
-  { caller, sessions }: Parts<Result>,
+  { caller, sessions }: NodeParts<Result>,
   period: Period,
   work: () => T | Promise<T>,
   options: CallOptions,

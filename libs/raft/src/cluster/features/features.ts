@@ -1,12 +1,13 @@
 import { everyMember, type PlacedConfiguration } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
-import type { RaftCore } from '../../core/raft-core.js';
 import { RaftError } from '../../errors.js';
 import type { CallTerms } from '../../node/calls/call.js';
 import type { Caller } from '../../node/calls/caller.js';
-import type { Peers } from '../peers.js';
-import type { CallOptions, SteadyClock } from '../../node/options.js';
+import { sleep } from '../../node/clock.js';
+import type { Driver } from '../../node/driver.js';
+import type { CallOptions } from '../../node/options.js';
 import { checkedNeeds, must } from '../../node/settings.js';
+import type { Peers } from '../peers.js';
 import { lacking, type WithFeatures } from './support.js';
 
 const retryMs = 50;
@@ -32,15 +33,6 @@ export interface Features {
   require(name: string, options?: CallOptions): Promise<void>;
 }
 
-export interface FeatureSwitchParts {
-  readonly id: NodeId;
-  readonly program: WithFeatures;
-  readonly core: Pick<RaftCore, 'configuration' | 'committedConfiguration' | 'leader'>;
-  readonly peers: Pick<Peers, 'programOf'>;
-  readonly caller: Pick<Caller<never>, 'begin' | 'prepare' | 'order' | 'read'>;
-  readonly clock: SteadyClock;
-}
-
 /** On the leader, switches a feature on as soon as all members have it. */
 export class FeatureSwitch implements Features {
   private cancelTimer: (() => void) | null = null;
@@ -48,14 +40,18 @@ export class FeatureSwitch implements Features {
   /** A configuration that has all features of this program, so that `look` has nothing to compare. */
   private complete: PlacedConfiguration | null = null;
 
-  constructor(private readonly parts: FeatureSwitchParts) {}
+  constructor(
+    private readonly program: WithFeatures,
+    private readonly driver: Driver,
+    private readonly caller: Caller<unknown>,
+    private readonly peers: Peers,
+  ) {}
 
   get status(): FeaturesStatus {
-    const { program, core } = this.parts;
-    const committed = core.committedConfiguration;
+    const committed = this.driver.core.committedConfiguration;
     return {
       enabled: committed.features ?? [],
-      waiting: lacking(program, committed).map((feature) => ({
+      waiting: lacking(this.program, committed).map((feature) => ({
         feature,
         members: this.membersWithout(feature),
       })),
@@ -63,12 +59,13 @@ export class FeatureSwitch implements Features {
   }
 
   has(name: string): boolean {
-    return this.parts.core.committedConfiguration.features?.includes(name) === true;
+    return this.driver.core.committedConfiguration.features?.includes(name) === true;
   }
 
   async require(name: string, options: CallOptions = {}): Promise<void> {
     if (this.has(name)) return;
-    const { program, caller, clock, peers } = this.parts;
+    const { program, caller, peers } = this;
+    const { clock } = this.driver;
     const isOwn = program.features?.includes(name) === true;
     must(isOwn, `the feature ${name}`, 'listed in raftExtensions.features');
     const terms = caller.begin(options);
@@ -81,14 +78,14 @@ export class FeatureSwitch implements Features {
       if (older.length > 0 || (members.length > 0 && clock.now() >= downAt)) {
         throw stillOff(name, members, older);
       }
-      await caller.prepare(new Promise<void>((done) => clock.setTimer(retryMs, done)), terms);
+      await caller.prepare(sleep(clock, retryMs), terms);
     }
   }
 
   /** Call this when the leader, the members or the connections may have changed. */
   look(delayMs = 0): void {
     if (this.cancelTimer !== null || this.ready().length === 0) return;
-    this.cancelTimer = this.parts.clock.setTimer(delayMs, () => void this.switchOn());
+    this.cancelTimer = this.driver.clock.setTimer(delayMs, () => void this.switchOn());
   }
 
   stop(): void {
@@ -98,30 +95,31 @@ export class FeatureSwitch implements Features {
 
   private catchUp(terms: CallTerms): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.parts.caller.read(() => undefined, checkedNeeds({}), terms, { resolve, reject });
+      this.caller.read(() => undefined, checkedNeeds({}), terms, { resolve, reject });
     });
   }
 
   /** The features that this node can switch on now. */
   private ready(): readonly string[] {
-    const { id, core, program } = this.parts;
+    const { id, core } = this.driver;
     const { configuration, leader } = core;
     if (leader !== id || configuration === this.complete || this.stopped.signal.aborted) return [];
-    const off = lacking(program, configuration);
+    const off = lacking(this.program, configuration);
     if (off.length === 0) this.complete = configuration;
     return off.filter((name) => this.membersWithout(name).length === 0);
   }
 
   /** Includes members that are not connected, because they may return with any program. */
   private membersWithout(name: string): readonly NodeId[] {
-    const { id: self, core, peers } = this.parts;
+    const { id: self, core } = this.driver;
     return everyMember(core.configuration)
       .map(({ id }) => id)
-      .filter((id) => id !== self && peers.programOf(id)?.features?.includes(name) !== true);
+      .filter((id) => id !== self && this.peers.programOf(id)?.features?.includes(name) !== true);
   }
 
   private async switchOn(): Promise<void> {
-    const { core, caller } = this.parts;
+    const { caller } = this;
+    const { core } = this.driver;
     // The index makes sure that the members are still those that were checked.
     const change = { changes: [], expectedIndex: core.configuration.index, features: this.ready() };
     try {

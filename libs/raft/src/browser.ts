@@ -64,7 +64,6 @@ export {
   type StorageErrorCode,
 } from './errors.js';
 export type { Autopilot } from './cluster/autopilot/autopilot.js';
-export type { AutopilotOptions } from './cluster/autopilot/options.js';
 export type { Kept, KeptBecause, Peer, Plan } from './cluster/autopilot/plan.js';
 export type { Proposed } from './node/proposed.js';
 export type {
@@ -83,6 +82,7 @@ export type {
 } from './cluster/membership.js';
 export type { RefusedCopy } from './cluster/peer-addresses.js';
 export type {
+  AutopilotOptions,
   BootstrapOptions,
   CallOptions,
   Clock,
@@ -107,8 +107,9 @@ export type {
   Restoration,
   StateMachine,
 } from './node/state-machine.js';
-export type { PeerConnection, RaftStatus } from './node/status.js';
-export type { Features, FeaturesStatus } from './cluster/features/features.js';
+export type { PeerConnection } from './cluster/peers.js';
+export type { RaftStatus } from './node/status.js';
+export type { Features, FeaturesStatus } from './cluster/features.js';
 export { Deadlines, type Urgency } from './replica/time/deadlines.js';
 export type { LaterEvents } from './node/watching/event-ring.js';
 export { type HistogramData, quantile } from './node/watching/histogram.js';

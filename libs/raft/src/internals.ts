@@ -28,7 +28,7 @@ export type { RaftState } from './core/raft-state.js';
 export type { ReadNeeds } from './node/calls/call.js';
 export { systemClock } from './node/clock.js';
 export { AddressBook } from './cluster/address-book.js';
-export { exchangeDigests } from './cluster/exchange-digests.js';
+export { exchangeDigests } from './node/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';
 export type { Applied } from './replica/sessions/applied.js';
 export type { NodeParts } from './node/node-parts.js';

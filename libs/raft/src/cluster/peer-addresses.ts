@@ -6,7 +6,7 @@ import type { Driver } from '../node/driver.js';
 import { RepeatFilter } from '../node/watching/repeat-filter.js';
 import type { AddressBook } from './address-book.js';
 import type { AddressRecorder } from './address-recorder.js';
-import { whyTooOld } from './features/support.js';
+import { whyTooOld } from '../replica/features.js';
 import type { CheckedAddress } from './member-address.js';
 import type { Peers } from './peers.js';
 import type { RollbackWatch } from './rollback-watch.js';

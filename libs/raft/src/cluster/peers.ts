@@ -4,11 +4,15 @@ import type { NodeId } from '../core/entry.js';
 import { isResponse, type Message } from '../core/message.js';
 import type { LocalIdentity } from '../transport/hello-parts.js';
 import type { PeerAddress, PeerState, Transport } from '../transport/transport.js';
-import { whyTooOld, type WithFeatures } from './features/support.js';
-import type { PeerConnection } from '../node/status.js';
+import { whyTooOld, type WithFeatures } from '../replica/features.js';
 import type { Tapping } from '../node/watching/tap.js';
 import type { AddressBook } from './address-book.js';
 import type { Reply } from './founding/rule.js';
+
+/** The connection that carries this node's requests to a peer. */
+export interface PeerConnection extends PeerState {
+  readonly id: NodeId;
+}
 
 const unconnected: PeerState = { connected: false, error: null, protocol: null };
 

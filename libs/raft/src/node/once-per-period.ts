@@ -1,4 +1,4 @@
-import type { Features } from '../cluster/features/features.js';
+import type { Features } from '../cluster/features.js';
 import { callOptions, warnOfUnknown, warnOnce } from './mistakes.js';
 import type { NodeParts } from './node-parts.js';
 import type { CallOptions } from './options.js';

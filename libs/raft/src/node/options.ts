@@ -6,7 +6,6 @@ import type { SnapshotStore } from '../storage/snapshot-store.js';
 import type { InitialMember } from '../transport/hello-parts.js';
 import type { ResultCodec } from '../replica/sessions/kept-result.js';
 import type { Transport } from '../transport/transport.js';
-import type { AutopilotOptions } from '../cluster/autopilot/options.js';
 import type { StateMachine } from './state-machine.js';
 
 /** A monotonic clock with timers. */
@@ -97,6 +96,39 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
   readonly clock?: Clock;
   /** Returns a random number in [0, 1), for example for election timeouts. Default `Math.random`. */
   readonly random?: () => number;
+}
+
+/**
+ * By default, a node waits for this time, in milliseconds, before it founds a cluster. If it is a member of an
+ * existing cluster, other members contact it every second.
+ */
+export const quietMs = 2000;
+
+/** When a leader removes dead servers automatically. */
+export interface AutopilotOptions {
+  /**
+   * A server is dead if its leader has received nothing from it for this time, in milliseconds. At least the
+   * longest election timeout.
+   */
+  readonly removeDeadAfterMs: number;
+  /**
+   * The minimum number of voters. Default: the majority of the largest number of voters that the cluster has had
+   * under its current leader, and at least 3.
+   */
+  readonly minVoters?: number;
+  /** Time between a committed change of the configuration and the next removal, in milliseconds. Default 10,000. */
+  readonly stabilizationMs?: number;
+  /** Time between two checks, in milliseconds. Default 1000. */
+  readonly intervalMs?: number;
+  /** Remove nothing, only report the event `autopilot-would-remove`. Default false. */
+  readonly dryRun?: boolean;
+}
+
+export const defaultAutopilot = { stabilizationMs: 10_000, intervalMs: 1000, dryRun: false };
+
+/** The options with their defaults. `minVoters` is null if it follows from the cluster's size. */
+export interface AutopilotRules extends Required<Omit<AutopilotOptions, 'minVoters'>> {
+  readonly minVoters: number | null;
 }
 
 /** How long a call may take, and whether another node may serve it. */

@@ -4,7 +4,7 @@ import type { SnapshotInfo } from '../core/snapshot.js';
 import type { Autopilot } from '../cluster/autopilot/autopilot.js';
 import type { Membership } from '../cluster/membership.js';
 import type { DroppedEvents, RaftEvent } from './event.js';
-import type { Features } from '../cluster/features/features.js';
+import type { Features } from '../cluster/features.js';
 import { LogView } from './log-view.js';
 import { plainOptions, readOptions, warnOfUnknown } from './mistakes.js';
 import { NodeParts } from './node-parts.js';

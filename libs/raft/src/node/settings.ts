@@ -11,15 +11,18 @@ import {
 } from '../core/options.js';
 import { RaftError } from '../errors.js';
 import type { InitialMember } from '../transport/hello-parts.js';
+import { nodeOptions, warnOfUnknown, warnOfUnusedExtensions } from './mistakes.js';
+import type { ReadNeeds } from './calls/call.js';
 import {
   type AutopilotOptions,
   type AutopilotRules,
+  type Consistency,
   defaultAutopilot,
-} from '../cluster/autopilot/options.js';
-import { quietMs } from '../cluster/founding/rule.js';
-import { nodeOptions, warnOfUnknown, warnOfUnusedExtensions } from './mistakes.js';
-import type { ReadNeeds } from './calls/call.js';
-import type { Consistency, FailureOptions, RaftNodeOptions, ReadOptions } from './options.js';
+  type FailureOptions,
+  quietMs,
+  type RaftNodeOptions,
+  type ReadOptions,
+} from './options.js';
 import { isKey } from '../replica/sessions/session-entry.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from '../replica/sessions/session-rules.js';
 import type { SnapshotMachine } from './state-machine.js';

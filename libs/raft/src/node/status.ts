@@ -1,14 +1,8 @@
-import type { NodeId } from '../core/entry.js';
 import type { CoreStatus } from '../core/status.js';
 import type { LeaderHint } from '../errors.js';
-import type { PeerState } from '../transport/transport.js';
 import type { RefusedCopy } from '../cluster/peer-addresses.js';
+import type { PeerConnection } from '../cluster/peers.js';
 import type { SessionsStatus } from '../replica/sessions/session-event.js';
-
-/** The connection that carries this node's requests to a peer. */
-export interface PeerConnection extends PeerState {
-  readonly id: NodeId;
-}
 
 /** The state of a node at one time. */
 export interface RaftStatus extends Omit<CoreStatus, 'leader'> {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '../any-error.js';
-import { quietMs } from '../cluster/founding/rule.js';
+import { quietMs } from '../node/options.js';
 import { checkId, invalid, must } from '../node/settings.js';
 import { warn } from '../platform.js';
 import { fileLog, fileSnapshots } from '../storage/disk-stores.js';

@@ -1,7 +1,7 @@
 import type { Configuration } from '../core/configuration.js';
 import type { LogIndex } from '../core/entry.js';
 import { CannotApplyError, type RaftError, RefusedCommandError } from '../errors.js';
-import { actionFeature, changesFeature } from '../cluster/features/support.js';
+import { actionFeature, changesFeature } from '../replica/features.js';
 import { onceFeature } from '../replica/sessions/claims.js';
 import { oncePerPeriodFeature } from '../replica/sessions/jobs.js';
 import type { KeyStore } from '../replica/sessions/keyed-results.js';

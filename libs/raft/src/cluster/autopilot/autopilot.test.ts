@@ -6,7 +6,7 @@ import {
   type TestNode,
 } from '../../node/test/cluster.js';
 import { FakeClock } from '../../node/test/fake-clock.js';
-import type { AutopilotOptions } from './options.js';
+import type { AutopilotOptions } from '../../node/options.js';
 
 let clock: FakeClock;
 let cluster: TestCluster;

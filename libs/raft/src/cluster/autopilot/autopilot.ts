@@ -3,9 +3,8 @@ import type { RaftCore } from '../../core/raft-core.js';
 import type { Membership } from '../membership.js';
 import type { Driver } from '../../node/driver.js';
 import { messageOf } from '../../any-error.js';
-import type { SteadyClock } from '../../node/options.js';
+import type { AutopilotRules, SteadyClock } from '../../node/options.js';
 import type { EventRing } from '../../node/watching/event-ring.js';
-import type { AutopilotRules } from './options.js';
 import { type Peer, plan, type Plan } from './plan.js';
 import { Tenure } from './tenure.js';
 

@@ -1,7 +1,7 @@
 import type { MemberRole } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import { majority } from '../../core/quorum.js';
-import type { AutopilotRules } from './options.js';
+import type { AutopilotRules } from '../../node/options.js';
 
 /** A cluster with fewer voters does not tolerate the failure of one. */
 const minimumVoters = 3;

@@ -4,7 +4,7 @@ import { RaftError, refusal } from '../../errors.js';
 import type { Caller } from '../../node/calls/caller.js';
 import { sleep } from '../../node/clock.js';
 import type { Driver } from '../../node/driver.js';
-import type { BootstrapOptions } from '../../node/options.js';
+import { type BootstrapOptions, quietMs } from '../../node/options.js';
 import { RepeatFilter } from '../../node/watching/repeat-filter.js';
 import type {
   FoundingClaim,
@@ -16,7 +16,7 @@ import type { ClusterIdentity } from '../cluster-identity.js';
 import type { Peers } from '../peers.js';
 import type { FoundingClaims } from './claims.js';
 import { howToForget, inWords, type Obstacle } from './obstacle.js';
-import { decideFounding, type FoundingDecision, quietMs, type Reply } from './rule.js';
+import { decideFounding, type FoundingDecision, type Reply } from './rule.js';
 
 /** Time between two rounds of probes of the other listed members, in milliseconds. */
 const roundMs = 1000;

@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { quietMs } from '../../node/options.js';
 import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
 import type { Obstacle } from './obstacle.js';
-import {
-  decideFounding,
-  type EmptyNode,
-  type FoundingDecision,
-  quietMs,
-  type Reply,
-} from './rule.js';
+import { decideFounding, type EmptyNode, type FoundingDecision, type Reply } from './rule.js';
 
 const listOf = (...ids: readonly string[]): InitialMember[] =>
   ids.map((id) => ({ id, address: `${id}:1` }));

@@ -1,14 +1,8 @@
 import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
-import { commonFeatures } from '../features/support.js';
+import { commonFeatures } from '../../replica/features.js';
 import { type Belonging, isSameList, type Obstacle } from './obstacle.js';
-
-/**
- * By default, a node waits for this time, in milliseconds, before it founds a cluster. If it is a member of an
- * existing cluster, other members contact it every second.
- */
-export const quietMs = 2000;
 
 /** The answer of a listed member to a probe, or why there was none. */
 export type Reply = { readonly identity: LocalIdentity } | { readonly error: string };

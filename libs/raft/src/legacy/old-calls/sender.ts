@@ -1,4 +1,4 @@
-import { actionFeature, changesFeature } from '../../cluster/features/support.js';
+import { actionFeature, changesFeature } from '../../replica/features.js';
 import { encode } from '../../values/tokens.js';
 import { callsText } from '../../typed/calls.js';
 import { own, type TypedResult } from '../../typed/commands.js';

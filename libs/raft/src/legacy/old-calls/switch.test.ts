@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { changesFeature } from '../../cluster/features/support.js';
+import { changesFeature } from '../../replica/features.js';
 import { RaftNode } from '../../node/raft-node.js';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';

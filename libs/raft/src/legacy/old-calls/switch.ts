@@ -1,7 +1,7 @@
 import { everyMember } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
-import { changesFeature } from '../../cluster/features/support.js';
+import { changesFeature } from '../../replica/features.js';
 import type { RaftNode } from '../../node/raft-node.js';
 import type { RaftStatus } from '../../node/status.js';
 import { warn } from '../../platform.js';

@@ -7,7 +7,7 @@ import type { Settle } from '../calls/call.js';
 import type { Driver } from '../driver.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { SnapshotMachine } from '../state-machine.js';
-import { StartedChunks } from './started-chunks.js';
+import { StartedChunks } from '../../replica/started-chunks.js';
 
 const firstRetryMs = 1000;
 const lastRetryMs = 60_000;

@@ -1,6 +1,6 @@
 import { type Configuration, decodeConfiguration } from '../../core/configuration.js';
 import type { Entry } from '../../core/entry.js';
-import { mustSupport } from '../../cluster/features/support.js';
+import { mustSupport } from '../features.js';
 import type { FailureOptions } from '../../node/options.js';
 import type { Proposed } from '../../node/proposed.js';
 import type {
@@ -10,7 +10,7 @@ import type {
   SnapshotMachine,
   StateMachine,
 } from '../../node/state-machine.js';
-import { StartedChunks } from '../../node/snapshots/started-chunks.js';
+import { StartedChunks } from '../started-chunks.js';
 import { Deadlines } from '../time/deadlines.js';
 import type { Applied } from './applied.js';
 import { applyWith } from './apply-with.js';

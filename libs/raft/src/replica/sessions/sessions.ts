@@ -1,7 +1,7 @@
 import { RaftError } from '../../errors.js';
 import type { CallTerms } from '../../node/calls/call.js';
 import type { Caller } from '../../node/calls/caller.js';
-import type { Features } from '../../cluster/features/features.js';
+import type { Features } from '../../cluster/features.js';
 import { callOptions, warnOfUnknown } from '../../node/mistakes.js';
 import type { CallOptions, Clock } from '../../node/options.js';
 import { checkCounter, checkKey, checkTtl } from '../../node/settings.js';

@@ -1,7 +1,7 @@
 /** The log of `replicate` holds one state without a name, and no store. README.md says how it moves. */
 import type { Configuration } from '../../core/configuration.js';
 import { CannotApplyError, RaftError } from '../../errors.js';
-import { actionFeature, changesFeature } from '../../cluster/features/support.js';
+import { actionFeature, changesFeature } from '../../replica/features.js';
 import { tryAgain } from '../sending/proposer.js';
 
 export const namedStatesFeature = 'named-states';

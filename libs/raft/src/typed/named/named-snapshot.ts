@@ -4,7 +4,7 @@
  */
 import type { LogIndex } from '../../core/entry.js';
 import { CannotApplyError } from '../../errors.js';
-import { StartedChunks } from '../../node/snapshots/started-chunks.js';
+import { StartedChunks } from '../../replica/started-chunks.js';
 import type { Restoration } from '../../node/state-machine.js';
 import { parseJson } from '../commands.js';
 import { namedMark } from './addressed.js';

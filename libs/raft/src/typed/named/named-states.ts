@@ -3,7 +3,7 @@ import type { LogIndex } from '../../core/entry.js';
 import { CannotApplyError, type RaftError, RefusedCommandError } from '../../errors.js';
 import { defaultTimeoutMs } from '../../node/calls/caller.js';
 import { schedulerOf, systemClock } from '../../node/clock.js';
-import { changesFeature } from '../../cluster/features/support.js';
+import { changesFeature } from '../../replica/features.js';
 import type { Clock } from '../../node/options.js';
 import type { RaftNode } from '../../node/raft-node.js';
 import { onceFeature } from '../../replica/sessions/claims.js';

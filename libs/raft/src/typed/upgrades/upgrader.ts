@@ -2,7 +2,7 @@ import { isError } from '../../any-error.js';
 import type { LogIndex } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
 import { bounded } from '../../node/calls/bounded.js';
-import { changesFeature } from '../../cluster/features/support.js';
+import { changesFeature } from '../../replica/features.js';
 import { warnOnce } from '../../node/mistakes.js';
 import type { ReadOptions } from '../../node/options.js';
 import { partsOf } from '../../node/raft-node.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TestCluster, until } from '../node/test/cluster.js';
+import { TestCluster, until } from './test/cluster.js';
 import { exchangeDigests } from './exchange-digests.js';
 
 test('a member gets the latest digest of each other member that has one and answers', async () => {

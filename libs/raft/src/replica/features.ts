@@ -1,5 +1,5 @@
-import type { Configuration } from '../../core/configuration.js';
-import { CannotApplyError } from '../../errors.js';
+import type { Configuration } from '../core/configuration.js';
+import { CannotApplyError } from '../errors.js';
 
 /** A program, or a configuration. */
 export type WithFeatures = Pick<Configuration, 'features'>;

@@ -1,14 +1,14 @@
-import { everyMember, type PlacedConfiguration } from '../../core/configuration.js';
-import type { NodeId } from '../../core/entry.js';
-import { RaftError } from '../../errors.js';
-import type { CallTerms } from '../../node/calls/call.js';
-import type { Caller } from '../../node/calls/caller.js';
-import { sleep } from '../../node/clock.js';
-import type { Driver } from '../../node/driver.js';
-import type { CallOptions } from '../../node/options.js';
-import { checkedNeeds, must } from '../../node/settings.js';
-import type { Peers } from '../peers.js';
-import { lacking, type WithFeatures } from './support.js';
+import { everyMember, type PlacedConfiguration } from '../core/configuration.js';
+import type { NodeId } from '../core/entry.js';
+import { RaftError } from '../errors.js';
+import type { CallTerms } from '../node/calls/call.js';
+import type { Caller } from '../node/calls/caller.js';
+import { sleep } from '../node/clock.js';
+import type { Driver } from '../node/driver.js';
+import type { CallOptions } from '../node/options.js';
+import { checkedNeeds, must } from '../node/settings.js';
+import type { Peers } from './peers.js';
+import { lacking, type WithFeatures } from '../replica/features.js';
 
 const retryMs = 50;
 /** Members dial each other every second. One that is not connected after this time counts as down. */

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
-import { decodeConfiguration, encodeConfiguration } from '../../core/configuration.js';
-import { fileLog } from '../../storage/disk-stores.js';
-import { memoryLog } from '../../storage/memory-log.js';
-import { recoverVolume } from '../../storage/recovery/recover.js';
-import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
-import type { RaftNodeOptions } from '../../node/options.js';
-import { RaftNode } from '../../node/raft-node.js';
-import { listOf, quickElections, TestCluster, until, word } from '../../node/test/cluster.js';
-import { Timers } from '../../node/test/timers.js';
+import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
+import { decodeConfiguration, encodeConfiguration } from '../core/configuration.js';
+import { fileLog } from '../storage/disk-stores.js';
+import { memoryLog } from '../storage/memory-log.js';
+import { recoverVolume } from '../storage/recovery/recover.js';
+import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
+import type { RaftNodeOptions } from '../node/options.js';
+import { RaftNode } from '../node/raft-node.js';
+import { listOf, quickElections, TestCluster, until, word } from '../node/test/cluster.js';
+import { Timers } from '../node/test/timers.js';
 
 let cluster: TestCluster;
 beforeEach(() => void (cluster = new TestCluster(quickElections)));

@@ -1,5 +1,5 @@
 import type { NodeId } from '../core/entry.js';
-import { partsOf, type RaftNode } from '../node/raft-node.js';
+import { partsOf, type RaftNode } from './raft-node.js';
 
 /**
  * Lets members compare a setting that must stay out of the log. The node gives this digest in all its handshakes from now

@@ -63,8 +63,7 @@ export {
   StorageError,
   type StorageErrorCode,
 } from './errors.js';
-export type { Autopilot } from './cluster/autopilot/autopilot.js';
-export type { Kept, KeptBecause, Peer, Plan } from './cluster/autopilot/plan.js';
+export type { Autopilot, Kept, KeptBecause, Peer, Plan } from './cluster/autopilot.js';
 export type { Proposed } from './node/proposed.js';
 export type {
   DroppedEvents,
@@ -112,11 +111,15 @@ export type { RaftStatus } from './node/status.js';
 export type { Features, FeaturesStatus } from './cluster/features.js';
 export { Deadlines, type Urgency } from './replica/time/deadlines.js';
 export type { LaterEvents } from './node/watching/event-ring.js';
-export { type HistogramData, quantile } from './node/watching/histogram.js';
 export type { LoggedEntry, LogRun, LogView } from './node/log-view.js';
-export type { RaftMetrics, Tally } from './node/watching/metrics.js';
+export {
+  type HistogramData,
+  type PeerTraffic,
+  quantile,
+  type RaftMetrics,
+  type Tally,
+} from './node/watching/metrics.js';
 export { isSeldom, type Marks, type Tap } from './node/watching/tap.js';
-export type { PeerTraffic } from './node/watching/traffic.js';
 export { memoryLog, type MemoryLogOptions } from './storage/memory-log.js';
 export type { Acknowledged } from './core/acknowledgements.js';
 export type { Rollback } from './core/options.js';

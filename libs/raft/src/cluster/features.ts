@@ -11,13 +11,13 @@ import type { Peers } from './peers.js';
 import { lacking, type WithFeatures } from '../replica/features.js';
 
 const retryMs = 50;
-/** Members dial each other every second. One that is not connected after this time counts as down. */
+/** Members dial each other every second. A member that is not connected after this time counts as down. */
 const connectMs = 1500;
 
 /** Which features of this program can be used. */
 export interface FeaturesStatus {
   readonly enabled: readonly string[];
-  /** The others, each with the members that lack it or are not connected to this node. */
+  /** The features that are off, each with the members that lack the feature or are not connected to this node. */
   readonly waiting: readonly { readonly feature: string; readonly members: readonly NodeId[] }[];
 }
 
@@ -120,7 +120,7 @@ export class FeatureSwitch implements Features {
   private async switchOn(): Promise<void> {
     const { caller } = this;
     const { core } = this.driver;
-    // The index makes sure that the members are still those that were checked.
+    // The index makes sure that the members have not changed since they were checked.
     const change = { changes: [], expectedIndex: core.configuration.index, features: this.ready() };
     try {
       const terms = caller.begin({ forward: false, signal: this.stopped.signal });

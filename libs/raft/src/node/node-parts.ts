@@ -1,53 +1,52 @@
+import { messageOf } from '../any-error.js';
+import { AddressBook } from '../cluster/address-book.js';
+import { AddressRecorder } from '../cluster/address-recorder.js';
+import { Admission } from '../cluster/admission.js';
+import { Autopilot } from '../cluster/autopilot.js';
+import { ClusterIdentity } from '../cluster/cluster-identity.js';
+import { FeatureSwitch } from '../cluster/features.js';
+import { FoundingClaims } from '../cluster/founding/claims.js';
+import { Founder } from '../cluster/founding/founder.js';
+import { Readmission } from '../cluster/founding/readmission.js';
+import { Handover } from '../cluster/handover.js';
+import { Membership } from '../cluster/membership.js';
+import { Notes } from '../cluster/notes.js';
+import { PeerAddresses } from '../cluster/peer-addresses.js';
+import { Peers, type PeerConnection } from '../cluster/peers.js';
+import { RollbackWatch } from '../cluster/rollback-watch.js';
 import { findMember, firstClusterOf } from '../core/configuration.js';
 import type { NodeId } from '../core/entry.js';
 import type { CoreEvent } from '../core/event.js';
 import type { CoreOptions, Tuning } from '../core/options.js';
 import { RaftCore } from '../core/raft-core.js';
 import { RaftError } from '../errors.js';
-import { Autopilot } from '../cluster/autopilot/autopilot.js';
+import { adviceBesideOldCalls, mustSupport } from '../replica/features.js';
+import { Replica } from '../replica/sessions/replica.js';
+import { Sessions } from '../replica/sessions/sessions.js';
 import { bounded } from './calls/bounded.js';
 import { Caller } from './calls/caller.js';
 import { schedulerOf, systemClock } from './clock.js';
-import { AddressBook } from '../cluster/address-book.js';
-import { AddressRecorder } from '../cluster/address-recorder.js';
-import { Admission } from '../cluster/admission.js';
-import { ClusterIdentity } from '../cluster/cluster-identity.js';
-import { Handover } from '../cluster/handover.js';
-import { Membership } from '../cluster/membership.js';
-import { Notes } from '../cluster/notes.js';
-import { PeerAddresses } from '../cluster/peer-addresses.js';
-import { type PeerConnection, Peers } from '../cluster/peers.js';
-import { RollbackWatch } from '../cluster/rollback-watch.js';
 import { Driver } from './driver.js';
 import type { RunnerEvent } from './event.js';
-import { FeatureSwitch } from '../cluster/features.js';
-import { adviceBesideOldCalls, mustSupport } from '../replica/features.js';
-import { FoundingClaims } from '../cluster/founding/claims.js';
-import { Founder } from '../cluster/founding/founder.js';
-import { Readmission } from '../cluster/founding/readmission.js';
-import { messageOf } from '../any-error.js';
 import type { Clock, RaftNodeOptions } from './options.js';
-import { unreadinessOf } from './readiness.js';
-import { Replica } from '../replica/sessions/replica.js';
-import { Sessions } from '../replica/sessions/sessions.js';
 import {
   checkedSettings,
   differences,
-  type Reconfiguration,
   reconfigured,
+  type Reconfiguration,
   type Settings,
 } from './settings.js';
 import {
-  type OpenedVolume,
   openVolume,
   restoreState,
   skipIndexes,
+  type OpenedVolume,
 } from './snapshots/open-volume.js';
 import { OwnSnapshots } from './snapshots/own-snapshots.js';
 import type { SnapshotOptions } from './snapshots/snapshot-taker.js';
-import type { RaftStatus } from './status.js';
+import { unreadinessOf, type RaftStatus } from './status.js';
 import { EventRing } from './watching/event-ring.js';
-import { LatestWatch } from './watching/latest-watch.js';
+import { LatestWatch } from './watching/feed.js';
 import { RepeatFilter } from './watching/repeat-filter.js';
 import { Tapping } from './watching/tap.js';
 

@@ -1,7 +1,7 @@
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import type { Tuning } from '../core/options.js';
 import type { SnapshotInfo } from '../core/snapshot.js';
-import type { Autopilot } from '../cluster/autopilot/autopilot.js';
+import type { Autopilot } from '../cluster/autopilot.js';
 import type { Membership } from '../cluster/membership.js';
 import type { DroppedEvents, RaftEvent } from './event.js';
 import type { Features } from '../cluster/features.js';
@@ -32,9 +32,8 @@ import {
 } from './snapshots/restore-volume.js';
 import type { RaftStatus } from './status.js';
 import type { LaterEvents } from './watching/event-ring.js';
-import type { RaftMetrics } from './watching/metrics.js';
+import type { PeerTraffic, RaftMetrics } from './watching/metrics.js';
 import type { Marks, Tap } from './watching/tap.js';
-import type { PeerTraffic } from './watching/traffic.js';
 import { type Leading, whileLeading } from './while-leading.js';
 
 /** The private parts of a node. The package does not export this. */

@@ -12,7 +12,7 @@ export function actionFeature(action: string): string {
   return `action:${action}`;
 }
 
-/** The features that `wanted` has, and `given` lacks. `changesFeature` replaces those of actions, so that actions can go. */
+/** The features that `wanted` has, and `given` lacks. `changesFeature` replaces the features of actions, so that a release can remove an action. */
 export function lacking(
   { features: wanted = [] }: WithFeatures,
   { features: given = [] }: WithFeatures,

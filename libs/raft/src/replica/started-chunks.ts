@@ -1,5 +1,5 @@
 /**
- * Reads the first chunk at once, and the others on request. Until its first chunk is read, a generator has not looked
+ * Reads the first chunk at once, and the other chunks on request. Until its first chunk is read, a generator has not looked
  * at the state, and closing it runs none of its `finally` blocks.
  */
 export class StartedChunks implements IterableIterator<Uint8Array> {

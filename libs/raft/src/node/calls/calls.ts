@@ -2,17 +2,16 @@ import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, NodeId, Term } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
 import { RaftError } from '../../errors.js';
+import { AppliedList, type Applied } from '../../replica/sessions/applied.js';
+import { CommandFailure } from '../../replica/sessions/command-failure.js';
 import type { Scheduler } from '../clock.js';
 import type { Driver } from '../driver.js';
 import type { Proposed } from '../proposed.js';
-import { type Applied, AppliedList } from '../../replica/sessions/applied.js';
-import { CommandFailure } from '../../replica/sessions/command-failure.js';
-import type { Call, Placed, Read, Write } from './call.js';
-import { OpenCalls } from './open-calls.js';
-import { Orders } from './orders.js';
+import { callBytes, type Call, type Placed, type Read, type Write } from './call.js';
 import { PlacedWrites } from './placed-writes.js';
 import { Proposals } from './proposals.js';
 import { Reads } from './reads.js';
+import { Orders } from './request-queue.js';
 
 /** Time between two checks of the deadlines, in milliseconds. A call can end this much after its deadline. */
 const sweepMs = 50;
@@ -31,7 +30,7 @@ type CallsDriver = Pick<
 >;
 
 /**
- * Sends the calls of this node to the core, and makes sure that each one gets exactly one answer. Calls that arrive
+ * Sends the calls of this node to the core, and makes sure that each call gets exactly one answer. Calls that arrive
  * together are sent together. A call that is refused for a temporary reason, such as an election, waits here and is
  * sent again until its deadline. Repeatable proposals are also sent again after an unknown outcome.
  */
@@ -84,7 +83,7 @@ export class Calls<Result> {
     this.fail(call, this.driver.failures.aborted(call, reason));
   }
 
-  /** Rejects all open calls and all later ones. */
+  /** Rejects all open calls and all later calls. */
   stop(cause: unknown): void {
     this.stopped = { cause };
     this.cancelSweep?.();
@@ -144,7 +143,7 @@ export class Calls<Result> {
     this.reads.serveBounded();
   }
 
-  /** There is a new leader or a new connection to it. Sends waiting calls, and unanswered ones if that is safe. */
+  /** There is a new leader or a new connection to it. Sends waiting calls, and repeats unanswered calls that are safe to repeat. */
   leaderFound(leader: NodeId): void {
     this.reads.askAgain((asked) => asked !== leader);
     for (const proposal of this.proposals.abandoned(leader)) {
@@ -317,5 +316,69 @@ function isTemporary(call: Call<unknown>, refusal: Refusal, awaitsCluster: boole
       return true;
     default:
       return false;
+  }
+}
+
+/**
+ * All calls that have no answer yet. Limits their number and bytes, and finds the calls whose deadline has passed.
+ *
+ * This is an array and not a Set because of V8's garbage collector. When a Set or Map grows or shrinks, it gets a
+ * new table, and the old table keeps a reference to the new one. Once an old table has moved to the old generation,
+ * this chain keeps all later calls and their data alive until the next full collection.
+ */
+export class OpenCalls<Result> {
+  private readonly calls: Call<Result>[] = [];
+  private bytes = 0;
+
+  constructor(private readonly driver: Pick<Driver, 'tuning'>) {}
+
+  get size(): number {
+    return this.calls.length;
+  }
+
+  /** Adds the call and returns null. If a limit is reached, closes the call and returns the limit's name and value. */
+  add(call: Call<Result>): string | null {
+    const bytes = this.bytes + callBytes(call);
+    const limit = this.limitFor(bytes);
+    if (limit === null) {
+      this.bytes = bytes;
+      call.slot = this.calls.push(call) - 1;
+    } else call.open = false;
+    return limit;
+  }
+
+  /** Closes a call. Returns false if it was closed before, so that each call is answered only once. */
+  close(call: Call<Result>): boolean {
+    if (!call.open) return false;
+    call.open = false;
+    this.remove(call);
+    this.bytes -= callBytes(call);
+    return true;
+  }
+
+  overdue(now: number): Call<Result>[] {
+    const overdue: Call<Result>[] = [];
+    for (const call of this.calls) if (call.deadline <= now) overdue.push(call);
+    return overdue;
+  }
+
+  all(): Call<Result>[] {
+    return [...this.calls];
+  }
+
+  private limitFor(bytes: number): string | null {
+    const { maxWaiting, maxUncommittedBytes } = this.driver.tuning.limits;
+    if (this.calls.length >= maxWaiting) return `maxWaiting ${maxWaiting}`;
+    // A call that is larger than the limit is allowed if there is no other.
+    const isOver = bytes > maxUncommittedBytes && this.bytes > 0;
+    return isOver ? `maxUncommittedBytes ${maxUncommittedBytes}` : null;
+  }
+
+  /** Moves the last call to the free slot, so that removing a call does not shift the others. */
+  private remove(call: Call<Result>): void {
+    const last = this.calls.pop();
+    if (last === undefined || last === call) return;
+    this.calls[call.slot] = last;
+    last.slot = call.slot;
   }
 }

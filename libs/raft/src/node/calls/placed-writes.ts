@@ -33,7 +33,7 @@ interface Past<Result> {
 export class PlacedWrites<Result> {
   /**
    * Sorted by index. Several writes can have the same index if two leaders have assigned it. An array and not a
-   * Map, for the reason given in open-calls.ts.
+   * Map, for the reason given at `OpenCalls`.
    */
   private waits: Wait<Result>[] = [];
   /** Number of elements at the start of `waits` that are already settled. */

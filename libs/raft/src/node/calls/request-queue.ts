@@ -4,7 +4,7 @@ import type { Refusal } from '../../core/message.js';
 import type { Driver } from '../driver.js';
 import type { Read, Single } from './call.js';
 import type { Calls } from './calls.js';
-import { type Handed, Unanswered } from './unanswered.js';
+import { Unanswered, type Handed } from './unanswered.js';
 
 type RequestInput = Extract<Input, { readonly id: number }>;
 
@@ -88,5 +88,14 @@ export abstract class RequestQueue<C extends Read | Single> {
     }
     this.handed.add({ id: input.id, calls, leader: this.driver.leaderId });
     this.driver.step(input);
+  }
+}
+
+/** Calls that are sent to the core one by one: bootstrap, membership change, leadership transfer, campaign. */
+export class Orders extends RequestQueue<Single> {
+  flush(): void {
+    for (const call of this.takeWaiting()) {
+      this.hand([call], { ...call.order, id: this.calls.newId() }, call.forward);
+    }
   }
 }

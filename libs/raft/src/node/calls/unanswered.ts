@@ -10,7 +10,7 @@ export interface Handed<C> {
 
 /**
  * Requests that the core has not answered yet, in the order in which they were sent. Answers usually arrive in the
- * same order. An array and not a Map, for the reason given in open-calls.ts.
+ * same order. An array and not a Map, for the reason given at `OpenCalls`.
  */
 export class Unanswered<H extends Handed<unknown>> {
   private requests: H[] = [];

@@ -1,14 +1,21 @@
-import { type Entries, type Entry, entrySize, type LogIndex } from '../../core/entry.js';
 import { EntryList } from '../../core/entry-list.js';
+import {
+  entrySize,
+  type Entries,
+  type Entry,
+  type LogIndex,
+  type NodeId,
+} from '../../core/entry.js';
+import type { Message } from '../../core/message.js';
+import { isTimeEntry } from '../../replica/sessions/session-entry.js';
 import type { Scheduler } from '../clock.js';
 import type { Driver } from '../driver.js';
-import { isTimeEntry } from '../../replica/sessions/session-entry.js';
 
 /** Time to apply entries without a break, so that a long backlog does not delay heartbeats and votes. */
 const sliceMs = 5;
 /** Entries to apply between two checks of the time. */
 const entriesBetweenChecks = 32;
-/** A larger entry may hold many operations, and a time entry may end many deadlines. The time is checked after those. */
+/** A larger entry may hold many operations, and a time entry may end many deadlines. The time is checked after each such entry. */
 const smallEntryBytes = 1024;
 
 /** Passes committed entries to the state machine, in order and in short slices. */
@@ -53,7 +60,7 @@ export class Applier {
     this.position = 0;
   }
 
-  /** The state now includes all entries up to `index`. Continues with the entry after it. */
+  /** The state now includes all entries up to `index`. Continues with the next entry. */
   resumeAt(index: LogIndex): void {
     this.isHeld = false;
     this.applied = index;
@@ -102,5 +109,46 @@ export class Applier {
       this.paused = false;
       if (!this.isHeld) this.runSlice();
     });
+  }
+}
+
+/**
+ * Delays a follower's answers to append requests while too many committed entries wait to be applied. The leader then
+ * sends no more. Otherwise a follower that catches up could receive the log faster than it applies it, and would hold
+ * all of it in memory.
+ */
+export class ApplyBrake {
+  /** Only the latest answer, because it acknowledges the earlier requests too. */
+  private delayed: { readonly to: NodeId; readonly message: Message } | null = null;
+  /** The node's own log is in memory at its start anyway, and a quorum may need the node before the log is applied. */
+  private replayedBytes = 0;
+
+  constructor(
+    private readonly driver: Pick<Driver, 'tuning' | 'send'>,
+    private readonly applier: Pick<Applier, 'waitingBytes'>,
+  ) {}
+
+  /** Returns whether the message is delayed. If not, the caller sends it. */
+  delays(to: NodeId, message: Message): boolean {
+    if (message.type !== 'append-response') return false;
+    this.delayed = this.isBehind ? { to, message } : null;
+    return this.delayed !== null;
+  }
+
+  /** Call this after the first step of the core. */
+  started(): void {
+    this.replayedBytes = this.applier.waitingBytes;
+  }
+
+  /** Call this after entries were applied. */
+  advanced(): void {
+    this.replayedBytes = Math.min(this.replayedBytes, this.applier.waitingBytes);
+    const { delayed } = this;
+    if (delayed !== null && !this.isBehind) this.driver.send(delayed.to, delayed.message);
+  }
+
+  private get isBehind(): boolean {
+    const bytes = this.applier.waitingBytes - this.replayedBytes;
+    return bytes > this.driver.tuning.limits.maxUncommittedBytes;
   }
 }

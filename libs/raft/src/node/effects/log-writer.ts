@@ -3,7 +3,6 @@ import { EntryRun } from '../../core/entry-run.js';
 import type { LogStore } from '../../storage/log-store.js';
 import type { Driver } from '../driver.js';
 import type { SteadyClock } from '../options.js';
-import { StallWatch } from './stall-watch.js';
 
 const firstRetryMs = 100;
 const lastRetryMs = 1000;
@@ -18,7 +17,7 @@ interface Batch {
 
 /**
  * Writes the core's log writes to the disk in order. Writes that arrive while a batch is in flight form the next
- * batch, so that many proposals share one sync. A large batch does not have to wait for the previous one. Failed
+ * batch, so that many proposals share one sync. A large batch does not have to wait for the previous batch. Failed
  * batches are repeated until they succeed, because the core already relies on them.
  */
 export class LogWriter {
@@ -73,7 +72,7 @@ export class LogWriter {
     this.watch.changed();
   }
 
-  /** Starts no further writes. Those in flight may still become durable, but are not reported. */
+  /** Starts no further writes. Writes in flight may still become durable, but are not reported. */
   stop(): void {
     this.stopped = true;
     this.cancelRetry?.();
@@ -120,7 +119,7 @@ export class LogWriter {
     if (this.stopped || batch === undefined) return;
     this.watch.ended();
     if (this.underWay.length > 0) this.watch.began();
-    // A correct store also fails all writes after a failed one. Make sure that no store can leave a gap in the log.
+    // A correct store also fails all writes after a failed write. Make sure that no store can leave a gap in the log.
     const isBehindFailure = error === null && this.failedBeside.length > 0;
     const fault = isBehindFailure ? new Error('a write before it failed') : error;
     if (fault !== null) this.failed(batch, fault);
@@ -178,4 +177,75 @@ function bytesOf({ entries }: LogWrite): number {
 
 function lastId(batch: readonly LogWrite[]): number {
   return batch.at(-1)?.id ?? 0;
+}
+
+/**
+ * Detects a disk whose writes neither succeed nor fail, because a leader with such a disk has to step down. The disk
+ * is stalled when no part of a write completes for `timing.stallMs`. So a large write on a slow disk is not a stall.
+ * All writes share one timer, so that short writes do not need to set and cancel a timer each.
+ */
+export class StallWatch {
+  /** When the write in flight started or last made progress. null if there is none. */
+  private since: number | null = null;
+  private isStalled = false;
+  private cancelTimer: (() => void) | null = null;
+
+  constructor(
+    private readonly driver: Pick<Driver, 'tuning' | 'diskStalled' | 'diskRecovered'>,
+    private readonly clock: SteadyClock,
+  ) {}
+
+  /** A write has started. */
+  began(): void {
+    this.since = this.clock.now();
+    if (this.cancelTimer === null) this.checkIn(this.driver.tuning.timing.stallMs);
+  }
+
+  /** A part of the write is on the disk. */
+  progressed(): void {
+    if (this.since !== null && !this.isStalled) this.since = this.clock.now();
+  }
+
+  /** The write has succeeded or failed. */
+  ended(): void {
+    const { since } = this;
+    this.since = null;
+    if (since === null || !this.isStalled) return;
+    this.isStalled = false;
+    this.driver.diskRecovered(this.clock.now() - since);
+  }
+
+  /** Call this when `stallMs` has changed. */
+  changed(): void {
+    this.stop();
+    this.check(0);
+  }
+
+  stop(): void {
+    this.cancelTimer?.();
+    this.cancelTimer = null;
+  }
+
+  private checkIn(delayMs: number): void {
+    const due = this.clock.now() + delayMs;
+    this.cancelTimer = this.clock.setTimer(delayMs, () => {
+      this.cancelTimer = null;
+      this.check(this.clock.now() - due);
+    });
+  }
+
+  private check(lateMs: number): void {
+    if (this.since === null || this.isStalled) return;
+    const now = this.clock.now();
+    const stallMs = this.driver.tuning.timing.stallMs;
+    // The timer is very late, so this process was suspended. The write may have ended without a callback yet.
+    if (lateMs > stallMs / 2) this.since = now;
+    const left = this.since + stallMs - now;
+    if (left > 0) {
+      this.checkIn(left);
+      return;
+    }
+    this.isStalled = true;
+    this.driver.diskStalled(now - this.since);
+  }
 }

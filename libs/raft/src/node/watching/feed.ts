@@ -1,6 +1,9 @@
+/** Changes within this time are reported as one. */
+const conflationMs = 20;
+
 type Next<T> = (result: IteratorResult<T, undefined>) => void;
 
-export interface FeedSource<T> {
+interface FeedSource<T> {
   /** Returns the next value for this reader, or undefined if there is none yet. */
   pull(): T | undefined;
   /** Called when the reader has ended. */
@@ -12,7 +15,7 @@ export interface FeedSource<T> {
  * An async iterator that stores no values. It takes each value from its source when the reader asks for it, so
  * a slow or abandoned reader uses no memory.
  */
-export class Feed<T> implements AsyncIterableIterator<T, undefined> {
+class Feed<T> implements AsyncIterableIterator<T, undefined> {
   private readonly readers: Next<T>[] = [];
   private ended = false;
   private finishing = false;
@@ -77,7 +80,7 @@ export class Feeds<T> {
     return this.feeds.size === 0;
   }
 
-  open(pull: () => T | undefined, signal?: AbortSignal): Feed<T> {
+  open(pull: () => T | undefined, signal?: AbortSignal): AsyncIterableIterator<T> {
     const feed = new Feed({ pull, released: () => this.feeds.delete(feed), signal });
     if (signal?.aborted !== true) this.feeds.add(feed);
     if (this.closed) feed.finish();
@@ -91,5 +94,43 @@ export class Feeds<T> {
   close(): void {
     this.closed = true;
     for (const feed of this.feeds) feed.finish();
+  }
+}
+
+/** Lets readers follow a value that changes. A slow reader skips values and gets the latest value. */
+export class LatestWatch<T> {
+  private readonly feeds = new Feeds<T>();
+  private version = 0;
+  private cancelTimer: (() => void) | null = null;
+
+  constructor(
+    private readonly current: () => T,
+    private readonly setTimer: (delayMs: number, fire: () => void) => () => void,
+  ) {}
+
+  /** Call this after each change. Does nothing while there are no readers. */
+  changed(): void {
+    if (this.feeds.isEmpty || this.cancelTimer !== null) return;
+    this.cancelTimer = this.setTimer(conflationMs, () => {
+      this.cancelTimer = null;
+      this.version++;
+      this.feeds.wake();
+    });
+  }
+
+  read(signal?: AbortSignal): AsyncIterableIterator<T> {
+    let seen = -1;
+    const pull = (): T | undefined => {
+      if (seen === this.version) return undefined;
+      seen = this.version;
+      return this.current();
+    };
+    return this.feeds.open(pull, signal);
+  }
+
+  /** Readers get the last value if they have not read it, and end. */
+  close(): void {
+    this.cancelTimer?.();
+    this.feeds.close();
   }
 }

@@ -1,14 +1,23 @@
 import type { LogWrite } from '../../core/effects.js';
-import type { Entries, Entry } from '../../core/entry.js';
 import { EntryRun } from '../../core/entry-run.js';
+import type { Entries, Entry, NodeId } from '../../core/entry.js';
 import type { CoreEvent, StepDownReason } from '../../core/event.js';
+import type { MessageType } from '../../core/message.js';
 import { RaftError, type RaftErrorCode } from '../../errors.js';
 import type { Call } from '../calls/call.js';
 import type { RunnerEvent, SnapshotAttempt } from '../event.js';
 import type { Consistency } from '../options.js';
-import { countBounds, durationBounds, Histogram } from './histogram.js';
-import type { RaftMetrics } from './metrics.js';
-import { Traffic } from './traffic.js';
+import type { HistogramData, PeerTraffic, RaftMetrics } from './metrics.js';
+
+/** Bounds for durations, in milliseconds. */
+export const durationBounds: readonly number[] = [
+  0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000,
+];
+
+export const countBounds: readonly number[] = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 4096];
+
+/** Peers that are counted individually. If there are more, the counts of the oldest are merged. */
+const maxPeers = 100;
 
 type Counts<Name extends string> = Partial<Record<Name, number>>;
 
@@ -189,4 +198,88 @@ export class Meters {
 
 function count<Name extends string>(counts: Counts<Name>, name: Name, by = 1): void {
   counts[name] = (counts[name] ?? 0) + by;
+}
+
+/** Counts values in fixed buckets, so observing a value allocates no memory. */
+export class Histogram {
+  private count = 0;
+  private sum = 0;
+  private max = 0;
+  private readonly counts: number[];
+
+  constructor(private readonly bounds: readonly number[]) {
+    this.counts = new Array<number>(bounds.length + 1).fill(0);
+  }
+
+  observe(value: number): void {
+    let bucket = 0;
+    while (value > (this.bounds[bucket] ?? Infinity)) bucket++;
+    this.counts[bucket] = (this.counts[bucket] ?? 0) + 1;
+    this.count++;
+    this.sum += value;
+    if (value > this.max) this.max = value;
+  }
+
+  read(): HistogramData {
+    const { count, sum, max, bounds, counts } = this;
+    return { count, sum, max, bounds, counts: [...counts] };
+  }
+}
+
+/** Counts messages by peer and type. */
+export class Traffic {
+  private readonly peers = new Map<
+    NodeId,
+    { sent: Counts<MessageType>; received: Counts<MessageType> }
+  >();
+  private readonly others = {
+    sent: {} as Counts<MessageType>,
+    received: {} as Counts<MessageType>,
+  };
+
+  sent(to: NodeId, type: MessageType): void {
+    count(this.of(to).sent, type);
+  }
+
+  received(from: NodeId, type: MessageType): void {
+    count(this.of(from).received, type);
+  }
+
+  byPeer(): ReadonlyMap<NodeId, PeerTraffic> {
+    return this.peers;
+  }
+
+  total(): PeerTraffic {
+    const total = { sent: { ...this.others.sent }, received: { ...this.others.received } };
+    for (const counts of this.peers.values()) addAll(total, counts);
+    return total;
+  }
+
+  private of(peer: NodeId): { sent: Counts<MessageType>; received: Counts<MessageType> } {
+    const known = this.peers.get(peer);
+    if (known !== undefined) return known;
+    const counts = { sent: {}, received: {} };
+    this.peers.set(peer, counts);
+    if (this.peers.size > maxPeers) this.forgetOldest();
+    return counts;
+  }
+
+  private forgetOldest(): void {
+    for (const [peer, counts] of this.peers) {
+      addAll(this.others, counts);
+      this.peers.delete(peer);
+      return;
+    }
+  }
+}
+
+function addAll(
+  total: { sent: Counts<MessageType>; received: Counts<MessageType> },
+  more: PeerTraffic,
+): void {
+  for (const direction of ['sent', 'received'] as const) {
+    for (const [type, messages] of Object.entries(more[direction])) {
+      count(total[direction], type as MessageType, messages);
+    }
+  }
 }

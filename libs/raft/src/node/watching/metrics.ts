@@ -4,7 +4,6 @@ import type { RaftErrorCode } from '../../errors.js';
 import type { TransportCounters } from '../../transport/counters.js';
 import type { SnapshotAttempt } from '../event.js';
 import type { Consistency } from '../options.js';
-import type { HistogramData } from './histogram.js';
 
 /** A count for each name. Names with the count 0 are absent. */
 export type Tally<Name extends string> = Readonly<Partial<Record<Name, number>>>;
@@ -87,4 +86,41 @@ export interface RaftMetrics {
     /** Committed entries that wait for the state machine. */
     readonly unapplied: number;
   };
+}
+
+/** Numbers of messages sent to a peer and received from it, by type, since this node was opened. */
+export interface PeerTraffic {
+  readonly sent: Tally<MessageType>;
+  readonly received: Tally<MessageType>;
+}
+
+/** The distribution of all values observed since the start. */
+export interface HistogramData {
+  readonly count: number;
+  readonly sum: number;
+  /** The largest value. 0 if there is none. */
+  readonly max: number;
+  /** The highest value of each bucket, in rising order. One more bucket counts all values above the last bound. */
+  readonly bounds: readonly number[];
+  /** The number of values in each bucket, not cumulative. Has one element more than `bounds`. */
+  readonly counts: readonly number[];
+}
+
+/**
+ * Estimates the quantile `q`, from 0 to 1: p99 is `quantile(data, 0.99)`. The result is in the same bucket as
+ * the exact quantile and never above the largest value. 0 if there are no values.
+ */
+export function quantile({ count, max, bounds, counts }: HistogramData, q: number): number {
+  const wanted = q * count;
+  let below = 0;
+  for (const [bucket, inside] of counts.entries()) {
+    if (inside === 0 || below + inside < wanted) {
+      below += inside;
+      continue;
+    }
+    const from = bounds[bucket - 1] ?? 0;
+    const to = Math.min(bounds[bucket] ?? max, max);
+    return from + (to - from) * Math.max(0, (wanted - below) / inside);
+  }
+  return max;
 }

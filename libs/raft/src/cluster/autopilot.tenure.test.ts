@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Member } from '../../core/configuration.js';
-import { type LeaderStatus, Tenure } from './tenure.js';
+import type { Member } from '../core/configuration.js';
+import { type LeaderStatus, Tenure } from './autopilot.js';
 
 function member(id: string, role: Member['role'] = 'voter'): Member {
   return { id, address: `${id}:1`, incarnation: id, role, promote: false, attributes: {} };

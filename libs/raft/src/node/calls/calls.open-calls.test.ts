@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defaultLimits, defaultTiming } from '../../core/options.js';
 import { Read } from './call.js';
-import { OpenCalls } from './open-calls.js';
+import { OpenCalls } from './calls.js';
 
 const limits = { ...defaultLimits, maxWaiting: 1000, maxUncommittedBytes: 1000 };
 const needs = { consistency: 'linearizable', maxStaleMs: 0, minIndex: 0 } as const;

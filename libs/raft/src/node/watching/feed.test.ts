@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { systemClock } from '../clock.js';
-import { LatestWatch } from './latest-watch.js';
+import { LatestWatch } from './feed.js';
 
 function setup() {
   let value = 1;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { defaultLimits, defaultTiming } from '../../core/options.js';
 import { systemClock } from '../clock.js';
-import { StallWatch } from './stall-watch.js';
+import { StallWatch } from './log-writer.js';
 
 function setup() {
   const told: string[] = [];

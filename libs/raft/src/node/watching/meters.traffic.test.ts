@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Traffic } from './traffic.js';
+import { Traffic } from './meters.js';
 
 it('counts messages by peer and type, and in total', () => {
   const traffic = new Traffic();

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../../../tools/vitest/properties.js';
-import { countBounds, durationBounds, Histogram, quantile } from './histogram.js';
+import { countBounds, durationBounds, Histogram } from './meters.js';
+import { quantile } from './metrics.js';
 
 function histogramOf(values: readonly number[], bounds = durationBounds) {
   const histogram = new Histogram(bounds);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../../../tools/vitest/properties.js';
-import { majority } from '../../core/quorum.js';
-import { defaultAutopilot } from '../../node/options.js';
-import { type AutopilotView, type Peer, plan } from './plan.js';
+import { fc, test } from '../../../../tools/vitest/properties.js';
+import { majority } from '../core/quorum.js';
+import { defaultAutopilot } from '../node/options.js';
+import { type AutopilotView, type Peer, plan } from './autopilot.js';
 
 const rules = { ...defaultAutopilot, removeDeadAfterMs: 60_000, minVoters: null };
 const dead = 120_000;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { appendResponse, heartbeatResponse } from '../../../test/cluster/messages.js';
 import type { Message } from '../../core/message.js';
 import { defaultLimits, defaultTiming } from '../../core/options.js';
-import { ApplyBrake } from './apply-brake.js';
+import { ApplyBrake } from './applier.js';
 
 function setup(replayedBytes = 0) {
   const sent: Message[] = [];

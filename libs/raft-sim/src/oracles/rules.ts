@@ -45,7 +45,7 @@ export const rules = {
   ),
   featuresOfAll: rule(
     'a feature is only switched on when all members have it',
-    'cluster/features/features.ts',
+    'cluster/features.ts',
   ),
   appliedInOrder: rule('every node applies the same entries, in order, without gaps', 'paper §2'),
   appliedOnce: rule('a command is applied once, however often it is sent', 'paper §8, thesis §6.3'),

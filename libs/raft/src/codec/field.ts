@@ -70,6 +70,36 @@ export const blob: Field<Uint8Array> = {
   read: (reader) => reader.bytes(reader.u32()),
 };
 
+/** All bytes up to the end. */
+export const rest: Field<Uint8Array> = {
+  bytes: (value) => value.length,
+  write: (buffer, offset, value) => {
+    buffer.set(value, offset);
+    return offset + value.length;
+  },
+  read: (reader) => reader.rest(),
+};
+
+/** Text up to the end. */
+export function restText(encoding: 'utf8' | 'utf16le'): Field<string> {
+  return {
+    bytes: (text) => Buffer.byteLength(text, encoding),
+    write: (buffer, offset, text) => offset + buffer.write(text, offset, encoding),
+    read: (reader) => reader.rest().toString(encoding),
+  };
+}
+
+/** u8 length, UTF-8. */
+export const shortText: Field<string> = {
+  bytes: (text) => 1 + Buffer.byteLength(text),
+  write: (buffer, offset, text) => {
+    const length = buffer.write(text, offset + 1);
+    buffer[offset] = length;
+    return offset + 1 + length;
+  },
+  read: (reader) => reader.text(reader.u8()),
+};
+
 const commandTypes: readonly CommandType[] = ['command', 'session'];
 
 /** u32, bytes. The lower three bytes of the u32 are the length, the highest byte is the type. */
@@ -101,30 +131,36 @@ export const entries: Field<Entries> = {
 };
 
 /**
- * u32 count, then the items. No memory is reserved for the count: if it is too large, reading fails at
- * the end of the message.
+ * The count, then the items. No memory is reserved for the count: if it is too large, reading fails at
+ * the end of the bytes.
  */
-function list<T>(item: Field<T>): Field<readonly T[]> {
+export function list<T>(count: Field<number>, item: Field<T>): Field<readonly T[]> {
   return {
     bytes: (values) => {
-      let bytes = 4;
+      let bytes = count.bytes(values.length);
       for (const value of values) bytes += item.bytes(value);
       return bytes;
     },
     write: (buffer, offset, values) => {
-      let next = buffer.writeUInt32LE(values.length, offset);
+      let next = count.write(buffer, offset, values.length);
       for (const value of values) next = item.write(buffer, next, value);
       return next;
     },
     read: (reader) => {
       const values: T[] = [];
-      for (let left = reader.u32(); left > 0; left--) values.push(item.read(reader));
+      for (let left = count.read(reader); left > 0; left--) values.push(item.read(reader));
       return values;
     },
   };
 }
 
-export const commands = list(command);
+const u32: Field<number> = {
+  bytes: () => 4,
+  write: (buffer, offset, value) => buffer.writeUInt32LE(value, offset),
+  read: (reader) => reader.u32(),
+};
+
+export const commands = list(u32, command);
 
 /**
  * JSON in a blob. Membership changes are rare, so neither a compact format nor avoiding the second

@@ -1,5 +1,5 @@
 import { EntryRun } from '../core/entry-run.js';
-import type { AppendRequest, Message, MessageType, Refusal, VoteRefusal } from '../core/message.js';
+import type { AppendRequest, Message, Refusal, VoteRefusal } from '../core/message.js';
 import { findMalformed, findMalformedSnapshot } from '../core/well-formed.js';
 import {
   blob,
@@ -11,7 +11,7 @@ import {
   nullable,
   number,
 } from './field.js';
-import type { Field } from './field.js';
+import { union } from './layout.js';
 import { MalformedMessageError } from './malformed.js';
 import { checkMemberIds } from './membership.js';
 import { Reader } from './reader.js';
@@ -52,20 +52,11 @@ const refusal = nullable(
   }),
 );
 
-/** The encoding of one type of message: the tag, then the fields in this order. */
-interface Layout<M extends Message> {
-  /** First byte of the message. */
-  readonly tag: number;
-  readonly fields: { readonly [Name in Exclude<keyof M, 'type'>]: Field<M[Name]> };
-}
-
 /**
  * The encoding of all messages. A new protocol version may append fields to a message: older readers ignore
  * the bytes after the fields that they know.
  */
-const layouts: {
-  readonly [Type in MessageType]: Layout<Extract<Message, { readonly type: Type }>>;
-} = {
+const anyMessage = union<Message>({
   'vote-request': {
     tag: 1,
     fields: { term: number, preVote: flag, transfer: flag, lastIndex: number, lastTerm: number },
@@ -161,39 +152,16 @@ const layouts: {
     tag: 15,
     fields: { term: number, session: number, index: number, received: number, done: flag },
   },
-};
-
-/** A layout with its fields as a list. The type of `layouts` guarantees that names and fields match. */
-interface FieldList {
-  readonly type: MessageType;
-  readonly tag: number;
-  readonly fields: readonly (readonly [name: string, field: Field<unknown>])[];
-}
-
-const fieldLists = new Map<MessageType, FieldList>();
-const fieldListsByTag: (FieldList | undefined)[] = [];
-for (const type of Object.keys(layouts) as MessageType[]) {
-  const { tag, fields } = layouts[type];
-  const list: FieldList = { type, tag, fields: Object.entries(fields) };
-  fieldLists.set(type, list);
-  fieldListsByTag[tag] = list;
-}
+});
 
 /** Size of the encoded message. */
 export function messageBytes(message: Message): number {
-  let bytes = 1;
-  for (const [name, field] of fieldListOf(message).fields) {
-    bytes += field.bytes(valueOf(message, name));
-  }
-  return bytes;
+  return anyMessage.bytes(message);
 }
 
 /** Writes the message at `offset` and returns the offset after it. */
 export function writeMessage(buffer: Buffer, offset: number, message: Message): number {
-  const { tag, fields } = fieldListOf(message);
-  let next = buffer.writeUInt8(tag, offset);
-  for (const [name, field] of fields) next = field.write(buffer, next, valueOf(message, name));
-  return next;
+  return anyMessage.write(buffer, offset, message);
 }
 
 /**
@@ -201,13 +169,7 @@ export function writeMessage(buffer: Buffer, offset: number, message: Message): 
  * @throws MalformedMessageError when the bytes are no valid message. Throws no other error.
  */
 export function readMessage(buffer: Buffer): Message {
-  const reader = new Reader(buffer);
-  const tag = reader.u8();
-  const list = fieldListsByTag[tag];
-  if (list === undefined) throw new MalformedMessageError(`unknown message type ${tag}`);
-  const values: Record<string, unknown> = { type: list.type };
-  for (const [name, field] of list.fields) values[name] = field.read(reader);
-  const message = values as unknown as Message;
+  const message = anyMessage.read(new Reader(buffer));
   check(message);
   return message;
 }
@@ -225,14 +187,4 @@ function checkEntries(request: AppendRequest): void {
   for (const { data } of EntryRun.of(request.entries).ofType('configuration')) {
     checkMemberIds(data);
   }
-}
-
-function fieldListOf(message: Message): FieldList {
-  const list = fieldLists.get(message.type);
-  if (list === undefined) throw new TypeError(`no layout for ${message.type}`);
-  return list;
-}
-
-function valueOf(message: Message, name: string): unknown {
-  return (message as unknown as Readonly<Record<string, unknown>>)[name];
 }

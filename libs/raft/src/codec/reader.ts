@@ -13,9 +13,14 @@ const MAX_NUMBER = 2 ** 47;
  * throws a MalformedMessageError when the buffer ends too early.
  */
 export class Reader {
+  private readonly buffer: Buffer;
   private offset = 0;
 
-  constructor(private readonly buffer: Buffer) {}
+  constructor(bytes: Uint8Array) {
+    this.buffer = Buffer.isBuffer(bytes)
+      ? bytes
+      : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  }
 
   get isAtEnd(): boolean {
     return this.offset === this.buffer.length;
@@ -38,6 +43,12 @@ export class Reader {
   bytes(length: number): Buffer {
     const start = this.take(length);
     return this.buffer.subarray(start, start + length);
+  }
+
+  /** UTF-8 of this many bytes. */
+  text(length: number): string {
+    const start = this.take(length);
+    return this.buffer.toString('utf8', start, start + length);
   }
 
   /** All remaining bytes. */

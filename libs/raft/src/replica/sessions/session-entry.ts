@@ -1,9 +1,10 @@
+import { blob, type Field, number, rest, restText, shortText } from '../../codec/field.js';
+import { optionalText, union } from '../../codec/layout.js';
 import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
 import type { Entry } from '../../core/entry.js';
 import type { CommandList } from './command-list.js';
 import { runKey } from './jobs.js';
-import { pack, packKey, viewOf } from './packing.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from './session-rules.js';
 
 /** The content of log entries of the type `session` (thesis §6.3). */
@@ -45,64 +46,77 @@ export type SessionEntry =
       readonly data: Uint8Array;
     };
 
-const tags = {
-  register: 1,
-  command: 2,
-  'keep-alive': 3,
-  close: 4,
-  time: 5,
-  keyed: 6,
-  claim: 7,
-  run: 8,
-  list: 9,
-  keyedWithOwner: 10,
-} as const;
+/** In the log, a keyed entry with an owner has a type of its own, because older programs do not know owners. */
+type StoredEntry =
+  | Exclude<SessionEntry, { type: 'keyed' }>
+  | { readonly type: 'keyed'; readonly key: string; readonly data: Uint8Array }
+  | {
+      readonly type: 'owned';
+      readonly key: string;
+      readonly owner: string;
+      readonly data: Uint8Array;
+    };
 
-/** Each command of a list begins with its sequence number u48 and its length u32. */
-const listedHeadBytes = 10;
+/** One or more commands up to the end, each with its sequence number. Without a table, because most writes pass here. */
+const listedCommands: Field<CommandList['commands']> = {
+  bytes: (commands) =>
+    commands.reduce(
+      (sum, { sequence, data }) => sum + number.bytes(sequence) + blob.bytes(data),
+      0,
+    ),
+  write: (buffer, offset, commands) => {
+    let next = offset;
+    for (const { sequence, data } of commands) {
+      next = blob.write(buffer, number.write(buffer, next, sequence), data);
+    }
+    return next;
+  },
+  read: (reader) => {
+    const commands = [];
+    do commands.push({ sequence: number.read(reader), data: blob.read(reader) });
+    while (!reader.isAtEnd);
+    return commands;
+  },
+};
 
-/** Format: kind u8, then the fields. Numbers are u48, a key has a length u8 and UTF-8, a command or an owner fills the rest. */
+const timeTag = 5;
+
+const storedEntry = union<StoredEntry>({
+  register: { tag: 1, fields: { ttlMs: number, owner: optionalText(restText('utf8')) } },
+  command: {
+    tag: 2,
+    fields: { session: number, sequence: number, acknowledgedBelow: number, data: rest },
+  },
+  'keep-alive': { tag: 3, fields: { session: number } },
+  close: { tag: 4, fields: { session: number } },
+  time: { tag: timeTag, fields: { elapsedMs: number } },
+  keyed: { tag: 6, fields: { key: shortText, data: rest } },
+  claim: { tag: 7, fields: { claimant: number, key: shortText } },
+  run: {
+    tag: 8,
+    fields: {
+      start: number,
+      claimant: number,
+      session: number,
+      job: shortText,
+      olderKey: shortText,
+    },
+  },
+  list: {
+    tag: 9,
+    fields: { session: number, acknowledgedBelow: number, commands: listedCommands },
+  },
+  owned: { tag: 10, fields: { key: shortText, owner: shortText, data: rest } },
+});
+
 export function encodeSessionEntry(entry: SessionEntry): Buffer {
-  const tag = tags[entry.type];
-  switch (entry.type) {
-    case 'register':
-      return pack(tag, [entry.ttlMs], Buffer.from(entry.owner ?? ''));
-    case 'command': {
-      const { session, sequence, acknowledgedBelow, data } = entry;
-      return pack(tag, [session, sequence, acknowledgedBelow], data);
-    }
-    case 'list':
-      return encodeList(entry);
-    case 'keep-alive':
-    case 'close':
-      return pack(tag, [entry.session]);
-    case 'time':
-      return pack(tag, [entry.elapsedMs]);
-    case 'claim':
-      return pack(tag, [entry.claimant], packKey(entry.key));
-    case 'run': {
-      const { job, start, olderKey, claimant, session } = entry;
-      return pack(tag, [start, claimant, session], packKey(job), packKey(olderKey));
-    }
-    case 'keyed':
-      return entry.owner === undefined
-        ? pack(tag, [], packKey(entry.key), entry.data)
-        : pack(tags.keyedWithOwner, [], packKey(entry.key), packKey(entry.owner), entry.data);
-  }
-}
-
-function encodeList({ session, acknowledgedBelow, commands }: CommandList): Buffer {
-  const head = pack(tags.list, [session, acknowledgedBelow]);
-  const size = commands.reduce((sum, { data }) => sum + listedHeadBytes + data.length, head.length);
-  const bytes = Buffer.allocUnsafe(size);
-  let at = head.copy(bytes);
-  for (const { sequence, data } of commands) {
-    at = bytes.writeUIntLE(sequence, at, 6);
-    at = bytes.writeUInt32LE(data.length, at);
-    bytes.set(data, at);
-    at += data.length;
-  }
-  return bytes;
+  const stored: StoredEntry =
+    entry.type === 'keyed' && entry.owner !== undefined
+      ? { type: 'owned', key: entry.key, owner: entry.owner, data: entry.data }
+      : entry;
+  const buffer = Buffer.allocUnsafe(storedEntry.bytes(stored));
+  storedEntry.write(buffer, 0, stored);
+  return buffer;
 }
 
 /**
@@ -111,71 +125,38 @@ function encodeList({ session, acknowledgedBelow, commands }: CommandList): Buff
  */
 export function decodeSessionEntry(data: Uint8Array): SessionEntry | null {
   try {
-    return read(new Reader(viewOf(data)));
+    const entry = storedEntry.read(new Reader(data));
+    if (!isValid(entry)) return null;
+    return entry.type === 'owned' ? { ...entry, type: 'keyed' } : entry;
   } catch (error) {
     if (error instanceof MalformedMessageError) return null;
     throw error;
   }
 }
 
-function read(reader: Reader): SessionEntry | null {
-  const tag = reader.u8();
-  switch (tag) {
-    case tags.register: {
-      const ttlMs = reader.u48();
-      if (ttlMs < minTtlMs || ttlMs > maxTtlMs) return null;
-      return { type: 'register', ttlMs, owner: reader.rest().toString() || undefined };
-    }
-    case tags.command: {
-      const [session, sequence, acknowledgedBelow] = [reader.u48(), reader.u48(), reader.u48()];
-      if (acknowledgedBelow > sequence) return null;
-      return { type: 'command', session, sequence, acknowledgedBelow, data: reader.rest() };
-    }
-    case tags.list:
-      return readList(reader);
-    case tags['keep-alive']:
-      return { type: 'keep-alive', session: reader.u48() };
-    case tags.close:
-      return { type: 'close', session: reader.u48() };
-    case tags.time:
-      return { type: 'time', elapsedMs: reader.u48() };
-    case tags.claim: {
-      const claimant = reader.u48();
-      const key = reader.bytes(reader.u8()).toString();
-      return isKey(key) ? { type: 'claim', key, claimant } : null;
-    }
-    case tags.run: {
-      const [start, claimant, session] = [reader.u48(), reader.u48(), reader.u48()];
-      const job = reader.bytes(reader.u8()).toString();
-      const olderKey = reader.bytes(reader.u8()).toString();
-      if (!isKey(runKey(job, start))) return null;
-      return { type: 'run', job, start, olderKey, claimant, session };
-    }
-    case tags.keyed:
-    case tags.keyedWithOwner: {
-      const key = reader.bytes(reader.u8()).toString();
-      const owner = tag === tags.keyed ? undefined : reader.bytes(reader.u8()).toString();
-      if (key === '' || (owner !== undefined && !isKey(owner))) return null;
-      return { type: 'keyed', key, owner, data: reader.rest() };
-    }
+function isValid(entry: StoredEntry): boolean {
+  switch (entry.type) {
+    case 'register':
+      return entry.ttlMs >= minTtlMs && entry.ttlMs <= maxTtlMs;
+    case 'command':
+      return entry.sequence >= entry.acknowledgedBelow;
+    case 'list':
+      return entry.commands.every(({ sequence }) => sequence >= entry.acknowledgedBelow);
+    case 'claim':
+      return isKey(entry.key);
+    case 'run':
+      return isKey(runKey(entry.job, entry.start));
+    case 'keyed':
+      return entry.key !== '';
+    case 'owned':
+      return entry.key !== '' && isKey(entry.owner);
     default:
-      return null;
+      return true;
   }
 }
 
-function readList(reader: Reader): SessionEntry | null {
-  const [session, acknowledgedBelow] = [reader.u48(), reader.u48()];
-  const commands = [];
-  do {
-    const sequence = reader.u48();
-    if (acknowledgedBelow > sequence) return null;
-    commands.push({ sequence, data: reader.bytes(reader.u32()) });
-  } while (!reader.isAtEnd);
-  return { type: 'list', session, acknowledgedBelow, commands };
-}
-
 export function isTimeEntry({ type, data }: Entry): boolean {
-  return type === 'session' && data[0] === tags.time;
+  return type === 'session' && data[0] === timeTag;
 }
 
 /** Whether a key fits into an entry and is the same after encoding and decoding. */

@@ -1,7 +1,8 @@
+import { type Field, list, number, rest, restText, shortText } from '../../codec/field.js';
+import { encodeAfter, mapped, optionalText, record } from '../../codec/layout.js';
 import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
 import { StorageError } from '../../errors.js';
-import type { Proposed } from '../../node/proposed.js';
 import type { Deadline } from '../time/deadline-records.js';
 import type { SavedDeadlines } from '../time/deadline-table.js';
 import type { Claim } from './claims.js';
@@ -9,7 +10,6 @@ import { CommandFailure } from './command-failure.js';
 import type { Job } from './jobs.js';
 import type { KeyedResult } from './keyed-results.js';
 import type { KeptResult, ResultCodec } from './kept-result.js';
-import { pack, packKey, viewOf } from './packing.js';
 import type { SessionState } from './session-state.js';
 
 /** The complete content of a session table at one moment. */
@@ -19,11 +19,11 @@ export interface SessionImage<Result> {
   readonly keys: readonly KeyedResult<Result>[];
   readonly claims?: readonly Claim[];
   readonly jobs?: readonly Job[];
-  /** Those of the state machine. */
+  /** The deadlines of the state machine. */
   readonly deadlines?: SavedDeadlines;
 }
 
-/** Each version adds to the previous one. The oldest that can hold an image is written, so that older members can read it. */
+/** Each version adds to the previous version. The oldest version that can hold an image is written, so that older members can read it. */
 const versions = {
   plain: 1,
   withFailures: 2,
@@ -38,8 +38,59 @@ const moreFollow = Buffer.of(1);
 const noneFollow = Buffer.of(0);
 const kinds = { head: 1, session: 2, result: 3, keyed: 4, deadline: 5, claim: 6, job: 7 } as const;
 
+// An item is its kind u8, followed by one of these records.
+
+const headItem = record<{ version: number; clusterTime: number }>({
+  version: number,
+  clusterTime: number,
+});
+const sessionItem = record<Omit<SessionState<unknown>, 'kept'>>({
+  id: number,
+  ttlMs: number,
+  idleSince: mapped<number | null, number>(
+    number,
+    (time) => (time === null ? 0 : time + 1),
+    (stored) => (stored === 0 ? null : stored - 1),
+  ),
+  acknowledgedBelow: number,
+  owner: optionalText(restText('utf8')),
+});
+const claimItem = record<Claim>({ claimant: number, since: number, key: shortText });
+const jobItem = record<Job>({ session: number, starts: list(number, number), name: shortText });
+const deadlineItem = record<Deadline>({
+  afterMs: number,
+  at: mapped(
+    number,
+    (at) => (at === Infinity ? 0 : at),
+    (stored) => stored || Infinity,
+  ),
+  // UTF-16 keeps every string as it is, also a string with half of a surrogate pair.
+  name: restText('utf16le'),
+});
+
+type StoredResult = Record<'fingerprint' | 'index' | 'term', number> & { result: Uint8Array };
+type StoredKey = StoredResult & Pick<KeyedResult<unknown>, 'since' | 'key' | 'owner'>;
+const commandFields = { fingerprint: number, index: number, term: number };
+const keyFields = { since: number, ...commandFields, key: shortText };
+const resultItem = record<StoredResult & { sequence: number }>({
+  sequence: number,
+  ...commandFields,
+  result: rest,
+});
+const keyItem = record<Omit<StoredKey, 'owner'>>({ ...keyFields, result: rest });
+const ownedKeyItem = record<StoredKey>({
+  ...keyFields,
+  owner: optionalText(shortText),
+  result: rest,
+});
+const failure = record<CommandFailure>({ name: shortText, message: restText('utf8') });
+
+function keyItemOf(version: number): Field<StoredKey> {
+  return version >= versions.withKeyOwners ? ownedKeyItem : keyItem;
+}
+
 /**
- * Encodes the image as chunks. Each one starts with a u8 that says whether more follow, then has items of a
+ * Encodes the image as chunks. Each chunk starts with a u8 that says whether more follow, then has items of a
  * length u32 and their bytes. Results are encoded only when their chunk is requested.
  */
 export function* encodeImage<Result>(
@@ -70,32 +121,24 @@ function* itemsOf<Result>(
   const { clusterTime, sessions, keys, claims = [], jobs = [], deadlines = [] } = image;
   const version = versionOf(image);
   const results = codecOf(version, codec);
-  yield pack(kinds.head, [version, clusterTime]);
-  for (const { id, ttlMs, owner = '', idleSince, acknowledgedBelow, kept } of sessions) {
-    const idle = idleSince === null ? 0 : idleSince + 1;
-    yield pack(kinds.session, [id, ttlMs, idle, acknowledgedBelow], Buffer.from(owner));
-    for (const { sequence, fingerprint, answer } of kept) {
-      const { index, term, result } = answer;
-      const numbers = [sequence, fingerprint, index, term];
-      yield pack(kinds.result, numbers, results.encode(result));
+  const stored = ({ fingerprint, answer }: KeptResult<Result | CommandFailure>): StoredResult => {
+    const { index, term, result } = answer;
+    return { fingerprint, index, term, result: results.encode(result) };
+  };
+  yield encodeAfter(kinds.head, headItem, { version, clusterTime });
+  for (const session of sessions) {
+    yield encodeAfter(kinds.session, sessionItem, session);
+    for (const kept of session.kept) {
+      yield encodeAfter(kinds.result, resultItem, { sequence: kept.sequence, ...stored(kept) });
     }
   }
-  for (const { key, owner = '', since, fingerprint, answer } of keys) {
-    const { index, term, result } = answer;
-    const numbers = [since, fingerprint, index, term];
-    const names = version >= versions.withKeyOwners ? [key, owner] : [key];
-    yield pack(kinds.keyed, numbers, ...names.map(packKey), results.encode(result));
+  for (const kept of keys) {
+    const { since, key, owner } = kept;
+    yield encodeAfter(kinds.keyed, keyItemOf(version), { since, key, owner, ...stored(kept) });
   }
-  for (const { key, claimant, since } of claims) {
-    yield pack(kinds.claim, [claimant, since], packKey(key));
-  }
-  for (const { name, starts, session } of jobs) {
-    yield pack(kinds.job, [session, starts.length, ...starts], packKey(name));
-  }
-  for (const { name, afterMs, at } of deadlines) {
-    // UTF-16 keeps every string as it is, also one with half of a surrogate pair.
-    yield pack(kinds.deadline, [afterMs, at === Infinity ? 0 : at], Buffer.from(name, 'utf16le'));
-  }
+  for (const claim of claims) yield encodeAfter(kinds.claim, claimItem, claim);
+  for (const job of jobs) yield encodeAfter(kinds.job, jobItem, job);
+  for (const deadline of deadlines) yield encodeAfter(kinds.deadline, deadlineItem, deadline);
 }
 
 function versionOf(image: SessionImage<unknown>): number {
@@ -123,18 +166,18 @@ function codecOf<Result>(
       };
 }
 
-/** Format: u8, 1 for a failure; then the result, or the failure's name (with a length u8) and its message. */
+/** Format: u8 0 and the result, or u8 1 and the failure. */
 function withFailures<Result>(results: ResultCodec<Result>): ResultCodec<Result | CommandFailure> {
   return {
     encode: (result) =>
       result instanceof CommandFailure
-        ? pack(1, [], packKey(result.name), Buffer.from(result.message))
-        : pack(0, [], results.encode(result)),
+        ? encodeAfter(1, failure, result)
+        : encodeAfter(0, rest, results.encode(result)),
     decode: (bytes) => {
-      const reader = new Reader(viewOf(bytes));
+      const reader = new Reader(bytes);
       if (reader.u8() === 0) return results.decode(reader.rest());
-      const name = reader.bytes(reader.u8()).toString();
-      return new CommandFailure(name, reader.rest().toString());
+      const { name, message } = failure.read(reader);
+      return new CommandFailure(name, message);
     },
   };
 }
@@ -142,7 +185,7 @@ function withFailures<Result>(results: ResultCodec<Result>): ResultCodec<Result 
 /** Decodes an image from its chunks. */
 export class ImageReader<Result> {
   private codec: ResultCodec<Result | CommandFailure>;
-  private hasKeyOwners = false;
+  private version: number = versions.plain;
   private clusterTime: number | null = null;
   private readonly sessions: SessionState<Result | CommandFailure>[] = [];
   private readonly keys: KeyedResult<Result | CommandFailure>[] = [];
@@ -166,7 +209,7 @@ export class ImageReader<Result> {
   /** @throws StorageError `corrupt` */
   write(chunk: Uint8Array): void {
     try {
-      const reader = new Reader(viewOf(chunk));
+      const reader = new Reader(chunk);
       this.more = reader.u8() === 1;
       while (!reader.isAtEnd) this.take(new Reader(reader.bytes(reader.u32())));
     } catch (error) {
@@ -191,81 +234,55 @@ export class ImageReader<Result> {
     }
     switch (kind) {
       case kinds.head:
-        this.clusterTime = this.head(item);
-        return;
+        return this.takeHead(item);
       case kinds.session:
-        this.sessions.push(this.session(item));
+        this.sessions.push(Object.assign(sessionItem.read(item), { kept: [] }));
         return;
       case kinds.result: {
         const session = this.sessions.at(-1);
         if (session === undefined) throw new MalformedMessageError('a result without a session');
-        const sequence = item.u48();
-        session.kept.push({ sequence, ...this.kept(item, item.u48(), placeOf(item)) });
+        const stored = resultItem.read(item);
+        session.kept.push({ sequence: stored.sequence, ...this.kept(stored) });
         return;
       }
       case kinds.keyed: {
-        const since = item.u48();
-        const fingerprint = item.u48();
-        const place = placeOf(item);
-        const key = item.bytes(item.u8()).toString();
-        const owner = this.hasKeyOwners ? item.bytes(item.u8()).toString() || undefined : undefined;
-        this.keys.push({ key, owner, since, ...this.kept(item, fingerprint, place) });
+        const stored = keyItemOf(this.version).read(item);
+        const { key, owner, since } = stored;
+        this.keys.push({ key, owner, since, ...this.kept(stored) });
         return;
       }
-      case kinds.claim: {
-        const [claimant, since] = [item.u48(), item.u48()];
-        this.claims.push({ key: item.bytes(item.u8()).toString(), claimant, since });
+      case kinds.claim:
+        this.claims.push(claimItem.read(item));
         return;
-      }
       case kinds.job:
-        this.jobs.push(this.job(item));
+        this.jobs.push(jobItem.read(item));
         return;
       case kinds.deadline: {
-        const [afterMs, at] = [item.u48(), item.u48()];
-        const name = item.rest().toString('utf16le');
-        this.onDeadline?.({ name, afterMs, at: at === 0 ? Infinity : at });
-        return;
+        const deadline = deadlineItem.read(item);
+        return this.onDeadline?.(deadline);
       }
       default:
         throw new MalformedMessageError(`unknown item ${kind}`);
     }
   }
 
-  private head(item: Reader): number {
-    const written = item.u48();
-    if (written < versions.plain || written > versions.withKeyOwners) {
-      const reason = `they are of version ${written}, and this program reads versions 1 to ${versions.withKeyOwners}`;
+  private takeHead(item: Reader): void {
+    const { version, clusterTime } = headItem.read(item);
+    if (version < versions.plain || version > versions.withKeyOwners) {
+      const reason = `they are of version ${version}, and this program reads versions 1 to ${versions.withKeyOwners}`;
       throw new MalformedMessageError(reason);
     }
-    this.codec = codecOf(written, this.results);
-    this.hasKeyOwners = written >= versions.withKeyOwners;
-    return item.u48();
+    this.version = version;
+    this.clusterTime = clusterTime;
+    this.codec = codecOf(version, this.results);
   }
 
-  private session(item: Reader) {
-    const [id, ttlMs, idle, acknowledgedBelow] = [item.u48(), item.u48(), item.u48(), item.u48()];
-    const idleSince = idle === 0 ? null : idle - 1;
-    const owner = item.rest().toString() || undefined;
-    return { id, ttlMs, owner, idleSince, acknowledgedBelow, kept: [] };
+  private kept({
+    fingerprint,
+    index,
+    term,
+    result,
+  }: StoredResult): KeptResult<Result | CommandFailure> {
+    return { fingerprint, answer: { index, term, result: this.codec.decode(result) } };
   }
-
-  private job(item: Reader): Job {
-    const session = item.u48();
-    const starts: number[] = [];
-    for (let left = item.u48(); left > 0; left--) starts.push(item.u48());
-    return { name: item.bytes(item.u8()).toString(), starts, session };
-  }
-
-  private kept(
-    item: Reader,
-    fingerprint: number,
-    place: Omit<Proposed<Result>, 'result'>,
-  ): KeptResult<Result | CommandFailure> {
-    const result = this.codec.decode(item.rest());
-    return { fingerprint, answer: { ...place, result } };
-  }
-}
-
-function placeOf(item: Reader) {
-  return { index: item.u48(), term: item.u48() };
 }

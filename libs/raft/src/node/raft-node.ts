@@ -5,6 +5,7 @@ import type { Autopilot } from '../cluster/autopilot/autopilot.js';
 import type { Membership } from '../cluster/membership.js';
 import type { DroppedEvents, RaftEvent } from './event.js';
 import type { Features } from '../cluster/features/features.js';
+import type { NodeInternals } from './internals.js';
 import { LogView } from './log-view.js';
 import { plainOptions, readOptions, warnOfUnknown } from './mistakes.js';
 import { NodeParts } from './node-parts.js';
@@ -52,6 +53,8 @@ export class RaftNode<Result> implements AsyncDisposable {
    * machine threw. An unhandled rejection ends the process.
    */
   readonly closed: Promise<void>;
+  /** @internal */
+  readonly internals: NodeInternals;
 
   static {
     partsOf = (node) => node.parts;
@@ -78,6 +81,14 @@ export class RaftNode<Result> implements AsyncDisposable {
     this.autopilot = parts.autopilot;
     this.log = new LogView(parts.core.log);
     this.closed = parts.closed;
+    this.internals = {
+      closing: parts.closing.signal,
+      onClosing: (stop) => void parts.onClosing.push(stop),
+      failures: parts.driver.failures,
+      isConnected: (peer) => parts.peers.isConnected(peer),
+      sendWaiting: (peer) => parts.driver.outbox.sendWaiting(peer),
+      announce: (attributes) => parts.announce(attributes),
+    };
   }
 
   /** The present state of this node, as it knows it. */

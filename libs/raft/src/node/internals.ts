@@ -1,0 +1,20 @@
+import type { NodeId } from '../core/entry.js';
+import type { Failures } from './calls/failures.js';
+
+/** All that typed state and an embedded node use of a `RaftNode` besides its public members. */
+export interface NodeInternals {
+  /** Aborts when the node begins to close. */
+  readonly closing: AbortSignal;
+  /** Calls `stop` when `closing` aborts. Each state needs such a call, and Node.js warns about a signal with many listeners. */
+  onClosing(stop: () => void): void;
+  /** Makes the errors of calls, with what the node knows about its leader. */
+  readonly failures: Pick<
+    Failures,
+    'aborted' | 'commandFailed' | 'deadline' | 'refusedBySessions' | 'stopped'
+  >;
+  isConnected(peer: NodeId): boolean;
+  /** Sends the messages that the node has delayed for this peer. */
+  sendWaiting(peer: NodeId): void;
+  /** Changes attributes of the node while it runs. The cluster records them as soon as it can. */
+  announce(attributes: Readonly<Record<string, string>>): void;
+}

@@ -1,7 +1,6 @@
 import { sizeText } from '@quorate/contract';
 import { type KvResult, quotaAttributes } from '@quorate/kv';
 import { type Faults, RaftNode } from '@quorate/raft';
-import { partsOf } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
 import { logEvents } from '../log/log-events.js';
 import { logProgress } from '../log/log-progress.js';
@@ -62,7 +61,7 @@ export async function openNode(
   logMemberAdvice(node, config.initialMembers, log, ended);
   const quota = new HeapQuota(config.memory);
   const announce = (reading: Reading) => {
-    partsOf(node).announce(quotaAttributes(quota.bytes));
+    node.internals.announce(quotaAttributes(quota.bytes));
     logQuota(quota.bytes, reading, config, log);
   };
   watchHeap(quota, () => machine.store.quota.usedBytes, announce, ended);

@@ -1,6 +1,5 @@
 import { performance } from 'node:perf_hooks';
 import { RaftError, type RaftNode } from '@quorate/raft';
-import { partsOf } from '@quorate/raft/internals';
 import type { Logger, ReadyOptions } from '../options.js';
 import { pause } from '../services/real-timers.js';
 
@@ -24,10 +23,10 @@ export async function untilReady(
   log.info(`not ready yet: ${reason}`);
   const begun = performance.now();
   let warned = { reason: '', at: begun };
-  const { closing } = partsOf(replica.node);
+  const { closing } = replica.node.internals;
   for (; reason !== null; reason = replica.unreadiness) {
     const now = performance.now();
-    if (closing.signal.aborted) throw notReady('stopped', 'the node has stopped', reason);
+    if (closing.aborted) throw notReady('stopped', 'the node has stopped', reason);
     if (signal?.aborted === true) throw notReady('aborted', 'the wait was aborted', reason);
     if (now - begun >= timeoutMs) throw notReady('deadline', `${timeoutMs} ms have passed`, reason);
     if (reason !== warned.reason && now - warned.at >= warningIntervalMs) {

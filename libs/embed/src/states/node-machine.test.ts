@@ -1,7 +1,7 @@
 import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import { logPage } from '@quorate/observe';
 import { type RaftExtensions, RaftNode, readBackup, Replicated } from '@quorate/raft';
-import { checkStates, describeStateCommand, nameOf, partsOf } from '@quorate/raft/internals';
+import { checkStates, describeStateCommand, nameOf } from '@quorate/raft/internals';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
@@ -314,7 +314,7 @@ describe('the quota', () => {
     const { node } = members.find((member) => member.node.status.role !== 'leader')!;
     const changes = members.map(({ machine }) => vi.spyOn(machine, 'configurationApplied'));
     for (const bytes of [1000, cluster.quotaBytes]) {
-      partsOf(node).announce(quotaAttributes(bytes));
+      node.internals.announce(quotaAttributes(bytes));
       for (const member of members) {
         await eventually(() => expect(member.machine.store.quota.limitBytes).toBe(bytes));
         await set(member, 'key');

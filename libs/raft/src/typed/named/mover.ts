@@ -1,5 +1,4 @@
 import { RaftError } from '../../errors.js';
-import { partsOf } from '../../node/raft-node.js';
 import { encodeCommand, own } from '../commands.js';
 import type { Proposer } from '../sending/proposer.js';
 import type { TypedMachine } from '../typed-machine.js';
@@ -19,7 +18,7 @@ export class Mover {
     private readonly proposer: Proposer,
     private readonly log: { isFeatureOn(): boolean; isFormer(): boolean },
   ) {
-    partsOf(proposer.node).onClosing.push(() => this.cancelTimer?.());
+    proposer.node.internals.onClosing(() => this.cancelTimer?.());
   }
 
   /** Why this replica may still need the option, although all members are upgraded. null if it does not. */
@@ -52,7 +51,7 @@ export class Mover {
   }
 
   private get closing(): AbortSignal {
-    return partsOf(this.proposer.node).closing.signal;
+    return this.proposer.node.internals.closing;
   }
 
   private async awaitMove(): Promise<void> {

@@ -1,7 +1,6 @@
 import type { RaftError } from '../../errors.js';
 import { bounded } from '../../node/calls/bounded.js';
 import type { CallOptions } from '../../node/options.js';
-import { partsOf } from '../../node/raft-node.js';
 import { must } from '../../node/settings.js';
 import { isScalar } from '../../values/kinds.js';
 import { type ActionOptions, fencesFeature } from '../action-options.js';
@@ -87,7 +86,7 @@ export class ActionSender {
     signal?: AbortSignal,
   ): Promise<unknown> {
     const { clock, node } = this.parts.proposer;
-    const { failures } = partsOf(node).driver;
+    const { failures } = node.internals;
     const terms = () =>
       ({ timeoutMs, outcome: waiting.isInFlight ? 'unknown' : 'not-applied' }) as const;
     const abandon = (error: RaftError) => (waiting.abandoned = error);
@@ -133,7 +132,7 @@ export class ActionSender {
   private async runAndSend(): Promise<void> {
     const { machine, proposer, changes } = this.parts;
     const { clock, node } = proposer;
-    const { failures } = partsOf(node).driver;
+    const { failures } = node.internals;
     const begun = clock.now();
     const { endings, change } = runBatch(this.waiting.batch(proposer.timeoutMs), {
       machine,

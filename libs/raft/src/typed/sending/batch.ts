@@ -1,5 +1,5 @@
 import { RaftError } from '../../errors.js';
-import type { Failures } from '../../node/calls/failures.js';
+import type { NodeInternals } from '../../node/internals.js';
 import type { SteadyClock } from '../../node/options.js';
 import { CommandFailure } from '../../replica/sessions/command-failure.js';
 import { fingerprintOf } from '../../replica/sessions/kept-result.js';
@@ -26,7 +26,7 @@ export interface BatchRun {
 export interface BatchParts {
   readonly machine: TypedMachine;
   readonly clock: Pick<SteadyClock, 'now'>;
-  readonly failures: Pick<Failures, 'commandFailed' | 'refusedBySessions'>;
+  readonly failures: NodeInternals['failures'];
 }
 
 /** Runs at least the first of the calls on the applied state, which it leaves as it is. */

@@ -1,4 +1,3 @@
-import { partsOf } from '../../node/raft-node.js';
 import { splitIntoParts } from '../changes/parts.js';
 import { encodeCommand, type Header, type Verdict } from '../commands.js';
 import type { TypedMachine } from '../typed-machine.js';
@@ -27,14 +26,14 @@ export class ChangeSender {
     private readonly isBusy: () => boolean,
   ) {
     const { node, clock, id: self } = proposer;
-    this.turns = new Turns(clock, (id) => id === self || partsOf(node).peers.isConnected(id));
+    this.turns = new Turns(clock, (id) => id === self || node.internals.isConnected(id));
   }
 
   applied(header: Header, isAccepted: boolean): void {
     this.turns.applied(header, isAccepted);
     const holder = this.turns.holder();
     // A leader delays the news of a commit for a follower without calls in flight, but this one waits for its turn.
-    if (holder !== null) partsOf(this.proposer.node).driver.outbox.sendWaiting(holder);
+    if (holder !== null) this.proposer.node.internals.sendWaiting(holder);
     this.look();
   }
 

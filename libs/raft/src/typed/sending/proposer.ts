@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
 import type { Scheduler } from '../../node/clock.js';
 import type { CallOptions } from '../../node/options.js';
-import { partsOf, type RaftNode } from '../../node/raft-node.js';
+import type { RaftNode } from '../../node/raft-node.js';
 import type { Session } from '../../replica/sessions/session.js';
 import type { TypedResult } from '../commands.js';
 
@@ -78,8 +78,8 @@ export class Proposer {
         resolve();
       });
     });
-    const { closing, driver } = partsOf(this.node);
-    if (closing.signal.aborted) throw driver.failures.stopped({ outcome: 'not-applied' });
+    const { closing, failures } = this.node.internals;
+    if (closing.aborted) throw failures.stopped({ outcome: 'not-applied' });
   }
 
   /** @throws RaftError `deadline` if it has passed */

@@ -5,7 +5,6 @@ import { bounded } from '../../node/calls/bounded.js';
 import { changesFeature } from '../../cluster/features/support.js';
 import { warnOnce } from '../../node/mistakes.js';
 import type { ReadOptions } from '../../node/options.js';
-import { partsOf } from '../../node/raft-node.js';
 import { warn } from '../../platform.js';
 import { final } from '../calls.js';
 import { namedStatesFeature } from '../named/former-state.js';
@@ -36,7 +35,7 @@ export class Upgrader {
     private readonly proposer: Proposer,
     private readonly changes: ChangeSender,
   ) {
-    partsOf(proposer.node).onClosing.push(() => this.cancelTimer?.());
+    proposer.node.internals.onClosing(() => this.cancelTimer?.());
   }
 
   get isBusy(): boolean {
@@ -116,7 +115,7 @@ export class Upgrader {
   /** Waits for one attempt to do all that is due. @throws RaftError with the outcome `not-applied` */
   private awaitWork(deadline: number, signal?: AbortSignal): Promise<void> {
     const { clock, id, node } = this.proposer;
-    const { failures } = partsOf(node).driver;
+    const { failures } = node.internals;
     const timeoutMs = deadline - clock.now();
     const message = `${id} could not initialize or migrate its state in time. Nothing was changed.`;
     return bounded(this.start(), {
@@ -139,7 +138,7 @@ export class Upgrader {
   }
 
   private get closing(): AbortSignal {
-    return partsOf(this.proposer.node).closing.signal;
+    return this.proposer.node.internals.closing;
   }
 
   private get isDue(): boolean {

@@ -84,7 +84,9 @@ test('a cluster moves replica by replica while it is used, and then takes a plai
   await untilReady(await cluster.start('b', { stock: new Stock() }, moving));
   let count = 2;
   const writing = (async () => {
-    while (first.machine.neverReplayUpTo === 0) expect(await stock.add(1)).toBe(++count);
+    while (first.machine.raftExtensions.neverReplayUpTo === 0) {
+      expect(await stock.add(1)).toBe(++count);
+    }
   })();
   await untilReady(await cluster.start('c', { stock: new Stock() }, moving));
   await writing;

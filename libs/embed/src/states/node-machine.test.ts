@@ -52,7 +52,7 @@ describe('states beside the store', () => {
   });
 
   test('the node finds every extension that the store has', () => {
-    const [store, machine] = [new KvStateMachine(), new NodeMachine()];
+    const [store, machine] = [new KvStateMachine(), new NodeMachine().raftExtensions];
     const extensions = {
       features: true,
       checkProposal: true,
@@ -312,7 +312,7 @@ describe('the quota', () => {
     const members = await Promise.all(['a', 'b', 'c'].map((id) => cluster.start(id)));
     for (const member of members) await untilReady(member);
     const { node } = members.find((member) => member.node.status.role !== 'leader')!;
-    const changes = members.map(({ machine }) => vi.spyOn(machine, 'configurationApplied'));
+    const changes = members.map(({ machine }) => vi.spyOn(machine.store, 'configurationApplied'));
     for (const bytes of [1000, cluster.quotaBytes]) {
       node.internals.announce(quotaAttributes(bytes));
       for (const member of members) {

@@ -3,15 +3,15 @@ import { type KvResult, KvStateMachine } from '@quorate/kv';
 import {
   type Command,
   type Configuration,
-  type LogPlace,
   RaftError,
+  type RaftExtensions,
   type RaftNode,
   type Restoration,
   type StateMachine,
 } from '@quorate/raft';
 import {
   type AttachOptions,
-  type KeyStore,
+  joinExtensions,
   NamedStates,
   type StateSummary,
   type TypedResult,
@@ -28,10 +28,10 @@ export interface NodeMachineOptions {
 
 /** The state machine of every node: the key-value store and the named states, with one log and one quota. */
 export class NodeMachine implements StateMachine<NodeResult> {
-  readonly raftExtensions = this;
+  /** An extension that both the store and the states need is a member of this class, which comes first. */
+  readonly raftExtensions: RaftExtensions<NodeResult>;
   readonly hasImmutableResults = true;
   readonly store = new KvStateMachine();
-  readonly deadlines = this.store.deadlines;
   readonly features: readonly string[];
   readonly #states: NamedStates;
 
@@ -53,6 +53,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
       counted: (bytes) => store.statesCounted(bytes),
     });
     this.features = [...store.features, ...this.#states.features];
+    this.raftExtensions = joinExtensions<NodeResult>(this, this.#states, store);
   }
 
   /** Call this after `RaftNode.open`. It makes the states usable. */
@@ -73,18 +74,6 @@ export class NodeMachine implements StateMachine<NodeResult> {
     return this.#states.unreadinessOfStates;
   }
 
-  get unreadiness(): string | null {
-    return this.#states.unreadiness;
-  }
-
-  get neverReplayUpTo(): number {
-    return this.#states.neverReplayUpTo;
-  }
-
-  get maxKeptResultBytes(): number {
-    return this.store.maxKeptResultBytes;
-  }
-
   apply(command: Command): NodeResult {
     const result = this.#states.apply(command);
     if (result === 'full') this.store.counts.quotaRefusals++;
@@ -99,45 +88,9 @@ export class NodeMachine implements StateMachine<NodeResult> {
     return this.#states.restore();
   }
 
-  opening(configuration: Configuration): void {
-    this.#states.opening(configuration);
-  }
-
-  delayProposal(command: Uint8Array): Promise<void> | null {
-    return this.#states.delayProposal(command);
-  }
-
-  checkProposal(command: Uint8Array): void {
-    this.#states.checkProposal(command);
-  }
-
-  useKeys(keys: KeyStore<NodeResult>): void {
-    this.#states.useKeys(keys as KeyStore<TypedResult>);
-  }
-
   configurationApplied(configuration: Configuration): void {
     this.store.configurationApplied(configuration);
     this.#states.configurationApplied(configuration);
-  }
-
-  listApplied(index: number): void {
-    this.store.listApplied(index);
-  }
-
-  otherEncoding(command: Uint8Array): Uint8Array | null {
-    return this.store.otherEncoding(command);
-  }
-
-  expired(names: Iterable<string>, at: LogPlace): void {
-    this.store.expired(names, at);
-  }
-
-  clusterReplaced(at: LogPlace): void {
-    this.store.clusterReplaced(at);
-  }
-
-  keptResultsCounted(bytes: number): void {
-    this.store.keptResultsCounted(bytes);
   }
 
   resultBytes(result: NodeResult): number {

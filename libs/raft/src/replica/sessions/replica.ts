@@ -19,7 +19,7 @@ import { CommandFailure, droppedResult } from './command-failure.js';
 import { detached } from './detached-answer.js';
 import type { SessionEvent } from './session-event.js';
 import { encodeImage, ImageReader } from './session-image.js';
-import { maxKeptBytes, type SessionRules } from './session-rules.js';
+import type { SessionRules } from './session-rules.js';
 import { SessionTable, type SessionTablePorts } from './session-table.js';
 
 export interface ReplicaOptions<Result> extends FailureOptions {
@@ -49,19 +49,16 @@ export class Replica<Result> {
     this.deadlines = extensions.deadlines ?? new Deadlines();
     const ports: SessionTablePorts<Result | CommandFailure> = {
       apply: this.perform,
+      extensions,
       detach: (answer) =>
         stateMachine.hasImmutableResults === true || answer.result instanceof CommandFailure
           ? answer
           : detached(answer as Proposed<Result>, this.results),
-      otherEncoding: (command) => extensions.otherEncoding?.(command) ?? null,
-      listApplied: (index) => extensions.listApplied?.(index),
       tell: (event) => options.tell(event),
-      sessionEnded: (session, at) => extensions.sessionEnded?.(session, at),
       timePassed: (at) =>
         this.deadlines.advance(at.clusterTimeMs, (names) => extensions.expired?.(names, at)),
       resultBytes: (result) =>
         result instanceof CommandFailure ? 0 : (extensions.resultBytes?.(result) ?? 0),
-      maxKeptBytes: () => extensions.maxKeptResultBytes ?? maxKeptBytes,
       droppedResult,
     };
     this.sessions = new SessionTable(ports, rules);

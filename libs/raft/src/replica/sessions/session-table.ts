@@ -1,6 +1,6 @@
-import type { Entry, LogIndex } from '../../core/entry.js';
+import type { Entry } from '../../core/entry.js';
 import type { Proposed } from '../../node/proposed.js';
-import type { Command, LogPlace } from '../../node/state-machine.js';
+import type { Command, LogPlace, RaftExtensions } from '../../node/state-machine.js';
 import { type Applied, AppliedList } from './applied.js';
 import { OnceClaims } from './claims.js';
 import { Jobs, runKey } from './jobs.js';
@@ -9,7 +9,7 @@ import { KeyedResults } from './keyed-results.js';
 import { type LargeResult, LargeResults } from './large-results.js';
 import { decodeSessionEntry, type SessionEntry } from './session-entry.js';
 import { type SessionEvent, type SessionsStatus } from './session-event.js';
-import { type SessionRules, sessionRules } from './session-rules.js';
+import { maxKeptBytes, type SessionRules, sessionRules } from './session-rules.js';
 import { copyOf, opened, renew, type SessionState } from './session-state.js';
 import type { SessionImage } from './session-image.js';
 
@@ -17,13 +17,13 @@ export interface SessionTablePorts<Result> {
   apply(command: Command): Result;
   /** Returns an answer that can be kept, because later commands do not change it. */
   detach(answer: Proposed<Result>): Proposed<Result>;
-  otherEncoding(command: Uint8Array): Uint8Array | null;
-  listApplied(index: LogIndex): void;
+  readonly extensions: Pick<
+    RaftExtensions,
+    'listApplied' | 'maxKeptResultBytes' | 'otherEncoding' | 'sessionEnded'
+  >;
   tell(event: SessionEvent): void;
-  sessionEnded(session: number, at: LogPlace): void;
   timePassed(at: LogPlace): void;
   resultBytes(result: Result): number;
-  maxKeptBytes(): number;
   /** Replaces a result that is dropped for its size. */
   readonly droppedResult: Result;
 }
@@ -175,7 +175,7 @@ export class SessionTable<Result> {
       command.isInList = true;
       return session === undefined ? this.perform(command) : this.once(session, sequence, command);
     });
-    this.ports.listApplied(place.index);
+    this.ports.extensions.listApplied?.(place.index);
     return { ...place, result: new AppliedList(outcomes) };
   }
 
@@ -204,7 +204,7 @@ export class SessionTable<Result> {
     const { fingerprint, answer } = earlier;
     if (fingerprint === fingerprintOf(data)) return answer;
     // An upgrade between two attempts may have changed the encoding.
-    const other = this.ports.otherEncoding(data);
+    const other = this.ports.extensions.otherEncoding?.(data) ?? null;
     return other !== null && fingerprint === fingerprintOf(other) ? answer : null;
   }
 
@@ -274,7 +274,7 @@ export class SessionTable<Result> {
     this.ownerBytes -= session.owner?.length ?? 0;
     this.sessionTtlMs = null;
     for (const { answer } of session.kept) this.large.release(answer);
-    this.ports.sessionEnded(id, { ...place, clusterTimeMs: this.clusterTime });
+    this.ports.extensions.sessionEnded?.(id, { ...place, clusterTimeMs: this.clusterTime });
     return true;
   }
 
@@ -287,7 +287,8 @@ export class SessionTable<Result> {
 
   /** Drops only the content of old results. Their commands are still known, so they are not applied again. */
   private dropOldest(): void {
-    for (const oldest of this.large.takeBeyond(this.ports.maxKeptBytes())) this.drop(oldest);
+    const maxBytes = this.ports.extensions.maxKeptResultBytes ?? maxKeptBytes;
+    for (const oldest of this.large.takeBeyond(maxBytes)) this.drop(oldest);
   }
 
   private drop({ owner, answer }: LargeResult): void {

@@ -27,6 +27,7 @@ export { RaftCore } from './core/raft-core.js';
 export type { RaftState } from './core/raft-state.js';
 export type { ReadNeeds } from './node/calls/call.js';
 export { systemClock } from './node/clock.js';
+export { type ItemsAfter, Ring } from './node/watching/ring.js';
 export { AddressBook } from './cluster/address-book.js';
 export { exchangeDigests } from './cluster/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';

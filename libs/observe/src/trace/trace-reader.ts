@@ -1,5 +1,5 @@
 import type { TraceBatch, TraceRecord } from '@quorate/contract';
-import type { RecordsAfter } from './trace-ring.js';
+import type { ItemsAfter } from '@quorate/raft/internals';
 
 export interface TraceSource {
   readonly run: string;
@@ -7,7 +7,7 @@ export interface TraceSource {
   readonly start: TraceRecord[];
   /** Sequence number of the last record that the reader does not need. */
   readonly seq: number;
-  after(seq: number, limit: number): RecordsAfter;
+  after(seq: number, limit: number): ItemsAfter<TraceRecord>;
   /** Called when the reader is closed. */
   closed(): void;
 }
@@ -24,9 +24,9 @@ export class TraceReader {
 
   /** The next records, or null if there are none. The first batch may have a few more than `limit`. */
   next(limit: number): TraceBatch | null {
-    const { records, dropped, seq } = this.source.after(this.#seq, limit);
+    const { items, dropped, seq } = this.source.after(this.#seq, limit);
     this.#seq = seq;
-    const all = [...this.#start, ...records];
+    const all = [...this.#start, ...items];
     this.#start = [];
     return all.length === 0 && dropped === 0
       ? null

@@ -1,15 +1,17 @@
 import type { TraceRecord } from '@quorate/contract';
 import type { KvStateMachine } from '@quorate/kv';
 import type { LostMessage, Message, RaftNode, Received, Tap } from '@quorate/raft';
+import { Ring } from '@quorate/raft/internals';
 import { LogTrace } from './log-trace.js';
 import { MessageTrace } from './message-trace.js';
 import { StoreTrace } from './store-trace.js';
 import { TraceReader } from './trace-reader.js';
-import { TraceRing } from './trace-ring.js';
+
+const maxRecords = 8192;
 
 /** Records the messages, the log and the store of this node for dashboards. Does no work while there are no readers. */
 export class TraceService implements Tap {
-  readonly #ring = new TraceRing();
+  readonly #ring = new Ring<TraceRecord>(maxRecords);
   readonly #log: LogTrace;
   readonly #messages: MessageTrace;
   readonly #store = new StoreTrace();

@@ -1,6 +1,7 @@
 import type { CoreEvent } from '../../core/event.js';
 import type { DroppedEvents, RaftEvent, RunnerEvent } from '../event.js';
 import { Feeds } from './feed.js';
+import { Ring } from './ring.js';
 
 const defaultCapacity = 4096;
 
@@ -14,49 +15,39 @@ export interface LaterEvents {
 
 /** The latest events of a node. A slow reader misses events; it never delays the node. */
 export class EventRing {
-  private readonly ring: RaftEvent[] = [];
+  private readonly ring: Ring<RaftEvent>;
   private readonly feeds = new Feeds<RaftEvent | DroppedEvents>();
-  /** `seq` of the next event. */
-  private next = 1;
 
   constructor(
     private readonly now: () => number,
-    private readonly capacity = defaultCapacity,
-  ) {}
+    capacity = defaultCapacity,
+  ) {
+    this.ring = new Ring(capacity);
+  }
 
   push(event: CoreEvent | RunnerEvent): void {
-    const seq = this.next++;
-    this.ring[seq % this.capacity] = { ...event, seq, at: this.now(), time: Date.now() };
+    this.ring.push({ ...event, seq: this.lastSeq + 1, at: this.now(), time: Date.now() });
     this.feeds.wake();
   }
 
   /** `seq` of the latest event; 0 before the first. */
   get lastSeq(): number {
-    return this.next - 1;
+    return this.ring.lastSeq;
   }
 
   /** The events after `seq`, at most `limit`. */
   after(seq: number, limit: number): LaterEvents {
-    const from = Math.max(seq + 1, this.oldest);
-    const end = Math.min(from + limit, this.next);
-    const events: RaftEvent[] = [];
-    for (let next = from; next < end; next++) {
-      const event = this.ring[next % this.capacity];
-      if (event !== undefined) events.push(event);
-    }
-    return { events, dropped: Math.max(0, Math.min(from, this.next) - seq - 1) };
+    const { items, dropped } = this.ring.after(seq, limit);
+    return { events: items, dropped };
   }
 
-  /** @param since the first `seq` to read; by default the next one */
+  /** @param since the first `seq` to read; by default that of the next event */
   read(since?: number, signal?: AbortSignal): AsyncIterableIterator<RaftEvent | DroppedEvents> {
-    let cursor = Math.min(since ?? this.next, this.next);
+    let readUpTo = Math.min((since ?? Infinity) - 1, this.lastSeq);
     const pull = (): RaftEvent | DroppedEvents | undefined => {
-      const missing = this.oldest - cursor;
-      if (missing > 0) {
-        cursor = this.oldest;
-        return { type: 'dropped', count: missing };
-      }
-      return cursor < this.next ? this.ring[cursor++ % this.capacity] : undefined;
+      const { items, dropped, seq } = this.ring.after(readUpTo, 1);
+      readUpTo = dropped > 0 ? readUpTo + dropped : seq;
+      return dropped > 0 ? { type: 'dropped', count: dropped } : items[0];
     };
     return this.feeds.open(pull, signal);
   }
@@ -64,9 +55,5 @@ export class EventRing {
   /** Readers can still read the stored events, and then end. */
   close(): void {
     this.feeds.close();
-  }
-
-  private get oldest(): number {
-    return Math.max(1, this.next - this.capacity);
   }
 }

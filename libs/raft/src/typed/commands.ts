@@ -15,9 +15,9 @@ export type Header = { readonly from: NodeId } & (
     }
   /** The sender asks for a turn, or gives its turn away: see sending/turns.ts. */
   | { readonly type: 'ask' | 'pass' }
-  /** The only state of the log gets a name: see named/README.md. */
+  /** The only state of the log gets a name: see legacy/README.md. */
   | { readonly type: 'move' }
-  /** See old-calls/switch.ts. */
+  /** See legacy/README.md. */
   | { readonly type: 'digest' | 'switch'; readonly digest: string }
 );
 

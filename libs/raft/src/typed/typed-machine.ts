@@ -27,7 +27,7 @@ import { Listeners } from './listeners.js';
 import type { Costs } from './named/costs.js';
 import { type Quota, refusalBeforeSending } from './named/quota.js';
 import type { Growth } from './named/state-size.js';
-import { OldCalls } from '../legacy/old-calls/interpreter.js';
+import { OldCalls } from '../legacy/index.js';
 import { noHistory, StoredState } from './stored-state.js';
 import { addNewFields, hasNewFields } from './upgrades/new-fields.js';
 

@@ -7,7 +7,7 @@ import type { RaftStatus } from '../../node/status.js';
 import { warn } from '../../platform.js';
 import { encodeCommand } from '../../typed/commands.js';
 import type { Proposer } from '../../typed/sending/proposer.js';
-import type { TypedMachine } from '../../typed/typed-machine.js';
+import { noHistory } from '../../typed/stored-state.js';
 import type { OldCalls } from './interpreter.js';
 
 /** A member is usually only a moment behind the others, which is worth no warning. */
@@ -57,14 +57,14 @@ function waitsFor(id: NodeId, missing: readonly NodeId[]): string {
 
 /** Why this replica may still need the old actions, although all members are upgraded. undefined if it does not. */
 export function unfinishedSwitch(
-  { oldCalls, history }: TypedMachine,
+  oldCalls: OldCalls,
   { features, status }: Pick<RaftNode<unknown>, 'features' | 'status'>,
 ): string | undefined {
   const waitsForOthers = features.status.waiting.some(
     ({ feature, members }) => feature === changesFeature && members.length > 0,
   );
-  const isDone =
-    oldCalls.areOver && !oldCalls.awaitsSwitch && status.snapshotIndex >= history.switchedAt;
+  const { switchedAt } = oldCalls.stored.history ?? noHistory;
+  const isDone = oldCalls.areOver && !oldCalls.awaitsSwitch && status.snapshotIndex >= switchedAt;
   if (waitsForOthers || isDone) return undefined;
   const { majority, missing } = tally(oldCalls, status);
   const isUndecided = oldCalls.awaitsSwitch && majority === undefined && missing.length > 0;

@@ -1,5 +1,7 @@
 /** A command of a named state is: the mark, the length of the name u8, the name, and a command of typed state. */
 
+export const namedStatesFeature = 'named-states';
+
 /** The commands and snapshots of the store begin with a small number, and those of a state without a name with JSON. */
 export const namedMark = 0x80;
 

@@ -1,6 +1,6 @@
 import type { Configuration } from '../../core/configuration.js';
 import type { LogIndex } from '../../core/entry.js';
-import { CannotApplyError, type RaftError, RefusedCommandError } from '../../errors.js';
+import type { RaftError } from '../../errors.js';
 import { defaultTimeoutMs } from '../../node/calls/caller.js';
 import { schedulerOf, systemClock } from '../../node/clock.js';
 import { changesFeature } from '../../cluster/features/support.js';
@@ -12,24 +12,15 @@ import type { KeyStore } from '../../replica/sessions/keyed-results.js';
 import { checkTimeout, must } from '../../node/settings.js';
 import type { Command, Restoration } from '../../node/state-machine.js';
 import { type Fence, fencesFeature } from '../action-options.js';
-import { noEdits } from '../changes/patch.js';
-import { decodeCommand, mustBeOwn, own, type TypedResult } from '../commands.js';
+import { mustBeOwn, own, type TypedResult } from '../commands.js';
 import { checkStateName, definitionOf } from '../definition.js';
-import { stateDiffers } from '../../legacy/old-calls/switch.js';
+import { FormerState } from '../../legacy/index.js';
 import { connect, machineOf, reserve } from '../replicated.js';
 import { Proposer, type Route } from '../sending/proposer.js';
 import { TypedMachine } from '../typed-machine.js';
 import { TypedReplica } from '../typed-replica.js';
-import { addressed, addresseeOf, isForStore, isUnnamedCommand } from './addressed.js';
+import { addressed, addresseeOf, isForStore, namedStatesFeature } from './addressed.js';
 import { type Costs, costsFeature } from './costs.js';
-import {
-  isOfFormerCluster,
-  movedElsewhere,
-  namedStatesFeature,
-  needsFormerState,
-  storeNotOpen,
-} from './former-state.js';
-import { Mover } from './mover.js';
 import { namedSnapshot, snapshotReader } from './named-snapshot.js';
 import { keyOf, keysWithin } from './state-keys.js';
 import { StateSize } from './state-size.js';
@@ -80,18 +71,15 @@ export class NamedStates {
   /** Includes the states for which this program has no code. */
   private readonly machines = new Map<string, TypedMachine>();
   private keys: KeyStore<TypedResult> | null = null;
-  private mover: Mover | null = null;
   /** Whether the entries so far have switched the feature on. */
   private isOn = false;
   private costs: Costs = 'first';
-  /** The only state of the log, while it has no name there. */
-  private former: TypedMachine | null = null;
-  private movedAt: LogIndex = 0;
+  private readonly former: FormerState;
 
   /** @throws RaftError `invalid-argument`; TypeError for an instance of another class */
   constructor(
     private readonly instances: Readonly<Record<string, object>>,
-    private readonly formerState: string | undefined,
+    formerState: string | undefined,
     private readonly store: StorePorts,
   ) {
     const all = Object.entries(instances);
@@ -110,6 +98,15 @@ export class NamedStates {
       'formerState',
       `the name of one of the states (${Object.keys(instances).join(', ')})`,
     );
+    this.former = new FormerState(formerState, {
+      machineFor: (name) => this.machineFor(name),
+      isFeatureOn: () => this.isOn,
+      costs: () => this.costs,
+      moved: (name) => {
+        this.keys?.rename((key) => keyOf(name, key));
+        this.reportSize();
+      },
+    });
     for (const [name, instance] of all) {
       reserve(instance, `the state '${name}'`, 'name and each node');
       this.add(name, machineOf(instance));
@@ -118,8 +115,7 @@ export class NamedStates {
 
   /** Only the move counts, so that a state that this replica cannot serve does not stop the store. */
   get unreadiness(): string | null {
-    const { former, mover, movedAt } = this;
-    return former?.unreadiness ?? mover?.unreadiness(movedAt) ?? null;
+    return this.former.unreadiness;
   }
 
   /** Why one of this program's states is not ready, such as a migration that has failed. */
@@ -131,7 +127,7 @@ export class NamedStates {
   }
 
   get neverReplayUpTo(): LogIndex {
-    return this.former?.neverReplayUpTo ?? this.movedAt;
+    return this.former.neverReplayUpTo;
   }
 
   /** The states that the log has brought, by their names. */
@@ -157,14 +153,12 @@ export class NamedStates {
       const machine = machineOf(instance);
       const route: Route = {
         open: (deadline) => this.untilOpen(machine, proposer, deadline),
-        address: (command) => (machine === this.former ? command : own(addressed(name, command))),
+        address: (command) =>
+          machine === this.former.machine ? command : own(addressed(name, command)),
       };
       const proposer: Proposer = new Proposer(node, scheduler, timeoutMs, route);
       connect(instance, new TypedReplica(proposer, machine));
-      if (name !== this.formerState) continue;
-      const log = { isFeatureOn: () => this.isOn, isFormer: () => this.former !== null };
-      this.mover = new Mover(name, machine, proposer, log);
-      this.mover.look();
+      this.former.attach(name, proposer);
     }
   }
 
@@ -175,52 +169,42 @@ export class NamedStates {
 
   /** Refuses the volume before this node can switch features on, so that its old program can still open it. */
   opening(configuration: Configuration): void {
-    if (isOfFormerCluster(configuration)) this.beginFormer();
+    this.former.recognize(configuration);
   }
 
   configurationApplied(configuration: Configuration): void {
-    if (isOfFormerCluster(configuration)) this.beginFormer();
+    this.former.recognize(configuration);
     this.isOn = configuration.features?.includes(namedStatesFeature) === true;
     this.costs = configuration.features?.includes(costsFeature) ? 'heap' : 'first';
     this.reportSize();
     for (const machine of this.machines.values()) machine.configurationApplied(configuration);
-    this.mover?.look();
+    this.former.look();
   }
 
   delayProposal(command: Uint8Array): Promise<void> | null {
-    return isForStore(command) ? (this.mover?.untilMoved() ?? null) : null;
+    return isForStore(command) ? this.former.untilMoved() : null;
   }
 
   checkProposal(command: Uint8Array): void {
-    if (!isForStore(command)) mustBeOwn(command);
-    else if (this.former !== null) throw storeNotOpen();
+    if (isForStore(command)) this.former.checkStoreIsOpen();
+    else mustBeOwn(command);
   }
 
   /** null if the command is for the store. */
   apply(command: Command): TypedResult | null {
-    const { data } = command;
-    if (isUnnamedCommand(data)) {
-      // It was in flight during the move. Its sender runs the actions again.
-      if (this.movedAt > 0) return false;
-      return this.beginFormer().apply(command);
-    }
-    const addressee = addresseeOf(data);
-    if (this.former !== null) {
-      // Members of `replicate` refuse it in the same words, which sessions keep.
-      if (addressee === null || decodeCommand(addressee.data)?.header.type !== 'move') {
-        throw new RefusedCommandError('typed state takes no bytes. Call one of its actions');
-      }
-      return this.move(this.former, addressee.name, command.index);
-    }
+    const ofFormerState = this.former.apply(command);
+    if (ofFormerState !== null) return ofFormerState;
+    const addressee = addresseeOf(command.data);
     if (addressee === null) return null;
     const result = this.machineFor(addressee.name).apply({ ...command, data: addressee.data });
     this.reportSize();
     return result;
   }
 
-  /** Without states, it is that of the store, which earlier versions can read. */
+  /** Without states, this is the snapshot of the store, which earlier versions can read. */
   snapshot(): Iterable<Uint8Array> {
-    const { former, store, movedAt } = this;
+    const { store } = this;
+    const { machine: former, movedAt } = this.former;
     if (former !== null) return former.snapshot();
     const held = this.sorted().filter(([, { stored }]) => stored.history !== null);
     if (held.length === 0 && movedAt === 0) return store.snapshot();
@@ -228,16 +212,14 @@ export class NamedStates {
     return namedSnapshot(states, store.snapshot(), movedAt);
   }
 
-  /** No entry removes a state. So one that the snapshot lacks is not here either. */
+  /** No entry removes a state. So a state that the snapshot lacks does not exist here either. */
   restore(): Restoration {
     return snapshotReader({
-      former: () => this.beginFormer().restore(),
+      former: () => this.former.begin().restore(),
       state: (name) => this.machineFor(name).restore(true),
       store: () => this.store.restore(),
       restored: ({ movedAt }) => {
-        // The former state is not in the snapshot if it was never used.
-        if (this.former !== null) this.former.stored.size ??= new StateSize();
-        [this.former, this.movedAt] = [null, movedAt];
+        this.former.restored(movedAt);
         this.reportSize();
       },
     });
@@ -269,7 +251,7 @@ export class NamedStates {
   private giveKeys(name: string, machine: TypedMachine): void {
     if (this.keys === null) return;
     machine.keys = keysWithin(this.keys, (key) =>
-      machine === this.former ? key : keyOf(name, key),
+      machine === this.former.machine ? key : keyOf(name, key),
     );
   }
 
@@ -284,32 +266,10 @@ export class NamedStates {
     for (;;) {
       // Only the applied entries show what kind of log this is.
       await node.barrier(proposer.until(deadline));
-      if (this.former === null ? this.isOn : this.former === machine) return;
+      const former = this.former.machine;
+      if (former === null ? this.isOn : former === machine) return;
       await node.features.require(namedStatesFeature, proposer.until(deadline));
       await proposer.pause(pollMs);
     }
-  }
-
-  /** @throws CannotApplyError without the option */
-  private beginFormer(): TypedMachine {
-    if (this.formerState === undefined) throw needsFormerState();
-    this.former = this.machineFor(this.formerState);
-    // Members of `replicate` have no quota.
-    this.former.stored.size = null;
-    return this.former;
-  }
-
-  private move({ stored, oldCalls }: TypedMachine, name: string, index: LogIndex): true {
-    if (name !== this.formerState) throw movedElsewhere(name, String(this.formerState));
-    // Its size would differ too, and with it the results of the store.
-    if (oldCalls.difference !== null) {
-      throw new CannotApplyError(stateDiffers('this node', oldCalls.difference.from).message);
-    }
-    stored.size = new StateSize();
-    if (stored.fields !== null) stored.size.count(stored.root, noEdits, this.costs, () => true);
-    this.keys?.rename((key) => keyOf(name, key));
-    [this.former, this.movedAt] = [null, index];
-    this.reportSize();
-    return true;
   }
 }

@@ -6,7 +6,7 @@ import { isScalar } from '../../values/kinds.js';
 import { type ActionOptions, fencesFeature } from '../action-options.js';
 import { encodeCall } from '../calls.js';
 import type { Action } from '../definition.js';
-import { sendOldCalls } from '../../legacy/old-calls/sender.js';
+import { sendOldCalls } from '../../legacy/index.js';
 import type { TypedMachine } from '../typed-machine.js';
 import type { Upgrader } from '../upgrades/upgrader.js';
 import { runBatch } from './batch.js';

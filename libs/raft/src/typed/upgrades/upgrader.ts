@@ -7,9 +7,13 @@ import { warnOnce } from '../../node/mistakes.js';
 import type { ReadOptions } from '../../node/options.js';
 import { warn } from '../../platform.js';
 import { final } from '../calls.js';
-import { namedStatesFeature } from '../named/former-state.js';
-import { oldInitialCommand } from '../../legacy/old-calls/sender.js';
-import { stateDiffers, switchToChanges, unfinishedSwitch } from '../../legacy/old-calls/switch.js';
+import { namedStatesFeature } from '../named/addressed.js';
+import {
+  oldInitialCommand,
+  stateDiffers,
+  switchToChanges,
+  unfinishedSwitch,
+} from '../../legacy/index.js';
 import type { ChangeSender } from '../sending/change-sender.js';
 import { type Proposer, tryAgain, unsent } from '../sending/proposer.js';
 import type { TypedMachine } from '../typed-machine.js';
@@ -45,7 +49,7 @@ export class Upgrader {
   /** A program that a migration has stopped stays ready, so that a rolling release can replace it. */
   get unreadiness(): string | null {
     const { machine, proposer } = this;
-    const reason = this.fault()?.message ?? unfinishedSwitch(machine, proposer.node);
+    const reason = this.fault()?.message ?? unfinishedSwitch(machine.oldCalls, proposer.node);
     if (reason !== undefined || !machine.needsMigration) return reason ?? null;
     const waits = `${proposer.id} waits for ${machine.migrationName(machine.history.migration.done + 1)}.`;
     return machine.oldCalls.areOver

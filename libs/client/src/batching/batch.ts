@@ -6,11 +6,12 @@ import {
   TxnAnswer,
   Written,
 } from '@quorate/contract';
-import { QuorateError } from '../error.js';
+import type { QuorateError } from '../error.js';
 import type { Endpoint, Schema } from '../http/endpoint.js';
 import type { Query } from '../http/urls.js';
-import { isRead, type KeyCall, needsKeyUpdates } from '../keys/key-call.js';
+import { isRead, type KeyCall } from '../keys/key-call.js';
 import { sendSingly } from '../keys/single-requests.js';
+import { batchFailed } from '../legacy/older-node.js';
 import type { Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Session, SessionPool } from './session-pool.js';
@@ -36,16 +37,7 @@ export class Batch {
     try {
       await this.#sendInParts(node, signal, calls);
     } catch (error) {
-      const failure = error as QuorateError;
-      // A node refuses the whole batch if it does not know one field. The other calls are sent again without these.
-      const unknown = calls.filter(
-        ({ isOpen, operation }) =>
-          failure.code === 'bad-request' && isOpen && needsKeyUpdates(operation),
-      );
-      if (failure.code === 'not-found') node.foundNoBatch();
-      else if (unknown.length === 0) throw failure;
-      for (const call of calls) call.notHandled();
-      for (const call of unknown) call.reject(olderNode(failure));
+      batchFailed(node, error as QuorateError, calls);
     }
   }
 
@@ -153,12 +145,6 @@ export class Batch {
     call.notHandled();
     return 'again';
   }
-}
-
-function olderNode(cause: QuorateError): QuorateError {
-  const { url } = cause;
-  const message = `${url ?? 'The node'} does not know touch, update, keepTtl and atLeast. Upgrade all members.`;
-  return new QuorateError('older-member', message, { retryable: true, url, cause });
 }
 
 function hadNoRoom({ isRepeatable, failure }: KeyCall): boolean {

@@ -1,11 +1,11 @@
-import { LeaseDetails, LeaseGranted, maxRenewals, RenewalList } from '@quorate/contract';
-import { hasCode, type QuorateError } from '../error.js';
+import { type LeaseGranted, maxRenewals, RenewalList } from '@quorate/contract';
+import type { QuorateError } from '../error.js';
+import { checkLocksByName, newOrOlder, renewEach } from '../legacy/older-node.js';
 import { type CallTerms, maxTimeoutMs } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Instant } from './instant.js';
 import { keepTrying } from './keep-trying.js';
-import { newOrOlder } from './older-nodes.js';
-import { lostInCluster, type RenewedLease, type LeasedRequest } from './renewed-lease.js';
+import { lostInCluster, type RenewedLease } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 
 const renewalsPerTtl = 4;
@@ -79,7 +79,7 @@ export class Renewals {
         for (const lock of held) lock.checked(open.has(lock.number), renewal.index);
       } else if (held.length > 0) {
         // The next renewal is followed by another check.
-        this.#checkByName(lease, held, terms).catch(() => undefined);
+        checkLocksByName(this.requests, lease, held, terms).catch(() => undefined);
       }
     }
   }
@@ -96,44 +96,15 @@ export class Renewals {
       }
     });
   }
-
-  /** For older nodes. The name alone says nothing if another request of the lease waits for the same lock. */
-  async #checkByName(
-    lease: RenewedLease,
-    held: readonly LeasedRequest[],
-    terms: CallTerms,
-  ): Promise<void> {
-    const path = `/leases/${lease.id}`;
-    const names = new Set((await this.requests.send({ path }, LeaseDetails, terms)).answer.locks);
-    const counts = new Map<string, number>();
-    for (const { name } of lease.lockRequests) counts.set(name, (counts.get(name) ?? 0) + 1);
-    await Promise.all(
-      held.map(async (lock) => {
-        const isListed = names.has(lock.name);
-        const isAlone = counts.get(lock.name) === 1;
-        lock.checked(isListed && (isAlone || (await lock.isHolder(terms))));
-      }),
-    );
-  }
 }
 
 /** Resolves with the leases that have not ended. */
 async function renewAt(node: KnownNode, ids: number[], signal: AbortSignal): Promise<Renewal[]> {
   if (ids.length === 0) return [];
   const all = { method: 'POST', path: '/leases/renew', json: { ids } } as const;
-  const renewOne = async (id: number) => {
-    try {
-      return [
-        await node.json({ method: 'POST', path: `/leases/${id}/renew` }, LeaseGranted, signal),
-      ];
-    } catch (error) {
-      if (hasCode(error, 'lease-not-found')) return [];
-      throw error;
-    }
-  };
   return newOrOlder<Renewal[]>(
     node,
     async () => (await node.json(all, RenewalList, signal)).items,
-    async () => (await Promise.all(ids.map(renewOne))).flat(),
+    () => renewEach(node, ids, signal),
   );
 }

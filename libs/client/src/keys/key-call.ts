@@ -52,14 +52,6 @@ export function isRead(operation: KeyOperation): boolean {
   return [...(operation.then ?? []), ...(operation.else ?? [])].every(({ type }) => type === 'get');
 }
 
-/** Whether the operation has a part that nodes without the feature `key-updates` do not know. */
-export function needsKeyUpdates(operation: KeyOperation): boolean {
-  const parts = operation.type === 'txn' ? partsOf(operation) : [operation];
-  return parts.some(
-    (part) => 'keepTtl' in part || 'atLeast' in part || ('type' in part && part.type === 'touch'),
-  );
-}
-
 function partsOf(txn: BatchTxn) {
   return [txn.if ?? [], txn.then ?? [], txn.else ?? []].flat();
 }

@@ -2,14 +2,11 @@ import { clusterHeader } from '@quorate/contract';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { type Connection, Endpoint, type HttpRequest } from '../http/endpoint.js';
 import type { WholeResponse, Transport } from '../http/transport.js';
+import { mayLackParameter, refuseIfOlder, upgradeMs } from '../legacy/older-node.js';
 import { type OwnCluster, Report } from './own-cluster.js';
 
 /** A node that does not report its status in this time counts as unreachable. */
 const probeTimeoutMs = 2000;
-/** After this time, a node without `/batch` may have been upgraded. */
-const upgradeMs = 5000;
-/** Older nodes refuse these on `/kv`. */
-const newerParameters = ['ttlMs', 'lease', 'lock'];
 
 /** A URL of the cluster, and what the client has last seen there. */
 export class KnownNode extends Endpoint {
@@ -74,10 +71,7 @@ export class KnownNode extends Endpoint {
     try {
       return await super.exchange(this.#namingCluster(request), signal, send);
     } catch (error) {
-      const isNewer =
-        request.path === '/kv' &&
-        newerParameters.some((name) => request.query?.[name] !== undefined);
-      if (isNewer && hasCode(error, 'bad-request')) await this.#refuseIfOlder(signal);
+      if (mayLackParameter(request, error)) await refuseIfOlder(this, signal);
       throw error;
     }
   }
@@ -113,18 +107,6 @@ export class KnownNode extends Endpoint {
     const isNamed =
       id !== null && request.path !== '/status' && this.cluster.isCheckedBy(this.report);
     return isNamed ? { ...request, headers: { ...request.headers, [clusterHeader]: id } } : request;
-  }
-
-  /** A route that came with the newer parameters shows whether the node or the request is at fault. */
-  async #refuseIfOlder(signal: AbortSignal): Promise<void> {
-    try {
-      const leases = await this.ifUpgraded(
-        this.send({ path: '/leases', query: { limit: 1 } }, signal),
-      );
-      await leases.body?.cancel();
-    } catch (error) {
-      if (hasCode(error, 'older-member')) throw error;
-    }
   }
 
   async #askStatus(control: AbortController): Promise<void> {

@@ -38,7 +38,7 @@ export { joinExtensions } from './node/join-extensions.js';
 export { LogView } from './node/log-view.js';
 export type { SimulatedNodeOptions } from './node/node-parts.js';
 export { listsFeature } from './replica/sessions/command-list.js';
-export { applyWith } from './replica/sessions/apply-with.js';
+export { applyWith } from './replica/sessions/replica.js';
 export { Replica } from './replica/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './replica/sessions/session-entry.js';
 export type { FounderPorts } from './cluster/founding/founder.js';

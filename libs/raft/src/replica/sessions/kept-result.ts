@@ -1,6 +1,6 @@
 import { messageOf } from '../../any-error.js';
-import { sha256 } from '../../platform.js';
 import type { Proposed } from '../../node/proposed.js';
+import { sha256 } from '../../platform.js';
 
 /** The first result of a command that may be sent again, and a fingerprint of that command. */
 export interface KeptResult<Result> {
@@ -45,4 +45,86 @@ export function jsonResults<Result>(): ResultCodec<Result> {
       return (text === '' ? undefined : JSON.parse(text)) as Result;
     },
   };
+}
+
+/** A kept result that counts towards the limit of bytes. */
+export interface LargeResult {
+  readonly answer: Proposed<unknown>;
+  readonly bytes: number;
+  /** The id of its session, or its idempotency key. */
+  readonly owner: number | string;
+}
+
+/** The idempotency key of a result, or the answer that a session keeps. Not the index: one entry can have several results. */
+type ResultId = string | Proposed<unknown>;
+
+/** Counts the bytes of kept results, and names the oldest results when there are too many. */
+export class LargeResults {
+  private readonly byId = new Map<ResultId, LargeResult>();
+  bytes = 0;
+
+  /** Call this in the order of the log. */
+  add(result: LargeResult): void {
+    this.byId.set(typeof result.owner === 'string' ? result.owner : result.answer, result);
+    this.bytes += result.bytes;
+  }
+
+  /** The result is no longer kept. */
+  release(id: ResultId): void {
+    if (this.bytes === 0) return;
+    this.bytes -= this.byId.get(id)?.bytes ?? 0;
+    this.byId.delete(id);
+  }
+
+  /** Removes and yields the oldest results, until the others fit. */
+  *takeBeyond(maxBytes: number): Generator<LargeResult> {
+    for (const [id, result] of this.byId) {
+      if (this.bytes <= maxBytes) return;
+      this.release(id);
+      yield result;
+    }
+  }
+}
+
+interface SequencedResult<Result> extends KeptResult<Result> {
+  readonly sequence: number;
+}
+
+/** The state of one session. Each command changes it in place, so a snapshot takes a copy. */
+export interface SessionState<Result> {
+  /** The index of the entry that opened it. */
+  readonly id: number;
+  readonly ttlMs: number;
+  /** See `SessionOptions.owner`. */
+  readonly owner?: string | undefined;
+  /** Cluster time at the first `time` entry after the client's last entry. null until such a `time` entry is applied. */
+  idleSince: number | null;
+  /** The client will not send commands with lower numbers again. */
+  acknowledgedBelow: number;
+  /** The results of the other commands, in the order in which they were applied. */
+  kept: SequencedResult<Result>[];
+}
+
+export function opened<Result>(id: number, ttlMs: number, owner?: string): SessionState<Result> {
+  return { id, ttlMs, owner, idleSince: null, acknowledgedBelow: 1, kept: [] };
+}
+
+/** A copy that later entries do not change. */
+export function copyOf<Result>(session: SessionState<Result>): SessionState<Result> {
+  return { ...session, kept: [...session.kept] };
+}
+
+/** Records an entry of the client, and drops the results that the client has received (thesis §6.3). */
+export function renew(
+  session: SessionState<unknown>,
+  large: LargeResults,
+  acknowledgedBelow = session.acknowledgedBelow,
+): void {
+  session.idleSince = null;
+  if (acknowledgedBelow <= session.acknowledgedBelow) return;
+  session.acknowledgedBelow = acknowledgedBelow;
+  for (const { sequence, answer } of session.kept) {
+    if (sequence < acknowledgedBelow) large.release(answer);
+  }
+  session.kept = session.kept.filter(({ sequence }) => sequence >= acknowledgedBelow);
 }

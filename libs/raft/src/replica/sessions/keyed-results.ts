@@ -1,7 +1,6 @@
 import type { Proposed } from '../../node/proposed.js';
-import { type KeptResult, withResult } from './kept-result.js';
 import type { CommandFailure } from './command-failure.js';
-import type { LargeResults } from './large-results.js';
+import { withResult, type KeptResult, type LargeResults } from './kept-result.js';
 
 /** The feature that keyed entries with an owner need. */
 export const keyOwnersFeature = 'key-owners';

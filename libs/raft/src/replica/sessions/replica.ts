@@ -1,26 +1,35 @@
-import { type Configuration, decodeConfiguration } from '../../core/configuration.js';
-import type { Entry } from '../../core/entry.js';
+import { isError, messageOf } from '../../any-error.js';
 import { mustSupport } from '../../cluster/features/support.js';
+import { decodeConfiguration, type Configuration } from '../../core/configuration.js';
+import type { Entry } from '../../core/entry.js';
+import { CannotApplyError, RefusedCommandError } from '../../errors.js';
+import { warnOnce } from '../../node/mistakes.js';
 import type { FailureOptions } from '../../node/options.js';
 import type { Proposed } from '../../node/proposed.js';
+import type { SnapshotMachine } from '../../node/snapshots/snapshot-io.js';
+import { StartedChunks } from '../../node/snapshots/started-chunks.js';
 import type {
   Command,
   RaftExtensions,
   Restoration,
   StateMachine,
 } from '../../node/state-machine.js';
-import type { SnapshotMachine } from '../../node/snapshots/snapshot-io.js';
-import { StartedChunks } from '../../node/snapshots/started-chunks.js';
+import { copy } from '../../values/copy.js';
+import { isScalar, type Fields } from '../../values/kinds.js';
 import { Deadlines } from '../time/deadlines.js';
 import type { Applied } from './applied.js';
-import { applyWith } from './apply-with.js';
+import { CommandFailure, droppedResult, refusalPrefix } from './command-failure.js';
 import { jsonResults, type ResultCodec } from './kept-result.js';
-import { CommandFailure, droppedResult } from './command-failure.js';
-import { detached } from './detached-answer.js';
 import type { SessionEvent } from './session-event.js';
 import { encodeImage, ImageReader } from './session-image.js';
 import type { SessionRules } from './session-rules.js';
 import { SessionTable, type SessionTablePorts } from './session-table.js';
+
+const asyncApply =
+  'stateMachine.apply is async. The node does not wait for it, so commands overlap and the states of members can differ. Make it synchronous.';
+
+const rejectedError =
+  "stateMachine.apply threw, and the node continues because of failedCommands: 'reject'. If only this machine had the error, its state now differs. Remove the option, and throw RefusedCommandError to refuse a command.";
 
 export interface ReplicaOptions<Result> extends FailureOptions {
   readonly stateMachine: StateMachine<Result>;
@@ -74,7 +83,7 @@ export class Replica<Result> {
     });
   }
 
-  /** Throws what the state machine throws, and if it lacks a feature. That stops the node. */
+  /** Throws the errors of the state machine, and also throws if the state machine lacks a feature. The node then stops. */
   apply(entry: Entry): Applied<Result> {
     const { index, term, data } = entry;
     const { clusterTimeMs } = this.sessions;
@@ -133,7 +142,7 @@ export class Replica<Result> {
   }
 }
 
-/** The chunks of both in order. The first read starts both, so that they show the same index. Always closes the state. */
+/** The chunks of the sessions, then those of the state. The first read starts both, so that they show the same index. Always closes the state. */
 function* chained(
   sessions: Iterable<Uint8Array>,
   state: Iterable<Uint8Array>,
@@ -150,4 +159,90 @@ function* chained(
   } finally {
     chunks.return();
   }
+}
+
+/** Wraps the state machine's `apply` so that failures are handled as the options say. If it throws, the node stops. */
+export function applyWith<Result>(
+  machine: Pick<StateMachine<Result>, 'apply'>,
+  { failedCommands = 'stop', skipCommands = [] }: FailureOptions,
+): (command: Command) => Result | CommandFailure {
+  const termsByIndex = new Map(skipCommands.map(({ index, term }) => [index, term]));
+  return (command) => {
+    if (termsByIndex.get(command.index) === command.term) {
+      return new CommandFailure('SkippedCommand', 'the operators of this cluster skip it');
+    }
+    try {
+      const result = machine.apply(command);
+      if (result instanceof Promise) warnOnce(asyncApply);
+      return result;
+    } catch (error) {
+      if (isFromThisMachine(error)) throw error;
+      if (error instanceof RefusedCommandError) {
+        return new CommandFailure(refusalPrefix + error.name, error.message);
+      }
+      if (failedCommands === 'stop') throw error;
+      warnOnce(rejectedError);
+      return new CommandFailure(isError(error) ? error.name : 'Error', messageOf(error));
+    }
+  };
+}
+
+/**
+ * Whether the error may be caused by this machine, so that other members can apply the command. Storing it as
+ * a result would then make the members' states differ. These are system errors, and
+ * errors that the state machine marks with `CannotApplyError`.
+ */
+function isFromThisMachine(error: unknown): boolean {
+  if (!isError(error)) return false;
+  return (
+    error instanceof CannotApplyError ||
+    'syscall' in error ||
+    'errno' in error ||
+    isFromThisMachine(error.cause)
+  );
+}
+
+/** An answer that later commands do not change, although its result may be a part of the state. */
+function detached<Result>(answer: Proposed<Result>, codec: ResultCodec<Result>): Proposed<Result> {
+  const { index, term, result } = answer;
+  if (typeof result !== 'object' || result === null) return answer;
+  if (isFlat(result)) {
+    return Object.isFrozen(result) ? answer : { index, term, result: { ...result } };
+  }
+  try {
+    return { index, term, result: copy(result, 'result') };
+  } catch {
+    return withEncoded(answer, codec);
+  }
+}
+
+function isFlat(result: object): boolean {
+  if (Reflect.getPrototypeOf(result) !== Object.prototype) return false;
+  for (const name in result) if (!isScalar((result as Fields)[name])) return false;
+  return true;
+}
+
+/** An instance of a class cannot be copied. The answer returns the instance until it changes, and afterwards the value that a snapshot would have kept. */
+function withEncoded<Result>(
+  answer: Proposed<Result>,
+  codec: ResultCodec<Result>,
+): Proposed<Result> {
+  const { index, term, result } = answer;
+  const encoded = () => {
+    try {
+      return Buffer.from(codec.encode(result));
+    } catch {
+      // A node without snapshots may have results that its codec cannot encode.
+      return null;
+    }
+  };
+  const first = encoded();
+  if (first === null) return answer;
+  return {
+    index,
+    term,
+    get result() {
+      return encoded()?.equals(first) ? result : codec.decode(first);
+    },
+  };
 }

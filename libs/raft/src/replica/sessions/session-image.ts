@@ -1,4 +1,4 @@
-import { type Field, list, number, rest, restText, shortText } from '../../codec/field.js';
+import { list, number, rest, restText, shortText, type Field } from '../../codec/field.js';
 import { encodeAfter, mapped, optionalText, record } from '../../codec/layout.js';
 import { MalformedMessageError } from '../../codec/malformed.js';
 import { Reader } from '../../codec/reader.js';
@@ -8,9 +8,8 @@ import type { SavedDeadlines } from '../time/deadline-table.js';
 import type { Claim } from './claims.js';
 import { CommandFailure } from './command-failure.js';
 import type { Job } from './jobs.js';
+import type { KeptResult, ResultCodec, SessionState } from './kept-result.js';
 import type { KeyedResult } from './keyed-results.js';
-import type { KeptResult, ResultCodec } from './kept-result.js';
-import type { SessionState } from './session-state.js';
 
 /** The complete content of a session table at one moment. */
 export interface SessionImage<Result> {

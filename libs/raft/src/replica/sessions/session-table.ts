@@ -1,17 +1,25 @@
 import type { Entry } from '../../core/entry.js';
 import type { Proposed } from '../../node/proposed.js';
 import type { Command, LogPlace, RaftExtensions } from '../../node/state-machine.js';
-import { type Applied, AppliedList } from './applied.js';
+import { AppliedList, type Applied } from './applied.js';
 import { OnceClaims } from './claims.js';
 import { Jobs, runKey } from './jobs.js';
-import { fingerprintOf, type KeptResult, withResult } from './kept-result.js';
+import {
+  copyOf,
+  fingerprintOf,
+  LargeResults,
+  opened,
+  renew,
+  withResult,
+  type KeptResult,
+  type LargeResult,
+  type SessionState,
+} from './kept-result.js';
 import { KeyedResults } from './keyed-results.js';
-import { type LargeResult, LargeResults } from './large-results.js';
 import { decodeSessionEntry, type SessionEntry } from './session-entry.js';
-import { type SessionEvent, type SessionsStatus } from './session-event.js';
-import { maxKeptBytes, type SessionRules, sessionRules } from './session-rules.js';
-import { copyOf, opened, renew, type SessionState } from './session-state.js';
+import type { SessionEvent, SessionsStatus } from './session-event.js';
 import type { SessionImage } from './session-image.js';
+import { maxKeptBytes, sessionRules, type SessionRules } from './session-rules.js';
 
 export interface SessionTablePorts<Result> {
   apply(command: Command): Result;

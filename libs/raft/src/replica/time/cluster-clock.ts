@@ -3,7 +3,6 @@ import type { Entry, LogIndex, Term } from '../../core/entry.js';
 import type { DriverParts } from '../../node/driver-parts.js';
 import type { DriverPort } from '../../node/driver-port.js';
 import { encodeSessionEntry, isTimeEntry } from '../sessions/session-entry.js';
-import { ExpiryPace } from './expiry-pace.js';
 
 /** Deadlines that are this close together share one time entry. A deadline can wait this long to start, and again to end. */
 const minIntervalMs = 5;
@@ -14,6 +13,13 @@ const sessionIntervalMs = { min: 1000, max: 60_000 };
 /** A longer time without a step of the core, beyond the heartbeat interval, is an outage and does not count. */
 const maxPauseMs = 1000;
 
+/** Without any writes, a round has at most this many entries. Calls that arrive meanwhile wait for all of them. */
+const baseEntries = 4;
+/** A round may have one more entry for each this many bytes of commands. Usually these commands set far fewer deadlines than one entry ends. */
+const bytesPerEntry = 16 * 1024;
+/** Added for each command, because even an empty command can set a deadline. */
+const overheadBytes = 32;
+
 interface TimeRequest {
   readonly id: number;
   readonly elapsedMs: number;
@@ -22,7 +28,7 @@ interface TimeRequest {
 
 /**
  * Advances cluster time (thesis §6.3). While something can expire, the leader appends entries with the time that has
- * passed since the previous one. Every node measures that time, so a new leader continues where the old one stopped.
+ * passed since the previous time entry. Every node measures that time, so a new leader continues where the old leader stopped.
  *
  * Between any two time entries, cluster time advances no more than real time: a node measures only from the moment at
  * which it appended or applied the previous entry, to the moment at which it appends the next.
@@ -62,7 +68,7 @@ export class ClusterClock {
     this.isMeasuring = !isIdle && core.leader !== null;
   }
 
-  /** The core answers in the same step. If it refuses the entry, the next one includes its time. */
+  /** The core answers in the same step. If it refuses the entry, the next entry includes its time. */
   answer(answer: Answer): void {
     if (answer.id !== this.request?.id || answer.type !== 'appended') return;
     this.own = { index: answer.index + this.request.entries - 1, term: answer.term };
@@ -132,7 +138,7 @@ export class ClusterClock {
   private append(): void {
     const elapsedMs = Math.floor(this.elapsedMs);
     const entries = this.pace.nextRound(this.parts.replica.deadlines.nextInMs === 0);
-    // Further entries add no time. They only end deadlines that the first has left over.
+    // Further entries add no time. They only end deadlines that the first entry has left over.
     const commands = Array.from({ length: entries }, (_, i) => ({
       type: 'session' as const,
       data: encodeSessionEntry({ type: 'time', elapsedMs: i === 0 ? elapsedMs : 0 }),
@@ -145,4 +151,26 @@ export class ClusterClock {
 
 function within(value: number, min: number, max: number): number {
   return Math.min(max, Math.max(min, value));
+}
+
+/**
+ * Decides how many time entries the leader appends together. One entry ends a limited number of deadlines, and while it
+ * is committed, clients can set many more. So the number grows while passed deadlines wait, in proportion to the writes.
+ */
+export class ExpiryPace {
+  private entries = 1;
+  /** The size of the commands that were applied since the previous round. */
+  private bytes = 0;
+
+  applied({ data }: Entry): void {
+    this.bytes += overheadBytes + data.length;
+  }
+
+  /** @param isBehind whether the previous round has left passed deadlines */
+  nextRound(isBehind: boolean): number {
+    const most = baseEntries + Math.floor(this.bytes / bytesPerEntry);
+    this.entries = Math.min(most, isBehind ? 2 * this.entries : Math.ceil(this.entries / 2));
+    this.bytes = 0;
+    return this.entries;
+  }
 }

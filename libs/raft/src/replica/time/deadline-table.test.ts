@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { DeadlineRecords } from './deadline-records.js';
-import { NameIndex } from './name-index.js';
+import { NameIndex } from './deadline-table.js';
 
 it.each(['abc', 'bca', 'cab'])(
   'tells names with one hash apart while they are removed in the order %s',

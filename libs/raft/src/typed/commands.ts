@@ -13,7 +13,7 @@ export type Header = { readonly from: NodeId } & (
       readonly needMs: number;
       readonly part?: Part;
     }
-  /** The sender asks for a turn, or gives its turn away: see sending/turns.ts. */
+  /** The sender asks for a turn, or gives its turn away: see sending/change-sender.ts. */
   | { readonly type: 'ask' | 'pass' }
   /** The only state of the log gets a name: see legacy/README.md. */
   | { readonly type: 'move' }

@@ -11,9 +11,9 @@ import { splitIntoParts } from './changes/parts.js';
 import { encodeCommand } from './commands.js';
 import { machineOf, Replicated } from './replicated.js';
 import { type BatchParts, runBatch } from './sending/batch.js';
-import type { Ending, Waiting } from './sending/waiting-calls.js';
+import type { CallReply, Waiting } from './sending/waiting-calls.js';
 import type { TypedMachine } from './typed-machine.js';
-import { nextStep } from './upgrades/next-step.js';
+import { nextStep } from './upgrades/upgrader.js';
 
 let lastIndex = 0;
 
@@ -34,19 +34,19 @@ function runCalls(machine: TypedMachine, ...calls: [action: string, ...args: unk
     call: encodeCall(action, args),
   }));
   const parts = { machine, clock: { now: () => 0 } } as BatchParts;
-  const { endings, change } = runBatch(waiting as Waiting[], parts);
-  return { endings: endings.map(([, ending]) => ending), commands: commandsOf(machine, change) };
+  const { replies, change } = runBatch(waiting as Waiting[], parts);
+  return { replies: replies.map(([, reply]) => reply), commands: commandsOf(machine, change) };
 }
 
-function outcomeOf(ending: Ending): unknown {
-  if ('error' in ending) throw ending.error;
-  return resultOf('', ending.answer);
+function outcomeOf(reply: CallReply): unknown {
+  if ('error' in reply) throw reply.error;
+  return resultOf('', reply.answer);
 }
 
 function apply(machine: TypedMachine, action: string, ...args: unknown[]): unknown {
-  const { endings, commands } = runCalls(machine, [action, ...args]);
+  const { replies, commands } = runCalls(machine, [action, ...args]);
   for (const command of commands) machine.apply(command);
-  return outcomeOf(endings[0]!);
+  return outcomeOf(replies[0]!);
 }
 
 function restore(machine: TypedMachine, chunks: Iterable<Uint8Array>): TypedMachine {
@@ -145,11 +145,11 @@ test.prop([batches])(
     for (const batch of all) {
       machine.query((state) => run(state as State, batch[0]![0]));
       const calls = batch.map((args): [string, ...unknown[]] => ['run', ...args]);
-      const { endings, commands } = runCalls(machine, ...calls);
+      const { replies, commands } = runCalls(machine, ...calls);
       expectSame(stateOf(machine), model);
       for (const [position, [script, fails]] of batch.entries()) {
-        if (fails) expect(() => outcomeOf(endings[position]!)).toThrow('on purpose');
-        else expectSame(outcomeOf(endings[position]!), run(model, script));
+        if (fails) expect(() => outcomeOf(replies[position]!)).toThrow('on purpose');
+        else expectSame(outcomeOf(replies[position]!), run(model, script));
       }
       other = restore(machineOf(new (Replicated({}, {}))()), other.snapshot());
       for (const replica of [machine, other]) {
@@ -264,7 +264,7 @@ it('the parts of different changes are not mixed, and the next change removes th
 it('a change beyond the limit fails its own call, and names the limit', () => {
   const machine = machineOf(new Text());
   const huge: [string, ...unknown[]] = ['fill', 'x', 129 * 2 ** 20];
-  expect(runCalls(machine, ['look'], huge).endings).toEqual([{ answer: 1 }]);
+  expect(runCalls(machine, ['look'], huge).replies).toEqual([{ answer: 1 }]);
   expect(() => apply(machine, ...huge)).toThrow('more than 128 MiB');
 });
 

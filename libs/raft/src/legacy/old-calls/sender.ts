@@ -3,7 +3,7 @@ import { encode } from '../../values/tokens.js';
 import { callsText } from '../../typed/calls.js';
 import { own, type TypedResult } from '../../typed/commands.js';
 import { type Proposer, unsent } from '../../typed/sending/proposer.js';
-import { endingAt, settle, type Waiting } from '../../typed/sending/waiting-calls.js';
+import { replyAt, settle, type Waiting } from '../../typed/sending/waiting-calls.js';
 
 export function oldInitialCommand(initial: object): Uint8Array {
   return own(Buffer.from(JSON.stringify({ initial: encode(initial, 'state') })));
@@ -23,7 +23,7 @@ export async function sendOldCalls(
     try {
       const answers = await propose();
       if (answers === false) return;
-      for (const [at, waiting] of group.entries()) settle(waiting, endingAt(answers, at));
+      for (const [at, waiting] of group.entries()) settle(waiting, replyAt(answers, at));
     } catch (error) {
       for (const waiting of group) waiting.reject(error);
     }

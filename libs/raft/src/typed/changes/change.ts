@@ -10,7 +10,7 @@ const maxChangeMiB = 128;
 
 export type KeptAnswer = readonly [key: string, fingerprint: number, answer: EncodedResult];
 
-export interface Change {
+export interface LoggedChange {
   /** The first state of a cluster. */
   readonly initial?: readonly Token[];
   readonly patch?: Patch;
@@ -30,7 +30,10 @@ export const emptyChange = new Uint8Array(0);
  * null if the change is beyond the limit.
  * @param reports the JSON of each call that has changed the state, followed by that of its answer
  */
-export function encodeChange(change: Change, reports: readonly string[] = []): Uint8Array | null {
+export function encodeChange(
+  change: LoggedChange,
+  reports: readonly string[] = [],
+): Uint8Array | null {
   try {
     const bytes = Buffer.from(`${JSON.stringify(change)}\n[${reports.join(',')}]`);
     return bytes.length > maxChangeMiB * 1024 * 1024 ? null : bytes;
@@ -41,8 +44,8 @@ export function encodeChange(change: Change, reports: readonly string[] = []): U
   }
 }
 
-export function decodeChange(bytes: Uint8Array): Change {
-  return parseJson(splitLine(bytes)[0]) as Change;
+export function decodeChange(bytes: Uint8Array): LoggedChange {
+  return parseJson(splitLine(bytes)[0]) as LoggedChange;
 }
 
 export function* reportsOf(bytes: Uint8Array): Generator<[Call, EncodedResult]> {

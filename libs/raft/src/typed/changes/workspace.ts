@@ -1,12 +1,12 @@
 import { encode } from '../../values/tokens.js';
 import {
   applyEdit,
+  ownContents,
   type Contents,
   type Edit,
   type Keyed,
   type Leaf,
   type List,
-  ownContents,
   type WritableContents,
 } from '../drafts/content.js';
 import type { Views } from '../drafts/draft.js';
@@ -15,7 +15,6 @@ import { ListChanges } from '../drafts/list-changes.js';
 import { transact, type Transaction } from '../drafts/transaction.js';
 import type { Patch } from './patch.js';
 import { Paths } from './paths.js';
-import { TracedKeyed, TracedList } from './traced-contents.js';
 
 /** The values in a workspace were checked and copied by the transaction that wrote them. */
 const asStored: Views = {
@@ -27,7 +26,7 @@ const asStored: Views = {
 
 /**
  * The state with the changes of several actions on top of it. The state itself changes only when the log has accepted
- * them. It must not change while the workspace is used, so use it without `await`.
+ * them. The state must not change while the workspace is used, so use a workspace without `await`.
  */
 export class Workspace implements Contents {
   private readonly paths: Paths;
@@ -107,4 +106,56 @@ function getOrAdd<T>(map: Map<object, T>, key: object, create: () => T): T {
   let value = map.get(key);
   if (value === undefined) map.set(key, (value = create()));
   return value;
+}
+
+/** Reads an object, a Map or a Set of the state, and notes the path of each object that it returns. */
+class TracedKeyed implements Keyed {
+  private readonly content: Keyed;
+
+  constructor(
+    private readonly object: object,
+    private readonly paths: Paths,
+  ) {
+    this.content = ownContents.keyed(object);
+  }
+
+  get size(): number {
+    return this.content.size;
+  }
+
+  has(key: unknown): boolean {
+    return this.content.has(key);
+  }
+
+  get(key: unknown): unknown {
+    const value = this.content.get(key);
+    this.paths.foundValue(value, this.object, key);
+    return value;
+  }
+
+  *keys(): Generator {
+    let position = 0;
+    for (const key of this.content.keys()) {
+      this.paths.foundKey(key, this.object, position++);
+      yield key;
+    }
+  }
+}
+
+/** The same for an array. */
+class TracedList implements List {
+  constructor(
+    private readonly array: readonly unknown[],
+    private readonly paths: Paths,
+  ) {}
+
+  get length(): number {
+    return this.array.length;
+  }
+
+  at(index: number): unknown {
+    const item = this.array[index];
+    this.paths.foundValue(item, this.array, index);
+    return item;
+  }
 }

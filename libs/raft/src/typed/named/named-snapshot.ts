@@ -7,6 +7,7 @@ import { CannotApplyError } from '../../errors.js';
 import { StartedChunks } from '../../node/snapshots/started-chunks.js';
 import type { Restoration } from '../../node/state-machine.js';
 import { parseJson } from '../commands.js';
+import { StoredState } from '../stored-state.js';
 import { namedMark } from './addressed.js';
 
 const version = 1;
@@ -91,4 +92,18 @@ function contentsOf(chunk: Uint8Array): Contents {
   throw new CannotApplyError(
     `the named states in the snapshot have the unknown version ${contents.version}`,
   );
+}
+
+/**
+ * For `readBackup`: decodes the states in a snapshot, and passes the other chunks to the store.
+ * @param found gets the name of each state; null for the state of `replicate`, whose snapshot has no store
+ */
+export function checkStates(store: Restoration, found: (name: string | null) => void): Restoration {
+  const state = (name: string | null) => new StoredState({}).restore(() => found(name), false);
+  return snapshotReader({
+    former: () => state(null),
+    state,
+    store: () => store,
+    restored: () => undefined,
+  });
 }

@@ -1,28 +1,29 @@
+import { changesFeature } from '../../cluster/features/support.js';
 import type { Configuration } from '../../core/configuration.js';
 import type { LogIndex } from '../../core/entry.js';
 import type { RaftError } from '../../errors.js';
+import { FormerState } from '../../legacy/index.js';
 import { defaultTimeoutMs } from '../../node/calls/caller.js';
 import { schedulerOf, systemClock } from '../../node/clock.js';
-import { changesFeature } from '../../cluster/features/support.js';
 import type { Clock } from '../../node/options.js';
 import type { RaftNode } from '../../node/raft-node.js';
+import { checkTimeout, must } from '../../node/settings.js';
+import type { Command, Restoration } from '../../node/state-machine.js';
+import { sha256 } from '../../platform.js';
 import { onceFeature } from '../../replica/sessions/claims.js';
 import { oncePerPeriodFeature } from '../../replica/sessions/jobs.js';
 import type { KeyStore } from '../../replica/sessions/keyed-results.js';
-import { checkTimeout, must } from '../../node/settings.js';
-import type { Command, Restoration } from '../../node/state-machine.js';
-import { type Fence, fencesFeature } from '../action-options.js';
+import { maxKeyBytes } from '../../replica/sessions/session-rules.js';
+import { fencesFeature, type Fence } from '../action-options.js';
 import { mustBeOwn, own, type TypedResult } from '../commands.js';
 import { checkStateName, definitionOf } from '../definition.js';
-import { FormerState } from '../../legacy/index.js';
 import { connect, machineOf, reserve } from '../replicated.js';
 import { Proposer, type Route } from '../sending/proposer.js';
 import { TypedMachine } from '../typed-machine.js';
 import { TypedReplica } from '../typed-replica.js';
 import { addressed, addresseeOf, isForStore, namedStatesFeature } from './addressed.js';
-import { type Costs, costsFeature } from './costs.js';
+import { costsFeature, type Costs } from './costs.js';
 import { namedSnapshot, snapshotReader } from './named-snapshot.js';
-import { keyOf, keysWithin } from './state-keys.js';
 import { StateSize } from './state-size.js';
 
 const pollMs = 10;
@@ -272,4 +273,22 @@ export class NamedStates {
       await proposer.pause(pollMs);
     }
   }
+}
+
+/** The name of a state's idempotency key in the table that all states share with the store. */
+function keyOf(state: string, key: string): string {
+  const whole = `\0${state}:${key}`;
+  if (Buffer.byteLength(whole) <= maxKeyBytes) return whole;
+  return `\0${state}#${sha256(Buffer.from(key)).toString('base64')}`;
+}
+
+/** @param nameOf gives the name of a key in the table */
+function keysWithin(
+  table: KeyStore<TypedResult>,
+  nameOf: (key: string) => string,
+): Pick<KeyStore<TypedResult>, 'find' | 'keep'> {
+  return {
+    find: (key) => table.find(nameOf(key)),
+    keep: (key, fingerprint, answer) => table.keep(nameOf(key), fingerprint, answer),
+  };
 }

@@ -53,7 +53,7 @@ export class ActionSender {
     const deadline = proposer.clock.now() + timeoutMs;
     if (this.waiting.isEmpty) this.chosenDeadline = 0;
     let waiting: Waiting | undefined;
-    const ending = new Promise((resolve, reject) => {
+    const result = new Promise((resolve, reject) => {
       const call = encodeCall(action, given);
       const args = given.every(isScalar) ? given : null;
       waiting = { action, act, call, args, key, fence, deadline, hasRun: false, resolve, reject };
@@ -65,8 +65,8 @@ export class ActionSender {
     }
     const limitMs =
       options.timeoutMs ?? (deadline < this.chosenDeadline ? 2 * timeoutMs : Infinity);
-    if (waiting === undefined || (limitMs === Infinity && signal === undefined)) return ending;
-    return this.withinLimits(ending, waiting, limitMs, signal);
+    if (waiting === undefined || (limitMs === Infinity && signal === undefined)) return result;
+    return this.withinLimits(result, waiting, limitMs, signal);
   }
 
   private async awaitFences(options: CallOptions): Promise<void> {
@@ -80,7 +80,7 @@ export class ActionSender {
   }
 
   private withinLimits(
-    ending: Promise<unknown>,
+    result: Promise<unknown>,
     waiting: Waiting,
     timeoutMs: number,
     signal?: AbortSignal,
@@ -90,7 +90,7 @@ export class ActionSender {
     const terms = () =>
       ({ timeoutMs, outcome: waiting.isInFlight ? 'unknown' : 'not-applied' }) as const;
     const abandon = (error: RaftError) => (waiting.abandoned = error);
-    return bounded(ending, {
+    return bounded(result, {
       clock,
       timeoutMs,
       signal,
@@ -134,20 +134,20 @@ export class ActionSender {
     const { clock, node } = proposer;
     const { failures } = node.internals;
     const begun = clock.now();
-    const { endings, change } = runBatch(this.waiting.batch(proposer.timeoutMs), {
+    const { replies, change } = runBatch(this.waiting.batch(proposer.timeoutMs), {
       machine,
       clock,
       failures,
     });
     const runMs = clock.now() - begun;
-    const batch = endings.map(([waiting]) => waiting);
+    const batch = replies.map(([waiting]) => waiting);
     for (const waiting of batch) noteRun(waiting, runMs);
     try {
       const verdict = await changes.send(change, runMs, latestDeadline(batch));
       if (verdict === 'full') for (const waiting of batch) waiting.metFullStore = true;
       if (verdict === true) {
         this.waiting.remove(batch.length);
-        for (const [waiting, ending] of endings) settle(waiting, ending);
+        for (const [waiting, reply] of replies) settle(waiting, reply);
       } else this.sendAgain(batch, batch);
     } catch (error) {
       this.fail(batch, error);

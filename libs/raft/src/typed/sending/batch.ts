@@ -11,15 +11,15 @@ import { Workspace } from '../changes/workspace.js';
 import { synchronous } from '../drafts/transaction.js';
 import { isLarge } from '../named/quota.js';
 import type { TypedMachine } from '../typed-machine.js';
-import { type Ending, endingAt, type Waiting } from './waiting-calls.js';
+import { type CallReply, replyAt, type Waiting } from './waiting-calls.js';
 
 /** A batch takes no further calls after this time, so that it fits into a turn, or with this many characters of results. */
 const limit = { runMs: 100, characters: 1024 * 1024 };
 
-/** One run of the first waiting calls. Their endings hold only if the log accepts the change. */
+/** One run of the first waiting calls. Their replies hold only if the log accepts the change. */
 export interface BatchRun {
   /** The calls that have run, in their order. */
-  readonly endings: readonly (readonly [Waiting, Ending])[];
+  readonly replies: readonly (readonly [Waiting, CallReply])[];
   readonly change: Uint8Array;
 }
 
@@ -34,26 +34,26 @@ export function runBatch(calls: readonly Waiting[], parts: BatchParts): BatchRun
   if (!calls[0]?.metFullStore) return runTogether(calls, parts);
   // Each call runs alone, so that one that fits does not fail with the others. The first with a change ends the batch.
   const end = parts.clock.now() + limit.runMs;
-  const endings: BatchRun['endings'][number][] = [];
+  const replies: BatchRun['replies'][number][] = [];
   for (const call of calls) {
     if (!call.metFullStore) break;
     const run = runTogether([call], parts);
-    endings.push(...run.endings);
-    if (run.change.length > 0 || parts.clock.now() >= end) return { endings, change: run.change };
+    replies.push(...run.replies);
+    if (run.change.length > 0 || parts.clock.now() >= end) return { replies, change: run.change };
   }
-  return { endings, change: emptyChange };
+  return { replies, change: emptyChange };
 }
 
 function runTogether(calls: readonly Waiting[], parts: BatchParts): BatchRun {
   const { machine } = parts;
-  const { endings, change } = runAll(calls, parts);
+  const { replies, change } = runAll(calls, parts);
   const mayNotFit =
     change !== null && (calls[0]?.metFullStore === true || isLarge(change, machine.shared));
   const refusal = mayNotFit ? machine.quotaRefusalOf(change) : null;
-  if (change !== null && refusal === null) return { endings, change };
-  if (endings.length > 1) return runTogether(calls.slice(0, endings.length >> 1), parts);
+  if (change !== null && refusal === null) return { replies, change };
+  if (replies.length > 1) return runTogether(calls.slice(0, replies.length >> 1), parts);
   return {
-    endings: endings.map(([call]) => [
+    replies: replies.map(([call]) => [
       call,
       { error: refusal ?? actionFailed(call.action, tooLarge()) },
     ]),
@@ -65,12 +65,12 @@ function runTogether(calls: readonly Waiting[], parts: BatchParts): BatchRun {
 function runAll(calls: readonly Waiting[], parts: BatchParts) {
   const batch = new Batch(parts);
   const end = parts.clock.now() + limit.runMs;
-  const endings: [Waiting, Ending][] = [];
+  const replies: [Waiting, CallReply][] = [];
   for (const call of calls) {
-    endings.push([call, batch.add(call)]);
+    replies.push([call, batch.add(call)]);
     if (batch.characters >= limit.characters || parts.clock.now() >= end) break;
   }
-  return { endings, change: batch.change() };
+  return { replies, change: batch.change() };
 }
 
 class Batch {
@@ -84,14 +84,14 @@ class Batch {
     this.workspace = new Workspace(parts.machine.stored.root);
   }
 
-  add(waiting: Waiting): Ending {
+  add(waiting: Waiting): CallReply {
     const { abandoned, key } = waiting;
     if (abandoned !== undefined) return { error: abandoned };
     if (key !== undefined) return this.runOnce(waiting, key);
     return this.lostLock(waiting) ?? this.run(waiting);
   }
 
-  private run({ action, act, call, args: scalars }: Waiting): Ending {
+  private run({ action, act, call, args: scalars }: Waiting): CallReply {
     try {
       const { result: review, hasChanged } = this.workspace.run((state, transaction) => {
         const result = synchronous(
@@ -108,19 +108,19 @@ class Batch {
     }
   }
 
-  private runOnce(waiting: Waiting, key: string): Ending {
+  private runOnce(waiting: Waiting, key: string): CallReply {
     const fingerprint = fingerprintOf(Buffer.from(callsText([waiting.call])));
-    const earlier = this.earlierEnding(key);
+    const earlier = this.earlierReply(key);
     if (earlier !== null) {
-      if (earlier.fingerprint === fingerprint) return earlier.ending;
+      if (earlier.fingerprint === fingerprint) return earlier.reply;
       return { error: this.parts.failures.refusedBySessions('key-reused', false) };
     }
     const lost = this.lostLock(waiting);
     if (lost !== null) return lost;
-    const ending = this.run(waiting);
-    const answer = 'error' in ending ? errorAnswer(ending.error.cause) : ending.answer;
+    const reply = this.run(waiting);
+    const answer = 'error' in reply ? errorAnswer(reply.error.cause) : reply.answer;
     this.keys.set(key, [key, fingerprint, answer]);
-    return ending;
+    return reply;
   }
 
   /** null if it is too large. */
@@ -136,7 +136,7 @@ class Batch {
   }
 
   /** Only the log judges the first run, because this replica may not have applied the grant yet. After that run, it has. */
-  private lostLock({ action, fence, hasRun }: Waiting): Ending | null {
+  private lostLock({ action, fence, hasRun }: Waiting): CallReply | null {
     if (fence === undefined) return null;
     if (!hasRun || this.parts.machine.holds(fence)) {
       this.fences.push(fence);
@@ -146,16 +146,21 @@ class Batch {
     return { error: new RaftError('lock-lost', message, final) };
   }
 
-  private earlierEnding(key: string): { fingerprint: number; ending: Ending } | null {
+  private earlierReply(key: string): { fingerprint: number; reply: CallReply } | null {
     const own = this.keys.get(key);
-    if (own !== undefined) return { fingerprint: own[1], ending: { answer: own[2] } };
+    if (own !== undefined) return { fingerprint: own[1], reply: { answer: own[2] } };
     const kept = this.parts.machine.keys?.find(key);
     if (kept === undefined) return null;
     const { fingerprint, answer } = kept;
     const { result } = answer;
     // An old call that came after the switch was refused, and has not used its key.
     if (typeof result === 'boolean') return null;
-    if (!(result instanceof CommandFailure)) return { fingerprint, ending: endingAt(result, 0) };
-    return { fingerprint, ending: { error: this.parts.failures.commandFailed(answer, result) } };
+    if (!(result instanceof CommandFailure)) {
+      return { fingerprint, reply: replyAt(result, 0) };
+    }
+    return {
+      fingerprint,
+      reply: { error: this.parts.failures.commandFailed(answer, result) },
+    };
   }
 }

@@ -29,19 +29,19 @@ export interface Waiting extends Settle<unknown> {
   metFullStore?: boolean;
 }
 
-export type Ending = { readonly answer: EncodedResult } | { readonly error: RaftError };
+export type CallReply = { readonly answer: EncodedResult } | { readonly error: RaftError };
 
-/** The ending of a call from the result of its command, or of its idempotency key. */
-export function endingAt(result: TypedResult, position: number): Ending {
+/** The reply to a call, from the result of its command, or of its idempotency key. */
+export function replyAt(result: TypedResult, position: number): CallReply {
   const answer = typeof result === 'object' ? result[position] : undefined;
   if (answer === undefined) throw new Error('the result of a command lacks the answer to a call');
   return { answer };
 }
 
-export function settle(waiting: Waiting, ending: Ending): void {
-  if ('error' in ending) return waiting.reject(ending.error);
+export function settle(waiting: Waiting, reply: CallReply): void {
+  if ('error' in reply) return waiting.reject(reply.error);
   try {
-    waiting.resolve(resultOf(waiting.action, ending.answer));
+    waiting.resolve(resultOf(waiting.action, reply.answer));
   } catch (error) {
     waiting.reject(error);
   }

@@ -4,7 +4,7 @@ import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';
 import { encode } from '../../values/tokens.js';
-import { type Change, encodeChange } from '../changes/change.js';
+import { type LoggedChange, encodeChange } from '../changes/change.js';
 import { Workspace } from '../changes/workspace.js';
 import { encodeCommand } from '../commands.js';
 import type { ReplicatedOptions } from '../definition.js';
@@ -12,9 +12,9 @@ import { machineOf, Replicated } from '../replicated.js';
 import { Cluster, open, statesOf, untilReady } from '../test/cluster.js';
 import { expectWarnings } from '../test/warnings.js';
 import type { TypedMachine } from '../typed-machine.js';
-import { nextStep } from './next-step.js';
+import { nextStep } from './upgrader.js';
 
-function log(machine: TypedMachine, change: Change | Uint8Array): TypedMachine {
+function log(machine: TypedMachine, change: LoggedChange | Uint8Array): TypedMachine {
   const { version } = machine.history;
   const body = change instanceof Uint8Array ? change : encodeChange(change)!;
   const data = encodeCommand({ from: 'a', type: 'change', version, needMs: 0 }, body);

@@ -1,23 +1,28 @@
 import { isError } from '../../any-error.js';
+import { changesFeature } from '../../cluster/features/support.js';
 import type { LogIndex } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
-import { bounded } from '../../node/calls/bounded.js';
-import { changesFeature } from '../../cluster/features/support.js';
-import { warnOnce } from '../../node/mistakes.js';
-import type { ReadOptions } from '../../node/options.js';
-import { warn } from '../../platform.js';
-import { final } from '../calls.js';
-import { namedStatesFeature } from '../named/addressed.js';
 import {
   oldInitialCommand,
   stateDiffers,
   switchToChanges,
   unfinishedSwitch,
 } from '../../legacy/index.js';
+import { bounded } from '../../node/calls/bounded.js';
+import { warnOnce } from '../../node/mistakes.js';
+import type { ReadOptions } from '../../node/options.js';
+import { warn } from '../../platform.js';
+import { encode } from '../../values/tokens.js';
+import { final, reasonOf } from '../calls.js';
+import { encodeChange, tooLarge, type LoggedChange } from '../changes/change.js';
+import { Workspace } from '../changes/workspace.js';
+import type { CheckedMigration } from '../definition.js';
+import { synchronous } from '../drafts/transaction.js';
+import { namedStatesFeature } from '../named/addressed.js';
 import type { ChangeSender } from '../sending/change-sender.js';
-import { type Proposer, tryAgain, unsent } from '../sending/proposer.js';
+import { tryAgain, unsent, type Proposer } from '../sending/proposer.js';
 import type { TypedMachine } from '../typed-machine.js';
-import { nextStep } from './next-step.js';
+import { addNewFields, firstShapes } from './new-fields.js';
 
 const retryMs = 1000;
 /** A migration that has failed runs again after this time, if the state has changed: its cause may be in the data. */
@@ -169,7 +174,7 @@ export class Upgrader {
         if (node.status.role === 'leader') await node.transferLeadership(difference.from);
       } else if (this.isDue && mayTry) await this.start();
     } catch {
-      // It is tried again below, and calls report why it has failed.
+      // The work is tried again below, and calls report why it has failed.
     }
     this.report();
     this.cancelTimer = null;
@@ -228,4 +233,71 @@ export class Upgrader {
     const refusal = verdict === 'full' ? machine.quotaRefusalOf(step) : null;
     if (refusal !== null) throw refusal;
   }
+}
+
+/**
+ * The next change that brings the state closer to this program: its initial state, its new fields, or a migration.
+ * @throws RaftError `migration-failed`
+ */
+export function nextStep(machine: TypedMachine): Uint8Array {
+  if (machine.needsMigration) return migrationStep(machine);
+  const change = machine.stored.fields === null ? initialStep(machine) : fieldsStep(machine);
+  return bytesOf(change, machine);
+}
+
+/** The initial state has the shape that all migrations of its program lead to. */
+function initialStep({ definition, stored }: TypedMachine): LoggedChange {
+  const { initial, migrations, lastMigration } = definition;
+  const stopping = [...migrations].filter(([, { stopsOlderPrograms }]) => stopsOlderPrograms);
+  return {
+    initial: encode(initial, 'state'),
+    fields: [...stored.newFields(initial), ...firstShapes(definition)],
+    migration: { done: lastMigration, required: stopping.at(-1)?.[0] ?? 0 },
+  };
+}
+
+function fieldsStep(machine: TypedMachine, then?: (workspace: Workspace) => void): LoggedChange {
+  const workspace = new Workspace(machine.stored.root);
+  const { result: fields } = workspace.run((state) => addNewFields(state, machine));
+  then?.(workspace);
+  return { patch: workspace.patch(), fields };
+}
+
+/** New fields at the top are in the same change, so that a migration can use them, and changes nothing if it throws. */
+function migrationStep(machine: TypedMachine): Uint8Array {
+  const before = machine.history.migration;
+  const done = before.done + 1;
+  try {
+    const details = machine.definition.migrations.get(done);
+    if (details === undefined) throw new Error('the state needs it, and this program lacks it');
+    const change = fieldsStep(machine, (workspace) => migrate(workspace, details));
+    const migration = { done, required: details.stopsOlderPrograms ? done : before.required };
+    return bytesOf({ ...change, migration }, machine);
+  } catch (cause) {
+    const wayBack =
+      before.required === 0
+        ? 'an earlier release'
+        : `a release without it that has migration ${before.required}`;
+    const message = `${machine.migrationName(done)} failed, and has changed nothing: ${reasonOf(cause)}. Correct it, or start ${wayBack}.`;
+    throw new RaftError('migration-failed', message, { ...final, cause });
+  }
+}
+
+function migrate(workspace: Workspace, migration: CheckedMigration): void {
+  const { result: returnsOther, hasChanged } = workspace.run((state) => {
+    const result = synchronous(migration.migrate(state));
+    return typeof result === 'object' && result !== null && result !== state;
+  });
+  // Migrations in the style of Redux return a new state. Such a migration would count as done without any effect.
+  if (returnsOther && !hasChanged) {
+    throw new TypeError('it has returned an object and changed nothing. Change the state in place');
+  }
+}
+
+function bytesOf(change: LoggedChange, machine: TypedMachine): Uint8Array {
+  const bytes = encodeChange(change);
+  if (bytes === null) throw tooLarge();
+  const refusal = machine.quotaRefusalOf(bytes);
+  if (refusal !== null) throw refusal;
+  return bytes;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Replicated } from '../replicated.js';
 import { Cluster } from '../test/cluster.js';
-import { turnMs, Turns } from './turns.js';
+import { turnMs, Turns } from './change-sender.js';
 
 function setUp() {
   const world = { now: 0, dead: new Set<string>() };

@@ -16,7 +16,7 @@ export {
   type RecoveryOptions,
 } from './storage/recovery/recover.js';
 export type { RecoveryPlan } from './storage/recovery/plan.js';
-export type { RecoveryRecord } from './storage/recovery/record.js';
+export type { RecoveryRecord } from './storage/recovery/recover.js';
 export type { TcpLimits } from './transport/limits.js';
 export {
   type TcpTransport,

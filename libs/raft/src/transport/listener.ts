@@ -1,13 +1,18 @@
-import { createServer } from 'node:net';
-import type { AddressInfo, DropArgument, Server, Socket } from 'node:net';
+import {
+  createServer,
+  type AddressInfo,
+  type DropArgument,
+  type Server,
+  type Socket,
+} from 'node:net';
 import type { NodeId } from '../core/entry.js';
 import type { Message } from '../core/message.js';
-import { formatAddress } from './address.js';
-import type { HostAndPort } from './address.js';
+import { formatAddress, type HostAndPort } from './address.js';
 import { failure } from './failures.js';
+import { messageFrame } from './frame.js';
 import type { SendResult } from './framed-socket.js';
-import { InboundConnection } from './inbound-connection.js';
-import { InboundPeers } from './inbound-peers.js';
+import { InboundConnection, type Caller } from './inbound-connection.js';
+import { laneOf, type Lane } from './lane.js';
 import type { TcpSettings } from './tcp-settings.js';
 import { TlsHandshake } from './tls/tls-handshake.js';
 import type { TransportHandler } from './transport.js';
@@ -146,3 +151,51 @@ function cannotListen(at: HostAndPort, error: NodeJS.ErrnoException): Error {
       : error.message;
   return failure('invalid-argument', `cannot listen on ${formatAddress(at)}: ${reason}`, error);
 }
+
+/** The open connections from one peer. The bulk lane is closed with the control lane. */
+interface InboundPeer {
+  readonly caller: Caller;
+  readonly lanes: Map<Lane, InboundConnection>;
+}
+
+/** The peers that have connected to this node, and the connections on which they get responses. */
+class InboundPeers {
+  private readonly peers = new Map<NodeId, InboundPeer>();
+
+  /** A peer has one connection for each lane: a new connection replaces the earlier connection. */
+  accept(caller: Caller, connection: InboundConnection): void {
+    const { dialer, lane } = caller;
+    const peer = this.peers.get(dialer.nodeId);
+    if (lane === 'control') {
+      this.peers.set(dialer.nodeId, { caller, lanes: new Map([[lane, connection]]) });
+      for (const earlier of peer?.lanes.values() ?? []) earlier.close(REPLACED);
+    } else if (peer?.caller.dialer.incarnation === dialer.incarnation) {
+      const earlier = peer.lanes.get(lane);
+      peer.lanes.set(lane, connection);
+      earlier?.close(REPLACED);
+    } else {
+      connection.close(`${dialer.nodeId} has no open control lane`);
+    }
+  }
+
+  /** Returns false if this connection was replaced by a newer connection, or was never accepted. */
+  closed({ dialer, lane }: Caller, connection: InboundConnection): boolean {
+    const peer = this.peers.get(dialer.nodeId);
+    if (peer?.lanes.get(lane) !== connection) return false;
+    peer.lanes.delete(lane);
+    if (lane === 'control') {
+      this.peers.delete(dialer.nodeId);
+      for (const other of peer.lanes.values()) other.close('the control lane closed');
+    }
+    return true;
+  }
+
+  send(to: NodeId, message: Message, traceId?: number): SendResult {
+    const peer = this.peers.get(to);
+    if (peer === undefined) return 'closed';
+    const frame = messageFrame(message, traceId);
+    return peer.lanes.get(laneOf(message.type))?.send(frame) ?? 'closed';
+  }
+}
+
+const REPLACED = 'replaced by a newer connection';

@@ -1,13 +1,17 @@
 import type { Message } from '../core/message.js';
-import { DialledLane } from './dialled-lane.js';
-import type { DialledLaneOwner } from './dialled-lane.js';
+import { parseAddress } from './address.js';
 import { messageFrame } from './frame.js';
 import type { SendResult } from './framed-socket.js';
-import { laneOf } from './lane.js';
-import type { Lane } from './lane.js';
+import type { HelloRefusal } from './handshake.js';
+import type { LocalIdentity } from './hello-parts.js';
+import { laneOf, type Lane } from './lane.js';
+import { OutboundConnection } from './outbound-connection.js';
 import type { PeerDirectory } from './peer-directory.js';
 import type { TcpSettings } from './tcp-settings.js';
-import type { PeerAddress, PeerState } from './transport.js';
+import type { PeerAddress, PeerState, Received } from './transport.js';
+
+const FIRST_MS = 20;
+const LONGEST_MS = 1000;
 
 export interface PeerLinkOwner extends Pick<DialledLaneOwner, 'identity' | 'received'> {
   /** If it is undefined, the peer is only dialled at the address from `setPeers`. */
@@ -103,3 +107,138 @@ export class PeerLink {
 }
 
 const NOT_A_PEER = 'the node is no longer a peer';
+
+interface DialledLaneOwner {
+  identity(): LocalIdentity;
+  /** The address to dial now, `host:port`. */
+  address(): string;
+  /** The peer has accepted the connection. */
+  answered(peer: LocalIdentity): void;
+  /** A connection attempt failed. `refusal` is null if no node answered. */
+  failed(refusal: HelloRefusal | null): void;
+  /** An accepted connection has closed. */
+  closed(): void;
+  received(received: Received): void;
+  /** `protocol` or `error` may have changed. */
+  changed(): void;
+}
+
+/** One lane to one peer. While it is open, it dials again whenever the connection closes. */
+class DialledLane {
+  private readonly backoff = new Backoff();
+  private dialTimer: NodeJS.Timeout | undefined;
+  private connection: OutboundConnection | null = null;
+  private connectedSince = 0;
+  private isOpen = false;
+  /** The protocol version of the connection; null while there is none. */
+  protocol: number | null = null;
+  error: string | null = null;
+
+  constructor(
+    private readonly lane: Lane,
+    private readonly peer: Omit<PeerAddress, 'address'>,
+    private readonly settings: TcpSettings,
+    private readonly owner: DialledLaneOwner,
+  ) {}
+
+  open(): void {
+    if (this.isOpen) return;
+    this.isOpen = true;
+    this.dialIn(0);
+  }
+
+  close(reason: string): void {
+    this.isOpen = false;
+    clearTimeout(this.dialTimer);
+    this.connection?.close(reason);
+    this.connection = null;
+    this.protocol = null;
+    this.error = null;
+  }
+
+  send(frame: Buffer): SendResult {
+    if (this.connection === null) return 'closed';
+    const result = this.connection.send(frame);
+    if (result === 'dropped') {
+      const { maxBufferedBytes } = this.settings.limits;
+      this.changed(
+        `the send buffer of the ${this.lane} lane is full (${maxBufferedBytes} bytes): messages are dropped`,
+      );
+    }
+    return result;
+  }
+
+  keepAlive(): void {
+    this.connection?.keepAlive();
+  }
+
+  private dialIn(delayMs: number): void {
+    this.dialTimer = setTimeout(() => this.dial(), delayMs);
+  }
+
+  private dial(): void {
+    const { id, incarnation } = this.peer;
+    const address = this.owner.address();
+    const target = parseAddress(address);
+    if (target === null) return this.failed(`${address} is not host:port`);
+    const from = this.owner.identity();
+    const { clusterId } = from;
+    if (clusterId === null) return this.failed(`${from.nodeId} belongs to no cluster yet`);
+    const { protocols } = this.settings;
+    const hello = { protocols, lane: this.lane, from, to: { nodeId: id, incarnation } };
+    const connection = new OutboundConnection(target, hello, this.settings, {
+      welcomed: ({ welcome, protocol }) => {
+        this.connectedSince = performance.now();
+        this.protocol = protocol;
+        this.owner.answered(welcome);
+        this.changed(null);
+      },
+      received: (traced, protocol) =>
+        this.owner.received({ from: id, incarnation, clusterId, protocol, ...traced }),
+      drained: () => this.changed(null),
+      closed: (reason, refusal) => {
+        if (this.connection !== connection) return;
+        if (this.protocol === null) this.owner.failed(refusal);
+        else this.owner.closed();
+        this.failed(reason);
+      },
+    });
+    this.connection = connection;
+  }
+
+  private failed(error: string): void {
+    const lastedMs = performance.now() - this.connectedSince;
+    if (this.protocol !== null) this.backoff.connectionLasted(lastedMs);
+    this.connection = null;
+    this.protocol = null;
+    this.dialIn(this.backoff.delayMs());
+    this.changed(error);
+  }
+
+  private changed(error: string | null): void {
+    this.error = error;
+    this.owner.changed();
+  }
+}
+
+/**
+ * Delays between connection attempts. They double, and are random so that peers do not all dial at the same
+ * time.
+ */
+class Backoff {
+  private nextMs = FIRST_MS;
+
+  delayMs(): number {
+    const delay = this.nextMs * (0.5 + Math.random() / 2);
+    this.nextMs = Math.min(this.nextMs * 2, LONGEST_MS);
+    return delay;
+  }
+
+  /**
+   * Resets the delay after a connection that lasted at least as long as the longest delay. After a shorter
+   * connection the next attempt may fail at once, too.
+   */
+  connectionLasted(ms: number): void {
+    if (ms >= LONGEST_MS) this.nextMs = FIRST_MS;
+  }
+}

@@ -1,32 +1,29 @@
 import type { NodeId } from '../core/entry.js';
-import { isResponse } from '../core/message.js';
-import type { Message } from '../core/message.js';
+import { isResponse, type Message } from '../core/message.js';
 import { formatAddress, isUnspecified, parseAddress } from './address.js';
-import { newCounters } from './counters.js';
-import type { TransportCounters } from './counters.js';
+import { newCounters, type TransportCounters } from './counters.js';
 import {
   alreadyListening,
   failure,
+  noNode,
   notAnAddress,
   notListening,
+  refusedBy,
   transportClosed,
+  unreachable,
 } from './failures.js';
-import { encodeAnswer } from './handshake.js';
-import { HostLookups } from './host-lookups.js';
-import { defaultTcpLimits, MAX_IDENTITY_BYTES } from './limits.js';
-import type { TcpLimits } from './limits.js';
-import { Listener } from './listener.js';
+import { encodeAnswer, type Hello } from './handshake.js';
 import type { LocalIdentity } from './hello-parts.js';
+import { HostLookups } from './host-lookups.js';
+import { defaultTcpLimits, MAX_IDENTITY_BYTES, type TcpLimits } from './limits.js';
+import { Listener } from './listener.js';
 import { notSent } from './loss.js';
+import { OutboundConnection } from './outbound-connection.js';
 import { PeerLink } from './peer-link.js';
-import { probe } from './probe.js';
-import { PROTOCOLS, protocolRange } from './protocol.js';
-import type { ProtocolRange } from './protocol.js';
+import { protocolRange, PROTOCOLS, type ProtocolRange } from './protocol.js';
 import type { TcpSettings } from './tcp-settings.js';
-import { TlsIdentity } from './tls/tls-identity.js';
-import type { TcpTls } from './tls/tls-identity.js';
-import { samePeer } from './transport.js';
-import type { PeerAddress, Transport, TransportHandler } from './transport.js';
+import { TlsIdentity, type TcpTls } from './tls/tls-identity.js';
+import { samePeer, type PeerAddress, type Transport, type TransportHandler } from './transport.js';
 
 /** Options of `tcpTransport`. */
 export interface TcpTransportOptions {
@@ -195,4 +192,36 @@ function checkIdentity(identity: LocalIdentity): void {
       `the attributes of ${identity.nodeId} are too large: ${length} bytes, but ${MAX_IDENTITY_BYTES} are allowed. Remove or shorten some`,
     );
   }
+}
+
+/** Asks which node answers at `address`. Settles within `limits.handshakeMs` after the lookup of its name. */
+function probe(
+  address: string,
+  from: LocalIdentity,
+  settings: TcpSettings,
+  stop: AbortSignal,
+): Promise<LocalIdentity> {
+  const target = parseAddress(address);
+  if (target === null) return Promise.reject(notAnAddress(address));
+  const { protocols } = settings;
+  const hello: Hello = { protocols, lane: 'control', from, to: null };
+  return new Promise((resolve, reject) => {
+    const connection = new OutboundConnection(target, hello, settings, {
+      welcomed: ({ welcome }) => {
+        resolve(welcome);
+        connection.close('probe answered');
+      },
+      received: () => undefined,
+      drained: () => undefined,
+      closed: (reason, refusal, broken) => {
+        stop.removeEventListener('abort', abort);
+        if (stop.aborted) reject(transportClosed());
+        else if (refusal !== null) reject(refusedBy(address, refusal.message));
+        else if (broken) reject(noNode(reason));
+        else reject(unreachable(reason));
+      },
+    });
+    const abort = () => connection.close('the transport closes');
+    stop.addEventListener('abort', abort);
+  });
 }

@@ -1,16 +1,18 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { decodeConfiguration, encodeConfiguration } from '../../core/configuration.js';
-import type { Configuration, Member } from '../../core/configuration.js';
+import {
+  decodeConfiguration,
+  encodeConfiguration,
+  type Configuration,
+  type Member,
+} from '../../core/configuration.js';
 import { StorageError } from '../../errors.js';
 import { entryOf, logWrite } from '../../testing/writes.js';
-import { FaultyFiles } from '../files/faulty-files.js';
-import type { Fault, FileOperation } from '../files/faulty-files.js';
+import { FaultyFiles, type Fault, type FileOperation } from '../files/faulty-files.js';
 import { FileSnapshots } from '../snapshots/file-snapshots.js';
 import { crashAt, randomFrom } from '../test/faults.js';
 import { logOn } from '../test/small-log.js';
 import type { OwnAddress } from './own-address.js';
-import { recoverOn } from './recover.js';
-import { recordPath } from './record.js';
+import { recordPath, recoverOn } from './recover.js';
 
 let fault: (operation: FileOperation) => Fault | null;
 let random: () => number;

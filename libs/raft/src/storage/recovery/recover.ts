@@ -1,11 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';
-import type { Member } from '../../core/configuration.js';
+import { encodeConfiguration, withFeatures, type Member } from '../../core/configuration.js';
 import type { LogWrite } from '../../core/effects.js';
 import type { NodeId } from '../../core/entry.js';
 import { StorageError } from '../../errors.js';
+import { join } from '../../platform.js';
 import { logParts } from '../disk-stores.js';
 import { diskFiles } from '../files/disk-files.js';
+import { readIfThere } from '../files/if-there.js';
+import { replaceFile } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 import { reconcile } from '../reconcile.js';
 import type { SnapshotStore } from '../snapshot-store.js';
@@ -13,14 +16,10 @@ import { attempt } from '../storage-fault.js';
 import { readIdentity, writeIdentity } from '../volume/identity.js';
 import { lockVolume } from '../volume/lock.js';
 import { noNotes, writeNotes } from '../volume/notes.js';
-import { openVolume, stateOf } from '../volume/volume.js';
-import type { Volume } from '../volume/volume.js';
-import { addressProblem, ownAddressOf } from './own-address.js';
-import type { OwnAddress } from './own-address.js';
-import { planOf } from './plan.js';
-import type { RecoveryPlan } from './plan.js';
-import { appendRecord, encodeRecovered } from './record.js';
-import type { RecoveryRecord } from './record.js';
+import { openVolume, stateOf, type Volume } from '../volume/volume.js';
+import { indexAfterGap } from './index-gap.js';
+import { addressProblem, ownAddressOf, type OwnAddress } from './own-address.js';
+import { planOf, type RecoveryPlan } from './plan.js';
 
 /** The node to recover. It must not be running. */
 export interface RecoveryOptions {
@@ -162,4 +161,52 @@ function aloneInNextTerm(record: RecoveryRecord, member: Member): LogWrite {
     commit: record.commitIndex,
     entries: [{ index: record.last.index + 1, term, type: 'configuration', data }],
   };
+}
+
+/** The record of a recovery. */
+export interface RecoveryRecord extends RecoveryPlan {
+  /** Time of the recovery, ISO 8601. */
+  readonly at: string;
+  readonly reason: string;
+  readonly nodeId: string;
+  /** The node's address in the new cluster, `host:port`. */
+  readonly address: string;
+  readonly newClusterId: string;
+}
+
+/** The file with one line for each recovery that was started, in order of time. */
+export function recordPath(dir: string): string {
+  return join(dir, 'recoveries.jsonl');
+}
+
+/** Durable when it resolves. */
+async function appendRecord(
+  files: VolumeFiles,
+  dir: string,
+  record: RecoveryRecord,
+): Promise<void> {
+  const path = recordPath(dir);
+  const line = Buffer.from(`${JSON.stringify(record)}\n`);
+  const append = async () => {
+    const earlier = (await readIfThere(files, path)) ?? Buffer.alloc(0);
+    await replaceFile(files, path, Buffer.concat([earlier, line]));
+  };
+  await attempt(`cannot write ${path}`, append());
+}
+
+/** The configuration entry of a recovery. Later configurations keep its note about the recovery. */
+function encodeRecovered(
+  member: Member,
+  { at, reason, clusterId, firstClusterId, last, features }: RecoveryRecord,
+): Uint8Array {
+  const continuesAfter = indexAfterGap(last.index, Date.parse(at));
+  const recovery = { at, reason, from: clusterId, continuesAfter };
+  const configuration = {
+    members: [member],
+    outgoing: null,
+    recovery,
+    replacedAt: last.index + 1,
+    ...(firstClusterId !== undefined && { firstClusterId }),
+  };
+  return encodeConfiguration(withFeatures(configuration, features));
 }

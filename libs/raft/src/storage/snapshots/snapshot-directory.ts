@@ -1,23 +1,21 @@
-import { join } from '../../platform.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
-import { removeIfThere } from '../files/if-there.js';
+import { join } from '../../platform.js';
 import { closeFailed } from '../files/close-failed.js';
+import { readIfThere, removeIfThere } from '../files/if-there.js';
+import { replaceFile } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 import type { VolumeIdentity } from '../log-store.js';
-import { afterDamage, attempt, corrupt } from '../storage-fault.js';
 import type { DurableLog } from '../snapshot-store.js';
-import { olderLog, reachOf, readReach, writeReach } from './log-reach.js';
-import type { LogReach } from './log-reach.js';
-import { indexOf, snapshotFileName, snapshotsAmong } from './names.js';
-import { checkSnapshotOwner } from './owner.js';
-import { StoredSnapshots } from './stored-snapshots.js';
+import { afterDamage, attempt, corrupt, missing } from '../storage-fault.js';
+import { checkOwner, identityPath, readIdentity, writeIdentity } from '../volume/identity.js';
+import { indexOf, newestFirst, snapshotFileName, snapshotsAmong } from './names.js';
 import { SnapshotReader } from './snapshot-reader.js';
 
 export interface SnapshotPlace {
   readonly dir: string;
   readonly files: VolumeFiles;
-  /** Number of snapshots to keep. Those being read are kept in addition. */
+  /** Number of snapshots to keep. Snapshots that are being read are kept in addition. */
   readonly retain: number;
 }
 
@@ -27,7 +25,7 @@ export interface SnapshotPlace {
  *   ID.snapshot     the snapshots, each complete and durable before it gets this name
  *   ID.partial      a snapshot that another node is sending
  *   own.tmp         a snapshot that this node is taking
- *   log-reach       what the log held when the latest snapshot was published (log-reach.ts)
+ *   log-reach       what the log held when the latest snapshot was published (see LogReach)
  */
 export class SnapshotDirectory {
   readonly files: VolumeFiles;
@@ -48,7 +46,7 @@ export class SnapshotDirectory {
   }
 
   /**
-   * Checks the latest snapshot before it changes anything. An older one cannot replace a damaged latest one,
+   * Checks the latest snapshot before it changes anything. An older snapshot cannot replace a damaged latest snapshot,
    * because the log continues after the latest.
    */
   static async open(
@@ -111,7 +109,7 @@ export class SnapshotDirectory {
     await removeIfThere(this.files, path).catch(() => undefined);
   }
 
-  /** Removes all partial snapshots except this one. */
+  /** Removes all partial snapshots except the snapshot with this id. */
   async discardPartials(except: string): Promise<void> {
     for (const id of snapshotsAmong(await this.files.list(this.dir), 'partial')) {
       if (id !== except) await this.files.remove(this.partialPath(id));
@@ -152,4 +150,135 @@ export class SnapshotDirectory {
       await closeFailed(file);
     }
   }
+}
+
+/**
+ * Checks that the snapshots belong to this volume, whose log continues after them. The file `identity.json`
+ * beside them records the volume, because the snapshot files are the same on every node. A directory
+ * without snapshots is assigned to this volume.
+ * @throws StorageError `foreign`
+ */
+async function checkSnapshotOwner(
+  { dir, files }: { readonly dir: string; readonly files: VolumeFiles },
+  volume: VolumeIdentity,
+  snapshots: readonly string[],
+): Promise<void> {
+  const owner = await readIdentity(files, dir);
+  if (owner === null) {
+    if (snapshots.length > 0) throw missing(identityPath(dir), `${dir} holds snapshots`);
+    // The volume's own identity.json records the cluster.
+    await writeIdentity(files, dir, { ...volume, clusterId: null });
+    return;
+  }
+  const place = `the snapshot directory ${dir}`;
+  checkOwner(owner, volume.nodeId, place);
+  if (owner.incarnation === volume.incarnation) return;
+  throw new StorageError(
+    'foreign',
+    `${place} belongs to volume ${owner.incarnation} of node ${owner.nodeId}, this is volume ` +
+      `${volume.incarnation}. After the log of a node was emptied, empty its snapshot directory too.`,
+  );
+}
+
+/** The ids of the snapshots in a directory. Decides which of them may be removed. */
+class StoredSnapshots {
+  private readonly retain: number;
+  private ids: readonly string[];
+  private readonly holds = new Map<string, number>();
+  private readonly recentlyRead = new Set<string>();
+
+  constructor(retain: number, ids: readonly string[]) {
+    this.retain = retain;
+    this.ids = [...ids].sort(newestFirst);
+  }
+
+  get latest(): string | null {
+    return this.ids[0] ?? null;
+  }
+
+  has(id: string): boolean {
+    return this.ids.includes(id);
+  }
+
+  add(id: string): void {
+    this.ids = [...this.ids, id].sort(newestFirst);
+  }
+
+  /** Prevents the removal of this snapshot until the returned function is called. */
+  hold(id: string): () => void {
+    this.holds.set(id, (this.holds.get(id) ?? 0) + 1);
+    return () => {
+      const left = (this.holds.get(id) ?? 0) - 1;
+      if (left === 0) this.holds.delete(id);
+      else this.holds.set(id, left);
+    };
+  }
+
+  /**
+   * A follower reads a snapshot in many pieces. After a read, the snapshot is not removed until a whole
+   * interval between two new snapshots passes without another read.
+   */
+  read(id: string): void {
+    this.recentlyRead.add(id);
+  }
+
+  /** Called after each new snapshot. Forgets and returns the snapshots beyond the limit that are not in use. */
+  takeSurplus(): readonly string[] {
+    const surplus = this.ids
+      .slice(this.retain)
+      .filter((id) => !this.holds.has(id) && !this.recentlyRead.has(id));
+    this.recentlyRead.clear();
+    this.ids = this.ids.filter((id) => !surplus.includes(id));
+    return surplus;
+  }
+}
+
+/**
+ * What the log on disk held when a snapshot was published: `term`, at least the snapshot's term; `entry`,
+ * the snapshot's last entry too.
+ */
+type LogReach = 'term' | 'entry';
+
+/**
+ * The file `log-reach` names the latest snapshot and its LogReach. If the log holds less when the node
+ * starts, it is an older copy, or the disk has lost writes. Without this file, a crash may be the reason:
+ * earlier versions could write a snapshot before the log entries that it covers.
+ */
+function reachPath(dir: string): string {
+  return join(dir, 'log-reach');
+}
+
+function format(id: string, reach: LogReach): string {
+  return `${id} ${reach}\n`;
+}
+
+/** Durable when it resolves. */
+async function writeReach(
+  files: VolumeFiles,
+  dir: string,
+  id: string,
+  reach: LogReach,
+): Promise<void> {
+  await replaceFile(files, reachPath(dir), Buffer.from(format(id, reach)));
+}
+
+/** The LogReach of this snapshot. null if the file is missing, damaged or of another snapshot. */
+async function readReach(files: VolumeFiles, dir: string, id: string): Promise<LogReach | null> {
+  const found = (await readIfThere(files, reachPath(dir)))?.toString();
+  return (['term', 'entry'] as const).find((reach) => found === format(id, reach)) ?? null;
+}
+
+/** What the log holds of the snapshot now. null if the log's term is older than the snapshot's. */
+function reachOf(log: DurableLog, { index, term }: SnapshotInfo): LogReach | null {
+  if (log.term < term) return null;
+  return log.lastIndex < index ? 'term' : 'entry';
+}
+
+function olderLog(path: string, log: DurableLog, { index, term }: SnapshotInfo): Error {
+  return new StorageError(
+    'corrupt',
+    `${path} is newer than the log: it ends at entry ${index} and term ${term}, and the log ends at ` +
+      `entry ${log.lastIndex} and term ${log.term}. The log is an older copy, or its disk has lost ` +
+      `writes. ${afterDamage}`,
+  );
 }

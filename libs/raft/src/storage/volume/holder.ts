@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { isCode } from '../storage-fault.js';
 import type { Machine, Place } from './machine.js';
 import { isPresent } from './presence.js';
-import { isRunning, thisProcess } from './processes.js';
-import type { ProcessMark } from './processes.js';
 
 /** The process that holds a lock, as its file records it. */
 export interface Holder extends ProcessMark {
-  /** Unique for each lock, so that a process recognises its own. */
+  /** Unique for each lock, so that a process recognises its own lock. */
   readonly lock: string;
   /** null in locks of older versions, which record only the process. */
   readonly place: Place | null;
@@ -70,10 +70,10 @@ export async function holderState(
   // First, because containers on one kernel may have different boot ids, and the socket works for all.
   if (hasSocket && (await isPresent(dir, socketOf(holder)))) return 'runs';
   const isSameBoot = place.boot === machine.boot;
-  // A network file system that is mounted twice has two devices, and a socket is visible on one only.
+  // A network file system that is mounted twice has two devices, and a socket is visible on only one device.
   if (isSameBoot && hasSocket && socketDevice === (await stat(dir)).dev) return 'ended';
   if (isSameBoot && place.pidNamespace === machine.pidNamespace) return stateByPid(holder);
-  // If no other machine uses the file system, no answer or another boot proves that it ended.
+  // If no other machine uses the file system, no answer or another boot proves that the holder has ended.
   const isEndedIfLocal = hasSocket || !isSameBoot;
   return isEndedIfLocal && (await machine.isLocal(dir)) ? 'ended' : 'unknown';
 }
@@ -98,4 +98,48 @@ function isObject(value: unknown): value is Record<string, unknown> {
 
 function isTextOrNull(value: unknown): value is string | null {
   return value === null || typeof value === 'string';
+}
+
+/** Identifies a process, also if a later process gets the same pid. */
+interface ProcessMark {
+  readonly pid: number;
+  /** Start time in clock ticks since boot, as /proc reports it. null if there is no /proc. */
+  readonly startedAt: string | null;
+}
+
+export function thisProcess(): ProcessMark {
+  const self = readStat(process.pid);
+  return { pid: process.pid, startedAt: self?.startedAt ?? null };
+}
+
+function isRunning({ pid, startedAt }: ProcessMark): boolean {
+  if (!exists(pid)) return false;
+  const stat = readStat(pid);
+  if (stat === null) return true;
+  // A zombie has already closed its files.
+  if (stat.state === 'Z' || stat.state === 'X') return false;
+  return startedAt === null || startedAt === stat.startedAt;
+}
+
+function exists(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return true;
+  } catch (error) {
+    // The process exists, but belongs to another user.
+    return isCode(error, 'EPERM');
+  }
+}
+
+/** Fields 3 and 22 of /proc/PID/stat (proc(5)), after the name in parentheses. null if there is no /proc. */
+function readStat(pid: number): { state: string; startedAt: string } | null {
+  let text: string;
+  try {
+    text = readFileSync(`/proc/${pid}/stat`, 'utf8');
+  } catch {
+    return null;
+  }
+  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+  const [state, startedAt] = [fields[0], fields[19]];
+  return state === undefined || startedAt === undefined ? null : { state, startedAt };
 }

@@ -8,7 +8,7 @@ import { diskFiles } from '../files/disk-files.js';
 import { runs } from '../../../../../tools/vitest/properties.js';
 import { lockVolume } from './lock.js';
 import { thisMachine } from './machine.js';
-import { thisProcess } from './processes.js';
+import { thisProcess } from './holder.js';
 import { Contender } from './test/contender.js';
 
 let dir: string;

@@ -3,11 +3,10 @@ import type { Message } from '../../core/message.js';
 import type { TransportCounters } from '../counters.js';
 import type { LocalIdentity } from '../hello-parts.js';
 import type { LostMessage, PeerAddress, Transport, TransportHandler } from '../transport.js';
-import { DelayLine } from './delay-line.js';
 import type { Direction, FaultEvent, InjectedFault } from './fault.js';
 import { Faults } from './faults.js';
 
-/** The most messages that are delayed at the same time, for all peers together. Further ones are lost. */
+/** The most messages that are delayed at the same time, for all peers together. Further messages are lost. */
 const MAX_HELD = 10_000;
 
 type Passing = Omit<LostMessage, 'reason'>;
@@ -148,4 +147,48 @@ export class FaultyTransport implements Transport {
 
 function inWords({ effect, owner }: InjectedFault): string {
   return effect.type === 'loss' ? `lost by chance, by ${owner}` : `cut by ${owner}`;
+}
+
+/** Delays messages and keeps their order, even if a later message has a shorter delay. */
+class DelayLine {
+  private held: { readonly due: number; readonly release: () => void }[] = [];
+  private timer: NodeJS.Timeout | undefined;
+
+  get length(): number {
+    return this.held.length;
+  }
+
+  add(delayMs: number, release: () => void): void {
+    this.held.push({ due: performance.now() + delayMs, release });
+    if (this.held.length === 1) this.wait();
+  }
+
+  /** Sends all delayed messages now. */
+  flush(): void {
+    clearTimeout(this.timer);
+    const all = this.held;
+    this.held = [];
+    for (const { release } of all) release();
+  }
+
+  /** Drops all delayed messages. */
+  clear(): void {
+    clearTimeout(this.timer);
+    this.held = [];
+  }
+
+  private wait(): void {
+    const [first] = this.held;
+    if (first === undefined) return;
+    this.timer = setTimeout(() => this.releaseDue(), first.due - performance.now());
+  }
+
+  private releaseDue(): void {
+    const now = performance.now();
+    const waiting = this.held.findIndex(({ due }) => due > now);
+    const due = this.held.splice(0, waiting < 0 ? this.held.length : waiting);
+    for (const { release } of due) release();
+    clearTimeout(this.timer);
+    this.wait();
+  }
 }

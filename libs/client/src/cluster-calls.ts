@@ -1,20 +1,31 @@
-import { type MemberChange, MemberList, NodeStatus, Written } from '@quorate/contract';
-import { checkOptions } from './arguments/check-options.js';
-import { checkRequest } from './arguments/check-request.js';
-import { closedError, must, needsServer } from './error.js';
-import { type Download, wholeBody } from './http/download.js';
+import { MemberList, NodeStatus, Written, type Member, type MemberChange } from '@quorate/contract';
+import { checkOptions, warnOfUnknownFields } from './arguments/check-options.js';
+import { warnOnce } from './arguments/warn-once.js';
+import { closedError, must, needsServer, QuorateError } from './error.js';
+import { wholeBody, type Download } from './http/download.js';
 import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
 import { readQuery, targetOf } from './keys/key-call.js';
-import { type MemberStatus, memberStatuses, statusOf } from './member-statuses.js';
 import type { CallOptions, ChangeMembersOptions } from './options.js';
-import { type CallTerms, type Effect, maxTimeoutMs } from './routing/call.js';
+import { maxTimeoutMs, type CallTerms, type Effect } from './routing/call.js';
 import type { KnownNode } from './routing/known-node.js';
 import type { Nodes } from './routing/nodes.js';
-import { callAlone, type Router } from './routing/router.js';
+import { callAlone, nodeRouter, type Router } from './routing/router.js';
 import type { Scope } from './scope/scope.js';
 
 /** The short forms, which change something although they are sent with GET. */
 const changingPaths = /^\/(set|remove|join)\b/;
+
+const requestFields: readonly (keyof HttpRequest)[] = [
+  'method',
+  'path',
+  'query',
+  'headers',
+  'body',
+  'json',
+];
+
+/** A silent member must not delay the report on the others for long. */
+const memberTimeoutMs = 3000;
 
 /** The whole store as a file, with the last log entry that it covers. */
 export interface Backup extends Pick<Download, 'body'> {
@@ -127,7 +138,7 @@ export abstract class ClusterCalls {
     options: CallOptions,
     headOf: (response: Response, node: Endpoint) => Head,
   ): Promise<Head & Pick<Download, 'body'>> {
-    // A healthy node is silent while it takes a snapshot, and a second request would wait for another one.
+    // A healthy node is silent while it takes a snapshot, and a second request would wait for another snapshot.
     const terms = { ...this.terms(options), waitMs: maxTimeoutMs };
     const outcome = effectOf(request) === 'read' ? 'not-applied' : 'unknown';
     return this.call(request, terms, async (node, signal) => {
@@ -158,4 +169,72 @@ export abstract class ClusterCalls {
 
 function effectOf({ method = 'GET', path }: HttpRequest): Effect {
   return method === 'GET' && !changingPaths.test(path) ? 'read' : 'write';
+}
+
+/** @throws QuorateError `invalid-argument` */
+function checkRequest(request: HttpRequest): void {
+  const { path, body = null, json } = { ...request };
+  must(typeof path === 'string', "A request must be an object such as { path: '/status' }.");
+  must(path.startsWith('/'), 'The path must begin with a slash.');
+  must(
+    body === null || Object.getPrototypeOf(body) !== Object.prototype,
+    'The body of a request must be text or bytes. Pass an object as json.',
+  );
+  if (body !== null && json !== undefined) warnOnce('A request with json ignores its body.');
+  warnOfUnknownFields('A request', request, requestFields);
+}
+
+/** A member with the status that it reports itself, or with the reason why there is none. */
+export type MemberStatus = { readonly member: Member } & (
+  | { readonly status: NodeStatus }
+  | { readonly error: QuorateError }
+);
+
+function statusOf(
+  router: Router,
+  target: 'freshest' | 'first',
+  terms: CallTerms,
+): Promise<NodeStatus> {
+  return callAlone(router, { target, effect: 'read' }, terms, (node, signal) =>
+    node.json({ path: '/status' }, NodeStatus, signal),
+  );
+}
+
+/** Asks each member at a given URL that leads to the member, or else at the URL that the member publishes. */
+async function memberStatuses(
+  nodes: Nodes,
+  router: Router,
+  terms: CallTerms,
+): Promise<MemberStatus[]> {
+  const { members, clusterId } = await statusOf(router, 'freshest', terms);
+  const shortTerms = { ...terms, timeoutMs: Math.min(terms.timeoutMs, memberTimeoutMs) };
+  const ask = (node: KnownNode) =>
+    statusOf(nodeRouter(node), 'first', shortTerms).catch(
+      (error: unknown) => error as QuorateError,
+    );
+  const answers = await Promise.all(nodes.given.map(ask));
+
+  return Promise.all(
+    members.map(async (member) => {
+      // A member with an emptied volume has no cluster yet.
+      const isOwn = (answer: NodeStatus | QuorateError | null): answer is NodeStatus =>
+        answer !== null &&
+        'id' in answer &&
+        answer.id === member.id &&
+        (answer.clusterId ?? clusterId) === clusterId;
+      const published = nodes.publishedAt(member.url);
+      const answer =
+        answers.find(isOwn) ??
+        (published && (answers[nodes.given.indexOf(published)] ?? (await ask(published))));
+      if (isOwn(answer)) return { member, status: answer };
+      if (answer instanceof QuorateError) return { member, error: answer };
+      return { member, error: noWayTo(member, nodes) };
+    }),
+  );
+}
+
+function noWayTo({ id }: Member, nodes: Nodes): QuorateError {
+  if (!nodes.isRemote) return needsServer(`The status of ${id}`);
+  const message = `No URL that the client may use leads to ${id}. Add its URL to the given ones.`;
+  return new QuorateError('unreachable', message);
 }

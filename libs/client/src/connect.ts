@@ -8,7 +8,7 @@ import { isEncrypted, parseUrls } from './http/urls.js';
 import { singleRequests } from './keys/single-requests.js';
 import type { ConnectOptions, NodeOptions } from './options.js';
 import { ClusterRouter } from './routing/cluster-router.js';
-import { nodeRouter } from './routing/node-router.js';
+import { nodeRouter } from './routing/router.js';
 import { Nodes } from './routing/nodes.js';
 
 /**

@@ -24,7 +24,7 @@ export type { HttpRequest, Schema } from './http/endpoint.js';
 export type { Entry } from './keys/entry.js';
 export type { ListedKey } from './keys/ranges.js';
 export type { Update } from './keys/updates.js';
-export type { MemberStatus } from './member-statuses.js';
+export type { MemberStatus } from './cluster-calls.js';
 export type * from './options.js';
 export type {
   Condition,

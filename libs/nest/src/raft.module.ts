@@ -1,25 +1,33 @@
-import { type DynamicModule, type FactoryProvider, Module } from '@nestjs/common';
+import { Module, type DynamicModule, type FactoryProvider } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import { Client } from '@quorate/client';
 import { inMemory, type RaftNode } from '@quorate/raft';
 import { plainOptions } from '@quorate/raft/internals';
-import { chooseHost } from './hosts/choose-host.js';
+import { EmbeddedHost } from './hosts/embedded-host.js';
 import { Host } from './hosts/host.js';
+import { MachineHost } from './hosts/machine-host.js';
+import { RemoteHost } from './hosts/remote-host.js';
 import { ClusterJobs } from './jobs/cluster-jobs.js';
 import { lifecycleParts } from './lifecycle/lifecycle.js';
 import {
-  type ApplicationOptions,
   forwarded,
-  type Options,
   RAFT_OPTIONS,
+  type ApplicationOptions,
+  type MachineOptions,
+  type Options,
   type StateClass,
   type StateOptions,
+  type StoreOptions,
+  type UrlOptions,
 } from './options.js';
 import { RaftErrorFilter } from './raft-error.filter.js';
 import { RaftService } from './raft.service.js';
 
 /** Each `forFeature` provides its classes under this token. */
 const NAMED_STATES = Symbol('NamedStates');
+
+/** Without `store: true`, these options would be ignored, and the application would start on a volume of another kind. */
+const ofStore = ['server', 'variables', 'formerState', 'inMemory'];
 
 /** The option of a node with one state and no store. */
 export interface WithState {
@@ -130,4 +138,34 @@ function namedStatesIn(discovery: DiscoveryService): StateClass[] {
     .getProviders()
     .filter(({ token }) => token === NAMED_STATES)
     .flatMap(({ instance }) => instance as StateClass[]);
+}
+
+/**
+ * @param named the states of all `RaftModule.forFeature`
+ * @param onlyState the instance of the option `state`
+ */
+async function chooseHost(
+  options: Options,
+  named: readonly StateClass[],
+  onlyState?: InstanceType<StateClass>,
+): Promise<Host> {
+  const given: Partial<Record<string, unknown>> = { ...options };
+  const { store = false, url } = given;
+  if (store === false && !('url' in options)) {
+    const misplaced = ofStore.find((name) => given[name] !== undefined);
+    if (misplaced !== undefined) throw new TypeError(`The option ${misplaced} needs store: true.`);
+    return new MachineHost(options as MachineOptions, onlyState);
+  }
+  if (onlyState !== undefined) {
+    throw new TypeError(
+      'Beside store or url, RaftModule takes no state. Name it in RaftModule.forFeature. If its volume has data, also set formerState.',
+    );
+  }
+  if (store === false) return new RemoteHost(options as UrlOptions);
+  if (store !== true || url !== undefined) {
+    throw new TypeError('RaftModule takes either store: true, or the url of a cluster.');
+  }
+  const host = new EmbeddedHost(options as StoreOptions, named);
+  await host.open();
+  return host;
 }

@@ -1,17 +1,31 @@
-import { maxBatchOperations } from '@quorate/contract';
+import {
+  BatchFailure,
+  FoundValue,
+  maxBatchOperations,
+  maxSessionWrites,
+  Removed,
+  TxnAnswer,
+  Written,
+} from '@quorate/contract';
 import { QuorateError } from '../error.js';
-import { type Query, queryText } from '../http/urls.js';
-import { type KeyCall, type KeySender, sizeOf, targetOf } from '../keys/key-call.js';
+import type { Endpoint, Schema } from '../http/endpoint.js';
+import { queryText, type Query } from '../http/urls.js';
+import { isRead, sizeOf, targetOf, type KeyCall, type KeySender } from '../keys/key-call.js';
+import { sendSingly } from '../keys/single-requests.js';
+import { batchFailed } from '../legacy/older-node.js';
+import type { Effect } from '../routing/call.js';
+import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
 import { hasNodeFunctions } from '../runtime.js';
-import { Batch } from './batch.js';
-import type { SessionPool } from './session-pool.js';
+import type { Session, SessionPool } from './session-pool.js';
 
 /** Batches in flight for each queue. Later calls wait, and so form larger batches. */
 const maxBatches = 4;
 /** Characters of keys and values in a batch of several calls. Many proxies refuse bodies above 1 MB. */
 const maxCharacters = 256 * 1024;
 const maxUnfinishedCalls = 250_000;
+
+const resultSchemas = { get: FoundValue, set: Written, remove: Removed, txn: TxnAnswer };
 
 /** Runs after the other input of this turn of the event loop. A browser has only timers for that, which are slow. */
 function afterInput(run: () => void): void {
@@ -97,4 +111,156 @@ function takeBatch(calls: KeyCall[]): KeyCall[] {
     return position > 0 && (parts > maxBatchOperations || characters > maxCharacters);
   });
   return calls.splice(0, end === -1 ? calls.length : end);
+}
+
+/**
+ * Calls that are sent together until each has ended. A write keeps its session and sequence number through all
+ * attempts, so the cluster applies it once. A copy that arrives after a later batch of its session is refused.
+ */
+class Batch {
+  readonly #sessions = new Map<number, Session>();
+
+  constructor(
+    private readonly pool: SessionPool,
+    private readonly query: Query,
+  ) {}
+
+  async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
+    // A request without a body is cheaper for both sides.
+    const isLoneRead = node.isRemote && calls.length === 1 && calls[0]?.operation.type === 'get';
+    if (isLoneRead || !node.hasBatch) return sendSingly(node, signal, calls);
+    try {
+      await this.#sendInParts(node, signal, calls);
+    } catch (error) {
+      batchFailed(node, error as QuorateError, calls);
+    }
+  }
+
+  /** Call this when all calls have ended. */
+  releaseSessions(): void {
+    for (const session of this.#sessions.values()) this.pool.release(session);
+  }
+
+  /**
+   * Sends the calls together or, if their size is refused, in halves that keep their sessions. An older node refuses a
+   * body above 64 KiB before it looks for the route.
+   */
+  async #sendInParts(
+    node: KnownNode,
+    signal: AbortSignal,
+    calls: readonly KeyCall[],
+  ): Promise<void> {
+    let unsent = calls;
+    try {
+      while (unsent.length > 0) {
+        await this.#number(node, signal, unsent);
+        unsent = await this.#send(
+          node,
+          signal,
+          unsent.filter(({ isOpen }) => isOpen),
+        );
+      }
+    } catch (error) {
+      if ((error as QuorateError).status !== 413) throw error;
+      for (const call of unsent) call.notHandled();
+      // A proxy may refuse a value in base64 that it accepts as plain bytes.
+      if (unsent.length === 1) return sendSingly(node, signal, unsent);
+      const first = unsent.slice(0, unsent.length >> 1);
+      await this.#sendInParts(node, signal, first);
+      // The second half would end the numbers of writes that may have to be sent again.
+      if (first.some(({ isOpen }) => isOpen)) return;
+      await this.#sendInParts(node, signal, unsent.slice(first.length));
+    }
+  }
+
+  /** Gives a session and a sequence number to each write that lacks them. */
+  async #number(node: Endpoint, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
+    let session: Session | null = null;
+    let numbered = 0;
+    for (const { operation, isOpen } of calls) {
+      if (!isOpen || operation.type === 'get' || operation.session !== undefined) continue;
+      if (isRead(operation)) continue;
+      if (numbered++ % maxSessionWrites === 0) session = await this.#takeSession(node, signal);
+      if (session === null) return;
+      operation.session = { id: session.id, sequence: session.nextSequence++ };
+    }
+  }
+
+  /** null if the cluster has no room for a session, or the token may not write. The batch is then sent without a session. */
+  async #takeSession(node: Endpoint, signal: AbortSignal): Promise<Session | null> {
+    try {
+      const session = await this.pool.take(node, signal);
+      this.#sessions.set(session.id, session);
+      return session;
+    } catch (error) {
+      if (['overloaded', 'needs-writer'].includes((error as QuorateError).code)) return null;
+      throw error;
+    }
+  }
+
+  /** Returns the calls that have to be sent again at once. */
+  async #send(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<KeyCall[]> {
+    if (calls.length === 0) return [];
+    const json = { operations: calls.map(({ operation }) => operation) };
+    const request = { method: 'POST', path: '/batch', query: this.query, json } as const;
+    for (const call of calls) call.sending(effectOf(call));
+    const results = await node.json(request, resultList(calls.length), signal);
+    const renumbered = calls.filter((call, i) => this.#settle(node, call, results[i]) === 'again');
+    // The next answer has the room of the calls that have ended. If no call has ended, the router pauses first. The router
+    // also sends all open calls together if a call has another failure, because a batch without that write would end its number.
+    const open = calls.filter(({ isOpen }) => isOpen);
+    const waiting = open.filter(hadNoRoom);
+    // A call that only waits for the room that others took has not failed. At its time limit, it reports a timeout.
+    if (waiting.length < calls.length) for (const call of waiting) call.notHandled();
+    return open.length < calls.length && waiting.length === open.length ? open : renumbered;
+  }
+
+  #settle(node: KnownNode, call: KeyCall, result: unknown): 'again' | 'done' {
+    const { operation } = call;
+    const schema = has(result, 'error') ? BatchFailure : resultSchemas[operation.type];
+    // The node in this process makes these results anew for each call, so they need no check and no copy.
+    const isOwn = !node.isRemote && schema !== BatchFailure && schema !== TxnAnswer;
+    const data = isOwn ? (result as FoundValue | Written | Removed) : schema.safeParse(result).data;
+    if (data === undefined) call.attemptFailed(node.notANode(200));
+    else if (!('error' in data)) call.resolve(data);
+    else if (data.error.code === 'key-not-found') call.resolve(null);
+    else return this.#fail(call, node.refusal(data));
+    return 'done';
+  }
+
+  /** The results of a lost session are lost with it. Only a write that was surely not applied may get a new session. */
+  #fail(call: KeyCall, error: QuorateError): 'again' | 'done' {
+    const { operation } = call;
+    call.attemptFailed(error);
+    const isLost = error.code === 'session-expired' || error.code === 'session-sequence';
+    if (!isLost || operation.type === 'get' || operation.session === undefined) return 'done';
+    this.#sessions.delete(operation.session.id);
+    if (call.isInDoubt) return 'done';
+    operation.session = undefined;
+    call.notHandled();
+    return 'again';
+  }
+}
+
+function hadNoRoom({ isRepeatable, failure }: KeyCall): boolean {
+  return isRepeatable && failure?.code === 'answer-too-large';
+}
+
+function effectOf({ operation }: KeyCall): Effect {
+  if (operation.type === 'get' || isRead(operation)) return 'read';
+  return operation.session === undefined ? 'write' : 'idempotent-write';
+}
+
+/** Checks only the number of results. The schema of each depends on its operation. */
+function resultList(length: number): Schema<unknown[]> {
+  return {
+    safeParse: (answer) =>
+      has(answer, 'results') && Array.isArray(answer.results) && answer.results.length === length
+        ? { success: true, data: answer.results }
+        : { success: false },
+  };
+}
+
+function has<Name extends string>(value: unknown, name: Name): value is Record<Name, unknown> {
+  return typeof value === 'object' && value !== null && name in value;
 }

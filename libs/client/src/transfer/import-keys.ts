@@ -1,12 +1,28 @@
 import type { Client } from '../client.js';
-import { decodeText } from './decode-text.js';
-import { type Item, itemsIn } from './items.js';
-import { refuseSnapshot } from './snapshots.js';
+import { BadLine } from './bad-line.js';
+import { itemsIn, type Item } from './items.js';
 
-/** The input is held as one string, and V8 has none of 512 MiB. */
+/** The input is held as one string, and V8 has no string of 512 MiB. */
 export const maxImportBytes = 500 * 2 ** 20;
 const maxGroupKeys = 1000;
 const maxGroupBytes = 4 * 2 ** 20;
+
+/** Files that are taken for an export, each with the bytes that show it. */
+const snapshots = [
+  { at: 0, mark: 'QSNAPSH\n', problem: 'it is a backup of Quorate. Use `quorate restore`' },
+  {
+    at: 16,
+    mark: '\xed\xda\x0c\xed',
+    problem:
+      "it is a snapshot of etcd, which only etcd can read. Restore it there, and import the output of `etcdctl get --prefix '' -w json`",
+  },
+  {
+    at: 0,
+    mark: '\x1f\x8b',
+    problem:
+      'it is compressed. Unpack it with gunzip. If it is a snapshot of Consul, restore it there, and import the output of `consul kv export`',
+  },
+];
 
 export interface CheckedImport {
   readonly text: string;
@@ -28,7 +44,7 @@ export function checkImport(bytes: Uint8Array): CheckedImport {
   return { text, total, warnings: [...warnings] };
 }
 
-/** Writes the keys in groups. After each, yields the number written so far and the errors. Leave the loop to stop. */
+/** Writes the keys in groups. After each group, yields the number written so far and the errors. Leave the loop to stop. */
 export async function* writeImport(
   client: Client,
   { text }: CheckedImport,
@@ -61,4 +77,33 @@ function* groupsOf(items: Iterable<Item>): Generator<Map<string, Item>> {
     bytes += value.length;
   }
   yield group;
+}
+
+/** @throws BadLine that says how to get at the keys */
+function refuseSnapshot(bytes: Uint8Array): void {
+  const head = String.fromCodePoint(...bytes.subarray(0, 20));
+  const found = snapshots.find(({ at, mark }) => head.startsWith(mark, at));
+  if (found !== undefined) throw new BadLine(1, found.problem);
+}
+
+/**
+ * Decodes JSON in UTF-8 or, as PowerShell writes it, in UTF-16.
+ * @throws BadLine instead of replacing bytes, which would change a key or value
+ */
+export function decodeText(bytes: Uint8Array): string {
+  const encoding = encodingOf(bytes);
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    const [valid = ''] = new TextDecoder(encoding).decode(bytes).split('\uFFFD', 1);
+    const problem = `it is not text in ${encoding}. Save the file as UTF-8, not compressed`;
+    throw new BadLine(valid.split('\n').length, problem);
+  }
+}
+
+/** JSON begins with an ASCII character, so a zero byte shows UTF-16 also without a byte order mark. */
+function encodingOf([first, second]: Uint8Array): string {
+  if ((first === 0xff && second === 0xfe) || second === 0) return 'UTF-16LE';
+  if ((first === 0xfe && second === 0xff) || first === 0) return 'UTF-16BE';
+  return 'UTF-8';
 }

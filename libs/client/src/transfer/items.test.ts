@@ -3,11 +3,10 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect } from 'vitest';
 import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { decodeValue } from '../keys/values.js';
-import { jsonOf } from './text.js';
 import { BadLine } from './bad-line.js';
-import { decodeText } from './decode-text.js';
-import { checkImport } from './import-keys.js';
+import { checkImport, decodeText } from './import-keys.js';
 import { itemsIn } from './items.js';
+import { jsonOf } from './text.js';
 
 /** The output of etcdctl 3.4 and Consul 1.7. */
 const exported = (name: string) =>

@@ -1,26 +1,25 @@
-import type { Server } from 'node:http';
+import type { Server, ServerResponse } from 'node:http';
 import {
-  type BeforeApplicationShutdown,
-  type DynamicModule,
   Inject,
   Injectable,
   Module,
+  type BeforeApplicationShutdown,
+  type DynamicModule,
   type OnModuleDestroy,
   type OnModuleInit,
   type Type,
 } from '@nestjs/common';
 import {
-  type AbstractHttpAdapter,
   DiscoveryModule,
   HttpAdapterHost,
   ModuleRef,
   ModulesContainer,
+  type AbstractHttpAdapter,
 } from '@nestjs/core';
 import { Host } from '../hosts/host.js';
 import { ClusterJobs } from '../jobs/cluster-jobs.js';
-import { type Options, RAFT_OPTIONS } from '../options.js';
-import { type HookOrder, orderHooks } from './hook-order.js';
-import { OpenRequests } from './open-requests.js';
+import { RAFT_OPTIONS, type Options } from '../options.js';
+import { orderHooks, type HookOrder } from './hook-order.js';
 
 const LATER_MODULE = Symbol('AfterDependenciesModule');
 
@@ -109,4 +108,31 @@ export function lifecycleParts(): Required<Pick<DynamicModule, 'imports' | 'prov
       { provide: LATER_MODULE, useValue: AfterDependenciesModule },
     ],
   };
+}
+
+/** The requests that an HTTP server has not answered yet. */
+class OpenRequests {
+  readonly #responses = new Set<ServerResponse>();
+  #drained: (() => void) | null = null;
+
+  constructor(private readonly server: Server) {
+    server.prependListener('request', (_request, response) => {
+      this.#responses.add(response);
+      if (this.#drained !== null) response.shouldKeepAlive = false;
+      response.once('close', () => {
+        this.#responses.delete(response);
+        if (this.#responses.size === 0) this.#drained?.();
+      });
+    });
+  }
+
+  /** Accepts no more connections, ends each connection after its answer, and resolves when no request is open. */
+  drain(): Promise<void> {
+    if (this.server.listening) this.server.close();
+    for (const response of this.#responses) response.shouldKeepAlive = false;
+    return new Promise((resolve) => {
+      this.#drained = resolve;
+      if (this.#responses.size === 0) resolve();
+    });
+  }
 }

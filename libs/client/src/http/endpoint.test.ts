@@ -19,7 +19,7 @@ it('a runtime that refuses the option cache does not get it', async () => {
   vi.resetModules().stubGlobal('Request', function () {
     throw new TypeError("The 'cache' field is not implemented.");
   });
-  const { withoutCache } = await import('./caches.js');
+  const { withoutCache } = await import('./endpoint.js');
   expect(withoutCache()).toEqual({});
 });
 

@@ -1,7 +1,7 @@
 import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import { logPage } from '@quorate/observe';
 import { type RaftExtensions, RaftNode, readBackup, Replicated } from '@quorate/raft';
-import { checkStates, describeStateCommand, nameOf, partsOf } from '@quorate/raft/internals';
+import { checkStates, describeStateCommand, nameOf } from '@quorate/raft/internals';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
@@ -52,7 +52,7 @@ describe('states beside the store', () => {
   });
 
   test('the node finds every extension that the store has', () => {
-    const [store, machine] = [new KvStateMachine(), new NodeMachine()];
+    const [store, machine] = [new KvStateMachine(), new NodeMachine().raftExtensions];
     const extensions = {
       features: true,
       checkProposal: true,
@@ -312,9 +312,9 @@ describe('the quota', () => {
     const members = await Promise.all(['a', 'b', 'c'].map((id) => cluster.start(id)));
     for (const member of members) await untilReady(member);
     const { node } = members.find((member) => member.node.status.role !== 'leader')!;
-    const changes = members.map(({ machine }) => vi.spyOn(machine, 'configurationApplied'));
+    const changes = members.map(({ machine }) => vi.spyOn(machine.store, 'configurationApplied'));
     for (const bytes of [1000, cluster.quotaBytes]) {
-      partsOf(node).announce(quotaAttributes(bytes));
+      node.internals.announce(quotaAttributes(bytes));
       for (const member of members) {
         await eventually(() => expect(member.machine.store.quota.limitBytes).toBe(bytes));
         await set(member, 'key');

@@ -1,49 +1,52 @@
-import { findMember, firstClusterOf } from '../core/configuration.js';
-import type { CoreEvent } from '../core/event.js';
-import type { CoreOptions, Tuning } from '../core/options.js';
-import { RaftCore } from '../core/raft-core.js';
-import type { RaftError } from '../errors.js';
-import type { LocalIdentity } from '../transport/hello-parts.js';
-import { Autopilot } from '../cluster/autopilot/autopilot.js';
-import { Caller } from './calls/caller.js';
-import { finishCalls } from './calls/finish-calls.js';
-import { schedulerOf, systemClock } from './clock.js';
+import { messageOf } from '../any-error.js';
 import { AddressBook } from '../cluster/address-book.js';
 import { AddressRecorder } from '../cluster/address-recorder.js';
 import { Admission } from '../cluster/admission.js';
+import { Autopilot } from '../cluster/autopilot.js';
 import { ClusterIdentity } from '../cluster/cluster-identity.js';
+import { FeatureSwitch } from '../cluster/features.js';
+import { FoundingClaims } from '../cluster/founding/claims.js';
+import { Founder } from '../cluster/founding/founder.js';
+import { Readmission } from '../cluster/founding/readmission.js';
 import { Handover } from '../cluster/handover.js';
 import { Membership } from '../cluster/membership.js';
 import { Notes } from '../cluster/notes.js';
 import { PeerAddresses } from '../cluster/peer-addresses.js';
-import { Peers } from '../cluster/peers.js';
+import { Peers, type PeerConnection } from '../cluster/peers.js';
 import { RollbackWatch } from '../cluster/rollback-watch.js';
-import { Driver } from './driver.js';
-import { LogIo } from './effects/log-io.js';
-import type { RunnerEvent } from './event.js';
-import { FeatureSwitch } from '../cluster/features/features.js';
-import { adviceBesideOldCalls, mustSupport, whyTooOld } from '../cluster/features/support.js';
-import { Formation } from '../cluster/founding/formation.js';
-import { messageOf } from '../any-error.js';
-import type { Clock, RaftNodeOptions } from './options.js';
-import { unreadinessOf } from './readiness.js';
-import { release } from './release.js';
+import { findMember, firstClusterOf } from '../core/configuration.js';
+import type { NodeId } from '../core/entry.js';
+import type { CoreEvent } from '../core/event.js';
+import type { CoreOptions, Tuning } from '../core/options.js';
+import { RaftCore } from '../core/raft-core.js';
+import { RaftError } from '../errors.js';
+import { adviceBesideOldCalls, mustSupport } from '../replica/features.js';
 import { Replica } from '../replica/sessions/replica.js';
 import { Sessions } from '../replica/sessions/sessions.js';
+import { bounded } from './calls/bounded.js';
+import { Caller } from './calls/caller.js';
+import { schedulerOf, systemClock } from './clock.js';
+import { Driver } from './driver.js';
+import type { RunnerEvent } from './event.js';
+import type { Clock, RaftNodeOptions } from './options.js';
 import {
   checkedSettings,
   differences,
-  type Reconfiguration,
   reconfigured,
+  type Reconfiguration,
   type Settings,
 } from './settings.js';
-import { openVolume, type OpenedVolume } from './snapshots/open-volume.js';
+import {
+  openVolume,
+  restoreState,
+  skipIndexes,
+  type OpenedVolume,
+} from './snapshots/open-volume.js';
 import { OwnSnapshots } from './snapshots/own-snapshots.js';
-import { skipIndexes } from './snapshots/skip-indexes.js';
-import { SnapshotIo } from './snapshots/snapshot-io.js';
-import type { PeerConnection, RaftStatus } from './status.js';
+import type { SnapshotOptions } from './snapshots/snapshot-taker.js';
+import { unreadinessOf, type RaftStatus } from './status.js';
 import { EventRing } from './watching/event-ring.js';
-import { LatestWatch } from './watching/latest-watch.js';
+import { LatestWatch } from './watching/feed.js';
 import { RepeatFilter } from './watching/repeat-filter.js';
 import { Tapping } from './watching/tap.js';
 
@@ -58,6 +61,9 @@ export interface SimulatedNodeOptions<Result> extends RaftNodeOptions<Result> {
   readonly beforeStart?: (parts: NodeParts<Result>) => void;
 }
 
+/** How long a closing node waits for its transport and its stores, in milliseconds. */
+const releaseMs = 5000;
+
 const standardCore = (options: CoreOptions) => new RaftCore(options);
 
 /** Creates the parts of a node, connects them, and starts and stops them in order. `RaftNode` documents the calls. */
@@ -69,15 +75,16 @@ export class NodeParts<Result> {
   readonly identity: ClusterIdentity;
   readonly core: RaftCore;
   readonly replica: Replica<Result>;
-  private readonly logIo: LogIo;
   /** null on a node that keeps its whole log. */
-  private readonly snapshotIo: SnapshotIo | null;
+  private readonly snapshotOptions: SnapshotOptions | null;
   readonly driver: Driver<Result>;
   readonly caller: Caller<Result>;
   readonly sessions: Sessions<Result>;
   readonly snapshots: OwnSnapshots;
   private readonly admission: Admission;
-  readonly formation: Formation;
+  readonly claims: FoundingClaims;
+  readonly founder: Founder;
+  private readonly readmission: Readmission;
   private readonly notes: Notes;
   private readonly rollbacks: RollbackWatch;
   readonly peers: Peers;
@@ -156,11 +163,10 @@ export class NodeParts<Result> {
     this.notes = notes;
     this.core = core;
     this.replica = new Replica({ ...options, tell: event });
-    this.logIo = new LogIo(log);
-    this.snapshotIo =
+    this.snapshotOptions =
       machine === null || snapshots === undefined
         ? null
-        : new SnapshotIo(this.replica.snapshots(machine), snapshots, log, this.identity);
+        : { machine: this.replica.snapshots(machine), store: snapshots, identity };
 
     const book = new AddressBook(id, initialMembers);
     const peers = new Peers(id, transport, book, this.tapping);
@@ -171,18 +177,18 @@ export class NodeParts<Result> {
       tuning: settings,
       clock: schedulerOf(clock),
       random,
-      log: this.logIo,
-      snapshots: this.snapshotIo,
+      log,
+      snapshots: this.snapshotOptions,
       replica: this.replica,
       peers,
       events: this.ring,
       node: {
-        awaited: () => this.formation.awaited,
-        conflict: () => this.formation.claims.conflict,
+        awaited: () => this.founder.awaited,
+        conflict: () => this.claims.conflict,
         refusal: () => this.refusal,
         configured: (members) => {
           peers.configure(members, core.configuration);
-          this.formation.claims.configured();
+          this.claims.configured();
           this.recorder.look();
         },
         changed: () => {
@@ -199,55 +205,21 @@ export class NodeParts<Result> {
     this.driver = driver;
     this.caller = caller;
     this.admission = new Admission(identity, driver, this.ring);
-    this.rollbacks = new RollbackWatch(identity, core, driver, notes);
+    this.rollbacks = new RollbackWatch(driver, identity, notes);
     this.sessions = new Sessions(caller, clock);
-    this.snapshots = new OwnSnapshots(snapshots, core, driver, caller);
+    this.snapshots = new OwnSnapshots(snapshots, driver, caller);
     this.handover = new Handover(core, peers, caller);
-    this.featureSwitch = new FeatureSwitch({ id, program: settings, core, peers, caller, clock });
-    const judgeProgram = (peer: LocalIdentity) =>
-      whyTooOld(peer.nodeId, peer, core.committedConfiguration);
-
-    this.recorder = new AddressRecorder({
-      caller,
-      clock,
-      book,
-      configuration: () => core.configuration,
-      identity: () => identity.local(),
-      event,
-    });
-    this.addresses = new PeerAddresses(book, {
-      now,
-      identity: () => identity.local(),
-      probe: (address) => transport.probe(address),
-      answered: (member) => {
-        peers.answered(member);
-        this.rollbacks.answered(member);
-      },
-      whyTooOld: judgeProgram,
-      moved: () => peers.dial(),
-      learned: () => this.recorder.look(),
-      event,
-    });
+    this.featureSwitch = new FeatureSwitch(settings, driver, caller, peers);
+    this.recorder = new AddressRecorder(driver, caller, identity, book);
+    this.addresses = new PeerAddresses(driver, book, peers, this.recorder, this.rollbacks);
     this.membership = new Membership(caller, identity, {
       probe: (address) => transport.probe(address),
       refusalOf: (server) => this.addresses.copyRefusalOf(server),
-      whyTooOld: judgeProgram,
+      whyTooOld: (server) => this.addresses.whyTooOld(server),
     });
-    this.formation = new Formation({
-      id,
-      initialMembers,
-      clock,
-      core,
-      identity,
-      transport,
-      peers,
-      caller,
-      membership: this.membership,
-      driver,
-      notes,
-      waitMs: settings.foundingWaitMs,
-      event,
-    });
+    this.claims = new FoundingClaims(initialMembers, driver, identity, peers, notes);
+    this.founder = new Founder(settings, driver, caller, identity, peers, this.claims);
+    this.readmission = new Readmission(driver, identity, peers, this.membership);
     const { membership, ring: events } = this;
     this.autopilot =
       settings.autopilot &&
@@ -276,7 +248,7 @@ export class NodeParts<Result> {
       sessions: this.replica.sessions.status,
       connections: this.peers.list(),
       copies: this.addresses.copies,
-      awaited: this.formation.awaited,
+      awaited: this.founder.awaited,
     };
   }
 
@@ -285,9 +257,7 @@ export class NodeParts<Result> {
     if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
     const facts = { committed: core.committedConfiguration, stalenessMs: driver.staleness() };
     const { unreadiness = null } = this.replica.extensions;
-    return (
-      this.formation.claims.conflict ?? unreadinessOf(status, { ...facts, refusal }) ?? unreadiness
-    );
+    return this.claims.conflict ?? unreadinessOf(status, { ...facts, refusal }) ?? unreadiness;
   }
 
   reconfigure(changes: Reconfiguration): Tuning {
@@ -324,13 +294,16 @@ export class NodeParts<Result> {
       const { index, term } = snapshot;
       this.ring.push({ type: 'log-older-than-snapshot', logTerm: olderTerm, index, term });
     }
-    if (snapshot !== null) await this.snapshotIo?.restore(snapshot);
+    if (snapshot !== null && this.snapshotOptions !== null) {
+      await restoreState(this.snapshotOptions.machine, this.snapshotOptions.store, snapshot);
+    }
     this.identity.address = await this.listen();
     const lastIndex = base.index + entries.length;
     this.ring.push({ type: 'started', lastIndex, term: hardState.term });
     this.compareAddress();
     this.driver.start(snapshot);
-    this.formation.start();
+    this.claims.start();
+    this.founder.start();
     this.autopilot?.start();
   }
 
@@ -339,11 +312,17 @@ export class NodeParts<Result> {
     const refusals = new RepeatFilter(() => this.clock.now());
     const slowHosts = new RepeatFilter(() => this.clock.now());
     return this.options.transport.listen({
-      identity: () => ({ ...this.formation.identity, ...this.rollbacks.report }),
+      identity: () => ({
+        ...this.identity.local(),
+        ...this.founder.report,
+        ...this.rollbacks.report,
+      }),
       greeted: (from, to) => {
         this.rollbacks.greeted(from);
         this.addresses.greeted(from, to);
-        this.formation.greeted(from, to);
+        this.claims.greeted(from, to);
+        this.founder.greeted(from, to);
+        this.readmission.greeted(from, to);
       },
       directory: this.addresses,
       received: (received) => {
@@ -394,12 +373,13 @@ export class NodeParts<Result> {
   }
 
   private async shutDown(): Promise<void> {
-    const { core, driver, clock, settings } = this;
+    const { driver, clock, settings } = this;
     this.ring.push({ type: 'stopping' });
     this.closing.abort();
     for (const stop of this.onClosing) stop();
     this.autopilot?.stop();
-    this.formation.stop();
+    this.claims.stop();
+    this.founder.stop();
     this.recorder.stop();
     this.featureSwitch.stop();
     const handedOver =
@@ -407,11 +387,12 @@ export class NodeParts<Result> {
     this.caller.close();
     this.sessions.close();
     await handedOver;
-    if (this.failure === null) await finishCalls(driver.calls, core, clock);
+    if (this.failure === null) await driver.finishCalls();
     driver.stop();
     this.notes.stop();
     try {
-      await release({ ...this.options, idle: () => this.idle() }, clock);
+      const timedOut = () => stillOpen(driver.id);
+      await bounded(this.release(), { clock, timeoutMs: releaseMs, timedOut });
     } finally {
       this.ring.close();
       this.statuses.close();
@@ -419,9 +400,23 @@ export class NodeParts<Result> {
     }
   }
 
-  /** Resolves when the stores have no operation in progress. */
-  private async idle(): Promise<void> {
-    await this.logIo.idle();
-    await this.snapshotIo?.idle();
+  /** Closes the transport and the stores, in an order that interrupts no write. */
+  private async release(): Promise<void> {
+    const { transport, snapshots, log } = this.options;
+    try {
+      await transport.close();
+    } finally {
+      await this.driver.idle();
+      try {
+        await snapshots?.close();
+      } finally {
+        await log.close();
+      }
+    }
   }
+}
+
+function stillOpen(id: NodeId): RaftError {
+  const message = `${id} could not close its connections and log within ${releaseMs} ms. End the process to let go of them.`;
+  return new RaftError('deadline', message, { outcome: 'unknown', retryable: false });
 }

@@ -1,10 +1,11 @@
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import type { Tuning } from '../core/options.js';
 import type { SnapshotInfo } from '../core/snapshot.js';
-import type { Autopilot } from '../cluster/autopilot/autopilot.js';
+import type { Autopilot } from '../cluster/autopilot.js';
 import type { Membership } from '../cluster/membership.js';
 import type { DroppedEvents, RaftEvent } from './event.js';
-import type { Features } from '../cluster/features/features.js';
+import type { Features } from '../cluster/features.js';
+import type { NodeInternals } from './internals.js';
 import { LogView } from './log-view.js';
 import { plainOptions, readOptions, warnOfUnknown } from './mistakes.js';
 import { NodeParts } from './node-parts.js';
@@ -32,9 +33,8 @@ import {
 } from './snapshots/restore-volume.js';
 import type { RaftStatus } from './status.js';
 import type { LaterEvents } from './watching/event-ring.js';
-import type { RaftMetrics } from './watching/metrics.js';
+import type { PeerTraffic, RaftMetrics } from './watching/metrics.js';
 import type { Marks, Tap } from './watching/tap.js';
-import type { PeerTraffic } from './watching/traffic.js';
 import { type Leading, whileLeading } from './while-leading.js';
 
 /** The private parts of a node. The package does not export this. */
@@ -52,6 +52,8 @@ export class RaftNode<Result> implements AsyncDisposable {
    * machine threw. An unhandled rejection ends the process.
    */
   readonly closed: Promise<void>;
+  /** @internal */
+  readonly internals: NodeInternals;
 
   static {
     partsOf = (node) => node.parts;
@@ -78,6 +80,14 @@ export class RaftNode<Result> implements AsyncDisposable {
     this.autopilot = parts.autopilot;
     this.log = new LogView(parts.core.log);
     this.closed = parts.closed;
+    this.internals = {
+      closing: parts.closing.signal,
+      onClosing: (stop) => void parts.onClosing.push(stop),
+      failures: parts.driver.failures,
+      isConnected: (peer) => parts.peers.isConnected(peer),
+      sendWaiting: (peer) => parts.driver.outbox.sendWaiting(peer),
+      announce: (attributes) => parts.announce(attributes),
+    };
   }
 
   /** The present state of this node, as it knows it. */
@@ -130,7 +140,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    * volume; `not-bootstrapped` if it has `initialMembers`, which found the cluster automatically; `storage-fault`
    */
   bootstrap(options: BootstrapOptions = {}): Promise<void> {
-    return this.parts.formation.bootstrap(options);
+    return this.parts.founder.bootstrap(options);
   }
 
   /**
@@ -230,7 +240,7 @@ export class RaftNode<Result> implements AsyncDisposable {
       const needs = checkedNeeds(options);
       const { consistency, minIndex } = needs;
       const isOwn = consistency === 'local' || consistency === 'bounded';
-      if (isOwn && (core.lastIndex === 0 || this.parts.formation.claims.otherCluster !== null)) {
+      if (isOwn && (core.lastIndex === 0 || this.parts.claims.otherCluster !== null)) {
         throw driver.failures.refused(core.isBlank ? 'not-bootstrapped' : 'removed');
       }
       if (consistency === 'local' && minIndex <= driver.appliedIndex) {

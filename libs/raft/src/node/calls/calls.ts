@@ -2,24 +2,22 @@ import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, NodeId, Term } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
 import { RaftError } from '../../errors.js';
-import type { Scheduler } from '../clock.js';
-import type { DriverPort } from '../driver-port.js';
-import type { Proposed } from '../proposed.js';
-import { type Applied, AppliedList } from '../../replica/sessions/applied.js';
+import { AppliedList, type Applied } from '../../replica/sessions/applied.js';
 import { CommandFailure } from '../../replica/sessions/command-failure.js';
-import type { Call, Placed, Read, Write } from './call.js';
-import type { CallsPort } from './calls-port.js';
-import { OpenCalls } from './open-calls.js';
-import { Orders } from './orders.js';
+import type { Scheduler } from '../clock.js';
+import type { Driver } from '../driver.js';
+import type { Proposed } from '../proposed.js';
+import { callBytes, type Call, type Placed, type Read, type Write } from './call.js';
 import { PlacedWrites } from './placed-writes.js';
 import { Proposals } from './proposals.js';
 import { Reads } from './reads.js';
+import { Orders } from './request-queue.js';
 
 /** Time between two checks of the deadlines, in milliseconds. A call can end this much after its deadline. */
 const sweepMs = 50;
 
 type CallsDriver = Pick<
-  DriverPort,
+  Driver,
   | 'tuning'
   | 'failures'
   | 'meters'
@@ -32,11 +30,11 @@ type CallsDriver = Pick<
 >;
 
 /**
- * Sends the calls of this node to the core, and makes sure that each one gets exactly one answer. Calls that arrive
+ * Sends the calls of this node to the core, and makes sure that each call gets exactly one answer. Calls that arrive
  * together are sent together. A call that is refused for a temporary reason, such as an election, waits here and is
  * sent again until its deadline. Repeatable proposals are also sent again after an unknown outcome.
  */
-export class Calls<Result> implements CallsPort<Result> {
+export class Calls<Result> {
   private readonly open: OpenCalls<Result>;
   private readonly proposals: Proposals<Result>;
   private readonly orders: Orders;
@@ -85,7 +83,7 @@ export class Calls<Result> implements CallsPort<Result> {
     this.fail(call, this.driver.failures.aborted(call, reason));
   }
 
-  /** Rejects all open calls and all later ones. */
+  /** Rejects all open calls and all later calls. */
   stop(cause: unknown): void {
     this.stopped = { cause };
     this.cancelSweep?.();
@@ -145,7 +143,7 @@ export class Calls<Result> implements CallsPort<Result> {
     this.reads.serveBounded();
   }
 
-  /** There is a new leader or a new connection to it. Sends waiting calls, and unanswered ones if that is safe. */
+  /** There is a new leader or a new connection to it. Sends waiting calls, and repeats unanswered calls that are safe to repeat. */
   leaderFound(leader: NodeId): void {
     this.reads.askAgain((asked) => asked !== leader);
     for (const proposal of this.proposals.abandoned(leader)) {
@@ -174,6 +172,7 @@ export class Calls<Result> implements CallsPort<Result> {
     return ++this.lastId;
   }
 
+  /** Sends later in this turn of the event loop, so that all calls of the turn go together. */
   flushSoon(): void {
     if (this.flushing) return;
     this.flushing = true;
@@ -211,12 +210,14 @@ export class Calls<Result> implements CallsPort<Result> {
     this.fail(call, this.driver.failures.refused(refusal, call.outcome));
   }
 
+  /** The attempt failed, or its outcome is unknown: sends the call again if that is safe, else rejects it. */
   lose(write: Write<Result>, error: RaftError): void {
     if (write.kind === 'proposal' && write.repeatable) {
       this.proposals.sendAgain(write, error.outcome);
     } else this.fail(write, error);
   }
 
+  /** The entry of this write is applied. */
   settle(write: Write<Result>, applied: Applied<Result>): void {
     const outcome = this.outcomeOf(write, applied);
     if (outcome instanceof RaftError) this.fail(write, outcome);
@@ -315,5 +316,69 @@ function isTemporary(call: Call<unknown>, refusal: Refusal, awaitsCluster: boole
       return true;
     default:
       return false;
+  }
+}
+
+/**
+ * All calls that have no answer yet. Limits their number and bytes, and finds the calls whose deadline has passed.
+ *
+ * This is an array and not a Set because of V8's garbage collector. When a Set or Map grows or shrinks, it gets a
+ * new table, and the old table keeps a reference to the new one. Once an old table has moved to the old generation,
+ * this chain keeps all later calls and their data alive until the next full collection.
+ */
+export class OpenCalls<Result> {
+  private readonly calls: Call<Result>[] = [];
+  private bytes = 0;
+
+  constructor(private readonly driver: Pick<Driver, 'tuning'>) {}
+
+  get size(): number {
+    return this.calls.length;
+  }
+
+  /** Adds the call and returns null. If a limit is reached, closes the call and returns the limit's name and value. */
+  add(call: Call<Result>): string | null {
+    const bytes = this.bytes + callBytes(call);
+    const limit = this.limitFor(bytes);
+    if (limit === null) {
+      this.bytes = bytes;
+      call.slot = this.calls.push(call) - 1;
+    } else call.open = false;
+    return limit;
+  }
+
+  /** Closes a call. Returns false if it was closed before, so that each call is answered only once. */
+  close(call: Call<Result>): boolean {
+    if (!call.open) return false;
+    call.open = false;
+    this.remove(call);
+    this.bytes -= callBytes(call);
+    return true;
+  }
+
+  overdue(now: number): Call<Result>[] {
+    const overdue: Call<Result>[] = [];
+    for (const call of this.calls) if (call.deadline <= now) overdue.push(call);
+    return overdue;
+  }
+
+  all(): Call<Result>[] {
+    return [...this.calls];
+  }
+
+  private limitFor(bytes: number): string | null {
+    const { maxWaiting, maxUncommittedBytes } = this.driver.tuning.limits;
+    if (this.calls.length >= maxWaiting) return `maxWaiting ${maxWaiting}`;
+    // A call that is larger than the limit is allowed if there is no other.
+    const isOver = bytes > maxUncommittedBytes && this.bytes > 0;
+    return isOver ? `maxUncommittedBytes ${maxUncommittedBytes}` : null;
+  }
+
+  /** Moves the last call to the free slot, so that removing a call does not shift the others. */
+  private remove(call: Call<Result>): void {
+    const last = this.calls.pop();
+    if (last === undefined || last === call) return;
+    this.calls[call.slot] = last;
+    last.slot = call.slot;
   }
 }

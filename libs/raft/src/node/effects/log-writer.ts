@@ -1,9 +1,8 @@
 import type { LogWrite } from '../../core/effects.js';
 import { EntryRun } from '../../core/entry-run.js';
-import type { DriverPort } from '../driver-port.js';
+import type { LogStore } from '../../storage/log-store.js';
+import type { Driver } from '../driver.js';
 import type { SteadyClock } from '../options.js';
-import type { LogIo } from './log-io.js';
-import { StallWatch } from './stall-watch.js';
 
 const firstRetryMs = 100;
 const lastRetryMs = 1000;
@@ -18,7 +17,7 @@ interface Batch {
 
 /**
  * Writes the core's log writes to the disk in order. Writes that arrive while a batch is in flight form the next
- * batch, so that many proposals share one sync. A large batch does not have to wait for the previous one. Failed
+ * batch, so that many proposals share one sync. A large batch does not have to wait for the previous batch. Failed
  * batches are repeated until they succeed, because the core already relies on them.
  */
 export class LogWriter {
@@ -27,12 +26,14 @@ export class LogWriter {
   private queuedBytes = 0;
   /** Batches in flight, oldest first. */
   private readonly underWay: Batch[] = [];
+  private lastBatchEnded = Promise.resolve();
   /** Failed writes to repeat before any other. */
   private failures: LogWrite[] = [];
   /** Failed writes that cannot be repeated yet, because a later batch is still in flight. */
   private failedBeside: LogWrite[] = [];
-  /** Callbacks of `whenDurable`, each with the id of the write that it waits for. */
-  private waiting: { readonly write: number; readonly act: () => void }[] = [];
+  /** Calls of `whenDurable`, each with the id of the write that it waits for. */
+  private waiting: { readonly write: number; readonly resolve: (isDurable: boolean) => void }[] =
+    [];
   private lastWrite = 0;
   private durableWrite = 0;
   private retryMs = firstRetryMs;
@@ -40,9 +41,9 @@ export class LogWriter {
   private stopped = false;
 
   constructor(
-    private readonly log: Pick<LogIo, 'write' | 'takesBeside'>,
+    private readonly log: Pick<LogStore, 'write' | 'takesBeside'>,
     private readonly driver: Pick<
-      DriverPort,
+      Driver,
       'tuning' | 'meters' | 'persisted' | 'persistFailed' | 'diskStalled' | 'diskRecovered'
     >,
     private readonly clock: SteadyClock,
@@ -57,10 +58,13 @@ export class LogWriter {
     this.writeNext();
   }
 
-  /** Calls `act` when all previous writes are durable. If they already are, calls it at once. */
-  whenDurable(act: () => void): void {
-    if (this.durableWrite === this.lastWrite) act();
-    else this.waiting.push({ write: this.lastWrite, act });
+  /** Resolves with true when all previous writes are durable, or with false if the writer stops before that. */
+  whenDurable(): Promise<boolean> {
+    return new Promise((resolve) => {
+      if (this.stopped) resolve(false);
+      else if (this.durableWrite === this.lastWrite) resolve(true);
+      else this.waiting.push({ write: this.lastWrite, resolve });
+    });
   }
 
   /** Call this when `stallMs` has changed. */
@@ -68,11 +72,17 @@ export class LogWriter {
     this.watch.changed();
   }
 
-  /** Starts no further writes. Those in flight may still become durable, but are not reported. */
+  /** Starts no further writes. Writes in flight may still become durable, but are not reported. */
   stop(): void {
     this.stopped = true;
     this.cancelRetry?.();
     this.watch.stop();
+    for (const { resolve } of this.waiting.splice(0)) resolve(false);
+  }
+
+  /** Call this after `stop`. Resolves when no write is in flight. */
+  idle(): Promise<void> {
+    return this.lastBatchEnded;
   }
 
   /** Starts the next batch, if there is one and it does not have to wait. */
@@ -95,8 +105,12 @@ export class LogWriter {
   private leave(writes: readonly LogWrite[]): void {
     if (this.underWay.length === 0) this.watch.began();
     this.underWay.push({ writes, leftAt: this.clock.now() });
-    const ending = { done: () => this.ended(null), failed: (error: unknown) => this.ended(error) };
-    this.log.write(writes, ending, () => this.watch.progressed());
+    // The store ends its writes in the order of the calls.
+    const written = this.log.write(writes, () => this.watch.progressed());
+    this.lastBatchEnded = written.then(
+      () => this.ended(null),
+      (error: unknown) => this.ended(error),
+    );
   }
 
   /** @param error null if the oldest batch in flight is durable */
@@ -105,7 +119,7 @@ export class LogWriter {
     if (this.stopped || batch === undefined) return;
     this.watch.ended();
     if (this.underWay.length > 0) this.watch.began();
-    // A correct store also fails all writes after a failed one. Make sure that no store can leave a gap in the log.
+    // A correct store also fails all writes after a failed write. Make sure that no store can leave a gap in the log.
     const isBehindFailure = error === null && this.failedBeside.length > 0;
     const fault = isBehindFailure ? new Error('a write before it failed') : error;
     if (fault !== null) this.failed(batch, fault);
@@ -125,7 +139,7 @@ export class LogWriter {
   private release(): void {
     const due = this.waiting.filter(({ write }) => write <= this.durableWrite);
     this.waiting = this.waiting.filter(({ write }) => write > this.durableWrite);
-    for (const { act } of due) act();
+    for (const { resolve } of due) resolve(true);
   }
 
   private failed({ writes }: Batch, error: unknown): void {
@@ -163,4 +177,75 @@ function bytesOf({ entries }: LogWrite): number {
 
 function lastId(batch: readonly LogWrite[]): number {
   return batch.at(-1)?.id ?? 0;
+}
+
+/**
+ * Detects a disk whose writes neither succeed nor fail, because a leader with such a disk has to step down. The disk
+ * is stalled when no part of a write completes for `timing.stallMs`. So a large write on a slow disk is not a stall.
+ * All writes share one timer, so that short writes do not need to set and cancel a timer each.
+ */
+export class StallWatch {
+  /** When the write in flight started or last made progress. null if there is none. */
+  private since: number | null = null;
+  private isStalled = false;
+  private cancelTimer: (() => void) | null = null;
+
+  constructor(
+    private readonly driver: Pick<Driver, 'tuning' | 'diskStalled' | 'diskRecovered'>,
+    private readonly clock: SteadyClock,
+  ) {}
+
+  /** A write has started. */
+  began(): void {
+    this.since = this.clock.now();
+    if (this.cancelTimer === null) this.checkIn(this.driver.tuning.timing.stallMs);
+  }
+
+  /** A part of the write is on the disk. */
+  progressed(): void {
+    if (this.since !== null && !this.isStalled) this.since = this.clock.now();
+  }
+
+  /** The write has succeeded or failed. */
+  ended(): void {
+    const { since } = this;
+    this.since = null;
+    if (since === null || !this.isStalled) return;
+    this.isStalled = false;
+    this.driver.diskRecovered(this.clock.now() - since);
+  }
+
+  /** Call this when `stallMs` has changed. */
+  changed(): void {
+    this.stop();
+    this.check(0);
+  }
+
+  stop(): void {
+    this.cancelTimer?.();
+    this.cancelTimer = null;
+  }
+
+  private checkIn(delayMs: number): void {
+    const due = this.clock.now() + delayMs;
+    this.cancelTimer = this.clock.setTimer(delayMs, () => {
+      this.cancelTimer = null;
+      this.check(this.clock.now() - due);
+    });
+  }
+
+  private check(lateMs: number): void {
+    if (this.since === null || this.isStalled) return;
+    const now = this.clock.now();
+    const stallMs = this.driver.tuning.timing.stallMs;
+    // The timer is very late, so this process was suspended. The write may have ended without a callback yet.
+    if (lateMs > stallMs / 2) this.since = now;
+    const left = this.since + stallMs - now;
+    if (left > 0) {
+      this.checkIn(left);
+      return;
+    }
+    this.isStalled = true;
+    this.driver.diskStalled(now - this.since);
+  }
 }

@@ -1,9 +1,7 @@
 import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
-import type { DriverParts } from '../../node/driver-parts.js';
-import type { DriverPort } from '../../node/driver-port.js';
+import type { Driver } from '../../node/driver.js';
 import { encodeSessionEntry, isTimeEntry } from '../sessions/session-entry.js';
-import { ExpiryPace } from './expiry-pace.js';
 
 /** Deadlines that are this close together share one time entry. A deadline can wait this long to start, and again to end. */
 const minIntervalMs = 5;
@@ -14,6 +12,13 @@ const sessionIntervalMs = { min: 1000, max: 60_000 };
 /** A longer time without a step of the core, beyond the heartbeat interval, is an outage and does not count. */
 const maxPauseMs = 1000;
 
+/** Without any writes, a round has at most this many entries. Calls that arrive meanwhile wait for all of them. */
+const baseEntries = 4;
+/** A round may have one more entry for each this many bytes of commands. Usually these commands set far fewer deadlines than one entry ends. */
+const bytesPerEntry = 16 * 1024;
+/** Added for each command, because even an empty command can set a deadline. */
+const overheadBytes = 32;
+
 interface TimeRequest {
   readonly id: number;
   readonly elapsedMs: number;
@@ -22,7 +27,7 @@ interface TimeRequest {
 
 /**
  * Advances cluster time (thesis §6.3). While something can expire, the leader appends entries with the time that has
- * passed since the previous one. Every node measures that time, so a new leader continues where the old one stopped.
+ * passed since the previous time entry. Every node measures that time, so a new leader continues where the old leader stopped.
  *
  * Between any two time entries, cluster time advances no more than real time: a node measures only from the moment at
  * which it appended or applied the previous entry, to the moment at which it appends the next.
@@ -41,16 +46,11 @@ export class ClusterClock {
   private cancelTimer: (() => void) | undefined;
   private isStopped = false;
 
-  constructor(
-    private readonly driver: Pick<DriverPort, 'step' | 'tuning'> & {
-      readonly calls: { newId(): number };
-    },
-    private readonly parts: Pick<DriverParts<unknown>, 'id' | 'core' | 'clock' | 'replica'>,
-  ) {}
+  constructor(private readonly driver: Driver) {}
 
   /** Call this after each step of the core. Time counts while there is a leader, and something can expire. */
   measure(): void {
-    const { core, clock } = this.parts;
+    const { core, clock } = this.driver;
     const isIdle = this.intervalMs() === Infinity;
     if (isIdle) this.elapsedMs = 0;
     else {
@@ -62,7 +62,7 @@ export class ClusterClock {
     this.isMeasuring = !isIdle && core.leader !== null;
   }
 
-  /** The core answers in the same step. If it refuses the entry, the next one includes its time. */
+  /** The core answers in the same step. If it refuses the entry, the next entry includes its time. */
   answer(answer: Answer): void {
     if (answer.id !== this.request?.id || answer.type !== 'appended') return;
     this.own = { index: answer.index + this.request.entries - 1, term: answer.term };
@@ -91,7 +91,7 @@ export class ClusterClock {
     if (this.measuredAt + delayMs + 1 >= this.timerAt) return;
     this.cancelTimer?.();
     this.timerAt = this.measuredAt + delayMs;
-    this.cancelTimer = this.parts.clock.setTimer(delayMs, () => this.fire());
+    this.cancelTimer = this.driver.clock.setTimer(delayMs, () => this.fire());
   }
 
   stop(): void {
@@ -101,14 +101,14 @@ export class ClusterClock {
 
   /** Whether this node leads, and has applied all time entries in its log. */
   private get mayAppend(): boolean {
-    const { id, core } = this.parts;
+    const { id, core } = this.driver;
     if (this.isStopped || core.leader !== id) return false;
     return this.appliedTerm === core.term && this.own?.term !== core.term;
   }
 
   /** The time from the last time entry to the next. Infinity while nothing can expire. */
   private intervalMs(): number {
-    const { sessions, deadlines } = this.parts.replica;
+    const { sessions, deadlines } = this.driver.replica;
     const { nextInMs } = deadlines;
     if (nextInMs === 0) return 0;
     if (nextInMs < Infinity) return within(nextInMs, minIntervalMs, deadlineIntervalMs);
@@ -131,8 +131,8 @@ export class ClusterClock {
    */
   private append(): void {
     const elapsedMs = Math.floor(this.elapsedMs);
-    const entries = this.pace.nextRound(this.parts.replica.deadlines.nextInMs === 0);
-    // Further entries add no time. They only end deadlines that the first has left over.
+    const entries = this.pace.nextRound(this.driver.replica.deadlines.nextInMs === 0);
+    // Further entries add no time. They only end deadlines that the first entry has left over.
     const commands = Array.from({ length: entries }, (_, i) => ({
       type: 'session' as const,
       data: encodeSessionEntry({ type: 'time', elapsedMs: i === 0 ? elapsedMs : 0 }),
@@ -145,4 +145,26 @@ export class ClusterClock {
 
 function within(value: number, min: number, max: number): number {
   return Math.min(max, Math.max(min, value));
+}
+
+/**
+ * Decides how many time entries the leader appends together. One entry ends a limited number of deadlines, and while it
+ * is committed, clients can set many more. So the number grows while passed deadlines wait, in proportion to the writes.
+ */
+export class ExpiryPace {
+  private entries = 1;
+  /** The size of the commands that were applied since the previous round. */
+  private bytes = 0;
+
+  applied({ data }: Entry): void {
+    this.bytes += overheadBytes + data.length;
+  }
+
+  /** @param isBehind whether the previous round has left passed deadlines */
+  nextRound(isBehind: boolean): number {
+    const most = baseEntries + Math.floor(this.bytes / bytesPerEntry);
+    this.entries = Math.min(most, isBehind ? 2 * this.entries : Math.ceil(this.entries / 2));
+    this.bytes = 0;
+    return this.entries;
+  }
 }

@@ -10,6 +10,7 @@ const parts = {
   '@quorate/raft-sim': 25,
   '@quorate/raft': 2,
   '@quorate/kv': 1,
+  '@quorate/services': 1,
   '@quorate/client': 1,
   '@quorate/embed': 2,
   '@quorate/node': 17,

@@ -1,4 +1,3 @@
-import { eventBatch, nodeStatus, TraceService } from '@quorate/observe';
 import {
   type FaultyTransport,
   faultyTransport,
@@ -8,6 +7,7 @@ import {
   RaftNode,
   type RaftNodeOptions,
 } from '@quorate/raft';
+import { eventBatch, nodeStatus, TraceService } from '@quorate/services';
 import * as fc from 'fast-check';
 import { vi } from 'vitest';
 import type { ClusterView } from '../src/history/cluster/cluster-view.js';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { BatchRequest } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import { type EndingOptions, type Outcome } from '@quorate/kv';
+import type { EndingOptions, Outcome } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { httpErrorOf } from '../http-error-of.js';
 import { withCaller } from './caller.js';

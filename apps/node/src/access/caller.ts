@@ -1,6 +1,6 @@
 import type { Access } from '@quorate/contract';
 import type { Token } from '@quorate/http';
-import { type Caller, type WriteOptions, writeOptions } from '@quorate/kv';
+import { type Caller, type WriteOptions, writeOptions } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 
 /** The options of a service, with the sender of this request. `withMemory` includes it. */

@@ -1,5 +1,5 @@
 import { Reflector } from '@nestjs/core';
-import { outsideLimits } from '@quorate/kv';
+import { outsideLimits } from '@quorate/services';
 
 /** What a token with limits can get from a route, as the OpenAPI document says it. */
 export const limitedUses = {

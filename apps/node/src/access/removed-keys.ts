@@ -1,5 +1,5 @@
 import type { BatchRequest } from '@quorate/contract';
-import type { Outcome } from '@quorate/kv';
+import type { Outcome } from '@quorate/services';
 
 /** The keys that an operation has removed. If its outcome is unknown, those that it may have removed. */
 export function removedKeys(

@@ -11,7 +11,7 @@ import {
   SessionQuery,
   WriteQuery,
 } from '@quorate/contract';
-import { BatchService } from '@quorate/kv';
+import { BatchService } from '@quorate/services';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
 import { withCaller } from '../access/caller.js';

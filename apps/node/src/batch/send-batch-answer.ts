@@ -1,5 +1,11 @@
 import { HttpError } from '@quorate/http';
-import { batchAnswer, hasWritten, type Outcome, valueBytesOf, withoutReads } from '@quorate/kv';
+import {
+  batchAnswer,
+  hasWritten,
+  type Outcome,
+  valueBytesOf,
+  withoutReads,
+} from '@quorate/services';
 import type { FastifyReply } from 'fastify';
 import type { UnencodedJson, LargeAnswers } from '../http/large-answers.js';
 import { endIfSlow } from '../http/request-memory.js';

@@ -2,8 +2,8 @@ import type { RequestOptions } from 'node:https';
 import { ErrorBody, type NodeStatus } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { RaftError } from '@quorate/raft';
+import { raftHttpError } from '@quorate/services';
 import { z } from 'zod';
-import { raftHttpError } from '@quorate/kv';
 import { type NodeResponse, askNode } from './ask-node.js';
 
 /** A leadership transfer ends within an election timeout, with or without success. */

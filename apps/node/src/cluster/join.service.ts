@@ -1,11 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { MembershipService } from '@quorate/admin';
 import type { JoinQuery, MemberChange, Written } from '@quorate/contract';
 import { addressOf, type Config, isHost } from '@quorate/embed/internals';
 import { badRequest, HttpError } from '@quorate/http';
-import { raftHttpError } from '@quorate/kv';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
+import { MembershipService, raftHttpError } from '@quorate/services';
 import { CONFIG } from '../config/config.module.js';
 
 @Injectable()

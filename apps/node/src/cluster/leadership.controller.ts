@@ -1,9 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { Controller, Headers, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { LeadershipService } from '@quorate/admin';
 import { ElectionStarted, NodeStatus, NoQuery, TransferQuery } from '@quorate/contract';
 import { Certificates } from '@quorate/embed/internals';
+import { LeadershipService } from '@quorate/services';
 import { clusterErrors } from '../http/api-errors.js';
 import { formBody } from '../http/bodies/form-body.js';
 import { Endpoint } from '../http/endpoint.js';

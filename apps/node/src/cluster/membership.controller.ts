@@ -1,6 +1,5 @@
 import { Body, Controller, Delete, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { MembershipService } from '@quorate/admin';
 import {
   AutopilotStatus,
   JoinQuery,
@@ -12,6 +11,7 @@ import {
   WriteQuery,
   Written,
 } from '@quorate/contract';
+import { MembershipService } from '@quorate/services';
 import { clusterErrors } from '../http/api-errors.js';
 import { formBody } from '../http/bodies/form-body.js';
 import { jsonBody } from '../http/bodies/json-body.js';

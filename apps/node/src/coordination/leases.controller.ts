@@ -13,7 +13,7 @@ import {
   RenewalRequest,
   WriteQuery,
 } from '@quorate/contract';
-import { LeaseService, type RequestHeaders, writeOptions } from '@quorate/kv';
+import { LeaseService, type RequestHeaders, writeOptions } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { Audit, withEnding } from '../access/audit.js';
 import { withCaller } from '../access/caller.js';

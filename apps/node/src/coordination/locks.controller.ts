@@ -18,7 +18,7 @@ import {
   Removed,
   Written,
 } from '@quorate/contract';
-import { LockService, mayWrite } from '@quorate/kv';
+import { LockService, mayWrite } from '@quorate/services';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit, withEnding } from '../access/audit.js';
 import { withCaller } from '../access/caller.js';

@@ -8,7 +8,13 @@ import {
   WriteQuery,
 } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import { hasWritten, KvService, type RequestHeaders, txnAnswer, writeOptions } from '@quorate/kv';
+import {
+  hasWritten,
+  KvService,
+  type RequestHeaders,
+  txnAnswer,
+  writeOptions,
+} from '@quorate/services';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
 import { httpErrorOf } from '../http-error-of.js';

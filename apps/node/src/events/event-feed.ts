@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { EventBatch } from '@quorate/contract';
 import type { OpenNode } from '@quorate/embed/internals';
-import { eventBatch } from '@quorate/observe';
+import { eventBatch } from '@quorate/services';
 import { OPEN_NODE } from '../host/host.module.js';
 
 /** Provides the node's latest events with their texts to the dashboard. */

@@ -1,7 +1,7 @@
 import { Body, Controller, Delete, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { FaultsService } from '@quorate/admin';
 import { Fault, FaultList, FaultRequest, NoQuery } from '@quorate/contract';
+import { FaultsService } from '@quorate/services';
 import { jsonBody } from '../http/bodies/json-body.js';
 import { Endpoint } from '../http/endpoint.js';
 

@@ -8,20 +8,21 @@ import {
 } from '@nestjs/websockets';
 import { type ClientToNode, maxKeyBytes, type NodeToClient, Resume } from '@quorate/contract';
 import { Log, Watches } from '@quorate/embed/internals';
-import type { Server } from 'socket.io';
-import { z } from 'zod';
-import { ClusterService } from '../cluster/cluster.service.js';
-import { EventFeed } from '../events/event-feed.js';
-import { KvStateMachine, NodeBudget } from '@quorate/kv';
+import { KvStateMachine } from '@quorate/kv';
 import {
   KeySubscription,
   MetricsHistory,
   MetricsSampler,
+  NodeBudget,
   StatusFrames,
   storeMetrics,
   TraceService,
   Viewer,
-} from '@quorate/observe';
+} from '@quorate/services';
+import type { Server } from 'socket.io';
+import { z } from 'zod';
+import { ClusterService } from '../cluster/cluster.service.js';
+import { EventFeed } from '../events/event-feed.js';
 import { RaftService } from '@quorate/nest';
 import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';

@@ -1,6 +1,6 @@
 import type { ClientToNode } from '@quorate/contract';
 import { errorBody, HttpError, type Token } from '@quorate/http';
-import { checkRead, mayRead } from '@quorate/kv';
+import { checkRead, mayRead } from '@quorate/services';
 import type { Server, Socket } from 'socket.io';
 import { isFlooded } from './node-socket.js';
 import { accessOf } from '../access/caller.js';

@@ -1,16 +1,18 @@
 import { type DynamicModule, Module } from '@nestjs/common';
-import { FaultsService, LeadershipService, MembershipService } from '@quorate/admin';
 import { NodeMachine, type OpenNode, Watches } from '@quorate/embed/internals';
+import { KvStateMachine } from '@quorate/kv';
+import { RaftModule } from '@quorate/nest';
 import {
   BatchService,
+  FaultsService,
   KvService,
-  KvStateMachine,
+  LeadershipService,
   LeaseService,
   LockService,
+  MembershipService,
   NodeBudget,
-} from '@quorate/kv';
-import { RaftModule } from '@quorate/nest';
-import { TraceService } from '@quorate/observe';
+  TraceService,
+} from '@quorate/services';
 
 /** Injection token of the `OpenNode`. */
 export const OPEN_NODE = Symbol('OpenNode');

@@ -5,7 +5,7 @@ import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { requestIdHeader, requestIdIn } from '@quorate/contract';
 import type { Certificate } from '@quorate/embed/internals';
 import { type OriginGuard, parseQuery, toHttpError, WebRequest } from '@quorate/http';
-import { NodeBudget } from '@quorate/kv';
+import { NodeBudget } from '@quorate/services';
 import type { FastifyHttpOptions, FastifyInstance } from 'fastify';
 import { AcceptFirst } from './accept-first.js';
 import { installRawBodies } from './bodies/raw-body.js';

@@ -2,7 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { text as allOf } from 'node:stream/consumers';
 import { OriginGuard } from '@quorate/http';
-import { NodeBudget } from '@quorate/kv';
+import { NodeBudget } from '@quorate/services';
 import type { FastifyInstance } from 'fastify';
 import { expect, it, onTestFinished } from 'vitest';
 import { createAdapter } from './adapter.js';

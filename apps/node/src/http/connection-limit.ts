@@ -2,7 +2,7 @@ import type { Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { Server as TlsServer } from 'node:tls';
 import { errorBody, HttpError } from '@quorate/http';
-import type { NodeBudget, Reservation } from '@quorate/kv';
+import type { NodeBudget, Reservation } from '@quorate/services';
 import { rawAnswer } from './broken-request.js';
 import { Connection } from './connection.js';
 import type { Descriptors } from './descriptors.js';

@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { type NodeBudget, overloaded, RequestMemory } from '@quorate/kv';
+import { type NodeBudget, overloaded, RequestMemory } from '@quorate/services';
 import { rawAnswer } from './broken-request.js';
 
 /** The objects of a request that waits for its turn. */

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import { NodeBudget } from '@quorate/kv';
+import { NodeBudget } from '@quorate/services';
 import Fastify, { type FastifyReply } from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { sendBatchAnswer } from '../batch/send-batch-answer.js';

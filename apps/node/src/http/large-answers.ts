@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
-import { overloaded, SMALL_REQUEST_BYTES } from '@quorate/kv';
+import { overloaded, SMALL_REQUEST_BYTES } from '@quorate/services';
 import type { FastifyReply } from 'fastify';
 import { withoutIdleTimeout } from './idle-timeout.js';
 import { abandoned, isAbandoned, memoryOf, whenSent } from './request-memory.js';

@@ -6,7 +6,7 @@ import {
   RequestMemory,
   type Room,
   TINY_REQUEST_BYTES,
-} from '@quorate/kv';
+} from '@quorate/services';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { withCaller } from '../access/caller.js';
 import { settingsOf } from './route-settings.js';

@@ -9,7 +9,7 @@ import {
   SetQuery,
   Written,
 } from '@quorate/contract';
-import { KvService } from '@quorate/kv';
+import { KvService } from '@quorate/services';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { writeOptionsOf } from '../access/caller.js';
 import { formBody } from '../http/bodies/form-body.js';

@@ -1,7 +1,7 @@
 import { Controller, Delete, Get, Param, Post, Put, Query, Req, Res } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
 import { DeleteQuery, PutQuery, ReadQuery, Removed, Written } from '@quorate/contract';
-import { KvService } from '@quorate/kv';
+import { KvService } from '@quorate/services';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { writeOptionsOf } from '../access/caller.js';
 import { Endpoint } from '../http/endpoint.js';

@@ -9,7 +9,7 @@ import {
   Written,
 } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import { bytesIn, encodeKeyList, KvService } from '@quorate/kv';
+import { bytesIn, encodeKeyList, KvService } from '@quorate/services';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
 import { writeOptionsOf } from '../access/caller.js';

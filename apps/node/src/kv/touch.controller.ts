@@ -1,7 +1,7 @@
 import { Controller, Param, Post, Query, Req } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
 import { Touched, TouchKeyQuery, TouchQuery } from '@quorate/contract';
-import { KvService } from '@quorate/kv';
+import { KvService } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { writeOptionsOf } from '../access/caller.js';
 import { Endpoint } from '../http/endpoint.js';

@@ -1,7 +1,8 @@
 import { Controller, Get, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { FolderPage, FoldersQuery, Usage, UsageQuery } from '@quorate/contract';
-import { KvService, KvStateMachine, UsageService } from '@quorate/kv';
+import { KvStateMachine } from '@quorate/kv';
+import { KvService, UsageService } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { clusterErrors } from '../http/api-errors.js';
 import { Endpoint } from '../http/endpoint.js';

@@ -1,7 +1,8 @@
 import { applyDecorators, createParamDecorator } from '@nestjs/common';
 import { ApiBody, ApiConsumes } from '@nestjs/swagger';
 import { maxValueBytes } from '@quorate/contract';
-import { type StoredValue, valueAnswer } from '@quorate/kv';
+import type { StoredValue } from '@quorate/kv';
+import { valueAnswer } from '@quorate/services';
 import type { FastifyReply } from 'fastify';
 import { mediaType, readBody, unsupportedType } from '../http/bodies/raw-body.js';
 

@@ -1,4 +1,4 @@
-import type { WatchHub } from '@quorate/kv';
+import type { WatchHub } from '@quorate/services';
 import { Exposition } from './exposition.js';
 
 /** The watch streams of this node in the format of Prometheus. */

@@ -3,7 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import { ReadQuery, StateLevel, StateList, StatePath, StateQuery } from '@quorate/contract';
 import { NodeMachine } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
-import { checkRead, KvService, mayRead } from '@quorate/kv';
+import { checkRead, KvService, mayRead } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { clusterErrors } from '../http/api-errors.js';
 import { Endpoint } from '../http/endpoint.js';

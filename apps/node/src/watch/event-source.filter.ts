@@ -1,7 +1,7 @@
 import { type ArgumentsHost, Catch, Inject } from '@nestjs/common';
 import { Log } from '@quorate/embed/internals';
 import type { HttpError } from '@quorate/http';
-import { endText, retryText } from '@quorate/kv';
+import { endText, retryText } from '@quorate/services';
 import type { FastifyReply } from 'fastify';
 import { httpErrorOf } from '../http-error-of.js';
 import { ErrorFilter } from '../http/error-filter.js';

@@ -1,5 +1,5 @@
 import type { OutgoingHttpHeaders } from 'node:http';
-import { retryText, type WatchSink } from '@quorate/kv';
+import { retryText, type WatchSink } from '@quorate/services';
 import type { FastifyReply } from 'fastify';
 
 export const eventStreamHeaders = {

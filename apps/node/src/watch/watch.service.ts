@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { Inject, Injectable } from '@nestjs/common';
 import { namesOf, type WatchQuery } from '@quorate/contract';
 import { Watches } from '@quorate/embed/internals';
-import { checkRead, mayRead, type Watch, type WatchHub } from '@quorate/kv';
+import { checkRead, mayRead, type Watch, type WatchHub } from '@quorate/services';
 import type { FastifyReply } from 'fastify';
 import { Tokens } from '../access/tokens.js';
 import { EventStream } from './event-stream.js';

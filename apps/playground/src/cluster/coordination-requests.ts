@@ -17,7 +17,7 @@ import {
   WriteQuery,
 } from '@quorate/contract';
 import { checked, errorBody, HttpError } from '@quorate/http';
-import { txnAnswer, writeOptions } from '@quorate/kv';
+import { txnAnswer, writeOptions } from '@quorate/services';
 import type { ClusterRequest } from '../protocol.js';
 import { bytesIn, jsonIn, queryIn } from './messages.js';
 import type { NodeServices } from './node-services.js';

@@ -1,5 +1,5 @@
 import type { LogEntry } from '@quorate/contract';
-import { logPage, tracedMessage } from '@quorate/observe';
+import { logPage, tracedMessage } from '@quorate/services';
 import { type Details, entryKey, startTime } from '../protocol.js';
 import type { Links } from './links.js';
 import type { Machine } from './machine.js';

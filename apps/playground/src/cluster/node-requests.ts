@@ -22,8 +22,7 @@ import {
   WriteQuery,
 } from '@quorate/contract';
 import { checked } from '@quorate/http';
-import { batchAnswer, encodeKeyList, valueAnswer, writeOptions } from '@quorate/kv';
-import { logPage } from '@quorate/observe';
+import { batchAnswer, encodeKeyList, logPage, valueAnswer, writeOptions } from '@quorate/services';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 import { answerCoordination } from './coordination-requests.js';
 import { bytesIn, json, jsonIn, queryIn } from './messages.js';

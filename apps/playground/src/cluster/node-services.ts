@@ -1,5 +1,12 @@
-import { LeadershipService, MembershipService } from '@quorate/admin';
-import { BatchService, KvService, LeaseService, LockService, UsageService } from '@quorate/kv';
+import {
+  BatchService,
+  KvService,
+  LeadershipService,
+  LeaseService,
+  LockService,
+  MembershipService,
+  UsageService,
+} from '@quorate/services';
 import type { RunningNode } from './running-node.js';
 
 export type NodeServices = ReturnType<typeof createServices>;

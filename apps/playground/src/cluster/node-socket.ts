@@ -1,6 +1,13 @@
 import { type EventBatch, type Resume, WatchQuery } from '@quorate/contract';
-import { type Watch, watchRequest } from '@quorate/kv';
-import { eventBatch, MetricsSampler, StatusFrames, storeMetrics, Viewer } from '@quorate/observe';
+import {
+  eventBatch,
+  MetricsSampler,
+  StatusFrames,
+  storeMetrics,
+  Viewer,
+  type Watch,
+  watchRequest,
+} from '@quorate/services';
 import { version } from '../../../../package.json';
 import { queryIn } from './messages.js';
 import type { WatchedNode } from './run.js';

@@ -1,8 +1,8 @@
 import type { NodeProcess, NodeStatus } from '@quorate/contract';
-import type { KvStateMachine, WatchHub } from '@quorate/kv';
-import type { TraceService } from '@quorate/observe';
+import type { KvStateMachine } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import type { Timeline } from '@quorate/raft-sim/parts';
+import type { TraceService, WatchHub } from '@quorate/services';
 import type {
   ClusterAnswer,
   ClusterRequest,

@@ -1,6 +1,4 @@
-import { FaultsService } from '@quorate/admin';
-import { Budget, type KvResult, KvStateMachine, WatchHub } from '@quorate/kv';
-import { nodeStatus, TraceService } from '@quorate/observe';
+import { type KvResult, KvStateMachine } from '@quorate/kv';
 import { faultyTransport, type InitialMember, RaftNode, type Transport } from '@quorate/raft';
 import {
   type CoreOptions,
@@ -18,6 +16,7 @@ import {
   type SafetyWatch,
   type Timeline,
 } from '@quorate/raft-sim/parts';
+import { Budget, FaultsService, nodeStatus, TraceService, WatchHub } from '@quorate/services';
 import { startTime } from '../protocol.js';
 import type { Links } from './links.js';
 import type { WatchedNode } from './run.js';

@@ -1,5 +1,5 @@
 import { errorBody, HttpError } from '@quorate/http';
-import { knownHttpError } from '@quorate/kv';
+import { knownHttpError } from '@quorate/services';
 import type { ClusterAnswer, ClusterRequest, FromWorker } from '../protocol.js';
 import { json } from './messages.js';
 import { NodeSocket } from './node-socket.js';

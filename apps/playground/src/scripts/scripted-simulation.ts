@@ -1,7 +1,7 @@
 import type { LogEntry } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
-import { logPage } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
+import { logPage } from '@quorate/services';
 import { onlyObserves } from '../cluster/cluster-requests.js';
 import type { Setup } from '../cluster/setup.js';
 import { type NodeEvent, Simulation } from '../cluster/simulation.js';

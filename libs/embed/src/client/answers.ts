@@ -21,6 +21,7 @@ import {
   WriteQuery,
 } from '@quorate/contract';
 import { checked, HttpError } from '@quorate/http';
+import type { RaftError } from '@quorate/raft';
 import {
   batchAnswer,
   foundValue,
@@ -28,8 +29,7 @@ import {
   leaderOf,
   type RequestMemory,
   writeOptions,
-} from '@quorate/kv';
-import type { RaftError } from '@quorate/raft';
+} from '@quorate/services';
 import type { Services } from '../services/services.js';
 import { bytesIn, queryIn, withoutUndefined } from './requests.js';
 

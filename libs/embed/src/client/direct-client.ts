@@ -1,7 +1,7 @@
 import type { Client, NodeOptions } from '@quorate/client';
 import { connectDirect, type OwnNode } from '@quorate/client/internals';
 import type { BatchFailure } from '@quorate/contract';
-import { RequestMemory, knownHttpError } from '@quorate/kv';
+import { knownHttpError, RequestMemory } from '@quorate/services';
 import { soon } from '../services/real-timers.js';
 import type { Services } from '../services/services.js';
 import { answer, get } from './answers.js';

@@ -1,7 +1,7 @@
 import type { HttpRequest } from '@quorate/client';
 import { needsServer } from '@quorate/client/internals';
 import { ReadQuery, WatchQuery } from '@quorate/contract';
-import type { Watch } from '@quorate/kv';
+import type { Watch } from '@quorate/services';
 import type { Services } from '../services/services.js';
 import { queryIn } from './requests.js';
 

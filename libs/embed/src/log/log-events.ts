@@ -1,5 +1,5 @@
-import { describe, describeMembers } from '@quorate/observe';
 import type { RaftNode } from '@quorate/raft';
+import { describe, describeMembers } from '@quorate/services';
 import { ElectionAttempts } from './election-attempts.js';
 import type { Log } from './log.js';
 

@@ -1,17 +1,18 @@
 import { randomUUID } from 'node:crypto';
-import { LeadershipService, MembershipService } from '@quorate/admin';
 import type { NodeStatus } from '@quorate/contract';
+import type { KvResult, KvStateMachine } from '@quorate/kv';
+import type { LocalIdentity, RaftNode } from '@quorate/raft';
 import {
   BatchService,
-  type KvResult,
   KvService,
-  type KvStateMachine,
+  LeadershipService,
   LeaseService,
   LockService,
+  MembershipService,
   NodeBudget,
-} from '@quorate/kv';
-import { nodeStatus, TraceService } from '@quorate/observe';
-import type { LocalIdentity, RaftNode } from '@quorate/raft';
+  nodeStatus,
+  TraceService,
+} from '@quorate/services';
 import type { Config } from '../config/config.js';
 import { inTurn } from './in-turn.js';
 import { Watches } from './watches.js';

@@ -1,12 +1,7 @@
 import type { WatchQuery } from '@quorate/contract';
-import {
-  type KvStateMachine,
-  type NodeBudget,
-  WatchHub,
-  watchRequest,
-  watchTickMs,
-} from '@quorate/kv';
+import type { KvStateMachine } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
+import { type NodeBudget, WatchHub, watchRequest, watchTickMs } from '@quorate/services';
 import type { Config } from '../config/config.js';
 import { watchLimits } from '../config/memory.js';
 import { clearInterval, setInterval, soon } from './real-timers.js';

@@ -1,7 +1,7 @@
 import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
-import { logPage } from '@quorate/observe';
 import { type RaftExtensions, RaftNode, readBackup, Replicated } from '@quorate/raft';
 import { checkStates, describeStateCommand, nameOf, partsOf } from '@quorate/raft/internals';
+import { logPage } from '@quorate/services';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';

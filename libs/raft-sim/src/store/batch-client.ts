@@ -1,6 +1,7 @@
-import { encodeCommand, type KeyCommand, keysOf, WriteLists } from '@quorate/kv';
+import { encodeCommand, type KeyCommand, keysOf } from '@quorate/kv';
 import { type CallOptions, type Proposed, RaftError, type RaftNode } from '@quorate/raft';
 import { listsFeature } from '@quorate/raft/internals';
+import { WriteLists } from '@quorate/services';
 import { type Attempt, Attempts, type Failure, pauseMs } from '../load/attempt.js';
 import type { Caller } from '../load/caller.js';
 import { drawWrite } from '../load/clients.js';

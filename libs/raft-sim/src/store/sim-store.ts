@@ -1,4 +1,5 @@
-import { Budget, KvStateMachine, type Watch, WatchHub, watchTickMs } from '@quorate/kv';
+import { KvStateMachine } from '@quorate/kv';
+import { Budget, type Watch, WatchHub, watchTickMs } from '@quorate/services';
 import type { Process } from '../world/process.js';
 
 /** About 25 changes, so that watchers often resume near the oldest one. */

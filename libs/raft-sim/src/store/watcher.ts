@@ -6,7 +6,7 @@ import {
   type WatchedChange,
   type WatchEvent,
 } from '@quorate/contract';
-import type { Watch } from '@quorate/kv';
+import type { Watch } from '@quorate/services';
 import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import { WorkloadLedger } from '../workload/workload-ledger.js';

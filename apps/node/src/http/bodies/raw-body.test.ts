@@ -1,6 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import { type AddressInfo, connect, type Socket } from 'node:net';
-import { NodeBudget } from '@quorate/kv';
+import { NodeBudget } from '@quorate/services';
 import Fastify from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { installRequestMemory } from '../request-memory.js';

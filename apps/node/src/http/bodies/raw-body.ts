@@ -1,7 +1,7 @@
 import { type IncomingMessage, METHODS } from 'node:http';
 import { inTurn } from '@quorate/embed/internals';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
-import type { RequestMemory } from '@quorate/kv';
+import type { RequestMemory } from '@quorate/services';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { memoryOf } from '../request-memory.js';
 import { settingsOf } from '../route-settings.js';

@@ -1,8 +1,8 @@
 import { encodeCommand, KvStateMachine } from '@quorate/kv';
-import { nodeStatus, TraceService } from '@quorate/observe';
 import type { LoggedEntry } from '@quorate/raft';
 import { LogView } from '@quorate/raft/internals';
 import { decodeCommand, type Process } from '@quorate/raft-sim/parts';
+import { nodeStatus, TraceService } from '@quorate/services';
 import type { WatchedNode } from '../run.js';
 
 /** Shows the node of a process of the simulator. */

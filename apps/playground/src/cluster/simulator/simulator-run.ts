@@ -1,8 +1,8 @@
 import { LogQuery } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
-import { logPage } from '@quorate/observe';
 import { type Job, runJob } from '@quorate/raft-sim/job';
 import { type Cluster, type Process, safetyRules, type Spectator } from '@quorate/raft-sim/parts';
+import { logPage } from '@quorate/services';
 import { type ClusterAnswer, type ClusterRequest, type SafetyViolation } from '../../protocol.js';
 import { json, queryIn } from '../messages.js';
 import type { Run } from '../run.js';

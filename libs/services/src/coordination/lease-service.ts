@@ -1,0 +1,133 @@
+import type {
+  LeaseDetails,
+  LeaseGranted,
+  LeaseList,
+  LeasesQuery,
+  LeaseSummary,
+  Removed,
+  RenewalList,
+} from '@quorate/contract';
+import { HttpError } from '@quorate/http';
+import {
+  type KvStateMachine,
+  type Lease,
+  leaseContents,
+  type LeaseExtended,
+  refusal,
+} from '@quorate/kv';
+import { RaftError } from '@quorate/raft';
+import { Budget } from '../budget/budget.js';
+import { overloaded } from '../budget/request-memory.js';
+import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
+import { mayRead } from '../requests/limits.js';
+import { checkOwner, mayUse } from '../requests/owners.js';
+import { refusalError } from '../requests/refusals.js';
+import type { RequestOptions, WriteOptions } from '../requests/request-options.js';
+import { type EndingOptions, writeEnding } from './ending.js';
+
+/** A renewal that waits for the cluster. */
+const RENEWAL_BYTES = 2048;
+
+/** Leases, with the errors of the REST interface. */
+export class LeaseService {
+  constructor(
+    private readonly kv: Pick<KvService, 'read' | 'write' | 'owners'>,
+    private readonly machine: KvStateMachine,
+    /** The whole budget: renewals may use the part that other requests must leave. */
+    private readonly budget = new Budget(Infinity),
+  ) {}
+
+  async grant(ttlMs: number, options: WriteOptions): Promise<LeaseGranted> {
+    const { kv } = this;
+    const owner = await kv.owners.ofNew(options);
+    try {
+      return await kv.write<LeaseExtended>({ type: 'grant-lease', ttlMs, owner }, options);
+    } catch (error) {
+      // The first attempt had an owner if its node knew of the feature earlier than this one.
+      const isReused = error instanceof RaftError && error.code === 'key-reused';
+      if (isReused && owner !== (await kv.owners.ofNew(options))) return this.grant(ttlMs, options);
+      throw error;
+    }
+  }
+
+  /** Takes no idempotency key: a stored answer would report a renewal that did not happen now. */
+  renew(lease: number, { forward, caller }: RequestOptions): Promise<LeaseGranted> {
+    return this.kv.write<LeaseExtended>({ type: 'renew-lease', lease }, { forward, caller });
+  }
+
+  /** Also names the open requests for locks, so that one request keeps all locks of a client and checks them. */
+  async renewAll(
+    ids: readonly number[],
+    { forward, caller }: RequestOptions,
+  ): Promise<RenewalList> {
+    const memory = this.budget.reserve(RENEWAL_BYTES * ids.length);
+    if (memory === null) throw overloaded;
+    const renewals = await Promise.all(
+      ids.map((id) => this.renew(id, { forward, caller }).catch(unlessLost)),
+    ).finally(() => memory.release());
+    const renewed = renewals.filter((renewal) => renewal !== null);
+    const minIndex = Math.max(0, ...renewed.map(({ index }) => index));
+    const withRequests = (renewal: LeaseGranted) => ({
+      ...renewal,
+      requests: this.machine.store.locks.requestsOf(renewal.id).map(({ request }) => request),
+    });
+    const options = { forward, consistency: 'local', minIndex } as const;
+    return this.kv.read(() => ({ items: renewed.map(withRequests) }), options);
+  }
+
+  /** Succeeds even if the lease has ended. */
+  revoke(lease: number, options: EndingOptions): Promise<Removed> {
+    return writeEnding(this.kv, this.machine.store, { type: 'revoke-lease', lease }, options);
+  }
+
+  /** @throws HttpError 403, 404 */
+  get(id: number, options: ReadOptions): Promise<LeaseDetails> {
+    return this.kv.read(() => {
+      const { leases, locks } = this.machine.store;
+      const lease = leases.alive(id);
+      if (lease === undefined) throw refusalError(refusal('lease-not-found', id));
+      checkOwner(lease, options.caller);
+      // Another token can attach what this one may not read.
+      const isShown = (name: string) => mayRead(options.caller, name);
+      return {
+        ...this.summary(lease),
+        keys: leases.keysOf(id).filter(isShown),
+        locks: locks.namesOf(id).filter(isShown),
+      };
+    }, options);
+  }
+
+  list(query: LeasesQuery & ReadOptions): Promise<LeaseList> {
+    const { after = 0, limit = DEFAULT_PAGE, caller } = query;
+    const isShown = caller?.limits ? (name: string) => mayRead(caller, name) : undefined;
+    return this.kv.read(() => {
+      const { store } = this.machine;
+      const items: LeaseList['items'] = [];
+      for (const lease of store.leases.after(after)) {
+        if (!mayUse(lease, caller)) continue;
+        if (items.length === limit) return { items, next: items.at(-1)?.id ?? null };
+        const contents = query.contents === true && {
+          contents: leaseContents(store, lease.id, isShown),
+        };
+        items.push({ ...this.summary(lease), ...contents });
+      }
+      return { items, next: null };
+    }, query);
+  }
+
+  private summary({ id, ttlMs, owner }: Lease): LeaseSummary {
+    return {
+      id,
+      ttlMs,
+      remainingMs: this.machine.store.leases.remainingMs(id),
+      ...(owner !== undefined && { owner }),
+    };
+  }
+}
+
+/** A lease that has ended, or that the token may not renew, must not cost a client its other leases. */
+function unlessLost(error: unknown): null {
+  const code = error instanceof HttpError ? error.body.code : null;
+  if (code === 'lease-not-found' || code === 'outside-limits') return null;
+  throw error;
+}

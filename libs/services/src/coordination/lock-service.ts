@@ -1,0 +1,229 @@
+import {
+  type AcquireQuery,
+  compareKeys,
+  type EvictQuery,
+  type Lock,
+  type LockHolder,
+  type LockList,
+  type LockReleased,
+  type LocksQuery,
+  type LockValueQuery,
+  maxLockValueBytes,
+  type ReleaseQuery,
+  type Removed,
+  type Written,
+} from '@quorate/contract';
+import { errorBody, HttpError } from '@quorate/http';
+import {
+  type HeldLock,
+  type KvStateMachine,
+  type Leases,
+  type LockRequest,
+  refusal,
+  toJson,
+} from '@quorate/kv';
+import type { RaftNode } from '@quorate/raft';
+import { Budget } from '../budget/budget.js';
+import { overloaded } from '../budget/request-memory.js';
+import { checkLockName, checkValue } from '../requests/checks.js';
+import { lockHolder } from '../requests/kv-answers.js';
+import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
+import { checkCommand, checkRead } from '../requests/limits.js';
+import { refusalError } from '../requests/refusals.js';
+import type { RequestOptions } from '../requests/request-options.js';
+import { type EndingOptions, writeEnding } from './ending.js';
+
+/** An answer lists only the first waiters of a lock, because the values of all can have 4 MiB. */
+const LISTED_WAITERS = 5;
+
+/** The timer and promises of a waiting call. Copies of a request share a place in the queue, so the store does not limit them. */
+const WAIT_BYTES = 2048;
+/** How often a waiting call checks its client and its node. */
+const CHECK_MS = 1000;
+/** A node that is not ready for this long would not learn of a grant. A normal election is shorter. */
+const MAX_UNREADY_MS = 2500;
+/** A page ends with the lock with which its names and values reach this size. */
+const PAGE_BYTES = 128 * 1024;
+
+/**
+ * Locks, with the errors of the REST interface. No call takes an idempotency key: each can be repeated as it is, and a
+ * stored answer would report a grant that may have ended.
+ */
+export class LockService {
+  #isClosed = false;
+
+  constructor(
+    private readonly node: Pick<RaftNode<unknown>, 'unreadiness'>,
+    private readonly kv: Pick<KvService, 'read' | 'write'>,
+    private readonly machine: KvStateMachine,
+    private readonly budget = new Budget(Infinity),
+  ) {}
+
+  /**
+   * Resolves when the request holds the lock.
+   * @param isAbandoned whether the client has gone, or lost its right to the lock. The call then ends, but the request keeps its place.
+   * @param mayWait false if the caller has no room for a wait. Without room, only a free lock can be taken.
+   */
+  async acquire(
+    name: string,
+    value: Uint8Array,
+    { lease, request, waitMs = Infinity, forward, caller }: AcquireQuery & RequestOptions,
+    isAbandoned: () => boolean,
+    mayWait = true,
+  ): Promise<LockHolder> {
+    checkLockName(name);
+    checkValue(value, maxLockValueBytes);
+    const wanted = { name, lease, request };
+    const command = { type: 'acquire', ...wanted, value, waits: waitMs > 0 } as const;
+    // The refusal for lack of room shows whether the lock is held.
+    checkCommand(caller, command);
+    const memory = mayWait ? this.budget.reserve(WAIT_BYTES + value.length) : null;
+    if (memory === null && waitMs > 0 && this.hasOtherHolder(wanted)) throw overloaded;
+    const end = performance.now() + (memory === null ? 0 : waitMs);
+    try {
+      await this.kv.write(command, { forward, caller });
+      return await this.granted(wanted, end, isAbandoned);
+    } finally {
+      memory?.release();
+    }
+  }
+
+  /** Releases the lock or leaves its queue. Succeeds even if the request has ended. */
+  async release(name: string, query: ReleaseQuery & EndingOptions): Promise<LockReleased> {
+    checkLockName(name);
+    const { lease, request } = query;
+    return writeEnding(
+      this.kv,
+      this.machine.store,
+      { type: 'release', name, lease, request },
+      query,
+    );
+  }
+
+  /** Takes the lock from its holder. */
+  async evict(name: string, query: EvictQuery & EndingOptions): Promise<Removed> {
+    checkLockName(name);
+    return writeEnding(
+      this.kv,
+      this.machine.store,
+      { type: 'evict', name, token: query.token },
+      query,
+    );
+  }
+
+  async setValue(
+    name: string,
+    value: Uint8Array,
+    { token, forward, caller }: LockValueQuery & RequestOptions,
+  ): Promise<Written> {
+    checkLockName(name);
+    checkValue(value, maxLockValueBytes);
+    const command = { type: 'set-lock-value', name, token, value } as const;
+    const { index, term } = await this.kv.write(command, { forward, caller });
+    return { index, term };
+  }
+
+  /** @throws HttpError 404 */
+  async get(name: string, options: ReadOptions): Promise<Lock> {
+    checkLockName(name);
+    checkRead(options.caller, name);
+    return this.kv.read(() => {
+      const lock = this.machine.store.locks.get(name);
+      if (lock !== undefined) return lockAnswer(name, lock, this.machine.store.leases);
+      throw new HttpError(404, errorBody('lock-not-held', `The lock '${name}' has no holder.`));
+    }, options);
+  }
+
+  async list(query: LocksQuery & ReadOptions): Promise<LockList> {
+    const { prefix = '', after = '', limit = DEFAULT_PAGE } = query;
+    checkRead(query.caller, prefix);
+    const start = compareKeys(after, prefix) > 0 ? after : prefix;
+    return this.kv.read(() => {
+      const items: Lock[] = [];
+      let bytes = 0;
+      for (const [name, lock] of this.machine.store.locks.from(start)) {
+        if (name === after) continue;
+        if (!name.startsWith(prefix)) break;
+        if (items.length === limit || bytes >= PAGE_BYTES) {
+          return { items, next: items.at(-1)?.name ?? null };
+        }
+        items.push(lockAnswer(name, lock, this.machine.store.leases));
+        bytes += name.length + lock.holder.value.length;
+        for (const { value } of lock.waiters.slice(0, LISTED_WAITERS)) bytes += value.length;
+      }
+      return { items, next: null };
+    }, query);
+  }
+
+  /** Ends all waiting calls, so that their clients go to another node. */
+  close(): void {
+    this.#isClosed = true;
+    this.machine.lockWaits.wakeAll();
+  }
+
+  private hasOtherHolder({ name, lease, request }: LockRequest): boolean {
+    const holder = this.machine.store.locks.get(name)?.holder;
+    return holder !== undefined && (holder.lease !== lease || holder.request !== request);
+  }
+
+  /** The answer comes from the present state, so it never names a grant whose end this node has applied. */
+  private async granted(
+    wanted: LockRequest,
+    end: number,
+    isAbandoned: () => boolean,
+  ): Promise<LockHolder> {
+    let readyAt = performance.now();
+    for (;;) {
+      const { locks, leases } = this.machine.store;
+      if (leases.alive(wanted.lease) === undefined) {
+        throw refusalError(refusal('lease-not-found', wanted.lease));
+      }
+      const place = locks.placeOf(wanted);
+      if (place === null) throw refusalError(refusal('request-ended', wanted.name));
+      if (place !== 'waiting') return lockHolder(wanted.name, place);
+
+      const now = performance.now();
+      if (now >= end || isAbandoned()) {
+        throw stillWaiting(409, 'lock-waiting', `The lock '${wanted.name}' has another holder`);
+      }
+      if (this.#isClosed) throw stillWaiting(503, 'stopped', 'This node is stopping');
+      if (this.node.unreadiness === null) readyAt = now;
+      if (now - readyAt >= MAX_UNREADY_MS) {
+        throw stillWaiting(503, 'no-leader', 'This node does not keep up with a leader');
+      }
+      await this.decisionOrTimeout(wanted, Math.min(CHECK_MS, end - now));
+    }
+  }
+
+  private decisionOrTimeout(wanted: LockRequest, ms: number): Promise<void> {
+    return new Promise((resolve) => {
+      const wake = () => {
+        clearTimeout(timer);
+        forget();
+        resolve();
+      };
+      const timer = setTimeout(wake, ms);
+      const forget = this.machine.lockWaits.add(wanted, wake);
+    });
+  }
+}
+
+function lockAnswer(name: string, { holder, waiters }: HeldLock, leases: Leases): Lock {
+  const ownerOf = (lease: number) => {
+    const owner = leases.get(lease)?.owner;
+    return owner !== undefined && { owner };
+  };
+  const queue = waiters
+    .slice(0, LISTED_WAITERS)
+    .map(({ lease, request, value }) => ({ lease, request, ...toJson(value), ...ownerOf(lease) }));
+  return { ...lockHolder(name, holder), ...ownerOf(holder.lease), waiters: waiters.length, queue };
+}
+
+function stillWaiting(
+  status: number,
+  code: 'lock-waiting' | 'stopped' | 'no-leader',
+  reason: string,
+): HttpError {
+  const message = `${reason}. The request keeps its place and may get the lock at any time. Send it again to any node, or cancel it with DELETE.`;
+  return new HttpError(status, errorBody(code, message, { outcome: 'unknown', retryable: true }));
+}

@@ -1,0 +1,58 @@
+export { FaultsService } from './admin/faults-service.js';
+export { LeadershipService } from './admin/leadership-service.js';
+export { MembershipService } from './admin/membership-service.js';
+export {
+  batchAnswer,
+  hasWritten,
+  type Outcome,
+  valueBytesOf,
+  withoutReads,
+} from './batch/batch-answer.js';
+export { BatchService } from './batch/batch-service.js';
+export { Budget, type Reservation } from './budget/budget.js';
+export { NodeBudget } from './budget/node-budget.js';
+export {
+  bytesIn,
+  kept,
+  overloaded,
+  RequestMemory,
+  type Room,
+  SMALL_REQUEST_BYTES,
+  TINY_REQUEST_BYTES,
+} from './budget/request-memory.js';
+export type { EndingOptions } from './coordination/ending.js';
+export { LeaseService } from './coordination/lease-service.js';
+export { LockService } from './coordination/lock-service.js';
+export { describeMembers } from './observe/events/describe-members.js';
+export { describe } from './observe/events/describe.js';
+export { eventBatch } from './observe/events/event-batch.js';
+export { logPage } from './observe/status/log-page.js';
+export { nodeStatus } from './observe/status/node-status.js';
+export { TraceService } from './observe/trace/trace-service.js';
+export { tracedMessage } from './observe/trace/traced-message.js';
+export { KeySubscription } from './observe/viewers/key-subscription.js';
+export { MetricsHistory } from './observe/viewers/metrics-history.js';
+export { MetricsSampler } from './observe/viewers/metrics-sampler.js';
+export { StatusFrames } from './observe/viewers/status-frames.js';
+export { storeMetrics } from './observe/viewers/store-metrics.js';
+export { Viewer } from './observe/viewers/viewer.js';
+export { type Caller, outsideLimits } from './requests/caller.js';
+export type { RequestHeaders } from './requests/entity-tags.js';
+export {
+  encodeKeyList,
+  foundValue,
+  keyList,
+  txnAnswer,
+  valueAnswer,
+} from './requests/kv-answers.js';
+export { writeOptions } from './requests/kv-options.js';
+export { KvService } from './requests/kv-service.js';
+export { checkRead, mayRead, mayWrite } from './requests/limits.js';
+export { knownHttpError, leaderOf, raftHttpError } from './requests/raft-http-error.js';
+export type { WriteOptions } from './requests/request-options.js';
+export { WriteLists } from './requests/write-lists.js';
+export { UsageService } from './usage/usage-service.js';
+export { endText, retryText } from './watch/event-text.js';
+export type { WatchSink } from './watch/sender.js';
+export { type Watch, WatchHub, watchTickMs } from './watch/watch-hub.js';
+export { watchRequest } from './watch/watch-request.js';

@@ -1,0 +1,391 @@
+import type {
+  Consistency,
+  KeyCount,
+  KeySearch,
+  KeysQuery,
+  KeyTree,
+  PrefixRemoved,
+  Removed,
+  RemoveKeysQuery,
+  Touched,
+  TxnRequest,
+  Written,
+} from '@quorate/contract';
+import { badRequest, errorBody, HttpError } from '@quorate/http';
+import {
+  type Condition,
+  type ConditionMissed,
+  countKeys,
+  encodeCommand,
+  featureOf,
+  isKeyCommand,
+  isMet,
+  isReadOnly,
+  type KeyChanged,
+  keysOf,
+  keyUpdates,
+  type KvCommand,
+  type KvResult,
+  type KvStateMachine,
+  listKeys,
+  listTree,
+  type Page,
+  type PrefixCleared,
+  searchKeys,
+  type TimedValue,
+  transact,
+  type TxnDone,
+} from '@quorate/kv';
+import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
+import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
+import { kept, reserve } from '../budget/request-memory.js';
+import { reserveAnswer, txnBytes } from '../budget/txn-memory.js';
+import type { Caller } from './caller.js';
+import { conditionFailed, keyNotFound } from './kv-answers.js';
+import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
+import { checkCommand, checkRead, mayRead } from './limits.js';
+import { Owners, ownKey } from './owners.js';
+import { refusalError } from './refusals.js';
+import type { RequestOptions, WriteOptions } from './request-options.js';
+import { txnCommand } from './txn-command.js';
+import { WriteLists } from './write-lists.js';
+
+/** Maximum number of keys that one log entry removes, so that applying it does not block a node for long. */
+const MAX_REMOVED = 1000;
+/** A count keeps the values that are overwritten while it runs, and takes a part of each turn. */
+const COUNT_BYTES = 2 * 1024 * 1024;
+/** Default for `limit`. */
+export const DEFAULT_PAGE = 100;
+/** Default for `maxStaleMs`. */
+const DEFAULT_STALE_MS = 1000;
+/** Maximum number of attempts for a write whose key must be read first. */
+const MAX_ATTEMPTS = 20;
+
+type KeyWrite = Extract<KvCommand, { key: string }>;
+
+export interface ReadOptions extends RequestOptions {
+  readonly consistency: Consistency;
+  readonly maxStaleMs?: number;
+  readonly minIndex?: number;
+}
+
+export interface Listing {
+  readonly found: Page | KeyTree | KeySearch | KeyCount;
+  readonly headers: { readonly 'quorate-read-index': string };
+}
+
+/** Records the way of a write that has a name. */
+interface WriteTracer {
+  traceWrite<T>(name: string, write: (placed: ProposeOptions['placed']) => Promise<T>): Promise<T>;
+}
+
+/** Reads and writes of the key-value store, with the checks and errors of the REST interface. */
+export class KvService {
+  readonly owners: Owners;
+
+  /** @param inTurn may run a query of many keys later. Its state is then only more recent. */
+  constructor(
+    private readonly node: RaftNode<KvResult>,
+    private readonly machine: KvStateMachine,
+    private readonly trace: WriteTracer,
+    private readonly timing: Pick<Timing, 'heartbeatMs'>,
+    private readonly inTurn = <T>(query: () => T): T | Promise<T> => query(),
+  ) {
+    this.owners = new Owners(node, machine);
+  }
+
+  /** For `WriteOptions.lists`. undefined while a member cannot apply lists. */
+  writeLists({ forward }: RequestOptions): WriteLists<KvResult> | undefined {
+    const { node } = this;
+    return node.features.has(listsFeature) ? new WriteLists(node, forward) : undefined;
+  }
+
+  async set(key: string, value: Uint8Array, options: WriteOptions): Promise<Written> {
+    checkKey(key);
+    checkValue(value);
+    checkLifetime(options);
+    const { ttlMs, lease, fence } = options;
+    const keepTtl = options.keepTtl === true || undefined;
+    const command: KeyWrite = { type: 'set', key, value, ttlMs, lease, keepTtl, fence };
+    const { index, term } = await this.change(command, options);
+    return { index, term };
+  }
+
+  /** Gives a key a new TTL or lease. Succeeds even if the key does not exist, and never creates it. */
+  async touch(key: string, options: WriteOptions): Promise<Touched> {
+    checkKey(key);
+    checkNewLifetime(options);
+    const { ttlMs, lease, fence } = options;
+    const command: KeyWrite = { type: 'touch', key, ttlMs, lease, fence };
+    const { index, term, result } = await this.change(command, options);
+    return { index, term, existed: result.existed };
+  }
+
+  /** Succeeds even if the key does not exist. */
+  async remove(key: string, options: WriteOptions): Promise<Removed> {
+    checkKey(key);
+    const { fence } = options;
+    const { index, term, result } = await this.change({ type: 'remove', key, fence }, options);
+    return { index, term, existed: result.existed };
+  }
+
+  /** Removes one key, or the first keys with a prefix. */
+  removeSelected(
+    { key, prefix = '' }: RemoveKeysQuery,
+    options: WriteOptions,
+  ): Promise<Removed | PrefixRemoved> {
+    return key === undefined ? this.removePrefix(prefix, options) : this.remove(key, options);
+  }
+
+  /** Removes the first keys with a prefix, at most MAX_REMOVED. */
+  private async removePrefix(prefix: string, options: WriteOptions): Promise<PrefixRemoved> {
+    checkLength('prefix', prefix);
+    const { fence } = options;
+    return this.write<PrefixCleared>(
+      { type: 'remove-prefix', prefix, limit: MAX_REMOVED, fence },
+      options,
+    );
+  }
+
+  /**
+   * A transaction without writes is a linearizable read, and needs no log entry.
+   * @param checkWriter throws an HttpError if the sender may not write
+   */
+  async transact(
+    request: TxnRequest,
+    options: WriteOptions,
+    checkWriter: () => void,
+  ): Promise<Written & TxnDone> {
+    reserve(options.memory, txnBytes(request));
+    const txn = txnCommand(request);
+    const isWrite = !isReadOnly(txn);
+    if (isWrite) checkWriter();
+    checkCommand(options.caller, txn);
+    if (isWrite) {
+      reserveAnswer(options.memory, request, (key) => this.machine.store.get(key)?.value ?? '');
+      return this.write<TxnDone>(txn, options);
+    }
+    const { node } = this;
+    const query = () => {
+      const { appliedIndex: index, term } = node.status;
+      const result = transact(this.machine.store, txn, index);
+      if ('refused' in result) throw refusalError(result);
+      reserve(options.memory, result.bytes);
+      return { index, term, ...result };
+    };
+    return node.read(() => this.inTurn(query), {
+      forward: options.forward,
+      consistency: 'linearizable',
+    });
+  }
+
+  /** Applies a command that is not about a single key. The caller chooses `Result` according to its type. */
+  async write<Result extends KvResult>(
+    command: KvCommand,
+    options: WriteOptions,
+  ): Promise<Written & Result> {
+    if (options.condition !== undefined) throw badRequest('A condition needs a single key.');
+    checkCommand(options.caller, command);
+    const { index, term, result } = await this.propose<Result>(command, options);
+    return { index, term, ...result };
+  }
+
+  /** @throws HttpError 404 if the key does not exist */
+  async get(key: string, options: ReadOptions): Promise<TimedValue> {
+    checkKey(key);
+    checkRead(options.caller, key);
+    return this.read(() => {
+      const stored = this.machine.store.get(key);
+      if (stored !== undefined) return stored;
+      throw new HttpError(404, keyNotFound(key), { headers: this.readHeaders() });
+    }, options);
+  }
+
+  /**
+   * Reads all keys from the same state. A key that does not exist or that the caller may not read gives undefined, and
+   * one without room its refusal.
+   */
+  async getMany(
+    keys: readonly string[],
+    options: ReadOptions,
+  ): Promise<(TimedValue | HttpError | undefined)[]> {
+    let refusal: HttpError | null = null;
+    const get = (key: string) => {
+      if (!mayRead(options.caller, key)) return undefined;
+      // Reading copies the value, which is in vain once the budget is full.
+      if (refusal?.status === 429) return refusal;
+      const stored = this.machine.store.get(key);
+      refusal = stored === undefined ? null : (options.memory?.take(stored.value.length) ?? null);
+      return refusal ?? stored;
+    };
+    return this.readUnreserved(() => this.inTurn(() => keys.map(get)), options);
+  }
+
+  /** The size of a value at this node, which may be behind the leader. 0 if the caller can read no such key. */
+  localValueBytes(key: string, caller: Caller | undefined): number {
+    return mayRead(caller, key) ? (this.machine.store.get(key)?.value.length ?? 0) : 0;
+  }
+
+  /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
+  async find(query: KeysQuery & RequestOptions): Promise<Listing> {
+    const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter } = query;
+    const contains = query.contains ?? (query.keysOnly === true ? '' : undefined);
+    checkRead(query.caller, prefix);
+    if (query.count === true) return this.count(prefix, query);
+    const range = { prefix, after, limit };
+    const list = () => {
+      const { keys, store } = this.machine;
+      if (delimiter !== undefined) {
+        const { items, next } = listTree(keys, range, delimiter);
+        return {
+          items: items.map((item) =>
+            item.kind === 'key' ? store.withLifetime(item.key, item) : item,
+          ),
+          next,
+        };
+      }
+      if (contains !== undefined) return searchKeys(keys, range, contains);
+      const { items, more } = listKeys(keys, range);
+      return { items: items.map((item) => store.withLifetime(item.key, item)), more };
+    };
+    const listing = () => kept(query.memory, { found: list(), headers: this.readHeaders() });
+    return this.readUnreserved(() => this.inTurn(listing), query);
+  }
+
+  /** Counts the keys that exist when the count starts, even if keys change meanwhile. */
+  private async count(prefix: string, options: ReadOptions): Promise<Listing> {
+    if (prefix !== '') reserve(options.memory, Math.min(this.machine.quota.usedBytes, COUNT_BYTES));
+    const freeze = () => ({ keys: this.machine.keys.clone(), headers: this.readHeaders() });
+    const { keys, headers } = await this.readUnreserved(freeze, options);
+    const found = { keys: await countKeys(keys, prefix) };
+    keys.close();
+    return { found, headers };
+  }
+
+  /** Call this inside a read. A watch that starts after this index misses no change. */
+  private readHeaders(): Listing['headers'] {
+    return { 'quorate-read-index': String(this.node.marks.applied) };
+  }
+
+  /** @param query returns plain data, which is reserved in `options.memory` */
+  read<T>(query: () => T, options: ReadOptions): Promise<T> {
+    return this.readUnreserved(() => kept(options.memory, query()), options);
+  }
+
+  /**
+   * A follower learns from heartbeats how up to date it is, and that information can be two heartbeat intervals
+   * old. A narrower bound can only be guaranteed by the leader.
+   */
+  private readUnreserved<T>(query: () => T, options: ReadOptions): Promise<T> {
+    const { forward, consistency, maxStaleMs = DEFAULT_STALE_MS, minIndex = 0 } = options;
+    const isNarrow = consistency === 'bounded' && maxStaleMs < 2 * this.timing.heartbeatMs;
+    return this.node.read(query, {
+      forward,
+      maxStaleMs,
+      minIndex,
+      consistency: isNarrow ? 'linearizable' : consistency,
+    });
+  }
+
+  /** @throws HttpError 412 if the condition is false */
+  private change(command: KeyWrite, options: WriteOptions): Promise<Proposed<KeyChanged>> {
+    checkCommand(options.caller, command);
+    const { condition } = options;
+    if (condition === undefined) return this.propose(command, options);
+    // Each attempt after a read is another command, but a key or sequence number can only be used for one.
+    const isAppliedOnce = options.key !== undefined || options.session !== undefined;
+    return 'index' in condition || isAppliedOnce || this.node.features.has(keyUpdates)
+      ? this.changeIf(condition, command, options)
+      : this.changeAfterRead(condition, command, options);
+  }
+
+  private async changeIf(
+    condition: Condition,
+    command: KeyWrite,
+    options: WriteOptions,
+  ): Promise<Proposed<KeyChanged>> {
+    const change = await this.tryChange({ ...command, condition }, options);
+    if ('found' in change) throw conditionFailed(command.key, change.found);
+    return change;
+  }
+
+  /**
+   * For a cluster with older members, which can only compare one index. Reads the key, and writes on condition that it has
+   * not changed since. Repeats both if it has.
+   */
+  private async changeAfterRead(
+    condition: Condition,
+    command: KeyWrite,
+    options: WriteOptions,
+  ): Promise<Proposed<KeyChanged>> {
+    const { key } = command;
+    const { forward } = options;
+    const index = () => this.machine.keys.get(key)?.index ?? null;
+    let found = await this.node.read(index, { forward, consistency: 'linearizable' });
+    for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+      if (!isMet(condition, found)) throw conditionFailed(key, found);
+      const change = await this.tryChange({ ...command, condition: { index: found } }, options);
+      if (!('found' in change)) return change;
+      ({ found } = change);
+    }
+    const message = `Other clients have changed the key '${key}' too often meanwhile. Nothing was changed. Try again.`;
+    throw new HttpError(503, errorBody('contended', message, { retryable: true }));
+  }
+
+  private async tryChange(
+    command: KeyWrite,
+    options: WriteOptions,
+  ): Promise<Proposed<KeyChanged> | ConditionMissed> {
+    const { index, term, result } = await this.propose<KeyChanged | ConditionMissed>(
+      command,
+      options,
+    );
+    return 'found' in result ? result : { index, term, result };
+  }
+
+  /** @throws HttpError if the store refuses the command; RaftError `older-member` if a member could not apply it */
+  private propose<Result extends KvResult>(
+    command: KvCommand,
+    options: WriteOptions,
+  ): Promise<Proposed<Result>> {
+    const { caller } = options;
+    if (!caller?.limits) return this.proposeChecked(command, options);
+    const key = options.key === undefined ? undefined : ownKey(options.key, caller);
+    return this.owners
+      .checkWrite(command, options)
+      .then(() => this.proposeChecked(command, { ...options, key }));
+  }
+
+  private proposeChecked<Result extends KvResult>(
+    command: KvCommand,
+    options: WriteOptions,
+  ): Promise<Proposed<Result>> {
+    const { features } = this.node;
+    const { lists, trace, forward, key, session, caller } = options;
+    const data = encodeCommand(command, features.has(listsFeature));
+    const hasKeyOwner = key !== undefined && features.has(keyOwnersFeature);
+    const terms = { forward, key, keyOwner: hasKeyOwner ? caller?.owner : undefined, session };
+    let proposed: Promise<Proposed<KvResult>>;
+    if (lists && isKeyCommand(command)) proposed = lists.propose(data, keysOf(command), terms);
+    else if (trace === undefined) proposed = this.proposeAlone(data, terms);
+    else proposed = this.trace.traceWrite(trace, (at) => this.proposeAlone(data, terms, at));
+    return proposed.then(unlessRefused) as Promise<Proposed<Result>>;
+  }
+
+  private proposeAlone(
+    data: Uint8Array,
+    { forward, key, keyOwner, session }: ProposeOptions & Pick<WriteOptions, 'forward'>,
+    placed?: ProposeOptions['placed'],
+  ): Promise<Proposed<KvResult>> {
+    const { node } = this;
+    const feature = featureOf(data);
+    const propose = () => node.propose(data, { forward, key, keyOwner, session, placed });
+    if (feature === null || node.features.has(feature)) return propose();
+    return node.features.require(feature, { forward }).then(propose);
+  }
+}
+
+function unlessRefused(proposed: Proposed<KvResult>): Proposed<KvResult> {
+  if ('refused' in proposed.result) throw refusalError(proposed.result);
+  return proposed;
+}

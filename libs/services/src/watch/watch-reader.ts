@@ -1,0 +1,99 @@
+import type { ResetReason, Selection } from '@quorate/contract';
+import type { Change } from '@quorate/kv';
+import type { Backlog } from './backlog.js';
+import { changeText, type EventText, progressText, resetText } from './event-text.js';
+import type { SelectedState } from './selected-state.js';
+
+/** A read also ends after this many parts, which can be empty. */
+const READ_PARTS = 2000;
+
+/** What one stream sends next: its reset, then its backlog, then progress. */
+export class WatchReader {
+  /** The history has the next changes after this index. null if new changes go straight to the backlog. */
+  behindAfter: number | null = null;
+  /** Why the stream starts with a reset, until that has begun. */
+  dueReset: ResetReason | null = null;
+  #state: { readonly selected: SelectedState; readonly stopKeeping: () => void } | null = null;
+  /** The event that is sent in part: the reset, or the first entry of the backlog. */
+  #event: EventText | null = null;
+  #isProgressDue = false;
+
+  /** @param start the index after which it resumes, or the reason for a reset */
+  constructor(
+    readonly selection: Selection,
+    private readonly clusterId: string,
+    readonly backlog: Backlog,
+    start: number | ResetReason,
+  ) {
+    if (typeof start === 'number') {
+      this.behindAfter = start;
+      // It tells a resumed stream that it has caught up.
+      this.#isProgressDue = true;
+    } else this.dueReset = start;
+  }
+
+  get hasMore(): boolean {
+    if (this.dueReset !== null || this.isInEvent || this.backlog.first !== null) return true;
+    return this.#isProgressDue && this.behindAfter === null;
+  }
+
+  get isInEvent(): boolean {
+    return this.#event !== null;
+  }
+
+  get isInReset(): boolean {
+    return this.#state !== null;
+  }
+
+  /** Includes what it shares with other streams. */
+  get keptBytes(): number {
+    return this.backlog.bytes + (this.#state?.selected.bytes ?? 0);
+  }
+
+  beginReset(
+    { index, reason }: { index: number; reason: ResetReason },
+    selected: SelectedState,
+    stopKeeping: () => void,
+  ): void {
+    this.dueReset = null;
+    this.#state = { selected, stopKeeping };
+    this.#event = resetText({ clusterId: this.clusterId, index }, reason, selected);
+  }
+
+  wantProgress(): void {
+    this.#isProgressDue = true;
+  }
+
+  /** The next piece of the stream, while there is more. It ends after the part with which it reaches `length`. */
+  read(length: number, appliedIndex: number, jsonOf: (change: Change) => string): string {
+    const { clusterId, backlog } = this;
+    if (!this.isInEvent && backlog.first === null) {
+      this.#isProgressDue = false;
+      return progressText({ clusterId, index: appliedIndex });
+    }
+    let text = '';
+    for (let parts = 0; parts < READ_PARTS && text.length < length; parts++) {
+      const { first } = backlog;
+      this.#event ??= first && changeText({ clusterId, index: first.index }, first.changes, jsonOf);
+      if (this.#event === null) break;
+      const { done = false, value } = this.#event.next();
+      text += value;
+      if (done) this.#finishEvent();
+    }
+    return text;
+  }
+
+  close(): void {
+    this.dueReset = null;
+    this.#finishEvent();
+    this.backlog.dropAll();
+  }
+
+  #finishEvent(): void {
+    if (this.#state === null) this.backlog.dropFirst();
+    this.#state?.stopKeeping();
+    this.#state?.selected.close();
+    this.#state = null;
+    this.#event = null;
+  }
+}

@@ -56,12 +56,13 @@ export default [
       codeSplitting: { groups: [{ name: 'part', tags: ['$initial'], maxSize: 400_000 }] },
     },
   },
-  // `quorate/server` has its own Nest, and shares the classes of Quorate with the application.
+  // `quorate/server` has its own Nest, and shares the classes of Quorate with the application. The OpenAPI document finds
+  // the name of a schema by its identity, so the table of routes must use the server's own copy of the contract.
   {
     ...program,
     ...lean,
     input: 'src/server.ts',
-    external: /^@quorate\/(?!contract|nest)/,
+    external: /^@quorate\/(?!contract|nest|services\/routes)/,
     plugins: [...lean.plugins, selfContained],
     output: { ...program.output, codeSplitting: false, cleanDir: false, sourcemap: false },
   },

@@ -1,28 +1,97 @@
 import { type DynamicModule, Module } from '@nestjs/common';
-import type { OpenNode, Surroundings } from '@quorate/embed/internals';
-import { AccessController } from './http/access.controller.js';
-import type { Tokens } from './access/tokens.js';
-import { BatchModule } from './batch/batch.module.js';
-import { ClusterModule } from './cluster/cluster.module.js';
-import { ConfigModule } from './config/config.module.js';
-import { CoordinationModule } from './coordination/coordination.module.js';
-import { EntriesModule } from './entries/entries.module.js';
-import { EventsModule } from './events/events.module.js';
-import { FaultsModule } from './faults/faults.module.js';
-import { GatewayModule } from './gateway/gateway.module.js';
-import { HostModule } from './host/host.module.js';
+import {
+  Certificates,
+  Log,
+  NodeMachine,
+  type OpenNode,
+  type Surroundings,
+} from '@quorate/embed/internals';
+import { RaftModule } from '@quorate/nest';
+import {
+  BatchService,
+  FaultsService,
+  KvService,
+  LeadershipService,
+  LeaseService,
+  LockService,
+  MembershipService,
+  NodeBudget,
+  UsageService,
+  WatchService,
+} from '@quorate/services';
+import { Audit } from './access/audit.js';
+import { Tokens } from './access/tokens.js';
+import { ClusterService } from './cluster/cluster.service.js';
+import { JoinService } from './cluster/join.service.js';
+import { TokenChecks } from './cluster/token-checks.js';
+import { AccessController } from './controllers/access.controller.js';
+import { BatchController } from './controllers/batch.controller.js';
+import { ClusterController } from './controllers/cluster.controller.js';
+import { FaultsController } from './controllers/faults.controller.js';
+import { FormsController } from './controllers/forms.controller.js';
+import { HealthController } from './controllers/health.controller.js';
+import { KeysController } from './controllers/keys.controller.js';
+import { LeadershipController } from './controllers/leadership.controller.js';
+import { LeasesController } from './controllers/leases.controller.js';
+import { LocksController } from './controllers/locks.controller.js';
+import { LogController } from './controllers/log.controller.js';
+import { MembershipController } from './controllers/membership.controller.js';
+import { MetricsController } from './controllers/metrics.controller.js';
+import { NoRouteController } from './controllers/no-route.controller.js';
+import { OpenApiController } from './controllers/openapi.controller.js';
+import { SnapshotsController } from './controllers/snapshots.controller.js';
+import { StatesController } from './controllers/states.controller.js';
+import { TxnController } from './controllers/txn.controller.js';
+import { UsageController } from './controllers/usage.controller.js';
+import { WatchController } from './controllers/watch.controller.js';
+import { NodeGateway } from './gateway/node.gateway.js';
 import { AllowedMethods } from './http/allowed-methods.js';
-import { NoRouteController } from './http/no-route.controller.js';
-import { KvModule } from './kv/kv.module.js';
-import { MetricsModule } from './metrics/metrics.module.js';
-import { OpenApiModule } from './openapi/openapi.module.js';
-import { SnapshotsModule } from './snapshots/snapshots.module.js';
-import { StatesModule } from './states/states.module.js';
-import { WatchModule } from './watch/watch.module.js';
+import { LargeAnswers } from './http/large-answers.js';
+import { CONFIG, OPEN_NODE } from './injection-tokens.js';
+import { TokenComparisonController } from './legacy/token-comparison.controller.js';
+import { RequestCounter } from './metrics/request-counter.js';
+import { ApiDocument } from './openapi/api-document.js';
 
 /** The HTTP and WebSocket interfaces of one member of a cluster. */
-@Module({})
+@Module({
+  // This is also the order of the OpenAPI document.
+  controllers: [
+    AccessController,
+    NoRouteController,
+    KeysController,
+    FormsController,
+    UsageController,
+    BatchController,
+    TxnController,
+    LeasesController,
+    LocksController,
+    WatchController,
+    ClusterController,
+    TokenComparisonController,
+    HealthController,
+    MembershipController,
+    LeadershipController,
+    FaultsController,
+    LogController,
+    SnapshotsController,
+    StatesController,
+    MetricsController,
+    OpenApiController,
+  ],
+  providers: [
+    AllowedMethods,
+    ApiDocument,
+    Audit,
+    ClusterService,
+    JoinService,
+    LargeAnswers,
+    NodeGateway,
+    RequestCounter,
+    TokenChecks,
+  ],
+})
 export class AppModule {
+  /** Provides the node and its services. The client in the node's process uses the same services. */
   static forRoot(
     { config, log, certificates }: Surroundings,
     open: OpenNode,
@@ -30,25 +99,25 @@ export class AppModule {
   ): DynamicModule {
     return {
       module: AppModule,
-      imports: [
-        ConfigModule.forRoot(config, log, certificates, tokens),
-        HostModule.forRoot(open),
-        KvModule,
-        BatchModule,
-        CoordinationModule,
-        WatchModule,
-        ClusterModule,
-        FaultsModule,
-        EntriesModule,
-        SnapshotsModule,
-        StatesModule,
-        EventsModule,
-        GatewayModule,
-        MetricsModule,
-        OpenApiModule,
+      imports: [RaftModule.forNode(open.node)],
+      providers: [
+        { provide: CONFIG, useValue: config },
+        { provide: Log, useValue: log },
+        { provide: Certificates, useValue: certificates },
+        { provide: Tokens, useValue: tokens },
+        { provide: OPEN_NODE, useValue: open },
+        { provide: NodeMachine, useValue: open.machine },
+        { provide: NodeBudget, useValue: open.budget },
+        { provide: KvService, useValue: open.kv },
+        { provide: BatchService, useValue: open.batch },
+        { provide: UsageService, useValue: open.usage },
+        { provide: LeaseService, useValue: open.leases },
+        { provide: LockService, useValue: open.locks },
+        { provide: WatchService, useValue: open.watches },
+        { provide: MembershipService, useValue: open.membership },
+        { provide: LeadershipService, useValue: open.leadership },
+        { provide: FaultsService, useValue: open.faults },
       ],
-      controllers: [AccessController, NoRouteController],
-      providers: [AllowedMethods],
     };
   }
 }

@@ -1,9 +1,10 @@
 import { readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { AccessRole } from '@quorate/contract';
+import { includesRole } from '@quorate/services';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
-import { includes, type Role, roles } from '../src/access/roles.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -19,6 +20,7 @@ class GuardedNode extends HostedNode {
   }
 }
 
+const roles = AccessRole.options;
 const everyone = roles.map((role) => `${role} ${role}-token ${role}-name\n`).join('');
 
 const dir = temporaryFolder(afterAll);
@@ -48,7 +50,7 @@ const refusalOf = (socket: Socket) =>
     socket.on('connect', () => resolve(null)).on('connect_error', resolve);
   });
 
-type Methods = Readonly<Record<string, Role | 'anyone'>>;
+type Methods = Readonly<Record<string, AccessRole | 'anyone'>>;
 
 /** The role that each route needs. HEAD needs the same as GET. */
 const neededRoles: Readonly<Record<string, Methods>> = {
@@ -119,7 +121,7 @@ describe('every route', () => {
       return;
     }
     await failure(toRoute(route, method, {}), 401, 'unauthorized');
-    const lower = roles.filter((role) => !includes(role, needed));
+    const lower = roles.filter((role) => !includesRole(role, needed));
     for (const role of lower) {
       const refusal = await failure(toRoute(route, method, as(`${role}-token`)), 403);
       expect(refusal).toMatchObject({ code: `needs-${needed}`, outcome: 'not-applied' });
@@ -149,7 +151,7 @@ describe('every route', () => {
 });
 
 it('each role may do what it is for', async () => {
-  const send = (role: Role, path: string, method = 'GET') =>
+  const send = (role: AccessRole, path: string, method = 'GET') =>
     node.fetch(path, { method, headers: as(`${role}-token`) });
   await success(send('writer', '/kv/a', 'PUT'));
   await success(send('writer', '/set?key=b&value=1'));

@@ -3,7 +3,7 @@ import { connectDirect } from '@quorate/client/internals';
 import { beforeAll, onTestFinished } from 'vitest';
 import { ownNode } from '../../../libs/embed/src/client/direct-client.js';
 import { openCluster } from '../../../libs/embed/src/client/test/own-nodes.js';
-import type { Services } from '../../../libs/embed/src/services/services.js';
+import type { RunningServices } from '../../../libs/embed/src/node/start-services.js';
 
 /** Stands between a client and its nodes. To lose a request or its answer, it throws. */
 type Link = <T>(route: string, send: () => Promise<T>) => Promise<T>;
@@ -23,7 +23,7 @@ function closing(client: Client): Client {
  * @param urls of the cluster for HTTP, once it has started
  */
 export function clientKinds(urls: () => string[]): [string, OpenClient][] {
-  let follower: Services;
+  let follower: RunningServices;
   beforeAll(async () => {
     const cluster = await openCluster();
     ({ follower } = await cluster.roles());

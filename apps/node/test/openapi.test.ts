@@ -1,11 +1,12 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { Log, readConfig, type StartingNode, startNode } from '@quorate/embed/internals';
+import { routes } from '@quorate/services/routes';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { Program, samplesOf } from '../../../tools/test-kit/index.mjs';
-import { NeedsRole } from '../src/access/roles.js';
+import { NeedsRole } from '../src/access/access.guard.js';
 import { createApp } from '../src/app.js';
-import { ClusterController } from '../src/cluster/cluster.controller.js';
+import { ClusterController } from '../src/controllers/cluster.controller.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -71,6 +72,13 @@ it('the server has no route that is missing in the document', async () => {
   expect(served.toSorted()).toEqual(
     operations.map(({ method, path }) => `${method} ${path}`).toSorted(),
   );
+});
+
+it('each route of the table has a method of a controller with its name and its path', () => {
+  const pattern = (at: string) => at.replace(/\*|:\w+|{\w+}/, '*');
+  const served = operations.map((one) => [one.operationId, pattern(`${one.method} ${one.route}`)]);
+  const listed = Object.entries(routes).map(([name, { at }]) => [name, pattern(at)]);
+  expect(Object.fromEntries(served)).toEqual(Object.fromEntries(listed));
 });
 
 it('a route without a role is refused, also on a node without tokens', async () => {

@@ -11,7 +11,7 @@ import { type RunningNode, startNode } from './node/start-node.js';
 import { untilReady } from './node/until-ready.js';
 import { isVolumeInUse } from './node/waiting-for-volume.js';
 import type { EmbedOptions, ReadyOptions } from './options.js';
-import { clearTimeout, setTimeout } from './services/real-timers.js';
+import { clearTimeout, setTimeout } from './real-timers.js';
 import { StartError } from './start-error.js';
 
 /** Without a majority, the client cannot revoke its leases. They expire then. */

@@ -1,5 +1,5 @@
 export { isUtf8, nextTurn } from './platform.js';
-export type { Change, EndedLease, Holder, StoreWatcher } from './store/changes.js';
+export type { EndedLease, Holder, StoreChange, StoreWatcher } from './store/changes.js';
 export { KvCommandError } from './store/command-bytes.js';
 export { conditionOf, isMet } from './store/condition.js';
 export type { Check, Condition, Operation, Tags } from './store/json-command.js';
@@ -21,8 +21,8 @@ export {
   type KvResult,
   type LeaseExtended,
   type PrefixCleared,
-  refusal,
   type Refusal,
+  refusal,
   type TxnDone,
 } from './store/kv-result.js';
 export { SnapshotReader } from './store/kv-snapshot.js';
@@ -30,14 +30,17 @@ export { KvStateMachine } from './store/kv-state-machine.js';
 export { type Lease, Leases } from './store/leases.js';
 export type { HeldLock, LockRequest } from './store/locks.js';
 export { PackedEntries, type PastEntry } from './store/memory/packed-entries.js';
-export { countKeys } from './store/queries/count-keys.js';
-export { findLargest } from './store/queries/find-largest.js';
 export { leaseContents } from './store/queries/lease-contents.js';
-export { listFolder } from './store/queries/list-folder.js';
-export { keysIn, listKeys, MAX_PAGE_BYTES, type Page } from './store/queries/list-keys.js';
+export {
+  countKeys,
+  keysIn,
+  listKeys,
+  MAX_PAGE_BYTES,
+  type Page,
+  searchKeys,
+} from './store/queries/list-keys.js';
 export { listTree } from './store/queries/list-tree.js';
-export { searchKeys } from './store/queries/search-keys.js';
-export { type Walk, walkOf } from './store/queries/walk-keys.js';
+export { findLargest, listFolder, type Walk, walkOf } from './store/queries/usage.js';
 export { quotaAttributes } from './store/quota.js';
 export { Store, type TimedValue } from './store/store.js';
 export { bytesOf, encodingOf, type StoredBytes, toJson, toStored } from './store/stored-bytes.js';

@@ -9,20 +9,21 @@ export {
   withoutReads,
 } from './batch/batch-answer.js';
 export { BatchService } from './batch/batch-service.js';
-export { Budget, type Reservation } from './budget/budget.js';
-export { NodeBudget } from './budget/node-budget.js';
 export {
+  Budget,
   bytesIn,
   kept,
+  NodeBudget,
   overloaded,
   RequestMemory,
+  type Reservation,
   type Room,
   SMALL_REQUEST_BYTES,
   TINY_REQUEST_BYTES,
-} from './budget/request-memory.js';
-export type { EndingOptions } from './coordination/ending.js';
+} from './budget/budget.js';
 export { LeaseService } from './coordination/lease-service.js';
 export { LockService } from './coordination/lock-service.js';
+export type { EndingOptions } from './coordination/write-ending.js';
 export { describeMembers } from './observe/events/describe-members.js';
 export { describe } from './observe/events/describe.js';
 export { eventBatch } from './observe/events/event-batch.js';
@@ -36,23 +37,26 @@ export { MetricsSampler } from './observe/viewers/metrics-sampler.js';
 export { StatusFrames } from './observe/viewers/status-frames.js';
 export { storeMetrics } from './observe/viewers/store-metrics.js';
 export { Viewer } from './observe/viewers/viewer.js';
-export { type Caller, outsideLimits } from './requests/caller.js';
-export type { RequestHeaders } from './requests/entity-tags.js';
 export {
-  encodeKeyList,
-  foundValue,
-  keyList,
-  txnAnswer,
-  valueAnswer,
-} from './requests/kv-answers.js';
-export { writeOptions } from './requests/kv-options.js';
+  type Caller,
+  checkRead,
+  checkRole,
+  checkUser,
+  includesRole,
+  mayRead,
+  mayWrite,
+  notForLimited,
+  type Users,
+} from './requests/caller.js';
+export { encodeKeyList, foundValue, txnAnswer, valueAnswer } from './requests/kv-answers.js';
 export { KvService } from './requests/kv-service.js';
-export { checkRead, mayRead, mayWrite } from './requests/limits.js';
 export { knownHttpError, leaderOf, raftHttpError } from './requests/raft-http-error.js';
-export type { WriteOptions } from './requests/request-options.js';
+export { type WriteOptions, writeOptions } from './requests/request-options.js';
 export { WriteLists } from './requests/write-lists.js';
+export { route } from './router/router.js';
+export { createServices, type Services } from './services.js';
 export { UsageService } from './usage/usage-service.js';
 export { endText, retryText } from './watch/event-text.js';
 export type { WatchSink } from './watch/sender.js';
 export { type Watch, WatchHub, watchTickMs } from './watch/watch-hub.js';
-export { watchRequest } from './watch/watch-request.js';
+export { watchRequest, WatchService } from './watch/watch-service.js';

@@ -1,10 +1,9 @@
 import type { CanActivate, ExecutionContext } from '@nestjs/common';
-import type { Reflector } from '@nestjs/core';
+import { Reflector } from '@nestjs/core';
 import { errorBody, HttpError, type OriginGuard, type Token } from '@quorate/http';
+import { checkUser, type Users } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import type { Audit } from './audit.js';
-import { ForLimited, notForLimited } from './limited.js';
-import { checkRole, isChanging, NeedsRole, type Role } from './roles.js';
 import type { Tokens } from './tokens.js';
 
 declare module 'fastify' {
@@ -14,6 +13,14 @@ declare module 'fastify' {
     /** Kept for the audit, because `ip` is no longer known when the client has closed its connection. */
     senderAddress?: string;
   }
+}
+
+/** Who may use a route. */
+export const NeedsRole = Reflector.createDecorator<Users | undefined>();
+
+/** Whether a route for these users may change something, even if its method is GET. */
+export function isChanging({ role }: Users): boolean {
+  return role === 'writer' || role === 'operator';
 }
 
 const safeMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);
@@ -33,14 +40,13 @@ export class AccessGuard implements CanActivate {
     // `GuardedIoAdapter` checks a WebSocket when it connects.
     if (context.getType() === 'ws') return true;
     const request = context.switchToHttp().getRequest<FastifyRequest>();
-    const needed = this.reflector.get(NeedsRole, context.getHandler());
-    if (needed === undefined) throw forbidden('This route has no role. Declare it with @Endpoint.');
+    const users = this.reflector.get(NeedsRole, context.getHandler());
+    if (users === undefined) throw forbidden('This route has no role. Declare it with @Endpoint.');
 
     request.token = this.tokens?.inHeader(request.headers.authorization) ?? undefined;
     request.senderAddress = request.ip;
     try {
-      this.checkSender(request, needed);
-      if (request.token?.limits && needed !== 'anyone') this.checkLimited(context);
+      this.checkSender(request, users);
     } catch (error) {
       // Strangers must not be able to fill the log.
       if (request.token !== undefined) this.audit.recordFailure(request, error);
@@ -48,24 +54,19 @@ export class AccessGuard implements CanActivate {
     }
 
     // Fastify handles HEAD like GET, but HEAD must not change anything, and some GET routes do.
-    if (request.method === 'HEAD' && isChanging(needed)) throw this.methods.refusal(request);
+    if (request.method === 'HEAD' && isChanging(users)) throw this.methods.refusal(request);
     return true;
   }
 
-  private checkSender(request: FastifyRequest, needed: Role | 'anyone'): void {
+  private checkSender(request: FastifyRequest, users: Users): void {
     const refusal = this.origins.refusal(
       request,
-      isChanging(needed) || !safeMethods.has(request.method),
+      isChanging(users) || !safeMethods.has(request.method),
     );
     if (refusal !== null) throw forbidden(refusal);
-    if (this.tokens === null || needed === 'anyone') return;
+    if (this.tokens === null || users.role === 'anyone') return;
     if (request.token === undefined) throw unauthorized(request);
-    checkRole(request.token, needed);
-  }
-
-  private checkLimited(context: ExecutionContext): void {
-    const use = this.reflector.get(ForLimited, context.getHandler()) ?? 'refused';
-    if (use === 'refused') throw notForLimited;
+    checkUser(request.token, users);
   }
 }
 

@@ -1,13 +1,17 @@
-import { Injectable } from '@nestjs/common';
-import type { BatchRequest } from '@quorate/contract';
+import {
+  Injectable,
+  type CallHandler,
+  type ExecutionContext,
+  type NestInterceptor,
+} from '@nestjs/common';
+import { maxKeyBytes, type BatchRequest } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
-import type { EndingOptions, Outcome } from '@quorate/services';
+import type { RawQuery } from '@quorate/http';
+import { checkRole, type EndingOptions, type Outcome } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
+import { from, lastValueFrom, type Observable } from 'rxjs';
 import { httpErrorOf } from '../http-error-of.js';
 import { withCaller } from './caller.js';
-import { describeRemoval, describeRequest } from './describe-request.js';
-import { removedKeys } from './removed-keys.js';
-import { checkRole } from './roles.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -96,4 +100,83 @@ export function withEnding<Query extends EndingOptions>(
     if (owner !== request.token?.owner) request.endedOwner = owner;
   };
   return { ...withCaller(request, query), onEnded };
+}
+
+/** Logs each request of a route. It runs after the guard, so strangers cannot fill the log. */
+@Injectable()
+export class AuditInterceptor implements NestInterceptor {
+  constructor(private readonly audit: Audit) {}
+
+  intercept(context: ExecutionContext, next: CallHandler<unknown>): Observable<unknown> {
+    const request = context.switchToHttp().getRequest<FastifyRequest>();
+    return from(this.audit.record(request, lastValueFrom(next.handle())));
+  }
+}
+
+/** The keys that an operation has removed. If its outcome is unknown, the keys that it may have removed. */
+function removedKeys(operation: BatchRequest['operations'][number], outcome: Outcome): string[] {
+  if (operation.type !== 'remove' && operation.type !== 'txn') return [];
+  const isUnknown = 'error' in outcome && outcome.error.outcome === 'unknown';
+  if (operation.type === 'remove') return isUnknown || hasRemoved(outcome) ? [operation.key] : [];
+
+  const { then = [], else: otherwise = [] } = operation;
+  if (isUnknown) {
+    return [...then, ...otherwise].filter(({ type }) => type === 'remove').map(({ key }) => key);
+  }
+  if (!('succeeded' in outcome)) return [];
+  return (outcome.succeeded ? then : otherwise)
+    .filter(({ type }, i) => type === 'remove' && hasRemoved(outcome.results[i] ?? {}))
+    .map(({ key }) => key);
+}
+
+function hasRemoved(result: object): boolean {
+  return 'existed' in result && result.existed === true;
+}
+
+/** What a request is aimed at. The other parameters of a refused request are unchecked: values, secrets or padding. */
+const targets = ['key', 'name', 'prefix', 'all', 'to', 'nodeId'];
+const MAX_INVALID_BYTES = 1000;
+const MAX_LISTED_KEYS = 10;
+
+/**
+ * Describes a request as the node has understood it. Each part is shortened on its own, so padding in one part cannot
+ * push another out of the line.
+ * @param status of the answer
+ */
+function describeRequest(request: FastifyRequest, status: number): string {
+  const isRefused = status === 400 || status === 403;
+  const query = Object.entries(request.query as RawQuery)
+    .filter(([name]) => (isRefused ? targets.includes(name) : name !== '_'))
+    .map(([name, value]) => `${word(name)}=${word(String(value))}`)
+    .join('&');
+  return `${routeOf(request)}${query && `?${query}`} ${bodyOf(request, status)}`.trimEnd();
+}
+
+function describeRemoval(request: FastifyRequest, keys: readonly string[]): string {
+  const listed = keys.slice(0, MAX_LISTED_KEYS).map(word).join(' ');
+  const rest = keys.length > MAX_LISTED_KEYS ? ' …' : '';
+  return `${routeOf(request)} removes ${keys.length} keys (${listed}${rest})`;
+}
+
+function routeOf({ method, routeOptions: { url = '' }, params }: FastifyRequest): string {
+  const values = params as Readonly<Record<string, string>>;
+  return `${method} ${url.replace(/:\w+|\*/g, (name) => word(values[name.replace(':', '')] ?? ''))}`;
+}
+
+/** The fields of a form are in the query. */
+function bodyOf({ body, rawBody }: FastifyRequest, status: number): string {
+  if (status === 400) return rawBody?.toString('utf8', 0, MAX_INVALID_BYTES) ?? '';
+  if (status === 403 || body === undefined) return '';
+  return JSON.stringify(body, (_name, value: unknown) =>
+    typeof value === 'string' ? shortened(value) : value,
+  );
+}
+
+/** Without spaces and separators, a user's text cannot look like another part of the line. */
+function word(text: string): string {
+  return shortened(text).replace(/[\s%&?]/g, encodeURIComponent);
+}
+
+function shortened(text: string): string {
+  return text.length > maxKeyBytes ? `${text.slice(0, maxKeyBytes)}…` : text;
 }

@@ -18,7 +18,7 @@ export class Tokens {
   #digest = '';
   #ignoredLines: number[] = [];
   #isFileInvalid = false;
-  readonly #listeners: (() => void)[] = [];
+  readonly #listeners = new Set<() => void>();
 
   /**
    * @param ended stops following the file
@@ -68,9 +68,10 @@ export class Tokens {
     return this.#tokens.find(({ digest }) => digest.equals(token.digest)) ?? null;
   }
 
-  /** Calls the listener after each change of the tokens. */
-  onChange(listener: () => void): void {
-    this.#listeners.push(listener);
+  /** Calls the listener after each change of the tokens. Returns a function that removes the listener. */
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
   }
 
   /** Keeps the present tokens if the file is wrong. */

@@ -1,10 +1,11 @@
-import type { RequestOptions } from 'node:https';
+import http, { type IncomingMessage } from 'node:http';
+import https, { type RequestOptions } from 'node:https';
+import { json } from 'node:stream/consumers';
 import { ErrorBody, type NodeStatus } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { RaftError } from '@quorate/raft';
 import { raftHttpError } from '@quorate/services';
 import { z } from 'zod';
-import { type NodeResponse, askNode } from './ask-node.js';
 
 /** A leadership transfer ends within an election timeout, with or without success. */
 const TIMEOUT_MS = 15_000;
@@ -66,4 +67,25 @@ async function isNodeAt(
   } catch {
     return false;
   }
+}
+
+interface NodeResponse {
+  readonly status: number;
+  readonly body: unknown;
+}
+
+/** Sends a request to the HTTP port of another node. `fetch` has no option for an authority. */
+async function askNode(
+  url: string,
+  options: RequestOptions,
+  timeoutMs: number,
+): Promise<NodeResponse> {
+  const { request } = url.startsWith('https:') ? https : http;
+  const signal = AbortSignal.timeout(timeoutMs);
+  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url, { ...options, agent: false, signal }, resolve)
+      .on('error', reject)
+      .end();
+  });
+  return { status: answer.statusCode ?? 502, body: await json(answer) };
 }

@@ -2,8 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { AutopilotStatus, NodeStatus } from '@quorate/contract';
 import type { Config, OpenNode } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
-import { CONFIG } from '../config/config.module.js';
-import { OPEN_NODE } from '../host/host.module.js';
+import { CONFIG, OPEN_NODE } from '../injection-tokens.js';
 import { versions } from '../version.js';
 import { TokenChecks } from './token-checks.js';
 

@@ -5,7 +5,7 @@ import { badRequest, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
 import { MembershipService, raftHttpError } from '@quorate/services';
-import { CONFIG } from '../config/config.module.js';
+import { CONFIG } from '../injection-tokens.js';
 
 @Injectable()
 export class JoinService {

@@ -4,11 +4,11 @@ import {
   type OnApplicationBootstrap,
   type OnModuleDestroy,
 } from '@nestjs/common';
-import type { NodeStatus, TokenCheck, TokenComparison } from '@quorate/contract';
+import type { NodeStatus, TokenCheck } from '@quorate/contract';
 import type { OpenNode } from '@quorate/embed/internals';
 import { exchangeDigests } from '@quorate/raft/internals';
 import { Tokens } from '../access/tokens.js';
-import { OPEN_NODE } from '../host/host.module.js';
+import { OPEN_NODE } from '../injection-tokens.js';
 
 const INTERVAL_MS = 5000;
 /** The digest of a node without tokens. */
@@ -48,11 +48,6 @@ export class TokenChecks implements OnApplicationBootstrap, OnModuleDestroy {
       isTokensFileInvalid: this.tokens.isFileInvalid,
       ignoredTokenLines: this.tokens.ignoredLines,
     };
-  }
-
-  /** For a member of 0.2. It shows a missing `answer` as unknown. */
-  get olderAnswer(): TokenComparison {
-    return { id: this.open.node.status.id, ...(this.tokens === null && { answer: null }) };
   }
 
   private resultOf(id: string): TokenCheck['tokens'] {

@@ -7,23 +7,20 @@ import {
   WebSocketServer,
 } from '@nestjs/websockets';
 import { type ClientToNode, maxKeyBytes, type NodeToClient, Resume } from '@quorate/contract';
-import { Log, Watches } from '@quorate/embed/internals';
-import { KvStateMachine } from '@quorate/kv';
+import { Log, type OpenNode } from '@quorate/embed/internals';
 import {
+  eventBatch,
   KeySubscription,
   MetricsHistory,
   MetricsSampler,
-  NodeBudget,
   StatusFrames,
   storeMetrics,
-  TraceService,
   Viewer,
 } from '@quorate/services';
 import type { Server } from 'socket.io';
 import { z } from 'zod';
 import { ClusterService } from '../cluster/cluster.service.js';
-import { EventFeed } from '../events/event-feed.js';
-import { RaftService } from '@quorate/nest';
+import { OPEN_NODE } from '../injection-tokens.js';
 import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';
 import { isFlooded, isIdle, type NodeSocket } from './node-socket.js';
@@ -54,24 +51,17 @@ export class NodeGateway
   #sentSeq = 0;
 
   constructor(
-    @Inject(RaftService) private readonly raft: RaftService,
+    @Inject(OPEN_NODE) private readonly open: OpenNode,
     private readonly cluster: ClusterService,
-    private readonly events: EventFeed,
-    private readonly trace: TraceService,
-    private readonly machine: KvStateMachine,
     private readonly log: Log,
-    private readonly budget: NodeBudget,
-    private readonly watches: Watches,
   ) {
-    this.#frames = new StatusFrames(events.run, machineClock());
+    this.#frames = new StatusFrames(open.run, machineClock());
   }
 
   onApplicationBootstrap(): void {
-    const read = () => ({
-      ...this.raft.node.metrics(),
-      store: storeMetrics(this.machine, this.watches.hub, this.budget),
-    });
-    const sampler = new MetricsSampler(this.events.run, read, this.#process, performance.now());
+    const { node, store, watches, budget, run } = this.open;
+    const read = () => ({ ...node.metrics(), store: storeMetrics(store, watches.hub, budget) });
+    const sampler = new MetricsSampler(run, read, this.#process, performance.now());
     this.#metrics = new MetricsHistory({
       next: (now) => this.log.attempt('sampling the metrics', () => sampler.next(now)),
       stop: () => sampler.stop(),
@@ -85,7 +75,7 @@ export class NodeGateway
 
   handleConnection(socket: NodeSocket): void {
     const { size } = this.server.sockets.sockets;
-    const memory = size <= MAX_SOCKETS ? this.budget.streams.reserve(SOCKET_BYTES) : null;
+    const memory = size <= MAX_SOCKETS ? this.open.budget.streams.reserve(SOCKET_BYTES) : null;
     if (memory !== null) {
       socket.once('disconnect', () => memory.release());
       return;
@@ -112,7 +102,7 @@ export class NodeGateway
       return;
     }
     this.#viewers.get(socket)?.leave();
-    this.#viewers.set(socket, new Viewer(socket, this.events, resume.data));
+    this.#viewers.set(socket, new Viewer(socket, eventsOf(this.open), resume.data));
     this.#loop ??= this.startUpdates();
     if (resume.data.pastMetrics === true) {
       socket.emit('past-metrics', { at: performance.now(), samples: this.#metrics?.samples ?? [] });
@@ -126,7 +116,7 @@ export class NodeGateway
     const viewer = this.#viewers.get(socket);
     const on = Switch.safeParse(message);
     if (!on.success || viewer === undefined) socket.disconnect(true);
-    else viewer.follow(on.data ? this.trace.open() : null);
+    else viewer.follow(on.data ? this.open.trace.open() : null);
   }
 
   @SubscribeMessage('keys')
@@ -135,7 +125,7 @@ export class NodeGateway
     const prefix = Prefix.safeParse(message);
     if (!prefix.success || viewer === undefined) socket.disconnect(true);
     else if (prefix.data === null) viewer.subscribe(null);
-    else viewer.subscribe(new KeySubscription(this.machine, prefix.data));
+    else viewer.subscribe(new KeySubscription(this.open.store, prefix.data));
   }
 
   private startUpdates(): PacedLoop {
@@ -144,7 +134,7 @@ export class NodeGateway
     this.#process.start();
     return new PacedLoop(
       () => this.log.attempt('updating the dashboards', () => this.sendUpdate()),
-      () => this.events.lastSeq !== this.#sentSeq,
+      () => this.open.node.lastEventSeq !== this.#sentSeq,
     );
   }
 
@@ -155,11 +145,21 @@ export class NodeGateway
   private sendUpdate(): void {
     const idle = [...this.#viewers].filter(([socket]) => isIdle(socket));
     const now = performance.now();
-    this.#sentSeq = this.events.lastSeq;
+    this.#sentSeq = this.open.node.lastEventSeq;
     const { status } = this.cluster;
     const frame = this.#frames.next(now, status);
     if (frame !== null) this.server.to(WATCHING).volatile.emit('status', frame);
     const metrics = this.#metrics?.next(now) ?? null;
     for (const [, viewer] of idle) viewer.send({ now, appliedIndex: status.appliedIndex, metrics });
   }
+}
+
+function eventsOf({ node, run }: OpenNode) {
+  return {
+    run,
+    get lastSeq() {
+      return node.lastEventSeq;
+    },
+    after: (seq: number, limit: number) => eventBatch(node, run, seq, limit),
+  };
 }

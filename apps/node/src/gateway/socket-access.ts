@@ -1,10 +1,9 @@
 import type { ClientToNode } from '@quorate/contract';
 import { errorBody, HttpError, type Token } from '@quorate/http';
-import { checkRead, mayRead } from '@quorate/services';
+import { checkRead, mayRead, notForLimited } from '@quorate/services';
 import type { Server, Socket } from 'socket.io';
 import { isFlooded } from './node-socket.js';
 import { accessOf } from '../access/caller.js';
-import { notForLimited } from '../access/limited.js';
 import type { Tokens } from '../access/tokens.js';
 
 /** Throws an HttpError if a limited token may not send this message. */

@@ -4,15 +4,12 @@ import type { Socket } from 'node:net';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { requestIdHeader, requestIdIn } from '@quorate/contract';
 import type { Certificate } from '@quorate/embed/internals';
-import { type OriginGuard, parseQuery, toHttpError, WebRequest } from '@quorate/http';
+import { parseQuery, toHttpError, WebRequest, type OriginGuard } from '@quorate/http';
 import { NodeBudget } from '@quorate/services';
 import type { FastifyHttpOptions, FastifyInstance } from 'fastify';
-import { AcceptFirst } from './accept-first.js';
-import { installRawBodies } from './bodies/raw-body.js';
-import { answerToBroken } from './broken-request.js';
-import { ConnectionLimit } from './connection-limit.js';
-import { Connection } from './connection.js';
-import { Descriptors } from './descriptors.js';
+import { installRawBodies } from './bodies.js';
+import { ConnectionLimit, Descriptors } from './connection-limit.js';
+import { answerToBroken, Connection } from './connection.js';
 import { sendError } from './error-filter.js';
 import { installRequestMemory } from './request-memory.js';
 
@@ -115,4 +112,47 @@ function guardAgainstCaches(server: FastifyInstance): void {
     void reply.header('cache-control', 'no-store');
     done();
   });
+}
+
+/** Clients that never stop connecting must not hold up the others for longer. */
+const MAX_WAIT_MS = 200;
+
+/**
+ * Lets requests wait while clients are connecting. Node.js accepts one connection in each turn of its event loop, and a
+ * busy turn takes milliseconds. After a failover, when all clients connect at once, the last client would wait for a
+ * second. While the requests wait, the turns are short.
+ */
+export class AcceptFirst {
+  readonly #waiting: (() => void)[] = [];
+  /** When the first of these clients connected; null while no client connects. */
+  #since: number | null = null;
+  #hasConnected = false;
+
+  constructor(
+    server: Server,
+    private readonly now = () => performance.now(),
+  ) {
+    server.on('connection', () => {
+      this.#hasConnected = true;
+      if (this.#since !== null) return;
+      this.#since = this.now();
+      setImmediate(this.#endTurn);
+    });
+  }
+
+  /** Calls `proceed` now, or when no client is connecting. */
+  wait(proceed: () => void): void {
+    if (this.#since === null) proceed();
+    else this.#waiting.push(proceed);
+  }
+
+  #endTurn = (): void => {
+    if (this.#since !== null && this.#hasConnected && this.now() - this.#since < MAX_WAIT_MS) {
+      this.#hasConnected = false;
+      setImmediate(this.#endTurn);
+      return;
+    }
+    this.#since = null;
+    for (const proceed of this.#waiting.splice(0)) proceed();
+  };
 }

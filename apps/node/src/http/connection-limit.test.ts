@@ -6,7 +6,7 @@ import { NodeBudget } from '@quorate/services';
 import type { FastifyInstance } from 'fastify';
 import { expect, it, onTestFinished } from 'vitest';
 import { createAdapter } from './adapter.js';
-import { holdConnection } from './lasting.guard.js';
+import { holdConnection } from './connection-limit.js';
 
 const get = (path: string) => `GET ${path} HTTP/1.1\r\nhost: localhost\r\n\r\n`;
 

@@ -1,11 +1,13 @@
+import { readFileSync } from 'node:fs';
 import type { Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { Server as TlsServer } from 'node:tls';
+import type { CanActivate } from '@nestjs/common';
 import { errorBody, HttpError } from '@quorate/http';
 import type { NodeBudget, Reservation } from '@quorate/services';
-import { rawAnswer } from './broken-request.js';
-import { Connection } from './connection.js';
-import type { Descriptors } from './descriptors.js';
+import type { FastifyReply } from 'fastify';
+import { Connection, rawAnswer } from './connection.js';
+import { whenSent } from './request-memory.js';
 
 /** A socket, its parser, and one tiny request with its answer, or the request of a stream. */
 const PLAIN_BYTES = 16 * 1024;
@@ -34,17 +36,17 @@ interface Client {
 
 /**
  * Keeps the connections of clients within the budget and the file descriptors. At the limit, a new connection replaces
- * the oldest idle one. It is refused only if there is none.
+ * the oldest idle connection. It is refused only if no connection is idle.
  */
 export class ConnectionLimit {
-  /** The clients by their TCP socket. The next one to check for idleness comes first. */
+  /** The clients by their TCP socket. The next client to check for idleness comes first. */
   readonly #clients = new Map<Socket, Client>();
   /** The clients in a TLS handshake, by remote address. No other public property links a TLS socket to its TCP socket. */
   readonly #handshakes = new Map<string, Client>();
   readonly #lasting = new Set<Socket>();
-  /** Those beyond the limit, by their TCP socket, oldest first. */
+  /** The clients beyond the limit, by their TCP socket, oldest first. */
   readonly #refused = new Map<Socket, Client>();
-  /** Their sockets that carry HTTP. */
+  /** The sockets of refused clients that carry HTTP. */
   readonly #refusedSockets = new WeakSet<Socket>();
   readonly #isSecure: boolean;
 
@@ -161,4 +163,56 @@ export class ConnectionLimit {
 
 function remoteOf({ remoteAddress, remotePort }: Socket): string {
   return `${remoteAddress} ${remotePort}`;
+}
+
+/** Lets a request keep its connection without end. Returns false while such requests have all that they may take. */
+export function holdConnection(reply: FastifyReply): boolean {
+  const { connections } = reply.server;
+  const { socket } = reply.request;
+  if (!connections.hold(socket)) return false;
+  whenSent(reply, () => connections.release(socket));
+  return true;
+}
+
+export const lastingGuard: CanActivate = {
+  canActivate(context) {
+    if (holdConnection(context.switchToHttp().getResponse<FastifyReply>())) return true;
+    throw tooManyConnections;
+  },
+};
+
+/** For the program, the log, snapshots, downloads and the connections of peers. */
+const SPARE_DESCRIPTORS = 256;
+/** An operator can change the limit of a running process. */
+const REREAD_MS = 1000;
+
+/** How many of this process's file descriptors its clients may take. */
+export class Descriptors {
+  #limit = limitOnLinux() ?? limitInReport();
+  #readAt = performance.now();
+
+  get forClients(): number {
+    if (performance.now() - this.#readAt > REREAD_MS) {
+      this.#readAt = performance.now();
+      this.#limit = limitOnLinux() ?? this.#limit;
+    }
+    return Math.max(this.#limit - SPARE_DESCRIPTORS, Math.floor(this.#limit / 2));
+  }
+}
+
+function limitOnLinux(): number | null {
+  try {
+    const limits = readFileSync('/proc/self/limits', 'latin1');
+    return Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Infinity);
+  } catch {
+    return null;
+  }
+}
+
+/** Making a report is slow. Windows has no such limit. */
+function limitInReport(): number {
+  const report: { readonly userLimits?: { readonly open_files?: { readonly soft: unknown } } } =
+    process.report.getReport();
+  const soft = report.userLimits?.open_files?.soft;
+  return typeof soft === 'number' ? soft : Infinity;
 }

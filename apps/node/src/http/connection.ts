@@ -1,7 +1,8 @@
-import type { ServerResponse } from 'node:http';
+import { maxHeaderSize, STATUS_CODES, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { type NodeBudget, overloaded, RequestMemory } from '@quorate/services';
-import { rawAnswer } from './broken-request.js';
+import { badRequest, errorBody, HttpError } from '@quorate/http';
+import { overloaded, RequestMemory, type NodeBudget } from '@quorate/services';
+import type { FastifyRequest } from 'fastify';
 
 /** The objects of a request that waits for its turn. */
 const WAITING_REQUEST_BYTES = 4 * 1024;
@@ -78,8 +79,8 @@ export class Connection {
   }
 
   /**
-   * Ends the connection with the refusal of a broken request, after the answers to all complete ones. If it came
-   * earlier, the client would take it for the answer to a write that is applied.
+   * Ends the connection with the refusal of a broken request, after the answers to all complete requests. If the refusal
+   * came earlier, the client would take it for the answer to a write that is applied.
    */
   endWith(refusal: string): void {
     if (this.#isEnding) return;
@@ -98,5 +99,52 @@ export class Connection {
     // The server follows the events of the socket. `resume` is emitted a tick late, even after another `pause()`.
     if (this.socket.isPaused()) this.socket.emit('pause');
     else this.socket.pause();
+  }
+}
+
+/** The whole answer to a request that is not valid HTTP or did not arrive in time. No controller receives it. */
+export function answerToBroken({ code }: NodeJS.ErrnoException): string {
+  return rawAnswer(brokenRequest(code));
+}
+
+/** The last answer on a connection, as it is written to the socket. */
+export function rawAnswer({ status, body }: HttpError): string {
+  const json = JSON.stringify(body);
+  return (
+    `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\nconnection: close\r\n` +
+    (status === 429 ? 'retry-after: 1\r\n' : '') +
+    `content-type: application/json\r\ncontent-length: ${Buffer.byteLength(json)}\r\n\r\n${json}`
+  );
+}
+
+function brokenRequest(code: string | undefined): HttpError {
+  switch (code) {
+    case 'HPE_HEADER_OVERFLOW': {
+      const message = `The URL and the headers together are longer than ${maxHeaderSize} bytes. Nothing was changed. Shorten them.`;
+      return new HttpError(431, errorBody('header-too-large', message));
+    }
+    case 'ERR_HTTP_REQUEST_TIMEOUT': {
+      const message =
+        'The request did not arrive completely in time. Nothing was changed. Send it again.';
+      return new HttpError(408, errorBody('request-timeout', message, { retryable: true }));
+    }
+    case 'HPE_INVALID_URL':
+      return badRequest('The URL has a character that must be percent-encoded.');
+    default:
+      return badRequest('The request is not valid HTTP/1.1.');
+  }
+}
+
+/** Waits for work that may take minutes. Meanwhile, the connection is not closed for being idle. */
+export async function withoutIdleTimeout<T>(
+  { raw: { socket } }: FastifyRequest,
+  work: Promise<T>,
+): Promise<T> {
+  const { timeout = 0 } = socket;
+  socket.setTimeout(0);
+  try {
+    return await work;
+  } finally {
+    socket.setTimeout(timeout);
   }
 }

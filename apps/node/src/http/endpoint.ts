@@ -1,39 +1,60 @@
-import { applyDecorators, HttpCode, UseGuards, UseInterceptors } from '@nestjs/common';
+import {
+  applyDecorators,
+  HttpCode,
+  type RouteParamMetadata,
+  UseGuards,
+  UseInterceptors,
+} from '@nestjs/common';
+import { PARAMTYPES_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
+import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import { ApiBearerAuth, ApiExtension, ApiOperation, ApiResponse } from '@nestjs/swagger';
+import { ConditionFailedBody, ErrorBody, NoQuery } from '@quorate/contract';
+import type { Route } from '@quorate/services/routes';
 import type { z } from 'zod';
-import { AuditInterceptor } from '../access/audit.interceptor.js';
-import { ForLimited, type LimitedUse, limitedUses } from '../access/limited.js';
-import { isChanging, NeedsRole } from '../access/roles.js';
-import { ApiErrors, type ErrorStatus } from './api-errors.js';
-import { lastingGuard } from './lasting.guard.js';
+import { isChanging, NeedsRole } from '../access/access.guard.js';
+import { AuditInterceptor } from '../access/audit.js';
+import { jsonBody } from './bodies.js';
+import { lastingGuard } from './connection-limit.js';
 import type { RouteSettings } from './route-settings.js';
 
-/** Who may use a route. Requests to a route of operators are written to the log. */
-type Users =
-  | { readonly role: 'reader' | 'writer'; readonly limited: LimitedUse }
-  | { readonly role: 'operator' | 'anyone'; readonly limited?: never };
-
-export interface EndpointOptions {
-  readonly summary: string;
-  /** How the body is read, for example `jsonBody()`. By default, a body is discarded. */
+/** What only HTTP needs to know about a route. */
+interface HttpDetails {
+  /** How the body is read. Default: `jsonBody()` if the route has a schema for it. Otherwise a body is discarded. */
   readonly body?: MethodDecorator;
-  /** The schema of a JSON answer, or the description of another one, for example `content('text/plain')`. */
-  readonly answer: z.ZodType | MethodDecorator;
-  /** The status of a successful answer. Default 200. */
-  readonly status?: number;
+  /** Describes the answer of a route that has no schema for it, for example `content('text/plain')`. */
+  readonly answer?: z.ZodType | MethodDecorator;
   /** Whether the request can keep its connection for as long as the client likes. */
   readonly lasts?: boolean;
-  /** In addition to those of the guard, the pipe and the body. */
+  /** In addition to the errors of the guard, the pipe and the body. */
   readonly errors?: readonly ErrorStatus[];
 }
 
-/** Declares a route to the guard, the audit and the OpenAPI document. The guard refuses a route without it. */
-export function Endpoint(options: EndpointOptions & Users): MethodDecorator {
-  const { summary, role, limited, body, answer, status = 200, errors = [] } = options;
-  const settings: RouteSettings = { changesState: isChanging(role), takesBody: body !== undefined };
+const limitedUses = {
+  checked: 'A limited token can use only its own part.',
+  allowed: 'A limited token can use it.',
+  refused: 'A limited token is refused.',
+};
+
+/**
+ * Declares a route of the table to the guard, the pipe, the audit and the OpenAPI document. The guard refuses a method
+ * without this decorator. Requests to a route of operators are written to the log.
+ */
+export function Endpoint(
+  route: Route,
+  summary: string,
+  details: HttpDetails = {},
+): MethodDecorator {
+  const { users, status = 200 } = route;
+  const { role, limited } = users;
+  const { body = route.body && jsonBody(), answer = route.answer, errors = [] } = details;
+  const settings: RouteSettings = {
+    changesState: isChanging(users),
+    takesBody: body !== undefined,
+  };
   const decorators: MethodDecorator[] = [
-    NeedsRole(role),
+    NeedsRole(users),
+    WithSchemas(route),
     RouteConfig(settings),
     HttpCode(status),
     ApiOperation({
@@ -44,18 +65,47 @@ export function Endpoint(options: EndpointOptions & Users): MethodDecorator {
     ApiExtension('x-role', role),
     typeof answer === 'function'
       ? answer
-      : ApiResponse({ status, description: 'Success.', standardSchema: answer }),
+      : ApiResponse({ status, description: 'Success.', ...(answer && { standardSchema: answer }) }),
     ApiErrors(400, 403, 408, 429, 431, ...errors),
   ];
   if (role !== 'anyone') decorators.push(ApiBearerAuth(), ApiErrors(401));
-  if (limited !== undefined) {
-    decorators.push(ForLimited(limited), ApiExtension('x-limited', limited));
-  }
-  if (options.lasts === true) decorators.push(UseGuards(lastingGuard));
+  if (limited !== undefined) decorators.push(ApiExtension('x-limited', limited));
+  if (details.lasts === true) decorators.push(UseGuards(lastingGuard));
   // In this order, the audit also logs a request whose body is refused.
   if (role === 'operator') decorators.push(UseInterceptors(AuditInterceptor));
   if (body !== undefined) decorators.push(body, ApiErrors(413, 415));
   return applyDecorators(...decorators);
+}
+
+/**
+ * Gives `@Param()`, `@Query()` and `@Body()` the schemas of the route, as if each had the option `schema`. A method
+ * without `@Query()` gets such a parameter at its end, so that every route refuses unknown parameters.
+ */
+function WithSchemas({ params, query = NoQuery, body }: Route): MethodDecorator {
+  const { PARAM, QUERY, BODY } = RouteParamtypes;
+  return (target, name) => {
+    // The key of a parameter is its kind and its position.
+    let args = (Reflect.getMetadata(ROUTE_ARGS_METADATA, target.constructor, name) ?? {}) as Record<
+      string,
+      RouteParamMetadata
+    >;
+    if (!Object.keys(args).some((key) => key.startsWith(`${QUERY}:`))) {
+      const types = Reflect.getMetadata(PARAMTYPES_METADATA, target, name) as unknown[];
+      const added = { index: types.length, pipes: [] };
+      args = { [`${QUERY}:${added.index}`]: added, ...args };
+      Reflect.defineMetadata(PARAMTYPES_METADATA, [...types, Object], target, name);
+    }
+    for (const [kind, schema] of [
+      [PARAM, params],
+      [QUERY, query],
+      [BODY, body],
+    ] as const) {
+      for (const [key, arg] of Object.entries(args)) {
+        if (key.startsWith(`${kind}:`)) Object.assign(arg, { schema });
+      }
+    }
+    Reflect.defineMetadata(ROUTE_ARGS_METADATA, args, target.constructor, name);
+  };
 }
 
 /**
@@ -81,5 +131,42 @@ export function describeHeaders(descriptions: Readonly<Record<string, string>>) 
       name,
       { description, schema: { type: 'string' } },
     ]),
+  );
+}
+
+const errorDescriptions = {
+  400: 'A parameter, header or body is wrong. The message names it.',
+  401: 'The token is missing, or the node does not know it.',
+  403: 'The host or the origin is not allowed, or the role or the limits of the token do not suffice.',
+  404: 'What the request names does not exist.',
+  408: 'The request did not arrive completely in time.',
+  409: 'The state of the node or cluster does not allow this.',
+  412: 'The condition `If-Match` or `If-None-Match` does not hold.',
+  413: 'A key, value or body is too large.',
+  415: 'The route does not take this content type.',
+  421: 'This node is not the leader, and has not passed the request on. Or the request names another cluster.',
+  422: 'The node to add cannot be reached, or the idempotency key belongs to another write.',
+  429: 'The node is overloaded. See `Retry-After`.',
+  431: 'The URL or the headers are too long.',
+  503: 'The node cannot serve now, for example because there is no leader. See `outcome`.',
+  504: 'There was no answer in time. See `outcome`.',
+  507: 'The store is full. The message has its use and its quota. Nothing was changed.',
+};
+
+type ErrorStatus = keyof typeof errorDescriptions;
+
+/** The error statuses of every call that may need the leader. */
+export const clusterErrors = [409, 421, 503, 504] as const;
+
+/** Adds these answers of a route to the OpenAPI document. */
+export function ApiErrors(...statuses: readonly ErrorStatus[]): MethodDecorator {
+  return applyDecorators(
+    ...statuses.map((status) =>
+      ApiResponse({
+        status,
+        description: errorDescriptions[status],
+        standardSchema: status === 412 ? ConditionFailedBody : ErrorBody,
+      }),
+    ),
   );
 }

@@ -1,12 +1,11 @@
 import { once } from 'node:events';
-import { type AddressInfo, connect, type Socket } from 'node:net';
+import { connect, type AddressInfo, type Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { NodeBudget } from '@quorate/services';
-import Fastify, { type FastifyReply } from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { sendBatchAnswer } from '../batch/send-batch-answer.js';
-import { LargeAnswers } from './large-answers.js';
+import { LargeAnswers, sendBatchAnswer } from './large-answers.js';
 import { abandoned, installRequestMemory, withMemory } from './request-memory.js';
+import Fastify, { type FastifyReply } from 'fastify';
 
 /** More bytes than a connection buffers while its client reads nothing. */
 const large = Buffer.alloc(16 * 1024 * 1024, ' ');

@@ -1,9 +1,18 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
-import { overloaded, SMALL_REQUEST_BYTES } from '@quorate/services';
+import { HttpError } from '@quorate/http';
+import {
+  batchAnswer,
+  hasWritten,
+  overloaded,
+  SMALL_REQUEST_BYTES,
+  valueBytesOf,
+  withoutReads,
+  type Outcome,
+} from '@quorate/services';
 import type { FastifyReply } from 'fastify';
-import { withoutIdleTimeout } from './idle-timeout.js';
-import { abandoned, isAbandoned, memoryOf, whenSent } from './request-memory.js';
+import { withoutIdleTimeout } from './connection.js';
+import { abandoned, endIfSlow, isAbandoned, memoryOf, whenSent } from './request-memory.js';
 
 /** The pause after encoding an answer is this many times as long as the encoding. */
 const PAUSE_FACTOR = 3;
@@ -92,4 +101,26 @@ function isLarge({ valueBytes }: UnencodedJson): boolean {
 
 function send(reply: FastifyReply, json: string | Buffer): void {
   void reply.type('application/json; charset=utf-8').send(json);
+}
+
+/** If the budget has no room for the answer, only its reads are refused. The writes are applied already. */
+export async function sendBatchAnswer(
+  answers: LargeAnswers,
+  reply: FastifyReply,
+  outcomes: readonly Outcome[],
+): Promise<void> {
+  try {
+    await answers.send(reply, answerOf(outcomes));
+  } catch (error) {
+    if (!(error instanceof HttpError)) throw error;
+    return answers.sendWritten(reply, answerOf(withoutReads(outcomes, error)));
+  }
+  if (!outcomes.some(hasWritten)) endIfSlow(reply);
+}
+
+function answerOf(outcomes: readonly Outcome[]): UnencodedJson {
+  return {
+    valueBytes: valueBytesOf(outcomes),
+    encode: () => JSON.stringify(batchAnswer(outcomes)),
+  };
 }

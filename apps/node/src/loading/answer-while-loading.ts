@@ -4,7 +4,7 @@ import type { Endpoint } from '@quorate/embed/internals';
 import { errorBody, HttpError, OpenConnections } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import { sendError } from '../http/error-filter.js';
-import { answerEventSource } from '../watch/event-source.filter.js';
+import { answerEventSource } from '../http/event-stream.js';
 
 /** After a shorter start, the first answer on the port comes from a node that serves. */
 const DELAY_MS = 1000;

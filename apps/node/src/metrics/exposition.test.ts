@@ -1,15 +1,20 @@
 import { expect, it } from 'vitest';
-import { Exposition } from './exposition.js';
+import { by, counter, durations, exposition, gauge, histogram, labelled } from './exposition.js';
 
 it('writes counters and gauges, with and without labels', () => {
-  const to = new Exposition();
-  to.counter('writes_total', 'Writes.', 3);
-  to.gauge('term', 'The term.', 7);
-  to.counters('reads_total', 'Reads.', 'consistency', { local: 1, linearizable: 2 });
-  to.gauges('match', 'Replicated entries.', 'peer', {});
-  to.counterTable('calls_total', 'Calls.', ['route', 'status'], [['/a', { ok: 1, failed: 0 }]]);
-  to.info('build_info', 'Versions.', { version: '1.0', nodejs: '20' });
-  expect(String(to)).toBe(`# HELP writes_total Writes.
+  const text = exposition([
+    counter('writes_total', 'Writes.', 3),
+    gauge('term', 'The term.', 7),
+    gauge('unknown', 'Is left out.', undefined),
+    counter('reads_total', 'Reads.', by('consistency', { local: 1, linearizable: 2 })),
+    gauge('match', 'Replicated entries.', by('peer', {})),
+    counter('calls_total', 'Calls.', [
+      labelled({ route: '/a', status: 'ok' }, 1),
+      labelled({ route: '/a', status: 'failed' }, 0),
+    ]),
+    gauge('build_info', 'Versions.', [labelled({ version: '1.0', nodejs: '20' }, 1)]),
+  ]);
+  expect(text).toBe(`# HELP writes_total Writes.
 # TYPE writes_total counter
 writes_total 3
 # HELP term The term.
@@ -32,11 +37,12 @@ build_info{version="1.0",nodejs="20"} 1
 });
 
 it('writes histograms with cumulative buckets, and durations in seconds', () => {
-  const to = new Exposition();
   const data = { count: 4, sum: 1250, max: 1000, bounds: [1, 500], counts: [1, 2, 1] };
-  to.histogram('batch', 'Entries.', data);
-  to.durations('wait_seconds', 'Waiting.', data);
-  expect(String(to)).toBe(`# HELP batch Entries.
+  const text = exposition([
+    histogram('batch', 'Entries.', data),
+    durations('wait_seconds', 'Waiting.', data),
+  ]);
+  expect(text).toBe(`# HELP batch Entries.
 # TYPE batch histogram
 batch_bucket{le="1"} 1
 batch_bucket{le="500"} 3

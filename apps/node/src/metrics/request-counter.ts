@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance, onSendHookHandler } from 'fastify';
-import { Exposition } from './exposition.js';
+import { labelled } from './exposition.js';
 
 type Counts = Record<'2xx' | '3xx' | '4xx' | '5xx', number>;
 
@@ -26,15 +26,10 @@ export class RequestCounter {
     });
   }
 
-  exposition(): string {
-    const to = new Exposition();
-    to.counterTable(
-      'quorate_http_requests_total',
-      'Answered HTTP requests.',
-      ['route', 'status'],
-      [...this.#routes].map(([url, { counts }]) => [url, counts]),
+  get samples() {
+    return [...this.#routes].flatMap(([route, { counts }]) =>
+      Object.entries(counts).map(([status, count]) => labelled({ route, status }, count)),
     );
-    return to.toString();
   }
 
   #routeAt(url: string): Route {

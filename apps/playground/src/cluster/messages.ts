@@ -1,4 +1,4 @@
-import { badRequest, checked, parseQuery } from '@quorate/http';
+import { checked, parseQuery } from '@quorate/http';
 import type { z } from 'zod';
 import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 
@@ -7,21 +7,6 @@ import type { ClusterAnswer, ClusterRequest } from '../protocol.js';
 /** @throws HttpError 400 */
 export function queryIn<T>({ path }: Pick<ClusterRequest, 'path'>, schema: z.ZodType<T>): T {
   return checked(parseQuery(path.replace(/^[^?]*\??/, '')), schema);
-}
-
-/** @throws HttpError 400 */
-export function jsonIn<T>(request: ClusterRequest, schema: z.ZodType<T>): T {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(new TextDecoder().decode(bytesIn(request)));
-  } catch {
-    throw badRequest('The body is not valid JSON.');
-  }
-  return checked(parsed, schema);
-}
-
-export function bytesIn({ body }: ClusterRequest): Uint8Array {
-  return typeof body === 'string' ? Buffer.from(body) : (body ?? new Uint8Array(0));
 }
 
 export function json(value: unknown, status = 200): ClusterAnswer {

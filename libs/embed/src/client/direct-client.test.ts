@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { NodeStatus } from '@quorate/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createServices } from '../services/services.js';
+import { startServices } from '../node/start-services.js';
 import { directClient } from './direct-client.js';
 import { openCluster, openNode, settings } from './test/own-nodes.js';
 
@@ -98,7 +98,7 @@ describe('the client in the process', () => {
     const { db, node, store } = await open();
     const { index: after } = await db.set('a', '1');
     await db.set('a', '2');
-    const later = directClient(createServices(node, store, settings(node)));
+    const later = directClient(startServices(node, store, settings(node)));
     const events = later.watch('a', { after });
     expect((await events.next()).value).toMatchObject({ type: 'reset', reason: 'history-missing' });
     await later.close();

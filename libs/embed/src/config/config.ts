@@ -1,9 +1,8 @@
 import { join } from 'node:path';
-import { plainValue } from '@quorate/http';
+import { plainValue, withoutFinalDot } from '@quorate/http';
 import type { AutopilotOptions, FailedEntry, InitialMember } from '@quorate/raft';
-import { allowedHostsIn } from './allowed-hosts.js';
+import { isHost } from './address.js';
 import { contradictions } from './contradictions.js';
-import { Environment } from './environment.js';
 import {
   httpEndpoint,
   isLoopback,
@@ -12,7 +11,8 @@ import {
   type Endpoint,
   type PeerEndpoint,
 } from './endpoints.js';
-import { memoryOfProcess, type MemoryPlan, memoryWarnings, planMemory } from './memory.js';
+import { Environment } from './environment.js';
+import { memoryOfProcess, memoryWarnings, planMemory, type MemoryPlan } from './memory.js';
 import { unknownVariables } from './unknown-variables.js';
 import type { LogFormat, LogLevel } from './values.js';
 import { volumeDirOf } from './volume-dir.js';
@@ -175,4 +175,27 @@ function httpsOf({
   QUORATE_TLS_KEY_FILE: key,
 }: Environment): Config['https'] {
   return cert === undefined || key === undefined ? null : { cert, key };
+}
+
+/** Returns the host names in a list, and a warning for each item that is not a host name. */
+function allowedHostsIn(items: readonly string[]): {
+  readonly hosts: readonly string[];
+  readonly warnings: readonly string[];
+} {
+  const hosts = items.map(hostOf).filter(isHost);
+  const warnings = items
+    .filter((item) => !isHost(hostOf(item)))
+    .map(
+      (item) =>
+        `QUORATE_ALLOWED_HOSTS has '${item}', which is not a host name and has no effect. Write each name in full, for example quorate.example.`,
+    );
+  return { hosts, warnings };
+}
+
+/** Accepts whole addresses: `http://quorate:8000/` and `quorate:8000` mean `quorate`. */
+function hostOf(item: string): string {
+  const url = item.includes('://') ? item : `http://${item}`;
+  return URL.canParse(url)
+    ? withoutFinalDot(new URL(url).hostname).replace(/^\[(.*)\]$/, '$1')
+    : item;
 }

@@ -1,6 +1,6 @@
 import { nodeIdPattern } from '@quorate/contract';
+import { parseMemberList } from '@quorate/raft';
 import { z } from 'zod';
-import { InitialMembers } from './initial-members.js';
 import {
   AutopilotMode,
   Count,
@@ -10,15 +10,23 @@ import {
   List,
   LogFormat,
   LogLevel,
+  LogPositions,
   MillisecondRange,
   Milliseconds,
   Origins,
-  LogPositions,
   Port,
   Priority,
   Size,
   Switch,
 } from './values.js';
+
+const membersExample = 'n1=host1:9000,n2=host2:9000,n3=host3:9000';
+
+const InitialMembers = z.string().transform((text, context) => {
+  const { members, faults } = parseMemberList(text);
+  for (const fault of faults) context.addIssue(`${fault}: must be like ${membersExample}`);
+  return members;
+});
 
 /** All environment variables of a node, with their defaults and their texts for `--help` and docs/reference/variables.md. */
 export const Environment = z.object({

@@ -1,6 +1,6 @@
 import type { InitialMember, RaftNode, RaftStatus } from '@quorate/raft';
 import type { Log } from '../log/log.js';
-import { clearInterval, setInterval } from '../services/real-timers.js';
+import { clearInterval, setInterval } from '../real-timers.js';
 
 const checkIntervalMs = 1000;
 const copyAndRestart = 'copy each node.env, and restart the nodes one at a time';

@@ -1,13 +1,13 @@
 import { sizeText } from '@quorate/contract';
 import { type KvResult, quotaAttributes } from '@quorate/kv';
-import { type Faults, RaftNode } from '@quorate/raft';
+import { RaftNode } from '@quorate/raft';
 import { partsOf } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
 import { logEvents } from '../log/log-events.js';
 import { logProgress } from '../log/log-progress.js';
 import type { Log } from '../log/log.js';
 import type { EmbedOptions } from '../options.js';
-import { createServices, type Services } from '../services/services.js';
+import { type RunningServices, startServices } from './start-services.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificates.js';
 import { findPeer, noPeerPort } from './find-peer.js';
@@ -24,12 +24,10 @@ export interface Surroundings {
   readonly ended: AbortSignal;
 }
 
-export interface OpenNode extends Services {
+export interface OpenNode extends RunningServices {
   readonly machine: NodeMachine;
   /** The quota that this node allows now. */
   readonly quota: Pick<HeapQuota, 'bytes'>;
-  /** Injected faults on the connections to the peers; null without `QUORATE_CHAOS=on`. */
-  readonly faults: Faults | null;
 }
 
 /** Opens the Raft node, which takes long with a large volume, and builds its services. */
@@ -48,7 +46,8 @@ export async function openNode(
   // The services propose only commands of the store.
   const node = (await opening) as RaftNode<KvResult>;
   machine.attach(node, { clock: placement.clock, timeoutMs });
-  const services = createServices(node, machine.store, config, {
+  const services = startServices(node, machine.store, config, {
+    faults,
     findPeer: (address) =>
       config.placement === 'cluster' ? findPeer(node, address, log) : Promise.reject(noPeerPort()),
     status: () => ({
@@ -66,7 +65,7 @@ export async function openNode(
     logQuota(quota.bytes, reading, config, log);
   };
   watchHeap(quota, () => machine.store.quota.usedBytes, announce, ended);
-  return { ...services, machine, quota, faults };
+  return { ...services, machine, quota };
 }
 
 function logQuota(bytes: number, reading: Reading, { memory }: Config, log: Log): void {

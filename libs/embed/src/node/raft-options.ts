@@ -1,11 +1,17 @@
 import { quotaAttributes } from '@quorate/kv';
-import { type Faults, inMemory, type RaftNodeOptions } from '@quorate/raft';
+import {
+  faultyTransport,
+  inMemory,
+  tcpTransport,
+  type Faults,
+  type RaftNodeOptions,
+  type Transport,
+} from '@quorate/raft';
 import { realClock, systemClock } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
 import { logLimits } from '../config/memory.js';
 import type { Certificates } from '../tls/certificates.js';
 import { attributesOf } from './member-url.js';
-import { peerTransport } from './peer-transport.js';
 import { storesOf } from './volume.js';
 
 type Options = Omit<RaftNodeOptions<unknown>, 'stateMachine' | 'results' | 'failedCommands'>;
@@ -44,4 +50,24 @@ export function settingsOf(config: Config, hasServer: boolean) {
     skipCommands: config.skipCommands,
     ...(config.autopilot !== null && { autopilot: config.autopilot }),
   } satisfies Partial<Options>;
+}
+
+/** The connections of a node to its peers. */
+interface PeerTransport {
+  readonly transport: Transport;
+  /** Injected faults on these connections; null without `QUORATE_CHAOS=on`. */
+  readonly faults: Faults | null;
+}
+
+function peerTransport({ raft, chaos }: Config, { peers }: Certificates): PeerTransport {
+  const { host, port } = raft;
+  const tcp = tcpTransport({
+    listen: { host, port },
+    advertise: raft.address,
+    ...(peers !== null && { tls: peers.pem }),
+  });
+  peers?.onRenewal((tls) => tcp.setTls(tls));
+  if (!chaos) return { transport: tcp, faults: null };
+  const transport = faultyTransport(tcp);
+  return { transport, faults: transport.faults };
 }

@@ -2,7 +2,7 @@ import { performance } from 'node:perf_hooks';
 import { RaftError, type RaftNode } from '@quorate/raft';
 import { partsOf } from '@quorate/raft/internals';
 import type { Logger, ReadyOptions } from '../options.js';
-import { pause } from '../services/real-timers.js';
+import { pause } from '../real-timers.js';
 
 const pollMs = 20;
 /** A healthy start needs less time, so it prints no warning. */

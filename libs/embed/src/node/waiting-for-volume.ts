@@ -1,6 +1,6 @@
 import { StorageError } from '@quorate/raft';
 import type { Logger } from '../options.js';
-import { pause } from '../services/real-timers.js';
+import { pause } from '../real-timers.js';
 import { findListenError } from './start-failure.js';
 
 const retryMs = 200;

@@ -11,7 +11,7 @@ export interface Holder {
 }
 
 /** An effect of a log entry. Later entries do not alter it. */
-export type Change =
+export type StoreChange =
   | { readonly type: 'set'; readonly key: string; readonly stored: StoredValue }
   | { readonly type: 'remove' | 'expire'; readonly key: string }
   /** The lock has another holder or value, or is free. */
@@ -28,7 +28,7 @@ export interface EndedLease {
 /** Is called synchronously. Must be quick and must not throw. */
 export interface StoreWatcher {
   /** Called once after each entry that has changes, with all of them in their order. */
-  applied(index: number, changes: readonly Change[]): void;
+  applied(index: number, changes: readonly StoreChange[]): void;
   /** Called before the changes of the same entry. Only for a watcher without a selection. */
   leaseEnded?(lease: EndedLease): void;
   /** A snapshot has replaced the whole state. */

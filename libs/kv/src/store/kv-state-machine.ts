@@ -1,15 +1,16 @@
 import type { QuotaStatus, Selection } from '@quorate/contract';
 import {
+  Deadlines,
   type Command,
   type Configuration,
-  Deadlines,
   type LogPlace,
   type Restoration,
   type StateMachine,
 } from '@quorate/raft';
 import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
-import { applyCommand } from './apply-command.js';
-import type { Change, Holder, StoreWatcher } from './changes.js';
+import type { StoreChange, Holder, StoreWatcher } from './changes.js';
+import { isMet } from './condition.js';
+import { leaseCost } from './costs.js';
 import { isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
 import {
   coordination,
@@ -17,14 +18,19 @@ import {
   keyUpdates,
   otherEncoding,
   ownersFeature,
+  type CommandOf,
+  type EndingCommand,
+  type KvCommand,
 } from './kv-command.js';
-import type { KvResult } from './kv-result.js';
+import { refusal, type KvResult, type LockReleased } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { evictionsFeature, leasesFirstFeature } from './leases.js';
 import { LockWaits } from './lock-waits.js';
+import { listKeys } from './queries/list-keys.js';
 import { limitOf, Quota, quotaFeature, reserveFeature } from './quota.js';
 import { Store } from './store.js';
 import type { KeysView, StoredKeys } from './stored-keys.js';
+import { runAlone, transact } from './transaction.js';
 import { Watchers } from './watchers.js';
 
 /** After this many changes, further deadlines wait for the next entry, so that heartbeats are not delayed. */
@@ -67,7 +73,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
   #store = this.#emptyStore();
   readonly #watchers = new Watchers();
   /** The changes of the entry that is being applied. */
-  readonly #changes: Change[] = [];
+  readonly #changes: StoreChange[] = [];
 
   get size(): number {
     return this.#store.keys.size;
@@ -207,4 +213,74 @@ export class KvStateMachine implements StateMachine<KvResult> {
     }
     this.#watchers.applied(index, changes);
   }
+}
+
+/** Applies the command of the entry at `index`. */
+function applyCommand(store: Store, command: KvCommand, index: number): KvResult {
+  switch (command.type) {
+    case 'set':
+      return failedGuard(store, command) ?? set(store, command, index);
+    case 'touch':
+      return failedGuard(store, command) ?? runAlone(store, command, index);
+    case 'remove':
+      return failedGuard(store, command) ?? { existed: store.remove(command.key, 'remove') };
+    case 'remove-prefix':
+      return failedGuard(store, command) ?? removePrefix(store, command);
+    case 'txn':
+      return transact(store, command, index);
+    case 'grant-lease': {
+      const { ttlMs, owner } = command;
+      return (
+        store.refusalOfCoordination(leaseCost(owner)) ?? store.leases.grant(index, ttlMs, owner)
+      );
+    }
+    case 'renew-lease':
+      return store.leases.renew(command.lease);
+    case 'acquire':
+      return store.locks.acquire(command, index);
+    case 'revoke-lease':
+    case 'release':
+    case 'evict': {
+      const owner = store.ownerEndedBy(command);
+      const result = end(store, command, index);
+      return owner === undefined ? result : { owner, ...result };
+    }
+    case 'set-lock-value':
+      return store.locks.setValue(command);
+  }
+}
+
+function end(store: Store, command: EndingCommand, index: number): LockReleased {
+  if (command.type === 'release') return store.locks.release(command, index);
+  if (command.type === 'evict') return store.locks.evict(command, index);
+  const existed = store.leases.alive(command.lease) !== undefined;
+  store.endLeases([command.lease], 'remove', index);
+  return { existed };
+}
+
+function failedGuard(
+  { keys, locks }: Store,
+  command: CommandOf<'set' | 'touch' | 'remove' | 'remove-prefix'>,
+): KvResult | null {
+  const { fence } = command;
+  if (fence !== undefined && !locks.holds(fence)) return refusal('lock-lost', fence.lock);
+  if (command.type === 'remove-prefix' || command.condition === undefined) return null;
+  const found = keys.get(command.key)?.index ?? null;
+  return isMet(command.condition, found) ? null : { found };
+}
+
+function set(store: Store, command: CommandOf<'set'>, index: number): KvResult {
+  if (command.keepTtl === true) return runAlone(store, command, index);
+  const { key, value, lease } = command;
+  if (lease !== undefined) {
+    const refused = store.leases.refusalOfKeys(lease, store.leases.leaseOf(key) === lease ? 0 : 1);
+    if (refused !== null) return refused;
+  }
+  return store.refusalOfSet(command) ?? { existed: store.set(key, value, command, index) };
+}
+
+function removePrefix(store: Store, { prefix, limit }: CommandOf<'remove-prefix'>): KvResult {
+  const { items, more } = listKeys(store.keys, { prefix, after: null, limit }, Infinity);
+  for (const { key } of items) store.remove(key, 'remove');
+  return { removed: items.length, more };
 }

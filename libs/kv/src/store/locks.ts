@@ -6,7 +6,7 @@ import {
   maxLockWaiters,
 } from '@quorate/contract';
 import sortedBTree from 'sorted-btree';
-import type { Change, EndedLease, Holder } from './changes.js';
+import type { StoreChange, EndedLease, Holder } from './changes.js';
 import { lockRequestCost } from './costs.js';
 import type { CommandOf } from './kv-command.js';
 import { type KeyChanged, type LockReleased, type Refusal, refusal } from './kv-result.js';
@@ -30,7 +30,7 @@ export interface HeldLock {
 }
 
 export interface StoreEffects {
-  changed(change: Change): void;
+  changed(change: StoreChange): void;
   leaseEnded(lease: EndedLease): void;
   /** The request has got the lock, or has ended. */
   decided(request: LockRequest): void;

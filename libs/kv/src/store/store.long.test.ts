@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { KvStateMachine } from './kv-state-machine.js';
-import { countKeys } from './queries/count-keys.js';
+import { countKeys } from './queries/list-keys.js';
 import { appliedTo, text } from './test/machine.js';
 
 const KEYS = 1_000_000;

@@ -1,5 +1,5 @@
 import type { Selection } from '@quorate/contract';
-import type { Change, EndedLease, StoreWatcher } from './changes.js';
+import type { StoreChange, EndedLease, StoreWatcher } from './changes.js';
 import { type Group, membersOf, SelectionIndex } from './selection-index.js';
 
 /** Passes each change to the watchers that select it. */
@@ -17,7 +17,7 @@ export class Watchers implements StoreWatcher {
     return () => void this.#ofEverything.delete(watcher);
   }
 
-  applied(index: number, changes: readonly Change[]): void {
+  applied(index: number, changes: readonly StoreChange[]): void {
     for (const watcher of this.#ofEverything) watcher.applied(index, changes);
     const { members } = this.#selecting;
     if (members.size === 0) return;
@@ -35,9 +35,9 @@ export class Watchers implements StoreWatcher {
   }
 
   /** The watchers of one name share one array, so a large entry is not copied for each of them. */
-  #byWatcher(changes: readonly Change[]): Map<StoreWatcher, readonly Change[]> {
-    const selected = new Map<StoreWatcher, readonly Change[]>();
-    const ofSeveralNames = new Map<StoreWatcher, (readonly Change[])[]>();
+  #byWatcher(changes: readonly StoreChange[]): Map<StoreWatcher, readonly StoreChange[]> {
+    const selected = new Map<StoreWatcher, readonly StoreChange[]>();
+    const ofSeveralNames = new Map<StoreWatcher, (readonly StoreChange[])[]>();
     for (const [group, part] of this.#byGroup(changes)) {
       for (const watcher of membersOf(group)) {
         const first = selected.get(watcher);
@@ -47,7 +47,8 @@ export class Watchers implements StoreWatcher {
     }
     if (ofSeveralNames.size === 0) return selected;
     const positions = new Map(changes.map((change, at) => [change, at]));
-    const inOrder = (a: Change, b: Change) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0);
+    const inOrder = (a: StoreChange, b: StoreChange) =>
+      (positions.get(a) ?? 0) - (positions.get(b) ?? 0);
     for (const [watcher, parts] of ofSeveralNames) {
       const all = new Set(selected.get(watcher)?.concat(...parts));
       selected.set(watcher, [...all].sort(inOrder));
@@ -55,8 +56,8 @@ export class Watchers implements StoreWatcher {
     return selected;
   }
 
-  #byGroup(changes: readonly Change[]): Map<Group<StoreWatcher>, Change[]> {
-    const parts = new Map<Group<StoreWatcher>, Change[]>();
+  #byGroup(changes: readonly StoreChange[]): Map<Group<StoreWatcher>, StoreChange[]> {
+    const parts = new Map<Group<StoreWatcher>, StoreChange[]>();
     for (const change of changes) {
       for (const group of this.#selecting.groupsOf(change)) {
         if (parts.get(group)?.at(-1) !== change) append(parts, group, change);

@@ -1,5 +1,5 @@
 import {
-  type Change,
+  type StoreChange,
   decodeCommand,
   isKeyCommand,
   keysOf,
@@ -121,7 +121,7 @@ function ruleFor(command: KvCommand): Rule {
   return command.type.endsWith('-lease') ? rules.leases : rules.transactions;
 }
 
-function effectOf(change: Change): Effect {
+function effectOf(change: StoreChange): Effect {
   if (change.type === 'lock') return lockChanged(change.name, change.holder);
   return change.type === 'set'
     ? keySet(change.key, change.stored)

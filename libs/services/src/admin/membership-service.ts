@@ -7,7 +7,7 @@ import type {
   Written,
 } from '@quorate/contract';
 import type { LocalIdentity, MembershipChanges, RaftNode } from '@quorate/raft';
-import { urlOf } from '../requests/member-url.js';
+import { urlOf } from '../requests/raft-http-error.js';
 
 /** The members of the cluster. */
 export class MembershipService {

@@ -1,28 +1,29 @@
 import {
+  maxBatchBytes,
+  minSessionTtlMs,
   type BatchFailure,
   type BatchOperation,
   type BatchTouch,
   type BatchTxn,
-  maxBatchBytes,
-  minSessionTtlMs,
   type SessionOpened,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { conditionOf, isMet, type StoredValue, type Tags } from '@quorate/kv';
 import { RaftError, type RaftNode } from '@quorate/raft';
-import { reserve, type Room } from '../budget/request-memory.js';
-import { partsOf } from '../budget/txn-memory.js';
+import { reserve, type Room } from '../budget/budget.js';
+import { checkRead } from '../requests/caller.js';
 import { checkKey, checkLockName, valueOf, wellFormed } from '../requests/checks.js';
 import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
-import { checkedKey } from '../requests/kv-options.js';
 import type { KvService, ReadOptions } from '../requests/kv-service.js';
-import { checkRead } from '../requests/limits.js';
 import { raftHttpError } from '../requests/raft-http-error.js';
-import type { RequestOptions, WriteOptions } from '../requests/request-options.js';
-import { roomForReads, withoutRoom } from './answer-room.js';
-import { noRoom, type Outcome } from './batch-answer.js';
+import { checkedKey, type RequestOptions, type WriteOptions } from '../requests/request-options.js';
+import { partsOf, readBytes } from '../requests/txn-command.js';
+import { MAX_ESCAPED_BYTES, noRoom, type Outcome } from './batch-answer.js';
 
-/** A client that ends without closing its session occupies it until it expires. Long ones leave half of the 10,000 free. */
+/**
+ * A client that ends without closing its session occupies a place until the session expires. Long sessions leave half
+ * of the 10,000 places free.
+ */
 const MAX_LONG_SESSIONS = 5000;
 
 /** What an operation keeps alive beside its key and value. A write waits for the cluster by itself. */
@@ -32,6 +33,7 @@ const WRITE_BYTES = 2048;
 type Get = Extract<BatchOperation, { type: 'get' }>;
 type KeyWrite = Exclude<BatchOperation, Get> | BatchTouch;
 type Write = KeyWrite | BatchTxn;
+type Operation = Get | Write;
 
 /** Many operations in one request. Each has the result that it would have had alone, but writes can share an index. */
 export class BatchService {
@@ -46,7 +48,7 @@ export class BatchService {
    * @throws HttpError 429 if the memory has no room for the operations. None has run then.
    */
   async run(
-    operations: readonly (Get | Write)[],
+    operations: readonly Operation[],
     options: ReadOptions,
     checkWriter: () => void,
   ): Promise<Outcome[]> {
@@ -205,4 +207,64 @@ function failureOf(error: unknown): BatchFailure {
   const refusal = error instanceof RaftError ? raftHttpError(error) : error;
   if (refusal instanceof HttpError) return { status: refusal.status, error: refusal.body };
   throw new Error('an operation of a batch failed unexpectedly', { cause: error });
+}
+
+/**
+ * The transactions of a batch that must not run now, because they write, and the answer has no room for what they
+ * would read. A value that such a transaction removes exists only in its result, and the cluster keeps few results.
+ *
+ * The sizes are those before the batch. If another client enlarges a value meanwhile, `batchAnswer` may still leave a
+ * result out.
+ */
+export function withoutRoom(
+  operations: readonly Operation[],
+  roomBytes: number,
+  storedBytes: (key: string) => number,
+): ReadonlySet<Operation> {
+  const refused = new Set<Operation>();
+  const transactions = operations.filter(readsAndWrites);
+  if (transactions.length === 0) return refused;
+  const written = writtenBytes(operations);
+  const bytesOf = (key: string) => Math.max(storedBytes(key), written.get(key) ?? 0);
+  let room = roomBytes;
+  for (const txn of transactions) {
+    // A client with a session sends the rest again anyway, so it gets only values that fit with all escapes. Then the
+    // cluster can also keep all results of an answer that is lost.
+    const bytes = readBytes(txn, bytesOf) * (txn.session === undefined ? 1 : MAX_ESCAPED_BYTES);
+    if (bytes > room) refused.add(txn);
+    else room -= bytes;
+  }
+  return refused;
+}
+
+function readsAndWrites(operation: Operation): operation is BatchTxn {
+  if (operation.type !== 'txn') return false;
+  const parts = partsOf(operation);
+  return parts.some(({ type }) => type === 'get') && parts.some(({ type }) => type !== 'get');
+}
+
+/** The largest value that the batch itself gives to each key. Its length is close enough to its size. */
+function writtenBytes(operations: readonly Operation[]): Map<string, number> {
+  const bytes = new Map<string, number>();
+  for (const operation of operations) {
+    for (const part of operation.type === 'txn' ? partsOf(operation) : [operation]) {
+      if (part.type !== 'set') continue;
+      bytes.set(part.key, Math.max(bytes.get(part.key) ?? 0, part.value.length));
+    }
+  }
+  return bytes;
+}
+
+const answerIsFull = new HttpError(noRoom.status, noRoom.error);
+
+/** The memory for the reads of a batch. It keeps no more than an answer can hold. */
+function roomForReads(memory: Room | undefined): Room {
+  let left = maxBatchBytes;
+  return {
+    take(bytes) {
+      const refusal = bytes > left ? answerIsFull : (memory?.take(bytes) ?? null);
+      if (refusal === null) left -= bytes;
+      return refusal;
+    },
+  };
 }

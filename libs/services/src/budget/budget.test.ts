@@ -1,9 +1,14 @@
 import type { TxnRequest } from '@quorate/contract';
 import { expect, test } from 'vitest';
-import { Budget } from './budget.js';
-import { NodeBudget } from './node-budget.js';
-import { kept, overloaded, RequestMemory, TINY_REQUEST_BYTES } from './request-memory.js';
-import { reserveAnswer } from './txn-memory.js';
+import { reserveAnswer } from '../requests/txn-command.js';
+import {
+  Budget,
+  kept,
+  NodeBudget,
+  overloaded,
+  RequestMemory,
+  TINY_REQUEST_BYTES,
+} from './budget.js';
 
 const MIB = 2 ** 20;
 

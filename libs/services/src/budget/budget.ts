@@ -1,3 +1,5 @@
+import { errorBody, HttpError } from '@quorate/http';
+
 /** Memory that one request, stream or connection may keep alive. */
 export interface Reservation {
   readonly bytes: number;
@@ -7,7 +9,7 @@ export interface Reservation {
   release(): void;
 }
 
-/** A budget that another one is a part of. */
+/** The budget to which a smaller budget belongs. */
 interface Whole {
   readonly budget: Budget;
   /** The part grows only while the whole uses at most this much. The rest is left to other parts. */
@@ -62,4 +64,119 @@ export class Budget {
     if (whole !== null) whole.budget.#refusals++;
     return false;
   }
+}
+
+/**
+ * The one budget of a node. As it fills, large requests are refused first, then streams, then small requests. The last
+ * part is left to connections and lease renewals.
+ */
+export class NodeBudget extends Budget {
+  /**
+   * What a request needs beyond the size of a small request. This part has a lower limit, because large requests also
+   * leave much garbage.
+   */
+  readonly largeRequests = this.#part(13 / 16, 1 / 2);
+  /** Whatever may last for ever: watches, waits for locks, downloads and dashboards. */
+  readonly streams = this.#part(14 / 16);
+  readonly smallRequests = this.#part(15 / 16);
+  readonly connections = this.#part(1, 2 / 3);
+
+  /** Streams and connections do not end by themselves. What they use beyond this share could keep large requests out. */
+  get lastingExcessBytes(): number {
+    return this.streams.usedBytes + this.connections.usedBytes - (this.limitBytes * 11) / 16;
+  }
+
+  /** Both are shares of this budget: how full the whole may be, and what the part may use itself. */
+  #part(upTo: number, own = 1): Budget {
+    return new Budget(own * this.limitBytes, { budget: this, upToBytes: upTo * this.limitBytes });
+  }
+}
+
+/** The reservation of a connection covers this much of its request. So a tiny request is never refused. */
+export const TINY_REQUEST_BYTES = 8 * 1024;
+export const SMALL_REQUEST_BYTES = 256 * 1024;
+
+/** The refusal of anything that the budget has no room for. */
+export const overloaded = new HttpError(
+  429,
+  errorBody(
+    'overloaded',
+    'This node has no memory left for this request. Nothing was changed. Send it again later, or to another node.',
+    { retryable: true },
+  ),
+);
+
+/** The part of `RequestMemory` that a service needs. */
+export interface Room {
+  /** Reserves more. Returns null, or the error that refuses the request. */
+  take(bytes: number): HttpError | null;
+}
+
+/** All that one request keeps alive, from its body to its answer. It grows in steps, and is released once. */
+export class RequestMemory implements Room {
+  #bytes = 0;
+  #small: Reservation | null = null;
+  #large: Reservation | null = null;
+  #isReleased = false;
+
+  constructor(private readonly budget: NodeBudget) {}
+
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  take(bytes: number): HttpError | null {
+    return this.resize(this.#bytes + bytes) ? null : overloaded;
+  }
+
+  /** Returns false, and keeps its size, if the budget has no room. */
+  resize(bytes: number): boolean {
+    if (this.#isReleased) return false;
+    if (bytes > TINY_REQUEST_BYTES || this.#small !== null) {
+      const small = (this.#small ??= this.budget.smallRequests.reserve(0));
+      const large = (this.#large ??= this.budget.largeRequests.reserve(0));
+      if (small === null || large === null) return false;
+      const before = small.bytes;
+      const smallBytes = Math.min(bytes, SMALL_REQUEST_BYTES);
+      if (!small.resize(Math.max(0, smallBytes - TINY_REQUEST_BYTES))) return false;
+      if (!large.resize(bytes - smallBytes)) {
+        small.resize(before);
+        return false;
+      }
+    }
+    this.#bytes = bytes;
+    return true;
+  }
+
+  release(): void {
+    this.#isReleased = true;
+    this.#small?.release();
+    this.#large?.release();
+  }
+}
+
+/** @param room undefined: the caller limits its memory itself. @throws HttpError if there is no room */
+export function reserve(room: Room | undefined, bytes: number): void {
+  const refusal = room?.take(bytes) ?? null;
+  if (refusal !== null) throw refusal;
+}
+
+/**
+ * Reserves what a query has just found. Many queries run in one turn, so call this before the next query runs.
+ * @throws HttpError if there is no room
+ */
+export function kept<T>(room: Room | undefined, found: T): T {
+  if (room !== undefined) reserve(room, bytesIn(found));
+  return found;
+}
+
+const FIELD_BYTES = 16;
+
+/** About the memory of plain data. A large value of the store counts too: it outlives a later write to its key. */
+export function bytesIn(data: unknown): number {
+  if (typeof data === 'string' || data instanceof Uint8Array) return data.length;
+  if (typeof data !== 'object' || data === null) return 0;
+  let bytes = 0;
+  for (const field of Object.values(data)) bytes += FIELD_BYTES + bytesIn(field);
+  return bytes;
 }

@@ -9,21 +9,20 @@ import type {
 } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
 import {
+  leaseContents,
+  refusal,
   type KvStateMachine,
   type Lease,
-  leaseContents,
   type LeaseExtended,
-  refusal,
 } from '@quorate/kv';
 import { RaftError } from '@quorate/raft';
-import { Budget } from '../budget/budget.js';
-import { overloaded } from '../budget/request-memory.js';
+import { Budget, overloaded } from '../budget/budget.js';
+import { mayRead } from '../requests/caller.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
-import { mayRead } from '../requests/limits.js';
 import { checkOwner, mayUse } from '../requests/owners.js';
 import { refusalError } from '../requests/refusals.js';
 import type { RequestOptions, WriteOptions } from '../requests/request-options.js';
-import { type EndingOptions, writeEnding } from './ending.js';
+import { writeEnding, type EndingOptions } from './write-ending.js';
 
 /** A renewal that waits for the cluster. */
 const RENEWAL_BYTES = 2048;
@@ -43,7 +42,7 @@ export class LeaseService {
     try {
       return await kv.write<LeaseExtended>({ type: 'grant-lease', ttlMs, owner }, options);
     } catch (error) {
-      // The first attempt had an owner if its node knew of the feature earlier than this one.
+      // The first attempt had an owner if its node knew of the feature earlier than this node.
       const isReused = error instanceof RaftError && error.code === 'key-reused';
       if (isReused && owner !== (await kv.owners.ofNew(options))) return this.grant(ttlMs, options);
       throw error;
@@ -87,7 +86,7 @@ export class LeaseService {
       const lease = leases.alive(id);
       if (lease === undefined) throw refusalError(refusal('lease-not-found', id));
       checkOwner(lease, options.caller);
-      // Another token can attach what this one may not read.
+      // Another token can attach keys and locks that the caller may not read.
       const isShown = (name: string) => mayRead(options.caller, name);
       return {
         ...this.summary(lease),

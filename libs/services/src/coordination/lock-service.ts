@@ -1,6 +1,7 @@
 import {
-  type AcquireQuery,
   compareKeys,
+  maxLockValueBytes,
+  type AcquireQuery,
   type EvictQuery,
   type Lock,
   type LockHolder,
@@ -8,30 +9,28 @@ import {
   type LockReleased,
   type LocksQuery,
   type LockValueQuery,
-  maxLockValueBytes,
   type ReleaseQuery,
   type Removed,
   type Written,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import {
+  refusal,
+  toJson,
   type HeldLock,
   type KvStateMachine,
   type Leases,
   type LockRequest,
-  refusal,
-  toJson,
 } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
-import { Budget } from '../budget/budget.js';
-import { overloaded } from '../budget/request-memory.js';
+import { Budget, overloaded } from '../budget/budget.js';
+import { checkCommand, checkRead } from '../requests/caller.js';
 import { checkLockName, checkValue } from '../requests/checks.js';
 import { lockHolder } from '../requests/kv-answers.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
-import { checkCommand, checkRead } from '../requests/limits.js';
 import { refusalError } from '../requests/refusals.js';
 import type { RequestOptions } from '../requests/request-options.js';
-import { type EndingOptions, writeEnding } from './ending.js';
+import { writeEnding, type EndingOptions } from './write-ending.js';
 
 /** An answer lists only the first waiters of a lock, because the values of all can have 4 MiB. */
 const LISTED_WAITERS = 5;

@@ -11,43 +11,41 @@ import type {
   TxnRequest,
   Written,
 } from '@quorate/contract';
-import { badRequest, errorBody, HttpError } from '@quorate/http';
+import { badRequest, HttpError } from '@quorate/http';
 import {
-  type Condition,
-  type ConditionMissed,
   countKeys,
   encodeCommand,
   featureOf,
   isKeyCommand,
-  isMet,
   isReadOnly,
-  type KeyChanged,
   keysOf,
   keyUpdates,
+  listKeys,
+  listTree,
+  searchKeys,
+  transact,
+  type Condition,
+  type ConditionMissed,
+  type KeyChanged,
   type KvCommand,
   type KvResult,
   type KvStateMachine,
-  listKeys,
-  listTree,
   type Page,
   type PrefixCleared,
-  searchKeys,
   type TimedValue,
-  transact,
   type TxnDone,
 } from '@quorate/kv';
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
-import { kept, reserve } from '../budget/request-memory.js';
-import { reserveAnswer, txnBytes } from '../budget/txn-memory.js';
-import type { Caller } from './caller.js';
-import { conditionFailed, keyNotFound } from './kv-answers.js';
+import { kept, reserve } from '../budget/budget.js';
+import { changeAfterRead } from '../legacy/change-after-read.js';
+import { checkCommand, checkRead, mayRead, type Caller } from './caller.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
-import { checkCommand, checkRead, mayRead } from './limits.js';
+import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { Owners, ownKey } from './owners.js';
 import { refusalError } from './refusals.js';
 import type { RequestOptions, WriteOptions } from './request-options.js';
-import { txnCommand } from './txn-command.js';
+import { reserveAnswer, txnBytes, txnCommand } from './txn-command.js';
 import { WriteLists } from './write-lists.js';
 
 /** Maximum number of keys that one log entry removes, so that applying it does not block a node for long. */
@@ -58,8 +56,6 @@ const COUNT_BYTES = 2 * 1024 * 1024;
 export const DEFAULT_PAGE = 100;
 /** Default for `maxStaleMs`. */
 const DEFAULT_STALE_MS = 1000;
-/** Maximum number of attempts for a write whose key must be read first. */
-const MAX_ATTEMPTS = 20;
 
 type KeyWrite = Extract<KvCommand, { key: string }>;
 
@@ -202,8 +198,8 @@ export class KvService {
   }
 
   /**
-   * Reads all keys from the same state. A key that does not exist or that the caller may not read gives undefined, and
-   * one without room its refusal.
+   * Reads all keys from the same state. A key that does not exist or that the caller may not read gives undefined. A
+   * key without room in the memory gives its refusal.
    */
   async getMany(
     keys: readonly string[],
@@ -292,11 +288,17 @@ export class KvService {
     checkCommand(options.caller, command);
     const { condition } = options;
     if (condition === undefined) return this.propose(command, options);
-    // Each attempt after a read is another command, but a key or sequence number can only be used for one.
+    // Each attempt after a read is another command, but a key or sequence number can only be used for one command.
     const isAppliedOnce = options.key !== undefined || options.session !== undefined;
-    return 'index' in condition || isAppliedOnce || this.node.features.has(keyUpdates)
-      ? this.changeIf(condition, command, options)
-      : this.changeAfterRead(condition, command, options);
+    if ('index' in condition || isAppliedOnce || this.node.features.has(keyUpdates)) {
+      return this.changeIf(condition, command, options);
+    }
+    const { key } = command;
+    const index = () => this.machine.keys.get(key)?.index ?? null;
+    const read = this.node.read(index, { forward: options.forward, consistency: 'linearizable' });
+    return changeAfterRead(key, condition, read, (index) =>
+      this.tryChange({ ...command, condition: { index } }, options),
+    );
   }
 
   private async changeIf(
@@ -307,29 +309,6 @@ export class KvService {
     const change = await this.tryChange({ ...command, condition }, options);
     if ('found' in change) throw conditionFailed(command.key, change.found);
     return change;
-  }
-
-  /**
-   * For a cluster with older members, which can only compare one index. Reads the key, and writes on condition that it has
-   * not changed since. Repeats both if it has.
-   */
-  private async changeAfterRead(
-    condition: Condition,
-    command: KeyWrite,
-    options: WriteOptions,
-  ): Promise<Proposed<KeyChanged>> {
-    const { key } = command;
-    const { forward } = options;
-    const index = () => this.machine.keys.get(key)?.index ?? null;
-    let found = await this.node.read(index, { forward, consistency: 'linearizable' });
-    for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
-      if (!isMet(condition, found)) throw conditionFailed(key, found);
-      const change = await this.tryChange({ ...command, condition: { index: found } }, options);
-      if (!('found' in change)) return change;
-      ({ found } = change);
-    }
-    const message = `Other clients have changed the key '${key}' too often meanwhile. Nothing was changed. Try again.`;
-    throw new HttpError(503, errorBody('contended', message, { retryable: true }));
   }
 
   private async tryChange(

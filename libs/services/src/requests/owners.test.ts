@@ -3,12 +3,13 @@ import { text } from '@quorate/kv/test/machine';
 import { TimedStore } from '@quorate/kv/test/timed-store';
 import { RaftError, type RaftNode } from '@quorate/raft';
 import { expect, it, vi } from 'vitest';
-import { writeEnding } from '../coordination/ending.js';
+import { writeEnding } from '../coordination/write-ending.js';
 import { LeaseService } from '../coordination/lease-service.js';
 import { KvService } from './kv-service.js';
 import { Owners, ownKey } from './owners.js';
 
-const ann = { name: 'ann', owner: 'ann', limits: { read: [''], write: [''] } };
+const limits = { read: [''], write: [''] };
+const ann = { name: 'ann', role: 'writer', owner: 'ann', limits } as const;
 const options = { forward: true, caller: ann };
 const grant = (owner: string) => ({ type: 'grant-lease', ttlMs: 1000, owner }) as const;
 

@@ -1,24 +1,23 @@
 import { errorBody, HttpError } from '@quorate/http';
 import {
+  ownersFeature,
+  refusal,
   type KvCommand,
   type KvStateMachine,
   type Lease,
-  ownersFeature,
-  refusal,
 } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import { sha256 } from '@quorate/raft/internals';
-import { type Caller, outsideLimits } from './caller.js';
-import { mayWrite } from './limits.js';
+import { mayWrite, outsideLimits, type Caller } from './caller.js';
 import { refusalError } from './refusals.js';
 import type { RequestOptions, WriteOptions } from './request-options.js';
 
 /**
  * Keeps a limited token to the leases and sessions of its name.
  *
- * The id of each is the index of its entry, and its owner never changes. So a node that has applied this index can decide
- * before it proposes: what it does not find has ended for good, and the state machine answers as it does for everyone.
- * A later index is refused, because another name may get it before the proposal is applied.
+ * The id of a lease or session is the index of its entry, and its owner never changes. So a node that has applied this
+ * index can decide before it proposes: what it does not find has ended for good, and the state machine answers as it
+ * does for everyone. A later index is refused, because another name may get it before the proposal is applied.
  */
 export class Owners {
   constructor(
@@ -109,7 +108,8 @@ export function checkOwner(lease: Lease, caller: Caller | undefined): void {
 
 /**
  * The idempotency key of a limited token, in the table that all callers share. Each key is hashed with the name, so the
- * token cannot choose that of another caller. This must never change, or a retry across an upgrade would be applied twice.
+ * token cannot choose the key of another caller. This must never change, or a retry across an upgrade would be applied
+ * twice.
  */
 export function ownKey(key: string, { owner }: Caller): string {
   return `\x01${sha256(Buffer.from(JSON.stringify([owner, key]))).toString('base64')}`;

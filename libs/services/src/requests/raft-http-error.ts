@@ -1,7 +1,6 @@
-import { errorBody, HttpError } from '@quorate/http';
-import { type LeaderHint, RaftError, StorageError } from '@quorate/raft';
 import { errorKinds, type Leader } from '@quorate/contract';
-import { urlOf } from './member-url.js';
+import { errorBody, HttpError } from '@quorate/http';
+import { RaftError, StorageError, type LeaderHint } from '@quorate/raft';
 
 /** The HTTP response for an error of a call to the Raft node. */
 export function raftHttpError(error: RaftError): HttpError {
@@ -27,4 +26,9 @@ export function knownHttpError(error: unknown): HttpError | null {
   if (error instanceof RaftError) return raftHttpError(error);
   if (error instanceof StorageError) return storageHttpError(error);
   return error instanceof HttpError ? error : null;
+}
+
+/** The HTTP address that a member publishes to the cluster as its attribute `http`. */
+export function urlOf(attributes: Readonly<Record<string, string>>): string | null {
+  return attributes.http ?? null;
 }

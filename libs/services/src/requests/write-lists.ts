@@ -1,7 +1,7 @@
 import { maxTxnOperations } from '@quorate/contract';
 import { type Proposed, type ProposeOptions, RaftError, type RaftNode } from '@quorate/raft';
 
-// A list is no larger than a transaction. So all limits of entries and of watch events that hold for those hold for it.
+// A list is no larger than a transaction. So it stays within the same limits of entries and of watch events.
 const MAX_KEYS = maxTxnOperations;
 const MAX_BYTES = 256 * 1024;
 

@@ -4,7 +4,7 @@ import { appliedTo, storeWith, text } from '@quorate/kv/test/machine';
 import { TimedStore } from '@quorate/kv/test/timed-store';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { fc, test } from '../../../../tools/vitest/properties.js';
-import { overloaded } from '../budget/request-memory.js';
+import { overloaded } from '../budget/budget.js';
 import { UsageService } from './usage-service.js';
 
 const options = { forward: true, consistency: 'local' } as const;

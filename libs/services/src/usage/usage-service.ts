@@ -13,9 +13,9 @@ import {
   type Walk,
   walkOf,
 } from '@quorate/kv';
-import { reserve } from '../budget/request-memory.js';
+import { reserve } from '../budget/budget.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
-import { checkRead } from '../requests/limits.js';
+import { checkRead } from '../requests/caller.js';
 
 const DEFAULT_LARGEST = 10;
 /** A walk keeps one folder and one key for each item of its limit. */

@@ -1,11 +1,13 @@
 import {
-  type Cursor,
   cursorText,
+  errorKinds,
+  type Cursor,
   type ErrorBody,
   type ResetReason,
   type WatchedChange,
 } from '@quorate/contract';
-import { bytesOf, type Change, encodingOf, type StoredValue } from '@quorate/kv';
+import { errorBody } from '@quorate/http';
+import { bytesOf, encodingOf, type StoreChange, type StoredValue } from '@quorate/kv';
 import { foundValue, lockHolder } from '../requests/kv-answers.js';
 import type { SelectedState } from './selected-state.js';
 
@@ -17,7 +19,7 @@ const VALUE_PART_BYTES = 12 * 1024;
 /** In UTF-8. JSON needs six bytes for a control character, and a part can have a key and earlier changes, too. */
 export const MAX_PART_BYTES = 10 * VALUE_PART_BYTES;
 
-/** One event in parts, because it can be large. The last part is the returned one. */
+/** One event in parts, because it can be large. The generator returns the last part. */
 export type EventText = Generator<string, string, undefined>;
 
 /** How soon an `EventSource` connects again. */
@@ -47,8 +49,8 @@ export function* resetText(cursor: Cursor, reason: ResetReason, state: SelectedS
 /** @param jsonOf returns the result of `changeJson` */
 export function* changeText(
   cursor: Cursor,
-  changes: readonly Change[],
-  jsonOf: (change: Change) => string,
+  changes: readonly StoreChange[],
+  jsonOf: (change: StoreChange) => string,
 ): EventText {
   let text = `event: change\ndata: {"type":"change","index":${cursor.index},"changes":[`;
   let comma = '';
@@ -75,11 +77,11 @@ export function endText(error: ErrorBody): string {
   return `event: end\ndata: ${JSON.stringify({ type: 'end', error })}\n\n`;
 }
 
-export function changeJson(change: Change): string {
+export function changeJson(change: StoreChange): string {
   return JSON.stringify(watchedChange(change));
 }
 
-function watchedChange(change: Change): WatchedChange {
+function watchedChange(change: StoreChange): WatchedChange {
   if (change.type === 'set') return { type: 'set', key: change.key, ...foundValue(change.stored) };
   if (change.type !== 'lock') return change;
   return { ...change, holder: change.holder && lockHolder(change.name, change.holder) };
@@ -103,4 +105,24 @@ function* largeJson(before: string, fields: object, { value, ...origin }: Stored
 
 function isInsideCharacter(byte = 0): boolean {
   return (byte & 0xc0) === 0x80;
+}
+
+const endMessages = {
+  'too-slow':
+    'This node cannot keep more changes for this stream. Resume after the last event, and read faster.',
+  'history-missing':
+    'This node has installed a snapshot, and lacks the changes before it. Resume after the last event.',
+  stale:
+    'This node has lost contact with the majority. Resume after the last event at another node.',
+  stopped: 'This node is stopping. Resume after the last event at another node.',
+  unauthorized: 'The token was withdrawn. Resume after the last event with a valid one.',
+  'outside-limits':
+    'The limits of the token have changed, and no longer include all that this stream selects.',
+};
+
+/** Why a node ends a stream. */
+export type EndReason = keyof typeof endMessages;
+
+export function endError(reason: EndReason): ErrorBody {
+  return errorBody(reason, endMessages[reason], { retryable: errorKinds[reason].about !== 'call' });
 }

@@ -1,10 +1,9 @@
-import type { ResetReason } from '@quorate/contract';
-import type { Change, KvStateMachine } from '@quorate/kv';
-import type { Ending } from './endings.js';
+import type { ResetReason, Selection } from '@quorate/contract';
+import { Watchers, type StoreChange, type KvStateMachine } from '@quorate/kv';
+import type { EndReason } from './event-text.js';
 import type { History } from './history.js';
-import type { KeptChanges } from './kept-changes.js';
-import { Replay } from './replay.js';
 import { SelectedState } from './selected-state.js';
+import type { KeptChanges } from './stream-memory.js';
 import type { WatchReader } from './watch-reader.js';
 
 /** A stream takes this much from the history at a time. */
@@ -17,7 +16,7 @@ export interface FedStream {
   /** Its reader has more, or has fallen behind. */
   wake(): void;
   /** Must call `remove`, and close the reader. */
-  end(ending: Ending): void;
+  end(reason: EndReason): void;
 }
 
 /**
@@ -37,7 +36,7 @@ export class Feeder {
     this.replay = new Replay(history);
   }
 
-  /** Starts the stream with the present state, which is that at `index`. It ends if there is no room for that. */
+  /** Starts the stream with the present state, the state at `index`. The stream ends if there is no room for a reset. */
   reset(stream: FedStream, start: { index: number; reason: ResetReason }): void {
     const { reader } = stream;
     const state = new SelectedState(this.machine, reader.selection, this.kept);
@@ -66,7 +65,7 @@ export class Feeder {
     this.#streams.set(stream, stop);
   }
 
-  /** Whether it waits for its reader at an index after which the history lacks changes. */
+  /** Whether the stream waits for its reader at an index after which the history lacks changes. */
   isLost(stream: FedStream, floor: number): boolean {
     return !this.#streams.get(stream) && (stream.reader.behindAfter ?? floor) < floor;
   }
@@ -88,7 +87,8 @@ export class Feeder {
 
   #follow(stream: FedStream): void {
     const watcher = {
-      applied: (index: number, changes: readonly Change[]) => this.#add(stream, index, changes),
+      applied: (index: number, changes: readonly StoreChange[]) =>
+        this.#add(stream, index, changes),
       replaced: () => stream.end('history-missing'),
     };
     this.remove(stream);
@@ -96,13 +96,13 @@ export class Feeder {
     stream.reader.behindAfter = null;
   }
 
-  #add(stream: FedStream, index: number, changes: readonly Change[]): void {
+  #add(stream: FedStream, index: number, changes: readonly StoreChange[]): void {
     this.#withRoom(stream, () => stream.reader.backlog.push(index, changes));
     stream.wake();
   }
 
-  /** The history keeps these changes anyway, so they leave half of the room to new ones. */
-  #addReplayed(stream: FedStream, index: number, changes: readonly Change[]): void {
+  /** The history keeps these changes anyway, so they leave half of the room to new changes. */
+  #addReplayed(stream: FedStream, index: number, changes: readonly StoreChange[]): void {
     const { backlog } = stream.reader;
     const { usedBytes, limitBytes } = this.kept.share;
     const hasEnough = backlog.bytes >= REPLAYED_BYTES || usedBytes > limitBytes / 2;
@@ -145,5 +145,94 @@ export class Feeder {
     this.#streams.set(stream, null);
     stream.reader.behindAfter = after;
     stream.wake();
+  }
+}
+
+/** A step ends after it has looked at this many changes, or passed them on this often. */
+const STEP_WORK = 4000;
+
+/** A stream that is behind, and needs the selected changes after an index. */
+interface Latecomer {
+  readonly selection: Selection;
+  readonly after: number;
+  applied(index: number, changes: readonly StoreChange[]): void;
+  /** The stream has got all changes so far. */
+  caughtUp(): void;
+  /** The history has dropped changes that the stream has not got. */
+  lost(): void;
+}
+
+/**
+ * Reads the history for all streams that are behind, in passes from the oldest cursor to the end. So a thousand streams
+ * that resume together share one pass.
+ */
+class Replay {
+  /** For the next pass. */
+  readonly #waiting = new Set<Latecomer>();
+  /** In this pass, but not reached yet. Ordered by their cursors. */
+  #ahead = new Set<Latecomer>();
+  /** Each with the function that removes its watcher. */
+  readonly #reached = new Map<Latecomer, () => void>();
+  readonly #watchers = new Watchers();
+  /** The reached streams have got all changes up to this index. */
+  #position = 0;
+  #work = 0;
+
+  constructor(private readonly history: History) {}
+
+  get hasWork(): boolean {
+    return this.#waiting.size + this.#ahead.size + this.#reached.size > 0;
+  }
+
+  /** @returns a function that removes the stream. Call the function at the latest in `caughtUp` or `lost`. */
+  add(latecomer: Latecomer): () => void {
+    this.#waiting.add(latecomer);
+    return () => {
+      this.#waiting.delete(latecomer);
+      this.#ahead.delete(latecomer);
+      this.#reached.get(latecomer)?.();
+      this.#reached.delete(latecomer);
+    };
+  }
+
+  step(appliedIndex: number): void {
+    if (this.#reached.size === 0) this.#jumpToNext();
+    this.#reach(this.#position);
+    if (this.#position < this.history.floor(appliedIndex)) {
+      for (const latecomer of this.#reached.keys()) latecomer.lost();
+      return;
+    }
+    this.#work = 0;
+    for (const { index, changes } of this.history.after(this.#position)) {
+      if (this.#work >= STEP_WORK || this.#reached.size === 0) return;
+      this.#reach(index - 1);
+      this.#watchers.applied(index, changes);
+      this.#position = index;
+      this.#work += changes.length;
+    }
+    for (const latecomer of [...this.#reached.keys(), ...this.#ahead]) latecomer.caughtUp();
+  }
+
+  #jumpToNext(): void {
+    if (this.#ahead.size === 0) {
+      this.#ahead = new Set([...this.#waiting].sort((a, b) => a.after - b.after));
+      this.#waiting.clear();
+    }
+    const [next] = this.#ahead;
+    this.#position = next?.after ?? Infinity;
+  }
+
+  /** From now on, the streams with a cursor up to `index` get their changes. */
+  #reach(index: number): void {
+    for (const latecomer of this.#ahead) {
+      if (latecomer.after > index) return;
+      const applied = (at: number, changes: readonly StoreChange[]) => {
+        this.#work += changes.length;
+        latecomer.applied(at, changes);
+      };
+      const watcher = { applied, replaced: () => latecomer.lost() };
+      this.#reached.set(latecomer, this.#watchers.add(watcher, latecomer.selection));
+      this.#ahead.delete(latecomer);
+    }
   }
 }

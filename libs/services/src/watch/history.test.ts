@@ -1,4 +1,4 @@
-import { type Change, toStored } from '@quorate/kv';
+import { type StoreChange, toStored } from '@quorate/kv';
 import { fc, test } from '../../../../tools/vitest/properties.js';
 import { expect } from 'vitest';
 import { History } from './history.js';
@@ -10,7 +10,7 @@ const value = fc.oneof(
   fc.constant(new Uint8Array(5000)),
 );
 const stored = fc.record({ value, index: fc.nat(), createdIndex: fc.nat(), version: fc.nat() });
-const change: fc.Arbitrary<Change> = fc.oneof(
+const change: fc.Arbitrary<StoreChange> = fc.oneof(
   fc.record({ type: fc.constant('set'), key, stored }),
   fc.record({ type: fc.constantFrom('remove', 'expire'), key }),
   fc.record({ type: fc.constant('lock'), name: key, holder: fc.constant(null) }),

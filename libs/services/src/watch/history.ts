@@ -1,5 +1,5 @@
-import { type Change, PackedEntries, type PastEntry, type StoreWatcher } from '@quorate/kv';
-import { sizeOfAll } from './kept-changes.js';
+import { type StoreChange, PackedEntries, type PastEntry, type StoreWatcher } from '@quorate/kv';
+import { sizeOfAll } from './stream-memory.js';
 
 /** The history is packed and dropped in about this many blocks. */
 const BLOCKS = 256;
@@ -32,7 +32,7 @@ export class History implements StoreWatcher {
     return (this.#floor ??= appliedIndex);
   }
 
-  applied(index: number, changes: readonly Change[]): void {
+  applied(index: number, changes: readonly StoreChange[]): void {
     this.#floor ??= index - 1;
     const bytes = sizeOfAll(changes);
     if (this.#latestBytes + bytes > this.maxBytes / BLOCKS) this.#packLatest();

@@ -1,15 +1,14 @@
 import { compareKeys, type Selection } from '@quorate/contract';
 import {
+  keysIn,
   type FormerKey,
   type Holder,
-  keysIn,
   type KeysView,
   type KvStateMachine,
   type StoredEntry,
 } from '@quorate/kv';
+import { sizeOf, sizeOfAll, sizeOfNames, type KeptChanges } from './stream-memory.js';
 import sortedBTree from 'sorted-btree';
-import { type KeptChanges, sizeOf, sizeOfAll } from './kept-changes.js';
-import { sizeOfNames } from './stream-memory.js';
 
 interface HeldLock {
   readonly type: 'lock';

@@ -1,7 +1,7 @@
-import type { Change } from '@quorate/kv';
+import type { StoreChange } from '@quorate/kv';
 import { changeJson, MAX_PART_BYTES } from './event-text.js';
 import type { FedStream, Feeder } from './feeder.js';
-import type { Share } from './share.js';
+import type { Share } from './stream-memory.js';
 
 /** Time to send without a break, so that many streams do not delay heartbeats. */
 const SLICE_MS = 2;
@@ -18,7 +18,10 @@ export interface WatchHost {
 
 /** Takes the server-sent events of one stream, in pieces. It is not called before `open` has returned. */
 export interface WatchSink {
-  /** Returns false if the sink still holds the text. That counts as its memory, and it gets no more, until `drained`. */
+  /**
+   * Returns false if the sink still holds the text. Until `drained`, the text counts as memory of the stream, and no
+   * more is written.
+   */
   write(text: string): boolean;
   end(): void;
 }
@@ -33,7 +36,7 @@ export interface Stream extends FedStream {
 
 /** Lets the streams, and the replay of the history, take turns. */
 export class Sender {
-  /** Those that have work and room for it, in the order of their turns. */
+  /** The streams that have work and room for it, in the order of their turns. */
   readonly #ready = new Set<Stream | 'replay'>();
   readonly #maxPieceBytes: number;
   #isScheduled = false;
@@ -93,7 +96,7 @@ export class Sender {
     for (const next of this.#ready) {
       if (next === 'replay') {
         this.feeder.replay.step(appliedIndex);
-        // It comes again after the streams that it has woken.
+        // The replay gets its next turn after the streams that it has woken.
         this.#ready.delete(next);
         this.#schedule();
       } else {
@@ -106,7 +109,7 @@ export class Sender {
     }
   }
 
-  #read(stream: Stream, index: number, jsonOf: (change: Change) => string): string {
+  #read(stream: Stream, index: number, jsonOf: (change: StoreChange) => string): string {
     const { reader } = stream;
     // A reset begins as late as possible, because it keeps changes from then on.
     if (reader.dueReset !== null) {
@@ -128,8 +131,8 @@ export class Sender {
 }
 
 /** Encodes each change once for all its streams. */
-function sharedJson(): (change: Change) => string {
-  const known = new Map<Change, string>();
+function sharedJson(): (change: StoreChange) => string {
+  const known = new Map<StoreChange, string>();
   return (change) => {
     const json = known.get(change) ?? changeJson(change);
     known.set(change, json);

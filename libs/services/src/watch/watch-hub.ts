@@ -1,17 +1,14 @@
-import { type Cursor, type ResetReason, type Selection, watchProgressMs } from '@quorate/contract';
+import { watchProgressMs, type Cursor, type ResetReason, type Selection } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import type { KvStateMachine } from '@quorate/kv';
 import type { Budget } from '../budget/budget.js';
-import { Backlog } from './backlog.js';
-import { type Ending, endingError } from './endings.js';
-import { endText } from './event-text.js';
+import { endError, endText, type EndReason } from './event-text.js';
 import { Feeder } from './feeder.js';
 import { History } from './history.js';
-import { KeptChanges } from './kept-changes.js';
-import { ResetPace } from './reset-pace.js';
+import { selectedKeys } from './selected-state.js';
 import { Sender, type Stream, type WatchHost, type WatchSink } from './sender.js';
-import { type MemoryLimits, StreamMemory } from './stream-memory.js';
-import { WatchReader } from './watch-reader.js';
+import { KeptChanges, sizeOf, StreamMemory, type MemoryLimits } from './stream-memory.js';
+import { Backlog, WatchReader } from './watch-reader.js';
 
 export const watchTickMs = 1000;
 
@@ -36,7 +33,7 @@ export interface WatchRequest {
 export interface Watch {
   drained(): void;
   /** Ends the stream, and tells its reader why. */
-  end(ending: Ending): void;
+  end(reason: EndReason): void;
   /** The reader has gone. */
   close(): void;
 }
@@ -106,7 +103,7 @@ export class WatchHub {
    * @throws HttpError 429, 503
    */
   open(request: WatchRequest, sink: WatchSink): Watch {
-    if (this.#isStopped) throw new HttpError(503, endingError('stopped'));
+    if (this.#isStopped) throw new HttpError(503, endError('stopped'));
     const { selection, clusterId } = request;
     const start = this.#startOf(request, this.host.appliedIndex());
     const reader = new WatchReader(selection, clusterId, new Backlog(this.#kept), start);
@@ -119,13 +116,13 @@ export class WatchHub {
       sentAt: this.host.now(),
       unreadBytes: 0,
       wake: () => this.#sender.wake(stream),
-      end: (ending) => this.#end(stream, ending),
+      end: (reason) => this.#end(stream, reason),
     };
     this.#streams.add(stream);
     stream.wake();
     return {
       drained: () => this.#sender.drained(stream),
-      end: (ending) => this.#end(stream, ending),
+      end: (reason) => this.#end(stream, reason),
       close: () => this.#close(stream),
     };
   }
@@ -150,8 +147,8 @@ export class WatchHub {
     }
   }
 
-  endAll(ending: Ending): void {
-    for (const stream of this.#streams) this.#end(stream, ending);
+  endAll(reason: EndReason): void {
+    for (const stream of this.#streams) this.#end(stream, reason);
   }
 
   /** Ends all streams and refuses new ones, whose reads may still be under way. */
@@ -178,14 +175,14 @@ export class WatchHub {
     throw overloaded('is short of memory, and sends one large reset at a time');
   }
 
-  #end(stream: Stream, ending: Ending): void {
+  #end(stream: Stream, reason: EndReason): void {
     if (!stream.isOpen) return;
     const { isInEvent, isInReset } = stream.reader;
-    if (isInReset && ending === 'too-slow') this.#pace.failed(this.host.now());
+    if (isInReset && reason === 'too-slow') this.#pace.failed(this.host.now());
     this.#close(stream);
-    this.#endings[ending]++;
+    this.#endings[reason]++;
     // Another event would complete the part that was sent.
-    if (!isInEvent) stream.sink.write(endText(endingError(ending)));
+    if (!isInEvent) stream.sink.write(endText(endError(reason)));
     stream.sink.end();
   }
 
@@ -203,4 +200,45 @@ export class WatchHub {
 function overloaded(reason: string): HttpError {
   const message = `This node ${reason}. The watch was not opened. Use another node, or try again later.`;
   return new HttpError(429, errorBody('overloaded', message, { retryable: true }));
+}
+
+/** Shorter than the default time limit of a client, so a watch that is refused still starts. */
+const PACED_MS = 10_000;
+
+/**
+ * Resets that run together take longer, and so must keep more changes. If they all ran out of memory and all came back,
+ * none would ever finish. So for a while after such a failure, large resets run one at a time.
+ */
+class ResetPace {
+  #pacedUntil = -Infinity;
+  /** The latest large reset that was admitted in such a time. */
+  #running: WatchReader | null = null;
+
+  /** @param largeBytes a reset of this size takes several turns */
+  constructor(
+    private readonly machine: KvStateMachine,
+    private readonly largeBytes: number,
+  ) {}
+
+  failed(now: number): void {
+    this.#pacedUntil = now + PACED_MS;
+  }
+
+  /** Whether the stream may start now. */
+  admit(reader: WatchReader, now: number): boolean {
+    if (reader.dueReset === null || now >= this.#pacedUntil || !this.#isLarge(reader)) return true;
+    const running = this.#running;
+    if (running !== null && (running.dueReset !== null || running.isInReset)) return false;
+    this.#running = reader;
+    return true;
+  }
+
+  #isLarge({ selection }: WatchReader): boolean {
+    let bytes = 0;
+    for (const [key, stored] of selectedKeys(this.machine.keys, selection)) {
+      bytes += sizeOf({ key, stored });
+      if (bytes > this.largeBytes) return true;
+    }
+    return false;
+  }
 }

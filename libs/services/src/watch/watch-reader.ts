@@ -1,8 +1,8 @@
 import type { ResetReason, Selection } from '@quorate/contract';
-import type { Change } from '@quorate/kv';
-import type { Backlog } from './backlog.js';
-import { changeText, type EventText, progressText, resetText } from './event-text.js';
+import type { StoreChange, PastEntry } from '@quorate/kv';
+import { changeText, progressText, resetText, type EventText } from './event-text.js';
 import type { SelectedState } from './selected-state.js';
+import { sizeOfAll, type KeptChanges } from './stream-memory.js';
 
 /** A read also ends after this many parts, which can be empty. */
 const READ_PARTS = 2000;
@@ -11,7 +11,7 @@ const READ_PARTS = 2000;
 export class WatchReader {
   /** The history has the next changes after this index. null if new changes go straight to the backlog. */
   behindAfter: number | null = null;
-  /** Why the stream starts with a reset, until that has begun. */
+  /** Why the stream starts with a reset. null once the reset has begun. */
   dueReset: ResetReason | null = null;
   #state: { readonly selected: SelectedState; readonly stopKeeping: () => void } | null = null;
   /** The event that is sent in part: the reset, or the first entry of the backlog. */
@@ -27,7 +27,7 @@ export class WatchReader {
   ) {
     if (typeof start === 'number') {
       this.behindAfter = start;
-      // It tells a resumed stream that it has caught up.
+      // Progress shows the client of a resumed stream that it has caught up.
       this.#isProgressDue = true;
     } else this.dueReset = start;
   }
@@ -65,7 +65,7 @@ export class WatchReader {
   }
 
   /** The next piece of the stream, while there is more. It ends after the part with which it reaches `length`. */
-  read(length: number, appliedIndex: number, jsonOf: (change: Change) => string): string {
+  read(length: number, appliedIndex: number, jsonOf: (change: StoreChange) => string): string {
     const { clusterId, backlog } = this;
     if (!this.isInEvent && backlog.first === null) {
       this.#isProgressDue = false;
@@ -95,5 +95,62 @@ export class WatchReader {
     this.#state?.selected.close();
     this.#state = null;
     this.#event = null;
+  }
+}
+
+interface Link extends PastEntry {
+  readonly bytes: number;
+  next: Link | null;
+}
+
+/** The selected changes that one stream has not sent yet, oldest first. */
+export class Backlog {
+  #first: Link | null = null;
+  #last: Link | null = null;
+  #bytes = 0;
+
+  constructor(private readonly kept: KeptChanges) {}
+
+  get first(): PastEntry | null {
+    return this.#first;
+  }
+
+  /** Includes what it shares with other streams. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Returns false if there is no room. */
+  push(index: number, changes: readonly StoreChange[]): boolean {
+    if (!this.kept.hold(changes)) return false;
+    const link = { index, changes, bytes: sizeOfAll(changes), next: null };
+    if (this.#last === null) this.#first = link;
+    else this.#last.next = link;
+    this.#last = link;
+    this.#bytes += link.bytes;
+    return true;
+  }
+
+  dropFirst(): void {
+    if (this.#first === null) return;
+    this.#release(this.#first);
+    this.#first = this.#first.next;
+    if (this.#first === null) this.#last = null;
+  }
+
+  /** Returns the index of the oldest dropped entry; null if there was none. */
+  dropAll({ exceptFirst = false } = {}): number | null {
+    const spared = exceptFirst ? this.#first : null;
+    const oldest = spared === null ? this.#first : spared.next;
+    for (let link = oldest; link !== null; link = link.next) this.#release(link);
+    if (spared !== null) spared.next = null;
+    this.#first = spared;
+    this.#last = spared;
+    return oldest?.index ?? null;
+  }
+
+  #release({ changes, bytes }: Link): void {
+    this.kept.release(changes);
+    this.#bytes -= bytes;
   }
 }

@@ -3,7 +3,7 @@ import { inMemory, memoryNetwork, RaftNode, type RaftNodeOptions } from '@quorat
 import { realClock } from '@quorate/raft/internals';
 import { vi } from 'vitest';
 import { memoryOfProcess, planMemory } from '../../config/memory.js';
-import { createServices, type Services } from '../../services/services.js';
+import { type RunningServices, startServices } from '../../node/start-services.js';
 
 export const settings = (node: RaftNode<unknown>) => ({
   timing: node.status.timing,
@@ -11,11 +11,13 @@ export const settings = (node: RaftNode<unknown>) => ({
 });
 
 /** The services of a node in memory, by default the only member of its cluster. */
-export async function openNode(options: Partial<RaftNodeOptions<never>> = {}): Promise<Services> {
+export async function openNode(
+  options: Partial<RaftNodeOptions<never>> = {},
+): Promise<RunningServices> {
   const store = new KvStateMachine();
   const placement = { ...inMemory(), clock: realClock };
   const node = await RaftNode.open({ ...placement, ...options, stateMachine: store });
-  return createServices(node, store, settings(node));
+  return startServices(node, store, settings(node));
 }
 
 /** Three voters in this process. */
@@ -42,7 +44,7 @@ export async function openCluster() {
       },
       { timeout: 50_000, interval: 10 },
     );
-  const cut = (one: Services, other: Services) =>
+  const cut = (one: RunningServices, other: RunningServices) =>
     network.cut(`${one.node.status.id}:9000`, `${other.node.status.id}:9000`);
   const close = async () => {
     await Promise.all(all.map(({ node }) => node.close()));

@@ -1,4 +1,4 @@
-import type { Change } from '../changes.js';
+import type { StoreChange } from '../changes.js';
 import { MAX_SLOT_BYTES } from './allocator.js';
 import {
   HEADER_BYTES,
@@ -13,7 +13,7 @@ import { toStored } from '../stored-bytes.js';
 
 export interface PastEntry {
   readonly index: number;
-  readonly changes: readonly Change[];
+  readonly changes: readonly StoreChange[];
 }
 
 /**
@@ -24,7 +24,7 @@ export class PackedEntries {
   /** The index of each change's entry. */
   readonly #indexes: number[] = [];
   /** Each change, or the offset of its record. */
-  readonly #changes: (Change | number)[] = [];
+  readonly #changes: (StoreChange | number)[] = [];
   readonly #records: Buffer;
 
   constructor(entries: readonly PastEntry[]) {
@@ -55,7 +55,7 @@ export class PackedEntries {
   }
 
   unpack(): PastEntry[] {
-    const entries: { index: number; changes: Change[] }[] = [];
+    const entries: { index: number; changes: StoreChange[] }[] = [];
     for (const [position, change] of this.#changes.entries()) {
       const index = this.#indexes[position] ?? 0;
       if (entries.at(-1)?.index !== index) entries.push({ index, changes: [] });
@@ -67,7 +67,7 @@ export class PackedEntries {
   }
 }
 
-function writeAt(records: Buffer, at: number): Change {
+function writeAt(records: Buffer, at: number): StoreChange {
   const value = toStored(records.subarray(valueStart(records, at), recordEnd(records, at)));
   return { type: 'set', key: readKey(records, at), stored: { value, ...readOrigin(records, at) } };
 }

@@ -1,8 +1,8 @@
 import { compareKeys, type KeyTree } from '@quorate/contract';
 import { expect, it } from 'vitest';
 import { fc, test } from '../../../../../tools/vitest/properties.js';
-import { withVisitCount, storeWith } from '../test/machine.js';
-import { listTree } from './list-tree.js';
+import { storeWith, withVisitCount } from '../test/machine.js';
+import { endOfPrefix, listTree } from './list-tree.js';
 
 const part = fc.constantFrom('', 'a', 'ab', 'ü', '\u{1F600}', '\u{10FFFF}');
 const key = fc.array(part, { minLength: 1, maxLength: 4 }).map((parts) => parts.join('/'));
@@ -67,4 +67,27 @@ it('a listing visits only one key of each group', () => {
   );
   expect(listTree(keys, { prefix: '', after: null, limit: 1000 }, '/').items).toHaveLength(10);
   expect(visits()).toBe(10);
+});
+
+const keys = fc.string({ unit: 'binary' });
+const prefix = fc.oneof(
+  keys,
+  fc.constantFrom('a/', 'a\uD7FF', '\u{10FFFF}', 'b\u{10FFFF}\u{10FFFF}'),
+);
+
+test.prop([prefix, keys, keys])(
+  'the result is greater than all keys with the prefix, and no other key is in between',
+  (prefix, rest, other) => {
+    const end = endOfPrefix(prefix);
+    const comesBefore = (key: string) => end === null || compareKeys(key, end) < 0;
+    expect(comesBefore(prefix + rest)).toBe(true);
+    const follows = compareKeys(other, prefix) > 0 && !other.startsWith(prefix);
+    expect(comesBefore(other)).toBe(!follows);
+  },
+);
+
+test('the result skips the surrogates, and is null if no greater key is possible', () => {
+  expect(endOfPrefix('a\uD7FF')).toBe('a\uE000');
+  expect(endOfPrefix('a\u{10FFFF}')).toBe('b');
+  expect(endOfPrefix('\u{10FFFF}')).toBeNull();
 });

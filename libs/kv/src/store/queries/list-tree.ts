@@ -1,6 +1,5 @@
 import { compareKeys, type KeyTree } from '@quorate/contract';
 import type { KeysView, StoredEntry } from '../stored-keys.js';
-import { endOfPrefix } from './end-of-prefix.js';
 import type { Range } from './list-keys.js';
 
 /**
@@ -30,7 +29,7 @@ export function listTree(
   return { items, next: null };
 }
 
-/** The prefix of the group that a key belongs to; null for one directly under `prefix`. */
+/** The prefix of the group that a key belongs to; null for a key directly under `prefix`. */
 function groupOf(key: string, prefix: string, delimiter: string): string | null {
   const end = key.indexOf(delimiter, prefix.length);
   return end === -1 ? null : key.slice(0, end + delimiter.length);
@@ -46,4 +45,17 @@ function next(keys: KeysView, key: string, group: string | null) {
 function firstFrom(keys: KeysView, key: string): StoredEntry | undefined {
   const [first] = keys.entries(key);
   return first;
+}
+
+/**
+ * The smallest string that is greater than all strings with the prefix: the exclusive end of its range of keys.
+ * null if there is no such string.
+ */
+export function endOfPrefix(prefix: string): string | null {
+  const points = Array.from(prefix, (point) => point.codePointAt(0) ?? 0);
+  while (points.at(-1) === 0x10ffff) points.pop();
+  const last = points.pop();
+  if (last === undefined) return null;
+  // U+D800 to U+DFFF are surrogates, not characters.
+  return String.fromCodePoint(...points, last === 0xd7ff ? 0xe000 : last + 1);
 }

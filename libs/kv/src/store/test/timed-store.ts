@@ -5,7 +5,7 @@ import {
   noConfiguration,
   Replica,
 } from '@quorate/raft/internals';
-import type { Change } from '../changes.js';
+import type { StoreChange } from '../changes.js';
 import type { Check, Operation } from '../json-command.js';
 import { encodeCommand, type KvCommand } from '../kv-command.js';
 import { KvStateMachine } from '../kv-state-machine.js';
@@ -19,7 +19,7 @@ export class TimedStore {
   #configuration: Configuration = noConfiguration;
   index = 0;
   /** The changes of the latest entry. */
-  changes: readonly Change[] = [];
+  changes: readonly StoreChange[] = [];
 
   constructor() {
     this.machine.watch({

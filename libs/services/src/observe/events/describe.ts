@@ -1,7 +1,5 @@
-import type { RaftEvent } from '@quorate/raft';
-import { describeFault } from './describe-fault.js';
+import type { FaultEffect, FaultEvent, RaftEvent } from '@quorate/raft';
 import { describeMembers } from './describe-members.js';
-import { seconds } from './seconds.js';
 
 /** An event without its sequence number and times. */
 type WithoutPosition<E> = E extends unknown ? Omit<E, 'seq' | 'at' | 'time'> : never;
@@ -296,4 +294,36 @@ function error(text: string): Description {
 
 function reasonSuffix(reason: string | null): string {
   return reason === null ? '' : `: ${reason}`;
+}
+
+/** Describes the start or the end of an injected fault between this node and a peer. */
+function describeFault(event: FaultEvent): string {
+  const fault = `fault ${event.id} of ${event.owner}`;
+  const messages = `messages ${directions[event.direction]} ${event.peer}`;
+  if (event.type === 'fault-injected') {
+    return `${fault} started: for ${seconds(event.ttlMs)}, ${messages} are ${effectOf(event.effect)}`;
+  }
+  const ended = event.why === 'healed' ? 'healed' : 'expired';
+  const effect = event.effect.type === 'delay' ? 'delayed' : 'dropped';
+  return `${fault} ${ended}: ${messages} are no longer ${effect}`;
+}
+
+const directions = { out: 'to', in: 'from', both: 'to and from' } as const;
+
+function effectOf(effect: FaultEffect): string {
+  switch (effect.type) {
+    case 'cut':
+      return 'dropped';
+    case 'delay':
+      return `delayed by ${effect.ms} ms`;
+    case 'loss':
+      return `dropped with a probability of ${Math.round(effect.chance * 100)} %`;
+    case 'flap':
+      return `dropped for ${effect.cutMs} ms and delivered for ${effect.wholeMs} ms alternately`;
+  }
+}
+
+/** Formats a duration in whole seconds, for example `30 s`. */
+function seconds(ms: number): string {
+  return `${Math.round(ms / 1000)} s`;
 }

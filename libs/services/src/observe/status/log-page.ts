@@ -1,10 +1,8 @@
 import type { LogEntry, LogPage } from '@quorate/contract';
+import { decodeCommand, KvCommandError, type KvCommand } from '@quorate/kv';
 import type { LoggedEntry, RaftNode } from '@quorate/raft';
 import { describeMembers } from '../events/describe-members.js';
-import { decodeCommand, type KvCommand, KvCommandError } from '@quorate/kv';
-import { describeCommand, describeList } from './describe-command.js';
 import { preview } from './preview.js';
-import { subjectOf } from './subject.js';
 
 const DEFAULT_LIMIT = 100;
 /** Commands of a list that are decoded. */
@@ -72,4 +70,76 @@ function keyOperation(command: KvCommand): LogEntry['command'] {
   if (operation === 'set') return { operation, key: command.key, preview: preview(command.value) };
   if (operation === 'remove') return { operation, key: command.key, preview: null };
   return operation === 'remove-prefix' ? { operation, key: command.prefix, preview: null } : null;
+}
+
+/** What the field `command` of a log entry does not show. null if it shows everything. */
+function describeCommand(command: KvCommand): string | null {
+  switch (command.type) {
+    case 'set':
+    case 'touch':
+    case 'remove':
+    case 'remove-prefix': {
+      const { ttlMs, lease } = command.type === 'set' || command.type === 'touch' ? command : {};
+      const { fence } = command;
+      const parts = [
+        command.type === 'touch' && `touch '${command.key}'`,
+        command.type === 'set' && command.keepTtl && 'keeps the TTL or lease of an existing key',
+        ttlMs && `expires after ${ttlMs} ms`,
+        lease && `ends with lease ${lease}`,
+        fence && `only while token ${fence.token} holds the lock '${fence.lock}'`,
+      ].filter(Boolean);
+      return parts.length === 0 ? null : parts.join(', ');
+    }
+    case 'txn': {
+      const { checks, success, failure } = command;
+      if (checks.length === 0) return `transaction: ${describeBranch(success)}`;
+      return `transaction: if its conditions hold, ${describeBranch(success)}; else ${describeBranch(failure)}`;
+    }
+    case 'grant-lease':
+      return `grant a lease of ${command.ttlMs} ms${command.owner === undefined ? '' : ` to ${command.owner}`}`;
+    case 'renew-lease':
+      return `renew lease ${command.lease}`;
+    case 'revoke-lease':
+      return `revoke lease ${command.lease}`;
+    case 'acquire':
+    case 'release':
+      return `${command.type} the lock '${command.name}' with lease ${command.lease}`;
+    case 'evict':
+      return `take the lock '${command.name}' from its holder`;
+    case 'set-lock-value':
+      return `change the value of the lock '${command.name}'`;
+  }
+}
+
+/** Names the first writes of an entry that has several. */
+function describeList(first: readonly (KvCommand | null)[], count: number): string {
+  const named = first.map((command) => {
+    if (command?.type === 'txn') return `transaction (${describeBranch(command.success)})`;
+    return command !== null && 'key' in command ? describeBranch([command]) : 'unknown';
+  });
+  const others = count - named.length;
+  return `batch: ${named.join(', ')}${others === 0 ? '' : ` and ${others} more`}`;
+}
+
+function describeBranch([first, ...others]: readonly { type: string; key: string }[]): string {
+  if (first === undefined) return 'nothing';
+  return `${first.type} '${first.key}'${others.length === 0 ? '' : ` and ${others.length} more`}`;
+}
+
+/** The keys or the lock of the first commands of an entry. @param count the number of all its commands */
+function subjectOf(
+  kind: string,
+  first: readonly (KvCommand | null)[],
+  count = 1,
+): LogEntry['subject'] {
+  const names = [...new Set(first.flatMap(namesOf))];
+  const named = names.slice(0, 3);
+  return { kind, names: named, more: count > first.length || names.length > named.length };
+}
+
+function namesOf(command: KvCommand | null): string[] {
+  if (command === null) return [];
+  if (command.type === 'txn') return [...command.success, ...command.failure].map(({ key }) => key);
+  if ('key' in command) return [command.key];
+  return 'name' in command ? [command.name] : [];
 }

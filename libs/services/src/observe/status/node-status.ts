@@ -1,7 +1,6 @@
 import type { Fault, Member as PublicMember, NodeStatus } from '@quorate/contract';
 import type { Member, RaftStatus } from '@quorate/raft';
-import { urlOf } from '../../requests/member-url.js';
-import { leaderOf } from '../../requests/raft-http-error.js';
+import { leaderOf, urlOf } from '../../requests/raft-http-error.js';
 
 /** Converts the library's status to the one that REST and the dashboard use. */
 export function nodeStatus(

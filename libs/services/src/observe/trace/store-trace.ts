@@ -1,5 +1,5 @@
 import { mergedEffect, type NameSample, nameSample, type StoreEffect } from '@quorate/contract';
-import type { Change, EndedLease, Holder, StoreWatcher } from '@quorate/kv';
+import type { StoreChange, EndedLease, Holder, StoreWatcher } from '@quorate/kv';
 import { preview } from '../status/preview.js';
 
 const MAX_NAME_LENGTH = 80;
@@ -27,8 +27,8 @@ export class StoreTrace implements StoreWatcher {
     });
   }
 
-  applied(index: number, changes: readonly Change[]): void {
-    const keys: Record<Exclude<Change['type'], 'lock'>, string[]> = {
+  applied(index: number, changes: readonly StoreChange[]): void {
+    const keys: Record<Exclude<StoreChange['type'], 'lock'>, string[]> = {
       set: [],
       remove: [],
       expire: [],

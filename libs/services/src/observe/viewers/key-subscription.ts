@@ -1,7 +1,7 @@
 import type { KeysChanged } from '@quorate/contract';
-import type { Change as StoreChange, KvStateMachine, StoreWatcher } from '@quorate/kv';
+import type { StoreChange, KvStateMachine, StoreWatcher } from '@quorate/kv';
 
-type Change = NonNullable<KeysChanged['changes']>[number];
+type ReportedChange = NonNullable<KeysChanged['changes']>[number];
 
 /** Maximum number of keys in one message. */
 const MAX_CHANGES = 100;
@@ -11,7 +11,7 @@ const MIN_INTERVAL_MS = 250;
 /** Collects the changes of keys with a prefix for one client, until they are sent. Keeps the latest of each key. */
 export class KeySubscription implements StoreWatcher {
   /** null after more than MAX_CHANGES keys have changed. */
-  #changes: Map<string, Change> | null = new Map();
+  #changes: Map<string, ReportedChange> | null = new Map();
   /** Initially true: the first message has no changes, but the index from which changes are reported. */
   #isDue = true;
   #sentAt = -Infinity;

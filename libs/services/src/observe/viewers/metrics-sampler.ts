@@ -1,6 +1,5 @@
 import type { MetricsSample } from '@quorate/contract';
-import type { RaftMetrics, Tally } from '@quorate/raft';
-import { difference, quantiles } from './histogram-difference.js';
+import { quantile, type HistogramData, type RaftMetrics, type Tally } from '@quorate/raft';
 import type { StoreMetrics } from './store-metrics.js';
 
 const INTERVAL_MS = 1000;
@@ -97,4 +96,21 @@ function changes(before: NodeMetrics, after: NodeMetrics, seconds: number): Chan
 
 function total(tally: Tally<string>): number {
   return Object.values(tally).reduce<number>((sum, count = 0) => sum + count, 0);
+}
+
+/** The observations between two readings of a histogram. */
+function difference(after: HistogramData, before: HistogramData): HistogramData {
+  return {
+    count: after.count - before.count,
+    sum: after.sum - before.sum,
+    // An upper limit: the largest of these observations may be smaller.
+    max: after.max,
+    bounds: after.bounds,
+    counts: after.counts.map((count, bucket) => count - (before.counts[bucket] ?? 0)),
+  };
+}
+
+function quantiles(data: HistogramData): MetricsSample['writes']['latency'] {
+  if (data.count === 0) return { p50: null, p99: null };
+  return { p50: quantile(data, 0.5), p99: quantile(data, 0.99) };
 }

@@ -1,0 +1,17 @@
+import { Controller, Get, Req } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { Access } from '@quorate/contract';
+import { routes } from '@quorate/services/routes';
+import type { FastifyRequest } from 'fastify';
+import { accessOf } from '../access/caller.js';
+import { Endpoint } from '../http/endpoint.js';
+
+@ApiTags('node')
+@Controller('access')
+export class AccessController {
+  @Get()
+  @Endpoint(routes.getAccess, 'Read the name, the role and the limits of your token')
+  getAccess(@Req() request: FastifyRequest): Access {
+    return accessOf(request.token);
+  }
+}

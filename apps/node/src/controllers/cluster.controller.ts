@@ -1,0 +1,25 @@
+import { Controller, Get } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { NodeStatus, NodeVersion } from '@quorate/contract';
+import { routes } from '@quorate/services/routes';
+import { ClusterService } from '../cluster/cluster.service.js';
+import { Endpoint } from '../http/endpoint.js';
+import { versions } from '../version.js';
+
+@ApiTags('node')
+@Controller()
+export class ClusterController {
+  constructor(private readonly cluster: ClusterService) {}
+
+  @Get('status')
+  @Endpoint(routes.getStatus, 'Read what this node knows about itself')
+  getStatus(): NodeStatus {
+    return this.cluster.status;
+  }
+
+  @Get('version')
+  @Endpoint(routes.getVersion, 'Read the versions of Quorate and Node.js')
+  getVersion(): NodeVersion {
+    return versions;
+  }
+}

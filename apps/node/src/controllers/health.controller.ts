@@ -1,0 +1,25 @@
+import { Controller, Get } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { Healthy } from '@quorate/contract';
+import { routes } from '@quorate/services/routes';
+import { ClusterService } from '../cluster/cluster.service.js';
+import { Endpoint } from '../http/endpoint.js';
+
+@ApiTags('node')
+@Controller('health')
+export class HealthController {
+  constructor(private readonly cluster: ClusterService) {}
+
+  @Get('live')
+  @Endpoint(routes.checkLive, 'Check that the process answers')
+  checkLive(): Healthy {
+    return { status: 'ok' };
+  }
+
+  @Get('ready')
+  @Endpoint(routes.checkReady, 'Check that this node serves and has caught up', { errors: [503] })
+  checkReady(): Healthy {
+    this.cluster.checkReady();
+    return { status: 'ok' };
+  }
+}

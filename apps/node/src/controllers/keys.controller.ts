@@ -1,0 +1,169 @@
+import { Controller, Delete, Get, Param, Post, Put, Query, Req, Res } from '@nestjs/common';
+import { ApiParam, ApiTags } from '@nestjs/swagger';
+import type {
+  DeleteQuery,
+  KeysQuery,
+  PrefixRemoved,
+  PutQuery,
+  ReadQuery,
+  Removed,
+  RemoveKeysQuery,
+  Touched,
+  TouchKeyQuery,
+  TouchQuery,
+  WriteKeyQuery,
+  Written,
+} from '@quorate/contract';
+import { Log } from '@quorate/embed/internals';
+import { bytesIn, encodeKeyList, KvService } from '@quorate/services';
+import { routes } from '@quorate/services/routes';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { Audit } from '../access/audit.js';
+import { writeOptionsOf } from '../access/caller.js';
+import { Endpoint } from '../http/endpoint.js';
+import { LargeAnswers } from '../http/large-answers.js';
+import { withMemory } from '../http/request-memory.js';
+import { sendValue, Value, valueBody } from '../http/value.js';
+import { ApiRead, ApiWrite, keyInPath, keysOrValue, storedValue } from '../openapi/descriptions.js';
+
+/** Date since which removing all keys by an empty prefix is deprecated, in the format of RFC 9745. */
+const EMPTY_PREFIX_DEPRECATED = '@1797811200';
+
+const setting = { body: valueBody, errors: [507] } as const;
+
+/** `*` is the rest of the path, decoded. The parameter `key` can name a key that is impossible in a path. */
+@ApiTags('keys')
+@Controller()
+export class KeysController {
+  constructor(
+    private readonly kv: KvService,
+    private readonly answers: LargeAnswers,
+    private readonly log: Log,
+    private readonly audit: Audit,
+  ) {}
+
+  @Post('touch/*')
+  @Endpoint(routes.touchKey, 'Give a key a new TTL or lease', { errors: [507] })
+  @ApiParam(keyInPath)
+  @ApiWrite()
+  touchKey(
+    @Param('*') key: string,
+    @Query() query: TouchQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Touched> {
+    return this.kv.touch(key, writeOptionsOf(request, query));
+  }
+
+  @Post('touch')
+  @Endpoint(routes.touchNamedKey, 'Give the key in the query a new TTL or lease', { errors: [507] })
+  @ApiWrite()
+  touchNamedKey(@Query() query: TouchKeyQuery, @Req() request: FastifyRequest): Promise<Touched> {
+    return this.touchKey(query.key, query, request);
+  }
+
+  @Get('kv/*')
+  @Endpoint(routes.getKey, 'Read a key', { answer: storedValue })
+  @ApiParam(keyInPath)
+  @ApiRead()
+  async getKey(
+    @Param('*') key: string,
+    @Query() query: ReadQuery,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    sendValue(reply, key, await this.kv.get(key, withMemory(reply.request, query)));
+  }
+
+  @Put('kv/*')
+  @Endpoint(routes.setKey, 'Write a key', setting)
+  @ApiParam(keyInPath)
+  @ApiWrite()
+  setKey(
+    @Param('*') key: string,
+    @Value() value: Uint8Array,
+    @Query() query: PutQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Written> {
+    return this.kv.set(key, value, writeOptionsOf(request, query));
+  }
+
+  @Post('kv/*')
+  @Endpoint(routes.setKeyByPost, 'Write a key with curl -d', setting)
+  @ApiParam(keyInPath)
+  @ApiWrite()
+  setKeyByPost(
+    @Param('*') key: string,
+    @Value() value: Uint8Array,
+    @Query() query: PutQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Written> {
+    return this.setKey(key, value, query, request);
+  }
+
+  @Delete('kv/*')
+  @Endpoint(routes.removeKey, 'Remove a key')
+  @ApiParam(keyInPath)
+  @ApiWrite()
+  removeKey(
+    @Param('*') key: string,
+    @Query() query: DeleteQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Removed> {
+    return this.kv.remove(key, writeOptionsOf(request, query));
+  }
+
+  @Get('kv')
+  @Endpoint(routes.listKeys, 'List, search or count keys', { answer: keysOrValue })
+  @ApiRead()
+  async listKeys(@Query() query: KeysQuery, @Res() reply: FastifyReply): Promise<void> {
+    const options = withMemory(reply.request, query);
+    if (query.key !== undefined) {
+      sendValue(reply, query.key, await this.kv.get(query.key, options));
+      return;
+    }
+    const { found, headers } = await this.kv.find(options);
+    void reply.headers(headers);
+    const encode = () => ('more' in found ? encodeKeyList(found) : JSON.stringify(found));
+    await this.answers.send(reply, { valueBytes: bytesIn(found), encode });
+  }
+
+  @Put('kv')
+  @Endpoint(routes.setNamedKey, 'Write the key in the query', setting)
+  @ApiWrite()
+  setNamedKey(
+    @Value() value: Uint8Array,
+    @Query() query: WriteKeyQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Written> {
+    return this.kv.set(query.key, value, writeOptionsOf(request, query));
+  }
+
+  @Post('kv')
+  @Endpoint(routes.setNamedKeyByPost, 'Write the key in the query with curl -d', setting)
+  @ApiWrite()
+  setNamedKeyByPost(
+    @Value() value: Uint8Array,
+    @Query() query: WriteKeyQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Written> {
+    return this.setNamedKey(value, query, request);
+  }
+
+  @Delete('kv')
+  @Endpoint(routes.removeKeys, 'Remove up to 1,000 keys')
+  @ApiWrite()
+  removeKeys(
+    @Query() query: RemoveKeysQuery,
+    @Req() request: FastifyRequest,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<Removed | PrefixRemoved> {
+    const options = writeOptionsOf(request, query);
+    if (query.prefix === '' && query.all !== true) {
+      void reply.header('deprecation', EMPTY_PREFIX_DEPRECATED);
+      this.log.warn(
+        'removing all keys because the prefix is empty. This is deprecated: use DELETE /kv?all=true',
+      );
+    }
+    const removal = this.kv.removeSelected(query, options);
+    return query.key === undefined ? this.audit.record(request, removal) : removal;
+  }
+}

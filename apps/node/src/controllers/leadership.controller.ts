@@ -1,0 +1,54 @@
+import { Controller, Post, Query, Req } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { ElectionStarted, NodeStatus, TransferQuery } from '@quorate/contract';
+import { Certificates } from '@quorate/embed/internals';
+import { LeadershipService } from '@quorate/services';
+import { routes } from '@quorate/services/routes';
+import type { FastifyRequest } from 'fastify';
+import { askLeaderToTransfer } from '../cluster/ask-leader.js';
+import { ClusterService } from '../cluster/cluster.service.js';
+import { formBody } from '../http/bodies.js';
+import { clusterErrors, Endpoint } from '../http/endpoint.js';
+
+@ApiTags('leadership')
+@Controller()
+export class LeadershipController {
+  constructor(
+    private readonly leadership: LeadershipService,
+    private readonly cluster: ClusterService,
+    private readonly certificates: Certificates,
+  ) {}
+
+  @Post('bootstrap')
+  @Endpoint(routes.bootstrap, 'Make this blank node the first member of a new cluster', {
+    errors: clusterErrors,
+  })
+  bootstrap(): Promise<NodeStatus> {
+    return this.leadership.bootstrap();
+  }
+
+  @Post('leadership/transfer')
+  @Endpoint(routes.transferLeadership, 'Hand leadership to another voter', {
+    body: formBody(),
+    errors: [404, ...clusterErrors],
+  })
+  transferLeadership(
+    @Query() query: TransferQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<NodeStatus> {
+    const { clusterId } = this.cluster.status;
+    const { authorization } = request.headers;
+    const ca = this.certificates.peers?.pem.ca;
+    return this.leadership.transfer(query, (refusal) =>
+      askLeaderToTransfer(refusal, { clusterId, to: query.to, authorization, ca }),
+    );
+  }
+
+  @Post('election')
+  @Endpoint(routes.startElection, 'Let this node campaign, without waiting for the result', {
+    errors: clusterErrors,
+  })
+  startElection(): Promise<ElectionStarted> {
+    return this.leadership.elect();
+  }
+}

@@ -1,0 +1,24 @@
+import { Controller, Get, Inject, Query, Req } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { LogPage, LogQuery } from '@quorate/contract';
+import { inTurn } from '@quorate/embed/internals';
+import { RaftService } from '@quorate/nest';
+import { describeStateCommand } from '@quorate/raft/internals';
+import { kept, logPage } from '@quorate/services';
+import { routes } from '@quorate/services/routes';
+import type { FastifyRequest } from 'fastify';
+import { Endpoint } from '../http/endpoint.js';
+import { memoryOf } from '../http/request-memory.js';
+
+@ApiTags('node')
+@Controller('log')
+export class LogController {
+  constructor(@Inject(RaftService) private readonly raft: RaftService) {}
+
+  @Get()
+  @Endpoint(routes.getLog, "Read this node's log, committed or not")
+  async getLog(@Query() query: LogQuery, @Req() request: FastifyRequest): Promise<LogPage> {
+    const page = () => logPage(this.raft.node, query, describeStateCommand);
+    return inTurn(() => kept(memoryOf(request), page()));
+  }
+}

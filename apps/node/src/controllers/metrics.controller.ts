@@ -1,0 +1,37 @@
+import { Controller, Get, Header, Inject, Req } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import { Certificates, type Config, type OpenNode } from '@quorate/embed/internals';
+import { routes } from '@quorate/services/routes';
+import type { FastifyRequest } from 'fastify';
+import { ClusterService } from '../cluster/cluster.service.js';
+import { content, Endpoint } from '../http/endpoint.js';
+import { CONFIG, OPEN_NODE } from '../injection-tokens.js';
+import { contentType, exposition } from '../metrics/exposition.js';
+import { metricsOf } from '../metrics/metrics.js';
+import { RequestCounter } from '../metrics/request-counter.js';
+import { VolumeSpace } from '../metrics/volume-space.js';
+
+@ApiTags('node')
+@Controller()
+export class MetricsController {
+  readonly #volume: VolumeSpace;
+
+  constructor(
+    @Inject(OPEN_NODE) private readonly open: OpenNode,
+    private readonly cluster: ClusterService,
+    private readonly certificates: Certificates,
+    private readonly requests: RequestCounter,
+    @Inject(CONFIG) config: Config,
+  ) {
+    this.#volume = new VolumeSpace(config.volumeDir);
+  }
+
+  @Get('metrics')
+  @Endpoint(routes.getMetrics, 'Read the metrics for Prometheus', { answer: content('text/plain') })
+  @Header('content-type', contentType)
+  async getMetrics(@Req() { server: { connections } }: FastifyRequest): Promise<string> {
+    const space = await this.#volume.read();
+    const { open, cluster, certificates, requests } = this;
+    return exposition(metricsOf({ open, cluster, certificates, requests, connections, space }));
+  }
+}

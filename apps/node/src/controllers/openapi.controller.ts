@@ -1,0 +1,55 @@
+import { Controller, Get, Header } from '@nestjs/common';
+import { ApiTags, type OpenAPIObject } from '@nestjs/swagger';
+import { routes } from '@quorate/services/routes';
+import { z } from 'zod';
+import { content, Endpoint } from '../http/endpoint.js';
+import { ApiDocument } from '../openapi/api-document.js';
+import page from '../openapi/docs.html?raw';
+
+/**
+ * The description of the API. It needs no token, because it is the same on every node and a browser cannot send one for a
+ * page. `SwaggerModule.setup` would add routes that do not pass the guard.
+ */
+@ApiTags('docs')
+@Controller()
+export class OpenApiController {
+  // All answers share these bytes, so clients that read slowly take no memory.
+  #script: Buffer | undefined;
+  #style: Buffer | undefined;
+
+  constructor(private readonly api: ApiDocument) {}
+
+  @Get('openapi.json')
+  @Endpoint(routes.getOpenApi, 'Read this document', { answer: z.looseObject({}) })
+  getOpenApi(): Promise<OpenAPIObject> {
+    return this.api.read();
+  }
+
+  /** The page can change the cluster, so no other page may show it in a frame. */
+  @Get('docs')
+  @Endpoint(routes.getDocsPage, 'Show this document as a page', { answer: content('text/html') })
+  @Header('content-type', 'text/html; charset=utf-8')
+  @Header(
+    'content-security-policy',
+    "default-src 'self' 'unsafe-inline' data: blob:; frame-ancestors 'none'",
+  )
+  getDocsPage(): string {
+    return page;
+  }
+
+  @Get('docs/swagger-ui.js')
+  @Endpoint(routes.getDocsScript, "Read the page's script", { answer: content('text/javascript') })
+  @Header('content-type', 'text/javascript; charset=utf-8')
+  async getDocsScript(): Promise<Buffer> {
+    const script = await import('swagger-ui-dist/swagger-ui-bundle.js?raw');
+    return (this.#script ??= Buffer.from(script.default));
+  }
+
+  @Get('docs/swagger-ui.css')
+  @Endpoint(routes.getDocsStyle, "Read the page's style", { answer: content('text/css') })
+  @Header('content-type', 'text/css; charset=utf-8')
+  async getDocsStyle(): Promise<Buffer> {
+    const style = await import('swagger-ui-dist/swagger-ui.css?raw');
+    return (this.#style ??= Buffer.from(style.default));
+  }
+}

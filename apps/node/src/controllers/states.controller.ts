@@ -1,0 +1,59 @@
+import { Controller, Get, Param, Query, Req } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { ReadQuery, StateLevel, StateList, StatePath, StateQuery } from '@quorate/contract';
+import { NodeMachine } from '@quorate/embed/internals';
+import { errorBody, HttpError } from '@quorate/http';
+import { checkRead, KvService, mayRead } from '@quorate/services';
+import { routes } from '@quorate/services/routes';
+import type { FastifyRequest } from 'fastify';
+import { clusterErrors, Endpoint } from '../http/endpoint.js';
+import { withMemory } from '../http/request-memory.js';
+import { levelOf } from '../states/state-level.js';
+
+@ApiTags('states')
+@Controller('states')
+export class StatesController {
+  constructor(
+    private readonly kv: KvService,
+    private readonly machine: NodeMachine,
+  ) {}
+
+  @Get()
+  @Endpoint(routes.listStates, 'List the named states of applications', { errors: clusterErrors })
+  listStates(@Query() query: ReadQuery, @Req() { token }: FastifyRequest): Promise<StateList> {
+    const list = () => ({
+      items: this.machine.states
+        .filter(({ name }) => mayRead(token, name))
+        .map(({ root: _, ...summary }) => summary),
+    });
+    return this.kv.read(list, query);
+  }
+
+  @Get(':name')
+  @Endpoint(routes.getState, 'Read one value of a state, with a page of its children', {
+    errors: [404, ...clusterErrors],
+  })
+  getState(
+    @Param() { name }: StatePath,
+    @Query() query: StateQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<StateLevel> {
+    checkRead(request.token, name);
+    return this.kv.read(
+      () => {
+        const state = this.machine.states.find((one) => one.name === name);
+        if (state === undefined) {
+          throw notFound(`There is no state '${name}'. A state begins with its first action.`);
+        }
+        const level = levelOf(state.root, query);
+        if (level === null) throw notFound(`The state '${name}' has nothing at '${query.path}'.`);
+        return { index: state.index, ...level };
+      },
+      withMemory(request, query),
+    );
+  }
+}
+
+function notFound(message: string): HttpError {
+  return new HttpError(404, errorBody('state-not-found', message));
+}

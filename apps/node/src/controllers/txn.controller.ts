@@ -1,0 +1,77 @@
+import { Body, Controller, Post, Query, Req, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import {
+  maxBatchBytes,
+  maxTxnOperations,
+  type TxnRequest,
+  type WriteQuery,
+} from '@quorate/contract';
+import { Log } from '@quorate/embed/internals';
+import { hasWritten, KvService, txnAnswer } from '@quorate/services';
+import { routes } from '@quorate/services/routes';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { Audit } from '../access/audit.js';
+import { writeOptionsOf } from '../access/caller.js';
+import { httpErrorOf } from '../http-error-of.js';
+import { jsonBody } from '../http/bodies.js';
+import { Endpoint } from '../http/endpoint.js';
+import { LargeAnswers } from '../http/large-answers.js';
+import { endIfSlow, withMemory } from '../http/request-memory.js';
+import { ApiRepeatable } from '../openapi/descriptions.js';
+
+@ApiTags('transactions')
+@Controller('txn')
+export class TxnController {
+  #hasWarned = false;
+
+  constructor(
+    private readonly kv: KvService,
+    private readonly answers: LargeAnswers,
+    private readonly audit: Audit,
+    private readonly log: Log,
+  ) {}
+
+  @Post()
+  @Endpoint(
+    routes.transact,
+    'Check, read and change several keys at one index. A write needs the role writer',
+    {
+      body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 40 * maxTxnOperations }),
+      errors: [404, 507],
+    },
+  )
+  @ApiRepeatable()
+  async transact(
+    @Body() txn: TxnRequest,
+    @Query() query: WriteQuery,
+    @Req() request: FastifyRequest,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    const checkWriter = this.audit.writerCheck(request);
+    const operations = [{ type: 'txn', ...txn } as const];
+    let done;
+    try {
+      const options = withMemory(request, writeOptionsOf(request, query));
+      done = await this.kv.transact(txn, options, checkWriter);
+    } catch (error) {
+      const { status, body } = httpErrorOf(error);
+      this.audit.recordRemovals(request, operations, [{ status, error: body }]);
+      throw error;
+    }
+    this.audit.recordRemovals(request, operations, [done]);
+    this.#warnOfCondition(request);
+    const answer = { valueBytes: done.bytes, encode: () => JSON.stringify(txnAnswer(done)) };
+    if (hasWritten(done)) return this.answers.sendWritten(reply, answer);
+    await this.answers.send(reply, answer);
+    endIfSlow(reply);
+  }
+
+  /** A transaction with writes is refused for these headers. A transaction that only reads has always been accepted. */
+  #warnOfCondition({ headers }: FastifyRequest): void {
+    if (this.#hasWarned || (headers['if-match'] ?? headers['if-none-match']) === undefined) return;
+    this.#hasWarned = true;
+    this.log.warn(
+      "a client has sent If-Match or If-None-Match to POST /txn, which ignores them. Conditions belong in the field 'if'",
+    );
+  }
+}

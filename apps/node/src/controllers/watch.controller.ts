@@ -1,0 +1,56 @@
+import { Controller, Get, Headers, Inject, Query, Res, UseFilters } from '@nestjs/common';
+import { ApiHeader, ApiResponse, ApiTags, getSchemaPath } from '@nestjs/swagger';
+import { namesOf, type WatchQuery } from '@quorate/contract';
+import { mayRead, WatchService } from '@quorate/services';
+import { routes } from '@quorate/services/routes';
+import type { FastifyReply } from 'fastify';
+import { Tokens } from '../access/tokens.js';
+import { clusterErrors, Endpoint } from '../http/endpoint.js';
+import { EventSourceFilter, EventStream, eventStreamHeaders } from '../http/event-stream.js';
+
+const events = ApiResponse({
+  status: 200,
+  description:
+    'A stream of server-sent events. The `data` of each event is a `WatchEvent` in JSON. Its `type` is also the name of the event.',
+  content: { 'text/event-stream': { schema: { $ref: getSchemaPath('WatchEvent') } } },
+});
+
+@ApiTags('keys')
+@Controller('watch')
+@UseFilters(EventSourceFilter)
+export class WatchController {
+  constructor(
+    private readonly watches: WatchService,
+    @Inject(Tokens) private readonly tokens: Tokens | null,
+  ) {}
+
+  @Get()
+  @Endpoint(
+    routes.watch,
+    'Follow keys and locks as the server-sent events reset, change, progress and end',
+    { answer: events, lasts: true, errors: [413, ...clusterErrors] },
+  )
+  @ApiHeader({ name: 'Last-Event-ID', description: 'Like `after`, and takes precedence over it.' })
+  async watch(
+    @Query() query: WatchQuery,
+    @Headers() headers: { readonly 'last-event-id'?: string; readonly authorization?: string },
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    const { method, token } = reply.request;
+    if (method === 'HEAD') return void reply.headers(eventStreamHeaders).send();
+    const request = await this.watches.prepare(query, token, headers['last-event-id']);
+    const stream = new EventStream(reply);
+    if (stream.isGone) return stream.end();
+    const watch = this.watches.hub.open(request, stream);
+    stream.start(watch);
+
+    // The stream ends when its token is withdrawn or narrowed. That may have happened during `prepare`.
+    const checkToken = () => {
+      const present = this.tokens?.inHeader(headers.authorization);
+      if (present === null) watch.end('unauthorized');
+      else if (!namesOf(query).every((name) => mayRead(present, name))) watch.end('outside-limits');
+    };
+    if (this.tokens !== null) reply.raw.on('close', this.tokens.onChange(checkToken));
+    checkToken();
+  }
+}

@@ -1,0 +1,382 @@
+import { lastBackupKey, type TokenCheck } from '@quorate/contract';
+import type { Certificates, OpenNode } from '@quorate/embed/internals';
+import { bytesOf, type KvStateMachine } from '@quorate/kv';
+import type {
+  Consistency,
+  RaftErrorCode,
+  SnapshotAttempt,
+  StepDownReason,
+  Tally,
+} from '@quorate/raft';
+import type { ClusterService } from '../cluster/cluster.service.js';
+import type { ConnectionLimit } from '../http/connection-limit.js';
+import { versions } from '../version.js';
+import { by, counter, durations, gauge, histogram, labelled, type Metric } from './exposition.js';
+import type { RequestCounter } from './request-counter.js';
+import { toleratedFailures } from './tolerated-failures.js';
+import type { Space } from './volume-space.js';
+
+const roles = ['follower', 'pre-candidate', 'candidate', 'leader'] as const;
+const faults = ['full', 'failed', 'stalled'] as const;
+const consistencies = ['linearizable', 'lease', 'bounded', 'local'] satisfies Consistency[];
+const stepDownReasons = [
+  'higher-term',
+  'lost-quorum',
+  'removed',
+  'storage-fault',
+  'transferred',
+] satisfies StepDownReason[];
+const snapshotAttempts = [
+  'take',
+  'send',
+  'receive',
+  'restore',
+  'compact',
+] satisfies SnapshotAttempt[];
+/** Errors of writes and of reads. */
+const callErrors = [
+  'aborted',
+  'deadline',
+  'invalid-argument',
+  'leadership-lost',
+  'no-leader',
+  'not-bootstrapped',
+  'not-leader',
+  'overloaded',
+  'removed',
+  'stopped',
+  'storage-fault',
+  'transfer-in-progress',
+] satisfies RaftErrorCode[];
+const writeErrors = [
+  ...callErrors,
+  'command-failed',
+  'key-reused',
+  'session-expired',
+  'session-sequence',
+] satisfies RaftErrorCode[];
+const readErrors = [...callErrors, 'stale'] satisfies RaftErrorCode[];
+
+const startedAt = Date.now() / 1000 - process.uptime();
+
+interface Sources {
+  readonly open: OpenNode;
+  readonly cluster: ClusterService;
+  readonly certificates: Certificates;
+  readonly requests: RequestCounter;
+  readonly connections: ConnectionLimit;
+  /** null if the disk does not answer. */
+  readonly space: Space | null;
+}
+
+/** All metrics of a node with their present values, in the order of `/metrics`. */
+export function metricsOf(sources: Sources): Metric[] {
+  const { open, cluster, certificates, requests, connections, space } = sources;
+  const { node, store, budget } = open;
+  const { status } = node;
+  const { members } = status.configuration;
+  const { proposals, reads, queues, log, storage, snapshots, ...rest } = node.metrics();
+  const { messages, elections, replication, transport } = rest;
+  const { counts, quota, deadlines } = store;
+  const { leases, locks } = store.store;
+  const cpu = process.cpuUsage();
+  const watches = open.watches.hub.metrics;
+  const { tokenChecks = [], isTokensFileInvalid = false, ignoredTokenLines = [] } = cluster.status;
+  return [
+    // The state of this node
+    gauge(
+      'quorate_role',
+      '1 for the current role of this node.',
+      by('role', flags(roles, status.role)),
+    ),
+    gauge('quorate_term', 'The current term.', status.term),
+    gauge(
+      'quorate_has_leader',
+      '1 while this node knows a leader.',
+      Number(status.leader !== null),
+    ),
+    gauge('quorate_last_index', 'Index of the last entry.', status.lastIndex),
+    gauge('quorate_commit_index', 'Index of the last committed entry.', status.commitIndex),
+    gauge('quorate_applied_index', 'Index of the last applied entry.', status.appliedIndex),
+    gauge(
+      'quorate_peer_match_index',
+      'On the leader: index of the last entry that the peer has stored.',
+      by('peer', Object.fromEntries(status.peers.map(({ id, match }) => [id, match]))),
+    ),
+    gauge(
+      'quorate_storage_fault',
+      '1 for the current disk fault.',
+      by('fault', flags(faults, status.storageFault)),
+    ),
+    gauge('quorate_members', 'Members of the cluster, as this node knows them.', members.length),
+    gauge(
+      'quorate_voters',
+      'Members that vote.',
+      members.filter(({ role }) => role === 'voter').length,
+    ),
+    gauge(
+      'quorate_connected_peers',
+      'Other members to which this node is connected.',
+      status.connections.filter(({ connected }) => connected).length,
+    ),
+    gauge(
+      'quorate_tolerated_failures',
+      'Ready voters that may fail before writes stop. Only the leader sees lagging ones. Negative: too few.',
+      toleratedFailures(status, node.unreadiness === null),
+    ),
+    gauge('quorate_keys', 'Keys in the store.', store.size),
+
+    // Writes and reads
+    counter('quorate_proposals_total', 'Writes committed and applied.', proposals.accepted),
+    counter(
+      'quorate_proposals_failed_total',
+      'Writes that ended with an error.',
+      by('code', withZeros(writeErrors, proposals.failed)),
+    ),
+    durations(
+      'quorate_proposal_duration_seconds',
+      'Time from a write to its result.',
+      proposals.latency,
+    ),
+    counter(
+      'quorate_reads_total',
+      'Successful reads.',
+      by('consistency', withZeros(consistencies, reads.served)),
+    ),
+    counter(
+      'quorate_reads_failed_total',
+      'Reads that ended with an error.',
+      by('code', withZeros(readErrors, reads.failed)),
+    ),
+    durations(
+      'quorate_read_duration_seconds',
+      'Duration of reads that had to wait.',
+      reads.latency,
+    ),
+    gauge('quorate_open_calls', 'Calls without an answer yet.', queues.openCalls),
+
+    // The log
+    counter('quorate_entries_committed_total', 'Committed entries.', log.committed),
+    counter('quorate_entries_applied_total', 'Applied entries.', log.applied),
+    counter('quorate_applied_bytes_total', 'Bytes of applied commands.', log.appliedBytes),
+    counter('quorate_log_written_bytes_total', 'Bytes of durable entries.', log.writtenBytes),
+    durations(
+      'quorate_log_write_duration_seconds',
+      'Duration of writing and syncing a batch of entries.',
+      log.writeDuration,
+    ),
+    histogram('quorate_log_batch_entries', 'Entries per sync.', log.batch),
+    counter('quorate_log_write_failures_total', 'Failed disk writes.', storage.failedWrites),
+    counter(
+      'quorate_disk_stalls_total',
+      'Disk writes that exceeded the time limit.',
+      storage.stalls,
+    ),
+    durations(
+      'quorate_disk_stall_duration_seconds',
+      'Duration of these writes.',
+      storage.stallDuration,
+    ),
+    gauge('quorate_held_messages', 'Messages that wait for the disk.', queues.heldMessages),
+    gauge(
+      'quorate_unapplied_entries',
+      'Committed entries that are not applied yet.',
+      queues.unapplied,
+    ),
+
+    // Snapshots
+    counter(
+      'quorate_snapshots_taken_total',
+      'Snapshots that this node has taken.',
+      snapshots.taken,
+    ),
+    durations(
+      'quorate_snapshot_take_duration_seconds',
+      'Duration of taking a snapshot.',
+      snapshots.takeDuration,
+    ),
+    counter('quorate_snapshots_sent_total', 'Snapshots sent to followers.', snapshots.sent),
+    counter(
+      'quorate_snapshots_installed_total',
+      'Installed snapshots from a leader.',
+      snapshots.installed,
+    ),
+    durations(
+      'quorate_snapshot_install_duration_seconds',
+      'Duration of installing a snapshot.',
+      snapshots.installDuration,
+    ),
+    counter(
+      'quorate_snapshots_failed_total',
+      'Failed snapshot operations.',
+      by('attempt', withZeros(snapshotAttempts, snapshots.failed)),
+    ),
+
+    // Peers and elections
+    counter('quorate_messages_sent_total', 'Messages to peers.', by('type', messages.sent)),
+    counter(
+      'quorate_messages_received_total',
+      'Messages from peers.',
+      by('type', messages.received),
+    ),
+    counter(
+      'quorate_elections_started_total',
+      'Elections that this node has started.',
+      elections.started,
+    ),
+    counter('quorate_elections_won_total', 'Elections that this node has won.', elections.won),
+    counter(
+      'quorate_leader_changes_total',
+      'Changes of the known leader.',
+      elections.leaderChanges,
+    ),
+    counter(
+      'quorate_step_downs_total',
+      'Losses of leadership.',
+      by('reason', withZeros(stepDownReasons, elections.stepDowns)),
+    ),
+    counter(
+      'quorate_appends_rejected_total',
+      'Append requests that a follower has rejected.',
+      replication.rejected,
+    ),
+    counter('quorate_peer_sent_bytes_total', 'Bytes to peers.', transport?.bytesSent),
+    counter('quorate_peer_received_bytes_total', 'Bytes from peers.', transport?.bytesReceived),
+    counter(
+      'quorate_peer_dropped_messages_total',
+      'Messages to peers that were not sent.',
+      transport?.dropped,
+    ),
+    counter('quorate_peer_refused_connections_total', 'Refused connections.', transport?.refused),
+    counter(
+      'quorate_peer_broken_frames_total',
+      'Invalid data from connections.',
+      transport?.brokenFrames,
+    ),
+
+    // The store. Its counters include the entries that the node applied again at its start.
+    gauge('quorate_keys_with_ttl', 'Keys with their own TTL.', deadlines.size - leases.size),
+    gauge('quorate_leases', 'Leases that have not ended.', leases.size),
+    gauge('quorate_locks', 'Locks that are held.', locks.size),
+    gauge('quorate_lock_waiters', 'Requests in queues of locks.', locks.requests - locks.size),
+    counter('quorate_transactions_total', 'Transactions in the log.', counts.transactions),
+    counter('quorate_expired_keys_total', 'Keys that expired.', counts.expiredKeys),
+    counter('quorate_expired_leases_total', 'Leases that expired.', counts.expiredLeases),
+    counter('quorate_lock_grants_total', 'Locks that got a new holder.', counts.lockGrants),
+    gauge(
+      'quorate_features_waiting',
+      'Features that are off until all members are upgraded.',
+      node.features.status.waiting.length,
+    ),
+    gauge('quorate_quota_used_bytes', 'What the store counts towards its quota.', quota.usedBytes),
+    gauge(
+      'quorate_quota_limit_bytes',
+      'The quota of the cluster; 0 while it has none.',
+      quota.limitBytes ?? 0,
+    ),
+    gauge('quorate_quota_member_bytes', 'The quota that this node allows.', open.quota.bytes),
+    counter('quorate_quota_refusals_total', 'Writes that did not fit.', counts.quotaRefusals),
+    gauge(
+      'quorate_last_backup_seconds',
+      'Time of the last backup that was verified and recorded, in seconds since 1970; 0 for none.',
+      lastBackupSeconds(store),
+    ),
+
+    // The budget
+    gauge('quorate_budget_used_bytes', 'Memory that is reserved for clients.', budget.usedBytes),
+    gauge('quorate_budget_limit_bytes', 'Memory that clients may use.', budget.limitBytes),
+    counter('quorate_budget_refusals_total', 'Reservations without room.', budget.refusals),
+    gauge('quorate_client_connections', 'Open connections of clients.', connections.size),
+    gauge(
+      'quorate_client_connections_limit',
+      'Connections that clients may open.',
+      connections.limit,
+    ),
+
+    // The process and its disk. Every client of Prometheus has the names with `process_`.
+    gauge('quorate_build_info', 'Versions of this node.', [labelled(versions, 1)]),
+    counter('process_cpu_seconds_total', 'Processor time.', (cpu.user + cpu.system) / 1e6),
+    gauge('process_resident_memory_bytes', 'Memory in use.', process.memoryUsage.rss()),
+    gauge('process_start_time_seconds', 'Time of the start, in seconds since 1970.', startedAt),
+    gauge('quorate_volume_free_bytes', 'Free space on the disk of the volume.', space?.free),
+    gauge('quorate_volume_size_bytes', 'Size of the disk of the volume.', space?.size),
+
+    // Requests and watches
+    counter('quorate_http_requests_total', 'Answered HTTP requests.', requests.samples),
+    gauge('quorate_watch_streams', 'Open watch streams.', watches.streams),
+    counter(
+      'quorate_watch_starts_total',
+      'Opened streams: resumed, or by the reason of their reset.',
+      by('reason', watches.starts),
+    ),
+    counter(
+      'quorate_watch_endings_total',
+      'Streams that this node has ended.',
+      by('reason', watches.endings),
+    ),
+    gauge(
+      'quorate_watch_history_bytes',
+      'Size of the changes that are kept for watches.',
+      watches.historyBytes,
+    ),
+    gauge(
+      'quorate_watch_oldest_index',
+      'Lowest index after which a watch can resume here.',
+      watches.oldestIndex,
+    ),
+
+    // Certificates and tokens
+    gauge(
+      'quorate_certificate_expiry_seconds',
+      'Time at which a certificate of this node expires, in seconds since 1970.',
+      by('certificate', expirySeconds(certificates)),
+    ),
+    gauge(
+      'quorate_peer_tokens_differ',
+      '1 if the peer has other tokens than this node, or none. Missing while that is not known.',
+      by('peer', differingTokens(tokenChecks)),
+    ),
+    gauge(
+      'quorate_tokens_file_invalid',
+      '1 while this node cannot use its changed tokens file, and keeps its former tokens.',
+      Number(isTokensFileInvalid),
+    ),
+    gauge(
+      'quorate_tokens_line_ignored',
+      '1 while a line of the tokens file gives no access, because of a slip.',
+      Number(ignoredTokenLines.length > 0),
+    ),
+  ];
+}
+
+/** A counter that appears only with its first event hides this event from `increase()`. */
+function withZeros<Name extends string>(
+  names: readonly Name[],
+  counts: Tally<Name>,
+): Record<string, number> {
+  return { ...Object.fromEntries(names.map((name) => [name, 0])), ...counts };
+}
+
+/** 1 for the current name, 0 for all others. */
+function flags(names: readonly string[], current: string | null): Record<string, number> {
+  return Object.fromEntries(names.map((name) => [name, Number(name === current)]));
+}
+
+/** The time is the value of a key, so all nodes know it, also after a restart. */
+function lastBackupSeconds({ keys }: KvStateMachine): number {
+  const stored = keys.get(lastBackupKey);
+  const time = stored === undefined ? 0 : Date.parse(bytesOf(stored.value).toString());
+  return Number.isNaN(time) ? 0 : time / 1000;
+}
+
+function expirySeconds({ https, peers }: Certificates): Record<string, number> {
+  return {
+    ...(https !== null && { https: https.expiresAt.getTime() / 1000 }),
+    ...(peers !== null && { peers: peers.expiresAt.getTime() / 1000 }),
+  };
+}
+
+function differingTokens(checks: readonly TokenCheck[]): Record<string, number> {
+  const known = checks.filter(({ tokens }) => tokens !== 'unknown');
+  return Object.fromEntries(known.map(({ id, tokens }) => [id, Number(tokens !== 'same')]));
+}

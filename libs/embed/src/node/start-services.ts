@@ -1,0 +1,90 @@
+import { randomUUID } from 'node:crypto';
+import type { NodeStatus } from '@quorate/contract';
+import type { KvResult, KvStateMachine } from '@quorate/kv';
+import type { Faults, LocalIdentity, RaftNode } from '@quorate/raft';
+import {
+  createServices,
+  FaultsService,
+  NodeBudget,
+  nodeStatus,
+  type Services,
+  TraceService,
+  WatchService,
+  watchTickMs,
+} from '@quorate/services';
+import type { Config } from '../config/config.js';
+import { watchLimits } from '../config/memory.js';
+import { clearInterval, setInterval, soon } from '../real-timers.js';
+import { inTurn } from './in-turn.js';
+
+/** The services of a node in a process of Node.js. Its server and the client in that process share them. */
+export interface RunningServices extends Services {
+  /** Id of this run of the node. Sequence numbers of events and of the trace restart with each run. */
+  readonly run: string;
+  readonly budget: NodeBudget;
+  readonly watches: WatchService;
+  /** Aborts with `stop`. */
+  readonly stopped: AbortSignal;
+  /** Ends all watches, all waits for locks, and the clients in this process. It also happens when the node closes. */
+  readonly stop: () => void;
+}
+
+/** What only the program around the node knows. */
+interface ServicesHost {
+  /** Further fields of the status. */
+  readonly status?: () => Partial<NodeStatus>;
+  /** See `MembershipService`. */
+  readonly findPeer?: (address: string) => Promise<LocalIdentity>;
+  /** Injected faults on the connections to the peers; null without `QUORATE_CHAOS=on`. */
+  readonly faults?: Faults | null;
+}
+
+/** Call this as soon as the node is open: a watch cannot resume from before. */
+export function startServices(
+  node: RaftNode<KvResult>,
+  store: KvStateMachine,
+  { timing, memory }: Pick<Config, 'timing' | 'memory'>,
+  { status, findPeer, faults = null }: ServicesHost = {},
+): RunningServices {
+  const run = randomUUID();
+  const budget = new NodeBudget(memory.budgetBytes);
+  const services = createServices(node, store, {
+    trace: new TraceService(node, run, store),
+    faults: new FaultsService(node.status.id, faults),
+    status: () => ({ ...statusOf(node, store), ...status?.() }),
+    timing,
+    budget,
+    inTurn,
+    findPeer,
+  });
+  const watches = new WatchService(node, store, budget, {
+    ...watchLimits(memory),
+    maxStaleMs: 2 * timing.electionMs[1],
+    soon,
+  });
+  const ticks = setInterval(() => watches.tick(), watchTickMs).unref();
+  const control = new AbortController();
+  const stop = () => {
+    control.abort();
+    clearInterval(ticks);
+    watches.hub.stop();
+    services.locks.close();
+  };
+  // This does not handle a rejection of `closed`, which must reach the application.
+  void untilClosed(node, control.signal).then(stop);
+  return { ...services, run, budget, watches, stopped: control.signal, stop };
+}
+
+function statusOf({ status }: RaftNode<KvResult>, store: KvStateMachine): NodeStatus {
+  return {
+    ...nodeStatus(status, store.size, null),
+    firstClusterId: status.firstClusterId ?? null,
+    quota: store.quota,
+  };
+}
+
+/** The events of a node end when it closes. */
+async function untilClosed(node: RaftNode<KvResult>, signal: AbortSignal): Promise<void> {
+  const events = node.events({ signal });
+  while ((await events.next()).done !== true);
+}

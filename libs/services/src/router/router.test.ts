@@ -1,0 +1,63 @@
+import { KvStateMachine } from '@quorate/kv';
+import { inMemory, RaftNode } from '@quorate/raft';
+import { realClock } from '@quorate/raft/internals';
+import { expect, it, onTestFinished } from 'vitest';
+import { FaultsService } from '../admin/faults-service.js';
+import { nodeStatus } from '../observe/status/node-status.js';
+import { TraceService } from '../observe/trace/trace-service.js';
+import type { Caller } from '../requests/caller.js';
+import { createServices } from '../services.js';
+import { route } from './router.js';
+
+const reader: Caller = { name: 'ray', role: 'reader', limits: null };
+const writer: Caller = { name: 'wes', role: 'writer', limits: null };
+const limited: Caller = { ...writer, owner: 'wes', limits: { read: ['a/'], write: ['a/'] } };
+
+async function open() {
+  const store = new KvStateMachine();
+  const node = await RaftNode.open({ ...inMemory(), clock: realClock, stateMachine: store });
+  onTestFinished(() => node.close());
+  const services = createServices(node, store, {
+    trace: new TraceService(node, 'run', store),
+    faults: new FaultsService('n1', null),
+    timing: node.status.timing,
+    status: () => nodeStatus(node.status, store.size, null),
+  });
+  return (caller: Caller, at: string, json?: object) => {
+    const [method = '', path = ''] = at.split(' ');
+    const request = { method, path, query: {}, headers: {}, json };
+    return route(services, request, { caller, askLeader: (refusal) => Promise.reject(refusal) });
+  };
+}
+
+it.each([
+  ['PUT /kv/a', reader, 'needs-writer'],
+  ['POST /snapshot', writer, 'needs-operator'],
+  ['GET /log', limited, 'outside-limits'],
+  ['PUT /kv/b', limited, 'outside-limits'],
+  ['GET /metrics', writer, 'not-found'],
+  ['GET /kv/%ff', writer, 'bad-request'],
+])('refuses %s for %o with %s', async (at, caller, code) => {
+  const ask = await open();
+  await expect(ask(caller, at)).rejects.toMatchObject({ body: { code } });
+});
+
+it('lets a reader read in a batch or a transaction, but not write', async () => {
+  const ask = await open();
+  await ask(limited, 'PUT /kv/a%2F*');
+  const [get, remove] = ['get', 'remove'].map((type) => ({ type, key: 'a/*' }));
+  const refusal = { code: 'needs-writer' };
+  expect(await ask(reader, 'POST /batch', { operations: [get, remove] })).toMatchObject({
+    json: { results: [{ value: '' }, { error: refusal }] },
+  });
+  expect(await ask(reader, 'POST /txn', { then: [get] })).toMatchObject({ status: 200 });
+  await expect(ask(reader, 'POST /txn', { then: [remove] })).rejects.toMatchObject({
+    body: refusal,
+  });
+});
+
+it('takes a star in the path as a key', async () => {
+  const ask = await open();
+  await ask(writer, 'PUT /kv/*');
+  expect(await ask(reader, 'GET /kv')).toMatchObject({ json: { items: [{ key: '*' }] } });
+});

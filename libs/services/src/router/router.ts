@@ -1,0 +1,228 @@
+import { MemberList, type NodeStatus, NoQuery, type TransferQuery } from '@quorate/contract';
+import { badRequest, checked, errorBody, HttpError, type RawQuery } from '@quorate/http';
+import type { RaftError } from '@quorate/raft';
+import type { z } from 'zod';
+import { batchAnswer } from '../batch/batch-answer.js';
+import { kept, type Room } from '../budget/budget.js';
+import { logPage } from '../observe/status/log-page.js';
+import { type Caller, checkRole, checkUser } from '../requests/caller.js';
+import type { RequestHeaders } from '../requests/entity-tags.js';
+import { keyList, txnAnswer, valueAnswer } from '../requests/kv-answers.js';
+import { writeOptions } from '../requests/request-options.js';
+import type { Services } from '../services.js';
+import { type Route, routes } from './routes.js';
+
+/** A request of REST that arrives as an object. */
+export interface RoutedRequest {
+  readonly method: string;
+  /** Percent-encoded, without the query. */
+  readonly path: string;
+  readonly query: RawQuery;
+  readonly headers: RequestHeaders;
+  readonly body?: string | Uint8Array | null | undefined;
+  /** In place of a `body` with JSON. */
+  readonly json?: unknown;
+  /** Skips the schema of `json`. Only for code in this process that has checked it. */
+  readonly isJsonChecked?: boolean;
+}
+
+/** What the way on which a request arrives knows about its sender. */
+export interface Sender {
+  /** undefined if the sender may do everything. */
+  readonly caller: Caller | undefined;
+  /** Where the request reserves what it reads. */
+  readonly memory?: Room;
+  /** Aborts when the sender no longer waits. */
+  readonly signal?: AbortSignal;
+  /** Passes a leadership transfer on to the leader that the refusal names. */
+  readonly askLeader: (refusal: RaftError, query: TransferQuery) => Promise<NodeStatus>;
+}
+
+export type RoutedAnswer = {
+  readonly status: number;
+  readonly headers: Readonly<Record<string, string>>;
+} & ({ readonly json: unknown } | { readonly body: string | Buffer | null });
+
+/**
+ * Does for a request as an object what guard, pipe and controller do for HTTP.
+ * @throws the errors of the library, and HttpError: 404 for a route that only the server has
+ */
+export async function route(
+  services: Services,
+  request: RoutedRequest,
+  sender: Sender,
+): Promise<RoutedAnswer> {
+  const { caller, memory } = sender;
+  const { found, handler, params } = match(request);
+  checkUser(caller, found.users);
+  const query = checked(request.query, found.query ?? NoQuery);
+  const result = await handler(services, {
+    name: Object.values(params)[0] ?? '',
+    params: found.params && checked(params, found.params),
+    query: Object.assign({}, query, { caller, memory }),
+    body: found.body && jsonIn(request, found.body),
+    request,
+    sender,
+  });
+  if (found.answer === undefined) return result as RoutedAnswer;
+  return { status: found.status ?? 200, headers: {}, json: result };
+}
+
+type Routes = typeof routes;
+type Checked<R, Part extends string> = R extends Record<Part, z.ZodType<infer T>> ? T : unknown;
+
+/** A request after the schemas of its route. */
+interface Call<R> {
+  /** The key, name or id in the path. */
+  readonly name: string;
+  readonly params: Checked<R, 'params'>;
+  readonly query: Checked<R, 'query'> & { readonly caller: Caller | undefined };
+  readonly body: Checked<R, 'body'>;
+  readonly request: RoutedRequest;
+  readonly sender: Sender;
+}
+
+/** The handler of a route without a schema for its answer returns the whole answer. */
+type Result<R> = R extends { answer: z.ZodType<infer T> } ? T : RoutedAnswer;
+type Handler<R> = (services: Services, call: Call<R>) => Result<R> | Promise<Result<R>>;
+
+const setKey: Handler<Routes['setKey']> = ({ kv }, { name, query, request }) =>
+  kv.set(name, bytesIn(request), writeOptions(query, request.headers));
+
+const setNamedKey: Handler<Routes['setNamedKey']> = ({ kv }, { query, request }) =>
+  kv.set(query.key, bytesIn(request), writeOptions(query, request.headers));
+
+const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
+  getKey: async ({ kv }, { name, query, request }) =>
+    valueAnswer(name, await kv.get(name, query), request),
+  setKey,
+  setKeyByPost: setKey,
+  removeKey: ({ kv }, { name, query, request }) =>
+    kv.remove(name, writeOptions(query, request.headers)),
+  async listKeys({ kv }, { query, request }) {
+    const { key } = query;
+    if (key !== undefined) return valueAnswer(key, await kv.get(key, query), request);
+    const { found, headers } = await kv.find(query);
+    return { status: 200, headers, json: 'more' in found ? keyList(found) : found };
+  },
+  setNamedKey,
+  setNamedKeyByPost: setNamedKey,
+  removeKeys: ({ kv }, { query, request }) =>
+    kv.removeSelected(query, writeOptions(query, request.headers)),
+  touchKey: ({ kv }, { name, query, request }) =>
+    kv.touch(name, writeOptions(query, request.headers)),
+  touchNamedKey: ({ kv }, { query, request }) =>
+    kv.touch(query.key, writeOptions(query, request.headers)),
+  getUsage: ({ usage }, { query }) => usage.usage(query),
+  listFolders: ({ usage }, { query }) => usage.folder(query),
+
+  runBatch: async ({ batch }, { body, query }) =>
+    batchAnswer(await batch.run(body.operations, query, () => checkRole(query.caller, 'writer'))),
+  async transact({ kv }, { body, query, request, sender }) {
+    const options = { ...writeOptions(query, request.headers), memory: sender.memory };
+    return txnAnswer(await kv.transact(body, options, () => checkRole(query.caller, 'writer')));
+  },
+  openSession: ({ batch }, { query }) => batch.openSession(query),
+  async closeSession({ batch }, { params, query }) {
+    await batch.closeSession(params.id, query);
+    return { status: routes.closeSession.status, headers: {}, body: null };
+  },
+
+  grantLease: ({ leases }, { query, request }) =>
+    leases.grant(query.ttlMs, writeOptions(query, request.headers)),
+  listLeases: ({ leases }, { query }) => leases.list(query),
+  getLease: ({ leases }, { params, query }) => leases.get(params.id, query),
+  renewLease: ({ leases }, { params, query }) => leases.renew(params.id, query),
+  renewLeases: ({ leases }, { body, query }) => leases.renewAll(body.ids, query),
+  revokeLease: ({ leases }, { params, query }) => leases.revoke(params.id, query),
+
+  listLocks: ({ locks }, { query }) => locks.list(query),
+  getLock: ({ locks }, { name, query }) => locks.get(name, query),
+  acquireLock: ({ locks }, { name, query, request, sender }) =>
+    locks.acquire(name, bytesIn(request), query, () => sender.signal?.aborted === true),
+  setLockValue: ({ locks }, { name, query, request }) =>
+    locks.setValue(name, bytesIn(request), query),
+  releaseLock: ({ locks }, { name, query }) => locks.release(name, query),
+  evictHolder: ({ locks }, { name, query }) => locks.evict(name, query),
+  acquireNamedLock: ({ locks }, { query, request, sender }) =>
+    locks.acquire(query.name, bytesIn(request), query, () => sender.signal?.aborted === true),
+  setNamedLockValue: ({ locks }, { query, request }) =>
+    locks.setValue(query.name, bytesIn(request), query),
+  releaseNamedLock: ({ locks }, { query }) => locks.release(query.name, query),
+  evictNamedHolder: ({ locks }, { query }) => locks.evict(query.name, query),
+
+  getStatus: ({ status }) => status(),
+  getLog: ({ node }, { query, sender }) => kept(sender.memory, logPage(node, query)),
+  listMembers: ({ status }) => MemberList.parse(status()),
+  probe: ({ membership }, { body }) => membership.probe(body),
+  changeMembers: ({ membership }, { body, query }) => membership.change(body, query),
+  bootstrap: ({ leadership }) => leadership.bootstrap(),
+  transferLeadership: ({ leadership }, { query, sender }) =>
+    leadership.transfer(query, (refusal) => sender.askLeader(refusal, query)),
+  startElection: ({ leadership }) => leadership.elect(),
+
+  listFaults: ({ faults }) => faults.list(),
+  injectFault: ({ faults }, { body }) => faults.inject(body),
+  healFault: ({ faults }, { name }) => faults.heal(name),
+  healAllFaults: ({ faults }) => faults.healAll(),
+  async takeSnapshot({ node }) {
+    const { index, term, bytes } = await node.snapshot();
+    return { index, term, bytes };
+  },
+};
+
+interface Target {
+  readonly found: Route;
+  readonly handler: (services: Services, call: Call<Route>) => unknown;
+}
+
+/** The routes that have a handler, by method and path. */
+const targets = new Map(
+  Object.entries(handlers).map(([name, handler]) => {
+    const found: Route = routes[name as keyof Routes];
+    return [found.at, { found, handler } as Target];
+  }),
+);
+
+const patterns = [...targets]
+  .filter(([at]) => /[:*]/.test(at))
+  .map(([at, target]) => {
+    const pattern = at.replace(/:(\w+)/, '(?<$1>[^/]+)').replace('*', '(?<name>.*)');
+    return { pattern: new RegExp(`^${pattern}$`, 's'), ...target };
+  });
+
+function match({ method, path }: RoutedRequest): Target & { params: Record<string, string> } {
+  const at = `${method} ${path}`;
+  // The path `/kv/*` names the key `*`.
+  const exact = /[:*]/.test(at) ? undefined : targets.get(at);
+  if (exact !== undefined) return { found: exact.found, handler: exact.handler, params: {} };
+  for (const { pattern, found, handler } of patterns) {
+    const [param] = Object.entries(pattern.exec(at)?.groups ?? {});
+    if (param !== undefined) return { found, handler, params: { [param[0]]: decoded(param[1]) } };
+  }
+  throw new HttpError(404, errorBody('not-found', `${at} does not exist.`));
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    throw badRequest('The path is not percent-encoded UTF-8.');
+  }
+}
+
+/** A copy, so that the sender can use its bytes again. */
+function bytesIn({ body }: RoutedRequest): Uint8Array {
+  return typeof body === 'string' ? Buffer.from(body) : new Uint8Array(body ?? []);
+}
+
+/** @throws HttpError 400 */
+function jsonIn(request: RoutedRequest, schema: z.ZodType): unknown {
+  let { json } = request;
+  try {
+    json ??= JSON.parse(new TextDecoder().decode(bytesIn(request)));
+  } catch {
+    throw badRequest('The body is not valid JSON.');
+  }
+  return request.isJsonChecked === true ? json : checked(json, schema);
+}

@@ -40,7 +40,10 @@ export class WatchController {
     if (method === 'HEAD') return void reply.headers(eventStreamHeaders).send();
     const request = await this.watches.prepare(query, token, headers['last-event-id']);
     const stream = new EventStream(reply);
-    if (stream.isGone) return stream.end();
+    if (stream.isGone) {
+      stream.end();
+      return;
+    }
     const watch = this.watches.hub.open(request, stream);
     stream.start(watch);
 

@@ -53,12 +53,12 @@ export async function route(
   sender: Sender,
 ): Promise<RoutedAnswer> {
   const { caller, memory } = sender;
-  const { found, handler, params } = match(request);
+  const { found, handler, param, name } = match(request);
   checkUser(caller, found.users);
   const query = checked(request.query, found.query ?? NoQuery);
   const result = await handler(services, {
-    name: Object.values(params)[0] ?? '',
-    params: found.params && checked(params, found.params),
+    name,
+    params: found.params && checked({ [param]: name }, found.params),
     query: Object.assign({}, query, { caller, memory }),
     body: found.body && jsonIn(request, found.body),
     request,
@@ -171,36 +171,26 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
   },
 };
 
-interface Target {
-  readonly found: Route;
-  readonly handler: (services: Services, call: Call<Route>) => unknown;
-}
+/** The routes that have a handler. A path with a parameter also has a pattern. */
+const served = Object.entries(handlers).map(([name, handler]) => {
+  const found: Route = routes[name as keyof Routes];
+  const source = found.at.replace(/:(\w+)/, '(?<$1>[^/]+)').replace('*', '(?<name>.*)');
+  const pattern = source === found.at ? null : new RegExp(`^${source}$`, 's');
+  return { found, pattern, handler: handler as (services: Services, call: Call<Route>) => unknown };
+});
 
-/** The routes that have a handler, by method and path. */
-const targets = new Map(
-  Object.entries(handlers).map(([name, handler]) => {
-    const found: Route = routes[name as keyof Routes];
-    return [found.at, { found, handler } as Target];
-  }),
+const byFixedPath = new Map(
+  served.filter(({ pattern }) => pattern === null).map((one) => [one.found.at, one]),
 );
 
-const patterns = [...targets]
-  .filter(([at]) => /[:*]/.test(at))
-  .map(([at, target]) => {
-    const pattern = at.replace(/:(\w+)/, '(?<$1>[^/]+)').replace('*', '(?<name>.*)');
-    return { pattern: new RegExp(`^${pattern}$`, 's'), ...target };
-  });
-
-function match({ method, path }: RoutedRequest): Target & { params: Record<string, string> } {
+function match({ method, path }: RoutedRequest) {
   const at = `${method} ${path}`;
-  // The path `/kv/*` names the key `*`.
-  const exact = /[:*]/.test(at) ? undefined : targets.get(at);
-  if (exact !== undefined) return { found: exact.found, handler: exact.handler, params: {} };
-  for (const { pattern, found, handler } of patterns) {
-    const [param] = Object.entries(pattern.exec(at)?.groups ?? {});
-    if (param !== undefined) return { found, handler, params: { [param[0]]: decoded(param[1]) } };
-  }
-  throw new HttpError(404, errorBody('not-found', `${at} does not exist.`));
+  const target = byFixedPath.get(at) ?? served.find(({ pattern }) => pattern?.test(at));
+  if (target === undefined)
+    throw new HttpError(404, errorBody('not-found', `${at} does not exist.`));
+  // A path has at most one parameter.
+  const [[param, text] = ['', '']] = Object.entries(target.pattern?.exec(at)?.groups ?? {});
+  return { found: target.found, handler: target.handler, param, name: decoded(text) };
 }
 
 function decoded(text: string): string {

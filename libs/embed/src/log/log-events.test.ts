@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ElectionAttempts } from './election-attempts.js';
+import { ElectionAttempts } from './log-events.js';
 
 function setup() {
   const reductions: number[] = [];

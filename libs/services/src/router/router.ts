@@ -171,12 +171,15 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
   },
 };
 
+/** `route` checks each call by the schemas of the handler's own route, which the types cannot express. */
+type UntypedHandler = (services: Services, call: Record<keyof Call<Route>, unknown>) => unknown;
+
 /** The routes that have a handler. A path with a parameter also has a pattern. */
 const served = Object.entries(handlers).map(([name, handler]) => {
   const found: Route = routes[name as keyof Routes];
   const source = found.at.replace(/:(\w+)/, '(?<$1>[^/]+)').replace('*', '(?<name>.*)');
   const pattern = source === found.at ? null : new RegExp(`^${source}$`, 's');
-  return { found, pattern, handler: handler as (services: Services, call: Call<Route>) => unknown };
+  return { found, pattern, handler: handler as UntypedHandler };
 });
 
 const byFixedPath = new Map(
@@ -186,8 +189,9 @@ const byFixedPath = new Map(
 function match({ method, path }: RoutedRequest) {
   const at = `${method} ${path}`;
   const target = byFixedPath.get(at) ?? served.find(({ pattern }) => pattern?.test(at));
-  if (target === undefined)
+  if (target === undefined) {
     throw new HttpError(404, errorBody('not-found', `${at} does not exist.`));
+  }
   // A path has at most one parameter.
   const [[param, text] = ['', '']] = Object.entries(target.pattern?.exec(at)?.groups ?? {});
   return { found: target.found, handler: target.handler, param, name: decoded(text) };

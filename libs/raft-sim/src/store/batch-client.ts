@@ -1,6 +1,7 @@
-import { encodeCommand, type KeyCommand, keysOf, WriteLists } from '@quorate/kv';
+import { encodeCommand, type KeyCommand, keysOf } from '@quorate/kv';
 import { type CallOptions, type Proposed, RaftError, type RaftNode } from '@quorate/raft';
 import { listsFeature } from '@quorate/raft/internals';
+import { WriteLists } from '@quorate/services';
 import type { Caller } from '../load/caller.js';
 import { type Attempt, Client, drawWrite, type Failure, pauseMs } from '../load/client.js';
 import type { BegunWrite } from '../oracles/history.js';

@@ -4,14 +4,14 @@ import type { Access } from '@quorate/contract';
 import { routes } from '@quorate/services/routes';
 import type { FastifyRequest } from 'fastify';
 import { accessOf } from '../access/caller.js';
-import { Endpoint } from '../http/endpoint.js';
+import { Endpoint, WithoutQuery } from '../http/endpoint.js';
 
 @ApiTags('node')
 @Controller('access')
 export class AccessController {
   @Get()
   @Endpoint(routes.getAccess, 'Read the name, the role and the limits of your token')
-  getAccess(@Req() request: FastifyRequest): Access {
+  getAccess(@Req() request: FastifyRequest, @WithoutQuery() _query: unknown): Access {
     return accessOf(request.token);
   }
 }

@@ -34,8 +34,8 @@ export class BatchController {
     body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 20 * maxBatchOperations }),
   })
   async runBatch(
-    @Body() { operations }: BatchRequest,
-    @Query() query: ReadQuery,
+    @Body({ schema: routes.runBatch.body }) { operations }: BatchRequest,
+    @Query({ schema: routes.runBatch.query }) query: ReadQuery,
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
@@ -52,7 +52,7 @@ export class BatchController {
     { errors: clusterErrors },
   )
   openSession(
-    @Query() query: SessionQuery,
+    @Query({ schema: routes.openSession.query }) query: SessionQuery,
     @Req() request: FastifyRequest,
   ): Promise<SessionOpened> {
     return this.batches.openSession(withCaller(request, query));
@@ -64,8 +64,8 @@ export class BatchController {
     errors: clusterErrors,
   })
   closeSession(
-    @Param() { id }: SessionPath,
-    @Query() query: WriteQuery,
+    @Param({ schema: routes.closeSession.params }) { id }: SessionPath,
+    @Query({ schema: routes.closeSession.query }) query: WriteQuery,
     @Req() request: FastifyRequest,
   ): Promise<void> {
     return this.batches.closeSession(id, withCaller(request, query));

@@ -3,7 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import type { NodeStatus, NodeVersion } from '@quorate/contract';
 import { routes } from '@quorate/services/routes';
 import { ClusterService } from '../cluster/cluster.service.js';
-import { Endpoint } from '../http/endpoint.js';
+import { Endpoint, WithoutQuery } from '../http/endpoint.js';
 import { versions } from '../version.js';
 
 @ApiTags('node')
@@ -13,13 +13,13 @@ export class ClusterController {
 
   @Get('status')
   @Endpoint(routes.getStatus, 'Read what this node knows about itself')
-  getStatus(): NodeStatus {
+  getStatus(@WithoutQuery() _query: unknown): NodeStatus {
     return this.cluster.status;
   }
 
   @Get('version')
   @Endpoint(routes.getVersion, 'Read the versions of Quorate and Node.js')
-  getVersion(): NodeVersion {
+  getVersion(@WithoutQuery() _query: unknown): NodeVersion {
     return versions;
   }
 }

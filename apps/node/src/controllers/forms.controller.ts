@@ -33,49 +33,70 @@ export class FormsController {
   @Post('set')
   @Endpoint(routes.setByPost, 'Write a key', setting)
   @ApiWrite()
-  setByPost(@Query() query: SetQuery, @Req() request: FastifyRequest): Promise<Written> {
+  setByPost(
+    @Query({ schema: routes.setByPost.query }) query: SetQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Written> {
     return this.kv.set(query.key, Buffer.from(query.value), writeOptionsOf(request, query));
   }
 
   @Get('set')
   @Endpoint(routes.setByGet, 'Write a key', setting)
   @ApiWrite()
-  setByGet(@Query() query: SetQuery, @Req() request: FastifyRequest): Promise<Written> {
+  setByGet(
+    @Query({ schema: routes.setByGet.query }) query: SetQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Written> {
     return this.setByPost(query, request);
   }
 
   @Post('get')
   @Endpoint(routes.getByPost, 'Read a key', getting)
   @ApiRead()
-  async getByPost(@Query() query: GetQuery, @Res() reply: FastifyReply): Promise<void> {
+  async getByPost(
+    @Query({ schema: routes.getByPost.query }) query: GetQuery,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
     sendValue(reply, query.key, await this.kv.get(query.key, withMemory(reply.request, query)));
   }
 
   @Get('get')
   @Endpoint(routes.getByGet, 'Read a key', getting)
   @ApiRead()
-  getByGet(@Query() query: GetQuery, @Res() reply: FastifyReply): Promise<void> {
+  getByGet(
+    @Query({ schema: routes.getByGet.query }) query: GetQuery,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
     return this.getByPost(query, reply);
   }
 
   @Post('remove')
   @Endpoint(routes.removeByPost, 'Remove a key', removing)
   @ApiWrite()
-  removeByPost(@Query() query: RemoveQuery, @Req() request: FastifyRequest): Promise<Removed> {
+  removeByPost(
+    @Query({ schema: routes.removeByPost.query }) query: RemoveQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Removed> {
     return this.kv.remove(query.key, writeOptionsOf(request, query));
   }
 
   @Get('remove')
   @Endpoint(routes.removeByGet, 'Remove a key', removing)
   @ApiWrite()
-  removeByGet(@Query() query: RemoveQuery, @Req() request: FastifyRequest): Promise<Removed> {
+  removeByGet(
+    @Query({ schema: routes.removeByGet.query }) query: RemoveQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Removed> {
     return this.removeByPost(query, request);
   }
 
   @Delete('remove')
   @Endpoint(routes.removeByDelete, 'Remove a key', removing)
   @ApiWrite()
-  removeByDelete(@Query() query: RemoveQuery, @Req() request: FastifyRequest): Promise<Removed> {
+  removeByDelete(
+    @Query({ schema: routes.removeByDelete.query }) query: RemoveQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Removed> {
     return this.removeByPost(query, request);
   }
 }

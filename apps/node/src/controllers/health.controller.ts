@@ -3,7 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import type { Healthy } from '@quorate/contract';
 import { routes } from '@quorate/services/routes';
 import { ClusterService } from '../cluster/cluster.service.js';
-import { Endpoint } from '../http/endpoint.js';
+import { Endpoint, WithoutQuery } from '../http/endpoint.js';
 
 @ApiTags('node')
 @Controller('health')
@@ -12,13 +12,13 @@ export class HealthController {
 
   @Get('live')
   @Endpoint(routes.checkLive, 'Check that the process answers')
-  checkLive(): Healthy {
+  checkLive(@WithoutQuery() _query: unknown): Healthy {
     return { status: 'ok' };
   }
 
   @Get('ready')
   @Endpoint(routes.checkReady, 'Check that this node serves and has caught up', { errors: [503] })
-  checkReady(): Healthy {
+  checkReady(@WithoutQuery() _query: unknown): Healthy {
     this.cluster.checkReady();
     return { status: 'ok' };
   }

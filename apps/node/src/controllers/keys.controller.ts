@@ -48,7 +48,7 @@ export class KeysController {
   @ApiWrite()
   touchKey(
     @Param('*') key: string,
-    @Query() query: TouchQuery,
+    @Query({ schema: routes.touchKey.query }) query: TouchQuery,
     @Req() request: FastifyRequest,
   ): Promise<Touched> {
     return this.kv.touch(key, writeOptionsOf(request, query));
@@ -57,7 +57,10 @@ export class KeysController {
   @Post('touch')
   @Endpoint(routes.touchNamedKey, 'Give the key in the query a new TTL or lease', { errors: [507] })
   @ApiWrite()
-  touchNamedKey(@Query() query: TouchKeyQuery, @Req() request: FastifyRequest): Promise<Touched> {
+  touchNamedKey(
+    @Query({ schema: routes.touchNamedKey.query }) query: TouchKeyQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Touched> {
     return this.touchKey(query.key, query, request);
   }
 
@@ -67,7 +70,7 @@ export class KeysController {
   @ApiRead()
   async getKey(
     @Param('*') key: string,
-    @Query() query: ReadQuery,
+    @Query({ schema: routes.getKey.query }) query: ReadQuery,
     @Res() reply: FastifyReply,
   ): Promise<void> {
     sendValue(reply, key, await this.kv.get(key, withMemory(reply.request, query)));
@@ -80,7 +83,7 @@ export class KeysController {
   setKey(
     @Param('*') key: string,
     @Value() value: Uint8Array,
-    @Query() query: PutQuery,
+    @Query({ schema: routes.setKey.query }) query: PutQuery,
     @Req() request: FastifyRequest,
   ): Promise<Written> {
     return this.kv.set(key, value, writeOptionsOf(request, query));
@@ -93,7 +96,7 @@ export class KeysController {
   setKeyByPost(
     @Param('*') key: string,
     @Value() value: Uint8Array,
-    @Query() query: PutQuery,
+    @Query({ schema: routes.setKeyByPost.query }) query: PutQuery,
     @Req() request: FastifyRequest,
   ): Promise<Written> {
     return this.setKey(key, value, query, request);
@@ -105,7 +108,7 @@ export class KeysController {
   @ApiWrite()
   removeKey(
     @Param('*') key: string,
-    @Query() query: DeleteQuery,
+    @Query({ schema: routes.removeKey.query }) query: DeleteQuery,
     @Req() request: FastifyRequest,
   ): Promise<Removed> {
     return this.kv.remove(key, writeOptionsOf(request, query));
@@ -114,7 +117,10 @@ export class KeysController {
   @Get('kv')
   @Endpoint(routes.listKeys, 'List, search or count keys', { answer: keysOrValue })
   @ApiRead()
-  async listKeys(@Query() query: KeysQuery, @Res() reply: FastifyReply): Promise<void> {
+  async listKeys(
+    @Query({ schema: routes.listKeys.query }) query: KeysQuery,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
     const options = withMemory(reply.request, query);
     if (query.key !== undefined) {
       sendValue(reply, query.key, await this.kv.get(query.key, options));
@@ -131,7 +137,7 @@ export class KeysController {
   @ApiWrite()
   setNamedKey(
     @Value() value: Uint8Array,
-    @Query() query: WriteKeyQuery,
+    @Query({ schema: routes.setNamedKey.query }) query: WriteKeyQuery,
     @Req() request: FastifyRequest,
   ): Promise<Written> {
     return this.kv.set(query.key, value, writeOptionsOf(request, query));
@@ -142,7 +148,7 @@ export class KeysController {
   @ApiWrite()
   setNamedKeyByPost(
     @Value() value: Uint8Array,
-    @Query() query: WriteKeyQuery,
+    @Query({ schema: routes.setNamedKeyByPost.query }) query: WriteKeyQuery,
     @Req() request: FastifyRequest,
   ): Promise<Written> {
     return this.setNamedKey(value, query, request);
@@ -152,7 +158,7 @@ export class KeysController {
   @Endpoint(routes.removeKeys, 'Remove up to 1,000 keys')
   @ApiWrite()
   removeKeys(
-    @Query() query: RemoveKeysQuery,
+    @Query({ schema: routes.removeKeys.query }) query: RemoveKeysQuery,
     @Req() request: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Removed | PrefixRemoved> {

@@ -8,7 +8,7 @@ import type { FastifyRequest } from 'fastify';
 import { askLeaderToTransfer } from '../cluster/ask-leader.js';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { formBody } from '../http/bodies.js';
-import { clusterErrors, Endpoint } from '../http/endpoint.js';
+import { clusterErrors, Endpoint, WithoutQuery } from '../http/endpoint.js';
 
 @ApiTags('leadership')
 @Controller()
@@ -23,7 +23,7 @@ export class LeadershipController {
   @Endpoint(routes.bootstrap, 'Make this blank node the first member of a new cluster', {
     errors: clusterErrors,
   })
-  bootstrap(): Promise<NodeStatus> {
+  bootstrap(@WithoutQuery() _query: unknown): Promise<NodeStatus> {
     return this.leadership.bootstrap();
   }
 
@@ -33,7 +33,7 @@ export class LeadershipController {
     errors: [404, ...clusterErrors],
   })
   transferLeadership(
-    @Query() query: TransferQuery,
+    @Query({ schema: routes.transferLeadership.query }) query: TransferQuery,
     @Req() request: FastifyRequest,
   ): Promise<NodeStatus> {
     const { clusterId } = this.cluster.status;
@@ -48,7 +48,7 @@ export class LeadershipController {
   @Endpoint(routes.startElection, 'Let this node campaign, without waiting for the result', {
     errors: clusterErrors,
   })
-  startElection(): Promise<ElectionStarted> {
+  startElection(@WithoutQuery() _query: unknown): Promise<ElectionStarted> {
     return this.leadership.elect();
   }
 }

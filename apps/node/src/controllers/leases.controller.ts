@@ -35,7 +35,7 @@ export class LeasesController {
   @Endpoint(routes.grantLease, 'Get a new lease', { body: formBody(), errors: [507] })
   @ApiRepeatable()
   grantLease(
-    @Query() query: GrantLeaseQuery,
+    @Query({ schema: routes.grantLease.query }) query: GrantLeaseQuery,
     @Req() request: FastifyRequest,
   ): Promise<LeaseGranted> {
     return this.leases.grant(query.ttlMs, writeOptionsOf(request, query));
@@ -43,7 +43,10 @@ export class LeasesController {
 
   @Get()
   @Endpoint(routes.listLeases, 'List leases', { errors: clusterErrors })
-  listLeases(@Query() query: LeasesQuery, @Req() request: FastifyRequest): Promise<LeaseList> {
+  listLeases(
+    @Query({ schema: routes.listLeases.query }) query: LeasesQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<LeaseList> {
     return this.leases.list(withMemory(request, query));
   }
 
@@ -52,8 +55,8 @@ export class LeasesController {
     errors: [404, ...clusterErrors],
   })
   getLease(
-    @Param() { id }: LeasePath,
-    @Query() query: ReadQuery,
+    @Param({ schema: routes.getLease.params }) { id }: LeasePath,
+    @Query({ schema: routes.getLease.query }) query: ReadQuery,
     @Req() request: FastifyRequest,
   ): Promise<LeaseDetails> {
     return this.leases.get(id, withMemory(request, query));
@@ -64,8 +67,8 @@ export class LeasesController {
     errors: [404, ...clusterErrors],
   })
   renewLease(
-    @Param() { id }: LeasePath,
-    @Query() query: WriteQuery,
+    @Param({ schema: routes.renewLease.params }) { id }: LeasePath,
+    @Query({ schema: routes.renewLease.query }) query: WriteQuery,
     @Req() request: FastifyRequest,
   ): Promise<LeaseGranted> {
     return this.leases.renew(id, withCaller(request, query));
@@ -76,8 +79,8 @@ export class LeasesController {
     errors: clusterErrors,
   })
   renewLeases(
-    @Body() { ids }: RenewalRequest,
-    @Query() query: WriteQuery,
+    @Body({ schema: routes.renewLeases.body }) { ids }: RenewalRequest,
+    @Query({ schema: routes.renewLeases.query }) query: WriteQuery,
     @Req() request: FastifyRequest,
   ): Promise<RenewalList> {
     return this.leases.renewAll(ids, withCaller(request, query));
@@ -88,8 +91,8 @@ export class LeasesController {
     errors: clusterErrors,
   })
   revokeLease(
-    @Param() { id }: LeasePath,
-    @Query() query: WriteQuery,
+    @Param({ schema: routes.revokeLease.params }) { id }: LeasePath,
+    @Query({ schema: routes.revokeLease.query }) query: WriteQuery,
     @Req() request: FastifyRequest,
   ): Promise<Removed> {
     return this.audit.recordEnding(request, this.leases.revoke(id, withEnding(request, query)));

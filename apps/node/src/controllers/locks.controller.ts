@@ -49,7 +49,10 @@ export class LocksController {
 
   @Get('locks')
   @Endpoint(routes.listLocks, 'List held locks', { errors: clusterErrors })
-  listLocks(@Query() query: LocksQuery, @Req() request: FastifyRequest): Promise<LockList> {
+  listLocks(
+    @Query({ schema: routes.listLocks.query }) query: LocksQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<LockList> {
     return this.locks.list(withMemory(request, query));
   }
 
@@ -58,7 +61,7 @@ export class LocksController {
   @ApiName()
   getLock(
     @Param('*') name: string,
-    @Query() query: ReadQuery,
+    @Query({ schema: routes.getLock.query }) query: ReadQuery,
     @Req() request: FastifyRequest,
   ): Promise<Lock> {
     return this.locks.get(name, withMemory(request, query));
@@ -70,7 +73,7 @@ export class LocksController {
   acquireLock(
     @Param('*') name: string,
     @Value() value: Uint8Array,
-    @Query() query: AcquireQuery,
+    @Query({ schema: routes.acquireLock.query }) query: AcquireQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<LockHolder> {
     const { request } = reply;
@@ -93,7 +96,7 @@ export class LocksController {
   setLockValue(
     @Param('*') name: string,
     @Value() value: Uint8Array,
-    @Query() query: LockValueQuery,
+    @Query({ schema: routes.setLockValue.query }) query: LockValueQuery,
     @Req() request: FastifyRequest,
   ): Promise<Written> {
     return this.locks.setValue(name, value, withCaller(request, query));
@@ -104,7 +107,7 @@ export class LocksController {
   @ApiName()
   releaseLock(
     @Param('*') name: string,
-    @Query() query: ReleaseQuery,
+    @Query({ schema: routes.releaseLock.query }) query: ReleaseQuery,
     @Req() request: FastifyRequest,
   ): Promise<LockReleased> {
     return this.audit.recordEnding(request, this.locks.release(name, withEnding(request, query)));
@@ -115,7 +118,7 @@ export class LocksController {
   @ApiName()
   evictHolder(
     @Param('*') name: string,
-    @Query() query: EvictQuery,
+    @Query({ schema: routes.evictHolder.query }) query: EvictQuery,
     @Req() request: FastifyRequest,
   ): Promise<Removed> {
     return this.locks.evict(name, withEnding(request, query));
@@ -125,7 +128,7 @@ export class LocksController {
   @Endpoint(routes.acquireNamedLock, 'Wait for the lock in the query', acquiring)
   acquireNamedLock(
     @Value() value: Uint8Array,
-    @Query() query: NamedAcquireQuery,
+    @Query({ schema: routes.acquireNamedLock.query }) query: NamedAcquireQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<LockHolder> {
     return this.acquireLock(query.name, value, query, reply);
@@ -135,7 +138,7 @@ export class LocksController {
   @Endpoint(routes.setNamedLockValue, 'Change the value of the lock in the query', settingValue)
   setNamedLockValue(
     @Value() value: Uint8Array,
-    @Query() query: NamedLockValueQuery,
+    @Query({ schema: routes.setNamedLockValue.query }) query: NamedLockValueQuery,
     @Req() request: FastifyRequest,
   ): Promise<Written> {
     return this.setLockValue(query.name, value, query, request);
@@ -144,7 +147,7 @@ export class LocksController {
   @Delete('locks')
   @Endpoint(routes.releaseNamedLock, 'Release the lock in the query', { errors })
   releaseNamedLock(
-    @Query() query: NamedReleaseQuery,
+    @Query({ schema: routes.releaseNamedLock.query }) query: NamedReleaseQuery,
     @Req() request: FastifyRequest,
   ): Promise<LockReleased> {
     return this.releaseLock(query.name, query, request);
@@ -153,7 +156,7 @@ export class LocksController {
   @Delete('lock-holders')
   @Endpoint(routes.evictNamedHolder, 'Take the lock in the query from its holder', { errors })
   evictNamedHolder(
-    @Query() query: NamedEvictQuery,
+    @Query({ schema: routes.evictNamedHolder.query }) query: NamedEvictQuery,
     @Req() request: FastifyRequest,
   ): Promise<Removed> {
     return this.evictHolder(query.name, query, request);

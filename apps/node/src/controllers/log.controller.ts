@@ -17,7 +17,10 @@ export class LogController {
 
   @Get()
   @Endpoint(routes.getLog, "Read this node's log, committed or not")
-  async getLog(@Query() query: LogQuery, @Req() request: FastifyRequest): Promise<LogPage> {
+  async getLog(
+    @Query({ schema: routes.getLog.query }) query: LogQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<LogPage> {
     const page = () => logPage(this.raft.node, query, describeStateCommand);
     return inTurn(() => kept(memoryOf(request), page()));
   }

@@ -15,7 +15,7 @@ import { routes } from '@quorate/services/routes';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { JoinService } from '../cluster/join.service.js';
 import { formBody } from '../http/bodies.js';
-import { clusterErrors, Endpoint } from '../http/endpoint.js';
+import { clusterErrors, Endpoint, WithoutQuery } from '../http/endpoint.js';
 
 const errors = [404, 422, ...clusterErrors] as const;
 
@@ -31,56 +31,71 @@ export class MembershipController {
 
   @Get('members')
   @Endpoint(routes.listMembers, "Read the latest configuration in this node's log")
-  listMembers(): MemberList {
+  listMembers(@WithoutQuery() _query: unknown): MemberList {
     const { members, outgoing, configurationIndex, configurationCommitted } = this.cluster.status;
     return { members, outgoing, configurationIndex, configurationCommitted };
   }
 
   @Post('join')
   @Endpoint(routes.join, 'Add a node', { body: formBody(), errors })
-  join(@Query() query: JoinQuery): Promise<Written> {
+  join(@Query({ schema: routes.join.query }) query: JoinQuery): Promise<Written> {
     return this.joining.join(query);
   }
 
   @Get('join')
   @Endpoint(routes.joinByGet, 'Add a node', { body: formBody(), errors })
-  joinByGet(@Query() query: JoinQuery): Promise<Written> {
+  joinByGet(@Query({ schema: routes.joinByGet.query }) query: JoinQuery): Promise<Written> {
     return this.join(query);
   }
 
   @Post('probe')
   @Endpoint(routes.probe, 'Identify the node at a peer address', { errors: [422, 503, 504] })
-  probe(@Body() body: ProbeRequest): Promise<Probed> {
+  probe(
+    @Body({ schema: routes.probe.body }) body: ProbeRequest,
+    @WithoutQuery() _query: unknown,
+  ): Promise<Probed> {
     return this.membership.probe(body);
   }
 
   @Post('members/changes')
   @Endpoint(routes.changeMembers, 'Make several changes, all or none', { errors })
-  changeMembers(@Body() body: MemberChanges, @Query() query: WriteQuery): Promise<Written> {
+  changeMembers(
+    @Body({ schema: routes.changeMembers.body }) body: MemberChanges,
+    @Query({ schema: routes.changeMembers.query }) query: WriteQuery,
+  ): Promise<Written> {
     return this.membership.change(body, query);
   }
 
   @Delete('members/:id')
   @Endpoint(routes.removeMember, 'Remove a member', { errors })
-  removeMember(@Param('id') id: string, @Query() query: WriteQuery): Promise<Written> {
+  removeMember(
+    @Param('id') id: string,
+    @Query({ schema: routes.removeMember.query }) query: WriteQuery,
+  ): Promise<Written> {
     return this.membership.change({ changes: [{ type: 'remove', id }] }, query);
   }
 
   @Post('members/:id/promote')
   @Endpoint(routes.promoteMember, 'Make a learner a voter', { errors })
-  promoteMember(@Param('id') id: string, @Query() query: WriteQuery): Promise<Written> {
+  promoteMember(
+    @Param('id') id: string,
+    @Query({ schema: routes.promoteMember.query }) query: WriteQuery,
+  ): Promise<Written> {
     return this.membership.change({ changes: [{ type: 'promote', id }] }, query);
   }
 
   @Post('members/:id/demote')
   @Endpoint(routes.demoteMember, 'Make a voter a learner', { errors })
-  demoteMember(@Param('id') id: string, @Query() query: WriteQuery): Promise<Written> {
+  demoteMember(
+    @Param('id') id: string,
+    @Query({ schema: routes.demoteMember.query }) query: WriteQuery,
+  ): Promise<Written> {
     return this.membership.change({ changes: [{ type: 'demote', id }] }, query);
   }
 
   @Get('autopilot')
   @Endpoint(routes.getAutopilot, 'Read what the autopilot would do about failed members')
-  getAutopilot(): AutopilotStatus {
+  getAutopilot(@WithoutQuery() _query: unknown): AutopilotStatus {
     return this.cluster.autopilot;
   }
 }

@@ -4,7 +4,7 @@ import { Certificates, type Config, type OpenNode } from '@quorate/embed/interna
 import { routes } from '@quorate/services/routes';
 import type { FastifyRequest } from 'fastify';
 import { ClusterService } from '../cluster/cluster.service.js';
-import { content, Endpoint } from '../http/endpoint.js';
+import { content, Endpoint, WithoutQuery } from '../http/endpoint.js';
 import { CONFIG, OPEN_NODE } from '../injection-tokens.js';
 import { contentType, exposition } from '../metrics/exposition.js';
 import { metricsOf } from '../metrics/metrics.js';
@@ -29,7 +29,10 @@ export class MetricsController {
   @Get('metrics')
   @Endpoint(routes.getMetrics, 'Read the metrics for Prometheus', { answer: content('text/plain') })
   @Header('content-type', contentType)
-  async getMetrics(@Req() { server: { connections } }: FastifyRequest): Promise<string> {
+  async getMetrics(
+    @Req() { server: { connections } }: FastifyRequest,
+    @WithoutQuery() _query: unknown,
+  ): Promise<string> {
     const space = await this.#volume.read();
     const { open, cluster, certificates, requests } = this;
     return exposition(metricsOf({ open, cluster, certificates, requests, connections, space }));

@@ -2,7 +2,7 @@ import { Controller, Get, Header } from '@nestjs/common';
 import { ApiTags, type OpenAPIObject } from '@nestjs/swagger';
 import { routes } from '@quorate/services/routes';
 import { z } from 'zod';
-import { content, Endpoint } from '../http/endpoint.js';
+import { content, Endpoint, WithoutQuery } from '../http/endpoint.js';
 import { ApiDocument } from '../openapi/api-document.js';
 import page from '../openapi/docs.html?raw';
 
@@ -21,7 +21,7 @@ export class OpenApiController {
 
   @Get('openapi.json')
   @Endpoint(routes.getOpenApi, 'Read this document', { answer: z.looseObject({}) })
-  getOpenApi(): Promise<OpenAPIObject> {
+  getOpenApi(@WithoutQuery() _query: unknown): Promise<OpenAPIObject> {
     return this.api.read();
   }
 
@@ -33,14 +33,14 @@ export class OpenApiController {
     'content-security-policy',
     "default-src 'self' 'unsafe-inline' data: blob:; frame-ancestors 'none'",
   )
-  getDocsPage(): string {
+  getDocsPage(@WithoutQuery() _query: unknown): string {
     return page;
   }
 
   @Get('docs/swagger-ui.js')
   @Endpoint(routes.getDocsScript, "Read the page's script", { answer: content('text/javascript') })
   @Header('content-type', 'text/javascript; charset=utf-8')
-  async getDocsScript(): Promise<Buffer> {
+  async getDocsScript(@WithoutQuery() _query: unknown): Promise<Buffer> {
     const script = await import('swagger-ui-dist/swagger-ui-bundle.js?raw');
     return (this.#script ??= Buffer.from(script.default));
   }
@@ -48,7 +48,7 @@ export class OpenApiController {
   @Get('docs/swagger-ui.css')
   @Endpoint(routes.getDocsStyle, "Read the page's style", { answer: content('text/css') })
   @Header('content-type', 'text/css; charset=utf-8')
-  async getDocsStyle(): Promise<Buffer> {
+  async getDocsStyle(@WithoutQuery() _query: unknown): Promise<Buffer> {
     const style = await import('swagger-ui-dist/swagger-ui.css?raw');
     return (this.#style ??= Buffer.from(style.default));
   }

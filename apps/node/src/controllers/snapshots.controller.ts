@@ -10,7 +10,7 @@ import { NodeBudget, overloaded } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { withoutIdleTimeout } from '../http/connection.js';
-import { clusterErrors, content, Endpoint } from '../http/endpoint.js';
+import { clusterErrors, content, Endpoint, WithoutQuery } from '../http/endpoint.js';
 import { whenSent } from '../http/request-memory.js';
 import { CONFIG } from '../injection-tokens.js';
 
@@ -41,7 +41,10 @@ export class SnapshotsController {
   /** Answers once the snapshot is durable. */
   @Post('snapshot')
   @Endpoint(routes.takeSnapshot, 'Take a snapshot', { errors: [503, 504] })
-  async takeSnapshot(@Req() request: FastifyRequest): Promise<SnapshotTaken> {
+  async takeSnapshot(
+    @Req() request: FastifyRequest,
+    @WithoutQuery() _query: unknown,
+  ): Promise<SnapshotTaken> {
     const { index, term, bytes } = await withoutIdleTimeout(request, this.raft.node.snapshot());
     return { index, term, bytes };
   }
@@ -56,7 +59,11 @@ export class SnapshotsController {
     lasts: true,
     errors: [503, 504],
   })
-  async getSnapshot(@Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
+  async getSnapshot(
+    @Req() request: FastifyRequest,
+    @Res() reply: FastifyReply,
+    @WithoutQuery() _query: unknown,
+  ): Promise<void> {
     if (request.method === 'HEAD' && this.raft.node.status.snapshotIndex === 0) {
       throw new HttpError(404, errorBody('snapshot-not-found', 'This node has no snapshot yet.'));
     }
@@ -74,7 +81,7 @@ export class SnapshotsController {
     errors: clusterErrors,
   })
   async getBackup(
-    @Query() { _, ...query }: ReadQuery,
+    @Query({ schema: routes.getBackup.query }) { _, ...query }: ReadQuery,
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {

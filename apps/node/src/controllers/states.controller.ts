@@ -20,7 +20,10 @@ export class StatesController {
 
   @Get()
   @Endpoint(routes.listStates, 'List the named states of applications', { errors: clusterErrors })
-  listStates(@Query() query: ReadQuery, @Req() { token }: FastifyRequest): Promise<StateList> {
+  listStates(
+    @Query({ schema: routes.listStates.query }) query: ReadQuery,
+    @Req() { token }: FastifyRequest,
+  ): Promise<StateList> {
     const list = () => ({
       items: this.machine.states
         .filter(({ name }) => mayRead(token, name))
@@ -34,8 +37,8 @@ export class StatesController {
     errors: [404, ...clusterErrors],
   })
   getState(
-    @Param() { name }: StatePath,
-    @Query() query: StateQuery,
+    @Param({ schema: routes.getState.params }) { name }: StatePath,
+    @Query({ schema: routes.getState.query }) query: StateQuery,
     @Req() request: FastifyRequest,
   ): Promise<StateLevel> {
     checkRead(request.token, name);

@@ -42,8 +42,8 @@ export class TxnController {
   )
   @ApiRepeatable()
   async transact(
-    @Body() txn: TxnRequest,
-    @Query() query: WriteQuery,
+    @Body({ schema: routes.transact.body }) txn: TxnRequest,
+    @Query({ schema: routes.transact.query }) query: WriteQuery,
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {

@@ -14,7 +14,10 @@ export class UsageController {
 
   @Get('usage')
   @Endpoint(routes.getUsage, 'Find the largest folders and keys', { errors: clusterErrors })
-  getUsage(@Query() query: UsageQuery, @Req() request: FastifyRequest): Promise<Usage> {
+  getUsage(
+    @Query({ schema: routes.getUsage.query }) query: UsageQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<Usage> {
     return this.service.usage(withMemory(request, query));
   }
 
@@ -24,7 +27,10 @@ export class UsageController {
     'List the folders under a prefix with their sizes, and then its keys',
     { errors: clusterErrors },
   )
-  listFolders(@Query() query: FoldersQuery, @Req() request: FastifyRequest): Promise<FolderPage> {
+  listFolders(
+    @Query({ schema: routes.listFolders.query }) query: FoldersQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<FolderPage> {
     return this.service.folder(withMemory(request, query));
   }
 }

@@ -32,7 +32,7 @@ export class WatchController {
   )
   @ApiHeader({ name: 'Last-Event-ID', description: 'Like `after`, and takes precedence over it.' })
   async watch(
-    @Query() query: WatchQuery,
+    @Query({ schema: routes.watch.query }) query: WatchQuery,
     @Headers() headers: { readonly 'last-event-id'?: string; readonly authorization?: string },
     @Res() reply: FastifyReply,
   ): Promise<void> {

@@ -1,12 +1,4 @@
-import {
-  applyDecorators,
-  HttpCode,
-  type RouteParamMetadata,
-  UseGuards,
-  UseInterceptors,
-} from '@nestjs/common';
-import { PARAMTYPES_METADATA, ROUTE_ARGS_METADATA } from '@nestjs/common/constants.js';
-import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum.js';
+import { applyDecorators, HttpCode, Query, UseGuards, UseInterceptors } from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import { ApiBearerAuth, ApiExtension, ApiOperation, ApiResponse } from '@nestjs/swagger';
 import { ConditionFailedBody, ErrorBody, NoQuery } from '@quorate/contract';
@@ -37,7 +29,7 @@ const limitedUses = {
 };
 
 /**
- * Declares a route of the table to the guard, the pipe, the audit and the OpenAPI document. The guard refuses a method
+ * Declares a route of the table to the guard, the audit and the OpenAPI document. The guard refuses a method
  * without this decorator. Requests to a route of operators are written to the log.
  */
 export function Endpoint(
@@ -54,7 +46,6 @@ export function Endpoint(
   };
   const decorators: MethodDecorator[] = [
     NeedsRole(users),
-    WithSchemas(route),
     RouteConfig(settings),
     HttpCode(status),
     ApiOperation({
@@ -77,36 +68,8 @@ export function Endpoint(
   return applyDecorators(...decorators);
 }
 
-/**
- * Gives `@Param()`, `@Query()` and `@Body()` the schemas of the route, as if each had the option `schema`. A method
- * without `@Query()` gets such a parameter at its end, so that every route refuses unknown parameters.
- */
-function WithSchemas({ params, query = NoQuery, body }: Route): MethodDecorator {
-  const { PARAM, QUERY, BODY } = RouteParamtypes;
-  return (target, name) => {
-    // The key of a parameter is its kind and its position.
-    let args = (Reflect.getMetadata(ROUTE_ARGS_METADATA, target.constructor, name) ?? {}) as Record<
-      string,
-      RouteParamMetadata
-    >;
-    if (!Object.keys(args).some((key) => key.startsWith(`${QUERY}:`))) {
-      const types = Reflect.getMetadata(PARAMTYPES_METADATA, target, name) as unknown[];
-      const added = { index: types.length, pipes: [] };
-      args = { [`${QUERY}:${added.index}`]: added, ...args };
-      Reflect.defineMetadata(PARAMTYPES_METADATA, [...types, Object], target, name);
-    }
-    for (const [kind, schema] of [
-      [PARAM, params],
-      [QUERY, query],
-      [BODY, body],
-    ] as const) {
-      for (const [key, arg] of Object.entries(args)) {
-        if (key.startsWith(`${kind}:`)) Object.assign(arg, { schema });
-      }
-    }
-    Reflect.defineMetadata(ROUTE_ARGS_METADATA, args, target.constructor, name);
-  };
-}
+/** For a route without parameters, so that the pipe refuses all of them. */
+export const WithoutQuery = (): ParameterDecorator => Query({ schema: NoQuery });
 
 /**
  * Describes an answer that is not JSON.

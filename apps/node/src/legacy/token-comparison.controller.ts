@@ -1,4 +1,4 @@
-import { Controller, Get, Inject } from '@nestjs/common';
+import { Controller, Get, Inject, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { TokenComparison } from '@quorate/contract';
 import type { OpenNode } from '@quorate/embed/internals';
@@ -22,7 +22,7 @@ export class TokenComparisonController {
     routes.compareTokens,
     'Deprecated: answers members of version 0.2, which compare tokens here',
   )
-  compareTokens(): TokenComparison {
+  compareTokens(@Query({ schema: routes.compareTokens.query }) _query: unknown): TokenComparison {
     return { id: this.open.node.status.id, ...(this.tokens === null && { answer: null }) };
   }
 }

@@ -101,8 +101,8 @@ export class Client extends ClusterCalls {
   }
 
   /**
-   * A client that puts the prefix before the names of keys and locks, and leaves it out in results. It shares the
-   * connections of this one, and needs no `close`. Closing it ends only what it has started.
+   * Returns a client that adds the prefix to the names of keys and locks, and removes the prefix from results. The new client shares
+   * this client's connections, and needs no `close`. Closing the new client ends only what was started through it.
    */
   withPrefix(prefix: string): Client {
     const within = { parent: this, scope: this.scope.child(prefix) };
@@ -140,7 +140,10 @@ export class Client extends ClusterCalls {
     return this.#set(key, jsonOf(value), options);
   }
 
-  /** Replaces a JSON value by what `change` returns, and returns that. Starts again if another write comes between. */
+  /**
+   * Reads a JSON value, passes it to `change`, then writes and returns the new value. Starts again if another write changes the key
+   * between the read and the write.
+   */
   async update<T>(key: string, change: Update<T>, options: UpdateOptions = {}): Promise<T> {
     checkOptions('update', options);
     return this.#updates.run(this.scope.full(key), this.terms(options), (terms) =>
@@ -218,7 +221,10 @@ export class Client extends ClusterCalls {
     return Number(result.value);
   }
 
-  /** True for at most one of all calls with this key, for `ttlMs` (default one day). The claim is the key `once/KEY`. */
+  /**
+   * Returns true for at most one of all calls with this key within `ttlMs` (default one day). That call stores the key `once/KEY`, and
+   * the other calls return false while that key exists.
+   */
   async once(key: string, options: OnceOptions = {}): Promise<boolean> {
     checkOptions('once', options, { isCallback: arguments.length > 2 });
     checkKey(key);
@@ -240,8 +246,8 @@ export class Client extends ClusterCalls {
   }
 
   /**
-   * Waits for the lock, runs the work, and releases the lock. Passes the result or the error of the work on, unless the
-   * lock was lost meanwhile, or may have been: then the code is `lock-lost`. A lock is not reentrant.
+   * Waits for the lock, runs `work`, and releases the lock. Returns the result of `work`, or throws its error. If the lock was lost
+   * meanwhile, or may have been lost, throws `lock-lost` instead. A lock is not reentrant.
    */
   async lock<T>(name: string, work: LockWork<T>, options: LockOptions = {}): Promise<T> {
     checkOptions('lock', options);
@@ -251,8 +257,9 @@ export class Client extends ClusterCalls {
   }
 
   /**
-   * Takes part in an election: like `lock`, but queues again after each loss, through outages of any length. When the signal
-   * aborts or the client closes, it waits for the work, and ends without an error.
+   * Takes part in an election. Works like `lock`, but waits for the lock again each time the lock is lost, and keeps trying during
+   * outages of any length. When the signal aborts or the client closes, the call waits for `work` to end, and then resolves without an
+   * error.
    */
   async campaign<T>(
     name: string,

@@ -43,7 +43,7 @@ export abstract class ClusterCalls {
     protected readonly scope: Scope,
   ) {}
 
-  /** What the first given node that answers knows about itself. */
+  /** The status of one node, as that node sees it. Of the nodes whose URLs you gave to the client, uses the first that answers. */
   async status(options: CallOptions = {}): Promise<NodeStatus> {
     checkOptions('status', options);
     return statusOf(this.router, 'first', this.terms(options));
@@ -80,7 +80,8 @@ export abstract class ClusterCalls {
   }
 
   /**
-   * Downloads a backup with every write that was acknowledged before the call, or with `local` what one node has.
+   * Downloads a backup that contains every write that was acknowledged before the call. With `consistency: 'local'`, the backup
+   * contains only the data that one node has.
    * `timeoutMs` limits each wait for more bytes, not the whole download. So a large backup may take any time.
    */
   async backup(

@@ -16,7 +16,10 @@ type Details = Partial<
 /** The error of every failed call. */
 export class QuorateError extends Error {
   override readonly name = 'QuorateError';
-  /** Only an error about the `call` ends a watch, a lease or a campaign. Another `node` or `moment` may be better. */
+  /**
+   * What the error is about. `call`: the request itself. `node`: one node, so another node may serve the request. `moment`: the
+   * present state of the cluster, so a later attempt may succeed. Only `call` errors end a watch, a lease or a campaign.
+   */
   readonly about: ErrorScope;
   /** `not-applied`: the call has changed nothing, and never will. `unknown`: it may have, or still may. */
   readonly outcome: ErrorBody['outcome'];

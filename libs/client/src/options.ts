@@ -5,7 +5,10 @@ import type { QuorateError } from './error.js';
 export type Token = string | null | undefined;
 
 export interface NodeOptions {
-  /** For nodes that have tokens. A function is asked before the first request, and again after each refusal. */
+  /**
+   * For nodes that require a token. If you pass a function, the client calls it before the first request, and again each time a node
+   * refuses the token.
+   */
   readonly token?: Token | (() => Token | Promise<Token>);
   /** Time limit of each call, with all its attempts. Default 15,000. */
   readonly timeoutMs?: number | undefined;
@@ -74,14 +77,14 @@ export interface ChangeMembersOptions extends CallOptions {
   readonly expectedIndex?: number | undefined;
 }
 
-/** When a key ends. Give at most one of the two. */
+/** When a key expires. Give `ttlMs` or `lease`, not both. */
 export interface Lifetime {
   readonly ttlMs?: number | undefined;
   /** The key ends with this lease, or with the lease that has this id. */
   readonly lease?: Pick<Lease, 'id'> | number | undefined;
 }
 
-/** A write replaces the lifetime of its key. Without one, the key stays. */
+/** A write replaces the TTL or lease of its key. Without `ttlMs`, `lease` and `keepTtl`, the key never expires. */
 export interface WrittenLifetime extends Lifetime {
   /** A key that exists keeps its TTL or lease. `ttlMs` and `lease` then apply only to a new key. */
   readonly keepTtl?: boolean | undefined;
@@ -102,17 +105,17 @@ export interface IncrementOptions extends FencedOptions, Lifetime {
 }
 
 export interface LeaseOptions extends CallOptions {
-  /** How long the lease outlives a process that has died. At least 1000; default 10,000. */
+  /** The lease expires this long after its last renewal, for example when its process has died. At least 1000; default 10,000. */
   readonly ttlMs?: number | undefined;
 }
 
 /** `timeoutMs` limits single requests, and neither the wait nor the work. */
 export interface LockOptions extends LeaseOptions {
-  /** The lock uses this lease, instead of the one that the client's locks with the same `ttlMs` share. */
+  /** The lease for this lock. By default, all locks of a client that have the same `ttlMs` share one lease. */
   readonly lease?: Lease | undefined;
   /** After this time in the queue, the call fails with `lock-held`. 0 takes only a free lock. Default: no limit. */
   readonly waitMs?: number | undefined;
-  /** Others can read and watch it while the lock is held. */
+  /** Text that others can read with `holder` and watch with `watchHolder` while you hold the lock. */
   readonly value?: string | undefined;
 }
 
@@ -133,6 +136,6 @@ export interface FollowOptions {
 export interface WatchOptions extends FollowOptions {
   /** The `cursor` of an event, or a log index. Without it, the watch starts with a `reset`. */
   readonly after?: string | number | undefined;
-  /** Whether to yield `progress` events, too. They keep a stored cursor fresh. */
+  /** Whether to also yield `progress` events. They give you a newer `cursor` to store while nothing that you watch changes. */
   readonly progress?: boolean | undefined;
 }

@@ -1,7 +1,8 @@
 /**
- * What an error is about. `call`: the request itself, so each node gives the same answer. `node`: the node or the way
- * to it, so another node may serve the request. `moment`: the present state of the cluster, which can change.
- * Only the first kind ends a watch, a lease or a campaign.
+ * What an error is about. Only `call` errors end a watch, a lease or a campaign.
+ * - `call`: the request itself, so each node gives the same answer.
+ * - `node`: the node or the connection to it, so another node may serve the request.
+ * - `moment`: the present state of the cluster, which can change.
  */
 export type ErrorScope = 'call' | 'node' | 'moment';
 

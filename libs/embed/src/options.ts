@@ -31,11 +31,14 @@ export interface ReadyOptions {
 export interface EmbedOptions {
   /** The typed states, by their names in the cluster. Keep each name in all releases of your application. */
   readonly states?: Readonly<Record<string, State>> | undefined;
-  /** The name under which the one state of a volume continues that `replicate` or `forRoot({ state })` has written. */
+  /**
+   * For a volume that `replicate` or `forRoot({ state })` has written. Such a volume holds one state without a name. This option says
+   * which of your named states takes over that data.
+   */
   readonly formerState?: string | undefined;
   /** REST and the gateway on a port of their own, for the command line, the dashboard and metrics. */
   readonly server?: Server | undefined;
-  /** Replace single environment variables. `quorate node --help` lists them. */
+  /** Values that override the environment variables with the same names. `quorate node --help` lists the variables. */
   readonly variables?: Readonly<Record<string, string | number | undefined>> | undefined;
   /** A single node without a volume, for tests. It ignores the environment, and leads at once. */
   readonly inMemory?: boolean | undefined;

@@ -21,7 +21,7 @@ export interface ApplicationOptions {
   readonly logEvents?: boolean;
 }
 
-/** A whole node in this process. `RaftModule.forFeature` names its states. */
+/** Options for a whole node in this process. Register its states with `RaftModule.forFeature`. */
 export interface StoreOptions extends ApplicationOptions, Omit<EmbedOptions, 'states'> {
   readonly store: true;
 }
@@ -32,7 +32,7 @@ export interface UrlOptions extends ApplicationOptions, ConnectOptions {
   readonly url: string | readonly string[] | undefined;
 }
 
-/** The options of a node with one typed state and no store. Those that are required and missing come from `fromEnvironment`. */
+/** The options of a node with one typed state and no store. If you omit a required option, `fromEnvironment` provides it. */
 export type StateOptions = Partial<ReplicateOptions>;
 
 /** A node without the store. */

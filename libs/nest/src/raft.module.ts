@@ -84,8 +84,8 @@ export class RaftModule {
   }
 
   /**
-   * A whole node in memory. It leads when the module is compiled, also without `init`. Close the module afterwards. With
-   * `state` or an option of `replicate`, the node has no store.
+   * A whole node in memory. The node is the leader as soon as the module is compiled, even without `init`. Close the module
+   * afterwards. If you pass `state` or an option of `replicate`, the node has no key-value store.
    */
   static forTest(options: StateOptions & ApplicationOptions & WithState = {}): DynamicModule {
     const useFactory = (): Options => {

@@ -20,7 +20,7 @@ export interface NodeSource {
   readonly logger?: Logger;
 }
 
-/** The Raft node of an application. `RaftModule` opens and closes it. Without that module, this service does. */
+/** The Raft node of an application. `RaftModule` opens and closes the node. Without `RaftModule`, this service opens and closes it. */
 @Injectable()
 export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplicationShutdown {
   readonly #source: NodeSource;
@@ -52,7 +52,11 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
     await this.#ownHost?.close();
   }
 
-  /** With the store it is always there. Without, it is from `onModuleInit` on, or from `onApplicationBootstrap` for your own state machine. */
+  /**
+   * The open node. With `store: true`, it is always available. Without the store, it is available from `onModuleInit` on, or from
+   * `onApplicationBootstrap` on if you pass your own state machine.
+   * @throws Error if the node is not open yet, or if the module has the option `url` and therefore no node
+   */
   get node(): RaftNode<Result> {
     return this.#source.node as RaftNode<Result>;
   }

@@ -34,7 +34,7 @@ export interface Counts {
   tornWritesCut: number;
   /** Damaged volumes that refused to open. */
   volumesRefused: number;
-  /** These five are checked only in runs of the key-value store. */
+  /** `transactions`, `lists`, `expiries`, `lockChanges` and `watchEvents` are checked only in runs of the key-value store. */
   transactions: number;
   /** Entries in which several commands were applied. */
   lists: number;

@@ -45,7 +45,7 @@ export type RaftErrorCode =
   | 'state-differs'
   /** A change would grow a named state, and the store is full. */
   | 'quota-exceeded'
-  /** The fence of an action no longer holds its lock. */
+  /** The action had a `fence`, and the grant with that token no longer holds the lock. */
   | 'lock-lost'
   | 'deadline'
   | 'stale'

@@ -4,6 +4,9 @@ export interface Lease extends AsyncDisposable {
   readonly ttlMs: number;
   /** Aborts before the lease can expire, also if no node answers. The lease is then never renewed again. */
   readonly signal: AbortSignal;
-  /** Ends the lease with its keys and locks. Disposing does the same, but leaves it to expire instead of rejecting. */
+  /**
+   * Ends the lease with its keys and locks. Disposing (`await using`) does the same, but never rejects: if the request fails, the
+   * lease expires by itself.
+   */
   revoke(): Promise<void>;
 }

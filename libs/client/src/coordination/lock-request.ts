@@ -12,7 +12,10 @@ import type { Requests } from './requests.js';
 const pollMs = 10_000;
 
 export interface HeldLock {
-  /** Aborts before the lease can expire, when the signal of the call does, and at the release. The work must then stop. */
+  /**
+   * Aborts in three cases: before the lease can expire, when the call's own `signal` aborts, and when the lock is released. The work
+   * must then stop.
+   */
   readonly signal: AbortSignal;
   /** The fencing token. Each later holder has a higher one. */
   readonly token: number;

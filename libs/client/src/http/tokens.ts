@@ -7,7 +7,7 @@ const rotationMs = 60_000;
 
 type Source = Extract<NodeOptions['token'], () => unknown>;
 
-/** The token of a client. A function is asked before the first request, and again after each refusal. */
+/** The token of a client. If the option is a function, it is called before the first request, and again after a node refuses the token. */
 export class Tokens {
   /** Empty if there is no token. null if the function has to be asked. */
   current: string | null;

@@ -18,8 +18,10 @@ type Value =
   | { readonly value: string; readonly encoding: 'utf8' | 'base64' };
 
 /**
- * With `index`, the key must have been last written by that entry, or with null not exist. With `atLeast`, its value
- * must be a whole number, and not below this one. A fence is true while its grant holds the lock.
+ * A condition of a transaction.
+ * - `index`: the log entry with this index must be the last write of the key. With null, the key must not exist.
+ * - `atLeast`: the key's value must be a whole number that is greater than or equal to `atLeast`.
+ * - A `Fence` is true while the grant with its token holds the lock.
  */
 export type Condition =
   | ({ readonly key: string } & (

@@ -9,7 +9,7 @@ interface Stored {
   readonly value: unknown;
 }
 
-/** For `new Keyv({ store })`. Each Keyv needs its own. The default prefix is `keyv/`. */
+/** A store for `new Keyv({ store })`. Call this function once for each Keyv instance. The default prefix is `keyv/`. */
 export function keyvStore(db: Client, options: StoreOptions = {}): KeyvStore {
   checkStoreOptions('keyvStore', options);
   return new KeyvStore(db.withPrefix(options.prefix ?? 'keyv/'));
@@ -32,7 +32,7 @@ export class KeyvStore {
     this.#allNamespaces = db;
   }
 
-  /** Keyv 5 sets it. Of several that share a store, the last one sets it for all. */
+  /** Set by Keyv 5. If several Keyv instances share a store, they all use the namespace that was set last. */
   get namespace(): string | undefined {
     return this.#namespace;
   }

@@ -1,5 +1,5 @@
 export interface StoreOptions {
-  /** All keys of the store begin with this text. No other key may, because the store can remove them all. */
+  /** All keys of the store begin with this prefix. Do not use it for other keys, because the store can remove every key with the prefix. */
   readonly prefix?: string | undefined;
 }
 

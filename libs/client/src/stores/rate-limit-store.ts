@@ -14,7 +14,10 @@ export interface Hits {
 const usedPrefixes = new WeakMap<Client, Set<string>>();
 const maxUsedPrefixes = 1000;
 
-/** For `rateLimit({ store })` of `express-rate-limit`. Each limiter needs its own. The default prefix is `rate-limit/`. */
+/**
+ * A store for `rateLimit({ store })` of `express-rate-limit`. Call this function once for each limiter. The default prefix is
+ * `rate-limit/`. Limiters with the same prefix, `windowMs` and `limit` share their counters.
+ */
 export function rateLimitStore(db: Client, options: StoreOptions = {}): RateLimitStore {
   checkStoreOptions('rateLimitStore', options);
   return new RateLimitStore(db, options.prefix ?? 'rate-limit/');
@@ -35,7 +38,7 @@ export class RateLimitStore {
     this.#db = db.withPrefix(prefix);
   }
 
-  /** Limiters with different settings count apart, also if they have the same prefix. */
+  /** Limiters that differ in `windowMs` or `limit` have separate counters, even if they have the same prefix. */
   init({ windowMs, limit }: { readonly windowMs: number; readonly limit?: unknown }): void {
     const settings = `${typeof limit === 'number' ? limit : 'n'}-per-${windowMs}/`;
     this.prefix = this.#prefix + settings;
@@ -56,8 +59,9 @@ export class RateLimitStore {
   }
 
   /**
-   * A request may outlast its window. It then neither creates a counter nor takes the next one below 0.
-   * Never rejects: some versions of the middleware would leave that unhandled, which ends the process.
+   * A request may end after its window has ended. This method then creates no counter, and never lowers the next window's counter
+   * below 0.
+   * Never rejects: some versions of the middleware would not handle the rejection, and that ends the process.
    */
   async decrement(key: string): Promise<void> {
     const name = await nameOf(key);

@@ -3,7 +3,7 @@ import type { Entry } from '../keys/entry.js';
 
 export type Names = string | readonly string[] | undefined;
 
-/** What to watch. Text alone is a prefix. */
+/** What to watch. A plain string means all keys with that prefix. */
 export type Watched =
   | string
   | { readonly prefix?: Names; readonly key?: Names; readonly lock?: Names };

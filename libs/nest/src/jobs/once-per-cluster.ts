@@ -13,9 +13,9 @@ export interface MarkedMethod {
 const MARKED = Symbol('OncePerCluster');
 
 /**
- * Lets one replica run a method with `@Cron` or `@Interval`. Each run is claimed in the log, so it starts at most once. It
- * is lost if its winner dies. A direct call of the method counts as the run of the present period.
- * @param name of the job in the cluster. Default: the names of the class and the method. Pass one if you minify the code.
+ * Runs a method that has `@Cron` or `@Interval` on only one replica. A replica claims each run in the log, so the run starts at most
+ * once. If that replica dies, no other replica repeats the run. A direct call of the method counts as the run of the present period.
+ * @param name the name of the job in the cluster. Default: the names of the class and the method. Pass a name if you minify the code.
  */
 export function OncePerCluster(name?: string): MethodDecorator {
   return (prototype, key, descriptor: PropertyDescriptor) => {

@@ -18,7 +18,7 @@ export type ActionCall<A> = {
 export interface TypedWorkload<State, A> {
   /**
    * Returns the next call of a client. Use only `random` for choices, so that the seed repeats the run.
-   * @param state that of the replica that gets the call
+   * @param state the state of the replica that gets the call
    */
   readonly command: (random: Random, state: State) => ActionCall<A>;
   /** Called after each entry that a replica with this class applies. It fails if it throws or returns false. */

@@ -30,7 +30,7 @@ export interface Configuration {
   readonly outgoing: readonly Member[] | null;
   /** The features that are switched on: see `RaftExtensions.features`. Missing if there are none. */
   readonly features?: readonly string[];
-  /** The first entry of a cluster that was restored or recovered. Missing if an older version did that. */
+  /** The index of the first entry of a restored or recovered cluster. Missing if an older version restored or recovered the cluster. */
   readonly replacedAt?: LogIndex;
   /** The cluster in which the data began. Snapshots record it, and a restore or recovery passes it on. */
   readonly firstClusterId?: string;

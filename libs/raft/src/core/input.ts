@@ -40,7 +40,7 @@ export type Input =
   | { readonly type: 'snapshot-taken'; readonly snapshot: SnapshotInfo }
   /** Frees the memory of older entries. The state machine has applied those up to `appliedIndex`. */
   | { readonly type: 'evict-entries'; readonly appliedIndex: LogIndex }
-  /** A stored snapshot covers the entries up to this index, and no follower may get them in its place. */
+  /** A stored snapshot covers the entries up to this index. Followers must get the snapshot, never these entries. */
   | { readonly type: 'drop-entries'; readonly upTo: LogIndex }
   /** The entries of the log store from `from` on for a follower, or why they cannot be read. */
   | {

@@ -22,9 +22,9 @@ export interface Elections {
    */
   readonly preVote: boolean;
   /**
-   * From 0 to 10. Each step below 10 delays the node's first election after the loss of a leader by a tenth of
-   * `electionMs[0]`, so that nodes of higher priority are elected first. With 0 the node starts no election unless it is
-   * the only voter, but accepts a leadership transfer. If only such nodes could win, the cluster has no leader. Default 10.
+   * From 0 to 10. Nodes with a higher priority are elected first: after the loss of a leader, a node delays its first election by
+   * `(10 - priority) / 10 * electionMs[0]`. With priority 0, the node starts no election unless it is the only voter, but it accepts a
+   * leadership transfer. If only nodes with priority 0 could win an election, the cluster has no leader. Default 10.
    */
   readonly priority: number;
 }
@@ -43,9 +43,10 @@ export interface Limits {
    */
   readonly maxInflightBytes: number;
   /**
-   * Size of uncommitted entries from which on proposals are refused with `overloaded`. A leader also delays commits while
-   * its own disk lacks committed entries of more than this size and 4 MiB. A follower delays its acknowledgements while
-   * it has more than this to apply. Default 64 MiB.
+   * Limits the size of entries that wait. Default 64 MiB.
+   * - Proposals are refused with `overloaded` when the uncommitted entries reach this size.
+   * - A leader delays commits while the committed entries that are not yet on its own disk exceed both this size and 4 MiB.
+   * - A follower delays its acknowledgements while the entries that it still has to apply exceed this size.
    */
   readonly maxUncommittedBytes: number;
   /** Number of waiting reads and forwarded requests. Further ones are refused with `overloaded`. Default 65,536. */
@@ -55,9 +56,10 @@ export interface Limits {
   /** A snapshot is also taken when the applied entries since the last one have this size. Default 64 MiB. */
   readonly snapshotBytes: number;
   /**
-   * Lets the log on disk grow beyond these two limits, up to this percentage of the last snapshot's size (thesis
-   * §5.1.2). They then limit the applied entries in memory. The members take their snapshots in turns, from half of the
-   * log's limit on. 0 turns both off. Default 100, but 0 if `snapshotEntries` or `snapshotBytes` is given.
+   * Lets the log on disk grow beyond `snapshotEntries` and `snapshotBytes`, up to this percentage of the last snapshot's size (thesis
+   * §5.1.2). `snapshotEntries` and `snapshotBytes` then limit the applied entries that stay in memory. The members also take their
+   * snapshots in turns, starting when the log has reached half of its limit.
+   * 0 switches off both the additional growth and the turns. Default 100, but 0 if `snapshotEntries` or `snapshotBytes` is given.
    */
   readonly snapshotPercent?: number;
   /**

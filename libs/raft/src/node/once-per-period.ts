@@ -19,9 +19,12 @@ export interface Period {
   readonly job: string;
   /** The scheduled time of this run. It identifies the run, also if the schedule changes. */
   readonly start: number;
-  /** The scheduled time of the next run. It identifies the run while the feature `once-per-period` is off. */
+  /**
+   * The scheduled time of the next run. While the feature `once-per-period` is off, `end` identifies the present run instead of
+   * `start`.
+   */
   readonly end: number;
-  /** Skips the run while an earlier one with this option is going on at any node. Default false. */
+  /** Skips this run if an earlier run of the job, also with `waitForCompletion`, is still in progress at any node. Default false. */
   readonly waitForCompletion?: boolean | undefined;
 }
 

@@ -70,15 +70,17 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
   readonly attributes?: Readonly<Record<string, string>>;
   readonly timing?: Partial<Timing>;
   /**
-   * The members that found the cluster, including this node. Give all of them the same list, and start them in any
-   * order. When all run, the first in the list founds the cluster, with all of them as voters. If a listed member has
-   * lost its volume, the others add it again. A node with a log uses only the addresses in the list, for members that
-   * do not answer at their recorded addresses. Default none: the node waits for `bootstrap`, or until a member adds it.
+   * The members that create the cluster, including this node. Give all members the same list, and start them in any order. When all
+   * are running, the first member in the list creates the cluster, with all listed members as voters. If a listed member has lost its
+   * volume, the other members add it again. Once a node has a log, the list does not change
+   * the membership. The node then tries the listed addresses for members that do not answer at their recorded addresses.
+   * Default none: the node waits for `bootstrap`, or until a member adds it.
    */
   readonly initialMembers?: readonly InitialMember[];
   /**
-   * How long a node with `initialMembers`, or a restored one, listens before it founds a cluster, in milliseconds. Members
-   * of an existing cluster that know it contact it every second. Default 2000. Use less only in tests.
+   * How long a node waits for contact from an existing cluster before it creates a new cluster, in milliseconds. Applies to a node
+   * with `initialMembers`, and to a restored node. If an existing cluster knows this node, its members contact the node every second.
+   * Default 2000. Use less only in tests.
    */
   readonly foundingWaitMs?: number;
   /** How this node takes part in elections. Nodes of one cluster may differ. */
@@ -112,8 +114,8 @@ export interface AutopilotOptions {
    */
   readonly removeDeadAfterMs: number;
   /**
-   * The minimum number of voters. Default: the majority of the largest number of voters that the cluster has had
-   * under its current leader, and at least 3.
+   * The minimum number of voters. Default: a majority of N, but at least 3. N is the largest number of voters that the cluster has had
+   * under its current leader.
    */
   readonly minVoters?: number;
   /** Time between a committed change of the configuration and the next removal, in milliseconds. Default 10,000. */
@@ -166,9 +168,10 @@ export interface ProposeOptions extends CallOptions {
    */
   readonly keyOwner?: string | undefined;
   /**
-   * Instead of `key`, for a server whose clients number their own commands (thesis §6.3). The command is applied once
-   * for each `sequence` of the open session `id`. The client no longer waits for numbers below `acknowledgedBelow`, so
-   * the cluster drops their results and refuses them. It keeps at most 128 other results of a session. Default none.
+   * An alternative to `key`, for a server whose clients number their own commands (thesis §6.3). `id` is an open session, and
+   * `sequence` is the command's number in that session. Each number is applied once. `acknowledgedBelow` says that the client no
+   * longer waits for lower numbers, so the cluster drops their results and refuses commands with those numbers. The cluster keeps at
+   * most 128 other results of a session. Default none.
    */
   readonly session?:
     | { readonly id: number; readonly sequence: number; readonly acknowledgedBelow: number }

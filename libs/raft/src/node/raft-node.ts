@@ -96,8 +96,9 @@ export class RaftNode<Result> implements AsyncDisposable {
   }
 
   /**
-   * Why this node is not ready, for a readiness probe; null when it is. A ready node has applied what the leader had
-   * committed a moment ago, and has its vote unless it stays a learner. So the next member may be stopped.
+   * Why this node is not ready, for a readiness probe; null when it is ready. A ready node has applied what the leader had committed a
+   * moment ago. It can also vote, unless it is meant to stay a learner. So in a rolling restart, you may stop the next member when
+   * this node is ready.
    */
   get unreadiness(): string | null {
     return this.parts.unreadiness;
@@ -135,9 +136,9 @@ export class RaftNode<Result> implements AsyncDisposable {
   }
 
   /**
-   * Makes this blank node the first voter of a new cluster. Resolves when it leads and its first entry is committed.
-   * @throws RaftError `already-bootstrapped` if it has a log, belongs to a cluster, or is a member that has lost its
-   * volume; `not-bootstrapped` if it has `initialMembers`, which found the cluster automatically; `storage-fault`
+   * Makes this blank node the first voter of a new cluster. Resolves when the node leads and its first entry is committed.
+   * @throws RaftError `already-bootstrapped` if the node has a log, belongs to a cluster, or is a member that has lost its volume;
+   * `not-bootstrapped` if the node has `initialMembers`, because those members create the cluster automatically; `storage-fault`
    */
   bootstrap(options: BootstrapOptions = {}): Promise<void> {
     return this.parts.founder.bootstrap(options);
@@ -322,8 +323,8 @@ export class RaftNode<Result> implements AsyncDisposable {
   }
 
   /**
-   * Yields the events from the `seq` in `since` on, by default from the next one. The node keeps its latest 4096 events.
-   * A reader that has missed some gets a `dropped` instead.
+   * Yields events, starting with the event whose `seq` is `since`. By default, starts with the next new event. The node keeps its
+   * latest 4096 events. A reader that has missed events gets one `dropped` item in their place.
    */
   events(
     options: { readonly signal?: AbortSignal; readonly since?: number } = {},

@@ -63,12 +63,16 @@ export interface StateMachine<Result> {
   readonly raftExtensions?: RaftExtensions<Result>;
 }
 
-/** What a state machine can use besides commands and snapshots. It stands apart, because applications use such names too. */
+/**
+ * What a state machine can use besides commands and snapshots. These members are in a separate object, so that their names do not
+ * collide with names in your own class.
+ */
 export interface RaftExtensions<Result = unknown> {
   /**
-   * Names for the commands that earlier versions of this state machine cannot apply. The cluster switches a feature on when
-   * all its members have it, and from then on refuses programs that lack it. So never remove a name. Call
-   * `node.features.require` before you propose such a command. At most 100 bytes each, and 16 KiB together.
+   * Feature names. Add a name when you add commands that earlier versions of this state machine cannot apply, and call
+   * `node.features.require` before you propose such a command. The cluster switches a feature on when all members list the name. From
+   * then on, the cluster refuses programs that lack the name, so never remove a name. At most 100 bytes for each name, and 16 KiB for
+   * all.
    */
   readonly features?: readonly string[];
 
@@ -85,11 +89,12 @@ export interface RaftExtensions<Result = unknown> {
   readonly deadlines?: Deadlines;
 
   /**
-   * These deadlines have passed: at most 1,000, the earliest first, unless they have an `Urgency`. Each one is deleted as its
-   * name is read. Those that are not read during this call follow with the next entry.
+   * Called with the names of deadlines that have passed: at most 1,000 names, the earliest deadline first, unless an `Urgency` changes
+   * the order. Each deadline is deleted when you read its name from `names`. Names that you do not read during this call are passed
+   * again with the next entry.
    *
-   * Like `StateMachine.apply`, this method and the next two are called at the same entry on every node, and may change the state. If
-   * they throw, the node stops.
+   * Like `StateMachine.apply`, the methods `expired`, `sessionEnded` and `clusterReplaced` are called at the same entry on every node,
+   * and may change the state. If one of these methods throws, the node stops.
    */
   expired?(names: Iterable<string>, at: LogPlace): void;
 
@@ -103,17 +108,22 @@ export interface RaftExtensions<Result = unknown> {
   clusterReplaced?(at: LogPlace): void;
 
   /**
-   * The size of a result in bytes, if results can be large. Sessions and idempotency keys keep 64 MiB of results, and drop
-   * the oldest beyond that. Return 0 for commands that versions without this method apply, because those drop nothing.
+   * Returns the size of a result in bytes. Implement this method if results can be large. Sessions and idempotency keys keep 64 MiB of
+   * results, and drop the oldest results beyond that limit. Return 0 for commands that older versions of your state machine without
+   * this method also apply: those versions drop no results, and all nodes must drop the same results.
    */
   resultBytes?(result: Result): number;
 
-  /** Instead of these 64 MiB. Like a result, it may depend only on the replicated state. */
+  /**
+   * How many bytes of results the sessions and idempotency keys keep: see `resultBytes`. Default 64 MiB. Like a result, this limit may
+   * depend only on the replicated state.
+   */
   readonly maxKeptResultBytes?: number | undefined;
 
   /**
-   * Reports the size of the kept results, plus an estimate for each idempotency key. Each command sees the same number on
-   * every node. This method and the next are also called after a snapshot is restored, so they may only store their argument.
+   * Called with the size of the kept results, plus an estimate for each idempotency key. Each command sees the same number on every
+   * node. `keptResultsCounted` and `configurationApplied` are also called after a snapshot is restored, so both methods must do
+   * nothing except store their argument.
    */
   keptResultsCounted?(bytes: number): void;
 

@@ -4,7 +4,7 @@ import type { DroppedEvents, RaftEvent } from './event.js';
 import type { CallOptions } from './options.js';
 import type { RaftStatus } from './status.js';
 
-/** What work gets for one period in which its node leads. */
+/** The argument that `whileLeading` passes to `work`, for one period in which the node leads. */
 export interface Leading {
   /** Aborts when the node learns that it no longer leads, or closes. A paused process learns that late. */
   readonly signal: AbortSignal;

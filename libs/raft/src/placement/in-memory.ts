@@ -13,8 +13,8 @@ export type Placement = Required<
 >;
 
 /**
- * The options of a single node without files and ports, for tests. It leads at once, and keeps running under fake timers.
- * These move its clock only while its state machine has deadlines.
+ * The options of a single node without files and ports, for tests. The node leads at once, and keeps running under fake timers.
+ * Advancing the fake timers moves the node's clock only while the state machine has deadlines.
  */
 export function inMemory(): Placement & Pick<RaftNodeOptions<unknown>, 'clock'> {
   const [id, address] = ['n1', '127.0.0.1:9000'];

@@ -61,10 +61,10 @@ export interface LogStore {
   open(nodeId: string): Promise<StoredState>;
 
   /**
-   * Stores the id of the cluster that the node founds or joins. Durable when it resolves. While the log has no entries,
-   * a different id replaces the earlier one. A store may refuse that. Then an operator has to empty the volume of a
-   * node that has voted for a founder whose disk was lost.
-   * @throws StorageError `foreign` when it has entries of another cluster
+   * Stores the id of the cluster that the node creates or joins. Durable when the call resolves. While the log has no entries, a
+   * different id replaces the stored id. A store may refuse to replace the id. That matters when the node has voted for the founder of
+   * a cluster, and the founder then loses its disk: with such a store, an operator has to empty this node's volume.
+   * @throws StorageError `foreign` when the store has entries of another cluster
    */
   adopt(clusterId: string): Promise<void>;
 

@@ -37,7 +37,10 @@ export interface SnapshotStore {
    */
   read(snapshot: SnapshotInfo, offset: number, maxBytes: number): Promise<Uint8Array>;
 
-  /** Keeps a snapshot until the returned function is called. Without this, newer ones can end a slow export. */
+  /**
+   * Keeps a snapshot until the returned function is called. If a store lacks this method, newer snapshots can replace the snapshot
+   * during a slow export, and the export then fails.
+   */
   hold?(snapshot: SnapshotInfo): () => void;
 
   /**

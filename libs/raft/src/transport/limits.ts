@@ -15,8 +15,8 @@ export interface TcpLimits {
    */
   readonly maxHandshakes: number;
   /**
-   * Milliseconds for connecting and the handshake. A listener allows as many again for the TLS handshake.
-   * Default 2000.
+   * Milliseconds for connecting and the handshake. The listening side allows the same time in addition for the TLS handshake. Default
+   * 2000.
    */
   readonly handshakeMs: number;
   /** Milliseconds between two keep-alives. Default 1000. */

@@ -6,7 +6,7 @@ export const fencesFeature = 'state-fences';
 
 /** What `with` adds to the calls of actions. */
 export interface ActionOptions {
-  /** The action is applied only while this grant holds its lock, and fails with `lock-lost` otherwise. */
+  /** Applies the action only while the grant with this fencing token holds the lock. Otherwise the call fails with `lock-lost`. */
   readonly fence?: { readonly lock: string; readonly token: number } | undefined;
   /** An idempotency key, for callers that repeat a request: see `ProposeOptions.key`. */
   readonly key?: string | undefined;

@@ -10,12 +10,12 @@ export type Action = (state: unknown, ...args: unknown[]) => unknown;
 /** Changes the state in place. It gets the state as earlier releases have left it, so its parameter may have any type. */
 export type MigrationFunction<State> = ((state: State) => unknown) | CallableFunction;
 
-/** A function that changes the stored state once, before the calls of the release that brings it. */
+/** A function that changes the stored state once. It runs before any call from the release that adds the migration. */
 export type Migration<State> =
   | MigrationFunction<State>
   | {
       readonly migrate: MigrationFunction<State>;
-      /** From then on, programs without this migration fail their calls and reads with `older-program`. Default false. */
+      /** Once this migration has run, calls and reads of programs that lack the migration fail with `older-program`. Default false. */
       readonly stopsOlderPrograms?: boolean;
     };
 

@@ -34,8 +34,8 @@ export type ActionMethods<A> = {
 };
 
 /**
- * An action that has changed the state. It can be one that only another release has. `action` is null after a migration, and
- * when a snapshot has replaced the whole state.
+ * An action that has changed the state. `action` can name an action that exists only in another release of your application. `action`
+ * is null after a migration, and when a snapshot has replaced the whole state.
  */
 export type StateChange<A> =
   | { readonly action: null }
@@ -53,9 +53,15 @@ export type StateChange<A> =
 export interface ReplicatedState<State = unknown, A = unknown> {
   /** Resolves with a copy of what `query` returns. By default it sees every action that has ended, at any replica. */
   read<T>(query: (state: State) => T, options?: ReadOptions): Promise<T>;
-  /** Reports each change at this replica, also those that a restart applies again. Returns a function that ends this. */
+  /**
+   * Calls `listener` for each change at this replica, including the changes that are applied again after a restart. Returns a function
+   * that removes the listener.
+   */
   onChange(listener: (change: StateChange<A>) => unknown): () => void;
-  /** The actions with these options. A subclass's method with the name of an action is called in its place. */
+  /**
+   * Returns the action methods with these options. If your subclass overrides an action's method, the returned method calls the
+   * override.
+   */
   with(options: ActionOptions): ActionMethods<A>;
   /** Short for `with({ key })`. */
   withKey(key: string | undefined): ActionMethods<A>;

@@ -2,8 +2,8 @@ import { byteLengthOf, isScalar, type Kind, kindOf, kinds } from './kinds.js';
 import { UnstorableError } from './unstorable.js';
 
 /**
- * A deep copy of a part of the state, made of plain objects, arrays, Maps and Sets. Use it in an action or a query in the
- * place of `structuredClone`, which refuses the state.
+ * A deep copy of a part of the state, made of plain objects, arrays, Maps and Sets. In an action or a query, use this function instead
+ * of `structuredClone`, which throws when it gets the state.
  * @throws TypeError if the value holds something that cannot be stored
  */
 export function plainCopy<T>(value: T): T {

@@ -17,7 +17,7 @@ import { imported, readExport } from './snapshot-stream.js';
 /** The source and the target of a restore. */
 export interface RestoreOptions extends OwnAddress {
   readonly id: NodeId;
-  /** @deprecated The cluster records the attributes with which the node is opened. */
+  /** @deprecated Ignored. Pass `attributes` when you open the node: the cluster records those attributes. */
   readonly attributes?: Readonly<Record<string, string>>;
   /** An empty log. */
   readonly log: LogStore;

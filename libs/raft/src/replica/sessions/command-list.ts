@@ -5,8 +5,8 @@ import type { Proposed } from '../../node/proposed.js';
 export const listsFeature = 'command-lists';
 
 /**
- * Commands that share a log entry. They are applied in their order, and each has its own result. A session knows each
- * by its number, so it is applied once even if it is sent again alone, or in another list.
+ * Commands that share a log entry. They are applied in their order, and each command has its own result. A session identifies each
+ * command by its `sequence`, so the command is applied once even if it is sent again alone, or in another list.
  */
 export interface CommandList {
   /** 0 for commands without a session. */

@@ -11,8 +11,9 @@ export interface Urgency {
   /** Must depend only on the name. */
   isUrgent(name: string): boolean;
   /**
-   * Whether urgent deadlines end first. That changes what an entry does. So a state machine that was released without it
-   * returns whether the applied configuration has a feature. Default: true.
+   * Whether urgent deadlines end first. The order changes the effect of a log entry, so all nodes must agree on it. If an earlier
+   * release of your state machine had no `Urgency`, add a feature name, and return whether the applied configuration has that feature.
+   * Default: true.
    */
   isOn?(): boolean;
 }
@@ -39,8 +40,8 @@ export class Deadlines {
   }
 
   /**
-   * Sets or replaces a deadline. It does not pass until `afterMs` after the present command was proposed.
-   * @throws RangeError if `afterMs` is not a number from 0 on
+   * Sets or replaces a deadline. The deadline passes no earlier than `afterMs` after the present command was proposed.
+   * @throws RangeError if `afterMs` is negative or not a number
    */
   set(name: string, afterMs: number): void {
     if (!(afterMs >= 0)) throw new RangeError(`afterMs must be 0 or more, not ${afterMs}.`);
@@ -57,7 +58,10 @@ export class Deadlines {
     return this.table.get(name) !== undefined;
   }
 
-  /** The time that was left at the last time entry, which is about half a second old at most. 0 once it has passed. */
+  /**
+   * The milliseconds until the deadline passes; 0 once it has passed, and undefined if there is no such deadline. The value is from
+   * the last log entry that advanced the cluster time, so it can be up to about half a second old.
+   */
   leftMs(name: string): number | undefined {
     const deadline = this.table.get(name);
     return deadline && Math.min(deadline.afterMs, Math.max(0, deadline.at - this.now));

@@ -17,11 +17,12 @@ export interface ForgetOptions {
 }
 
 /**
- * Removes the claim of another cluster, because of which a node neither serves nor founds a cluster. Use it when that
- * cluster is gone for good. If it still runs, it claims the node again. The node's data stays as it is.
+ * Makes a node forget that another cluster claims it as a member. While such a claim is stored, the node neither serves requests nor
+ * creates a cluster. Use this function when the other cluster is permanently gone. If the other cluster still runs, it claims the node
+ * again. The node's data does not change.
  * @returns the ids of the clusters that still claim the node
- * @throws StorageError `in-use` while the node runs, `foreign` for another node's volume, `corrupt`, `full`, or
- *   `failed`, also if that cluster does not claim the node
+ * @throws StorageError `in-use` while the node runs, `foreign` for another node's volume, `corrupt`, `full`, or `failed`. The code is
+ * also `failed` if the given cluster does not claim the node.
  */
 export async function forgetCluster(options: ForgetOptions): Promise<readonly string[]> {
   const { id, clusterId } = options;

@@ -9,7 +9,7 @@ import type { StoredState } from '../log-store.js';
 /** The state from which a recovery starts. */
 export interface RecoveryPlan {
   readonly clusterId: string;
-  /** The cluster in which the data began. Missing unless that is an earlier one than `clusterId`. */
+  /** The id of the cluster in which the data began. Present only if that cluster is a predecessor of the cluster `clusterId`. */
   readonly firstClusterId?: string;
   /** The members of the last configuration in this node's log. To return, they must be emptied and joined again. */
   readonly members: readonly Member[];

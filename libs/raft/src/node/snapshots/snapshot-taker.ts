@@ -141,7 +141,7 @@ export class SnapshotTaker {
     this.takeIfWanted();
   }
 
-  /** The log goes first, so that a log that is older than a snapshot can be detected (storage/snapshots/log-reach.ts). */
+  /** The log goes first, so that a log that is older than a snapshot can be detected (storage/snapshots/snapshot-directory.ts). */
   private async write(meta: SnapshotMeta): Promise<SnapshotInfo> {
     const { machine, store, identity } = this.options;
     // The first chunk fixes the state. It is read before any `await`, while the state is still that of `meta`.

@@ -94,7 +94,7 @@ export class Snapshots {
 
   // --- on a follower -------------------------------------------------------------------------------
 
-  /** The log goes first, so that a log that is older than a snapshot can be detected (storage/snapshots/log-reach.ts). */
+  /** The log goes first, so that a log that is older than a snapshot can be detected (storage/snapshots/snapshot-directory.ts). */
   private async storePiece({ snapshot, offset, data }: Task<'store'>): Promise<void> {
     if (!(await this.writer.whenDurable())) return;
     const { store } = this.options;

@@ -1,43 +1,29 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { cpus, totalmem } from 'node:os';
-import { valueBytes } from './clusters/cluster.js';
-import { etcdVersion, hashicorpVersion, natsVersion } from './clusters/peer-programs.js';
-import { rawSyncs } from './measures/disk.js';
+import { versions } from './clusters/peers.js';
+import { rawSyncs } from './disk.js';
+import { valueBytes } from './load/load.js';
+import { whole } from './part.js';
 
 /** These versions are exact. */
 const { dependencies } = createRequire(import.meta.url)('../package.json') as {
   dependencies: Record<'etcd3' | '@nats-io/kv', string>;
 };
 
-export interface Machine {
-  readonly cpu: string;
-  readonly cores: number;
-  readonly memoryGiB: number;
-  readonly node: string;
-  /** Versions of the other systems. null for one that is not at hand. */
-  readonly etcd: string | null;
-  readonly hashicorp: string | null;
-  readonly nats: string | null;
-  readonly etcd3: string;
-  readonly natsClient: string;
-  /** Durable writes of one value per second to a plain file. */
-  readonly fdatasyncs: number;
-}
-
-export function machine(dir: string): Machine {
-  return {
-    cpu: cpus()[0]?.model ?? 'unknown',
-    cores: cpus().length,
-    memoryGiB: Math.round(totalmem() / 2 ** 30),
-    node: process.version,
-    etcd: etcdVersion(),
-    hashicorp: hashicorpVersion(),
-    nats: natsVersion(),
-    etcd3: dependencies.etcd3,
-    natsClient: dependencies['@nats-io/kv'],
-    fdatasyncs: Math.round(rawSyncs(dir, valueBytes, 2)),
-  };
+/** The hardware, the versions of all programs, and the durable writes of one value per second to a plain file. */
+export function describeMachine(dir: string): string {
+  const facts = [
+    `${cpus().length} cores (${cpus()[0]?.model ?? 'unknown'})`,
+    `${whole(totalmem() / 2 ** 30)} GiB`,
+    `Node ${process.version}`,
+    ...Object.entries(versions).map(([name, version]) =>
+      version === null ? `no ${name}` : `${name} ${version}`,
+    ),
+    `etcd3 ${dependencies.etcd3}`,
+    `@nats-io/kv ${dependencies['@nats-io/kv']}`,
+  ];
+  return `${facts.join(', ')}. Disk: ${whole(rawSyncs(dir, valueBytes, 2))} fdatasync/s.`;
 }
 
 interface ProcessorTime {

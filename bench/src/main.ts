@@ -1,33 +1,136 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { help, readOptions } from './options.js';
-import { fullPlan, quickPlan } from './plan.js';
-import { report } from './report/text.js';
-import { Run } from './run.js';
+import { parseArgs } from 'node:util';
+import { hasEtcdLoad, versions } from './clusters/peers.js';
+import { hasWrk } from './load/wrk.js';
+import { describeMachine, processorTime, withheldSince } from './machine.js';
+import type { Part, Run } from './part.js';
+import { failover } from './parts/failover.js';
+import { fanout } from './parts/fanout.js';
+import { http } from './parts/http.js';
+import { idle } from './parts/idle.js';
+import { large } from './parts/large.js';
+import { library } from './parts/library.js';
+import { locks } from './parts/locks.js';
+import { log } from './parts/log.js';
+import { million } from './parts/million.js';
+import { outage } from './parts/outage.js';
+import { quiet } from './parts/quiet.js';
+import { restart } from './parts/restart.js';
+import { soak } from './parts/soak.js';
+import { streams } from './parts/streams.js';
+import { ttl } from './parts/ttl.js';
+import { typed } from './parts/typed.js';
+import { watched } from './parts/watched.js';
+import { type PartResult, report } from './report.js';
+
+/** In the order of their execution. */
+const parts: Record<string, Part> = {
+  log,
+  library,
+  typed,
+  http,
+  quiet,
+  failover,
+  outage,
+  fanout,
+  locks,
+  idle,
+  streams,
+  ttl,
+  watched,
+  restart,
+  million,
+  large,
+  soak,
+};
+const partNames = Object.keys(parts);
+const quickParts = ['http', 'library', 'log', 'failover'];
+const partsOfWrk = ['watched', 'soak'];
+
+const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV and a service on hashicorp/raft, if they are at hand.
+
+  npm run bench                 all parts; about an hour
+  npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
+  npm run bench -- --only http,quiet     the comparison with the other systems; about 9 minutes
+  npm run bench -- --rounds 10  each load of the part http, and each failover, ten times
+  npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
+  npm run bench -- --only typed --beside ../old     typed state beside that of another built checkout
+  npm run bench -- --json figures.json
+
+Parts: ${partNames.join(', ')}.
+Single HTTP requests are sent by wrk (apt-get install wrk).
+To build etcd, its Go client, NATS and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.
+Run no other programs on the machine meanwhile.
+`;
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.once(signal, () => process.exit(130));
 }
-await bench(process.argv.slice(2));
+const { values: options } = parseArgs({
+  options: {
+    help: { type: 'boolean', short: 'h' },
+    quick: { type: 'boolean', default: false },
+    dir: { type: 'string', default: tmpdir() },
+    json: { type: 'string' },
+    beside: { type: 'string' },
+    only: { type: 'string' },
+    rounds: { type: 'string' },
+  },
+});
+const selected = options.only?.split(',') ?? (options.quick ? quickParts : partNames);
+for (const name of selected) {
+  if (!partNames.includes(name)) {
+    throw new Error(`--only ${name}: no such part. Parts: ${partNames.join(', ')}.`);
+  }
+}
+if (options.rounds !== undefined && !/^[1-9]\d?$/.test(options.rounds)) {
+  throw new Error(`--rounds ${options.rounds}: use a whole number from 1 to 99.`);
+}
+process.stdout.write(options.help ? help : `\n${await measure(prepareRun())}\n`);
 
-async function bench(args: readonly string[]): Promise<void> {
-  const options = readOptions(args);
-  if (options.help) {
-    process.stdout.write(help);
-  } else {
-    const startedAt = Date.now();
-    const dir = mkdtempSync(join(options.dir, 'quorate-bench-'));
-    process.once('exit', () => rmSync(dir, { recursive: true, force: true, maxRetries: 3 }));
-    const usual = options.quick ? quickPlan : fullPlan;
-    const { rounds } = options;
-    const plan = rounds === null ? usual : { ...usual, rounds, failovers: rounds };
-    const run = new Run({ ...options, dir }, plan, (text) => {
+function prepareRun(): Run {
+  const startedAt = Date.now();
+  const dir = mkdtempSync(join(options.dir, 'quorate-bench-'));
+  process.once('exit', () => rmSync(dir, { recursive: true, force: true, maxRetries: 3 }));
+  const { quick, beside, rounds } = options;
+  return {
+    dir,
+    quick,
+    beside,
+    rounds: Number(rounds ?? (quick ? 1 : 3)),
+    failovers: Number(rounds ?? (quick ? 1 : 5)),
+    seconds: quick ? 1 : 3,
+    keys: quick ? 10_000 : 100_000,
+    progress(text) {
       const seconds = Math.round((Date.now() - startedAt) / 1000);
       process.stderr.write(`${String(seconds).padStart(5)} s  ${text}\n`);
-    });
-    const figures = await run.measure((soFar) => {
-      if (options.json !== null) writeFileSync(options.json, JSON.stringify(soFar, null, 2));
-    });
-    process.stdout.write(`\n${report(figures)}\n`);
+    },
+  };
+}
+
+/** Runs the selected parts, and returns the report. */
+async function measure(run: Run): Promise<string> {
+  run.progress('the machine and its disk');
+  const machine = describeMachine(run.dir);
+  const howToBuild = 'which `npm run bench:peers` builds if Go is installed';
+  for (const [name, version] of Object.entries(versions)) {
+    if (version === null) run.progress(`without ${name}, ${howToBuild}`);
   }
+  if (!hasEtcdLoad) run.progress(`without etcd's Go client, ${howToBuild}`);
+  if (!hasWrk) run.progress(`without wrk, and so without the parts ${partsOfWrk.join(' and ')}`);
+
+  const results: PartResult[] = [];
+  for (const [name, part] of Object.entries(parts)) {
+    if (!selected.includes(name) || (!hasWrk && partsOfWrk.includes(name))) continue;
+    const before = processorTime();
+    const rows = await part({ ...run, progress: (text) => run.progress(`${name}: ${text}`) });
+    results.push({ part: name, withheld: withheldSince(before), rows });
+    // After each part, because a long run may be interrupted.
+    if (options.json !== undefined) {
+      writeFileSync(options.json, JSON.stringify({ machine, options, results }, null, 2));
+    }
+  }
+  return report(machine, results);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { median, quantile, spread, uncertainty } from './stats.js';
 
-test('the median of an even number of values is the mean of the two middle ones', () => {
+test('the median of an even number of values is the mean of the two middle values', () => {
   expect(median([4, 1, 3, 2])).toBe(2.5);
   expect(median([3, 1, 2])).toBe(2);
 });

@@ -1,4 +1,6 @@
-/** The middle value; for an even number of values, the mean of the two middle ones. */
+import type { Outcome } from './load/load.js';
+
+/** The middle value; for an even number of values, the mean of the two middle values. */
 export function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
@@ -33,4 +35,14 @@ export function uncertainty(values: readonly number[]): number {
   // In a normal distribution, this range is 1.35 standard deviations wide, and the standard error of the median is
   // 1.25 times that of the mean.
   return ((1.25 / 1.35) * interquartileRange) / Math.sqrt(values.length);
+}
+
+/** The median of each value over all rounds, and the sum of the errors. */
+export function medianOutcome(rounds: readonly Outcome[]): Outcome {
+  return {
+    rate: median(rounds.map(({ rate }) => rate)),
+    p50: median(rounds.map(({ p50 }) => p50)),
+    p99: median(rounds.map(({ p99 }) => p99)),
+    errors: rounds.reduce((sum, { errors }) => sum + errors, 0),
+  };
 }

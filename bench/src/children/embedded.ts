@@ -1,35 +1,21 @@
 import { setImmediate } from 'node:timers/promises';
 import { embed } from '@quorate/embed';
-import { value } from '../clusters/cluster.js';
-import { type KeyClient, measureCalls, writeEachKey } from '../load/calls.js';
-import { answerRequests } from './answer-requests.js';
-import type { MemberRequest, MemberResponse } from './protocol.js';
+import { type KeyClient, type Load, measureCalls, value, writeEachKey } from '../load/load.js';
+import { answerCalls } from './answer-calls.js';
 
 /** An application that embeds a whole node, and calls it with its own client. */
 const { db, node } = await embed();
-answerRequests(node, execute);
 
-async function execute(request: MemberRequest): Promise<MemberResponse> {
-  switch (request.type) {
-    case 'role':
-      return { type: 'role', leads: node.status.role === 'leader' };
-    case 'write':
-      await db.set('once', value);
-      return { type: 'done' };
-    case 'fill':
-      await writeEachKey(
-        (keys) => Promise.all(keys.map((key) => db.set(key, value))),
-        request.keys,
-      );
-      return { type: 'done' };
-    case 'load': {
-      const client = request.readsLocally ? localReader() : db;
-      return { type: 'measured', outcome: await measureCalls(client, request.load) };
-    }
-    default:
-      throw new Error(`'${request.type}' is not for an embedded node`);
-  }
-}
+const calls = {
+  leads: () => Promise.resolve(node.status.role === 'leader'),
+  write: () => db.set('once', value),
+  fill: (keys: number) =>
+    writeEachKey((group) => Promise.all(group.map((key) => db.set(key, value))), keys),
+  measure: (load: Load) => measureCalls(db, load),
+  measureLocalReads: (load: Load) => measureCalls(localReader(), load),
+};
+export type EmbeddedCalls = typeof calls;
+answerCalls(node, calls);
 
 /** A local read may need no turn of the event loop. Without pauses, the node could send no heartbeats. */
 function localReader(): KeyClient {

@@ -1,8 +1,15 @@
 import { join } from 'node:path';
+import { createHistogram } from 'node:perf_hooks';
 import type * as Library from '@quorate/raft';
-import { answerRequests } from './answer-requests.js';
-import { ProposalLoad } from './proposal-load.js';
-import type { MemberRequest, MemberResponse } from './protocol.js';
+import type { Outcome } from '../load/load.js';
+import { answerCalls } from './answer-calls.js';
+
+interface ProposalLoad {
+  readonly bytes: number;
+  /** Number of concurrent proposals. */
+  readonly outstanding: number;
+  readonly until: { readonly seconds: number } | { readonly commands: number };
+}
 
 const { fileLog, fileSnapshots, RaftNode, replicate, Replicated, tcpTransport } = (await import(
   process.env.MEMBER_LIBRARY ?? '@quorate/raft'
@@ -18,14 +25,14 @@ class Stock extends Replicated(empty, {
 }) {}
 
 /** One member of a cluster that uses the library without HTTP, in a process of its own with disk and TCP. */
-const { MEMBER_ID = 'a', MEMBER_DIR = '', MEMBER_PORT = '0' } = process.env;
+const { MEMBER_ID = 'a', MEMBER_DIR = '' } = process.env;
 const items = Number(process.env.MEMBER_ITEMS ?? 0);
 const stock = items > 0 ? new Stock() : null;
 let applied = 0;
 const options = {
   id: MEMBER_ID,
   log: fileLog({ dir: MEMBER_DIR }),
-  transport: tcpTransport({ listen: { host: '127.0.0.1', port: Number(MEMBER_PORT) } }),
+  transport: tcpTransport({ listen: { host: '127.0.0.1', port: 0 } }),
 };
 const node = await (stock === null
   ? RaftNode.open({ ...options, stateMachine: { apply: () => (applied += 1) } })
@@ -34,34 +41,51 @@ const node = await (stock === null
       snapshots: fileSnapshots({ dir: join(MEMBER_DIR, 'snapshots') }),
     }));
 
-answerRequests(node, execute);
-
-async function execute(request: MemberRequest): Promise<MemberResponse> {
-  switch (request.type) {
-    case 'role':
-      return { type: 'role', leads: node.status.role === 'leader' };
-    case 'write':
-      await propose(1);
-      return { type: 'done' };
-    case 'bootstrap':
-      await node.bootstrap();
-      await stock?.fill(items);
-      return { type: 'done' };
-    case 'add':
-      await node.membership.add({ id: request.id, address: request.address });
-      for await (const { configuration } of node.watch()) {
-        if (configuration.members.find(({ id }) => id === request.id)?.role === 'voter') break;
-      }
-      return { type: 'done' };
-    case 'propose': {
-      const load = new ProposalLoad(() => propose(request.bytes), request.outstanding);
-      return { type: 'proposed', ...(await load.run(request.until)) };
+const calls = {
+  leads: () => Promise.resolve(node.status.role === 'leader'),
+  write: () => propose(1),
+  read: () => node.read(() => applied),
+  measure,
+  async bootstrap() {
+    await node.bootstrap();
+    await stock?.fill(items);
+  },
+  async addVoter(member: { id: string; address: string }) {
+    await node.membership.add(member);
+    for await (const { configuration } of node.watch()) {
+      if (configuration.members.find(({ id }) => id === member.id)?.role === 'voter') break;
     }
-    case 'read':
-      return { type: 'read', applied: await node.read(() => applied) };
-    default:
-      throw new Error(`'${request.type}' needs an embedded node`);
-  }
+  },
+};
+export type LibraryCalls = typeof calls;
+answerCalls(node, calls);
+
+/** Keeps a constant number of proposals outstanding, and counts the proposals that were committed and applied. */
+async function measure({ bytes, outstanding, until }: ProposalLoad): Promise<Outcome> {
+  const microseconds = createHistogram();
+  let done = 0;
+  const startedAt = performance.now();
+  const isOver =
+    'seconds' in until
+      ? (now: number) => now - startedAt >= until.seconds * 1000
+      : () => done >= until.commands;
+  // A caller must do little work of its own, because it runs in the leader's thread.
+  const caller = async () => {
+    for (let sentAt = performance.now(); !isOver(sentAt);) {
+      await propose(bytes);
+      const endedAt = performance.now();
+      done += 1;
+      microseconds.record(Math.ceil((endedAt - sentAt) * 1000));
+      sentAt = endedAt;
+    }
+  };
+  await Promise.all(Array.from({ length: outstanding }, caller));
+  return {
+    rate: (done * 1000) / (performance.now() - startedAt),
+    p50: microseconds.percentile(50) / 1000,
+    p99: microseconds.percentile(99) / 1000,
+    errors: 0,
+  };
 }
 
 function propose(bytes: number): Promise<unknown> {

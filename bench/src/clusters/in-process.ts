@@ -1,52 +1,145 @@
+import { once } from 'node:events';
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts, until } from '../../../tools/test-kit/index.mjs';
-import { type Cluster, nodes } from './cluster.js';
-import { Member, startMembers } from './members.js';
-import { Processes } from './processes.js';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { freePorts, type Program, until } from '../../../tools/test-kit/index.mjs';
+import type { Answer, Calls } from '../children/answer-calls.js';
+import type { EmbeddedCalls } from '../children/embedded.js';
+import type { LibraryCalls } from '../children/member.js';
+import { Cluster, nodes, startChild } from './cluster.js';
 
-/** A cluster whose callers run in the process of its leader. */
-export class InProcessCluster<Name extends string> extends Processes<Member> implements Cluster {
+const ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
+
+/** A process that runs one member with the library, or an embedded node, and makes its own calls. */
+export class CallingMember<C extends Calls> {
+  address = '';
+
   private constructor(
-    readonly name: Name,
-    dir: string,
-    members: Member[],
-  ) {
-    super(dir, members);
+    readonly id: string,
+    readonly program: Program,
+  ) {}
+
+  /** @param script in the folder `children` */
+  static async start<C extends Calls>(script: string, id: string, env: Record<string, string>) {
+    const path = fileURLToPath(new URL(`../children/${script}`, import.meta.url));
+    const program = startChild(
+      id,
+      process.execPath,
+      [path],
+      { ...env, NODE_ENV: 'production' },
+      true,
+    );
+    const member = new CallingMember<C>(id, program);
+    member.address = String(await member.nextResult());
+    return member;
   }
 
-  /** Members that use only the library. */
-  static async library(parent: string): Promise<InProcessCluster<'library'>> {
-    const { dir, members } = await startMembers(parent, nodes);
-    return new InProcessCluster('library', dir, members);
+  /** Runs one of the script's functions in the member's process. */
+  call<Name extends keyof C>(name: Name, ...argument: Parameters<C[Name]>): ReturnType<C[Name]> {
+    const result = this.nextResult();
+    this.program.child.send([name, ...argument]);
+    return result as ReturnType<C[Name]>;
   }
 
-  /** Applications that each embed a whole node. */
-  static async embedded(parent: string): Promise<InProcessCluster<'embedded'>> {
+  private async nextResult(): Promise<unknown> {
+    const process = this.program.child;
+    const settled = new AbortController();
+    const { signal } = settled;
+    const exited = once(process, 'exit', { signal }).then(() => {
+      throw this.program.failure('ended without an answer');
+    });
+    try {
+      const [answer] = (await Promise.race([once(process, 'message', { signal }), exited])) as [
+        Answer,
+      ];
+      if ('error' in answer) throw this.program.failure(answer.error);
+      return answer.result;
+    } finally {
+      exited.catch(() => undefined);
+      settled.abort();
+    }
+  }
+}
+
+/** Applications that each embed a whole node. The callers run in the process of the leader. */
+export class EmbeddedCluster extends Cluster<CallingMember<EmbeddedCalls>> {
+  readonly name = 'embedded';
+
+  static async start(parent: string): Promise<EmbeddedCluster> {
     const dir = await mkdtemp(join(parent, 'embedded-'));
     const first = await freePorts(nodes);
-    const ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
     const list = ids.map((id, at) => `${id}=127.0.0.1:${first + at}`).join(',');
     const members = ids.map((id) =>
-      Member.run('embedded.js', id, {
+      CallingMember.start<EmbeddedCalls>('embedded.js', id, {
         RAFT_NODE_ID: id,
         RAFT_VOLUME_DIR: join(dir, id),
         RAFT_INITIAL_MEMBERS: list,
       }),
     );
-    return new InProcessCluster('embedded', dir, await Promise.all(members));
+    return new EmbeddedCluster(dir, await Promise.all(members));
   }
 
-  leader(): Promise<Member> {
-    return until('a leader', async () => {
-      for (const member of this.running) {
-        if ((await member.request({ type: 'role' }, 'role')).leads) return member;
-      }
-      return null;
-    });
+  leader(): Promise<CallingMember<EmbeddedCalls>> {
+    return leaderAmong(this.running);
   }
 
   async writeOnce(): Promise<void> {
-    await (await this.leader()).request({ type: 'write' }, 'done');
+    await (await this.leader()).call('write');
   }
+}
+
+interface LibrarySetup {
+  /** The number of members. Default: as in all other clusters. */
+  readonly size?: number;
+  /** With items, the members run typed state of this size. */
+  readonly items?: number;
+  /** A built checkout whose library the members use. Default: this checkout. */
+  readonly checkout?: string;
+}
+
+/** Members that use only the library. The first member is the leader after the start. */
+export class LibraryCluster extends Cluster<CallingMember<LibraryCalls>> {
+  readonly name = 'library';
+
+  static async start(parent: string, setup: LibrarySetup = {}): Promise<LibraryCluster> {
+    const dir = await mkdtemp(join(parent, 'library-'));
+    const starting = ids.slice(0, setup.size).map((id) => startLibraryMember(dir, id, setup));
+    const members = await Promise.all(starting);
+    const [founder, ...others] = members;
+    await founder?.call('bootstrap');
+    for (const { id, address } of others) await founder?.call('addVoter', { id, address });
+    return new LibraryCluster(dir, members);
+  }
+
+  leader(): Promise<CallingMember<LibraryCalls>> {
+    return leaderAmong(this.running);
+  }
+
+  async writeOnce(): Promise<void> {
+    await (await this.leader()).call('write');
+  }
+}
+
+export function startLibraryMember(
+  dir: string,
+  id: string,
+  { items = 0, checkout }: LibrarySetup = {},
+): Promise<CallingMember<LibraryCalls>> {
+  return CallingMember.start<LibraryCalls>('member.js', id, {
+    MEMBER_ID: id,
+    MEMBER_DIR: join(dir, id),
+    MEMBER_ITEMS: String(items),
+    ...(checkout !== undefined && {
+      MEMBER_LIBRARY: pathToFileURL(join(checkout, 'libs/raft/dist/index.js')).href,
+    }),
+  });
+}
+
+function leaderAmong<M extends { call(name: 'leads'): Promise<boolean> }>(members: readonly M[]) {
+  return until('a leader', async () => {
+    for (const member of members) {
+      if (await member.call('leads')) return member;
+    }
+    return null;
+  });
 }

@@ -4,23 +4,21 @@ import { join } from 'node:path';
 import { jetstream } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
-import { eventually, freePorts, Program, until } from '../../../tools/test-kit/index.mjs';
-import { startChild } from './child.js';
-import { type Cluster, nodes, value } from './cluster.js';
-import { natsProgram } from './peer-programs.js';
-import { Processes } from './processes.js';
+import { eventually, freePorts, type Program, until } from '../../../tools/test-kit/index.mjs';
+import { value } from '../load/load.js';
+import { Cluster, type Member, nodes, startChild } from './cluster.js';
+import { natsProgram } from './peers.js';
 
 export const natsBucket = 'bench';
 
-interface Member {
+interface Server extends Member {
   readonly name: string;
   /** For clients. */
   readonly address: string;
-  program: Program;
 }
 
 /** NATS servers that sync each write, with one key-value bucket that has a replica on each. */
-export class NatsCluster extends Processes<Member> implements Cluster {
+export class NatsCluster extends Cluster<Server> {
   readonly name = 'nats';
 
   static async start(parent: string): Promise<NatsCluster> {
@@ -60,7 +58,7 @@ export class NatsCluster extends Processes<Member> implements Cluster {
     await this.withBuckets(async (buckets) => (await buckets.open(natsBucket)).put('once', value));
   }
 
-  restartKilled(): Promise<void> {
+  override restartKilled(): Promise<void> {
     for (const member of this.members) {
       if (!member.program.isRunning) member.program = launch(this.dir, member.name);
     }
@@ -79,6 +77,5 @@ export class NatsCluster extends Processes<Member> implements Cluster {
 }
 
 function launch(dir: string, name: string): Program {
-  if (natsProgram === null) throw new Error('`npm run bench:peers` has not been run');
   return startChild(name, natsProgram, ['--config', join(dir, `${name}.conf`)]);
 }

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import type { Cluster, System } from './cluster.js';
+import type { Cluster } from './cluster.js';
 import { alone } from './side-by-side.js';
 
 afterEach(() => {
@@ -8,7 +8,7 @@ afterEach(() => {
 });
 
 /** Measures a cluster that refuses writes until it is killed and restarted. Returns the result or the error. */
-async function measureStuck(name: System): Promise<unknown> {
+async function measureStuck(name: string): Promise<unknown> {
   let state = 'stuck';
   const cluster: Partial<Cluster> = {
     name,

@@ -1,6 +1,24 @@
 import { inspect } from 'node:util';
 import { eventually } from '../../../tools/test-kit/index.mjs';
+import type { Run } from '../part.js';
 import type { Cluster } from './cluster.js';
+import { EtcdCluster } from './etcd.js';
+import { HashicorpCluster } from './hashicorp.js';
+import type { HttpCluster } from './http-cluster.js';
+import { NatsCluster } from './nats.js';
+import { versions } from './peers.js';
+import { QuorateCluster } from './quorate.js';
+
+interface System<C extends Cluster> {
+  start(parent: string): Promise<C>;
+}
+
+// Each list has only the systems that are built or installed.
+export const quorateAndEtcd: readonly System<HttpCluster>[] =
+  versions.etcd === null ? [QuorateCluster] : [QuorateCluster, EtcdCluster];
+export const httpSystems =
+  versions['hashicorp/raft'] === null ? quorateAndEtcd : [...quorateAndEtcd, HashicorpCluster];
+export const nats = versions.NATS === null ? [] : [NatsCluster];
 
 /**
  * Starts several clusters, so that they can be measured in turn within seconds. The speed of a virtual machine
@@ -20,8 +38,24 @@ export async function sideBySide<C extends Cluster>(
     }
     await use(clusters);
   } finally {
-    await Promise.all(clusters.map((cluster) => cluster.stop()));
+    await Promise.all(clusters.map((cluster) => cluster[Symbol.asyncDispose]()));
   }
+}
+
+/** Measures Quorate and etcd in turn, in each round. */
+export function besideEtcd(
+  run: Run,
+  measure: (cluster: HttpCluster) => Promise<void>,
+): Promise<void> {
+  const starts = quorateAndEtcd.map((system) => () => system.start(run.dir));
+  return sideBySide(starts, async (clusters) => {
+    for (let round = 1; round <= run.rounds; round++) {
+      for (const cluster of clusters) {
+        run.progress(`round ${round} of ${run.rounds}: ${cluster.name}`);
+        await alone(cluster, () => measure(cluster));
+      }
+    }
+  });
 }
 
 /** Resumes one cluster, waits until it accepts writes, and pauses it again after `use`. */
@@ -39,7 +73,7 @@ async function untilWritable(cluster: Cluster): Promise<void> {
   await eventually(() => cluster.writeOnce());
 }
 
-/** Another system that does not recover from a pause must not end a long run. In Quorate, that is a fault to find. */
+/** Another system that does not recover from a pause must not end a long run. If Quorate does not recover, it has a bug. */
 async function restartPeer(cluster: Cluster, error: unknown): Promise<void> {
   if (cluster.name === 'quorate' || cluster.restartKilled === undefined) throw error;
   process.stderr.write(`Restarting ${cluster.name} with its data: ${inspect(error)}\n`);

@@ -1,12 +1,11 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { type KvCluster, value } from '../clusters/cluster.js';
-import { etcdLoadProgram } from '../clusters/peer-programs.js';
-import { keyPrefix, type Load, type OutcomeWithLongest } from './load.js';
+import type { HttpCluster } from '../clusters/http-cluster.js';
+import { etcdLoadProgram } from '../clusters/peers.js';
+import { keyPrefix, type Load, type OutcomeWithLongest, value } from './load.js';
 
 /** Runs peers/etcd-load. */
-export async function goClientLoad(cluster: KvCluster, load: Load): Promise<OutcomeWithLongest> {
-  if (etcdLoadProgram === null) throw new Error('`npm run bench:peers` has not been run');
+export async function goClientLoad(cluster: HttpCluster, load: Load): Promise<OutcomeWithLongest> {
   const { stdout } = await promisify(execFile)(etcdLoadProgram, [
     `-endpoint=${await cluster.leaderUrl()}`,
     `-writes=${load.operation === 'writes'}`,

@@ -1,7 +1,7 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import type { KvCluster } from '../clusters/cluster.js';
+import type { HttpCluster } from '../clusters/http-cluster.js';
 import { keyOf, type Load, type Outcome } from './load.js';
 
 const script = fileURLToPath(new URL('../../random-requests.lua', import.meta.url));
@@ -10,7 +10,7 @@ export const hasWrk = spawnSync('wrk', ['--version']).error === undefined;
 
 /** Single HTTP requests, from one thread, with a connection for each caller. */
 export async function wrkLoad(
-  cluster: KvCluster,
+  cluster: HttpCluster,
   { operation, callers, seconds, keys }: Load,
 ): Promise<Outcome> {
   const { method, path, body, contentType } = operation === 'writes' ? cluster.write : cluster.read;

@@ -1,0 +1,27 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+const built = (name: string) =>
+  fileURLToPath(new URL(`../../peers/built/${name}`, import.meta.url));
+
+/** The etcd that `npm run bench:peers` has built, otherwise the installed etcd. */
+export const etcdProgram = existsSync(built('etcd')) ? built('etcd') : 'etcd';
+/** The key-value service in bench/peers. */
+export const hashicorpProgram = built('hashicorp-raft');
+export const natsProgram = built('nats-server');
+/** The load of etcd's Go client, from bench/peers. */
+export const etcdLoadProgram = built('etcd-load');
+export const hasEtcdLoad = existsSync(etcdLoadProgram);
+
+/** The versions of the other systems. null for a system that is neither built nor installed. */
+export const versions = {
+  etcd: versionOf(etcdProgram, '--version', /etcd Version: (\S+)/),
+  'hashicorp/raft': versionOf(hashicorpProgram, '-version', /(\S+)/),
+  NATS: versionOf(natsProgram, '--version', /v(\d\S+)/),
+};
+
+function versionOf(program: string, flag: string, pattern: RegExp): string | null {
+  const { status, stdout } = spawnSync(program, [flag], { encoding: 'utf8' });
+  return status === 0 ? (pattern.exec(stdout)?.[1] ?? null) : null;
+}

@@ -1,0 +1,33 @@
+/** One measured figure. */
+export interface Row {
+  readonly name: string;
+  readonly value: string;
+  /** What the figure should be, and whether it is. Most figures of other systems have no target. */
+  readonly target?: { readonly text: string; readonly passed: boolean };
+}
+
+/** The settings that all parts share. Each part has its other sizes in its own file. */
+export interface Run {
+  /** Directory of the volumes, on the disk that is to be measured. */
+  readonly dir: string;
+  /** Whether to measure with smaller sizes, and fewer and shorter rounds. */
+  readonly quick: boolean;
+  /** How often a load is measured, and for how many seconds each time. */
+  readonly rounds: number;
+  readonly seconds: number;
+  /** Number of keys from which the loads choose. */
+  readonly keys: number;
+  /** Failures of a leader for each system and signal. */
+  readonly failovers: number;
+  /** A built checkout of another version, with which the part `typed` compares. */
+  readonly beside: string | undefined;
+  readonly progress: (text: string) => void;
+}
+
+/** A part of the benchmark. While it measures one cluster, all its other clusters are paused or stopped. */
+export type Part = (run: Run) => Promise<Row[]>;
+
+export const whole = (number: number): string => number.toFixed(0);
+export const percent = (share: number): string => `${whole(100 * share)} %`;
+export const megabytes = (bytes: number): string => `${whole(bytes / 1e6)} MB`;
+export const mebibytes = (bytes: number): string => `${whole(bytes / 2 ** 20)} MiB`;

@@ -1,0 +1,108 @@
+import { setMaxListeners } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Failure, type HttpCluster, send } from '../clusters/http-cluster.js';
+import { httpSystems } from '../clusters/side-by-side.js';
+import { type Row, type Run, whole } from '../part.js';
+import { median } from '../stats.js';
+
+const maxMedianMs = 150;
+const maxLongestMs = 600;
+/** How long the cluster is under load before its leader fails. */
+const warmUpMs = 500;
+/** Interval in which a new write is sent to each remaining node. */
+const probeMs = 5;
+const timeoutMs = 30_000;
+
+/** Measures how long each system takes no writes after a failure of its leader. */
+export async function failover({ dir, failovers, progress }: Run): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (const signal of ['SIGKILL', 'SIGSTOP'] as const) {
+    for (const system of httpSystems) {
+      await using cluster = await system.start(dir);
+      const durations: number[] = [];
+      for (let at = 1; at <= failovers; at++) {
+        progress(`${signal}, ${at} of ${failovers}: ${cluster.name}`);
+        durations.push(await failoverMs(cluster, signal));
+      }
+      rows.push(failoverRow(cluster.name, signal, durations));
+    }
+  }
+  return rows;
+}
+
+export function failoverRow(system: string, signal: Failure, durations: readonly number[]): Row {
+  const [p50, longest] = [median(durations), Math.max(...durations)];
+  const target = {
+    text: `median ${maxMedianMs} ms, longest ${maxLongestMs} ms`,
+    passed: p50 <= maxMedianMs && longest <= maxLongestMs,
+  };
+  return {
+    name: `first write after ${signal}: ${system}`,
+    value: `median ${whole(p50)} ms, longest ${whole(longest)} ms of ${durations.length}`,
+    ...(system === 'quorate' && signal === 'SIGKILL' && { target }),
+  };
+}
+
+/**
+ * Stops the leader of a cluster under load. Returns the time from the signal to the first successful write that was
+ * sent after the signal.
+ */
+async function failoverMs(cluster: HttpCluster, failure: Failure): Promise<number> {
+  const stop = new AbortController();
+  setMaxListeners(0, stop.signal);
+  const load = backgroundLoad(cluster, stop.signal);
+  await sleep(warmUpMs);
+  const leader = await cluster.failLeader(failure);
+  const durationMs = await firstWrite(cluster, leader.survivors, leader.at);
+  stop.abort();
+  await load;
+  await leader.end();
+  await cluster.restartKilled();
+  return durationMs;
+}
+
+async function firstWrite(
+  cluster: HttpCluster,
+  urls: readonly string[],
+  from: number,
+): Promise<number> {
+  const done = new AbortController();
+  // Each pending write adds a listener to the signal.
+  setMaxListeners(0, done.signal);
+  return new Promise((resolve, reject) => {
+    let count = 0;
+    const timer = setInterval(() => {
+      if (performance.now() - from > timeoutMs) {
+        end(() => reject(new Error(`no write succeeded within ${timeoutMs} ms after the failure`)));
+      }
+      for (const url of urls) {
+        send(url, cluster.write, `failover-${count++}`, done.signal)
+          .then((response) => {
+            if (response.ok) end(() => resolve(performance.now() - from));
+          })
+          // Writes fail until a new leader is elected.
+          .catch(() => undefined);
+      }
+    }, probeMs);
+    const end = (settle: () => void) => {
+      clearInterval(timer);
+      settle();
+      done.abort();
+    };
+  });
+}
+
+/** Writes to all nodes, with 16 clients. */
+async function backgroundLoad(cluster: HttpCluster, signal: AbortSignal): Promise<void> {
+  const writer = async (at: number) => {
+    for (let count = 0; !signal.aborted; count++) {
+      const { urls } = cluster;
+      const url = urls[(at + count) % urls.length];
+      if (url === undefined) return;
+      await send(url, cluster.write, `load-${at}-${count % 100}`, signal)
+        .then((response) => response.arrayBuffer())
+        .catch(() => undefined);
+    }
+  };
+  await Promise.all(Array.from({ length: 16 }, (_, at) => writer(at)));
+}

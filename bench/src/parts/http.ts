@@ -1,0 +1,235 @@
+import { connect } from '@quorate/client';
+import type { HttpCluster } from '../clusters/http-cluster.js';
+import { EmbeddedCluster, LibraryCluster } from '../clusters/in-process.js';
+import type { NatsCluster } from '../clusters/nats.js';
+import { hasEtcdLoad } from '../clusters/peers.js';
+import { alone, httpSystems, nats, sideBySide } from '../clusters/side-by-side.js';
+import { goClientLoad } from '../load/go-client.js';
+import {
+  type KeyClient,
+  type Load,
+  measureCalls,
+  type Operation,
+  operations,
+  type Outcome,
+  valueBytes,
+} from '../load/load.js';
+import { clientLoad, fill } from '../load/npm-clients.js';
+import { hasWrk, wrkLoad } from '../load/wrk.js';
+import { percent, type Row, type Run, whole } from '../part.js';
+import { medianOutcome, ratio, spread } from '../stats.js';
+
+type Compared = HttpCluster | NatsCluster | EmbeddedCluster | LibraryCluster;
+
+/** Each system with each of its clients, and the numbers of callers with which it is measured. */
+const setups = {
+  'Quorate with quorate/client': { writes: [256, 8, 1], reads: [256, 8, 1] },
+  'Quorate with quorate/client and TTLs': { writes: [256], reads: [] },
+  'Quorate with wrk': { writes: [256], reads: [256] },
+  'Quorate embedded': { writes: [256, 1], reads: [1] },
+  'Quorate embedded, local reads': { writes: [], reads: [1] },
+  "the library's propose": { writes: [256], reads: [] },
+  'NATS KV with @nats-io/kv': { writes: [256, 8, 1], reads: [256, 8, 1] },
+  'etcd with etcd3': { writes: [256, 1], reads: [256, 1] },
+  'etcd with its Go client': { writes: [256], reads: [256] },
+  "etcd's gateway with wrk": { writes: [256], reads: [256] },
+  'hashicorp/raft with wrk': { writes: [256], reads: [256] },
+} satisfies Record<string, Record<Operation, number[]>>;
+export type Setup = keyof typeof setups;
+
+interface Comparison {
+  readonly ours: Setup;
+  readonly theirs: Setup;
+  readonly callers: number;
+  /** Our lowest rate, as a multiple of theirs. */
+  readonly times: Partial<Record<Operation, number>>;
+}
+
+const client = 'Quorate with quorate/client';
+const embedded = 'Quorate embedded';
+const etcd3 = 'etcd with etcd3';
+const natsKv = 'NATS KV with @nats-io/kv';
+const propose = "the library's propose";
+const comparisons: readonly Comparison[] = [
+  { ours: client, theirs: etcd3, callers: 1, times: { writes: 1.2, reads: 1.5 } },
+  { ours: client, theirs: natsKv, callers: 8, times: { writes: 1.3, reads: 1.3 } },
+  { ours: client, theirs: natsKv, callers: 256, times: { writes: 2.5, reads: 5 } },
+  { ours: `${client} and TTLs`, theirs: natsKv, callers: 256, times: { writes: 2.5 } },
+  { ours: embedded, theirs: etcd3, callers: 1, times: { writes: 1.8, reads: 3 } },
+  { ours: embedded, theirs: propose, callers: 256, times: { writes: 0.4 } },
+  {
+    ours: 'Quorate with wrk',
+    theirs: "etcd's gateway with wrk",
+    callers: 256,
+    times: { writes: 2 },
+  },
+];
+const maxLocalReadMicroseconds = 10;
+
+/** Longer than a run, so that reads find all keys. */
+const withTtl = { ttlMs: 24 * 60 * 60 * 1000 };
+
+/** The result of one load in one round. */
+export interface HttpFigure extends Outcome {
+  readonly setup: Setup;
+  readonly operation: Operation;
+  readonly callers: number;
+}
+
+/** Compares writes and reads of all systems. Each round measures one load on all systems before the next load. */
+export async function http({ dir, quick, rounds, seconds, keys, progress }: Run): Promise<Row[]> {
+  // In this order, most loads run right after the load that they are compared with.
+  const starts = [...nats, ...httpSystems, EmbeddedCluster, LibraryCluster].map(
+    (system) => async () => {
+      const cluster = await system.start(dir);
+      progress(`writing ${keys} keys: ${cluster.name}`);
+      if (cluster.name === 'embedded') await (await cluster.leader()).call('fill', keys);
+      else if (cluster.name !== 'library') await fill(cluster, keys);
+      return cluster;
+    },
+  );
+  const figures: HttpFigure[] = [];
+  await sideBySide<Compared>(starts, async (clusters) => {
+    if (!quick) {
+      // Node.js optimizes a function after thousands of calls, and a batch calls the functions of a request only once.
+      // Without this, a single caller would measure the compiler, in Quorate's nodes and in the clients of all systems.
+      progress('warming up all systems');
+      await measureAll(clusters, { callers: 1, seconds: 20, keys }, () => undefined);
+    }
+    for (let round = 1; round <= rounds; round++) {
+      for (const callers of [256, 8, 1]) {
+        await measureAll(clusters, { callers, seconds, keys }, (figure) => {
+          progress(`round ${round} of ${rounds}: ${nameOf(figure)}: ${whole(figure.rate)}/s`);
+          figures.push(figure);
+        });
+      }
+    }
+  });
+  return httpRows(figures);
+}
+
+/** Measures writes and then reads with each client of these paused clusters that is listed for this number of callers. */
+async function measureAll(
+  clusters: readonly Compared[],
+  { callers, seconds, keys }: Omit<Load, 'operation'>,
+  onFigure: (figure: HttpFigure) => void,
+): Promise<void> {
+  for (const operation of operations) {
+    const load = { operation, callers, seconds, keys };
+    for (const cluster of clusters) {
+      const own = clientsOf(cluster).flatMap(([setup, run]) =>
+        run && setups[setup][operation].some((count) => count === callers) ? { setup, run } : [],
+      );
+      if (own.length === 0) continue;
+      await alone(cluster, async () => {
+        for (const { setup, run } of own) {
+          // Warms up client and cluster, and lets an election after the pause end.
+          await run({ ...load, seconds: 1 });
+          onFigure({ setup, operation, callers, ...(await run(load)) });
+        }
+      });
+    }
+  }
+}
+
+/** false for a client that is not at hand. */
+function clientsOf(cluster: Compared): [Setup, false | ((load: Load) => Promise<Outcome>)][] {
+  switch (cluster.name) {
+    case 'quorate':
+      return [
+        ['Quorate with quorate/client', (load) => clientLoad(cluster, load)],
+        ['Quorate with quorate/client and TTLs', (load) => ttlLoad(cluster, load)],
+        ['Quorate with wrk', hasWrk && ((load) => wrkLoad(cluster, load))],
+      ];
+    case 'embedded':
+      return [
+        ['Quorate embedded', async (load) => (await cluster.leader()).call('measure', load)],
+        [
+          'Quorate embedded, local reads',
+          async (load) => (await cluster.leader()).call('measureLocalReads', load),
+        ],
+      ];
+    case 'library':
+      return [["the library's propose", (load) => proposeLoad(cluster, load)]];
+    case 'nats':
+      return [['NATS KV with @nats-io/kv', (load) => clientLoad(cluster, load)]];
+    case 'etcd':
+      return [
+        ['etcd with etcd3', (load) => clientLoad(cluster, load)],
+        ["etcd's gateway with wrk", hasWrk && ((load) => wrkLoad(cluster, load))],
+        ['etcd with its Go client', hasEtcdLoad && ((load) => goClientLoad(cluster, load))],
+      ];
+    case 'hashicorp':
+      return [['hashicorp/raft with wrk', hasWrk && ((load) => wrkLoad(cluster, load))]];
+  }
+}
+
+/** A load of Quorate's client in which each write has a TTL. */
+async function ttlLoad(cluster: HttpCluster, load: Load): Promise<Outcome> {
+  await using db = connect(await cluster.leaderUrl());
+  const withTtls: KeyClient = {
+    set: (key, text) => db.set(key, text, withTtl),
+    get: (key) => db.get(key),
+  };
+  return await measureCalls(withTtls, load);
+}
+
+async function proposeLoad(cluster: LibraryCluster, { callers, seconds }: Load): Promise<Outcome> {
+  const leader = await cluster.leader();
+  return leader.call('measure', { bytes: valueBytes, outstanding: callers, until: { seconds } });
+}
+
+/** The medians of each load, and then the comparisons. */
+export function httpRows(figures: readonly HttpFigure[]): Row[] {
+  const roundsOf = (name: string) => figures.filter((figure) => nameOf(figure) === name);
+  const rows = [...new Set(figures.map(nameOf))].map((name) => loadRow(name, roundsOf(name)));
+  for (const { ours, theirs, callers, times } of comparisons) {
+    for (const operation of operations) {
+      const least = times[operation];
+      const ourRounds = roundsOf(nameOf({ setup: ours, operation, callers }));
+      const theirRounds = roundsOf(nameOf({ setup: theirs, operation, callers }));
+      if (least === undefined || ourRounds.length === 0 || theirRounds.length === 0) continue;
+      const name = `${ours} against ${theirs}: ${operation}, ${callers} at a time`;
+      // The embedded client calls `propose`, so its p99 cannot be lower.
+      rows.push({ name, ...compare(ourRounds, theirRounds, least, theirs !== propose) });
+    }
+  }
+  return rows;
+}
+
+function loadRow(name: string, rounds: readonly HttpFigure[]): Row {
+  const { rate, p50, p99, errors } = medianOutcome(rounds);
+  const value = `${whole(rate)}/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, spread ${percent(spread(rates(rounds)))}, ${errors} errors`;
+  if (rounds[0]?.setup !== 'Quorate embedded, local reads') return { name, value };
+  const text = `under ${maxLocalReadMicroseconds} µs a read, no errors`;
+  return {
+    name,
+    value,
+    target: { text, passed: 1e6 / rate < maxLocalReadMicroseconds && errors === 0 },
+  };
+}
+
+function compare(
+  ours: readonly Outcome[],
+  theirs: readonly Outcome[],
+  least: number,
+  checksP99: boolean,
+) {
+  const [our, their] = [medianOutcome(ours), medianOutcome(theirs)];
+  const times = ratio(rates(ours), rates(theirs));
+  // Errors lower a rate, so a win over a system that had errors proves nothing.
+  const errors = our.errors + their.errors;
+  return {
+    value: `${times.toFixed(2)} times, p99 ${our.p99.toFixed(2)} against ${their.p99.toFixed(2)} ms, ${errors} errors`,
+    target: {
+      text: `${least} times, ${checksP99 ? 'p99 not higher, ' : ''}no errors`,
+      passed: times >= least && (!checksP99 || our.p99 <= their.p99) && errors === 0,
+    },
+  };
+}
+
+const rates = (rounds: readonly Outcome[]) => rounds.map(({ rate }) => rate);
+
+function nameOf({ setup, operation, callers }: Omit<HttpFigure, keyof Outcome>): string {
+  return `${setup}: ${operation}, ${callers} at a time`;
+}

@@ -1,0 +1,105 @@
+import { expect, test } from 'vitest';
+import type { Row } from '../part.js';
+import { failoverRow } from './failover.js';
+import { type HttpFigure, httpRows, type Setup } from './http.js';
+import { lockRows } from './locks.js';
+import { outageRows } from './outage.js';
+import { idleMemoryRow } from './quiet.js';
+import { soakRow } from './soak.js';
+import { typedRows } from './typed.js';
+
+function http(setup: Setup, rate: number, rest: Partial<HttpFigure> = {}): HttpFigure {
+  return { setup, operation: 'writes', callers: 256, rate, p50: 1, p99: 9, errors: 0, ...rest };
+}
+
+const client = 'Quorate with quorate/client';
+const nats = 'NATS KV with @nats-io/kv';
+
+/** For each row that has a target, whether it passed. */
+function passed(rows: Row | Row[]) {
+  return [rows].flat().flatMap(({ target }) => target?.passed ?? []);
+}
+
+test('a load has no target if the other system was not measured', () => {
+  expect(passed(httpRows([http(client, 1000)]))).toEqual([]);
+});
+
+test.each([
+  [client, 1.2, 'writes', 'etcd with etcd3', 1],
+  [client, 1.3, 'reads', nats, 8],
+  [client, 5, 'reads', nats, 256],
+  ['Quorate with quorate/client and TTLs', 2.5, 'writes', nats, 256],
+  ['Quorate embedded', 3, 'reads', 'etcd with etcd3', 1],
+  ['Quorate with wrk', 2, 'writes', "etcd's gateway with wrk", 256],
+] as const)(
+  '%s needs %d times the %s of %s, %d at a time',
+  (ours, times, operation, theirs, callers) => {
+    const load = { operation, callers };
+    const at = (rate: number) =>
+      passed(httpRows([http(ours, rate, load), http(theirs, 1000, load)]));
+    expect([at(times * 1000), at(times * 1000 - 1)]).toEqual([[true], [false]]);
+  },
+);
+
+test.each([
+  ['a lower p99', { p99: 8 }],
+  ['errors', { errors: 1 }],
+])('no rate passes if the other system had %s', (_what, theirs) => {
+  expect(passed(httpRows([http(client, 1e6), http(nats, 1, theirs)]))).toEqual([false]);
+});
+
+test('the embedded client needs 40 % of the rate of propose, with any p99', () => {
+  const propose = http("the library's propose", 1000, { p99: 1 });
+  const at = (rate: number) => passed(httpRows([http('Quorate embedded', rate), propose]));
+  expect([at(400), at(399)]).toEqual([[true], [false]]);
+});
+
+test('a local read must take under 10 µs', () => {
+  const load = { operation: 'reads', callers: 1 } as const;
+  const at = (rate: number) =>
+    passed(httpRows([http('Quorate embedded, local reads', rate, load)]));
+  expect([at(100_001), at(100_000)]).toEqual([[true], [false]]);
+});
+
+test('an idle node may take 95 MiB', () => {
+  const at = (mib: number) => passed(idleMemoryRow('quorate', mib));
+  expect([at(95), at(96)]).toEqual([[true], [false]]);
+});
+
+test('clients wait after a failure for at most a third of the time of etcd', () => {
+  expect(passed(outageRows({ quorate: [500], etcd: [1500] }))).toEqual([true]);
+  expect(passed(outageRows({ quorate: [501], etcd: [1500] }))).toEqual([false]);
+  expect(passed(outageRows({ quorate: [500] }))).toEqual([]);
+});
+
+test('one very slow failover misses the target for failover', () => {
+  const withLongest = (ms: number) => passed(failoverRow('quorate', 'SIGKILL', [100, 100, ms]));
+  expect([withLongest(600), withLongest(601)]).toEqual([[true], [false]]);
+});
+
+test('growing memory or one election misses the target for the soak', () => {
+  const memory = (last: number) => [100, 200, 200, 200, last, last];
+  expect(passed(soakRow(memory(215), 0))).toEqual([true]);
+  expect(passed(soakRow(memory(260), 0))).toEqual([false]);
+  expect(passed(soakRow(memory(200), 1))).toEqual([false]);
+});
+
+test('hand-overs are compared with the faster way of etcd3, and not at all without etcd', () => {
+  const theirs = { 'etcd3, election': [10], 'etcd3, lock with retries': [100] };
+  expect(passed(lockRows({ 'Quorate, lock': [200], ...theirs }))).toEqual([true]);
+  expect(passed(lockRows({ 'Quorate, lock': [199], ...theirs }))).toEqual([false]);
+  expect(passed(lockRows({ 'Quorate, lock': [200] }))).toEqual([]);
+});
+
+test.each([
+  [1, 90, [1], [true]],
+  [1, 89, [1], [false]],
+  [3, 60, [1, 2, 3], [true, true]],
+  [3, 59, [1, 2, 3.1], [false, false]],
+])(
+  'typed actions at %d replicas, with %d percent of the other version and the p99s %j, pass: %j',
+  (replicas, rate, p99s, expected) => {
+    const rounds = { typed: [{ rate, p99s }], beside: [{ rate: 100, p99s }], propose: [] };
+    expect(passed(typedRows({ items: 1, outstanding: 1, replicas, ...rounds }))).toEqual(expected);
+  },
+);

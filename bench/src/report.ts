@@ -1,0 +1,35 @@
+import { percent, type Row } from './part.js';
+
+export interface PartResult {
+  readonly part: string;
+  /** The share of processor time that the host of this virtual machine used for others. null if it is unknown. */
+  readonly withheld: number | null;
+  readonly rows: readonly Row[];
+}
+
+/** One table in Markdown for each part. */
+export function report(machine: string, results: readonly PartResult[]): string {
+  const sections = results.flatMap(({ part, withheld, rows }) => [
+    withheld === null
+      ? `## ${part}`
+      : `## ${part} (the host used ${percent(withheld)} of the processor time for others)`,
+    table(['what', 'measured', 'target', ''], rows.map(cellsOf)),
+  ]);
+  return [machine, ...sections].join('\n\n');
+}
+
+function cellsOf({ name, value, target }: Row): string[] {
+  if (target === undefined) return [name, value];
+  return [name, value, target.text, target.passed ? 'passed' : 'MISSED'];
+}
+
+/** A Markdown table with aligned columns, so that it is also readable in a terminal. */
+function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const widths = head.map((title, column) =>
+    Math.max(3, title.length, ...rows.map((row) => row[column]?.length ?? 0)),
+  );
+  const line = (cells: readonly string[]) =>
+    `| ${widths.map((width, column) => (cells[column] ?? '').padEnd(width)).join(' | ')} |`;
+  const rule = `| ${widths.map((width) => '-'.repeat(width)).join(' | ')} |`;
+  return [line(head), rule, ...rows.map(line)].join('\n');
+}

@@ -72,7 +72,10 @@ export class FakeStore {
 
   readonly fetch = (input: string, init: RequestInit): Promise<Response> => {
     const url = new URL(input);
-    const key = decodeURIComponent(url.pathname.replace(/^\/kv\/?/, ''));
+    const key =
+      url.pathname === '/kv'
+        ? (url.searchParams.get('key') ?? '')
+        : decodeURIComponent(url.pathname.replace('/kv/', ''));
     const method = init.method ?? 'GET';
     this.asked.push(`${method} ${key === '' ? url.search : key}`);
     if (this.failure) return Promise.resolve(refusal(this.failure.status, this.failure.code));

@@ -1,22 +1,21 @@
 import {
   type LogEntry,
   LogPage,
-  type MemberChanges,
+  type MemberChange,
   Probed,
   SnapshotTaken,
-  Written,
 } from '@quorate/contract';
 import type { Address } from './node-stream.js';
-import { callAt, request, requestJson, withNode } from './request.js';
+import { anyAnswer, request, withClient } from './request.js';
 
-// Each request rejects with a `RequestFailure`.
+// Each request rejects with a `QuorateError`.
 
 /** Longer than the node's own timeout. */
-const slow = { timeoutMs: 30_000 };
+const slowMs = 30_000;
 
 /** Entries of a node's own log. */
 export const readLog = (node: Address, from: number, limit: number) =>
-  requestJson(callAt(node, 'GET', `/log?from=${from}&limit=${limit}`), LogPage);
+  request(node, { path: '/log', query: { from, limit } }, LogPage);
 
 /** One entry of a node's own log; null when it holds none at this index. */
 export async function readEntry(node: Address, index: number): Promise<LogEntry | null> {
@@ -25,35 +24,35 @@ export async function readEntry(node: Address, index: number): Promise<LogEntry 
 }
 
 /** Returns the position of the change's entry, once committed. */
-export const changeMembers = (member: Address, changes: MemberChanges) =>
-  requestJson({ ...callAt(member, 'POST', '/members/changes', changes), ...slow }, Written);
+export const changeMembers = (
+  member: Address,
+  changes: readonly MemberChange[],
+  expectedIndex?: number,
+) => withClient(member, (client) => client.changeMembers(changes, { expectedIndex }), slowMs);
 
 /** Asks a node which node answers at a peer address, `host:port`. Nothing changes. */
 export const probe = (node: Address, address: string) =>
-  requestJson(callAt(node, 'POST', '/probe', { address }), Probed);
+  request(node, { method: 'POST', path: '/probe', json: { address } }, Probed);
 
 /** Makes a blank node the first member of a new cluster. */
-export async function bootstrap(node: Address): Promise<void> {
-  await request(callAt(node, 'POST', '/bootstrap'));
-}
+export const bootstrap = (node: Address) =>
+  request(node, { method: 'POST', path: '/bootstrap' }, anyAnswer);
 
 /** Transfers leadership through any member. Resolves once another node leads. */
-export async function transferLeadership(member: Address, to: string): Promise<void> {
-  const path = `/leadership/transfer?to=${encodeURIComponent(to)}`;
-  await request({ ...callAt(member, 'POST', path), ...slow });
-}
+export const transferLeadership = (member: Address, to: string) =>
+  withClient(member, (client) => client.transferLeadership(to), slowMs);
 
-export const forceElection = (node: Address) => request(callAt(node, 'POST', '/election'));
+export const forceElection = (node: Address) =>
+  request(node, { method: 'POST', path: '/election' }, anyAnswer);
 
 /** Answers once the snapshot is durable. */
 export const takeSnapshot = (node: Address) =>
-  requestJson({ ...callAt(node, 'POST', '/snapshot'), ...slow }, SnapshotTaken);
+  request(node, { method: 'POST', path: '/snapshot' }, SnapshotTaken, slowMs);
 
 /** Ends a lease, with its keys and locks. */
-export async function revokeLease(node: Address, lease: number): Promise<void> {
-  await request(callAt(node, 'DELETE', `/leases/${lease}`));
-}
+export const revokeLease = (node: Address, lease: number) =>
+  request(node, { method: 'DELETE', path: `/leases/${lease}` }, anyAnswer);
 
-/** Takes a lock from the grant with this token, if that still holds it. */
+/** Takes a lock from the grant with this token, if that grant still holds the lock. */
 export const evictHolder = (node: Address, lock: string, token: number) =>
-  withNode(node, (client) => client.unlock(lock, { ifToken: token }));
+  withClient(node, (client) => client.unlock(lock, { ifToken: token }));

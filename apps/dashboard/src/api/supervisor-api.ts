@@ -1,30 +1,28 @@
 import { maxLogLines, NodeLog, NodeProcess, type ProcessAction } from '@quorate/contract';
 import type { MachineCommand } from './backend.js';
-import { callAt, request, requestJson } from './request.js';
+import { anyAnswer, request } from './request.js';
 
-// Each request rejects with a `RequestFailure`.
+// Each request rejects with a `QuorateError`.
 
 /** The address is relative, so that the page works in any folder of a reverse proxy. */
-const supervisor = { id: 'The supervisor', url: 'api' };
+const supervisor = { id: 'The supervisor', url: 'api/' };
 /** The supervisor itself gives a node 30 s to start, and a few to stop before that. */
-const slow = { timeoutMs: 45_000 };
+const slowMs = 45_000;
 
 const pathOf = (id: string) => `/nodes/${encodeURIComponent(id)}`;
 
 /** Runs an action on the process or the machine of a node. */
-export async function actOn(id: string, action: ProcessAction | MachineCommand): Promise<void> {
-  await request({ ...callAt(supervisor, 'POST', `${pathOf(id)}/${action}`), ...slow });
-}
+export const actOn = (id: string, action: ProcessAction | MachineCommand) =>
+  request(supervisor, { method: 'POST', path: `${pathOf(id)}/${action}` }, anyAnswer, slowMs);
 
 /** Starts one more node, blank. */
 export const addNode = () =>
-  requestJson({ ...callAt(supervisor, 'POST', '/nodes', {}), ...slow }, NodeProcess);
+  request(supervisor, { method: 'POST', path: '/nodes', json: {} }, NodeProcess, slowMs);
 
 /** Forgets a node that is stopped, and deletes its volume. */
-export async function forgetNode(id: string): Promise<void> {
-  await request({ ...callAt(supervisor, 'DELETE', pathOf(id)), ...slow });
-}
+export const forgetNode = (id: string) =>
+  request(supervisor, { method: 'DELETE', path: pathOf(id) }, anyAnswer, slowMs);
 
 /** All lines of a node that the supervisor keeps, oldest first. */
 export const logOf = (id: string) =>
-  requestJson(callAt(supervisor, 'GET', `${pathOf(id)}/log?lines=${maxLogLines}`), NodeLog);
+  request(supervisor, { path: `${pathOf(id)}/log`, query: { lines: maxLogLines } }, NodeLog);

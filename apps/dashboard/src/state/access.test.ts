@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { nodeToken } from '../api/node-token.js';
-import { request } from '../api/request.js';
+import { anyAnswer, request } from '../api/request.js';
 import { Access } from './access.svelte.js';
 
 afterEach(() => {
@@ -19,7 +19,7 @@ test('after a refusal, the page asks once for a token, and sends it from then on
       isValid ? new Response() : Response.json({ ...refusal, leader: null }, { status: 401 }),
     );
   });
-  const send = () => request({ serverName: 'n1', method: 'GET', url: 'http://localhost/status' });
+  const send = () => request({ id: 'n1', url: 'http://localhost' }, { path: '/status' }, anyAnswer);
 
   await expect(send()).rejects.toMatchObject({ status: 401 });
   expect(access.isAsking).toBe(true);

@@ -46,10 +46,7 @@ export class Membership {
   /** @param expectedIndex of the configuration that the user saw */
   change(changes: readonly MemberChange[], expectedIndex?: number): Promise<void> {
     return this.#send({ kind: 'change', changes }, (member) =>
-      changeMembers(member, {
-        changes: [...changes],
-        ...(expectedIndex === undefined ? {} : { expectedIndex }),
-      }),
+      changeMembers(member, changes, expectedIndex),
     );
   }
 

@@ -22,10 +22,12 @@ const unansweredRequests: Readonly<Record<string, (origin: string) => string>> =
 };
 
 export const failure: Catalogue['failure'] = {
-  explain({ asked, code, message, outcome, retryable, leader, unreached }) {
-    const german = unreached === null ? failures[code] : unansweredRequests[code]?.(unreached);
+  explain({ asked, code, message, outcome, retryable, leader, status, url }) {
+    const origin = status === null && url !== null ? new URL(url).origin : null;
+    const german =
+      (origin === null ? undefined : unansweredRequests[code]?.(origin)) ?? failures[code];
     const parts = [german ?? (/[.!?]$/.test(message) ? message : `${message}.`)];
-    if (asked === 'change' && outcome !== null) {
+    if (asked === 'change' && code !== 'page') {
       parts.push(
         outcome === 'not-applied'
           ? 'Es wurde nichts geändert.'
@@ -34,7 +36,7 @@ export const failure: Catalogue['failure'] = {
     }
     const needsCheck = asked === 'change' && outcome === 'unknown';
     if (retryable && !needsCheck) parts.push('Versuchen Sie es erneut.');
-    if (leader !== null && !message.includes(leader)) parts.push(`${leader} ist der Leader.`);
+    if (leader !== null && !message.includes(leader.id)) parts.push(`${leader.id} ist der Leader.`);
     return parts.join(' ');
   },
 };

@@ -16,7 +16,7 @@ export const failure = {
     const parts = [messages[code] ?? (/[.!?]$/.test(message) ? message : `${message}.`)];
     // Many messages of the nodes already contain the outcome and the advice.
     const statesOutcome = /nothing was changed|did not start/i.test(message);
-    if (asked === 'change' && outcome !== null && !statesOutcome) {
+    if (asked === 'change' && code !== 'page' && !statesOutcome) {
       parts.push(
         outcome === 'not-applied'
           ? 'Nothing was changed.'
@@ -25,7 +25,7 @@ export const failure = {
     }
     const needsCheck = asked === 'change' && outcome === 'unknown';
     if (retryable && !needsCheck && !/try again/i.test(message)) parts.push('Try again.');
-    if (leader !== null && !message.includes(leader)) parts.push(`${leader} leads.`);
+    if (leader !== null && !message.includes(leader.id)) parts.push(`${leader.id} leads.`);
     return parts.join(' ');
   },
 };

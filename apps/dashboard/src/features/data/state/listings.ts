@@ -1,5 +1,6 @@
 import { FolderPage, KeyCount, KeyTree, LeaseList, Usage } from '@quorate/contract';
-import { onCode, readJson, type Source } from './kv-api.js';
+import { onCode } from '../../../api/failure.js';
+import { readJson, type Source } from './kv-api.js';
 
 // Reads that an older node refuses, each with what that node can answer instead.
 

@@ -1,8 +1,8 @@
 import { StateLevel, StateList } from '@quorate/contract';
 import { SvelteMap } from 'svelte/reactivity';
-import { type Problem, problemOf } from '../../../api/failure.js';
+import { onCode, type Problem, problemOf } from '../../../api/failure.js';
 import { idOf, type Page, pageSize, type Place, stateRows } from '../logic/state-rows.js';
-import { onCode, readJson, type Source } from './kv-api.js';
+import { readJson, type Source } from './kv-api.js';
 import { LiveRead } from './live-read.svelte.js';
 import { useLiveStore } from './live-store.svelte.js';
 

@@ -1,7 +1,8 @@
+import { QuorateError } from '@quorate/client';
 import { expect, test } from 'vitest';
 import { leading, member, status, three } from '../../../../test/fixtures.js';
 import { observed } from '../../../../test/observed.js';
-import type { Problem } from '../../../api/failure.js';
+import { type Problem, problemOf } from '../../../api/failure.js';
 import { type SentRequest, type MembershipRequest, progressOf } from './request.js';
 
 const removal: MembershipRequest = { kind: 'change', changes: [{ type: 'remove', id: 'n3' }] };
@@ -15,15 +16,8 @@ function sent(request: MembershipRequest, answer: Partial<SentRequest> = {}): Se
   return { key: 1, request, since: 5, ...open, ...answer };
 }
 
-const problem = (outcome: Problem['outcome']): Problem => ({
-  asked: 'change',
-  code: 'deadline',
-  message: 'no answer',
-  outcome,
-  retryable: true,
-  leader: null,
-  unreached: null,
-});
+const problem = (outcome: Problem['outcome']): Problem =>
+  problemOf(new QuorateError('deadline', 'no answer', { outcome, retryable: true }), 'change');
 
 test('a change is requested until the leader has it in its log', () => {
   expect(progressOf(sent(removal), observed())).toEqual({ at: 'requested' });

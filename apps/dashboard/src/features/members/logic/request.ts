@@ -47,7 +47,7 @@ export function progressOf(sent: SentRequest, view: ClusterView): Progress {
       : request.kind === 'transfer'
         ? transferSeen(request.to, view)
         : bootstrapSeen(request.id, view);
-  const isCertain = problem?.outcome === 'not-applied' || problem?.outcome === null;
+  const isCertain = problem?.outcome === 'not-applied' || problem?.code === 'page';
   if (problem && (isCertain || seen === null)) return { at: 'failed', problem };
   return seen ?? { at: 'requested' };
 }

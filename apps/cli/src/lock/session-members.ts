@@ -1,4 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
+import { processStat } from '@quorate/http';
 import { hasCode } from '../errors.js';
 
 interface Member {
@@ -6,21 +7,21 @@ interface Member {
   readonly group: number;
 }
 
-/** `ended`: it may have been a member. `other`: it belongs to another session. */
+/** `ended`: the process may have been a member. `other`: the process belongs to another session. */
 type Found = Member | 'ended' | 'other';
 
 /** Keeps the event loop free for the renewals of the lease. The next check continues. */
 const maxPasses = 10;
 
 /**
- * Finds the processes of a session. Linux lists them all, also those in a group of their own, as under `timeout`.
+ * Finds the processes of a session. Linux lists all of them, also processes in a group of their own, as under `timeout`.
  * Other systems only reach the group of the first process, and Windows only that process.
  */
 export class SessionMembers {
   readonly #isListed = process.platform === 'linux' && existsSync(`/proc/${process.pid}/stat`);
   /** The first group, as an argument of `kill`. */
   readonly #target: number;
-  /** While this one runs, no other needs to be looked for. */
+  /** While this member runs, there is no need to look for other members. */
   #lastSeen: number | undefined;
 
   /** @param id of the process that has started the session */
@@ -32,7 +33,7 @@ export class SessionMembers {
     // `kill` also finds zombies, which stay for ever in a container without an init process.
     if (!this.#isListed) return send(this.#target, 0);
     if (this.#lastSeen !== undefined && isMember(this.#read(this.#lastSeen))) return true;
-    // A process that has ended since the listing may have started another one. So the new ones are listed until none has.
+    // A process that has ended since the listing may have started another process. So list again, until no new process has ended.
     const seen = new Set<number>();
     for (let pass = 0; pass < maxPasses; pass++) {
       const found = processIds()
@@ -56,21 +57,12 @@ export class SessionMembers {
       .filter(isMember);
   }
 
-  /** proc_pid_stat(5) describes the fields. */
   #read(pid: number): Found {
-    let stat: string;
-    try {
-      stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    } catch {
-      return 'ended';
-    }
-    // The name before them may have spaces and brackets.
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    const [state, , group, session] = fields;
+    const stat = processStat(pid);
+    if (stat === null) return 'ended';
+    if (stat.session !== this.id) return 'other';
     // A process whose first thread has ended looks like a zombie, too.
-    const hasEnded = state === 'Z' && fields[17] === '1';
-    if (Number(session) !== this.id) return 'other';
-    return hasEnded ? 'ended' : { pid, group: Number(group) };
+    return stat.state === 'Z' && stat.threads === 1 ? 'ended' : { pid, group: stat.group };
   }
 }
 

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { processStat } from '@quorate/http';
 import { z } from 'zod';
 
-/** Identifies a process, also if a later one gets the same pid. */
+/** Identifies a process, also if a later process gets the same pid. */
 export const ProcessIdentity = z.object({
   pid: z.number().int().positive(),
   /** When the process started, in the system's own format. null if that is unknown. */
@@ -37,13 +37,6 @@ function startTimeFromPs(pid: number): string | null {
 }
 
 function startTimeInProc(pid: number): string | null {
-  let stat: string;
-  try {
-    stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  } catch {
-    return null;
-  }
-  // The second field is the command's name, which may contain spaces and parentheses.
-  const [state, ...rest] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return state === 'Z' || state === 'X' ? null : (rest[18] ?? null);
+  const stat = processStat(pid);
+  return stat === null || stat.state === 'Z' || stat.state === 'X' ? null : stat.startTime;
 }

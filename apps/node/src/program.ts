@@ -62,7 +62,10 @@ async function run(config: Config): Promise<void> {
     // ended would cause an uncaught error.
     process.send?.('ready', undefined, undefined, () => undefined);
   } catch (error) {
-    log.error(`not started: ${describeStartFailure(error, config)}`);
+    const cause = describeStartFailure(error, config);
+    log.error(`not started: ${cause}`);
+    // Only for the supervisor. Another parent may take any message as the sign that the node is ready.
+    if (process.env.QUORATE_SUPERVISED === 'on') process.send?.({ startFailure: cause });
     process.exit(1);
   }
 }

@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { readdir } from 'node:fs/promises';
 import type { Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
+import { Program, until } from '../../../tools/test-kit/index.mjs';
 import { isDeep } from '../../../tools/vitest/properties.js';
 import { type ClusterNode, quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
@@ -60,6 +60,15 @@ describe('starting a node', () => {
     const { code, output } = await runToEnd([], other.environment(env));
     expect(code).toBe(1);
     expect(output).toContain(`not started: RAFT_VOLUME_DIR='${holder.volumeDir}'`);
+  });
+
+  it('sends its supervisor the cause of a failed start', async () => {
+    await using cluster = await Cluster.prepare(NodeProcess, 1);
+    const [node] = cluster.nodes as [NodeProcess];
+    const env = node.environment({ QUORATE_SUPERVISED: 'on', RAFT_VOLUME_DIR: '/dev/null' });
+    const { child } = Program.node([node.program], { env, stdio: ['pipe', 'pipe', 'pipe', 'ipc'] });
+    const [message] = (await once(child, 'message')) as [unknown];
+    expect(message).toEqual({ startFailure: expect.stringContaining('/dev/null') as string });
   });
 
   it('fails on the volume of another node', async () => {

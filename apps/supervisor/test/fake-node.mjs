@@ -26,7 +26,7 @@ if (FAKE_NODE === 'crashes') {
   process.exit(7);
 }
 if (FAKE_NODE === 'finds its port in use') {
-  console.error(`10:22:02.323 ERROR ${id}  not started: port ${port} is in use.`);
+  process.send({ startFailure: `port ${port} is in use.` });
   process.exit(1);
 }
 mkdirSync(volume, { recursive: true });

@@ -36,8 +36,8 @@ export interface NodeProcessInit {
  *        └───────────────────────────────────────────┘
  *
  * A node that ends unexpectedly is `exited` too. It is not restarted, so that the operator can find out why.
- * Actions may be called in every state. One that would change nothing is ignored, and one that the state does
- * not allow throws `conflict`.
+ * Actions may be called in every state. An action that would change nothing is ignored, and an action that the state
+ * does not allow throws `conflict`.
  */
 export class NodeProcess {
   readonly place: Place;
@@ -48,6 +48,8 @@ export class NodeProcess {
   #state: ProcessState = 'exited';
   #child: ChildProcess | null = null;
   #serves = false;
+  /** Why the latest process did not start, if it has reported a cause. */
+  #startFailure: string | null = null;
   #stopAsked = false;
   #retired = false;
   #starts = 0;
@@ -106,15 +108,6 @@ export class NodeProcess {
     return `${this.id} ended ${how}${words.length > 0 ? '; its last lines:' : ''}${words.join('')}`;
   }
 
-  /** The cause that the node gives in its last log lines, otherwise all of them. */
-  #startFailure(): string {
-    const lines = this.#log.last(10).lines;
-    const cause = lines
-      .map((line) => /^[^{].* not started: (.+)/.exec(line)?.[1])
-      .findLast(Boolean);
-    return cause ? `${this.id} did not start: ${cause}` : this.exitReport();
-  }
-
   /** Starts the process. Resolves when the node accepts requests. */
   async start(): Promise<void> {
     if (this.#retired) throw new SupervisorError('shutting-down', 'The supervisor is stopping.');
@@ -129,7 +122,9 @@ export class NodeProcess {
       );
     }
     if (this.crashed) {
-      throw new SupervisorError('node-exited', this.#startFailure(), { outcome: 'unknown' });
+      const cause = this.#startFailure;
+      const message = cause === null ? this.exitReport() : `${this.id} did not start: ${cause}`;
+      throw new SupervisorError('node-exited', message, { outcome: 'unknown' });
     }
     if (this.#stopAsked) {
       const message = `${this.id} cannot start: another request has stopped its new process.`;
@@ -196,8 +191,8 @@ export class NodeProcess {
   }
 
   #spawn(): void {
-    // The node sends one message over the IPC channel: that it accepts requests. When the channel closes, the
-    // node knows that the supervisor has ended.
+    // The node sends one message over the IPC channel: that it accepts requests, or why it did not start. When the
+    // channel closes, the node knows that the supervisor has ended.
     const child = fork(this.#init.script, [], {
       env: { ...this.#init.env, QUORATE_SUPERVISED: 'on' },
       execArgv: [],
@@ -206,6 +201,7 @@ export class NodeProcess {
     this.#child = child;
     this.#starts += 1;
     this.#serves = false;
+    this.#startFailure = null;
     this.#stopAsked = false;
     this.#startedAt = Date.now();
     this.#exitCode = null;
@@ -224,8 +220,12 @@ export class NodeProcess {
       this.#log.add(`the process could not be started: ${error.message}`);
       if (child.pid === undefined) this.#ended(child, null, null);
     });
-    child.once('message', () => {
+    child.once('message', (message: 'ready' | { readonly startFailure: string }) => {
       if (this.#child !== child) return;
+      if (message !== 'ready') {
+        this.#startFailure = message.startFailure;
+        return;
+      }
       this.#serves = true;
       if (this.#state === 'starting') this.#to('running');
     });

@@ -4,8 +4,18 @@ import { eventually } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
 import { HostedNode } from '../../node/test/hosted-node.js';
 import { tokenAdvice } from '../src/output/token-advice.js';
-import { containing, listening } from './fixtures.js';
+import { containing, listening, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
+
+/** Passes reads on to the node, and leaves out the field that an older node lacks. */
+function asOlderNode(url: string): Promise<string> {
+  return serving((request, response) => {
+    void fetch(`${url}${request.url}`).then(async (answer) => {
+      const body = JSON.stringify({ ...((await answer.json()) as object), awaited: undefined });
+      response.writeHead(answer.status).end(body);
+    });
+  });
+}
 
 it('`status` fails at a node that waits, and names the missing founder or the way to add it', async () => {
   await using cluster = await Cluster.prepare(HostedNode, 3);
@@ -16,10 +26,11 @@ it('`status` fails at a node that waits, and names the missing founder or the wa
     const outcome = await quorateAt(n1.url, ['status']);
     expect(outcome).toMatchObject({ code: 1, output: '', errors: containing('n2') });
   });
-  expect(await quorateAt(n3.url, ['status'])).toMatchObject({
-    code: 1,
-    errors: containing('quorate members add n3'),
-  });
+  const advice = { code: 1, errors: containing('quorate members add n3') };
+  expect(await quorateAt(n3.url, ['status'])).toMatchObject(advice);
+
+  expect(await quorateAt(await asOlderNode(n3.url), ['status'])).toMatchObject(advice);
+  expect((await quorateAt(await asOlderNode(n1.url), ['status'])).errors).toContain('n2');
 });
 
 it('`status` prints its table without a leader, too, and names the silent members', async () => {

@@ -137,6 +137,8 @@ export const NodeStatus = z.object({
   isPeerPortOpen: z.boolean().optional(),
   /** What to do where `RAFT_INITIAL_MEMBERS` of this node differs from the members. Missing likewise. */
   memberAdvice: z.array(z.string()).optional(),
+  /** What this node waits for to found its cluster; null if it has a cluster, or no initial members. Missing likewise. */
+  awaited: z.string().nullable().optional(),
   /** Why this node is not ready, as `GET /health/ready` says it; null if it is ready. Missing likewise. */
   unreadiness: z.string().nullable().optional(),
   /** One for each other member, a few seconds old. Missing likewise, and on a node without tokens. */

@@ -2,6 +2,7 @@ import { QuorateError } from '@quorate/client';
 import { type Member, type NodeStatus, sizeText, StateList } from '@quorate/contract';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
+import { olderNodeExplainsWait } from '../legacy/index.js';
 import { table } from '../output/table.js';
 import { tokenAdvice } from '../output/token-advice.js';
 
@@ -30,11 +31,12 @@ export async function status(context: Context): Promise<void> {
 }
 
 /** For a node without members. */
-function whyWaiting({ id, unreadiness }: NodeStatus): string {
-  const alone = `${id} belongs to no cluster yet.`;
-  // Only a node with a list of initial members knows more.
-  if (unreadiness && unreadiness !== alone) return unreadiness;
-  return `${alone} It waits for the others in its RAFT_INITIAL_MEMBERS. Without that list, add it at a node of its cluster: quorate members add ${id} HOST:PORT`;
+function whyWaiting(status: NodeStatus): string {
+  const { id, unreadiness, awaited, installing } = status;
+  const explainsWait =
+    awaited === undefined ? olderNodeExplainsWait(status) : awaited !== null || installing !== null;
+  if (unreadiness && explainsWait) return unreadiness;
+  return `${id} belongs to no cluster yet. It waits for the others in its RAFT_INITIAL_MEMBERS. Without that list, add it at a node of its cluster: quorate members add ${id} HOST:PORT`;
 }
 
 function whyNoLeader(statuses: readonly NodeStatus[], reports: readonly Report[]): string {

@@ -2,14 +2,20 @@ import { existsSync, readdirSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { messageOf } from '../errors.js';
+import { compareCopy, refreshCopy } from '../legacy/index.js';
 import { createAuthority } from './authority.js';
 import { Draft } from './draft.js';
 import { hostsIn, refuse } from './lists.js';
-import { type Change, filesOf, updateCertificate, updateSettings } from './node-folder.js';
+import {
+  type Change,
+  filesOf,
+  linkTokens,
+  updateCertificate,
+  updateSettings,
+} from './node-folder.js';
 import { changedPlan, findNode, noPlan, Plan, type PlanChanges, planFile } from './plan.js';
 import { replaceAuthority } from './replace-authority.js';
 import { clientSettings } from './settings.js';
-import { compareCopy, linkTokens } from './token-copies.js';
 import {
   createTokens,
   replaceTokens,
@@ -117,7 +123,8 @@ async function finish(
     const { id } = node;
     await updateCertificate(draft, node, change, renew === true);
     warnings.push(...updateSettings(draft, node, change, update === true));
-    if (linkTokens(draft, id, update !== true)) hasCopies = true;
+    if (update !== true && refreshCopy(draft, id)) hasCopies = true;
+    else linkTokens(draft, id);
     const isNeeded = (file: string) =>
       wasInterrupted ||
       draft.isChanged(`${id}/${file}`) ||

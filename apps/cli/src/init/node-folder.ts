@@ -1,3 +1,4 @@
+import { lstatSync, readlinkSync } from 'node:fs';
 import { authorityIn, isIssuedBy, issue } from './authority.js';
 import type { Draft } from './draft.js';
 import { findNode, hostsOf, type Plan, type PlannedNode } from './plan.js';
@@ -74,4 +75,12 @@ export function updateSettings(
   }
   draft.write(file, text);
   return warnings;
+}
+
+/** Makes the node's `tokens` a link to the cluster's `tokens`. */
+export function linkTokens(draft: Draft, id: string): void {
+  const name = `${id}/tokens`;
+  const path = draft.pathOf(name);
+  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
+  if (!isLink || readlinkSync(path) !== draft.pathOf('tokens')) draft.link(name, 'tokens');
 }

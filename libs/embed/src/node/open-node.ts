@@ -56,6 +56,7 @@ export async function openNode(
       isUnprotected: config.isUnprotected,
       isPeerPortOpen: config.isPeerPortOpen,
       memberAdvice: memberAdvice(config.initialMembers, node.status),
+      awaited: node.status.awaited,
     }),
   });
   void logEvents(node, log);

@@ -1,14 +1,15 @@
-import { lstatSync, readlinkSync, statSync } from 'node:fs';
+import { lstatSync, statSync } from 'node:fs';
 import type { TokenLine } from '@quorate/http';
-import type { Draft } from './draft.js';
-import { firstNames, tokenLinesIn } from './tokens-file.js';
+import type { Draft } from '../init/draft.js';
+import { firstNames, tokenLinesIn } from '../init/tokens-file.js';
 
-// `n1/tokens` is a link to `tokens`. It is a copy in a folder of plan 1, and after an editor has replaced the link.
+// `n1/tokens` is a link to `tokens`. It is a copy in a folder whose `cluster.json` had version 1, and after an editor has
+// replaced the link.
 
 /**
  * Makes sure that `tokens` can take the place of a node's copy. A copy with other tokens is set aside.
  * @returns warnings about the differences
- * @throws Error if the copy may be the one that is right
+ * @throws Error if the copy may be right, and `tokens` wrong
  */
 export function compareCopy(draft: Draft, id: string): string[] {
   const name = `${id}/tokens`;
@@ -22,7 +23,7 @@ export function compareCopy(draft: Draft, id: string): string[] {
   if (differences === '') return [];
 
   const timeOf = (file: string) => statSync(draft.pathOf(file)).mtimeMs;
-  // Every copy began with these names, so one that lacks a name has been edited.
+  // Every copy began with these names, so a copy that lacks a name has been edited.
   const hasWithdrawn = Object.values(firstNames).some(
     (first) => hasName(lacking, first) && !hasName(copy, first),
   );
@@ -48,20 +49,15 @@ export function compareCopy(draft: Draft, id: string): string[] {
 }
 
 /**
- * Gives a node's folder the present tokens.
- * @param keepsCopy whether a copy stays a file. A container that mounts only this folder cannot follow a link
- * @returns whether it is a copy
+ * Writes the present tokens into a node's copy. It stays a file, because a container that mounts only the node's folder
+ * cannot follow a link.
+ * @returns false if the node has no copy
  */
-export function linkTokens(draft: Draft, id: string, keepsCopy: boolean): boolean {
+export function refreshCopy(draft: Draft, id: string): boolean {
   const name = `${id}/tokens`;
-  if (keepsCopy && isCopy(draft, name)) {
-    draft.write(name, draft.read('tokens'));
-    return true;
-  }
-  const path = draft.pathOf(name);
-  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
-  if (!isLink || readlinkSync(path) !== draft.pathOf('tokens')) draft.link(name, 'tokens');
-  return false;
+  if (!isCopy(draft, name)) return false;
+  draft.write(name, draft.read('tokens'));
+  return true;
 }
 
 function isCopy(draft: Draft, name: string): boolean {

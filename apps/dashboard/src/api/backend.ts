@@ -1,5 +1,8 @@
-/** `data` is the reason that the server gives for its refusal. */
-export type ConnectError = Error & { readonly data?: { readonly code?: string } };
+/** socket.io sets `type` if the WebSocket has failed, and `data` if the server has refused. A timeout has neither. */
+export type ConnectError = Error & {
+  readonly type?: string;
+  readonly data?: { readonly code?: string };
+};
 
 export interface SocketOptions {
   readonly timeoutMs: number;

@@ -23,6 +23,12 @@ test("an error does not repeat what the node's message already says", () => {
   expect(en.failure.explain(problemOf(refusal, 'change'))).toBe(message);
 });
 
+test('the error for a node that did not start has no doubt about its outcome', () => {
+  const message = 'n1 did not start: port 8000 is in use.';
+  const failure = new QuorateError('node-exited', message, { status: 500, outcome: 'unknown' });
+  expect(en.failure.explain(problemOf(failure, 'change'))).toBe(message);
+});
+
 test('an error of the page itself says nothing about the outcome of a request', () => {
   expect(en.failure.explain(problemOf(new Error('n9 was started'), 'change'))).toBe(
     'n9 was started.',

@@ -34,7 +34,8 @@ test.each([
     Promise.resolve(new Response(null, url.endsWith('/health/live') ? {} : { status })),
   );
   const events = new EventEmitter();
-  const connect = () => events.emit('connect_error', new Error('websocket error'));
+  const error = Object.assign(new Error('websocket error'), { type: 'TransportError' });
+  const connect = () => events.emit('connect_error', error);
   const socket = Object.assign(events, { connect, close: vi.fn() });
   vi.spyOn(realBackend, 'socket').mockReturnValue(socket);
   const onLink = vi.fn();

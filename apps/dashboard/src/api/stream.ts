@@ -10,7 +10,7 @@ export type OnLink = (link: Link, problem: string | null, refusal?: Refusal) => 
 const timeoutMs = 2_000;
 /** The answers of a proxy whose server does not answer, and of a node that loads its data. */
 const notServing = [502, 503];
-/** Delays between attempts: the first one and the longest one, ms. */
+/** Delays between attempts: the first and the longest, ms. */
 const firstWaitMs = 100;
 const lastWaitMs = 800;
 
@@ -25,7 +25,7 @@ export interface Stream {
  * Before each attempt, a plain request checks whether the server answers. Browsers delay further
  * WebSockets of a page by up to a minute after failures, but do not delay requests.
  *
- * @param url address of the server, which may be a folder of another one
+ * @param url address of the server, which may be a folder of another server
  * @param probe path of a small resource on the server
  */
 export function openStream(url: string, probe: string, onLink: OnLink): Stream {
@@ -50,10 +50,11 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
     waitMs = Math.min(lastWaitMs, waitMs * 2);
   }
   /** A browser does not say why a WebSocket has failed. */
-  async function refusalOf({ data, message }: ConnectError): Promise<Refusal | undefined> {
+  async function refusalOf({ type, data }: ConnectError): Promise<Refusal | undefined> {
     if (data?.code === 'unauthorized') return token === null ? 'no-token' : 'token';
+    const isTimeout = type === undefined && data === undefined;
     // The settings of a server that has accepted this page are right: it is stopping, or busy.
-    if (wasOpen || message === 'timeout') return undefined;
+    if (wasOpen || isTimeout) return undefined;
     const cause = (await whyUnreachable(`${url}${probe}`, 'cors')) ? 'origin' : 'websocket';
     // A node answers the probe long before it accepts sockets.
     return (await whyUnreachable(`${url}/socket.io/`)) ? undefined : cause;

@@ -13,18 +13,23 @@ const messages: Readonly<Record<string, string>> = {
 export const failure = {
   /** What went wrong, whether it may have happened, and what to do. */
   explain({ asked, code, message, outcome, retryable, leader }: Problem): string {
-    const parts = [messages[code] ?? (/[.!?]$/.test(message) ? message : `${message}.`)];
-    // Many messages of the nodes already contain the outcome and the advice.
-    const statesOutcome = /nothing was changed|did not start/i.test(message);
-    if (asked === 'change' && code !== 'page' && !statesOutcome) {
-      parts.push(
+    const advice: string[] = [];
+    // The message about a process that has ended is its outcome.
+    if (asked === 'change' && code !== 'page' && code !== 'node-exited') {
+      advice.push(
         outcome === 'not-applied'
-          ? 'Nothing was changed.'
-          : 'This may have taken effect. Check before retrying.',
+          ? 'Nothing was changed'
+          : 'This may have taken effect. Check before retrying',
       );
     }
     const needsCheck = asked === 'change' && outcome === 'unknown';
-    if (retryable && !needsCheck && !/try again/i.test(message)) parts.push('Try again.');
+    if (retryable && !needsCheck) advice.push('Try again');
+
+    const parts = [messages[code] ?? (/[.!?]$/.test(message) ? message : `${message}.`)];
+    for (const sentence of advice) {
+      // Many messages of the nodes already contain the same sentence.
+      if (!message.toLowerCase().includes(sentence.toLowerCase())) parts.push(`${sentence}.`);
+    }
     if (leader !== null && !message.includes(leader.id)) parts.push(`${leader.id} leads.`);
     return parts.join(' ');
   },

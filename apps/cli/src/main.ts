@@ -1,5 +1,4 @@
-import { fileURLToPath } from 'node:url';
-import { become } from './commands/programs.js';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { processInput } from './input.js';
 import { processOutput } from './output/output.js';
 import { execute } from './program.js';
@@ -15,3 +14,14 @@ process.exitCode = await execute(process.argv.slice(2), {
   input: processInput,
   run: (project, args) => become(scripts[project], args),
 });
+
+/**
+ * Continues as another program of Quorate, in this process. Resolves with the exit code of that program when it has
+ * ended, or with 0 when it has started and keeps running.
+ */
+async function become(script: string, args: readonly string[]): Promise<number> {
+  if (process.platform === 'win32') console.error('Native Windows is not supported. Use WSL.');
+  process.argv = [process.execPath, script, ...args];
+  await import(pathToFileURL(script).href);
+  return Number(process.exitCode ?? 0);
+}

@@ -1,20 +1,18 @@
 import { connect } from '@quorate/client';
-import { followedToken } from '@quorate/http';
+import type { NodeStatus } from '@quorate/contract';
+import { followedToken, type ClientToken } from '@quorate/http';
 import { Command, CommanderError, Option } from 'commander';
 import manifest from '../../../package.json' with { type: 'json' };
 import { addClientCommands, type WithClient } from './client-commands.js';
 import { verify } from './commands/backup.js';
-import { addCompletionCommand } from './completion/completion-command.js';
+import { addCompletionCommand } from './completion.js';
 import type { Context } from './context.js';
 import { addCoordinationCommands } from './coordination-commands.js';
-import { escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
-import { refuseUsedInput } from './input.js';
+import { CommandError, escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
 import { addInitCommand } from './init/init-command.js';
+import { refuseUsedInput } from './input.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
-import { checkSeparator } from './lock/check-separator.js';
-import { urlsOfOneCluster } from './one-cluster.js';
 import { millisecondsIn, urlsIn } from './option-values.js';
-import { handleRepeatedOptions } from './repeated-options.js';
 
 /** Everything that the commands need from the process. Tests replace it. */
 export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
@@ -28,9 +26,12 @@ Without a command, quorate starts a local cluster with its dashboard, and takes 
 Exit codes: 0 done, 1 failed and nothing was changed, 2 invalid arguments, 3 key, lease or member not found,
 4 condition failed or lock held, 5 the change, or a part of it, may have been applied.`;
 
+/** How long a node of a repeated `--url` may take to name its cluster. */
+const statusTimeoutMs = 2000;
+
 interface GlobalOptions {
   readonly url: readonly string[];
-  /** Those of the last `--url` on the command line. */
+  /** The addresses of the last `--url` on the command line. */
   readonly lastUrls?: readonly string[];
   readonly tokenFile?: string;
   /** In milliseconds. */
@@ -137,4 +138,106 @@ function withClientOf(program: Command, io: ProcessIo, warn: (text: string) => v
         await client.close();
       }
     };
+}
+
+/**
+ * The addresses to use if `--url` is repeated. The last `--url` may be meant to override another cluster, which a shell
+ * alias names. So an earlier address counts only if its node is known to be in the same cluster.
+ */
+async function urlsOfOneCluster(
+  all: readonly string[],
+  last: readonly string[],
+  token: ClientToken,
+  warn: (text: string) => void,
+): Promise<readonly string[]> {
+  const earlier = all.filter((url) => !last.includes(url));
+  if (earlier.length === 0) return all;
+  const [own, ...others] = await Promise.all([
+    statusAt(last, token),
+    ...earlier.map((url) => statusAt([url], token)),
+  ]);
+  const isSameCluster = (other: NodeStatus) =>
+    own ? other.clusterId === own.clusterId : hasMemberAt(other, last);
+  if (others.some((other) => other && !isSameCluster(other))) {
+    warn(
+      'An earlier --url may name another cluster than the last one, and is ignored. To use all addresses, join them with commas.',
+    );
+  }
+  return [...last, ...earlier.filter((_, at) => others[at] && isSameCluster(others[at]))];
+}
+
+function hasMemberAt({ members }: NodeStatus, urls: readonly string[]): boolean {
+  const origins = new Set(urls.map((url) => new URL(url).origin));
+  return members.some(
+    ({ url }) => url !== null && URL.canParse(url) && origins.has(new URL(url).origin),
+  );
+}
+
+async function statusAt(urls: readonly string[], token: ClientToken): Promise<NodeStatus | null> {
+  const client = connect(urls, { token, timeoutMs: statusTimeoutMs, discover: false });
+  try {
+    return await client.status();
+  } catch {
+    return null;
+  } finally {
+    await client.close();
+  }
+}
+
+/** An option whose value has one of these names takes a list with commas. */
+const takesList = /<(list|urls|hosts|ids)>$/;
+
+/**
+ * The rule for an option that is given more than once: lists add up, and otherwise the last value counts, with a warning.
+ * Call this when the program has all of its commands.
+ */
+function handleRepeatedOptions(command: Command, warn: (text: string) => void): void {
+  for (const option of command.options) {
+    const values = new Set<string | undefined>();
+    command.on(`option:${option.name()}`, (value?: string) => {
+      values.add(value);
+      if (values.size === 1) return;
+      if (takesList.test(option.flags)) setList(command, option, [...values].join(','));
+      else warn(`--${option.name()} is given more than once. Only its last value counts.`);
+    });
+  }
+  for (const subcommand of command.commands) handleRepeatedOptions(subcommand, warn);
+}
+
+function setList(command: Command, option: Option, list: string): void {
+  const value = option.parseArg?.<unknown>(list, undefined) ?? list;
+  command.setOptionValueWithSource(option.attributeName(), value, 'cli');
+}
+
+/** A negative number is an argument. */
+const optionPattern = /^-(?![\d.]+$)./;
+
+/**
+ * Refuses `quorate lock NAME COMMAND --option`. Commander would take the option from the command, and act on `--help`
+ * before any hook, so this reads the arguments first.
+ */
+function checkSeparator(
+  program: Command,
+  args: readonly string[],
+  warn: (text: string) => void,
+): void {
+  const lockOptions = program.commands.find((each) => each.name() === 'lock')?.options ?? [];
+  const withValue = [...program.options, ...lockOptions].filter(({ required }) => required);
+  const words: string[] = [];
+  let isValue = false;
+  for (const arg of args) {
+    const [subcommand, name, command] = words;
+    const isInCommand = subcommand === 'lock' && command !== undefined;
+    const advice = `Put -- before the command: quorate lock [options] ${name} -- ${command} …`;
+    if (isValue) isValue = false;
+    else if (arg === '--') {
+      const warning = `quorate: warning: '${command}' does not get the argument --. ${advice}\n`;
+      if (isInCommand) warn(warning);
+      return;
+    } else if (!optionPattern.test(arg)) words.push(arg);
+    else if (isInCommand) {
+      const message = `The option ${arg} could be meant for quorate or for '${command}'. Nothing was started. ${advice}`;
+      throw new CommandError(exitCodes.usage, message);
+    } else isValue = withValue.some(({ long, short }) => arg === long || arg === short);
+  }
 }

@@ -16,7 +16,7 @@ import {
 } from 'node:fs';
 import { parseTokenLines } from '@quorate/http';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { checkKeepsMember } from '../src/init/last-founder.js';
+import { checkKeepsMember } from '../src/init/init-command.js';
 import { changedPlan, newPlan } from '../src/init/plan.js';
 import { allFiles, certificateOf, dir, init, pathOf, textOf, useFolder } from './init-folder.js';
 import { quorateAt } from './quorate.js';
@@ -155,7 +155,7 @@ describe('secrets', () => {
     expect(readlinkSync(pathOf('n1/tokens'))).toBe(pathOf('tokens'));
   });
 
-  it('a new token has the rights of the old one, which is valid until it is withdrawn', async () => {
+  it('a new token has the rights of the old token, and the old token is valid until it is withdrawn', async () => {
     appendFileSync(pathOf('tokens'), 'writer:"a #b/" reader:c/ 3f9c3f9c3f9c3f9c team a # ours\r\n');
     const lines = () => parseTokenLines(textOf('n1/tokens'));
     const old = lines();

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from '../../node/test/cluster.js';
 import { HostedNode } from '../../node/test/hosted-node.js';
-import { tokenAdvice } from '../src/output/token-advice.js';
+import { tokenAdvice } from '../src/commands/cluster.js';
 import { containing, listening, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 

@@ -1,15 +1,14 @@
 #!/usr/bin/env node
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { FastifyInstance } from 'fastify';
 import { LineOutput } from '@quorate/http';
+import type { FastifyInstance } from 'fastify';
 import { helpText } from './cli/option-list.js';
-import { type Options, readOptions } from './cli/options.js';
-import { readyText } from './cli/ready-text.js';
-import { type StopRequest, stopRequest } from './cli/stop-request.js';
+import { readOptions, type Options } from './cli/options.js';
+import { stopRequest, type StopRequest } from './cli/stop-request.js';
 import { DataDirectory } from './data/data-directory.js';
 import { endLeftovers, PidFile } from './data/pid-file.js';
-import { type Place, planPlaces } from './data/place.js';
+import { planPlaces, type Place } from './data/place.js';
 import { showElsewhere } from './elsewhere/show-elsewhere.js';
 import { messageOf, SupervisorError } from './errors.js';
 import { Fleet } from './fleet/fleet.js';
@@ -95,6 +94,36 @@ async function runUntilStopped(fleet: Fleet, port: number, stop: StopRequest): P
     if (!stop.signal.aborted) throw error;
   }
   await stop.asked;
+}
+
+/** The text that is printed when the cluster has a leader: addresses and first commands. */
+function readyText(fleet: Fleet, leader: NodeProcess, port: number): string {
+  const urls = fleet.nodes.map((node) => node.client.url);
+  const at = (n: number) => urls[n % urls.length] ?? '';
+  const rows = [
+    ['Dashboard', `http://localhost:${port}`],
+    ['Playground', `http://localhost:${port}/playground/`],
+    ...fleet.nodes.map(({ id, client }) => [`Node ${id}`, client.url]),
+  ];
+  return `
+The cluster has a leader: ${leader.id}.
+
+${rows.map(([name = '', url = '']) => `  ${name.padEnd(12)}${url}`).join('\n')}
+
+Set, get and remove a key, at any node:
+
+  curl -X PUT ${at(0)}/kv/greeting -d hello
+  curl ${at(1)}/kv/greeting
+  curl -X DELETE ${at(2)}/kv/greeting
+
+The same in the short form:
+
+  curl '${at(0)}/set?key=greeting&value=hello'
+  curl '${at(1)}/get?key=greeting'
+  curl '${at(2)}/remove?key=greeting'
+
+Ctrl-C stops everything. The data stays.
+`;
 }
 
 function wantedPorts(port: number, places: readonly Place[]): WantedPort[] {

@@ -102,7 +102,7 @@ describe('a supervisor that is started several times on one data directory', () 
     });
   });
 
-  it('stops with all its nodes, also paused ones, when the launcher gets SIGTERM', async () => {
+  it('stops with all its nodes, also paused nodes, when the launcher gets SIGTERM', async () => {
     await api.post('/n3/pause');
     expect((await supervisor.end('SIGTERM')).code).toBe(0);
     expect(nodePids(dataDir)).toEqual([]);
@@ -158,7 +158,7 @@ describe('a supervisor that is started several times on one data directory', () 
     expect((await api.processes()).map(({ state }) => state)).toEqual(Array(3).fill('running'));
   });
 
-  it('is killed: then its launcher ends all nodes, also paused ones', async () => {
+  it('is killed: then its launcher ends all nodes, also paused nodes', async () => {
     await api.post('/n2/pause');
     process.kill(childrenOf(supervisor.pid)[0]!, 'SIGKILL');
     expect((await supervisor.exit).code).toBe(137);

@@ -34,7 +34,7 @@ export async function createFolder(folder: string): Promise<void> {
 }
 
 /**
- * Keeps the `keep` whole backups up to `newest`. So that quick runs do not use up the history, also keeps the last one of
+ * Keeps the `keep` whole backups up to `newest`. So that quick runs do not use up the history, also keeps the last backup of
  * each of the last `keep` hours that have one. Removes the other earlier backups of the same cluster.
  *
  * The log index decides what is earlier, because a clock can be set back. A run removes only what is earlier than its

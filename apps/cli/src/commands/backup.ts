@@ -108,7 +108,7 @@ async function saveInto(context: Context, folder: string, time: Date) {
     const { content, configuration } = await download(context, partial, false);
     // The backup of an older node does not name its cluster.
     const first = configuration.firstClusterId ?? (await context.client.status()).clusterId;
-    // A restored cluster counts as another one: its backups must not replace those with the data that it has lost.
+    // A restored cluster counts as another cluster: its backups must not replace earlier backups, which have the data that it lost.
     const origin = `${first} ${configuration.replacedAt ?? 0}`;
     return { path: join(folder, datedName(time, origin, content.index)), content };
   });

@@ -3,18 +3,17 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { messageOf } from '../errors.js';
 import { compareCopy, refreshCopy } from '../legacy/index.js';
-import { createAuthority } from './authority.js';
+import { authorityIn, certificatesIn, createAuthority, hasKey } from './authority.js';
 import { Draft } from './draft.js';
 import { hostsIn, refuse } from './lists.js';
 import {
-  type Change,
   filesOf,
   linkTokens,
   updateCertificate,
   updateSettings,
+  type PlanUpdate,
 } from './node-folder.js';
-import { changedPlan, findNode, noPlan, Plan, type PlanChanges, planFile } from './plan.js';
-import { replaceAuthority } from './replace-authority.js';
+import { changedPlan, findNode, noPlan, Plan, planFile, type PlanChanges } from './plan.js';
 import { clientSettings } from './settings.js';
 import {
   createTokens,
@@ -36,17 +35,17 @@ export interface FolderChanges extends PlanChanges {
 }
 
 /** What a run has done, together with the interrupted runs before it. */
-export interface Outcome extends Change {
+export interface Outcome extends PlanUpdate {
   /** By the id of a node, the files that its machine needs. */
   readonly files: ReadonlyMap<string, readonly string[]>;
-  /** Where the tokens are whose old ones are still valid. */
+  /** The files or lines with new tokens, as long as the tokens that they replace are not withdrawn. */
   readonly newTokens: readonly string[];
   /** The names whose old tokens this run has removed. */
   readonly withdrawn?: readonly string[];
   readonly warnings: readonly string[];
 }
 
-/** Exists until a run is complete, and has the plan from before it. */
+/** Exists until a run is complete, and has the plan from before that run. */
 const unfinishedFile = '.unfinished';
 
 /** Writes an authority, tokens, and a folder for each node. */
@@ -76,7 +75,7 @@ export async function createFolder(dir: string, plan: Plan): Promise<Outcome> {
 export async function changeFolder(
   dir: string,
   changes: FolderChanges,
-  check: (change: Change) => Promise<void>,
+  check: (change: PlanUpdate) => Promise<void>,
 ): Promise<Outcome> {
   const draft = new Draft(dir);
   const present = parsePlan(draft, planFile);
@@ -105,7 +104,7 @@ export async function changeFolder(
 
 async function finish(
   draft: Draft,
-  change: Change,
+  change: PlanUpdate,
   { renew, update }: FolderChanges,
   earlierWarnings: readonly string[],
 ): Promise<Outcome> {
@@ -163,4 +162,38 @@ function parsePlan(draft: Draft, name: string): Plan {
 
 function textOf(plan: Plan): string {
   return `${JSON.stringify(plan, null, 2)}\n`;
+}
+
+/** The key of the new authority between steps 1 and 2. */
+const nextFile = 'ca-next.key';
+
+/**
+ * One of three steps, between which the files are copied to the nodes. 1: the nodes trust the new authority. 2: the new
+ * authority signs their certificates. 3: the nodes stop trusting the old authority. Each step can be repeated.
+ * @returns warnings
+ */
+async function replaceAuthority(draft: Draft, step: string): Promise<string[]> {
+  const trusted = certificatesIn(draft.read('ca.pem'));
+  const next = draft.find(nextFile);
+  const isNextTrusted = next !== null && trusted.some((cert) => hasKey(cert, next));
+
+  if (step === '1') {
+    if (isNextTrusted) return [];
+    if (trusted.length > 1) refuse('Run --replace-authority 3 first');
+    const { key, cert } = await createAuthority();
+    draft.write(nextFile, key);
+    draft.write('ca.pem', [...trusted, cert].join(''));
+  } else if (step === '2') {
+    if (next === null && trusted.length > 1) return [];
+    if (!isNextTrusted) refuse('Run --replace-authority 1 first');
+    draft.write('ca.key', next);
+    draft.remove(nextFile);
+  } else {
+    if (next !== null) refuse('Run --replace-authority 2 first');
+    if (trusted.length === 1) {
+      return ['ca.pem has no old authority. A replacement begins with step 1.'];
+    }
+    draft.write('ca.pem', authorityIn(trusted.join(''), draft.read('ca.key')).cert);
+  }
+  return [];
 }

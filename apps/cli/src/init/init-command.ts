@@ -2,15 +2,15 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Member } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
-import { type Command, Option } from 'commander';
+import { Option, type Command } from 'commander';
 import type { WithClient } from '../client-commands.js';
-import { type Printer, showChange } from '../context.js';
-import { CommandError, exitCodes } from '../errors.js';
+import { showChange, type Printer } from '../context.js';
+import { CommandError, exitCodes, messageOf } from '../errors.js';
 import type { FolderChanges } from './cluster-folder.js';
-import { checkKeepsMember } from './last-founder.js';
 import { refuse } from './lists.js';
 import { stepsAfterChange, stepsAfterCreation } from './next-steps.js';
-import { findNode, newPlan, planFile } from './plan.js';
+import type { PlanUpdate } from './node-folder.js';
+import { findNode, newPlan, peerAddressOf, planFile, type Plan } from './plan.js';
 import { shellWord } from './settings.js';
 
 interface InitOptions extends FolderChanges {
@@ -99,4 +99,39 @@ async function membersOf(withClient: WithClient): Promise<readonly Member[]> {
     ({ members } = await client.members());
   })();
   return members;
+}
+
+/**
+ * Empty nodes that list only each other found a cluster, beside the retired nodes that still run. So the list must keep a
+ * node that has the data. Only the cluster knows whether an added or moved node has the data.
+ * @param members asks the running cluster
+ */
+export async function checkKeepsMember(
+  { before, after }: PlanUpdate,
+  members: () => Promise<readonly Member[]>,
+): Promise<void> {
+  if (after.retired.length === 0 || after.nodes.some(({ initial }) => initial)) return;
+  if (before.nodes.every((node) => lists(after, node.id, peerAddressOf(node)))) return;
+  const ids = after.nodes.map(({ id }) => id).join(', ');
+  const danger = `Only added or moved nodes would remain (${ids}). Unless one of them is a voter, they could found a second cluster`;
+  const present = await members().catch((cause: unknown) => {
+    throw new Error(
+      `${danger}, and the cluster cannot be asked, so no file was written: ${messageOf(cause)} If the cluster runs, load client.sh. If it is lost for good and you restore a backup, add --cluster-is-gone.`,
+      { cause },
+    );
+  });
+  const keepsVoter = present.some(
+    ({ id, address, role }) => role === 'voter' && lists(after, id, address),
+  );
+  const keepsAll = present.every(
+    ({ id, address }) => lists(before, id, address) && findNode(after, id) !== undefined,
+  );
+  if (keepsVoter || (present.length > 0 && keepsAll)) return;
+  throw new Error(
+    `${danger}. Nothing was changed. First start a remaining node at its new address, and make it a voter. Then retire or move the others. If this cluster will never run again, stop its nodes and add --cluster-is-gone.`,
+  );
+}
+
+function lists({ nodes }: Plan, id: string, address: string): boolean {
+  return nodes.some((node) => node.id === id && peerAddressOf(node) === address);
 }

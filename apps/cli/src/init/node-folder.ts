@@ -10,7 +10,8 @@ import {
   withVariable,
 } from './settings.js';
 
-export interface Change {
+/** The plan of the cluster before and after a run of `init`. */
+export interface PlanUpdate {
   readonly before: Plan;
   readonly after: Plan;
 }
@@ -19,11 +20,11 @@ export function filesOf(id: string): string[] {
   return ['node.env', `${id}.pem`, `${id}.key`, 'ca.pem', 'tokens'];
 }
 
-/** Issues a certificate if `renew` says so, or if the present one does not fit. */
+/** Issues a certificate if `renew` says so, or if the present certificate does not fit. */
 export async function updateCertificate(
   draft: Draft,
   node: PlannedNode,
-  { before, after }: Change,
+  { before, after }: PlanUpdate,
   renew: boolean,
 ): Promise<void> {
   const { id } = node;
@@ -50,7 +51,7 @@ export async function updateCertificate(
 export function updateSettings(
   draft: Draft,
   node: PlannedNode,
-  { before, after }: Change,
+  { before, after }: PlanUpdate,
   setsList: boolean,
 ): string[] {
   const file = `${node.id}/node.env`;

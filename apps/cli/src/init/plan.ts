@@ -91,7 +91,7 @@ export function findNode({ nodes }: Plan, id: string): PlannedNode | undefined {
   return nodes.find((node) => isSameId(node.id, id));
 }
 
-/** The hosts in a node's certificate. The local ones serve tunnels and published ports. */
+/** The hosts in a node's certificate. The local names serve tunnels and published ports. */
 export function hostsOf({ host }: PlannedNode, { names }: Plan): string[] {
   return [...new Set([host, ...names, 'localhost', '127.0.0.1'])];
 }

@@ -43,8 +43,8 @@ export function createTokens(draft: Draft): void {
 }
 
 /**
- * Puts a new token with the same rights and name below each chosen one, unless it has one already. Both are valid until
- * `withdrawTokens`.
+ * Puts a new token with the same rights and name below each chosen token, unless that token is already being replaced.
+ * Both tokens are valid until `withdrawTokens`.
  * @param list names with commas, or `all`
  */
 export function replaceTokens(draft: Draft, list: string): void {
@@ -66,7 +66,7 @@ export function replaceTokens(draft: Draft, list: string): void {
 }
 
 /**
- * Writes each new token into the `.token` files that have the old one.
+ * Writes each new token into the `.token` files that have the token it replaces.
  * @returns where the clients find their new tokens
  */
 export function updateTokenFiles(draft: Draft): string[] {
@@ -91,7 +91,7 @@ export function withdrawTokens(draft: Draft): string[] {
   return withdrawn.map(shownName);
 }
 
-/** Pairs of an old token and its new one. */
+/** Pairs of an old token and the token that replaces it. */
 function replacementsIn(draft: Draft): (readonly [TokenLine, TokenLine])[] {
   const [tokens, lines] = [tokenLinesIn(draft, 'tokens'), linesOf(draft)];
   return tokens.flatMap((old, index) => {

@@ -38,7 +38,7 @@ export interface NodeStream {
 
 /** Receives the stream of one node and reconnects until it is closed. */
 export function listenToNode({ id, url }: Address, listener: NodeListener): NodeStream {
-  /** Behind a load balancer, another node may answer. Nothing that it sends is about this one. */
+  /** Behind a load balancer, another node may answer. Its messages are not about the node `id`. */
   let isOtherNode = false;
   const { socket, close } = openStream(url, '/health/live', (link, problem, refusal) => {
     isOtherNode = false;

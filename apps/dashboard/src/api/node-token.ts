@@ -20,13 +20,13 @@ class NodeToken {
     return this.#value === '' ? null : this.#value;
   }
 
-  /** The next requests use the token, and so does the next attempt of each socket. An empty one removes it. */
+  /** The next requests use the token, and so does the next attempt of each socket. An empty text removes the token. */
   keep(value: string): void {
     this.#value = value;
     tabStorage()?.setItem(storageKey, value);
   }
 
-  /** @param sent the token of that socket. The user may have entered another one since */
+  /** @param sent the token of that socket. The user may have entered another token since */
   accepted(sent: string | null, access: SocketAccess): void {
     if (sent === this.value) this.#listener?.accepted(access);
   }

@@ -7,7 +7,7 @@ import { EventLog } from './event-log.js';
 import { NodeHistory, type TimedLink } from './node-history.js';
 import { byId } from './node-order.js';
 import type { Received } from './received.js';
-import type { Change, HistoryRecord } from './record.js';
+import type { RecordEffect, HistoryRecord } from './record.js';
 import { Series } from './series.js';
 import { statusAt } from './status-at.js';
 import { timelineOf } from './timeline/timeline.js';
@@ -33,7 +33,7 @@ export class History implements Received {
 
   constructor(readonly clocks = new Clocks()) {}
 
-  take(record: HistoryRecord): Change {
+  take(record: HistoryRecord): RecordEffect {
     const { t } = record;
     switch (record.kind) {
       case 'supervisor':
@@ -193,7 +193,7 @@ export class History implements Received {
     metrics.push({ t, sample: withSharedParts(last, sample) });
   }
 
-  #takeTrace({ t, node, batch }: Extract<HistoryRecord, { kind: 'trace' }>): Change {
+  #takeTrace({ t, node, batch }: Extract<HistoryRecord, { kind: 'trace' }>): RecordEffect {
     const { run, dropped, records } = batch;
     // Without a known clock, a record has no page time. The first frame provides the clock before the first batch arrives.
     if (!this.clocks.knows(run)) return 'none';

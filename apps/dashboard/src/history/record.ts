@@ -25,4 +25,4 @@ export type HistoryRecord = { readonly t: number } & (
 );
 
 /** What a record changes: a role or state, only numbers, or nothing. */
-export type Change = 'state' | 'numbers' | 'none';
+export type RecordEffect = 'state' | 'numbers' | 'none';

@@ -1,18 +1,20 @@
-import type { ProcessList } from '@quorate/contract';
-import type { NodeListener } from '../api/node-stream.js';
-import { NodeStreams } from '../api/node-streams.js';
+import type { EventBatch, NodeStatus, ProcessList, Resume } from '@quorate/contract';
+import {
+  listenToNode,
+  type Address,
+  type NodeListener,
+  type NodeStream,
+} from '../api/node-stream.js';
 import { listenToSupervisor, type SupervisorSkew } from '../api/supervisor-stream.js';
 import { History } from '../history/history.js';
-import type { Change, HistoryRecord } from '../history/record.js';
-import { LostLinks } from './lost-links.js';
+import type { HistoryRecord, RecordEffect } from '../history/record.js';
 import { NodeRoutes, type PageAddress } from './node-routes.js';
 import type { Notice } from './notices.svelte.js';
 import { pageTime } from './page-clock.js';
-import { ShownClusters } from './shown-clusters.js';
 
 /** The sockets of this page. They only write to the history. */
 export class ClusterListener {
-  /** Replaced when a new cluster has taken the place of the old one. */
+  /** Replaced when a new cluster has taken the place of the old cluster. */
   history = new History();
   readonly routes: NodeRoutes;
   readonly #streams = new NodeStreams((id) => this.#listenerFor(id));
@@ -28,7 +30,7 @@ export class ClusterListener {
   constructor(
     page: PageAddress,
     readonly callbacks: {
-      readonly changed: (change: Change) => void;
+      readonly changed: (change: RecordEffect) => void;
       readonly notice: (notice: Notice) => void;
       readonly skew: (skew: SupervisorSkew | null) => void;
       readonly startedOver: () => void;
@@ -114,4 +116,73 @@ export class ClusterListener {
       onTrace: (batch) => this.#take({ t: pageTime(), kind: 'trace', node, batch }),
     };
   }
+}
+
+/** One socket for each node that has an address, at the address that it has now. */
+class NodeStreams {
+  readonly #open = new Map<string, { readonly url: string; readonly stream: NodeStream }>();
+
+  constructor(readonly listener: (id: string) => NodeListener) {}
+
+  follow(addresses: readonly Address[]): void {
+    const wanted = new Map(addresses.map(({ id, url }) => [id, url]));
+    for (const [id, { url, stream }] of this.#open) {
+      if (wanted.get(id) === url) continue;
+      stream.close();
+      this.#open.delete(id);
+    }
+    for (const [id, url] of wanted) {
+      if (this.#open.has(id)) continue;
+      this.#open.set(id, { url, stream: listenToNode({ id, url }, this.listener(id)) });
+    }
+  }
+}
+
+/** Nodes whose connection was lost, with the last event that the page received from each. */
+export class LostLinks {
+  readonly #lost = new Map<string, Resume>();
+
+  add(node: string, cursor: Resume): void {
+    if (cursor.run !== null && !this.#lost.has(node)) this.#lost.set(node, cursor);
+  }
+
+  /** A notice about the events received after a reconnection; null if the connection was not lost, or the process is new. */
+  returned(node: string, { run, dropped, events }: EventBatch): Notice | null {
+    const cursor = this.#lost.get(node);
+    this.#lost.delete(node);
+    if (cursor?.run !== run) return null;
+    const newer = events.filter(({ seq }) => seq > cursor.seq);
+    return { kind: 'returned', node, events: newer.length, missing: dropped };
+  }
+}
+
+/**
+ * Notices when a new cluster has taken the place of the clusters in a history, for example after `npm start -- --fresh`. Its
+ * terms and indexes start again, so the old history would be wrong for it.
+ */
+export class ShownClusters {
+  readonly #ids = new Set<string>();
+
+  constructor(private readonly history: History) {}
+
+  /** Call this with each status, after the history has taken it. */
+  areReplacedBy(status: NodeStatus, t: number): boolean {
+    const id = dataIdOf(status);
+    if (id === null || this.#ids.has(id)) return false;
+    const remaining = this.history.viewAt(t).nodes.flatMap((node) => {
+      const reports = this.history.nodes.get(node.id);
+      const last = reports?.frames.last?.frame.status;
+      return last && this.#ids.has(dataIdOf(last) ?? '') ? [reports] : [];
+    });
+    // Two clusters at the same time are a fault that the page must show.
+    const isBeside = remaining.some(({ links }) => links.last?.link === 'open');
+    if (this.#ids.size > 0 && !isBeside) return remaining.length === 0;
+    this.#ids.add(id);
+    return false;
+  }
+}
+
+/** A restored or recovered cluster continues the terms of the cluster in which its data began. A node without members is still joining. */
+function dataIdOf({ members, firstClusterId, clusterId }: NodeStatus): string | null {
+  return members.length === 0 ? null : (firstClusterId ?? clusterId);
 }

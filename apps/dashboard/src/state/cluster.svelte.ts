@@ -3,7 +3,7 @@ import type { SupervisorSkew } from '../api/supervisor-stream.js';
 import { ChangeTracker, type Announcement } from '../history/cluster/announcements.js';
 import { type ClusterView, emptyView } from '../history/cluster/cluster-view.js';
 import type { History } from '../history/history.js';
-import type { Change } from '../history/record.js';
+import type { RecordEffect } from '../history/record.js';
 import type { RecordingHeader } from '../history/recording/header.js';
 import { firstView } from '../history/recording/opening.js';
 import type { Recording } from '../history/recording/read-recording.js';
@@ -165,7 +165,7 @@ export class Cluster {
     this.#refresh();
   }
 
-  #onChange(change: Change): void {
+  #onChange(change: RecordEffect): void {
     if (change !== 'none') this.#hasNewRecords = true;
     if (change === 'state') this.#urgent.request();
   }

@@ -1,6 +1,6 @@
 import type { NodeProcess } from '@quorate/contract';
 import { expect, test } from 'vitest';
-import { NodeRoutes } from './node-routes.js';
+import { NodeRoutes, reachableUrl } from './node-routes.js';
 
 const page = { origin: 'http://localhost:9000', hostname: 'localhost', pathname: '/' };
 const node = { id: 'n1', url: 'http://localhost:8000' };
@@ -31,4 +31,11 @@ test('behind a reverse proxy, the addresses begin with the folder of the page', 
   routes.listed(list);
   expect(routes.folder).toBe('https://ops.example/quorate');
   expect(routes.urlOf(node)).toBe('https://ops.example/quorate/nodes/n1');
+});
+
+test('a node that calls itself localhost is on the machine that the page came from', () => {
+  expect(reachableUrl('http://127.0.0.1:8000', 'localhost')).toBe('http://localhost:8000');
+  expect(reachableUrl('http://localhost:8000/', 'box.lan')).toBe('http://box.lan:8000');
+  expect(reachableUrl('http://[::1]:8000', '127.0.0.1')).toBe('http://127.0.0.1:8000');
+  expect(reachableUrl('http://10.0.0.7:8000', 'localhost')).toBe('http://10.0.0.7:8000');
 });

@@ -1,6 +1,5 @@
 import type { ProcessList } from '@quorate/contract';
 import type { Address } from '../api/node-stream.js';
-import { reachableUrl } from '../history/cluster/node-url.js';
 
 /** The address of this page. `window.location` has these members. */
 export interface PageAddress {
@@ -44,4 +43,16 @@ export class NodeRoutes {
     if (isAccepted || !this.#passedOn.has(id)) return reachableUrl(url, hostname);
     return `${this.folder}/nodes/${encodeURIComponent(id)}`;
   }
+}
+
+const loopback = /^(localhost|127(\.\d{1,3}){3}|\[::1\])$/;
+
+/**
+ * The address of a node for this page. A node that reports `localhost` is on the machine that the
+ * page was loaded from, so use that machine's name.
+ */
+export function reachableUrl(url: string, pageHost: string): string {
+  const parsed = new URL(url);
+  if (loopback.test(parsed.hostname)) parsed.hostname = pageHost;
+  return parsed.origin;
 }

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
-import { type AddressInfo, connect } from 'node:net';
+import { connect, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { ErrorBody, NodeLog, NodeProcess, ProcessList, SupervisorInfo } from '@quorate/contract';
@@ -9,10 +9,9 @@ import type { ClientToken } from '@quorate/http';
 import { io } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { eventually, temporaryFolder } from '../../../../tools/test-kit/index.mjs';
-import { type AtEnd, fakeFleet, startAll } from '../../test/fixtures.js';
+import { fakeFleet, startAll, type AtEnd } from '../../test/fixtures.js';
 import { supervisorInfo } from '../info.js';
-import { asHttpError } from './failures.js';
-import { serve } from './server.js';
+import { asHttpError, serve } from './server.js';
 
 async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: ClientToken = null) {
   const { fleet, data } = await fakeFleet(nodes, atEnd);
@@ -294,7 +293,7 @@ it('reports that a write was not applied when its node accepts no connection', a
   expect(await answer.json()).toMatchObject({ code: 'unreachable', outcome: 'not-applied' });
 });
 
-it('reports an unknown outcome for an action that another one interrupts halfway', async () => {
+it('reports an unknown outcome for an action that another action interrupts halfway', async () => {
   const { fleet } = await supervisor();
   const unknown = { body: { outcome: 'unknown' } };
   const start = fleet.perform('n1', 'start').catch(asHttpError);
@@ -315,7 +314,7 @@ it('passes on the cluster that a request names, with the token that its file has
   expect(await answer.json()).toMatchObject({ cluster: 'c1', authorization: 'Bearer new' });
 });
 
-it('adds its token to requests for a node, unless the page has sent another one', async () => {
+it('adds its token to requests for a node, unless the page has sent its own token', async () => {
   const { url, port, fleet } = await supervisor(1, onTestFinished, 'ours');
   await startAll(fleet);
   const tokenOf = async (headers: Record<string, string>) =>

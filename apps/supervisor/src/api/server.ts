@@ -1,24 +1,35 @@
-import type { SupervisorInfo } from '@quorate/contract';
 import {
-  type ClientToken,
+  AddNode,
+  errorKinds,
+  isErrorCode,
+  maxLogLines,
+  ProcessAction,
+  type NodeLog,
+  type NodeProcess,
+  type ProcessList,
+  type SupervisorInfo,
+} from '@quorate/contract';
+import {
   errorBody,
   HttpError,
   OpenConnections,
   OriginGuard,
   originIn,
   plainValue,
+  toHttpError,
   WebRequest,
+  type ClientToken,
 } from '@quorate/http';
 import Fastify, { type FastifyInstance } from 'fastify';
 import { Server } from 'socket.io';
+import { z } from 'zod';
+import { PlaceId } from '../data/place.js';
 import { SupervisorError } from '../errors.js';
 import { loopback } from '../fleet/ports.js';
-import { asHttpError } from './failures.js';
 import { isForNode, proxyNodes } from './node-proxy.js';
 import type { Nodes } from './nodes.js';
-import { type PageDirs, servePages } from './pages.js';
+import { servePages, type PageDirs } from './pages.js';
 import { Publisher, type PublisherServer } from './publisher.js';
-import { routes } from './routes.js';
 
 export interface ApiInit {
   fleet: Nodes;
@@ -41,6 +52,13 @@ const maxBodyBytes = 16 * 1024;
 /** Milliseconds for clients to read their answers when the supervisor stops. */
 const closeLimitMs = 1000;
 
+const NewNode = AddNode.extend({ id: PlaceId.optional() });
+const LogQuery = z.object({ lines: z.coerce.number().int().min(1).max(maxLogLines).default(200) });
+
+interface OneNode {
+  Params: { id: string };
+}
+
 /** Serves REST, socket.io and the pages until it is closed. */
 export async function serve(init: ApiInit): Promise<FastifyInstance> {
   const app = Fastify({
@@ -59,7 +77,7 @@ export async function serve(init: ApiInit): Promise<FastifyInstance> {
   answerFailures(app, init.failed);
   await proxyNodes(app, init, guard);
   publish(app, guard, init);
-  routes(app, init.fleet, init.info);
+  addRoutes(app, init.fleet, init.info);
   await servePages(app, init.pageDirs);
 
   await app.listen({ port: init.port, host: init.host ?? loopback });
@@ -105,7 +123,7 @@ function publish(app: FastifyInstance, guard: OriginGuard, { fleet, info }: ApiI
   const io: PublisherServer = new Server(app.server, {
     transports: ['websocket'],
     serveClient: false,
-    // The other ones are for nodes.
+    // Other WebSockets are passed on to the nodes.
     destroyUpgrade: false,
     maxHttpBufferSize: maxBodyBytes,
     // The messages contain the nodes' logs, which no foreign page may read. So check them like changes of state.
@@ -122,4 +140,49 @@ function publish(app: FastifyInstance, guard: OriginGuard, { fleet, info }: ApiI
     publisher.close();
     await io.close();
   });
+}
+
+/** The REST API for the node processes of this machine. */
+function addRoutes(app: FastifyInstance, fleet: Nodes, info: SupervisorInfo): void {
+  const list = (): ProcessList => fleet.report();
+  app.get('/api/supervisor', () => info);
+  app.get('/api/processes', list);
+
+  app.post('/api/nodes', async (request, reply): Promise<NodeProcess> => {
+    const { id } = valid(NewNode, request.body ?? {});
+    void reply.code(201);
+    return fleet.add(id);
+  });
+
+  app.get<OneNode>('/api/nodes/:id/log', ({ params, query }): NodeLog => {
+    return fleet.logOf(params.id, valid(LogQuery, query).lines);
+  });
+
+  app.delete<OneNode>('/api/nodes/:id', async ({ params }): Promise<ProcessList> => {
+    await fleet.forget(params.id);
+    return list();
+  });
+
+  app.post<{ Params: { id: string; action: string } }>(
+    '/api/nodes/:id/:action',
+    (request): Promise<NodeProcess> => {
+      const { id, action } = request.params;
+      return fleet.perform(id, valid(ProcessAction, action));
+    },
+  );
+}
+
+function valid<T>(schema: z.ZodType<T>, value: unknown): T {
+  const result = schema.safeParse(value);
+  if (result.success) return result.data;
+  const reasons = result.error.issues.map(({ path, message }) => [...path, message].join(': '));
+  throw new SupervisorError('invalid-argument', reasons.join('; '));
+}
+
+/** Converts any error to the format that all HTTP errors have. */
+export function asHttpError(error: unknown): HttpError {
+  if (!(error instanceof SupervisorError)) return toHttpError(error);
+  // The other codes occur only while the supervisor starts.
+  const code = isErrorCode(error.code) ? error.code : 'internal';
+  return new HttpError(errorKinds[code].status, errorBody(code, error.message, error.details));
 }

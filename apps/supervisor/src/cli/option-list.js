@@ -1,6 +1,6 @@
 // This file is JavaScript without imports, so that `npm start -- --help` can load it before anything is installed.
 
-/** The options of the supervisor, in the form that `parseArgs` takes. `quorate start` offers the same ones. */
+/** The options of the supervisor, in the form that `parseArgs` takes. `quorate start` offers the same options. */
 export const optionList = /** @type {const} */ ({
   nodes: {
     type: 'string',

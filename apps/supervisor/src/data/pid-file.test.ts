@@ -1,4 +1,4 @@
-import { type ChildProcess, fork, spawn } from 'node:child_process';
+import { fork, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,8 +6,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { fakeNode } from '../../test/fixtures.js';
 import { writeJson } from './json-file.js';
-import { endLeftovers, PidFile } from './pid-file.js';
-import { identify, isAlive } from './process-identity.js';
+import { endLeftovers, identify, isAlive, PidFile } from './pid-file.js';
 
 /** A process that runs until it gets a signal. */
 function sleeper(): ChildProcess & { pid: number } {

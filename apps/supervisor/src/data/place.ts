@@ -32,7 +32,7 @@ export function placeAt(n: number, first: { httpPort: number; raftPort: number }
 }
 
 /**
- * The nodes to run: those of the data directory, and new ones up to the requested number.
+ * The nodes to run: the nodes of the data directory, and new nodes up to the requested number.
  * @throws SupervisorError `usage` when the options contradict the data directory
  */
 export function planPlaces(present: readonly Place[], options: ClusterOptions): Place[] {

@@ -19,8 +19,11 @@ const loopback = /^(localhost|127(\.\d{1,3}){3}|\[::1\])$/;
  */
 export class RemoteCluster {
   #nodes: readonly NodeAddress[] = [];
-  /** The node that is reached only at the first address; null if that may be a load balancer's. */
-  #atFirst: string | null = null;
+  /**
+   * The id of the node at the first address, if that node cannot be reached at the address that it publishes. null if it
+   * can, or if different nodes have answered at the first address, as behind a load balancer.
+   */
+  #nodeAtFirstAddress: string | null = null;
   #timer: NodeJS.Timeout | undefined;
   readonly #listeners = new Set<FleetListener>();
 
@@ -52,7 +55,7 @@ export class RemoteCluster {
     const published = members.find((member) => member.id === id)?.url ?? null;
     const direct = published === null ? first : this.#reachable(published);
     const there = direct === first ? null : await statusAt(direct, this.token).catch(() => null);
-    this.#atFirst = there?.id === id && there.clusterId === clusterId ? null : id;
+    this.#nodeAtFirstAddress = there?.id === id && there.clusterId === clusterId ? null : id;
     this.#nodes = this.#addresses(members);
     this.#schedule();
   }
@@ -93,7 +96,9 @@ export class RemoteCluster {
     for (const url of new Set([baseOf(this.first), ...this.#nodes.map((node) => node.url)])) {
       const status = await statusAt(url, this.token).catch(() => null);
       if (status === null) continue;
-      if (url === baseOf(this.first) && status.id !== this.#atFirst) this.#atFirst = null;
+      if (url === baseOf(this.first) && status.id !== this.#nodeAtFirstAddress) {
+        this.#nodeAtFirstAddress = null;
+      }
       const nodes = this.#addresses(status.members);
       if (nodes.length === 0) continue;
       const hasChanged = JSON.stringify(nodes) !== JSON.stringify(this.#nodes);
@@ -105,7 +110,9 @@ export class RemoteCluster {
 
   /** In the order of their ids. */
   #addresses(members: readonly Member[]): NodeAddress[] {
-    const found = new Map(this.#atFirst === null ? [] : [[this.#atFirst, baseOf(this.first)]]);
+    const found = new Map(
+      this.#nodeAtFirstAddress === null ? [] : [[this.#nodeAtFirstAddress, baseOf(this.first)]],
+    );
     for (const member of members) {
       if (member.url === null || found.has(member.id)) continue;
       found.set(member.id, this.#reachable(member.url));
@@ -115,7 +122,7 @@ export class RemoteCluster {
       .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
   }
 
-  /** A node that names `localhost` runs on the same machine as the first one. */
+  /** A node that names `localhost` runs on the machine of the first address. */
   #reachable(reported: string): string {
     const url = new URL(reported);
     if (loopback.test(url.hostname)) url.hostname = this.first.hostname;

@@ -68,7 +68,7 @@ it('reports a node that ended unexpectedly, and does not restart it', async () =
   expect(crashes).toEqual(['n1']);
 });
 
-it('stops all nodes when it closes, also paused ones, and refuses to start any', async () => {
+it('stops all nodes when it closes, also paused nodes, and refuses to start a node afterwards', async () => {
   const { fleet } = await fakeFleet(3);
   await startAll(fleet);
   await fleet.perform('n2', 'pause');
@@ -80,7 +80,7 @@ it('stops all nodes when it closes, also paused ones, and refuses to start any',
   await expect(fleet.perform('n1', 'start')).rejects.toThrow('stopping');
 });
 
-it('refuses an action on an unknown node, and lists the known ones', async () => {
+it('refuses an action on an unknown node, and lists the known nodes', async () => {
   const { fleet } = await fakeFleet(1);
   await expect(fleet.perform('n9', 'kill')).rejects.toThrow("no node 'n9' here; there are n1");
 });

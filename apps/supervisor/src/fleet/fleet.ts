@@ -112,7 +112,7 @@ export class Fleet {
     this.#save();
   }
 
-  /** Stops all nodes, also paused ones. They cannot be started again. */
+  /** Stops all nodes, also paused nodes. They cannot be started again. */
   async close(): Promise<void> {
     this.#closing = true;
     await Promise.all(this.#nodes.map((node) => node.retire()));
@@ -140,7 +140,7 @@ export class Fleet {
     throw new SupervisorError('not-found', `There is no node '${id}' here; there are ${known}.`);
   }
 
-  /** The next free ports. Skips those that another program uses. */
+  /** The next free ports. Skips ports that another program uses. */
   async #freePlace(id: string | undefined): Promise<Place> {
     const first = this.#nodes[0]?.place;
     for (let n = 0; first && n < 2 * maxNodes; n++) {

@@ -28,7 +28,7 @@ it('keeps the last 2,000 lines, and 500 characters of each', () => {
   expect(log.last(1).lines[0]).toHaveLength(500);
 });
 
-it('returns the requested number of last lines, and the number of earlier ones', () => {
+it('returns the requested number of last lines, and the number of earlier lines', () => {
   const log = new LogTail();
   log.take('one\ntwo\nthree\n');
   expect(log.last(2)).toEqual({ lines: ['two', 'three'], earlier: 1 });

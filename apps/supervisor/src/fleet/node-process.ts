@@ -3,7 +3,6 @@ import type { NodeLog, NodeProcess as Description, ProcessState } from '@quorate
 import type { ClientToken } from '@quorate/http';
 import type { Place } from '../data/place.js';
 import { SupervisorError } from '../errors.js';
-import { Conditions } from './conditions.js';
 import { LogTail } from './log-tail.js';
 import { NodeClient } from './node-client.js';
 
@@ -266,5 +265,32 @@ export class NodeProcess {
       `${this.id} is ${this.#state}: it cannot ${action} now.`,
       { retryable: this.#state === 'stopping' },
     );
+  }
+}
+
+/** Lets callers wait until a condition holds, with a timeout. */
+class Conditions {
+  readonly #waiting = new Set<() => void>();
+
+  /** Call this after each change that can affect a condition. */
+  changed(): void {
+    for (const wake of this.#waiting) wake();
+  }
+
+  /** Resolves with true when the condition holds, or with false after the timeout. */
+  until(condition: () => boolean, withinMs: number): Promise<boolean> {
+    if (condition()) return Promise.resolve(true);
+    return new Promise((resolve) => {
+      const settle = (result: boolean) => {
+        clearTimeout(timer);
+        this.#waiting.delete(wake);
+        resolve(result);
+      };
+      const wake = () => {
+        if (condition()) settle(true);
+      };
+      const timer = setTimeout(settle, withinMs, false);
+      this.#waiting.add(wake);
+    });
   }
 }

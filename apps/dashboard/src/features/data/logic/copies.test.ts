@@ -31,7 +31,7 @@ test("copies are compared with the leader's, whatever the others have", () => {
   expect(compared(copy('n2', 3), copy('n1', null))).toBe('extra');
 });
 
-test('without a leader that answers, with the newest', () => {
+test('if the leader does not answer, the copies are compared with the newest copy', () => {
   const failed: Copy = {
     node: 'n1',
     state: 'failed',

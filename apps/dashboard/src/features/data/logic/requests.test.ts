@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { curlOf, requestOf } from './kv-request.js';
-import { reachableUrl } from '../../../history/cluster/node-url.js';
 
 const base = 'http://localhost:8000';
 
@@ -40,13 +39,6 @@ test('the curl command is quoted correctly for any value', () => {
   expect(curlOf(requestOf(base, { verb: 'remove', key: 'k' }))).toBe(
     `curl -X DELETE '${base}/kv/k'`,
   );
-});
-
-test('a node that calls itself localhost is on the machine that the page came from', () => {
-  expect(reachableUrl('http://127.0.0.1:8000', 'localhost')).toBe('http://localhost:8000');
-  expect(reachableUrl('http://localhost:8000/', 'box.lan')).toBe('http://box.lan:8000');
-  expect(reachableUrl('http://[::1]:8000', '127.0.0.1')).toBe('http://127.0.0.1:8000');
-  expect(reachableUrl('http://10.0.0.7:8000', 'localhost')).toBe('http://10.0.0.7:8000');
 });
 
 test('keys with a prefix can be removed', () => {

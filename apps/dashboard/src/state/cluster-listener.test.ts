@@ -2,7 +2,7 @@ import type { NodeStatus } from '@quorate/contract';
 import { expect, test } from 'vitest';
 import { blank, frame, process, status } from '../../test/fixtures.js';
 import { History } from '../history/history.js';
-import { ShownClusters } from './shown-clusters.js';
+import { LostLinks, ShownClusters } from './cluster-listener.js';
 
 const ids = ['n1', 'n2', 'n3'];
 const fresh = (id: string) => status(id, { clusterId: 'fresh' });
@@ -27,7 +27,7 @@ function openPage() {
   return { report, loseAll };
 }
 
-test('the page starts over when the last node of the old cluster has returned in a new one', () => {
+test('the page starts over when the last node of the old cluster has returned in a new cluster', () => {
   const { report, loseAll } = openPage();
   loseAll();
   expect(ids.map(fresh).map(report)).toEqual([false, false, true]);
@@ -43,4 +43,25 @@ test('the page keeps its history when all nodes are empty, and when they continu
 
 test('the page keeps its history of two clusters that have run at the same time', () => {
   expect(ids.map(fresh).some(openPage().report)).toBe(false);
+});
+
+const event = (seq: number) => ({ seq, at: 0, time: 0, type: 'x', text: '' });
+
+test('after a reconnection, a notice counts the new events and the missing events', () => {
+  const lost = new LostLinks();
+  lost.add('n1', { run: 'a', seq: 3 });
+  const batch = { run: 'a', dropped: 2, events: [event(3), event(6), event(7)] };
+  expect(lost.returned('n1', batch)).toEqual({
+    kind: 'returned',
+    node: 'n1',
+    events: 2,
+    missing: 2,
+  });
+  expect(lost.returned('n1', batch)).toBeNull();
+});
+
+test('a restarted node gets no notice about a lost connection', () => {
+  const lost = new LostLinks();
+  lost.add('n1', { run: 'a', seq: 3 });
+  expect(lost.returned('n1', { run: 'b', dropped: 0, events: [event(1)] })).toBeNull();
 });

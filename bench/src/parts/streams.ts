@@ -95,7 +95,7 @@ async function resetsMs(url: string, count: number, keys: number): Promise<numbe
 
 const randomBelow = (limit: number) => Math.floor(Math.random() * limit);
 
-/** Reads only the first and last line of each event, so that the node is measured, and not its readers. */
+/** Parses no JSON, so that the node is measured, and not its readers. */
 class Stream {
   events = 0;
   changes = 0;
@@ -125,6 +125,7 @@ class Stream {
     this.#rest = lines.pop() ?? '';
     for (const line of lines) {
       if (line.startsWith('event: ')) this.#isChange = line === 'event: change';
+      else if (line.startsWith('data: ') && this.#isChange) this.#changed(line);
       else if (line.startsWith('id: ')) this.#completed(Number(line.split(':').at(-1)));
     }
   }
@@ -132,8 +133,11 @@ class Stream {
   #completed(index: number): void {
     this.events++;
     this.index = index;
-    if (!this.#isChange) return;
-    this.changes++;
+  }
+
+  /** Writes that share a log entry arrive in one event. */
+  #changed(data: string): void {
+    this.changes += data.split('"type":"set"').length - 1;
     this.changedAt = performance.now();
   }
 }

@@ -1,3 +1,4 @@
+import { lstatSync, readlinkSync } from 'node:fs';
 import { authorityIn, isIssuedBy, issue } from './authority.js';
 import type { Draft } from './draft.js';
 import { findNode, hostsOf, type Plan, type PlannedNode } from './plan.js';
@@ -9,7 +10,8 @@ import {
   withVariable,
 } from './settings.js';
 
-export interface Change {
+/** The plan of the cluster before and after a run of `init`. */
+export interface PlanUpdate {
   readonly before: Plan;
   readonly after: Plan;
 }
@@ -18,11 +20,11 @@ export function filesOf(id: string): string[] {
   return ['node.env', `${id}.pem`, `${id}.key`, 'ca.pem', 'tokens'];
 }
 
-/** Issues a certificate if `renew` says so, or if the present one does not fit. */
+/** Issues a certificate if `renew` says so, or if the present certificate does not fit. */
 export async function updateCertificate(
   draft: Draft,
   node: PlannedNode,
-  { before, after }: Change,
+  { before, after }: PlanUpdate,
   renew: boolean,
 ): Promise<void> {
   const { id } = node;
@@ -49,7 +51,7 @@ export async function updateCertificate(
 export function updateSettings(
   draft: Draft,
   node: PlannedNode,
-  { before, after }: Change,
+  { before, after }: PlanUpdate,
   setsList: boolean,
 ): string[] {
   const file = `${node.id}/node.env`;
@@ -74,4 +76,12 @@ export function updateSettings(
   }
   draft.write(file, text);
   return warnings;
+}
+
+/** Makes the node's `tokens` a link to the cluster's `tokens`. */
+export function linkTokens(draft: Draft, id: string): void {
+  const name = `${id}/tokens`;
+  const path = draft.pathOf(name);
+  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
+  if (!isLink || readlinkSync(path) !== draft.pathOf('tokens')) draft.link(name, 'tokens');
 }

@@ -32,16 +32,16 @@ interface Keys {
 /** A supervisor and its node processes, with their own ports and data directory. */
 export class Cluster {
   /** HTTP addresses of the nodes. Cached, because the list of processes includes their logs and is large. */
-  private readonly urls = new Map<string, string>();
+  readonly #urls = new Map<string, string>();
 
-  private process: Program;
+  #process: Program;
 
   private constructor(
     private readonly args: readonly string[],
     readonly port: number,
     private readonly dataDir: string,
   ) {
-    this.process = this.spawn(args);
+    this.#process = this.#spawn(args);
   }
 
   static async start(): Promise<Cluster> {
@@ -71,13 +71,13 @@ export class Cluster {
 
   /** Stops the supervisor and all nodes, but keeps their data. */
   async end(): Promise<void> {
-    await this.process.stop();
+    await this.#process.stop();
   }
 
   /** Replaces the cluster by a new one on the same ports, as `npm start -- --fresh` does. */
   async startFresh(): Promise<void> {
     await this.end();
-    this.process = this.spawn([...this.args, '--fresh']);
+    this.#process = this.#spawn([...this.args, '--fresh']);
     await this.until('a leader', () => this.leader());
   }
 
@@ -89,7 +89,7 @@ export class Cluster {
   async processes(): Promise<readonly NodeProcess[]> {
     const response = await fetch(`${this.url}/api/processes`);
     const { processes } = ProcessList.parse(await response.json());
-    for (const { id, url } of processes) this.urls.set(id, url);
+    for (const { id, url } of processes) this.#urls.set(id, url);
     return processes;
   }
 
@@ -100,7 +100,7 @@ export class Cluster {
   }
 
   async urlOf(id: string): Promise<string> {
-    return this.urls.get(id) ?? (await this.node(id)).url;
+    return this.#urls.get(id) ?? (await this.node(id)).url;
   }
 
   /** Requests an action on a node's process from the supervisor. */
@@ -113,7 +113,7 @@ export class Cluster {
   async forget(id: string): Promise<void> {
     const response = await fetch(`${this.url}/api/nodes/${id}`, { method: 'DELETE' });
     if (!response.ok) throw new Error(`could not remove ${id}: ${await response.text()}`);
-    this.urls.delete(id);
+    this.#urls.delete(id);
   }
 
   /** Sends a request to a node. Throws if the answer is an error. */
@@ -160,8 +160,8 @@ export class Cluster {
 
   /** The leader of the highest term if a majority of the voters follows it, otherwise null. */
   async leader(): Promise<string | null> {
-    if (this.urls.size === 0) await this.processes().catch(() => []);
-    const answers = await Promise.all([...this.urls.keys()].map((id) => this.status(id)));
+    if (this.#urls.size === 0) await this.processes().catch(() => []);
+    const answers = await Promise.all([...this.#urls.keys()].map((id) => this.status(id)));
     const statuses = answers.filter((status) => status !== null);
     const term = Math.max(0, ...statuses.map((status) => status.term));
     const leader = statuses.find((status) => status.role === 'leader' && status.term === term);
@@ -184,7 +184,7 @@ export class Cluster {
   }
 
   /** Waits for a condition, and fails at once if the supervisor ends. */
-  readonly until: Program['until'] = (what, condition) => this.process.until(what, condition);
+  readonly until: Program['until'] = (what, condition) => this.#process.until(what, condition);
 
   async get(id: string, key: string): Promise<string | null> {
     const url = await this.urlOf(id);
@@ -212,7 +212,7 @@ export class Cluster {
     return fetch(`${url}/kv/${encodeURIComponent(key)}`, { method: 'PUT', body: value });
   }
 
-  private spawn(args: readonly string[]): Program {
+  #spawn(args: readonly string[]): Program {
     return Program.node([supervisor, ...args], {
       env: { RAFT_ELECTION_MS: electionMs, ...process.env },
     });

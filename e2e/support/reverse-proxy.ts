@@ -11,7 +11,7 @@ export class ReverseProxy {
   /** Paths for which it passes no WebSockets on. */
   refusedSockets: RegExp | null = null;
 
-  private readonly sockets: Duplex[] = [];
+  readonly #sockets: Duplex[] = [];
 
   private constructor(private readonly server: Server) {}
 
@@ -48,7 +48,7 @@ export class ReverseProxy {
     });
     const proxy = new ReverseProxy(server);
     server.on('upgrade', (incoming, socket) => {
-      proxy.sockets.push(socket);
+      proxy.#sockets.push(socket);
       if (isRefused(incoming)) {
         socket.end(`HTTP/1.1 401 Unauthorized\r\nwww-authenticate: ${challenge}\r\n\r\n`);
         return;
@@ -76,7 +76,7 @@ export class ReverseProxy {
   async stop(): Promise<void> {
     this.server.closeAllConnections();
     this.server.close();
-    for (const socket of this.sockets) socket.destroy();
+    for (const socket of this.#sockets) socket.destroy();
     await once(this.server, 'close');
   }
 }

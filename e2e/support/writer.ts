@@ -17,33 +17,33 @@ interface Load {
 /** Writes keys to the nodes in turn until it is stopped, and records the acknowledged writes. */
 export class Writer {
   readonly acknowledged = new Map<string, string>();
-  private running = true;
-  private next = 0;
-  private readonly finished: Promise<unknown>;
+  #running = true;
+  #next = 0;
+  readonly #finished: Promise<unknown>;
 
   constructor(
     private readonly cluster: Cluster,
     private readonly ids: readonly string[],
     private readonly load: Load = {},
   ) {
-    this.finished = this.run();
+    this.#finished = this.#run();
   }
 
   async stop(): Promise<void> {
-    this.running = false;
-    await this.finished;
+    this.#running = false;
+    await this.#finished;
   }
 
-  private async run(): Promise<void> {
+  async #run(): Promise<void> {
     const { concurrency = 1 } = this.load;
     const urls = await Promise.all(this.ids.map((id) => this.cluster.urlOf(id)));
-    await Promise.all(Array.from({ length: concurrency }, () => this.write(urls)));
+    await Promise.all(Array.from({ length: concurrency }, () => this.#write(urls)));
   }
 
-  private async write(urls: readonly string[]): Promise<void> {
+  async #write(urls: readonly string[]): Promise<void> {
     const { timeoutMs = 3_000, pauseMs = 0, keys = Infinity, traced = false } = this.load;
-    while (this.running) {
-      const i = this.next++;
+    while (this.#running) {
+      const i = this.#next++;
       const [key, value] = [`load-${i % keys}`, String(i)];
       const url = `${urls[i % urls.length]}/kv/${key}`;
       const init = {

@@ -30,18 +30,18 @@ export class CallingMember<C extends Calls> {
       true,
     );
     const member = new CallingMember<C>(id, program);
-    member.address = String(await member.nextResult());
+    member.address = String(await member.#nextResult());
     return member;
   }
 
   /** Runs one of the script's functions in the member's process. */
   call<Name extends keyof C>(name: Name, ...argument: Parameters<C[Name]>): ReturnType<C[Name]> {
-    const result = this.nextResult();
+    const result = this.#nextResult();
     this.program.child.send([name, ...argument]);
     return result as ReturnType<C[Name]>;
   }
 
-  private async nextResult(): Promise<unknown> {
+  async #nextResult(): Promise<unknown> {
     const process = this.program.child;
     const settled = new AbortController();
     const { signal } = settled;

@@ -38,7 +38,7 @@ export class NatsCluster extends Cluster<Server> {
     });
     const cluster = new NatsCluster(dir, members);
     await eventually(() =>
-      cluster.withBuckets((buckets) => buckets.create(natsBucket, { replicas: nodes })),
+      cluster.#withBuckets((buckets) => buckets.create(natsBucket, { replicas: nodes })),
     );
     return cluster;
   }
@@ -46,7 +46,7 @@ export class NatsCluster extends Cluster<Server> {
   /** The address of the server that leads the bucket. */
   leaderAddress(): Promise<string> {
     return until('a leader of the NATS bucket', () =>
-      this.withBuckets(async (buckets) => {
+      this.#withBuckets(async (buckets) => {
         const { streamInfo } = await (await buckets.open(natsBucket)).status();
         const leader = this.members.find(({ name }) => name === streamInfo.cluster?.leader);
         return leader?.address;
@@ -55,7 +55,7 @@ export class NatsCluster extends Cluster<Server> {
   }
 
   async writeOnce(): Promise<void> {
-    await this.withBuckets(async (buckets) => (await buckets.open(natsBucket)).put('once', value));
+    await this.#withBuckets(async (buckets) => (await buckets.open(natsBucket)).put('once', value));
   }
 
   override restartKilled(): Promise<void> {
@@ -65,7 +65,7 @@ export class NatsCluster extends Cluster<Server> {
     return Promise.resolve();
   }
 
-  private async withBuckets<T>(use: (buckets: Kvm) => Promise<T>): Promise<T> {
+  async #withBuckets<T>(use: (buckets: Kvm) => Promise<T>): Promise<T> {
     const connection = await connect({ servers: this.members.map(({ address }) => address) });
     try {
       // Without a leader, NATS does not answer at all.

@@ -14,7 +14,7 @@ interface LineStream extends Pick<Writable, 'write' | 'writableLength' | 'once'>
  * accept no output for hours. Lines that exceed the buffer are dropped and counted.
  */
 export class LineOutput {
-  private dropped = 0;
+  #dropped = 0;
 
   /** @param resumed called with the number of dropped lines when the stream accepts output again */
   constructor(
@@ -30,13 +30,13 @@ export class LineOutput {
       this.stream.write(line);
       return;
     }
-    if (this.dropped === 0) this.stream.once('drain', () => this.resume());
-    this.dropped++;
+    if (this.#dropped === 0) this.stream.once('drain', () => this.#resume());
+    this.#dropped++;
   }
 
-  private resume(): void {
-    const { dropped } = this;
-    this.dropped = 0;
+  #resume(): void {
+    const dropped = this.#dropped;
+    this.#dropped = 0;
     this.resumed(dropped);
   }
 }

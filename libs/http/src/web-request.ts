@@ -9,7 +9,8 @@ const socketPath = /^(?:\/nodes\/[^/]+)?\/socket\.io\//;
  * which a server may ignore. So only a WebSocket of socket.io counts as an upgrade here.
  */
 export class WebRequest extends IncomingMessage {
-  private offersUpgrade: unknown;
+  /** Not a `#field`, because the constructor of the base class already sets `upgrade`. */
+  protected offersUpgrade: unknown;
 
   /** Node.js sets this when a client offers any upgrade, and hands the connection over if it reads true. */
   get upgrade(): boolean {

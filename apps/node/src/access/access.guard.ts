@@ -46,7 +46,7 @@ export class AccessGuard implements CanActivate {
     request.token = this.tokens?.inHeader(request.headers.authorization) ?? undefined;
     request.senderAddress = request.ip;
     try {
-      this.checkSender(request, users);
+      this.#checkSender(request, users);
     } catch (error) {
       // Strangers must not be able to fill the log.
       if (request.token !== undefined) this.audit.recordFailure(request, error);
@@ -58,7 +58,7 @@ export class AccessGuard implements CanActivate {
     return true;
   }
 
-  private checkSender(request: FastifyRequest, users: Users): void {
+  #checkSender(request: FastifyRequest, users: Users): void {
     const refusal = this.origins.refusal(
       request,
       isChanging(users) || !safeMethods.has(request.method),

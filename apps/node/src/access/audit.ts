@@ -29,7 +29,7 @@ export class Audit {
   async record<T>(request: FastifyRequest, work: Promise<T>): Promise<T> {
     try {
       const result = await work;
-      this.write(request, describeRequest(request, 200), 'done');
+      this.#write(request, describeRequest(request, 200), 'done');
       return result;
     } catch (error) {
       this.recordFailure(request, error);
@@ -45,7 +45,7 @@ export class Audit {
 
   recordFailure(request: FastifyRequest, error: unknown): void {
     const { status, body } = httpErrorOf(error);
-    this.write(request, describeRequest(request, status), `${status} ${body.code}`);
+    this.#write(request, describeRequest(request, status), `${status} ${body.code}`);
   }
 
   /** Logs a request that has removed several keys. Removing one key is an ordinary write on every route. */
@@ -63,7 +63,7 @@ export class Audit {
         if ('error' in outcome) result = `${outcome.status} ${outcome.error.code}`;
       }
     });
-    if (keys.length > 1) this.write(request, describeRemoval(request, keys), result);
+    if (keys.length > 1) this.#write(request, describeRemoval(request, keys), result);
   }
 
   /** For routes that readers may use too: returns the check for each write, which logs its first refusal. */
@@ -80,7 +80,7 @@ export class Audit {
     };
   }
 
-  private write(request: FastifyRequest, what: string, result: string): void {
+  #write(request: FastifyRequest, what: string, result: string): void {
     const { token, senderAddress, endedOwner } = request;
     this.log.audit({
       who: token?.name ?? 'no token',

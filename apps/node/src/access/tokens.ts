@@ -29,8 +29,8 @@ export class Tokens {
     private readonly log: Log,
     ended: AbortSignal,
   ) {
-    this.read();
-    onFileChange([path], () => this.reload(), ended);
+    this.#read();
+    onFileChange([path], () => this.#reload(), ended);
   }
 
   /** For the comparison with the tokens of another member. Never show it: guesses could be tested against it. */
@@ -75,9 +75,9 @@ export class Tokens {
   }
 
   /** Keeps the present tokens if the file is wrong. */
-  private reload(): void {
+  #reload(): void {
     try {
-      this.read();
+      this.#read();
       this.#isFileInvalid = false;
     } catch (error) {
       this.#isFileInvalid = true;
@@ -88,7 +88,7 @@ export class Tokens {
     for (const listener of this.#listeners) listener();
   }
 
-  private read(): void {
+  #read(): void {
     const file = `QUORATE_TOKENS_FILE='${this.path}'`;
     this.#ignoredLines = [];
     const text = decodeText(readSecretFile('QUORATE_TOKENS_FILE', this.path));

@@ -26,10 +26,10 @@ export class TokenChecks implements OnApplicationBootstrap, OnModuleDestroy {
   ) {}
 
   onApplicationBootstrap(): void {
-    void this.exchange();
+    void this.#exchange();
     if (this.tokens === null) return;
-    this.#timer = setInterval(() => void this.exchange(), INTERVAL_MS).unref();
-    this.tokens.onChange(() => void this.exchange());
+    this.#timer = setInterval(() => void this.#exchange(), INTERVAL_MS).unref();
+    this.tokens.onChange(() => void this.#exchange());
   }
 
   onModuleDestroy(): void {
@@ -44,20 +44,20 @@ export class TokenChecks implements OnApplicationBootstrap, OnModuleDestroy {
     if (this.tokens === null) return {};
     const others = members.filter(({ id }) => id !== self);
     return {
-      tokenChecks: others.map(({ id }) => ({ id, tokens: this.resultOf(id) })),
+      tokenChecks: others.map(({ id }) => ({ id, tokens: this.#resultOf(id) })),
       isTokensFileInvalid: this.tokens.isFileInvalid,
       ignoredTokenLines: this.tokens.ignoredLines,
     };
   }
 
-  private resultOf(id: string): TokenCheck['tokens'] {
+  #resultOf(id: string): TokenCheck['tokens'] {
     const digest = this.#digests.get(id);
     if (digest === undefined) return 'unknown';
     if (digest === NONE) return 'none';
     return digest === this.tokens?.digest ? 'same' : 'different';
   }
 
-  private async exchange(): Promise<void> {
+  async #exchange(): Promise<void> {
     this.#digests = await exchangeDigests(this.open.node, this.tokens?.digest ?? NONE);
   }
 }

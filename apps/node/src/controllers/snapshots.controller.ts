@@ -67,7 +67,7 @@ export class SnapshotsController {
     if (request.method === 'HEAD' && this.raft.node.status.snapshotIndex === 0) {
       throw new HttpError(404, errorBody('snapshot-not-found', 'This node has no snapshot yet.'));
     }
-    await this.sendLatest(request, reply);
+    await this.#sendLatest(request, reply);
   }
 
   /**
@@ -87,16 +87,16 @@ export class SnapshotsController {
   ): Promise<void> {
     await this.raft.node.read(() => undefined, query);
     await withoutIdleTimeout(request, this.raft.node.snapshot());
-    await this.sendLatest(request, reply);
+    await this.#sendLatest(request, reply);
   }
 
   /** If an error occurs while the file is sent, the connection is closed, so that the client notices. */
-  private async sendLatest(request: FastifyRequest, reply: FastifyReply): Promise<void> {
-    this.reserveDownload(reply);
+  async #sendLatest(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+    this.#reserveDownload(reply);
     let description: Promise<Record<string, string>> = Promise.resolve({});
     const pieces = this.raft.node.exportSnapshot({
       chosen: (snapshot, bytes) => {
-        description = this.describe(snapshot, bytes);
+        description = this.#describe(snapshot, bytes);
       },
     });
     // Wait for the first chunk, because an error before it can still be answered normally.
@@ -113,7 +113,7 @@ export class SnapshotsController {
   }
 
   /** @throws HttpError 429 */
-  private reserveDownload(reply: FastifyReply): void {
+  #reserveDownload(reply: FastifyReply): void {
     const memory = this.#downloads < MAX_DOWNLOADS && this.budget.streams.reserve(DOWNLOAD_BYTES);
     if (!memory) throw overloaded;
     this.#downloads++;
@@ -124,7 +124,7 @@ export class SnapshotsController {
   }
 
   /** Headers with the length and the last entry of the snapshot, and the time at which this node stored it. */
-  private async describe(snapshot: SnapshotInfo, bytes: number): Promise<Record<string, string>> {
+  async #describe(snapshot: SnapshotInfo, bytes: number): Promise<Record<string, string>> {
     const time = await savedAt(this.config, snapshot);
     return {
       'content-length': String(bytes),

@@ -28,7 +28,7 @@ export class GuardedIoAdapter extends IoAdapter {
       serveClient: false,
       maxHttpBufferSize: MAX_MESSAGE_BYTES,
       allowRequest: (request, answer) => {
-        const refusal = this.guard.refusal(request, true) ?? this.hold(request.socket);
+        const refusal = this.guard.refusal(request, true) ?? this.#hold(request.socket);
         answer(refusal, refusal === null);
       },
     };
@@ -39,7 +39,7 @@ export class GuardedIoAdapter extends IoAdapter {
   }
 
   /** Returns the reason if there is no room for another lasting connection. */
-  private hold(socket: Socket): string | null {
+  #hold(socket: Socket): string | null {
     if (socket.destroyed || !this.connections.hold(socket)) return tooManyConnections.message;
     socket.once('close', () => this.connections.release(socket));
     return null;

@@ -103,7 +103,7 @@ export class NodeGateway
     }
     this.#viewers.get(socket)?.leave();
     this.#viewers.set(socket, new Viewer(socket, eventsOf(this.open), resume.data));
-    this.#loop ??= this.startUpdates();
+    this.#loop ??= this.#startUpdates();
     if (resume.data.pastMetrics === true) {
       socket.emit('past-metrics', { at: performance.now(), samples: this.#metrics?.samples ?? [] });
     }
@@ -128,12 +128,12 @@ export class NodeGateway
     else viewer.subscribe(new KeySubscription(this.open.store, prefix.data));
   }
 
-  private startUpdates(): PacedLoop {
+  #startUpdates(): PacedLoop {
     // Ends the period without viewers now, so that `past-metrics` contains it.
     this.#metrics?.next(performance.now());
     this.#process.start();
     return new PacedLoop(
-      () => this.log.attempt('updating the dashboards', () => this.sendUpdate()),
+      () => this.log.attempt('updating the dashboards', () => this.#sendUpdate()),
       () => this.open.node.lastEventSeq !== this.#sentSeq,
     );
   }
@@ -142,7 +142,7 @@ export class NodeGateway
    * Sends the volatile status frame first: after a reliable message the socket is busy and would drop the frame.
    * Sending it to the room encodes it only once.
    */
-  private sendUpdate(): void {
+  #sendUpdate(): void {
     const idle = [...this.#viewers].filter(([socket]) => isIdle(socket));
     const now = performance.now();
     this.#sentSeq = this.open.node.lastEventSeq;

@@ -141,7 +141,7 @@ class IncomingBody {
           )
         : this.memory.take(this.copies * piece.length + PIECE_BYTES);
     if (refusal === null) this.#pieces.push(piece);
-    else this.refuse(refusal);
+    else this.#refuse(refusal);
   }
 
   take(): Buffer {
@@ -150,7 +150,7 @@ class IncomingBody {
     return first?.length === this.bytes ? first : Buffer.concat(pieces, this.bytes);
   }
 
-  private refuse({ status, body }: HttpError): void {
+  #refuse({ status, body }: HttpError): void {
     // The client may still be sending the rest of the body.
     this.refusal = new HttpError(status, body, { headers: { connection: 'close' } });
     this.#pieces = [];

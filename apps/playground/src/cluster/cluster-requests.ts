@@ -20,15 +20,15 @@ const isProbe = ({ path }: ClusterRequest) => path === '/health/live';
 
 /** Answers what a page asks of the nodes of a simulation and of their supervisor. */
 export class ClusterRequests {
-  private nodes: NodeRequests | null = null;
+  #nodes: NodeRequests | null = null;
 
   constructor(private readonly simulation: Fleet) {}
 
   /** See `Run`. */
   async prepare(request?: ClusterRequest): Promise<void> {
-    if (this.nodes !== null || (request && (request.node === null || isProbe(request)))) return;
+    if (this.#nodes !== null || (request && (request.node === null || isProbe(request)))) return;
     const { NodeRequests } = await import('./node-requests.js');
-    this.nodes = new NodeRequests((id) => this.simulation.machine(id)?.node ?? null);
+    this.#nodes = new NodeRequests((id) => this.simulation.machine(id)?.node ?? null);
   }
 
   /** See `Run`. */
@@ -36,14 +36,14 @@ export class ClusterRequests {
     const { node } = request;
     if (node === null) return answerSupervisor(this.simulation, request);
     const machine = this.simulation.machine(node);
-    if (!machine?.node || !(await this.isAwake(machine))) return null;
+    if (!machine?.node || !(await this.#isAwake(machine))) return null;
     if (isProbe(request)) return json({ status: 'ok' });
-    if (this.nodes === null) throw new Error('Call prepare() before the first request to a node.');
-    return this.nodes.answer(machine.node, request);
+    if (this.#nodes === null) throw new Error('Call prepare() before the first request to a node.');
+    return this.#nodes.answer(machine.node, request);
   }
 
   /** A paused process answers when it is resumed, if the page still waits then. */
-  private isAwake(machine: Machine): Promise<boolean> {
+  #isAwake(machine: Machine): Promise<boolean> {
     const { timeline } = this.simulation;
     return new Promise((resolve) => {
       machine.lifetime?.enter(() => resolve(true));

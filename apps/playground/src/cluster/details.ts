@@ -10,23 +10,23 @@ const latestEntries = 30;
 
 /** Collects what only a simulation can show to a page. */
 export class DetailCollector {
-  private readonly logEnds = new WeakMap<RunningNode, string>();
-  private readonly entries = new Map<string, LogEntry>();
+  readonly #logEnds = new WeakMap<RunningNode, string>();
+  readonly #entries = new Map<string, LogEntry>();
 
   /** Call this after each event: the only node with an entry may crash at the next one. */
   readLog(id: string, node: RunningNode): void {
     const { last, lastTerm } = node.raft.marks;
     const end = `${last}@${lastTerm}`;
-    if (this.logEnds.get(node) === end) return;
-    this.logEnds.set(node, end);
+    if (this.#logEnds.get(node) === end) return;
+    this.#logEnds.set(node, end);
     for (const entry of logPage(node.raft, { limit: latestEntries }).entries) {
-      this.entries.set(entryKey(id, entry.index, entry.term), entry);
+      this.#entries.set(entryKey(id, entry.index, entry.term), entry);
     }
   }
 
   take(links: Links, machines: readonly Machine[]): Details {
-    const entries = [...this.entries];
-    this.entries.clear();
+    const entries = [...this.#entries];
+    this.#entries.clear();
     return {
       entries,
       electionAt: new Map(machines.map(({ id, electionAt }) => [id, wallTime(electionAt)])),

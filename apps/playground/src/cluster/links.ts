@@ -32,9 +32,9 @@ const lostListedMs = 30;
 
 /** The links between the nodes, on which each message can be seen and dropped. */
 export class Links extends LinkConditions {
-  private readonly flights = new Map<number, Flight>();
-  private arriving: Flight | null = null;
-  private lastId = 0;
+  readonly #flights = new Map<number, Flight>();
+  #arriving: Flight | null = null;
+  #lastId = 0;
 
   /** @param loses asked when a message would arrive */
   constructor(
@@ -48,56 +48,56 @@ export class Links extends LinkConditions {
 
   /** The messages that are in flight, or were lost a moment ago. */
   get messages(): readonly Flight[] {
-    return [...this.flights.values()];
+    return [...this.#flights.values()];
   }
 
   /** Does nothing if the message has arrived. */
   drop(id: number): void {
-    const flight = this.flights.get(id);
-    if (flight?.lostAt === null) this.lose(flight);
+    const flight = this.#flights.get(id);
+    if (flight?.lostAt === null) this.#lose(flight);
   }
 
   /** Lists a message that its sender's transport has discarded, as lost on half of its way. */
   discardedBySender(sent: SentMessage): void {
     const [, delayMs] = this.conditions.delayMs;
-    const { id } = this.list(sent, this.timeline.now + delayMs);
+    const { id } = this.#list(sent, this.timeline.now + delayMs);
     this.timeline.after(delayMs / 2, () => this.drop(id));
   }
 
   /** Lists the message that arrives right now as lost. */
   discardedByReceiver(): void {
-    if (this.arriving !== null) this.lose(this.arriving);
+    if (this.#arriving !== null) this.#lose(this.#arriving);
   }
 
   override carry(from: string, to: string, lane: Lane, arrive: () => void, message: Message): void {
-    const flight = this.list({ from, to, message }, this.arrival(lane));
-    this.timeline.at(flight.arrivesAt, () => this.deliver(flight, arrive));
+    const flight = this.#list({ from, to, message }, this.arrival(lane));
+    this.timeline.at(flight.arrivesAt, () => this.#deliver(flight, arrive));
   }
 
-  private deliver(flight: Flight, arrive: () => void): void {
+  #deliver(flight: Flight, arrive: () => void): void {
     if (!this.passes(flight.from, flight.to) || this.loses(flight)) this.drop(flight.id);
     if (flight.lostAt !== null) return;
-    this.flights.delete(flight.id);
-    this.arriving = flight;
+    this.#flights.delete(flight.id);
+    this.#arriving = flight;
     arrive();
-    this.arriving = null;
+    this.#arriving = null;
   }
 
-  private list(sent: SentMessage, arrivesAt: number): Flight {
+  #list(sent: SentMessage, arrivesAt: number): Flight {
     const flight = {
       ...sent,
-      id: ++this.lastId,
+      id: ++this.#lastId,
       sentAt: this.timeline.now,
       arrivesAt,
       lostAt: null,
     };
-    this.flights.set(flight.id, flight);
+    this.#flights.set(flight.id, flight);
     return flight;
   }
 
-  private lose(flight: Flight): void {
+  #lose(flight: Flight): void {
     flight.lostAt = this.timeline.now;
-    this.flights.set(flight.id, flight);
-    this.timeline.after(lostListedMs, () => this.flights.delete(flight.id));
+    this.#flights.set(flight.id, flight);
+    this.timeline.after(lostListedMs, () => this.#flights.delete(flight.id));
   }
 }

@@ -34,9 +34,9 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
   initialMembers: readonly InitialMember[] = [];
   /** The length of each election timer that starts from now on; null for a random length. */
   electionTimeoutMs: number | null = null;
-  private isStopping = false;
-  private exitSignal: string | null = null;
-  private clock: ClockError = noClockError;
+  #isStopping = false;
+  #exitSignal: string | null = null;
+  #clock: ClockError = noClockError;
 
   /** @param position 0 for the first machine of the simulation */
   constructor(
@@ -62,7 +62,7 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
   get electionAt(): number | null {
     const leftMs = this.node?.raft.status.electionInMs ?? null;
     if (leftMs === null || this.isPaused) return null;
-    return this.timeline.now + leftMs / this.clock.rate;
+    return this.timeline.now + leftMs / this.#clock.rate;
   }
 
   /** Lets the running election timer end after this time, unless the node resets it before. */
@@ -74,10 +74,11 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
   }
 
   describe(): NodeProcess {
-    const { httpPort, starts, exitSignal, isUp } = this;
+    const { httpPort, starts, isUp } = this;
+    const exitSignal = this.#exitSignal;
     return {
       ...describeProcess(this, exitSignal),
-      ...(this.isStopping && { state: 'stopping' }),
+      ...(this.#isStopping && { state: 'stopping' }),
       pid: isUp ? httpPort : null,
       httpPort,
       exitCode: isUp || exitSignal !== null || starts === 0 ? null : 0,
@@ -93,8 +94,8 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
     await new Promise<void>((resolve, reject) => {
       this.launch({
         open: (lifetime, transport) => {
-          lifetime.drift(this.clock.rate);
-          lifetime.setWall(this.clock.aheadMs);
+          lifetime.drift(this.#clock.rate);
+          lifetime.setWall(this.#clock.aheadMs);
           return openNode(
             { ...parts, run: `${id}.${this.starts}`, lifetime, transport },
             simulation,
@@ -115,30 +116,30 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
     this.resume();
     if (this.lifetime !== lifetime) return;
     if (node !== null) {
-      this.isStopping = true;
+      this.#isStopping = true;
       await node.raft.close();
     }
-    if (this.lifetime === lifetime) this.end('kill', null);
+    if (this.lifetime === lifetime) this.#end('kill', null);
   }
 
   kill(): void {
-    this.end('kill', 'killed');
+    this.#end('kill', 'killed');
   }
 
   /** Ends the process. Writes without a sync may be lost. */
   cutPower(): void {
-    this.end('power-loss', 'power cut');
+    this.#end('power-loss', 'power cut');
   }
 
   /** Applies to this process and to later processes. */
   setClock(clock: ClockError): void {
     this.lifetime?.drift(clock.rate);
-    this.lifetime?.setWall(clock.aheadMs - this.clock.aheadMs);
-    this.clock = clock;
+    this.lifetime?.setWall(clock.aheadMs - this.#clock.aheadMs);
+    this.#clock = clock;
   }
 
   override pause(): void {
-    if (this.node !== null && !this.isStopping) super.pause();
+    if (this.node !== null && !this.#isStopping) super.pause();
   }
 
   async restart(): Promise<void> {
@@ -156,10 +157,10 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
     this.cutPower();
   }
 
-  private end(kind: CrashKind, signal: string | null): void {
+  #end(kind: CrashKind, signal: string | null): void {
     if (!this.isUp) return;
     this.endProcess(kind);
-    this.isStopping = false;
-    this.exitSignal = signal;
+    this.#isStopping = false;
+    this.#exitSignal = signal;
   }
 }

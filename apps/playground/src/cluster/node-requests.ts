@@ -8,7 +8,7 @@ import type { RunningNode } from './running-node.js';
 
 /** Passes the requests of a dashboard to the router of a node. */
 export class NodeRequests {
-  private readonly services = new WeakMap<RunningNode, Services>();
+  readonly #services = new WeakMap<RunningNode, Services>();
 
   /** @param nodeOf finds a running node by its id */
   constructor(private readonly nodeOf: (id: string) => RunningNode | null) {}
@@ -18,26 +18,26 @@ export class NodeRequests {
     const [path = ''] = request.path.split('?', 1);
     const query = parseQuery(request.path.slice(path.length + 1));
     // There are no tokens. A replay cannot know when a client has left, so there is no signal either.
-    const sender = { caller: undefined, askLeader: this.askLeader };
-    const answer = await route(this.servicesOf(node), { ...request, path, query }, sender);
+    const sender = { caller: undefined, askLeader: this.#askLeader };
+    const answer = await route(this.#servicesOf(node), { ...request, path, query }, sender);
     if ('body' in answer) return answer;
     const { status, headers, body } = json(answer.json, answer.status);
     return { status, headers: { ...headers, ...answer.headers }, body };
   }
 
-  private readonly askLeader = (refusal: RaftError, query: TransferQuery): Promise<NodeStatus> => {
+  readonly #askLeader = (refusal: RaftError, query: TransferQuery): Promise<NodeStatus> => {
     const leader = refusal.leader && this.nodeOf(refusal.leader.id);
     if (leader === null) throw refusal;
-    const { leadership } = this.servicesOf(leader);
+    const { leadership } = this.#servicesOf(leader);
     return leadership.transfer({ ...query, forward: false }, (again) => Promise.reject(again));
   };
 
   /** The first request to a node creates its services, which does not change the run. */
-  private servicesOf(node: RunningNode): Services {
+  #servicesOf(node: RunningNode): Services {
     const { raft, store, trace, faults } = node;
     const host = { trace, faults, timing: raft.status.timing, status: () => node.status };
-    const services = this.services.get(node) ?? createServices(raft, store, host);
-    this.services.set(node, services);
+    const services = this.#services.get(node) ?? createServices(raft, store, host);
+    this.#services.set(node, services);
     return services;
   }
 }

@@ -16,10 +16,10 @@ type Send = (name: string, message: unknown) => void;
 
 /** Sends the state of a running node to a page, like the WebSocket gateway of a node. */
 export class NodeSocket {
-  private readonly frames: StatusFrames;
-  private readonly metrics: MetricsSampler;
-  private viewer: Viewer | null = null;
-  private watch: Watch | undefined;
+  readonly #frames: StatusFrames;
+  readonly #metrics: MetricsSampler;
+  #viewer: Viewer | null = null;
+  #watch: Watch | undefined;
 
   constructor(
     readonly node: WatchedNode,
@@ -27,23 +27,24 @@ export class NodeSocket {
   ) {
     const { run, raft } = node;
     // All nodes share the clock of the simulation.
-    this.frames = new StatusFrames(run, { machine: 'simulation', origin: 0 });
+    this.#frames = new StatusFrames(run, { machine: 'simulation', origin: 0 });
     const read = () => ({ ...raft.metrics(), store: storeMetrics(node.store, node.watches) });
-    this.metrics = new MetricsSampler(run, read, noProcess, performance.now());
+    this.#metrics = new MetricsSampler(run, read, noProcess, performance.now());
   }
 
   /** Whether the page has asked for the state of the node. */
   get isWatching(): boolean {
-    return this.viewer !== null;
+    return this.#viewer !== null;
   }
 
   /** Makes the next update contain the status, although nothing may have changed. */
   renew(): void {
-    this.frames.renew();
+    this.#frames.renew();
   }
 
   heard(name: string, message: unknown): void {
-    const { node, viewer, send } = this;
+    const { node, send } = this;
+    const viewer = this.#viewer;
     const { run, raft, trace } = node;
     if (name === 'resume') {
       const source = {
@@ -53,30 +54,30 @@ export class NodeSocket {
         },
         after: (seq: number, limit: number) => inTrueTime(eventBatch(raft, run, seq, limit)),
       };
-      this.viewer = new Viewer({ emit: send }, source, message as Resume);
+      this.#viewer = new Viewer({ emit: send }, source, message as Resume);
     } else if (name === 'trace') viewer?.follow(message === true ? trace.open() : null);
-    else if (name === 'watch') this.openWatch(message as string);
+    else if (name === 'watch') this.#openWatch(message as string);
   }
 
   /** Sends what is new. */
   update(): void {
-    if (this.watch) this.node.watches?.tick();
-    if (this.viewer === null) return;
+    if (this.#watch) this.node.watches?.tick();
+    if (this.#viewer === null) return;
     const now = performance.now();
     const { status } = this.node;
-    const frame = this.frames.next(now, status);
+    const frame = this.#frames.next(now, status);
     if (frame !== null) this.send('status', frame);
-    const metrics = this.metrics.next(now);
-    this.viewer.send({ now, appliedIndex: status.appliedIndex, metrics });
+    const metrics = this.#metrics.next(now);
+    this.#viewer.send({ now, appliedIndex: status.appliedIndex, metrics });
   }
 
   close(): void {
-    this.viewer?.leave();
-    this.watch?.close();
+    this.#viewer?.leave();
+    this.#watch?.close();
   }
 
   /** Sends the body of `GET /watch`. Unlike a real node, it makes no linearizable read first: that would change the run. */
-  private openWatch(path: string): void {
+  #openWatch(path: string): void {
     const { watches, status } = this.node;
     const request = watchRequest(queryIn({ path }, WatchQuery));
     const write = (text: string) => {
@@ -84,7 +85,7 @@ export class NodeSocket {
       return true;
     };
     const end = () => this.send('disconnect', 'transport close');
-    this.watch = watches?.open({ ...request, clusterId: status.clusterId ?? '' }, { write, end });
+    this.#watch = watches?.open({ ...request, clusterId: status.clusterId ?? '' }, { write, end });
   }
 }
 

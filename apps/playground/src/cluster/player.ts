@@ -28,21 +28,21 @@ const fullyWatchedMs = 3_000;
 
 /** Runs one simulation after another, and lets the page control their time. */
 export class Player {
-  private inbox: ToWorker[] = [];
-  private outbox: FromWorker[] = [];
-  private current: Run = new Simulation({ seed: 0 });
-  private server = new Server(this.current, (message) => this.outbox.push(message));
-  private number = 0;
-  private speed = 0;
-  private replaying = false;
-  private lastStep: readonly NodeChange[] | null = null;
-  private wake: () => void = () => undefined;
+  #inbox: ToWorker[] = [];
+  #outbox: FromWorker[] = [];
+  #current: Run = new Simulation({ seed: 0 });
+  #server = new Server(this.#current, (message) => this.#outbox.push(message));
+  #number = 0;
+  #speed = 0;
+  #replaying = false;
+  #lastStep: readonly NodeChange[] | null = null;
+  #wake: () => void = () => undefined;
 
   constructor(private readonly report: (report: Report) => void) {}
 
   receive(message: ToWorker): void {
-    this.inbox.push(message);
-    this.wake();
+    this.#inbox.push(message);
+    this.#wake();
   }
 
   /** Never ends. */
@@ -50,156 +50,162 @@ export class Player {
     let before = realNow();
     let updatedAt = 0;
     for (;;) {
-      for (let next = this.inbox.shift(); next !== undefined; next = this.inbox.shift()) {
-        await this.handle(next);
+      for (let next = this.#inbox.shift(); next !== undefined; next = this.#inbox.shift()) {
+        await this.#handle(next);
       }
       const now = realNow();
-      const elapsed = Math.min(now - before, maxCatchUpMs) * this.speed;
+      const elapsed = Math.min(now - before, maxCatchUpMs) * this.#speed;
       before = now;
-      if (elapsed > 0) await this.runFor(elapsed);
-      if (this.speed === 0 || now - updatedAt >= updateMs) {
-        this.server.update();
+      if (elapsed > 0) await this.#runFor(elapsed);
+      if (this.#speed === 0 || now - updatedAt >= updateMs) {
+        this.#server.update();
         updatedAt = now;
       }
-      this.post();
-      await this.rest(frameMs - (realNow() - now));
-      if (this.speed === 0) before = realNow();
+      this.#post();
+      await this.#rest(frameMs - (realNow() - now));
+      if (this.#speed === 0) before = realNow();
     }
   }
 
   /** Resolves at the next message, or after this time if the cluster runs. */
-  private async rest(ms: number): Promise<void> {
-    if (this.inbox.length > 0) return;
-    const woken = new Promise<void>((resolve) => (this.wake = resolve));
-    await (this.speed === 0 ? woken : Promise.race([woken, sleep(ms)]));
+  async #rest(ms: number): Promise<void> {
+    if (this.#inbox.length > 0) return;
+    const woken = new Promise<void>((resolve) => (this.#wake = resolve));
+    await (this.#speed === 0 ? woken : Promise.race([woken, sleep(ms)]));
   }
 
-  private async handle(message: ToWorker): Promise<void> {
+  async #handle(message: ToWorker): Promise<void> {
     switch (message.type) {
       case 'open':
-        return this.open(message);
+        return this.#open(message);
       case 'request':
-        return this.answer(message.id, message.request);
+        return this.#answer(message.id, message.request);
       case 'intervene':
-        return this.perform(message.action, () => this.current.intervene(message.action));
+        return this.#perform(message.action, () => this.#current.intervene(message.action));
       case 'connect':
-        this.server.connect(message.socket, message.node);
+        this.#server.connect(message.socket, message.node);
         return;
       case 'emit':
-        this.server.heard(message.socket, message.name, message.message);
+        this.#server.heard(message.socket, message.name, message.message);
         return;
       case 'close':
-        this.server.close(message.socket);
+        this.#server.close(message.socket);
         return;
       case 'speed':
-        this.setSpeed(message.speed);
+        this.#setSpeed(message.speed);
         return;
       case 'skip':
-        return this.replayTo({ actions: [], until: 0, step: this.current.progress?.step });
+        return this.#replayTo({ actions: [], until: 0, step: this.#current.progress?.step });
       case 'step':
-        this.setSpeed(0);
-        this.lastStep = await step(this.current);
-        this.server.updateAll();
+        this.#setSpeed(0);
+        this.#lastStep = await step(this.#current);
+        this.#server.updateAll();
         return;
     }
   }
 
-  private async answer(id: number, request: ClusterRequest): Promise<void> {
-    const { server, outbox } = this;
-    await this.current.prepare?.(request);
+  async #answer(id: number, request: ClusterRequest): Promise<void> {
+    const server = this.#server;
+    const outbox = this.#outbox;
+    await this.#current.prepare?.(request);
     const ask = () => {
       void server.answer(request).then((answer) => outbox.push({ type: 'answer', id, answer }));
     };
-    if (!onlyObserves(request)) return this.perform({ type: 'request', request }, ask);
+    if (!onlyObserves(request)) return this.#perform({ type: 'request', request }, ask);
     ask();
     await nextTask();
   }
 
   /** Records an action. Runs its immediate results too, so that a replay has the same order of events. */
-  private async perform(action: Action, begin: () => void): Promise<void> {
-    const { now } = this.current.timeline;
+  async #perform(action: Action, begin: () => void): Promise<void> {
+    const { now } = this.#current.timeline;
     // A node that is paused now could not report its latest state any more.
-    this.server.update();
-    this.outbox.push({ type: 'recorded', action: { ...action, at: now } });
-    this.lastStep = null;
+    this.#server.update();
+    this.#outbox.push({ type: 'recorded', action: { ...action, at: now } });
+    this.#lastStep = null;
     begin();
-    await this.current.runUntil(now);
-    this.server.update();
+    await this.#current.runUntil(now);
+    this.#server.update();
   }
 
   /** Stops time where a safety rule breaks, unless a script sets the speed. */
-  private async runFor(ms: number): Promise<void> {
-    const { current } = this;
+  async #runFor(ms: number): Promise<void> {
+    const current = this.#current;
     const { speed } = current;
     const known = current.violations.length;
     const hasBroken = () => current.violations.length > known;
     await current.runUntil(current.timeline.now + ms, hasBroken);
     if (current.speed === undefined) {
-      if (current.isOver || hasBroken()) this.setSpeed(0);
-    } else if (current.speed !== speed || current.speed === 0) this.setSpeed(current.speed);
+      if (current.isOver || hasBroken()) this.#setSpeed(0);
+    } else if (current.speed !== speed || current.speed === 0) this.#setSpeed(current.speed);
   }
 
-  private setSpeed(speed: number): void {
-    this.speed = speed;
-    this.lastStep = null;
-    this.server.updateAll();
+  #setSpeed(speed: number): void {
+    this.#speed = speed;
+    this.#lastStep = null;
+    this.#server.updateAll();
   }
 
-  private async open({ run, moment }: Extract<ToWorker, { type: 'open' }>): Promise<void> {
-    this.outbox = [];
-    this.number = run;
-    this.current = await createRun(moment, nextTask);
-    simulateGlobals(this.current);
-    const { current, outbox } = this;
-    this.server = new Server(current, (message) => outbox.push(message));
-    this.setSpeed(0);
-    this.replaying = true;
+  async #open({ run, moment }: Extract<ToWorker, { type: 'open' }>): Promise<void> {
+    this.#outbox = [];
+    this.#number = run;
+    this.#current = await createRun(moment, nextTask);
+    simulateGlobals(this.#current);
+    const current = this.#current;
+    const outbox = this.#outbox;
+    this.#server = new Server(current, (message) => outbox.push(message));
+    this.#setSpeed(0);
+    this.#replaying = true;
     await current.begin();
-    await this.untilWatched();
-    await this.replayTo(moment);
+    await this.#untilWatched();
+    await this.#replayTo(moment);
   }
 
-  private async replayTo(moment: Parameters<typeof replay>[1]): Promise<void> {
-    const { current } = this;
+  async #replayTo(moment: Parameters<typeof replay>[1]): Promise<void> {
+    const current = this.#current;
     for await (const now of replay(current, moment, updateMs)) {
-      if (this.isReplaced) break;
-      await this.serveObservers();
-      if (moment.until - now < fullyWatchedMs) await this.untilWatched();
+      if (this.#isReplaced) break;
+      await this.#serveObservers();
+      if (moment.until - now < fullyWatchedMs) await this.#untilWatched();
     }
-    this.replaying = false;
-    this.setSpeed(0);
+    this.#replaying = false;
+    this.#setSpeed(0);
   }
 
   /** Otherwise the page would miss the first messages of a node. */
-  private async untilWatched(): Promise<void> {
+  async #untilWatched(): Promise<void> {
     const deadline = realNow() + watchedWithinMs;
-    while (!this.server.isWatched && !this.isReplaced && realNow() < deadline) {
-      await this.serveObservers();
+    while (!this.#server.isWatched && !this.#isReplaced && realNow() < deadline) {
+      await this.#serveObservers();
       await sleep(frameMs);
     }
   }
 
   /** Whether the page has opened another run meanwhile. */
-  private get isReplaced(): boolean {
-    return this.inbox.some(({ type }) => type === 'open');
+  get #isReplaced(): boolean {
+    return this.#inbox.some(({ type }) => type === 'open');
   }
 
   /** During a replay the page can only watch. Its other messages wait. */
-  private async serveObservers(): Promise<void> {
+  async #serveObservers(): Promise<void> {
     const others: ToWorker[] = [];
-    for (const message of this.inbox.splice(0)) {
+    for (const message of this.#inbox.splice(0)) {
       // What follows an `open` is for the next run.
       const isForNext = others.some(({ type }) => type === 'open');
-      if (isObserving(message) && !isForNext) await this.handle(message);
+      if (isObserving(message) && !isForNext) await this.#handle(message);
       else others.push(message);
     }
-    this.inbox.unshift(...others);
-    this.server.update();
-    this.post();
+    this.#inbox.unshift(...others);
+    this.#server.update();
+    this.#post();
   }
 
-  private post(): void {
-    const { number: run, speed, replaying, lastStep, current } = this;
+  #post(): void {
+    const run = this.#number;
+    const speed = this.#speed;
+    const replaying = this.#replaying;
+    const lastStep = this.#lastStep;
+    const current = this.#current;
     this.report({
       run,
       elapsedMs: current.timeline.now,
@@ -209,7 +215,7 @@ export class Player {
       progress: current.progress ?? null,
       violations: current.violations,
       details: current.takeDetails(),
-      messages: this.outbox.splice(0),
+      messages: this.#outbox.splice(0),
     });
   }
 }

@@ -47,12 +47,12 @@ export class Simulation implements Run, Surroundings, Fleet {
   readonly events: NodeEvent[] = [];
   /** Asked when a message would arrive. */
   loses: MessageFilter | null = null;
-  private readonly requests = new ClusterRequests(this);
-  private readonly lastEventSeq = new WeakMap<RunningNode, number>();
-  private readonly details = new DetailCollector();
-  private all: readonly Machine[] = [];
-  private groups: readonly (readonly string[])[] = [];
-  private machinesAdded = 0;
+  readonly #requests = new ClusterRequests(this);
+  readonly #lastEventSeq = new WeakMap<RunningNode, number>();
+  readonly #details = new DetailCollector();
+  #all: readonly Machine[] = [];
+  #groups: readonly (readonly string[])[] = [];
+  #machinesAdded = 0;
 
   /** @param settled see `Timeline` */
   constructor(
@@ -84,7 +84,7 @@ export class Simulation implements Run, Surroundings, Fleet {
   }
 
   get machines(): readonly Machine[] {
-    return this.all;
+    return this.#all;
   }
 
   get violations(): readonly SafetyViolation[] {
@@ -95,7 +95,7 @@ export class Simulation implements Run, Surroundings, Fleet {
   }
 
   machine(id: string): Machine | undefined {
-    return this.all.find((machine) => machine.id === id);
+    return this.#all.find((machine) => machine.id === id);
   }
 
   async begin(): Promise<void> {
@@ -104,24 +104,24 @@ export class Simulation implements Run, Surroundings, Fleet {
       const broken = coreFaults.find(({ name }) => name === this.setup.fault);
       if (broken) this.createCore = broken.createCore;
     }
-    for (const machine of this.all) void machine.start();
-    await this.runUntil(Infinity, () => this.all.every(({ node }) => node !== null));
+    for (const machine of this.#all) void machine.start();
+    await this.runUntil(Infinity, () => this.#all.every(({ node }) => node !== null));
   }
 
   add(): Machine {
-    const machine = new Machine(this, this.machinesAdded++);
-    this.all = [...this.all, machine];
+    const machine = new Machine(this, this.#machinesAdded++);
+    this.#all = [...this.#all, machine];
     return machine;
   }
 
   remove(machine: Machine): void {
-    this.all = this.all.filter((other) => other !== machine);
+    this.#all = this.#all.filter((other) => other !== machine);
   }
 
   /** Cuts all links between the groups until `heal`, also across restarts. Nodes that are not named form one more group. */
   partition(groups: readonly (readonly string[])[]): void {
-    this.groups = groups;
-    for (const machine of this.all) {
+    this.#groups = groups;
+    for (const machine of this.#all) {
       machine.node?.faults.healAll();
       this.cutLinksOf(machine);
     }
@@ -132,8 +132,8 @@ export class Simulation implements Run, Surroundings, Fleet {
   }
 
   cutLinksOf({ id, node }: Machine): void {
-    const groupOf = (member: string) => this.groups.find((group) => group.includes(member));
-    for (const { id: peer } of this.all) {
+    const groupOf = (member: string) => this.#groups.find((group) => group.includes(member));
+    for (const { id: peer } of this.#all) {
       if (groupOf(peer) === groupOf(id)) continue;
       const cut = { peer, direction: 'both', effect: { type: 'cut' } } as const;
       node?.faults.inject({ ...cut, owner: 'the playground', ttlMs: longestFaultMs });
@@ -145,19 +145,19 @@ export class Simulation implements Run, Surroundings, Fleet {
     const { timeline } = this;
     timeline.expectPromises();
     await timeline.runUntil(time, () => {
-      for (const machine of this.all) this.observe(machine);
+      for (const machine of this.#all) this.#observe(machine);
       return timeline.nextAt !== timeline.now && isOver();
     });
   }
 
   prepare(request?: ClusterRequest): Promise<void> {
-    return this.requests.prepare(request);
+    return this.#requests.prepare(request);
   }
 
   answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
     // Otherwise the next restart would bring back a partition that the visitor has healed.
-    if (request.method === 'DELETE' && request.path.startsWith('/faults')) this.groups = [];
-    return this.requests.answer(request);
+    if (request.method === 'DELETE' && request.path.startsWith('/faults')) this.#groups = [];
+    return this.#requests.answer(request);
   }
 
   intervene(action: Intervention): void {
@@ -166,15 +166,15 @@ export class Simulation implements Run, Surroundings, Fleet {
   }
 
   takeDetails(): Details {
-    return this.details.take(this.links, this.all);
+    return this.#details.take(this.links, this.#all);
   }
 
-  private observe({ id, node }: Machine): void {
+  #observe({ id, node }: Machine): void {
     if (node === null) return;
-    this.details.readLog(id, node);
-    const seq = this.lastEventSeq.get(node) ?? 0;
+    this.#details.readLog(id, node);
+    const seq = this.#lastEventSeq.get(node) ?? 0;
     if (seq === node.raft.lastEventSeq) return;
-    this.lastEventSeq.set(node, node.raft.lastEventSeq);
+    this.#lastEventSeq.set(node, node.raft.lastEventSeq);
     for (const event of node.raft.eventsAfter(seq).events) {
       this.events.push({ ...event, node: id, at: this.timeline.now });
       renewLongestFault(node, event);

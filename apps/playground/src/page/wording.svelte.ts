@@ -5,15 +5,15 @@ export class Wording {
   #words = $state.raw<Words>(english);
 
   constructor(private readonly root: HTMLElement) {
-    new MutationObserver(() => void this.read()).observe(root, { attributeFilter: ['lang'] });
-    void this.read();
+    new MutationObserver(() => void this.#read()).observe(root, { attributeFilter: ['lang'] });
+    void this.#read();
   }
 
   get words(): Words {
     return this.#words;
   }
 
-  private async read(): Promise<void> {
+  async #read(): Promise<void> {
     const { lang } = this.root;
     const words = lang === 'de' ? (await import('./words-de.js')).german : english;
     if (this.root.lang === lang) this.#words = words;

@@ -14,11 +14,11 @@ type Hear = (message: never) => void;
 export class WorkerBackend implements Backend {
   readonly isSimulated = true;
   readonly lagMs = 0;
-  private time = startTime;
-  private rate = 1;
-  private lastId = 0;
-  private readonly waiting = new Map<number, (answer: ClusterAnswer | null) => void>();
-  private readonly sockets = new Map<number, WorkerSocket>();
+  #time = startTime;
+  #rate = 1;
+  #lastId = 0;
+  readonly #waiting = new Map<number, (answer: ClusterAnswer | null) => void>();
+  readonly #sockets = new Map<number, WorkerSocket>();
 
   /**
    * @param send sends a message to the worker
@@ -31,21 +31,21 @@ export class WorkerBackend implements Backend {
 
   /** Handles a report of the worker. */
   receive({ elapsedMs, speed, messages }: Report): void {
-    this.time = startTime + elapsedMs;
-    this.rate = speed;
-    for (const message of messages) this.hear(message);
+    this.#time = startTime + elapsedMs;
+    this.#rate = speed;
+    for (const message of messages) this.#hear(message);
   }
 
   now(): number {
-    return this.time;
+    return this.#time;
   }
 
   get speed(): number {
-    return this.rate;
+    return this.#rate;
   }
 
   async fetch(url: string, { method = 'GET', headers, body }: RequestInit): Promise<Response> {
-    const id = ++this.lastId;
+    const id = ++this.#lastId;
     const { path, node } = addressOf(url);
     if (path.startsWith('/watch?')) return watchResponse(this.socket(url), path);
     const request = {
@@ -57,7 +57,7 @@ export class WorkerBackend implements Backend {
       body: (body ?? null) as string | Uint8Array | null,
     };
     const answer = await new Promise<ClusterAnswer | null>((resolve) => {
-      this.waiting.set(id, resolve);
+      this.#waiting.set(id, resolve);
       this.send({ type: 'request', id, request });
     });
     if (answer === null) throw new TypeError('nothing answers there');
@@ -66,21 +66,21 @@ export class WorkerBackend implements Backend {
   }
 
   socket(url: string): BackendSocket {
-    const id = ++this.lastId;
+    const id = ++this.#lastId;
     const { node } = addressOf(url);
-    const socket = new WorkerSocket(id, node, this.send, () => this.sockets.delete(id));
-    this.sockets.set(id, socket);
+    const socket = new WorkerSocket(id, node, this.send, () => this.#sockets.delete(id));
+    this.#sockets.set(id, socket);
     return socket;
   }
 
-  private hear(message: FromWorker): void {
+  #hear(message: FromWorker): void {
     switch (message.type) {
       case 'answer':
-        this.waiting.get(message.id)?.(message.answer);
-        this.waiting.delete(message.id);
+        this.#waiting.get(message.id)?.(message.answer);
+        this.#waiting.delete(message.id);
         return;
       case 'heard':
-        return this.sockets.get(message.socket)?.hear(message.name, message.message);
+        return this.#sockets.get(message.socket)?.hear(message.name, message.message);
       case 'recorded':
         return this.record(message.action);
     }
@@ -96,7 +96,7 @@ function addressOf(url: string): { readonly node: string | null; readonly path: 
 }
 
 class WorkerSocket implements BackendSocket {
-  private readonly listeners = new Map<string, Hear>();
+  readonly #listeners = new Map<string, Hear>();
 
   /** @param node null for the supervisor */
   constructor(
@@ -120,11 +120,11 @@ class WorkerSocket implements BackendSocket {
   }
 
   on(name: string, hear: Hear): void {
-    this.listeners.set(name, hear);
+    this.#listeners.set(name, hear);
   }
 
   hear(name: string, message: unknown): void {
-    this.listeners.get(name)?.(message as never);
+    this.#listeners.get(name)?.(message as never);
   }
 }
 

@@ -47,9 +47,9 @@ export class ScriptedSimulation extends Simulation {
   readonly replies = new Map<string, Reply>();
   /** Whether the time of the latest `wait` move has passed. */
   hasWaited = false;
-  private moves: Move[] = [];
-  private eventsBeforeStep = 0;
-  private deadline = Infinity;
+  #moves: Move[] = [];
+  #eventsBeforeStep = 0;
+  #deadline = Infinity;
 
   /** @param settled see `Timeline` */
   constructor(
@@ -62,11 +62,11 @@ export class ScriptedSimulation extends Simulation {
   /** The speed at which the script wants to be watched now; undefined after it was left. */
   get speed(): number | undefined {
     if (this.progress.state === 'left') return undefined;
-    return this.moves.find((move) => 'until' in move)?.speed ?? 0;
+    return this.#moves.find((move) => 'until' in move)?.speed ?? 0;
   }
 
   get eventsOfStep(): readonly NodeEvent[] {
-    return this.events.slice(this.eventsBeforeStep);
+    return this.events.slice(this.#eventsBeforeStep);
   }
 
   /** undefined while the node is down. */
@@ -108,12 +108,12 @@ export class ScriptedSimulation extends Simulation {
 
   /** After a visitor has changed the cluster, the texts of the script may be wrong. So that ends it. */
   override answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
-    if (!onlyObserves(request)) this.leave();
+    if (!onlyObserves(request)) this.#leave();
     return super.answer(request);
   }
 
   override intervene(action: Intervention): void {
-    this.leave();
+    this.#leave();
     super.intervene(action);
   }
 
@@ -121,47 +121,47 @@ export class ScriptedSimulation extends Simulation {
     await this.prepare();
     if (this.script.logs) await storeLogs(this, this.script.logs);
     await super.begin();
-    this.beginStep(0);
+    this.#beginStep(0);
   }
 
   /** Returns early at the goal of a step. The next call that lets time pass begins the next step. */
   override async runUntil(time: number, isOver: () => boolean = () => false): Promise<void> {
     const { step, state } = this.progress;
-    if (state === 'stopped' && time > this.timeline.now) this.beginStep(step + 1);
-    if (this.moves.length === 0) return super.runUntil(time, isOver);
-    for (let move = this.moves[0]; move !== undefined; move = this.moves[0]) {
+    if (state === 'stopped' && time > this.timeline.now) this.#beginStep(step + 1);
+    if (this.#moves.length === 0) return super.runUntil(time, isOver);
+    for (let move = this.#moves[0]; move !== undefined; move = this.#moves[0]) {
       if ('act' in move) move.act(this);
       else {
         const { until } = move;
-        await super.runUntil(Math.min(time, this.deadline), () => until(this) || isOver());
+        await super.runUntil(Math.min(time, this.#deadline), () => until(this) || isOver());
         if (!until(this)) {
-          if (this.timeline.now >= this.deadline) this.leave();
+          if (this.timeline.now >= this.#deadline) this.#leave();
           return;
         }
       }
-      this.moves.shift();
+      this.#moves.shift();
     }
     this.progress = { ...this.progress, state: 'stopped' };
   }
 
   /** Ends the script and what a visitor could not undo: its losses of messages and its choice of timeouts. */
-  private leave(): void {
+  #leave(): void {
     if (this.progress.state === 'left') return;
     this.progress = { ...this.progress, state: 'left' };
-    this.moves = [];
+    this.#moves = [];
     this.loses = null;
     for (const machine of this.machines) machine.electionTimeoutMs = null;
   }
 
-  private beginStep(step: number): void {
+  #beginStep(step: number): void {
     const next = this.script.steps[step];
     if (next === undefined) {
-      this.leave();
+      this.#leave();
       return;
     }
     this.progress = { step, state: 'playing' };
-    this.moves = [...next.moves.flat(), { until: next.goal, speed: scriptSpeeds.slow }];
-    this.eventsBeforeStep = this.events.length;
-    this.deadline = this.timeline.now + longestStepMs;
+    this.#moves = [...next.moves.flat(), { until: next.goal, speed: scriptSpeeds.slow }];
+    this.#eventsBeforeStep = this.events.length;
+    this.#deadline = this.timeline.now + longestStepMs;
   }
 }

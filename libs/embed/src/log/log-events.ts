@@ -48,28 +48,28 @@ const firstEvents: ReadonlySet<RaftEvent['type']> = new Set(['election-timeout',
  * second, possibly for days. Logging all of that would fill the disk and hide other events.
  */
 export class ElectionAttempts {
-  private attempts = 0;
-  private loggedAt = -Infinity;
-  private isLogging = true;
+  #attempts = 0;
+  #loggedAt = -Infinity;
+  #isLogging = true;
 
   /** @param onReduced called when most attempts are no longer logged from now on */
   constructor(private readonly onReduced: (attempts: number) => void) {}
 
   isLogged(event: Pick<RaftEvent, 'type' | 'at'>): boolean {
     if (isEnd(event)) {
-      this.attempts = 0;
-      this.isLogging = true;
+      this.#attempts = 0;
+      this.#isLogging = true;
     }
     if (!attemptEvents.has(event.type)) return true;
-    if (firstEvents.has(event.type)) this.begin(event.at);
-    return this.isLogging;
+    if (firstEvents.has(event.type)) this.#begin(event.at);
+    return this.#isLogging;
   }
 
-  private begin(at: number): void {
-    this.attempts++;
-    if (this.attempts === loggedInFull + 1) this.onReduced(loggedInFull);
-    this.isLogging = this.attempts <= loggedInFull || at - this.loggedAt >= reducedIntervalMs;
-    if (this.isLogging) this.loggedAt = at;
+  #begin(at: number): void {
+    this.#attempts++;
+    if (this.#attempts === loggedInFull + 1) this.onReduced(loggedInFull);
+    this.#isLogging = this.#attempts <= loggedInFull || at - this.#loggedAt >= reducedIntervalMs;
+    if (this.#isLogging) this.#loggedAt = at;
   }
 }
 

@@ -30,38 +30,41 @@ export class HeapQuota {
   /** When the next reading is needed, in milliseconds. null if the process's own collections suffice. */
   nextReadingMs: number | null = null;
   /** The quotas that the readings of the last `peakMs` allow, and the reading before them. */
-  private readonly recent: { at: number; bytes: number }[];
+  readonly #recent: { at: number; bytes: number }[];
 
   constructor(private readonly plan: Pick<MemoryPlan, 'heap' | 'quotaBytes'>) {
     this.bytes = plan.quotaBytes;
-    this.recent = [{ at: -Infinity, bytes: plan.quotaBytes }];
+    this.#recent = [{ at: -Infinity, bytes: plan.quotaBytes }];
   }
 
   /** Returns whether the quota has changed. */
   add(reading: Reading): boolean {
-    const { plan, recent, bytes: before } = this;
+    const { plan, bytes: before } = this;
+    const recent = this.#recent;
     const { at, heapBytes, storeBytes } = reading;
-    const latest = this.allowed(storeBytes + this.roomAt(reading), storeBytes);
+    const latest = this.#allowed(storeBytes + this.#roomAt(reading), storeBytes);
     recent.push({ at, bytes: latest });
     while ((recent[1]?.at ?? at) <= at - peakMs) recent.shift();
     const lasting = Math.max(...recent.map(({ bytes }) => bytes));
     // Even during a peak, a store that grows fast must not take the rest of the heap.
     const isNearlyFull = heapBytes > plan.heap * usableShare;
-    const urgent = isNearlyFull ? this.allowed(storeBytes + this.stepBytes, storeBytes) : Infinity;
+    const urgent = isNearlyFull
+      ? this.#allowed(storeBytes + this.#stepBytes, storeBytes)
+      : Infinity;
     const wanted = Math.min(lasting, urgent);
-    if (wanted === plan.quotaBytes || this.differs(wanted, storeBytes)) this.bytes = wanted;
+    if (wanted === plan.quotaBytes || this.#differs(wanted, storeBytes)) this.bytes = wanted;
 
-    if (isNearlyFull || this.differs(latest, storeBytes)) this.nextReadingMs = peakMs;
+    if (isNearlyFull || this.#differs(latest, storeBytes)) this.nextReadingMs = peakMs;
     else this.nextReadingMs = this.bytes < plan.quotaBytes ? loweredMs : null;
     return this.bytes !== before;
   }
 
-  private get stepBytes(): number {
+  get #stepBytes(): number {
     return this.plan.heap / 32;
   }
 
   /** How far the store can grow. A member that installs a snapshot or applies a large change holds the store twice. */
-  private roomAt({ heapBytes, storeBytes }: Reading): number {
+  #roomAt({ heapBytes, storeBytes }: Reading): number {
     const { heap } = this.plan;
     const secondCopy = Math.min(heapBytes, storeBytes * heapPerCounted);
     const forBoth = heap - reserveBytes - heapBytes - secondCopy;
@@ -69,15 +72,15 @@ export class HeapQuota {
   }
 
   /** Never below the present size of the store, so that a removal makes room at once. */
-  private allowed(bytes: number, storeBytes: number): number {
+  #allowed(bytes: number, storeBytes: number): number {
     const least = Math.max(leastBytes, Math.min(storeBytes, this.bytes));
     return Math.floor(Math.min(Math.max(bytes, least), this.plan.quotaBytes));
   }
 
   /** Each new quota is a change of the configuration. It is worth one only if it halves or doubles the room. */
-  private differs(bytes: number, storeBytes: number): boolean {
+  #differs(bytes: number, storeBytes: number): boolean {
     const room = Math.min(bytes, this.bytes) - storeBytes;
-    return Math.abs(bytes - this.bytes) > Math.max(this.stepBytes, room);
+    return Math.abs(bytes - this.bytes) > Math.max(this.#stepBytes, room);
   }
 }
 

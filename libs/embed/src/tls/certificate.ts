@@ -32,20 +32,20 @@ export class Certificate<Name extends string = 'key'> {
     this.#pem = readPems(files);
     this.#chain = new Chain(files, this.#pem);
     this.#proving = prove(files, this.#pem, null).then(
-      () => this.warnBeforeExpiry(),
+      () => this.#warnBeforeExpiry(),
       (error: unknown) =>
         log.error(`${(error as Error).message}. Connections may fail until you replace the file.`),
     );
-    const daily = setInterval(() => this.warnBeforeExpiry(), DAY_MS).unref();
+    const daily = setInterval(() => this.#warnBeforeExpiry(), DAY_MS).unref();
     const retries = setInterval(() => {
-      if (this.#refusal !== null) this.queueRenewal(this.#refusal);
+      if (this.#refusal !== null) this.#queueRenewal(this.#refusal);
     }, RETRY_MS).unref();
     ended.addEventListener('abort', () => {
       clearInterval(daily);
       clearInterval(retries);
     });
     const paths = Object.values<PemFile>(files).map(({ path }) => path);
-    onFileChange(paths, () => this.queueRenewal(null), ended);
+    onFileChange(paths, () => this.#queueRenewal(null), ended);
   }
 
   get pem(): Each<Name, string> {
@@ -63,9 +63,9 @@ export class Certificate<Name extends string = 'key'> {
   }
 
   /** @param logged a refusal that is not logged again */
-  private queueRenewal(logged: string | null): void {
+  #queueRenewal(logged: string | null): void {
     this.#proving = this.#proving
-      .then(() => this.renew())
+      .then(() => this.#renew())
       .catch((error: unknown) => {
         this.#refusal = (error as Error).message;
         if (this.#refusal === logged) return;
@@ -75,7 +75,7 @@ export class Certificate<Name extends string = 'key'> {
       });
   }
 
-  private async renew(): Promise<void> {
+  async #renew(): Promise<void> {
     const pem = readPems(this.files);
     await this.prove(this.files, pem, this.#pem);
     const { authority } = this.#chain;
@@ -88,10 +88,10 @@ export class Certificate<Name extends string = 'key'> {
     if (this.#chain.authority !== authority) {
       this.log.warn(`${variable} has another authority now. All who connect must trust it.`);
     }
-    this.warnBeforeExpiry();
+    this.#warnBeforeExpiry();
   }
 
-  private warnBeforeExpiry(): void {
+  #warnBeforeExpiry(): void {
     const days = Math.floor((this.expiresAt.getTime() - Date.now()) / DAY_MS);
     if (days >= WARN_DAYS) return;
     const state = days < 0 ? 'has expired' : `expires in ${days} days`;

@@ -11,11 +11,11 @@ export class FaultsService {
   ) {}
 
   list(): FaultList {
-    return { faults: [...this.faults.list()] };
+    return { faults: [...this.#faults.list()] };
   }
 
   inject(fault: FaultRequest): Fault {
-    const { faults } = this;
+    const faults = this.#faults;
     if (fault.peer === this.nodeId) {
       throw badRequest(`peer='${fault.peer}' is this node. A fault needs another node.`);
     }
@@ -23,18 +23,18 @@ export class FaultsService {
   }
 
   heal(id: string): FaultList {
-    if (this.faults.heal(id)) return this.list();
+    if (this.#faults.heal(id)) return this.list();
     const message = `This node has no active fault '${id}'. It was healed, or it has expired.`;
     throw new HttpError(404, errorBody('fault-not-found', message));
   }
 
   /** Heals the faults of all owners. */
   healAll(): FaultList {
-    this.faults.healAll();
+    this.#faults.healAll();
     return this.list();
   }
 
-  private get faults(): Faults {
+  get #faults(): Faults {
     if (this.injector !== null) return this.injector;
     const message = `Fault injection is off on ${this.nodeId}. Start the node with QUORATE_CHAOS=on.`;
     throw new HttpError(404, errorBody('chaos-off', message));

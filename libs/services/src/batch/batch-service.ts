@@ -57,8 +57,8 @@ export class BatchService {
     reserve(options.memory, GET_BYTES * gets.length + WRITE_BYTES * writes.length);
     const reads = roomForReads(options.memory);
     const [written, read] = await Promise.all([
-      this.writeAll(writes, options, checkWriter, reads),
-      this.readAll(gets, { ...options, memory: reads }),
+      this.#writeAll(writes, options, checkWriter, reads),
+      this.#readAll(gets, { ...options, memory: reads }),
     ]);
     read.reverse();
     written.reverse();
@@ -84,7 +84,7 @@ export class BatchService {
     return this.node.session({ id, nextSequence: 1 }).close({ forward: options.forward });
   }
 
-  private async readAll(gets: readonly Get[], options: ReadOptions): Promise<Outcome[]> {
+  async #readAll(gets: readonly Get[], options: ReadOptions): Promise<Outcome[]> {
     if (gets.length === 0) return [];
     try {
       const values = await this.kv.getMany(
@@ -98,7 +98,7 @@ export class BatchService {
     }
   }
 
-  private writeAll(
+  #writeAll(
     writes: readonly Write[],
     { forward, caller, memory }: RequestOptions,
     checkWriter: () => void,
@@ -119,7 +119,13 @@ export class BatchService {
           };
           if (write.type !== 'txn') {
             checkWriter();
-            return await this.change(write, { forward, caller, key: keyOf(write), session, lists });
+            return await this.#change(write, {
+              forward,
+              caller,
+              key: keyOf(write),
+              session,
+              lists,
+            });
           }
           if (refused.has(write)) return noRoom;
           const room = partsOf(write).every(({ type }) => type === 'get') ? reads : memory;
@@ -133,7 +139,7 @@ export class BatchService {
   }
 
   /** @throws HttpError */
-  private change(
+  #change(
     write: KeyWrite,
     { forward, caller, key, session, lists }: WriteOptions,
   ): Promise<Outcome> {

@@ -89,7 +89,7 @@ export class LeaseService {
       // Another token can attach keys and locks that the caller may not read.
       const isShown = (name: string) => mayRead(options.caller, name);
       return {
-        ...this.summary(lease),
+        ...this.#summary(lease),
         keys: leases.keysOf(id).filter(isShown),
         locks: locks.namesOf(id).filter(isShown),
       };
@@ -108,13 +108,13 @@ export class LeaseService {
         const contents = query.contents === true && {
           contents: leaseContents(store, lease.id, isShown),
         };
-        items.push({ ...this.summary(lease), ...contents });
+        items.push({ ...this.#summary(lease), ...contents });
       }
       return { items, next: null };
     }, query);
   }
 
-  private summary({ id, ttlMs, owner }: Lease): LeaseSummary {
+  #summary({ id, ttlMs, owner }: Lease): LeaseSummary {
     return {
       id,
       ttlMs,

@@ -77,11 +77,11 @@ export class LockService {
     // The refusal for lack of room shows whether the lock is held.
     checkCommand(caller, command);
     const memory = mayWait ? this.budget.reserve(WAIT_BYTES + value.length) : null;
-    if (memory === null && waitMs > 0 && this.hasOtherHolder(wanted)) throw overloaded;
+    if (memory === null && waitMs > 0 && this.#hasOtherHolder(wanted)) throw overloaded;
     const end = performance.now() + (memory === null ? 0 : waitMs);
     try {
       await this.kv.write(command, { forward, caller });
-      return await this.granted(wanted, end, isAbandoned);
+      return await this.#granted(wanted, end, isAbandoned);
     } finally {
       memory?.release();
     }
@@ -160,13 +160,13 @@ export class LockService {
     this.machine.lockWaits.wakeAll();
   }
 
-  private hasOtherHolder({ name, lease, request }: LockRequest): boolean {
+  #hasOtherHolder({ name, lease, request }: LockRequest): boolean {
     const holder = this.machine.store.locks.get(name)?.holder;
     return holder !== undefined && (holder.lease !== lease || holder.request !== request);
   }
 
   /** The answer comes from the present state, so it never names a grant whose end this node has applied. */
-  private async granted(
+  async #granted(
     wanted: LockRequest,
     end: number,
     isAbandoned: () => boolean,
@@ -190,11 +190,11 @@ export class LockService {
       if (now - readyAt >= MAX_UNREADY_MS) {
         throw stillWaiting(503, 'no-leader', 'This node does not keep up with a leader');
       }
-      await this.decisionOrTimeout(wanted, Math.min(CHECK_MS, end - now));
+      await this.#decisionOrTimeout(wanted, Math.min(CHECK_MS, end - now));
     }
   }
 
-  private decisionOrTimeout(wanted: LockRequest, ms: number): Promise<void> {
+  #decisionOrTimeout(wanted: LockRequest, ms: number): Promise<void> {
     return new Promise((resolve) => {
       const wake = () => {
         clearTimeout(timer);

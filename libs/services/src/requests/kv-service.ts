@@ -103,7 +103,7 @@ export class KvService {
     const { ttlMs, lease, fence } = options;
     const keepTtl = options.keepTtl === true || undefined;
     const command: KeyWrite = { type: 'set', key, value, ttlMs, lease, keepTtl, fence };
-    const { index, term } = await this.change(command, options);
+    const { index, term } = await this.#change(command, options);
     return { index, term };
   }
 
@@ -113,7 +113,7 @@ export class KvService {
     checkNewLifetime(options);
     const { ttlMs, lease, fence } = options;
     const command: KeyWrite = { type: 'touch', key, ttlMs, lease, fence };
-    const { index, term, result } = await this.change(command, options);
+    const { index, term, result } = await this.#change(command, options);
     return { index, term, existed: result.existed };
   }
 
@@ -121,7 +121,7 @@ export class KvService {
   async remove(key: string, options: WriteOptions): Promise<Removed> {
     checkKey(key);
     const { fence } = options;
-    const { index, term, result } = await this.change({ type: 'remove', key, fence }, options);
+    const { index, term, result } = await this.#change({ type: 'remove', key, fence }, options);
     return { index, term, existed: result.existed };
   }
 
@@ -130,11 +130,11 @@ export class KvService {
     { key, prefix = '' }: RemoveKeysQuery,
     options: WriteOptions,
   ): Promise<Removed | PrefixRemoved> {
-    return key === undefined ? this.removePrefix(prefix, options) : this.remove(key, options);
+    return key === undefined ? this.#removePrefix(prefix, options) : this.remove(key, options);
   }
 
   /** Removes the first keys with a prefix, at most MAX_REMOVED. */
-  private async removePrefix(prefix: string, options: WriteOptions): Promise<PrefixRemoved> {
+  async #removePrefix(prefix: string, options: WriteOptions): Promise<PrefixRemoved> {
     checkLength('prefix', prefix);
     const { fence } = options;
     return this.write<PrefixCleared>(
@@ -182,7 +182,7 @@ export class KvService {
   ): Promise<Written & Result> {
     if (options.condition !== undefined) throw badRequest('A condition needs a single key.');
     checkCommand(options.caller, command);
-    const { index, term, result } = await this.propose<Result>(command, options);
+    const { index, term, result } = await this.#propose<Result>(command, options);
     return { index, term, ...result };
   }
 
@@ -193,7 +193,7 @@ export class KvService {
     return this.read(() => {
       const stored = this.machine.store.get(key);
       if (stored !== undefined) return stored;
-      throw new HttpError(404, keyNotFound(key), { headers: this.readHeaders() });
+      throw new HttpError(404, keyNotFound(key), { headers: this.#readHeaders() });
     }, options);
   }
 
@@ -214,7 +214,7 @@ export class KvService {
       refusal = stored === undefined ? null : (options.memory?.take(stored.value.length) ?? null);
       return refusal ?? stored;
     };
-    return this.readUnreserved(() => this.inTurn(() => keys.map(get)), options);
+    return this.#readUnreserved(() => this.inTurn(() => keys.map(get)), options);
   }
 
   /** The size of a value at this node, which may be behind the leader. 0 if the caller can read no such key. */
@@ -227,7 +227,7 @@ export class KvService {
     const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter } = query;
     const contains = query.contains ?? (query.keysOnly === true ? '' : undefined);
     checkRead(query.caller, prefix);
-    if (query.count === true) return this.count(prefix, query);
+    if (query.count === true) return this.#count(prefix, query);
     const range = { prefix, after, limit };
     const list = () => {
       const { keys, store } = this.machine;
@@ -244,35 +244,35 @@ export class KvService {
       const { items, more } = listKeys(keys, range);
       return { items: items.map((item) => store.withLifetime(item.key, item)), more };
     };
-    const listing = () => kept(query.memory, { found: list(), headers: this.readHeaders() });
-    return this.readUnreserved(() => this.inTurn(listing), query);
+    const listing = () => kept(query.memory, { found: list(), headers: this.#readHeaders() });
+    return this.#readUnreserved(() => this.inTurn(listing), query);
   }
 
   /** Counts the keys that exist when the count starts, even if keys change meanwhile. */
-  private async count(prefix: string, options: ReadOptions): Promise<Listing> {
+  async #count(prefix: string, options: ReadOptions): Promise<Listing> {
     if (prefix !== '') reserve(options.memory, Math.min(this.machine.quota.usedBytes, COUNT_BYTES));
-    const freeze = () => ({ keys: this.machine.keys.clone(), headers: this.readHeaders() });
-    const { keys, headers } = await this.readUnreserved(freeze, options);
+    const freeze = () => ({ keys: this.machine.keys.clone(), headers: this.#readHeaders() });
+    const { keys, headers } = await this.#readUnreserved(freeze, options);
     const found = { keys: await countKeys(keys, prefix) };
     keys.close();
     return { found, headers };
   }
 
   /** Call this inside a read. A watch that starts after this index misses no change. */
-  private readHeaders(): Listing['headers'] {
+  #readHeaders(): Listing['headers'] {
     return { 'quorate-read-index': String(this.node.marks.applied) };
   }
 
   /** @param query returns plain data, which is reserved in `options.memory` */
   read<T>(query: () => T, options: ReadOptions): Promise<T> {
-    return this.readUnreserved(() => kept(options.memory, query()), options);
+    return this.#readUnreserved(() => kept(options.memory, query()), options);
   }
 
   /**
    * A follower learns from heartbeats how up to date it is, and that information can be two heartbeat intervals
    * old. A narrower bound can only be guaranteed by the leader.
    */
-  private readUnreserved<T>(query: () => T, options: ReadOptions): Promise<T> {
+  #readUnreserved<T>(query: () => T, options: ReadOptions): Promise<T> {
     const { forward, consistency, maxStaleMs = DEFAULT_STALE_MS, minIndex = 0 } = options;
     const isNarrow = consistency === 'bounded' && maxStaleMs < 2 * this.timing.heartbeatMs;
     return this.node.read(query, {
@@ -284,38 +284,38 @@ export class KvService {
   }
 
   /** @throws HttpError 412 if the condition is false */
-  private change(command: KeyWrite, options: WriteOptions): Promise<Proposed<KeyChanged>> {
+  #change(command: KeyWrite, options: WriteOptions): Promise<Proposed<KeyChanged>> {
     checkCommand(options.caller, command);
     const { condition } = options;
-    if (condition === undefined) return this.propose(command, options);
+    if (condition === undefined) return this.#propose(command, options);
     // Each attempt after a read is another command, but a key or sequence number can only be used for one command.
     const isAppliedOnce = options.key !== undefined || options.session !== undefined;
     if ('index' in condition || isAppliedOnce || this.node.features.has(keyUpdates)) {
-      return this.changeIf(condition, command, options);
+      return this.#changeIf(condition, command, options);
     }
     const { key } = command;
     const index = () => this.machine.keys.get(key)?.index ?? null;
     const read = this.node.read(index, { forward: options.forward, consistency: 'linearizable' });
     return changeAfterRead(key, condition, read, (index) =>
-      this.tryChange({ ...command, condition: { index } }, options),
+      this.#tryChange({ ...command, condition: { index } }, options),
     );
   }
 
-  private async changeIf(
+  async #changeIf(
     condition: Condition,
     command: KeyWrite,
     options: WriteOptions,
   ): Promise<Proposed<KeyChanged>> {
-    const change = await this.tryChange({ ...command, condition }, options);
+    const change = await this.#tryChange({ ...command, condition }, options);
     if ('found' in change) throw conditionFailed(command.key, change.found);
     return change;
   }
 
-  private async tryChange(
+  async #tryChange(
     command: KeyWrite,
     options: WriteOptions,
   ): Promise<Proposed<KeyChanged> | ConditionMissed> {
-    const { index, term, result } = await this.propose<KeyChanged | ConditionMissed>(
+    const { index, term, result } = await this.#propose<KeyChanged | ConditionMissed>(
       command,
       options,
     );
@@ -323,19 +323,19 @@ export class KvService {
   }
 
   /** @throws HttpError if the store refuses the command; RaftError `older-member` if a member could not apply it */
-  private propose<Result extends KvResult>(
+  #propose<Result extends KvResult>(
     command: KvCommand,
     options: WriteOptions,
   ): Promise<Proposed<Result>> {
     const { caller } = options;
-    if (!caller?.limits) return this.proposeChecked(command, options);
+    if (!caller?.limits) return this.#proposeChecked(command, options);
     const key = options.key === undefined ? undefined : ownKey(options.key, caller);
     return this.owners
       .checkWrite(command, options)
-      .then(() => this.proposeChecked(command, { ...options, key }));
+      .then(() => this.#proposeChecked(command, { ...options, key }));
   }
 
-  private proposeChecked<Result extends KvResult>(
+  #proposeChecked<Result extends KvResult>(
     command: KvCommand,
     options: WriteOptions,
   ): Promise<Proposed<Result>> {
@@ -346,12 +346,12 @@ export class KvService {
     const terms = { forward, key, keyOwner: hasKeyOwner ? caller?.owner : undefined, session };
     let proposed: Promise<Proposed<KvResult>>;
     if (lists && isKeyCommand(command)) proposed = lists.propose(data, keysOf(command), terms);
-    else if (trace === undefined) proposed = this.proposeAlone(data, terms);
-    else proposed = this.trace.traceWrite(trace, (at) => this.proposeAlone(data, terms, at));
+    else if (trace === undefined) proposed = this.#proposeAlone(data, terms);
+    else proposed = this.trace.traceWrite(trace, (at) => this.#proposeAlone(data, terms, at));
     return proposed.then(unlessRefused) as Promise<Proposed<Result>>;
   }
 
-  private proposeAlone(
+  #proposeAlone(
     data: Uint8Array,
     { forward, key, keyOwner, session }: ProposeOptions & Pick<WriteOptions, 'forward'>,
     placed?: ProposeOptions['placed'],

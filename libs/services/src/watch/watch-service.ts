@@ -18,7 +18,7 @@ interface WatchOptions {
 /** Checks the requests for watches, and ends the streams when the node may no longer serve them. */
 export class WatchService {
   readonly hub: WatchHub;
-  private readonly maxStaleMs: number;
+  readonly #maxStaleMs: number;
 
   constructor(
     private readonly node: Pick<RaftNode<unknown>, 'marks' | 'read' | 'status'>,
@@ -28,7 +28,7 @@ export class WatchService {
   ) {
     const host = { now: () => performance.now(), soon, appliedIndex: () => node.marks.applied };
     this.hub = new WatchHub(store, host, budget.streams, { historyBytes }, node.marks.applied);
-    this.maxStaleMs = maxStaleMs;
+    this.#maxStaleMs = maxStaleMs;
   }
 
   /** Checks a request, and waits until this node is not behind any cursor. Pass the result to `hub.open`. */
@@ -44,7 +44,8 @@ export class WatchService {
    * were unchanged.
    */
   tick(): void {
-    const { hub, budget, maxStaleMs } = this;
+    const { hub, budget } = this;
+    const maxStaleMs = this.#maxStaleMs;
     if (hub.metrics.streams === 0) return;
     const options = { consistency: 'bounded', maxStaleMs, timeoutMs: watchTickMs } as const;
     this.node

@@ -2,10 +2,10 @@ import { Timeline } from '@quorate/raft-sim/parts';
 
 /** Lets a simulation run only as far as the page wants, although `simulate` runs its time itself. */
 export class PacedTimeline extends Timeline {
-  private limit = 0;
-  private continueRun: () => void = () => undefined;
-  private reachedLimit: () => void = () => undefined;
-  private hasStopped = false;
+  #limit = 0;
+  #continueRun: () => void = () => undefined;
+  #reachedLimit: () => void = () => undefined;
+  #hasStopped = false;
 
   /**
    * @param settled see `Timeline`
@@ -19,37 +19,37 @@ export class PacedTimeline extends Timeline {
   }
 
   get isOver(): boolean {
-    return this.hasStopped;
+    return this.#hasStopped;
   }
 
   /** Lets time pass until `moment`. Resolves there, or earlier if the run is over. */
   async paceTo(moment: number): Promise<void> {
-    if (this.hasStopped || moment < this.limit) return;
-    this.limit = moment;
+    if (this.#hasStopped || moment < this.#limit) return;
+    this.#limit = moment;
     await new Promise<void>((resolve) => {
-      this.reachedLimit = resolve;
-      this.continueRun();
+      this.#reachedLimit = resolve;
+      this.#continueRun();
     });
   }
 
   /** The simulation has ended. */
   stop(): void {
-    this.hasStopped = true;
-    this.reachedLimit();
+    this.#hasStopped = true;
+    this.#reachedLimit();
   }
 
   override async runUntil(end: number, isOver: () => boolean): Promise<void> {
     for (;;) {
-      const to = Math.min(end, this.limit);
+      const to = Math.min(end, this.#limit);
       await super.runUntil(to, isOver);
       if (this.isBroken()) {
         this.stop();
         await new Promise(() => undefined);
       }
       if (isOver() || to === end) return;
-      if (to < this.limit) continue;
-      const raised = new Promise<void>((resolve) => (this.continueRun = resolve));
-      this.reachedLimit();
+      if (to < this.#limit) continue;
+      const raised = new Promise<void>((resolve) => (this.#continueRun = resolve));
+      this.#reachedLimit();
       await raised;
     }
   }

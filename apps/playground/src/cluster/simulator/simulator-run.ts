@@ -13,15 +13,15 @@ import { ProcessView } from './process-view.js';
 export class SimulatorRun implements Run, Spectator {
   readonly timeline: PacedTimeline;
   machines: readonly WatchedMachine[] = [];
-  private readonly views = new WeakMap<Process, ProcessView>();
-  private cluster: Cluster | null = null;
+  readonly #views = new WeakMap<Process, ProcessView>();
+  #cluster: Cluster | null = null;
 
   /** @param settled see `Timeline` */
   constructor(
     private readonly job: Job,
     settled?: () => Promise<void>,
   ) {
-    this.timeline = new PacedTimeline(settled, () => this.violation !== null);
+    this.timeline = new PacedTimeline(settled, () => this.#violation !== null);
   }
 
   get isOver(): boolean {
@@ -29,7 +29,7 @@ export class SimulatorRun implements Run, Spectator {
   }
 
   get violations(): readonly SafetyViolation[] {
-    const { violation } = this;
+    const violation = this.#violation;
     if (violation === null) return [];
     const { rule, detail, at } = violation;
     const known = Object.entries(safetyRules).find(([, one]) => one === rule);
@@ -72,8 +72,8 @@ export class SimulatorRun implements Run, Spectator {
   // --- for the simulator ---------------------------------------------------------------------------
 
   clusterCreated(cluster: Cluster): void {
-    this.cluster = cluster;
-    const { views } = this;
+    this.#cluster = cluster;
+    const views = this.#views;
     this.machines = cluster.nodes.map((machine) => ({
       id: machine.id,
       get node() {
@@ -87,12 +87,12 @@ export class SimulatorRun implements Run, Spectator {
   }
 
   processStarted(process: Process): void {
-    const machine = this.cluster?.node(process.id);
+    const machine = this.#cluster?.node(process.id);
     if (machine === undefined) throw new Error(`there is no machine ${process.id}`);
-    this.views.set(process, new ProcessView(process, `${machine.id}.${machine.starts}`));
+    this.#views.set(process, new ProcessView(process, `${machine.id}.${machine.starts}`));
   }
 
-  private get violation() {
-    return this.cluster?.world.journal.violation ?? null;
+  get #violation() {
+    return this.#cluster?.world.journal.violation ?? null;
   }
 }

@@ -27,33 +27,33 @@ export interface Member {
 /** Nodes in this process, in real time. Each keeps its volume when it is started again. */
 export class Cluster {
   quotaBytes = 1024 * 1024 * 1024;
-  private readonly network = memoryNetwork();
-  private readonly ids: string[];
-  private readonly volumes = new Map<string, ReturnType<typeof inMemory>>();
-  private readonly running = new Map<string, RaftNode<unknown>>();
+  readonly #network = memoryNetwork();
+  readonly #ids: string[];
+  readonly #volumes = new Map<string, ReturnType<typeof inMemory>>();
+  readonly #running = new Map<string, RaftNode<unknown>>();
 
   constructor(...ids: string[]) {
-    this.ids = ids;
+    this.#ids = ids;
   }
 
   /** Ends the program that runs with this id, and returns the options for the next one. */
   async optionsOf(id: string) {
-    await this.running.get(id)?.close();
-    const volume = this.volumes.get(id) ?? inMemory();
-    this.volumes.set(id, volume);
-    const isFounder = this.ids.includes(id);
+    await this.#running.get(id)?.close();
+    const volume = this.#volumes.get(id) ?? inMemory();
+    this.#volumes.set(id, volume);
+    const isFounder = this.#ids.includes(id);
     return {
       ...volume,
       id,
-      transport: this.network.transport(`${id}:1`),
-      initialMembers: isFounder ? this.ids.map((one) => ({ id: one, address: `${one}:1` })) : [],
+      transport: this.#network.transport(`${id}:1`),
+      initialMembers: isFounder ? this.#ids.map((one) => ({ id: one, address: `${one}:1` })) : [],
       timing: { heartbeatMs: 25, electionMs: [200, 400] as const },
       limits: { trailingEntries: 0 },
     };
   }
 
   track(node: RaftNode<unknown>): RaftNode<unknown> {
-    this.running.set(node.status.id, node);
+    this.#running.set(node.status.id, node);
     onTestFinished(() => node.close());
     return node;
   }

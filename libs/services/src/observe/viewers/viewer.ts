@@ -62,7 +62,7 @@ export class Viewer {
   }
 
   send({ now, appliedIndex, metrics }: Update): void {
-    this.sendEvents();
+    this.#sendEvents();
     const batch = this.#trace?.next(BATCH_SIZE) ?? null;
     if (batch !== null) this.socket.emit('trace', batch);
     const changed = this.#keys?.next(now, appliedIndex) ?? null;
@@ -70,7 +70,7 @@ export class Viewer {
     if (metrics !== null) this.socket.emit('metrics', metrics);
   }
 
-  private sendEvents(): void {
+  #sendEvents(): void {
     if (this.#seq === this.source.lastSeq) return;
     const batch = this.source.after(this.#seq, BATCH_SIZE);
     this.#seq = batch.events.at(-1)?.seq ?? this.source.lastSeq;

@@ -16,9 +16,10 @@ const stages = [
   [{ name: 'Build', command: `${nx} -t build --parallel=3` }],
   [
     { name: 'Tests in a browser', command: `${withoutBuild} -t e2e`, needsBrowser: true },
+    { name: 'Tests of the server', command: `${withoutBuild} -t test --projects=@quorate/node` },
     {
-      name: 'Tests with real clusters',
-      command: `${withoutBuild} -t test --projects=tag:real-clusters --parallel=3`,
+      name: 'Other tests with real clusters',
+      command: `${withoutBuild} -t test --projects=tag:real-clusters --exclude=@quorate/node --parallel=1`,
     },
     {
       name: 'Types, lint, format and other tests',

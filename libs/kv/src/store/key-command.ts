@@ -15,7 +15,8 @@ const booleans = [false, true] as const;
 export type KeyCommand = Extract<JsonCommand, { type: 'set' | 'touch' | 'remove' | 'txn' }>;
 
 export function isKeyCommand(command: JsonCommand): command is KeyCommand {
-  return command.type === 'txn' || 'key' in command;
+  const { type } = command;
+  return type === 'set' || type === 'touch' || type === 'remove' || type === 'txn';
 }
 
 /** May name a key several times. */

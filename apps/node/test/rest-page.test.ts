@@ -1,4 +1,6 @@
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { routes } from '@quorate/services/routes';
 import { expect, it, onTestFinished } from 'vitest';
 import { samplesOf } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
@@ -17,6 +19,12 @@ const outputs = [
   /^\{"index":\d+,"term":\d+\}$/,
   /"effect":\{"type":"cut"\}/,
 ];
+
+it('docs/reference/rest.md names the path of each route', () => {
+  const page = readFileSync(new URL('../../../docs/reference/rest.md', import.meta.url), 'utf8');
+  const paths = Object.values(routes).map(({ at }) => /\/[\w-]+/.exec(at)![0]);
+  expect(paths.filter((path) => !new RegExp(`${path}(?![\\w-])`).test(page))).toEqual([]);
+});
 
 it('each curl sample in docs/reference/rest.md gets the answer that the page describes', async () => {
   const samples = samplesOf('docs/reference/rest.md', 'shell');

@@ -18,8 +18,10 @@ const deep = (project, filter = '', depth = 10) =>
 
 /** Each part has its usual minutes on two cores, and its commands. Split a part that takes more than 15 minutes. */
 const parts = {
-  seeds: [10, `${sim} --seeds 3000 --nodes 1..7`],
-  'store-seeds': [12, `${sim} --store --seeds 3000 --nodes 1..5`],
+  seeds: [8, `${sim} --seeds 1500 --nodes 1..7`],
+  'more-seeds': [8, `${sim} --seeds 1500 --from 1501 --nodes 1..7`],
+  'store-seeds': [13, `${sim} --store --seeds 1500 --nodes 1..5`],
+  'more-store-seeds': [13, `${sim} --store --seeds 1500 --from 1501 --nodes 1..5`],
   planted: [3, `${sim} --planted`, deep('libs/raft-sim', 'plain-objects planted full-store', 40)],
   library: [10, deep('libs/raft')],
   store: [3, deep('libs/kv'), long('libs/kv'), deep('libs/services')],
@@ -27,7 +29,8 @@ const parts = {
   node: [12, deep('apps/node'), long('apps/node', "--exclude '**/{full-*,budget.*,*upgrade.*}'")],
   'full-store': [9, long('apps/node', 'full-store budget')],
   'full-state': [7, long('apps/node', 'full-state')],
-  upgrades: [12, long('apps/node', 'upgrade'), long('apps/cli', 'nest/releases')],
+  upgrades: [8, long('apps/node', 'upgrade')],
+  'nest-upgrades': [10, long('apps/cli', 'nest/releases')],
   nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
   package: [
     5,

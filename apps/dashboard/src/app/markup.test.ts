@@ -1,9 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-const components = readdirSync('src', { recursive: true, encoding: 'utf8' })
+const src = join(import.meta.dirname, '..');
+const components = readdirSync(src, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.svelte'))
-  .map((file) => ({ file, text: readFileSync(`src/${file}`, 'utf8') }));
+  .map((file) => ({ file, text: readFileSync(join(src, file), 'utf8') }));
 
 const filesWith = (pattern: RegExp) =>
   components.filter(({ text }) => pattern.test(text)).map(({ file }) => file);

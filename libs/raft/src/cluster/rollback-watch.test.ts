@@ -30,6 +30,9 @@ it('a follower that comes back with an older log is named by itself and the lead
   await running.node.close();
 
   const named = until(leader, ({ rolledBack }) => rolledBack.includes('n3'));
+  // A watch may skip a short state. So the follower stores nothing, and cannot catch up, until the test has seen its name.
+  const write = image.write.bind(image);
+  image.write = (...args) => named.then(() => write(...args));
   const back = await cluster.open('n3', { log: image });
   await named;
   await untilReady(back);

@@ -22,7 +22,7 @@ const parts = {
   'more-seeds': [8, `${sim} --seeds 1500 --from 1501 --nodes 1..7`],
   'store-seeds': [13, `${sim} --store --seeds 1500 --nodes 1..5`],
   'more-store-seeds': [13, `${sim} --store --seeds 1500 --from 1501 --nodes 1..5`],
-  planted: [3, `${sim} --planted`, deep('libs/raft-sim', 'plain-objects planted full-store', 40)],
+  planted: [12, `${sim} --planted`, deep('libs/raft-sim', 'plain-objects planted full-store', 40)],
   library: [10, deep('libs/raft')],
   store: [3, deep('libs/kv'), long('libs/kv'), deep('libs/services')],
   clients: [3, deep('libs/client'), deep('libs/embed', '', 25)],

@@ -86,7 +86,7 @@ export function mapped<T, Stored>(
   };
 }
 
-/** Empty text stands for undefined. */
+/** undefined is stored as an empty text. */
 export function optionalText(text: Field<string>): Field<string | undefined> {
   return mapped(
     text,

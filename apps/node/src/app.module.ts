@@ -21,6 +21,7 @@ import {
 } from '@quorate/services';
 import { Audit } from './access/audit.js';
 import { Tokens } from './access/tokens.js';
+import { ClusterGuard } from './cluster/cluster.guard.js';
 import { ClusterService } from './cluster/cluster.service.js';
 import { JoinService } from './cluster/join.service.js';
 import { TokenChecks } from './cluster/token-checks.js';
@@ -44,6 +45,7 @@ import { StatesController } from './controllers/states.controller.js';
 import { TxnController } from './controllers/txn.controller.js';
 import { UsageController } from './controllers/usage.controller.js';
 import { WatchController } from './controllers/watch.controller.js';
+import { ChannelGateway } from './gateway/channel.gateway.js';
 import { NodeGateway } from './gateway/node.gateway.js';
 import { AllowedMethods } from './http/allowed-methods.js';
 import { LargeAnswers } from './http/large-answers.js';
@@ -82,6 +84,8 @@ import { ApiDocument } from './openapi/api-document.js';
     AllowedMethods,
     ApiDocument,
     Audit,
+    ChannelGateway,
+    ClusterGuard,
     ClusterService,
     JoinService,
     LargeAnswers,

@@ -3,7 +3,6 @@ import { NestFactory, Reflector } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { Config, OpenNode, Surroundings } from '@quorate/embed/internals';
 import { invalidRequest, OriginGuard } from '@quorate/http';
-import { RaftService } from '@quorate/nest';
 import { AccessGuard } from './access/access.guard.js';
 import { Audit } from './access/audit.js';
 import type { Tokens } from './access/tokens.js';
@@ -37,7 +36,7 @@ export async function createApp(
   );
   app.useGlobalGuards(
     new AccessGuard(app.get(Reflector), origins, tokens, app.get(AllowedMethods), app.get(Audit)),
-    new ClusterGuard(app.get(RaftService)),
+    app.get(ClusterGuard),
   );
   app.useGlobalPipes(new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }));
   app.useGlobalFilters(new ErrorFilter(log));

@@ -1,6 +1,7 @@
 export * from './access.js';
 export * from './answer-keys.js';
 export * from './batch.js';
+export * from './channel.js';
 export * from './error.js';
 export * from './error-codes.js';
 export * from './events.js';

@@ -1,12 +1,12 @@
 import { IncomingMessage } from 'node:http';
 
-/** The path of the WebSocket of this server, or of a node for which the supervisor passes it on. */
-const socketPath = /^(?:\/nodes\/[^/]+)?\/socket\.io\//;
+/** The paths of the WebSockets of this server, or of a node for which the supervisor passes them on. */
+const socketPath = /^(?:\/nodes\/[^/]+)?\/socket\.io\/|^\/channel$/;
 
 /**
  * A request to a server that also has socket.io. If a client offers any upgrade, Node.js hands the connection over
  * and sends no answer. Java's HttpClient and `curl --http2` offer an upgrade to HTTP/2 with ordinary requests,
- * which a server may ignore. So only a WebSocket of socket.io counts as an upgrade here.
+ * which a server may ignore. So only our own WebSockets count as upgrades here.
  */
 export class WebRequest extends IncomingMessage {
   /** Not a `#field`, because the constructor of the base class already sets `upgrade`. */

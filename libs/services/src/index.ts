@@ -4,6 +4,7 @@ export { MembershipService } from './admin/membership-service.js';
 export {
   batchAnswer,
   hasWritten,
+  noRoom,
   type Outcome,
   valueBytesOf,
   withoutReads,
@@ -53,7 +54,7 @@ export { KvService } from './requests/kv-service.js';
 export { knownHttpError, leaderOf, raftHttpError } from './requests/raft-http-error.js';
 export { type WriteOptions, writeOptions } from './requests/request-options.js';
 export { WriteLists } from './requests/write-lists.js';
-export { route } from './router/router.js';
+export { route, type Sender } from './router/router.js';
 export { createServices, type Services } from './services.js';
 export { UsageService } from './usage/usage-service.js';
 export { endText, retryText } from './watch/event-text.js';

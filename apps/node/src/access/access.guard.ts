@@ -70,11 +70,11 @@ export class AccessGuard implements CanActivate {
   }
 }
 
-function forbidden(message: string): HttpError {
+export function forbidden(message: string): HttpError {
   return new HttpError(403, errorBody('forbidden', message));
 }
 
-function unauthorized({ headers }: FastifyRequest): HttpError {
+export function unauthorized({ headers }: Pick<FastifyRequest, 'headers'>): HttpError {
   const isMissing = headers.authorization === undefined;
   const message = isMissing
     ? "This node needs a token. Send the header 'Authorization: Bearer TOKEN'."

@@ -20,13 +20,19 @@ declare module 'fastify' {
   }
 }
 
+/** What the audit needs of a request, over HTTP or on a channel. */
+export type AuditedRequest = Pick<
+  FastifyRequest,
+  'token' | 'senderAddress' | 'endedOwner' | 'method' | 'params' | 'query' | 'body' | 'rawBody'
+> & { readonly routeOptions: { readonly url?: string | undefined } };
+
 /** Logs requests with their sender and their result. */
 @Injectable()
 export class Audit {
   constructor(private readonly log: Log) {}
 
   /** Logs the request when its work has ended, even if the client has left. */
-  async record<T>(request: FastifyRequest, work: Promise<T>): Promise<T> {
+  async record<T>(request: AuditedRequest, work: Promise<T>): Promise<T> {
     try {
       const result = await work;
       this.#write(request, describeRequest(request, 200), 'done');
@@ -37,20 +43,20 @@ export class Audit {
     }
   }
 
-  /** Logs the request only if it has ended a lease or lock of another name. Its work needs `withEnding`. */
-  async recordEnding<T>(request: FastifyRequest, work: Promise<T>): Promise<T> {
+  /** Logs the request only if it has ended a lease or lock of another name. Its work needs `noteEnding`. */
+  async recordEnding<T>(request: AuditedRequest, work: Promise<T>): Promise<T> {
     await Promise.allSettled([work]);
     return request.endedOwner === undefined ? work : this.record(request, work);
   }
 
-  recordFailure(request: FastifyRequest, error: unknown): void {
+  recordFailure(request: AuditedRequest, error: unknown): void {
     const { status, body } = httpErrorOf(error);
     this.#write(request, describeRequest(request, status), `${status} ${body.code}`);
   }
 
   /** Logs a request that has removed several keys. Removing one key is an ordinary write on every route. */
   recordRemovals(
-    request: FastifyRequest,
+    request: AuditedRequest,
     operations: BatchRequest['operations'],
     outcomes: readonly Outcome[],
   ): void {
@@ -67,7 +73,7 @@ export class Audit {
   }
 
   /** For routes that readers may use too: returns the check for each write, which logs its first refusal. */
-  writerCheck(request: FastifyRequest): () => void {
+  writerCheck(request: AuditedRequest): () => void {
     let isLogged = false;
     return () => {
       try {
@@ -80,7 +86,7 @@ export class Audit {
     };
   }
 
-  #write(request: FastifyRequest, what: string, result: string): void {
+  #write(request: AuditedRequest, what: string, result: string): void {
     const { token, senderAddress, endedOwner } = request;
     this.log.audit({
       who: token?.name ?? 'no token',
@@ -91,15 +97,17 @@ export class Audit {
   }
 }
 
-/** Like `withCaller`, for a request that ends a lease or lock. Its audit line then names another owner. */
+/** Like `withCaller`, for a request that ends a lease or lock. */
 export function withEnding<Query extends EndingOptions>(
   request: FastifyRequest,
   query: Query,
 ): Query {
-  const onEnded = (owner: string) => {
-    if (owner !== request.token?.owner) request.endedOwner = owner;
-  };
-  return { ...withCaller(request, query), onEnded };
+  return { ...withCaller(request, query), onEnded: (owner: string) => noteEnding(request, owner) };
+}
+
+/** Lets the audit line name the owner of what the request has ended, if that is not its sender. */
+export function noteEnding(request: AuditedRequest, owner: string): void {
+  if (owner !== request.token?.owner) request.endedOwner = owner;
 }
 
 /** Logs each request of a route. It runs after the guard, so strangers cannot fill the log. */
@@ -143,7 +151,7 @@ const MAX_LISTED_KEYS = 10;
  * push another out of the line.
  * @param status of the answer
  */
-function describeRequest(request: FastifyRequest, status: number): string {
+function describeRequest(request: AuditedRequest, status: number): string {
   const isRefused = status === 400 || status === 403;
   const query = Object.entries(request.query as RawQuery)
     .filter(([name]) => (isRefused ? targets.includes(name) : name !== '_'))
@@ -152,19 +160,19 @@ function describeRequest(request: FastifyRequest, status: number): string {
   return `${routeOf(request)}${query && `?${query}`} ${bodyOf(request, status)}`.trimEnd();
 }
 
-function describeRemoval(request: FastifyRequest, keys: readonly string[]): string {
+function describeRemoval(request: AuditedRequest, keys: readonly string[]): string {
   const listed = keys.slice(0, MAX_LISTED_KEYS).map(word).join(' ');
   const rest = keys.length > MAX_LISTED_KEYS ? ' …' : '';
   return `${routeOf(request)} removes ${keys.length} keys (${listed}${rest})`;
 }
 
-function routeOf({ method, routeOptions: { url = '' }, params }: FastifyRequest): string {
+function routeOf({ method, routeOptions: { url = '' }, params }: AuditedRequest): string {
   const values = params as Readonly<Record<string, string>>;
   return `${method} ${url.replace(/:\w+|\*/g, (name) => word(values[name.replace(':', '')] ?? ''))}`;
 }
 
 /** The fields of a form are in the query. */
-function bodyOf({ body, rawBody }: FastifyRequest, status: number): string {
+function bodyOf({ body, rawBody }: AuditedRequest, status: number): string {
   if (status === 400) return rawBody?.toString('utf8', 0, MAX_INVALID_BYTES) ?? '';
   if (status === 403 || body === undefined) return '';
   return JSON.stringify(body, (_name, value: unknown) =>

@@ -8,6 +8,7 @@ import {
   readSecretFile,
   type Token,
 } from '@quorate/http';
+import { includesRole, mayWrite } from '@quorate/services';
 
 /** Every status has their numbers. The log names all of them. */
 const MAX_IGNORED_LINES = 20;
@@ -66,6 +67,12 @@ export class Tokens {
   present(token: Token): Token | null {
     if (this.#tokens.includes(token)) return token;
     return this.#tokens.find(({ digest }) => digest.equals(token.digest)) ?? null;
+  }
+
+  /** The file can change during a wait for a lock. The client then gets the refusal when it repeats the request. */
+  mayStillLock(token: Token | undefined, name: string): boolean {
+    const present = token && this.present(token);
+    return present ? includesRole(present.role, 'writer') && mayWrite(present, name) : false;
   }
 
   /** Calls the listener after each change of the tokens. Returns a function that removes the listener. */

@@ -18,7 +18,7 @@ import type {
   Removed,
   Written,
 } from '@quorate/contract';
-import { includesRole, LockService, mayWrite } from '@quorate/services';
+import { LockService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit, withEnding } from '../access/audit.js';
@@ -77,14 +77,8 @@ export class LocksController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<LockHolder> {
     const { request } = reply;
-    let token = request.token ?? null;
-    const isAbandoned = () => {
-      if (!request.socket.readable) return true;
-      if (this.tokens === null) return false;
-      // The tokens file can change during the wait. The client then gets the refusal when it repeats the request.
-      token &&= this.tokens.present(token);
-      return token === null || !includesRole(token.role, 'writer') || !mayWrite(token, name);
-    };
+    const isAbandoned = () =>
+      !request.socket.readable || this.tokens?.mayStillLock(request.token, name) === false;
     const options = withCaller(request, query);
     const granted = this.locks.acquire(name, value, options, isAbandoned, holdConnection(reply));
     return withoutIdleTimeout(request, granted);

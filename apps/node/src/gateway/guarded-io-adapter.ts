@@ -1,9 +1,13 @@
+import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import type { Socket } from 'node:net';
 import type { INestApplicationContext } from '@nestjs/common';
 import { IoAdapter } from '@nestjs/platform-socket.io';
-import type { OriginGuard } from '@quorate/http';
-import type { Server, ServerOptions } from 'socket.io';
+import { channelPath, maxChannelRequestBytes } from '@quorate/contract';
+import type { HttpError, OriginGuard } from '@quorate/http';
+import type { Namespace, Server, ServerOptions } from 'socket.io';
+import { WebSocketServer } from 'ws';
 import { installSocketAccess } from './socket-access.js';
+import { forbidden, unauthorized } from '../access/access.guard.js';
 import type { Tokens } from '../access/tokens.js';
 import { type ConnectionLimit, tooManyConnections } from '../http/connection-limit.js';
 
@@ -21,6 +25,13 @@ export class GuardedIoAdapter extends IoAdapter {
     super(app);
   }
 
+  /** Channels are plain WebSockets, because the client does not include socket.io. */
+  override create(port: number, options?: ServerOptions): Server | Namespace {
+    if (options?.path !== channelPath) return super.create(port, options);
+    // NestJS uses only `on('connection')` and `close`, which both kinds of server have.
+    return this.#createChannelServer() as unknown as Server;
+  }
+
   override createIOServer(port: number, options?: Partial<ServerOptions>): Server {
     const guarded: Partial<ServerOptions> = {
       ...options,
@@ -36,6 +47,34 @@ export class GuardedIoAdapter extends IoAdapter {
     const server = super.createIOServer(port, guarded as ServerOptions);
     if (this.tokens !== null) installSocketAccess(server, this.tokens);
     return server;
+  }
+
+  #createChannelServer(): WebSocketServer {
+    const server = new WebSocketServer({
+      noServer: true,
+      // Pongs and small pieces of a message would take memory that nothing has reserved.
+      autoPong: false,
+      ...{ maxFragments: 2, maxBufferedChunks: 128 },
+      maxPayload: maxChannelRequestBytes,
+      verifyClient: ({ req }, answer) => {
+        const refusal = this.#refusalOfChannel(req);
+        if (refusal === null) return answer(true);
+        const headers = { ...refusal.headers, 'Content-Type': 'application/json' };
+        answer(false, refusal.status, JSON.stringify(refusal.body), headers);
+      },
+    });
+    (this.httpServer as HttpServer).on('upgrade', (request, socket, head) => {
+      if (request.url !== channelPath) return;
+      server.handleUpgrade(request, socket, head, (one) => server.emit('connection', one, request));
+    });
+    return server;
+  }
+
+  #refusalOfChannel(request: IncomingMessage): HttpError | null {
+    const refusal = this.guard.refusal(request, true);
+    if (refusal !== null) return forbidden(refusal);
+    const isUnknown = this.tokens?.inHeader(request.headers.authorization) === null;
+    return isUnknown ? unauthorized(request) : null;
   }
 
   /** Returns the reason if there is no room for another lasting connection. */

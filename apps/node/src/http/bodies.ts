@@ -34,7 +34,7 @@ const MAX_IGNORED_BYTES = 32 * 1024 * 1024;
 /** A body stays in memory until its answer. So does the command that is made from it. */
 const VALUE_COPIES = 2;
 /** JSON or a form also becomes text, and each value in it becomes bytes again. */
-const TEXT_COPIES = 4;
+export const TEXT_COPIES = 4;
 /** The object of a piece. A client can send pieces of one byte. */
 const PIECE_BYTES = 256;
 

@@ -93,13 +93,17 @@ export function whenSent({ raw }: FastifyReply, sent: () => void): void {
 /** Closes the connection of a client that holds memory for long while others need it. Never use it after a write. */
 export function endIfSlow(reply: FastifyReply): void {
   if (reply.raw.writableFinished) return;
-  const { budget } = reply.server;
+  const timer = whileOthersAreRefused(reply.server.budget, () => reply.raw.destroy());
+  whenSent(reply, () => clearInterval(timer));
+}
+
+/** Calls `end` after each period in which the budget has refused a client. */
+export function whileOthersAreRefused(budget: NodeBudget, end: () => void): NodeJS.Timeout {
   let { refusals } = budget;
-  const timer = setInterval(() => {
-    if (budget.refusals > refusals) reply.raw.destroy();
+  return setInterval(() => {
+    if (budget.refusals > refusals) end();
     ({ refusals } = budget);
   }, SLOW_ANSWER_MS).unref();
-  whenSent(reply, () => clearInterval(timer));
 }
 
 function isRepeatable({ method, routeOptions }: FastifyRequest): boolean {

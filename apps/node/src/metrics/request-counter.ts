@@ -32,6 +32,11 @@ export class RequestCounter {
     );
   }
 
+  /** Counts an answer on a channel like one over HTTP. */
+  count(url: string, status: number): void {
+    this.#routeAt(url).counts[classOf(status)]++;
+  }
+
   #routeAt(url: string): Route {
     const known = this.#routes.get(url);
     if (known !== undefined) return known;

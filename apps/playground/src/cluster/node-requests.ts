@@ -17,7 +17,7 @@ export class NodeRequests {
   async answer(node: RunningNode, request: ClusterRequest): Promise<ClusterAnswer> {
     const [path = ''] = request.path.split('?', 1);
     const query = parseQuery(request.path.slice(path.length + 1));
-    // There are no tokens. A replay cannot know when a client has left, so there is no signal either.
+    // There are no tokens. A replay cannot know when a client has left, so it abandons no request.
     const sender = { caller: undefined, askLeader: this.#askLeader };
     const answer = await route(this.#servicesOf(node), { ...request, path, query }, sender);
     if ('body' in answer) return answer;

@@ -126,9 +126,10 @@ class Batch {
   ) {}
 
   async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
-    // A request without a body is cheaper for both sides.
-    const isLoneRead = node.isRemote && calls.length === 1 && calls[0]?.operation.type === 'get';
-    if (isLoneRead || !node.hasBatch) return sendSingly(node, signal, calls);
+    // Over HTTP, a request without a body is cheaper for both sides.
+    const isLoneRead = calls.length === 1 && calls[0]?.operation.type === 'get';
+    const isCheaperAlone = isLoneRead && node.isRemote && !node.hasChannel;
+    if (isCheaperAlone || !node.hasBatch) return sendSingly(node, signal, calls);
     try {
       await this.#sendInParts(node, signal, calls);
     } catch (error) {

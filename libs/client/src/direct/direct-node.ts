@@ -42,11 +42,8 @@ export class DirectNode extends KnownNode {
 
   /** The schema also copies the answer, so the caller gets no object of the store. */
   override async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
-    const answer = schema.safeParse(
-      await this.#ask(() => this.own.answer(request, signal), signal),
-    );
-    if (!answer.success) throw this.notANode(200);
-    return answer.data;
+    const answer = await this.#ask(() => this.own.answer(request, signal), signal);
+    return this.checked(answer, schema, 200);
   }
 
   async #ask<T>(ask: () => Promise<T>, signal: AbortSignal): Promise<T> {

@@ -2,9 +2,7 @@ import { acceptWithId, BatchFailure, requestIdHeader } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import type { NodeOptions } from '../options.js';
 import { networkError } from './network-error.js';
-import { ownTransport } from './own-transport.js';
 import type { Tokens } from './tokens.js';
-import type { Transport, WholeResponse } from './transport.js';
 import { queryText, type Query } from './urls.js';
 
 export interface HttpRequest {
@@ -34,6 +32,7 @@ export interface Connection {
 const sizeStatuses = new Set([413, 414, 431]);
 /** A proxy answers with these, and with those from 500, while it has no node to pass the request to. */
 const passingStatuses = new Set([404, 408, 429]);
+const noBytes = new Uint8Array(0);
 
 /** Sends requests to one URL, each of them once. */
 export class Endpoint {
@@ -46,33 +45,24 @@ export class Endpoint {
     this.#connection = connection;
   }
 
-  /** Resolves with a successful response of `fetch`, whose body the caller must read. */
-  send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
-    return this.exchange(request, signal, this.#connection.fetch ?? fetch);
-  }
-
-  /** The same for an answer that is not read as a stream, which is faster. */
-  ask(request: HttpRequest, signal: AbortSignal): Promise<WholeResponse> {
-    return this.exchange(request, signal, this.#connection.fetch ?? ownTransport);
-  }
-
   async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
-    return this.read(await this.ask(request, signal), schema);
+    return this.read(await this.send(request, signal), schema);
   }
 
-  async read<T>(answer: WholeResponse, schema: Schema<T>): Promise<T> {
-    const result = schema.safeParse(parsed(await this.receive(answer.text())));
-    if (!result.success) throw this.notANode(answer.status);
+  async read<T>(answer: Response, schema: Schema<T>): Promise<T> {
+    return this.checked(parsed(await this.receive(answer.text())), schema, answer.status);
+  }
+
+  protected checked<T>(json: unknown, schema: Schema<T>, status: number): T {
+    const result = schema.safeParse(json);
+    if (!result.success) throw this.notANode(status);
     return result.data;
   }
 
-  protected async exchange<A extends WholeResponse>(
-    request: HttpRequest,
-    signal: AbortSignal,
-    send: Transport<A>,
-  ): Promise<A> {
+  /** Resolves with a successful response of `fetch`, whose body the caller must read. */
+  async send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
     const { method = 'GET', path, query, json, body = null } = request;
-    const { tokens } = this.#connection;
+    const { tokens, fetch: send = fetch } = this.#connection;
     const token = tokens.current ?? (await tokens.ask(signal));
     const id = newRequestId();
     const headers: Record<string, string> = { accept: acceptWithId(id), ...request.headers };
@@ -83,7 +73,9 @@ export class Endpoint {
       send(this.url + path + queryText(query), {
         method,
         headers,
-        body: json === undefined ? body : JSON.stringify(json),
+        // A dispatcher such as `RetryAgent` would repeat a write that has no body at all.
+        body:
+          json === undefined ? (body ?? (method === 'GET' ? null : noBytes)) : JSON.stringify(json),
         signal,
         // A node never redirects, and a redirect could turn a write into a GET or lead from https to http.
         redirect: 'manual',
@@ -127,7 +119,7 @@ export class Endpoint {
   }
 
   /** Reads a header that each node sends with this kind of answer. */
-  numberIn({ headers, status }: WholeResponse, name: string): number {
+  numberIn({ headers, status }: Response, name: string): number {
     const text = headers.get(name) ?? '';
     if (!/^\d+$/.test(text)) {
       throw this.notANode(status, ` Or a proxy has removed its header ${name}.`);
@@ -162,7 +154,7 @@ function newRequestId(): string {
 }
 
 /** @throws QuorateError `cached-answer` */
-function checkRequestId(url: string, id: string, { headers }: WholeResponse): void {
+function checkRequestId(url: string, id: string, { headers }: Response): void {
   const repeated = headers.get(requestIdHeader);
   // An older node does not repeat the id. A proxy may remove the header, or double it.
   if (repeated === null || repeated.split(',')[0] === id) return;

@@ -2,7 +2,6 @@ import { type FoundValue, Removed, TxnAnswer, Written } from '@quorate/contract'
 import type { QuorateError } from '../error.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import type { Endpoint, HttpRequest } from '../http/endpoint.js';
-import type { WholeResponse } from '../http/transport.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
 import { isRead, type KeyCall, type KeySender, targetOf } from './key-call.js';
@@ -41,7 +40,7 @@ async function sendOne(node: KnownNode, call: KeyCall, signal: AbortSignal): Pro
   const request = requestOf(call);
   call.sending(isRead(call.operation) ? 'read' : 'write');
   try {
-    if (type === 'get') call.resolve(await foundIn(node, await node.ask(request, signal)));
+    if (type === 'get') call.resolve(await foundIn(node, await node.send(request, signal)));
     else if (type === 'txn') {
       call.resolve(await node.ifUpgraded(node.json(request, TxnAnswer, signal)));
     } else call.resolve(await node.json(request, type === 'set' ? Written : Removed, signal));
@@ -77,7 +76,7 @@ function requestOf({ operation, query }: KeyCall): HttpRequest {
   }
 }
 
-async function foundIn(node: Endpoint, response: WholeResponse): Promise<FoundValue> {
+async function foundIn(node: Endpoint, response: Response): Promise<FoundValue> {
   const optional = (name: string) =>
     response.headers.get(name) === null ? undefined : node.numberIn(response, name);
   const { value, encoding } = encodeValue(

@@ -1,7 +1,8 @@
-import { clusterHeader } from '@quorate/contract';
+import { BatchFailure, clusterHeader, isCarried } from '@quorate/contract';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
-import { type Connection, Endpoint, type HttpRequest } from '../http/endpoint.js';
-import type { WholeResponse, Transport } from '../http/transport.js';
+import { Channels } from '../http/channel.js';
+import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
+import { queryText } from '../http/urls.js';
 import { mayLackParameter, refuseIfOlder, upgradeMs } from '../legacy/older-node.js';
 import { type OwnCluster, Report } from './own-cluster.js';
 
@@ -19,6 +20,8 @@ export class KnownNode extends Endpoint {
   clusterId: string | null = null;
   /** Why no node could be reached here; null if one has answered since. */
   failure: QuorateError | null = null;
+  /** null if the user's own `fetch` has to get every request. */
+  readonly #channels: Channels | null;
   #lacksBatchUntil = -Infinity;
   #probe: { readonly ended: Promise<void>; readonly control: AbortController } | null = null;
 
@@ -30,6 +33,11 @@ export class KnownNode extends Endpoint {
     private readonly isGiven: boolean,
   ) {
     super(url, connection);
+    this.#channels = connection.fetch ? null : new Channels(url, connection.tokens);
+  }
+
+  get hasChannel(): boolean {
+    return Boolean(this.#channels?.open);
   }
 
   get isRemote(): boolean {
@@ -63,14 +71,34 @@ export class KnownNode extends Endpoint {
     this.#lacksBatchUntil = performance.now() + upgradeMs;
   }
 
-  protected override async exchange<A extends WholeResponse>(
-    request: HttpRequest,
-    signal: AbortSignal,
-    send: Transport<A>,
-  ): Promise<A> {
+  override async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
+    const { method = 'GET', path, headers, body, json } = request;
+    const fits = isCarried(method, path) && headers === undefined && !(body instanceof Uint8Array);
+    const channel = fits && this.#channels?.open;
+    if (!channel) return super.json(request, schema, signal);
+    const query = queryText(request.query).slice(1);
+    const message = { method, path, query, cluster: this.#clusterToName, body, json };
+    const { status, json: answer } = await this.receive(channel.send(message, signal));
+    if (status === undefined) return super.json(request, schema, signal);
+    if (status < 300) return this.checked(answer, schema, status);
+    throw this.refusal({ status, error: this.checked(answer, BatchFailure.shape.error, status) });
+  }
+
+  /** Behind a load balancer, a channel would keep the client at a node that cannot serve. */
+  override refusal(failure: BatchFailure): QuorateError {
+    const error = super.refusal(failure);
+    if (error.about !== 'call' && failure.status >= 421) this.#channels?.end();
+    return error;
+  }
+
+  override async send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
+    const channels = isCarried(request.method ?? 'GET', request.path) ? this.#channels : null;
     try {
-      return await super.exchange(this.#namingCluster(request), signal, send);
+      const response = await super.send(this.#namingCluster(request), signal);
+      channels?.answeredByFetch();
+      return response;
     } catch (error) {
+      if (hasCode(error, 'key-not-found')) channels?.answeredByFetch();
       if (mayLackParameter(request, error)) await refuseIfOlder(this, signal);
       throw error;
     }
@@ -101,12 +129,16 @@ export class KnownNode extends Endpoint {
     this.#probe?.control.abort('cancelled');
   }
 
-  /** The status shows the cluster of any node. A browser cannot send the header to an older node, which does not allow it. */
+  /** A browser cannot send the header to an older node, which does not allow it. */
+  get #clusterToName(): string | undefined {
+    return this.cluster.isCheckedBy(this.report) ? (this.cluster.id ?? undefined) : undefined;
+  }
+
+  /** The status shows the cluster of any node. */
   #namingCluster(request: HttpRequest): HttpRequest {
-    const { id } = this.cluster;
-    const isNamed =
-      id !== null && request.path !== '/status' && this.cluster.isCheckedBy(this.report);
-    return isNamed ? { ...request, headers: { ...request.headers, [clusterHeader]: id } } : request;
+    const id = this.#clusterToName;
+    if (id === undefined || request.path === '/status') return request;
+    return { ...request, headers: { ...request.headers, [clusterHeader]: id } };
   }
 
   async #askStatus(control: AbortController): Promise<void> {

@@ -53,7 +53,8 @@ async function answer(
   const memory = new RequestMemory(services.budget);
   try {
     // The application owns the node, so it may do everything.
-    const sender = { caller: undefined, memory, signal, askLeader: refuseTransfer };
+    const isAbandoned = () => signal.aborted;
+    const sender = { caller: undefined, memory, isAbandoned, askLeader: refuseTransfer };
     const answered = await route(services, request, sender);
     return 'json' in answered ? answered.json : undefined;
   } finally {

@@ -14,6 +14,8 @@ interface Whole {
   readonly budget: Budget;
   /** The part grows only while the whole uses at most this much. The rest is left to other parts. */
   readonly upToBytes: number;
+  /** No client is refused when the part is full. */
+  readonly isOptional: boolean;
 }
 
 /** Memory that a node spends on its clients. Reserve before you allocate. */
@@ -61,7 +63,7 @@ export class Budget {
     const fitsWhole = whole === null || whole.budget.#usedBytes + bytes <= whole.upToBytes;
     if (fitsWhole && this.#usedBytes + bytes <= this.limitBytes) return true;
     this.#refusals++;
-    if (whole !== null) whole.budget.#refusals++;
+    if (whole?.isOptional === false) whole.budget.#refusals++;
     return false;
   }
 }
@@ -80,15 +82,21 @@ export class NodeBudget extends Budget {
   readonly streams = this.#part(14 / 16);
   readonly smallRequests = this.#part(15 / 16);
   readonly connections = this.#part(1, 2 / 3);
+  /** Channels, and the requests that wait on them. Without room here, clients use HTTP. */
+  readonly channels = this.#part(1 / 2, 1 / 8, true);
 
-  /** Streams and connections do not end by themselves. What they use beyond this share could keep large requests out. */
+  /** Streams, connections and channels do not end by themselves. What they use beyond this share could keep large requests out. */
   get lastingExcessBytes(): number {
-    return this.streams.usedBytes + this.connections.usedBytes - (this.limitBytes * 11) / 16;
+    const { streams, connections, channels } = this;
+    return (
+      streams.usedBytes + connections.usedBytes + channels.usedBytes - (this.limitBytes * 11) / 16
+    );
   }
 
-  /** Both are shares of this budget: how full the whole may be, and what the part may use itself. */
-  #part(upTo: number, own = 1): Budget {
-    return new Budget(own * this.limitBytes, { budget: this, upToBytes: upTo * this.limitBytes });
+  /** The numbers are shares of this budget: how full the whole may be, and what the part may use itself. */
+  #part(upTo: number, own = 1, isOptional = false): Budget {
+    const whole = { budget: this, upToBytes: upTo * this.limitBytes, isOptional };
+    return new Budget(own * this.limitBytes, whole);
   }
 }
 

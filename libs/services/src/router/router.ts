@@ -1,8 +1,14 @@
-import { MemberList, type NodeStatus, NoQuery, type TransferQuery } from '@quorate/contract';
+import {
+  type BatchRequest,
+  MemberList,
+  type NodeStatus,
+  NoQuery,
+  type TransferQuery,
+} from '@quorate/contract';
 import { badRequest, checked, errorBody, HttpError, type RawQuery } from '@quorate/http';
 import type { RaftError } from '@quorate/raft';
 import type { z } from 'zod';
-import { batchAnswer } from '../batch/batch-answer.js';
+import { batchAnswer, type Outcome } from '../batch/batch-answer.js';
 import { kept, type Room } from '../budget/budget.js';
 import { logPage } from '../observe/status/log-page.js';
 import { type Caller, checkRole, checkUser } from '../requests/caller.js';
@@ -32,10 +38,19 @@ export interface Sender {
   readonly caller: Caller | undefined;
   /** Where the request reserves what it reads. */
   readonly memory?: Room;
-  /** Aborts when the sender no longer waits. */
-  readonly signal?: AbortSignal;
+  /** Replaces the check of the role for each write of a batch. */
+  readonly checkWriter?: () => void;
+  /** Whether the sender no longer waits for this lock, or may no longer have it. */
+  readonly isAbandoned?: (lock: string) => boolean;
+  /** Gets the owner of the lease or lock that the request has ended. */
+  readonly onEnded?: (owner: string) => void;
+  /** Gets what a batch has done, and returns what its answer shall contain. */
+  readonly afterBatch?: (
+    operations: BatchRequest['operations'],
+    outcomes: readonly Outcome[],
+  ) => readonly Outcome[];
   /** Passes a leadership transfer on to the leader that the refusal names. */
-  readonly askLeader: (refusal: RaftError, query: TransferQuery) => Promise<NodeStatus>;
+  readonly askLeader?: (refusal: RaftError, query: TransferQuery) => Promise<NodeStatus>;
 }
 
 export type RoutedAnswer = {
@@ -52,14 +67,14 @@ export async function route(
   request: RoutedRequest,
   sender: Sender,
 ): Promise<RoutedAnswer> {
-  const { caller, memory } = sender;
+  const { caller, memory, onEnded } = sender;
   const { found, handler, param, name } = match(request);
   checkUser(caller, found.users);
   const query = checked(request.query, found.query ?? NoQuery);
   const result = await handler(services, {
     name,
     params: found.params && checked({ [param]: name }, found.params),
-    query: Object.assign({}, query, { caller, memory }),
+    query: Object.assign({}, query, { caller, memory, onEnded }),
     body: found.body && jsonIn(request, found.body),
     request,
     sender,
@@ -116,8 +131,11 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
   getUsage: ({ usage }, { query }) => usage.usage(query),
   listFolders: ({ usage }, { query }) => usage.folder(query),
 
-  runBatch: async ({ batch }, { body, query }) =>
-    batchAnswer(await batch.run(body.operations, query, () => checkRole(query.caller, 'writer'))),
+  async runBatch({ batch }, { body: { operations }, query, sender }) {
+    const { checkWriter = () => checkRole(query.caller, 'writer') } = sender;
+    const outcomes = await batch.run(operations, query, checkWriter);
+    return batchAnswer(sender.afterBatch?.(operations, outcomes) ?? outcomes);
+  },
   async transact({ kv }, { body, query, request, sender }) {
     const options = { ...writeOptions(query, request.headers), memory: sender.memory };
     return txnAnswer(await kv.transact(body, options, () => checkRole(query.caller, 'writer')));
@@ -139,13 +157,18 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
   listLocks: ({ locks }, { query }) => locks.list(query),
   getLock: ({ locks }, { name, query }) => locks.get(name, query),
   acquireLock: ({ locks }, { name, query, request, sender }) =>
-    locks.acquire(name, bytesIn(request), query, () => sender.signal?.aborted === true),
+    locks.acquire(name, bytesIn(request), query, () => sender.isAbandoned?.(name) === true),
   setLockValue: ({ locks }, { name, query, request }) =>
     locks.setValue(name, bytesIn(request), query),
   releaseLock: ({ locks }, { name, query }) => locks.release(name, query),
   evictHolder: ({ locks }, { name, query }) => locks.evict(name, query),
   acquireNamedLock: ({ locks }, { query, request, sender }) =>
-    locks.acquire(query.name, bytesIn(request), query, () => sender.signal?.aborted === true),
+    locks.acquire(
+      query.name,
+      bytesIn(request),
+      query,
+      () => sender.isAbandoned?.(query.name) === true,
+    ),
   setNamedLockValue: ({ locks }, { query, request }) =>
     locks.setValue(query.name, bytesIn(request), query),
   releaseNamedLock: ({ locks }, { query }) => locks.release(query.name, query),
@@ -158,7 +181,10 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
   changeMembers: ({ membership }, { body, query }) => membership.change(body, query),
   bootstrap: ({ leadership }) => leadership.bootstrap(),
   transferLeadership: ({ leadership }, { query, sender }) =>
-    leadership.transfer(query, (refusal) => sender.askLeader(refusal, query)),
+    leadership.transfer(
+      query,
+      (refusal) => sender.askLeader?.(refusal, query) ?? Promise.reject(refusal),
+    ),
   startElection: ({ leadership }) => leadership.elect(),
 
   listFaults: ({ faults }) => faults.list(),

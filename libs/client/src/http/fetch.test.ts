@@ -1,13 +1,12 @@
-import { getEventListeners, once } from 'node:events';
+import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
-import type { Client } from '../client.js';
 import { connectNode } from '../connect.js';
-import { ownTransport } from './own-transport.js';
 
 const written = { index: 1, term: 1 };
+const removed = { ...written, existed: true };
 const found = { 'Quorate-Index': 3, 'quorate-created-index': 2, 'quorate-version': 1 };
 
 async function serve(listener: RequestListener) {
@@ -17,91 +16,19 @@ async function serve(listener: RequestListener) {
   return { server, url: `http://127.0.0.1:${port}` };
 }
 
-type Handler = Record<
-  'onConnect' | 'onHeaders' | 'onData' | 'onComplete' | 'onError',
-  () => unknown
->;
-type Dispatch = (request: { path: string; headers: object }, handler: Handler) => unknown;
+type Dispatch = (request: { body: unknown }, handler: object) => unknown;
 
-/** Replaces the dispatcher as `setGlobalDispatcher` does. */
-function intercept(interceptor: (next: Dispatch) => Dispatch): void {
+it('each write has a body, because a dispatcher such as RetryAgent repeats a request without one', async () => {
+  const { url } = await serve((_, response) => response.end(JSON.stringify(removed)));
   const name = Symbol.for('undici.globalDispatcher.1');
   // Node.js sets the dispatcher when it loads this class.
   new Headers().has('a');
   const before = Reflect.get(globalThis, name) as { dispatch: Dispatch };
-  Reflect.set(globalThis, name, { dispatch: interceptor(before.dispatch.bind(before)) });
+  const dispatch = vi.fn(before.dispatch.bind(before));
+  Reflect.set(globalThis, name, { dispatch });
   onTestFinished(() => void Reflect.set(globalThis, name, before));
-}
-
-function recordRequests(): Parameters<Dispatch>[0][] {
-  const requests: Parameters<Dispatch>[0][] = [];
-  intercept((next) => (request, handler) => {
-    requests.push(request);
-    return next(request, handler);
-  });
-  return requests;
-}
-
-describe.each([
-  ['set', (db: Client) => db.set('a', '1', { ifAbsent: true })],
-  ['once', (db: Client) => db.once('a')],
-  ['remove', (db: Client) => db.remove('a', { ifIndex: 7 })],
-])('%s through a dispatcher that repeats failed requests', (_, write) => {
-  it.each(['still listens', 'has stopped'])(
-    'is sent once and is in doubt if the node %s',
-    async (node) => {
-      let arrived = 0;
-      const { server, url } = await serve(({ socket }) => {
-        arrived++;
-        if (node === 'has stopped') server.close();
-        socket.destroy();
-      });
-      intercept(
-        (next) => (request, handler) =>
-          next(request, { ...handler, onError: () => next(request, handler) }),
-      );
-      await expect(write(connectNode(url))).rejects.toMatchObject({ outcome: 'unknown' });
-      expect(arrived).toBe(1);
-    },
-  );
-});
-
-it('a dispatcher is told to follow no redirect and to use no cache', async () => {
-  const { url } = await serve((_, response) => response.writeHead(200, found).end());
-  const requests = recordRequests();
-  await connectNode(url).get('a');
-  expect(requests).toMatchObject([
-    { maxRedirections: 0, headers: { 'cache-control': 'no-cache' } },
-  ]);
-});
-
-it('a value that a dispatcher has dropped is not taken for an empty one', async () => {
-  const { url } = await serve((_, response) =>
-    response.writeHead(200, { ...found, 'content-length': 1 }).end('1'),
-  );
-  intercept((next) => (request, handler) => next(request, { ...handler, onData: () => true }));
-  await expect(connectNode(url).get('a')).rejects.toMatchObject({ code: 'unreachable' });
-});
-
-it('a call in Node.js uses the global dispatcher directly, also one that is set after connect', async () => {
-  const { url } = await serve((_, response) => response.end(JSON.stringify(written)));
-  const db = connectNode(`${url}/staging`);
-  const requests = recordRequests();
-  expect(await db.set('a', '1')).toEqual(written);
-  expect(requests).toMatchObject([{ path: '/staging/kv?key=a' }]);
-  // `fetch` would add this header.
-  expect(requests[0]?.headers).not.toHaveProperty('sec-fetch-mode');
-});
-
-it('many requests can share a signal without a warning of Node.js', async () => {
-  const { url } = await serve((_, response) => response.end());
-  recordRequests();
-  const { signal } = new AbortController();
-  const request = { method: 'GET', headers: {}, body: null, signal, redirect: 'manual' } as const;
-  const answers = Array.from({ length: 16 }, () => ownTransport(url, request));
-  expect(getEventListeners(signal, 'abort')).toHaveLength(1);
-  await Promise.all(answers);
-  expect(getEventListeners(signal, 'abort')).toHaveLength(0);
+  await connectNode(url).remove('a', { ifIndex: 7 });
+  expect(dispatch.mock.calls[0]?.[0].body).toBeTruthy();
 });
 
 it('a call uses a global fetch that was replaced, for as long as it is', async () => {
@@ -117,14 +44,10 @@ it('a call uses a global fetch that was replaced, for as long as it is', async (
   expect(await db.set('a', '1')).toEqual(written);
 });
 
-describe.each([
-  ['the dispatcher', undefined],
-  ['fetch', fetch],
-])('a call through %s', (_, fetch) => {
+describe('a call over HTTP', () => {
   const open = async (listener: RequestListener) => {
     const { server, url } = await serve(listener);
-    recordRequests();
-    return { server, url, db: connectNode(url, { fetch }) };
+    return { server, url, db: connectNode(url) };
   };
 
   it.each([

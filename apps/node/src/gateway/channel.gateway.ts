@@ -1,0 +1,119 @@
+import type { IncomingMessage } from 'node:http';
+import { Inject, type OnModuleDestroy } from '@nestjs/common';
+import { HttpAdapterHost } from '@nestjs/core';
+import { type OnGatewayConnection, WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
+import { type ChannelAnswer, channelPath, type ChannelRequest, isCarried } from '@quorate/contract';
+import { Log, type OpenNode } from '@quorate/embed/internals';
+import { HttpError, parseQuery, type Token } from '@quorate/http';
+import {
+  hasWritten,
+  noRoom,
+  type Outcome,
+  type RequestMemory,
+  route,
+  type Sender,
+  SMALL_REQUEST_BYTES,
+  valueBytesOf,
+  withoutReads,
+} from '@quorate/services';
+import type { FastifyInstance } from 'fastify';
+import type { WebSocket, WebSocketServer as Server } from 'ws';
+import { Audit, type AuditedRequest, noteEnding } from '../access/audit.js';
+import { Tokens } from '../access/tokens.js';
+import { ClusterGuard } from '../cluster/cluster.guard.js';
+import { httpErrorOf } from '../http-error-of.js';
+import { OPEN_NODE } from '../injection-tokens.js';
+import { RequestCounter } from '../metrics/request-counter.js';
+import { Channel } from './channel.js';
+
+/** A large answer goes over HTTP. On a channel, it would hold up the client's other calls, such as its renewals. */
+const tooLarge = new HttpError(noRoom.status, noRoom.error);
+
+/** Passes the requests of channels to the router, with the roles, limits, budget and audit of HTTP. */
+@WebSocketGateway({ path: channelPath })
+export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
+  @WebSocketServer() private readonly server!: Server;
+
+  constructor(
+    @Inject(OPEN_NODE) private readonly open: OpenNode,
+    @Inject(Tokens) private readonly tokens: Tokens | null,
+    private readonly http: HttpAdapterHost,
+    private readonly cluster: ClusterGuard,
+    private readonly audit: Audit,
+    private readonly counter: RequestCounter,
+    private readonly log: Log,
+  ) {}
+
+  handleConnection(socket: WebSocket, { socket: tcp, headers }: IncomingMessage): void {
+    const { connections } = this.http.httpAdapter.getInstance<FastifyInstance>();
+    let token = this.tokens?.inHeader(headers.authorization);
+    const channel = new Channel(socket, tcp, this.open.budget, connections, (request, memory) => {
+      token &&= this.tokens?.present(token);
+      // Over HTTP, the client gets the reason.
+      if (token === null || !isCarried(request.method, request.path)) return { id: request.id };
+      return this.#answer(request, memory, channel, token);
+    });
+  }
+
+  onModuleDestroy(): void {
+    for (const socket of this.server.clients) socket.terminate();
+  }
+
+  /** @param token undefined on a node without tokens */
+  async #answer(
+    { id, method, path, query: queryText, cluster, body, json }: ChannelRequest,
+    memory: RequestMemory,
+    channel: Channel,
+    token: Token | undefined,
+  ): Promise<ChannelAnswer> {
+    const query = parseQuery(queryText);
+    const request: AuditedRequest = {
+      token,
+      senderAddress: channel.address,
+      method,
+      routeOptions: { url: path },
+      params: {},
+      query,
+      body: undefined,
+    };
+    const checkWriter = this.audit.writerCheck(request);
+    const takeForRead = (bytes: number) =>
+      memory.bytes + bytes > SMALL_REQUEST_BYTES ? tooLarge : memory.take(bytes);
+    const sender: Sender = {
+      caller: token,
+      memory: method === 'GET' ? { take: takeForRead } : memory,
+      checkWriter,
+      isAbandoned: (lock) => channel.isClosed || this.tokens?.mayStillLock(token, lock) === false,
+      onEnded: (owner) => noteEnding(request, owner),
+      afterBatch: (operations, outcomes) => {
+        this.audit.recordRemovals(request, operations, outcomes);
+        return withoutLargeReads(outcomes);
+      },
+    };
+    let answer: { status: number; json: unknown };
+    try {
+      if (method !== 'GET' && path !== '/batch') checkWriter();
+      this.cluster.check(cluster);
+      const work = route(this.open, { method, path, query, headers: {}, body, json }, sender);
+      const answered = await (method === 'DELETE' ? this.audit.recordEnding(request, work) : work);
+      if (!('json' in answered)) return { id };
+      answer = answered;
+    } catch (error) {
+      if (error === tooLarge) return { id };
+      const { status, body: json } = httpErrorOf(error);
+      if (status === 500) this.log.failure('a request failed unexpectedly', error);
+      answer = { status, json };
+    }
+    this.counter.count(path.replace(/\d+$/, ':id'), answer.status);
+    return { id, status: answer.status, json: answer.json };
+  }
+}
+
+/** After a write, the client asks again only for the reads. @throws tooLarge if nothing was written */
+function withoutLargeReads(outcomes: readonly Outcome[]): readonly Outcome[] {
+  if (valueBytesOf(outcomes) <= SMALL_REQUEST_BYTES) return outcomes;
+  const mayHaveWritten = (one: Outcome) =>
+    hasWritten(one) || ('error' in one && one.error.outcome === 'unknown');
+  if (outcomes.some(mayHaveWritten)) return withoutReads(outcomes, tooLarge);
+  throw tooLarge;
+}

@@ -1,0 +1,101 @@
+import type { Socket } from 'node:net';
+import { type ChannelAnswer, ChannelRequest, maxChannelRequestBytes } from '@quorate/contract';
+import { inTurn } from '@quorate/embed/internals';
+import { type NodeBudget, RequestMemory, TINY_REQUEST_BYTES } from '@quorate/services';
+import type { WebSocket } from 'ws';
+import { TEXT_COPIES } from '../http/bodies.js';
+import type { ConnectionLimit } from '../http/connection-limit.js';
+import { whileOthersAreRefused } from '../http/request-memory.js';
+
+/** A message that is arriving, and the read in which it has begun. */
+const CHANNEL_BYTES = 2 * maxChannelRequestBytes;
+/** What the connection of a request would cover over HTTP. */
+const REQUEST_BYTES = TINY_REQUEST_BYTES + 4096;
+const SILENCE_MS = 60_000;
+
+type Answerer = (
+  request: ChannelRequest,
+  memory: RequestMemory,
+) => ChannelAnswer | Promise<ChannelAnswer>;
+
+/** Keeps the channel of one client within the budget. It declines a request for which there is no room. */
+export class Channel {
+  readonly address: string;
+  #openRequests = 0;
+  /** Set while answers wait for the client to read them. No request is read meanwhile. */
+  #slowReader: NodeJS.Timeout | null = null;
+
+  constructor(
+    private readonly socket: WebSocket,
+    private readonly tcp: Socket,
+    private readonly budget: NodeBudget,
+    private readonly connections: ConnectionLimit,
+    private readonly answer: Answerer,
+  ) {
+    this.address = tcp.remoteAddress ?? 'unknown';
+    const memory = budget.channels.reserve(CHANNEL_BYTES);
+    if (memory === null) this.close();
+    socket.on('message', (bytes: Buffer) => void this.#receive(bytes).catch(() => this.close()));
+    socket.on('error', () => this.close());
+    tcp.setTimeout(SILENCE_MS, () => this.close());
+    tcp.on('drain', () => this.#resume());
+    tcp.once('close', () => {
+      memory?.release();
+      this.#resume();
+    });
+  }
+
+  get isClosed(): boolean {
+    return this.socket.readyState !== this.socket.OPEN;
+  }
+
+  close(): void {
+    this.socket.terminate();
+  }
+
+  /** Rejects if the message is not a request. */
+  async #receive(bytes: Buffer): Promise<void> {
+    const parse = () => ChannelRequest.parse(JSON.parse(bytes.toString()));
+    const place = this.budget.channels.reserve(REQUEST_BYTES);
+    const memory = new RequestMemory(this.budget);
+    // Without an open request, the channel is an idle connection, which a new client may replace.
+    this.#openRequests++;
+    try {
+      const hasRoom =
+        place !== null &&
+        memory.resize(TEXT_COPIES * bytes.length) &&
+        this.connections.hold(this.tcp);
+      if (!hasRoom) {
+        this.#write(JSON.stringify({ id: parse().id }));
+        return;
+      }
+      const answer = await this.answer(await inTurn(parse), memory);
+      await new Promise((sent) => void inTurn(() => this.#send(answer, memory, sent)));
+    } finally {
+      place?.release();
+      memory.release();
+      if (--this.#openRequests === 0) this.connections.release(this.tcp);
+    }
+  }
+
+  #send(answer: ChannelAnswer, memory: RequestMemory, sent: (error: unknown) => void): void {
+    const text = this.isClosed ? '' : JSON.stringify(answer);
+    // The client repeats a request whose answer is lost.
+    if (!memory.resize(Buffer.byteLength(text))) this.close();
+    this.#write(text, sent);
+  }
+
+  #write(text: string, sent?: (error: unknown) => void): void {
+    this.socket.send(text, sent);
+    if (!this.tcp.writableNeedDrain) return;
+    this.socket.pause();
+    this.#slowReader ??= whileOthersAreRefused(this.budget, () => this.close());
+  }
+
+  #resume(): void {
+    if (this.#slowReader === null) return;
+    clearInterval(this.#slowReader);
+    this.#slowReader = null;
+    this.socket.resume();
+  }
+}

@@ -1,0 +1,321 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { renameSync, writeFileSync } from 'node:fs';
+import { connect as connectTcp, createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { type Client, connect, type ConnectOptions } from '@quorate/client';
+import { type LeaseGranted, maxChannelRequestBytes } from '@quorate/contract';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { listenOnFreePort, temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
+import { Cluster } from './cluster.js';
+import { HostedNode } from './hosted-node.js';
+import { RawChannel } from './raw-channel.js';
+
+const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b`;
+const headersOf = (name: string) => ({ authorization: `Bearer ${tokenOf(name)}` });
+const roles = { admin: 'operator', app: 'writer', viewer: 'reader', former: 'writer' };
+
+class GuardedNode extends HostedNode {
+  override fetch(path: string, init: RequestInit = {}): Promise<Response> {
+    return super.fetch(path, { headers: headersOf('admin'), ...init });
+  }
+}
+
+const dir = temporaryFolder(afterAll);
+let node: GuardedNode;
+
+function writeTokens(without?: string): void {
+  const kept = Object.entries(roles).filter(([name]) => name !== without);
+  const lines = kept.map(([name, role]) => `${role} ${tokenOf(name)} ${name}\n`);
+  writeFileSync(join(dir, 'new'), lines.join(''));
+  renameSync(join(dir, 'new'), join(dir, 'tokens'));
+}
+
+beforeAll(async () => {
+  writeTokens();
+  const cluster = await Cluster.start(GuardedNode, 1, { QUORATE_TOKENS_FILE: join(dir, 'tokens') });
+  node = cluster.nodes[0]!;
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+async function metric(line: string): Promise<number> {
+  const lines = (await (await node.fetch('/metrics')).text()).split('\n');
+  return Number(lines.find((one) => one.startsWith(`quorate_${line} `))?.split(' ')[1]);
+}
+
+/** Stands before the node, notes the requests of HTTP, and can disturb channels. */
+class Proxy {
+  readonly requests: string[] = [];
+  readonly channels: Socket[] = [];
+  messages = 0;
+  onChannel: 'passes' | 'refuses' | 'is silent' | 'loses an answer' = 'passes';
+  url = '';
+
+  static async start(): Promise<Proxy> {
+    const proxy = new Proxy();
+    const server = createServer((client) => proxy.#pass(client));
+    proxy.url = `http://127.0.0.1:${await listenOnFreePort(server)}`;
+    onTestFinished(() => void server.close());
+    return proxy;
+  }
+
+  #pass(client: Socket): void {
+    const upstream = connectTcp(node.httpPort, '127.0.0.1');
+    const isChannel = () => this.channels.includes(client);
+    for (const [one, other] of [
+      [client, upstream],
+      [upstream, client],
+    ] as const) {
+      one.on('error', () => undefined).on('close', () => other.destroy());
+    }
+    client.on('data', (bytes) => {
+      const line = /^[A-Z]+ \/[\w/]*/.exec(bytes.toString('latin1'))?.[0];
+      if (line === 'GET /channel') {
+        this.channels.push(client);
+        if (this.onChannel === 'refuses') return void client.end('HTTP/1.1 403 No\r\n\r\n');
+      } else if (isChannel()) {
+        this.messages++;
+        if (this.onChannel === 'is silent') return;
+      } else if (line !== undefined && line !== 'GET /status') this.requests.push(line);
+      upstream.write(bytes);
+    });
+    upstream.on('data', (bytes) => {
+      if (!isChannel() || this.onChannel !== 'loses an answer') return void client.write(bytes);
+      this.onChannel = 'passes';
+      client.destroy();
+    });
+  }
+}
+
+function clientAt({ url }: Proxy, options: ConnectOptions = {}): Client {
+  const db = connect(url, { token: tokenOf('app'), discover: false, ...options });
+  onTestFinished(() => db.close());
+  return db;
+}
+
+/** Returns a client whose last call has travelled on its channel. */
+async function withChannel(options?: ConnectOptions): Promise<{ db: Client; proxy: Proxy }> {
+  const proxy = await Proxy.start();
+  const db = clientAt(proxy, options);
+  await until('the channel is open', async () => {
+    await db.set('opening', '');
+    return proxy.requests.splice(0).length === 0;
+  });
+  return { db, proxy };
+}
+
+describe('a client', () => {
+  it('sends keys, transactions, lists, leases and waiting locks on one channel', async () => {
+    const { db, proxy } = await withChannel();
+    await db.set('all/a', 'é');
+    expect(await db.get('all/a')).toBe('é');
+    expect(await db.increment('all/n')).toBe(1);
+    expect((await db.list('all/').next()).value).toMatchObject({ key: 'all/a' });
+    const own = await Promise.all([db.lease(), db.lease(), db.lease()]);
+    const held = own.map((lease) => db.lock('all', () => db.increment('all/n'), { lease }));
+    expect((await Promise.all(held)).toSorted()).toEqual([2, 3, 4]);
+    await own[0].revoke();
+    expect(proxy.requests.filter((line) => !line.includes('/sessions'))).toEqual([]);
+    expect(proxy.channels).toHaveLength(1);
+  });
+
+  it('uses HTTP for a large request or answer, and keeps its channel', async () => {
+    const { db, proxy } = await withChannel();
+    const large = 'x'.repeat(300_000);
+    await db.set('large/a', large);
+    expect(await db.get('large/a')).toBe(large);
+    expect((await db.list('large/').next()).value?.text()).toBe(large);
+    const mixed = await Promise.all([db.increment('large/n'), db.get('large/a')]);
+    expect(mixed).toEqual([1, large]);
+    const failed = await db.txn({
+      if: [{ key: 'large/a', exists: false }],
+      then: [{ type: 'remove', key: 'large/n' }],
+      else: [{ type: 'get', key: 'large/a' }],
+    });
+    expect(failed.succeeded).toBe(false);
+    expect(await db.get('large/n')).toBe('1');
+    const batch = 'POST /batch';
+    expect(proxy.requests).toEqual([batch, batch, 'GET /kv', batch, batch]);
+    expect(proxy.channels).toHaveLength(1);
+  });
+
+  it('repeats a write over HTTP if the channel loses its answer, and it is applied once', async () => {
+    const { db, proxy } = await withChannel();
+    proxy.onChannel = 'loses an answer';
+    expect(await db.increment('once')).toBe(1);
+    expect(proxy.requests).toEqual(['POST /batch']);
+    expect(await db.get('once')).toBe('1');
+  });
+
+  it('leaves a channel on which a call got no answer in time', async () => {
+    const { db, proxy } = await withChannel();
+    proxy.onChannel = 'is silent';
+    await expect(db.set('silent', '', { timeoutMs: 50 })).rejects.toMatchObject({
+      outcome: 'unknown',
+    });
+    await until('the channel is closed', () => proxy.channels[0]?.destroyed);
+    expect(await db.get('silent')).toBeNull();
+  });
+
+  it.each(['refuses', 'is silent'] as const)(
+    'stays with HTTP, and tries only once, if a proxy %s at the opening',
+    async (habit) => {
+      const proxy = await Proxy.start();
+      proxy.onChannel = habit;
+      const db = clientAt(proxy);
+      let calls = 0;
+      await until('the opening has failed', async () => {
+        await db.get(String(++calls));
+        return proxy.channels[0]?.destroyed;
+      });
+      for (let i = 0; i < 10; i++) await db.get(String(++calls));
+      expect(proxy.requests).toHaveLength(calls);
+      expect(proxy.channels).toHaveLength(1);
+    },
+  );
+
+  it('with its own fetch opens no channel', async () => {
+    const proxy = await Proxy.start();
+    const db = clientAt(proxy, { fetch: (url, init) => fetch(url, init) });
+    for (let i = 0; i < 20; i++) await db.get('a');
+    expect(proxy.channels).toEqual([]);
+  });
+
+  it.each(['fetch', 'the dispatcher'])(
+    'sends every call through %s as soon as that is replaced',
+    async (what) => {
+      const { db, proxy } = await withChannel();
+      const name = what === 'fetch' ? 'fetch' : Symbol.for('undici.globalDispatcher.1');
+      const before = Reflect.get(globalThis, name) as typeof fetch & { dispatch(): unknown };
+      const replacement =
+        what === 'fetch' ? before.bind(null) : { dispatch: before.dispatch.bind(before) };
+      Reflect.set(globalThis, name, replacement);
+      try {
+        for (let i = 0; i < 20; i++) await db.get('a');
+      } finally {
+        Reflect.set(globalThis, name, before);
+      }
+      expect(proxy.requests).toHaveLength(20);
+      expect(proxy.channels).toHaveLength(1);
+    },
+  );
+
+  it('is refused once its token is withdrawn, and opens a new channel with the next token', async () => {
+    let name = 'former';
+    const fixed = await withChannel({ token: tokenOf(name) });
+    const { db, proxy } = await withChannel({ token: () => tokenOf(name) });
+    writeTokens('former');
+    name = 'app';
+    const refusal = await until('the token is refused', () =>
+      fixed.db.get('a').then(
+        () => null,
+        (error: unknown) => error,
+      ),
+    );
+    expect(refusal).toMatchObject({ code: 'unauthorized', status: 401 });
+    await until('a second channel opens', async () => {
+      await db.set('rotated', '');
+      return proxy.channels.length === 2;
+    });
+  });
+
+  it('lets its program end while the channel is idle', async () => {
+    const proxy = await Proxy.start();
+    const script = `import { connect } from '@quorate/client';
+      const db = connect('${proxy.url}', { token: '${tokenOf('app')}', discover: false });
+      process.stdin.resume();
+      while (!process.stdin.readableEnded) await db.get('a');
+      setTimeout(() => process.exit(1), 20_000).unref();`;
+    const child = spawn(process.execPath, ['--input-type=module', '-e', script], {
+      cwd: import.meta.dirname,
+    });
+    onTestFinished(() => void child.kill());
+    await until('calls use the channel', () => proxy.messages > 2);
+    child.stdin.end();
+    expect(await once(child, 'exit')).toEqual([0, null]);
+  });
+});
+
+describe('a node', () => {
+  const open = (name: string) => RawChannel.open(node.url, headersOf(name));
+  const auditOf = (name: string) => node.output.split('\n').filter((line) => line.includes(name));
+
+  it.each([
+    ['no token', {}, 401],
+    ['an unknown token', headersOf('stranger'), 401],
+    ['a foreign origin', { ...headersOf('app'), origin: 'https://example.com' }, 403],
+    ['a foreign host', { ...headersOf('app'), host: 'example.com' }, 403],
+  ])('refuses a channel with %s', async (_, headers, status) => {
+    await expect(RawChannel.open(node.url, headers)).rejects.toThrow(String(status));
+  });
+
+  it('declines other routes, even for an operator', async () => {
+    const channel = await open('admin');
+    for (const line of ['POST /snapshot', 'DELETE /kv?all=true', 'POST /locks/a', 'GET /log']) {
+      expect(await channel.ask(line), line).toEqual({ id: expect.any(Number) as number });
+    }
+  });
+
+  it('refuses a request for another cluster', async () => {
+    const answer = await (await open('app')).ask('GET /locks', null, 'another');
+    expect(answer).toMatchObject({ status: 421, json: { code: 'wrong-cluster' } });
+  });
+
+  it.each([
+    ['is no request', '[]'],
+    ['is too long', JSON.stringify('x'.repeat(maxChannelRequestBytes))],
+  ])('closes a channel whose message %s', async (_, message) => {
+    const channel = await open('app');
+    channel.socket.send(message);
+    await once(channel.socket, 'close');
+    expect(await (await open('app')).ask('GET /locks')).toMatchObject({ status: 200 });
+  });
+
+  it('logs refused writes, removals of several keys and the end of a foreign lease', async () => {
+    const [viewer, app, admin] = [await open('viewer'), await open('app'), await open('admin')];
+    const keys = ['audit/a', 'audit/b'];
+    const sets = { operations: keys.map((key) => ({ type: 'set', key, value: '' })) };
+    await viewer.ask('POST /batch', sets);
+    expect(await viewer.ask('POST /leases?ttlMs=60000')).toMatchObject({ status: 403 });
+    expect(auditOf('viewer')).toEqual([
+      expect.stringMatching(/POST \/batch.*403 needs-writer/),
+      expect.stringMatching(/POST \/leases.*403 needs-writer/),
+    ]);
+
+    await app.ask('POST /batch', sets);
+    await app.ask('POST /batch', { operations: keys.map((key) => ({ type: 'remove', key })) });
+    expect(auditOf('audit/a')).toEqual([expect.stringMatching(/app.*127.0.0.1.*removes 2 keys/)]);
+
+    const { id } = (await app.ask('POST /leases?ttlMs=60000'))?.json as LeaseGranted;
+    await admin.ask(`DELETE /leases/${id}`);
+    expect(auditOf(`DELETE /leases/${id}`)).toEqual([expect.stringContaining('(owner: app)')]);
+  });
+
+  it('counts requests by their route', async () => {
+    const line = 'http_requests_total{route="/leases/:id",status="4xx"}';
+    const before = await metric(line);
+    await (await open('app')).ask('GET /leases/999999');
+    expect(await metric(line)).toBe(before + 1);
+  });
+
+  it('reads no requests while their answers are not read, and frees all memory afterwards', async () => {
+    const channel = await open('app');
+    const value = 'x'.repeat(60_000);
+    await channel.ask('POST /batch', { operations: [{ type: 'set', key: 'unread', value }] });
+    const answered = 'http_requests_total{route="/batch",status="2xx"}';
+    const [before, usedBefore] = [await metric(answered), await metric('budget_used_bytes')];
+    channel.socket.pause();
+    let sent = 0;
+    await until('the node stops reading', async () => {
+      for (const last = sent + 50; sent < last; sent++) {
+        void channel.ask('POST /batch', { operations: [{ type: 'get', key: 'unread' }] });
+      }
+      return sent - ((await metric(answered)) - before) > 200;
+    });
+    expect(await metric('budget_used_bytes')).toBeGreaterThan(usedBefore + value.length);
+    channel.socket.resume();
+    expect(await channel.ask('GET /locks')).toMatchObject({ status: 200 });
+    channel.socket.terminate();
+    await until('the memory is free', async () => (await metric('budget_used_bytes')) < usedBefore);
+  });
+});

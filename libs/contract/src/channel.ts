@@ -1,0 +1,35 @@
+import { z } from 'zod';
+
+// A channel is one WebSocket that carries many requests of REST at a time. Whatever is rare or large stays with HTTP.
+
+/** A change that older clients or nodes would misread needs a new path. */
+export const channelPath = '/channel';
+export const maxChannelRequestBytes = 64 * 1024;
+
+const carried = /^(POST \/batch|GET \/kv|[A-Z]+ \/(locks|leases(\/renew|\/\d{1,16})?))$/;
+
+/** Whether a channel takes requests for this route. */
+export function isCarried(method: string, path: string): boolean {
+  return carried.test(`${method} ${path}`);
+}
+
+export const ChannelRequest = z.object({
+  id: z.int(),
+  method: z.string(),
+  path: z.string(),
+  /** The text after `?`. */
+  query: z.string(),
+  /** The header `Quorate-Cluster`. */
+  cluster: z.string().optional(),
+  body: z.string().nullish(),
+  json: z.unknown().optional(),
+});
+export type ChannelRequest = z.infer<typeof ChannelRequest>;
+
+/** Without a status, the node has declined the request and changed nothing. The client then sends it over HTTP. */
+export const ChannelAnswer = z.object({
+  id: z.int(),
+  status: z.int().optional(),
+  json: z.unknown().optional(),
+});
+export type ChannelAnswer = z.infer<typeof ChannelAnswer>;

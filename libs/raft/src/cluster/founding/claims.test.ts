@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import {
   eventsOf,
   failoverElections,
@@ -144,4 +144,28 @@ it('an emptied member whose list names only itself is taken back by the members 
   const emptied = await cluster.open('n1', { initialMembers: listOf('n1'), foundingWaitMs: 2000 });
   await untilReady(emptied);
   expect(emptied.words.list).toEqual(['kept']);
+});
+
+it('an emptied member founds no cluster when the member with its data has a new cluster id, as after a recovery', async () => {
+  await using cluster = new TestCluster(failoverElections);
+  const [first, second] = await cluster.form(2);
+  await second!.node.close();
+  await first.node.close();
+  const claimant = await cluster.open('n2', { log: second!.log });
+  const transport = cluster.network.transport('n1:1');
+  const emptied = await cluster.open('n1', {
+    transport,
+    initialMembers: listOf('n1'),
+    foundingWaitMs: 2000,
+  });
+  await untilEvent(emptied, 'founding-waits');
+  cluster.isolate(emptied);
+  await claimant.node.close();
+  const recovered = await cluster.open('n2');
+  await recovered.node.bootstrap();
+  cluster.network.heal();
+  const probe = vi.spyOn(transport, 'probe');
+  await expect.poll(() => probe.mock.calls.length, { timeout: 20_000 }).toBeGreaterThan(1);
+  await cluster.join(emptied, recovered);
+  expect(emptied.node.status.clusterId).toBe(recovered.node.status.clusterId);
 });

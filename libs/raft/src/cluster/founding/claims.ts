@@ -180,6 +180,9 @@ export class FoundingClaims {
   }
 
   private answered(node: LocalIdentity): void {
+    // A recovery gives the same data a new cluster id. An empty node must not found a cluster beside that data.
+    const hasLog = node.clusterId !== null && node.founding === undefined;
+    if (hasLog && this.driver.core.isBlank) return;
     const hasLeft = ({ nodeId, clusterId }: Claimant) =>
       nodeId === node.nodeId && clusterId !== node.clusterId;
     const isListed = this.missingMembers.some(({ id }) => id === node.nodeId);

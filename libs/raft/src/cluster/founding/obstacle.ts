@@ -74,7 +74,7 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
     case 'bound':
       return `${obstacle.id} has voted in the cluster ${obstacle.clusterId}, but no initial member has data of it. If no leader of that cluster contacts ${obstacle.id} within 2 seconds, ${obstacle.id} leaves it.`;
     case 'known-elsewhere':
-      return `No new cluster is founded, because the cluster ${obstacle.clusterId} has ${obstacle.id} as a member with another volume. It takes ${obstacle.id} back as soon as it has a leader, so start the members that have its data. If they are no majority, recover the cluster from one of them. To give up its data, stop all its members. Then ${howToForget(obstacle.id, obstacle.clusterId)}.`;
+      return `No new cluster is founded, because the cluster ${obstacle.clusterId} has ${obstacle.id} as a member with another volume. It takes ${obstacle.id} back as soon as it has a leader, so start the members that have its data. If they are no majority, recover the cluster from one of them, and add ${obstacle.id} to it again. To give up its data, stop all its members. Then ${howToForget(obstacle.id, obstacle.clusterId)}.`;
     case 'returning':
       return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs. It takes ${id} back as soon as it has a leader, which needs a majority of its voters without ${id}. If a majority has lost its data, recover the cluster from a member that has it.`;
     case 'not-a-member':

@@ -34,14 +34,13 @@ export async function createApp(
       forceCloseConnections: true,
     },
   );
-  app.useGlobalGuards(
-    new AccessGuard(app.get(Reflector), origins, tokens, app.get(AllowedMethods), app.get(Audit)),
-    app.get(ClusterGuard),
-  );
+  const [reflector, methods] = [app.get(Reflector), app.get(AllowedMethods)];
+  const access = new AccessGuard(reflector, origins, tokens, methods, app.get(Audit));
+  app.useGlobalGuards(access, app.get(ClusterGuard));
   app.useGlobalPipes(new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }));
   app.useGlobalFilters(new ErrorFilter(log));
   const { connections } = app.getHttpAdapter().getInstance();
-  app.useWebSocketAdapter(new GuardedIoAdapter(app, origins, tokens, connections));
+  app.useWebSocketAdapter(new GuardedIoAdapter(app, origins, access, tokens, connections));
   app.get(ApiDocument).describe(app);
   return app;
 }

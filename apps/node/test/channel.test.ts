@@ -245,9 +245,14 @@ describe('a node', () => {
     ['an unknown token', headersOf('stranger'), 401],
     ['a foreign origin', { ...headersOf('app'), origin: 'https://example.com' }, 403],
     ['a foreign host', { ...headersOf('app'), host: 'example.com' }, 403],
-  ])('refuses a channel with %s', async (_, headers, status) => {
-    await expect(RawChannel.open(node.url, headers)).rejects.toThrow(String(status));
-  });
+  ])(
+    'refuses a channel with %s, and logs that if the token is known',
+    async (_, headers, status) => {
+      const before = auditOf('GET /channel').length;
+      await expect(RawChannel.open(node.url, headers)).rejects.toThrow(String(status));
+      expect(auditOf('GET /channel')).toHaveLength(before + (status === 403 ? 1 : 0));
+    },
+  );
 
   it('declines other routes, even for an operator', async () => {
     const channel = await open('admin');

@@ -3,7 +3,7 @@ import { Reflector } from '@nestjs/core';
 import { errorBody, HttpError, type OriginGuard, type Token } from '@quorate/http';
 import { checkUser, type Users } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
-import type { Audit } from './audit.js';
+import type { Audit, AuditedRequest } from './audit.js';
 import type { Tokens } from './tokens.js';
 
 declare module 'fastify' {
@@ -22,6 +22,8 @@ export const NeedsRole = Reflector.createDecorator<Users | undefined>();
 export function isChanging({ role }: Users): boolean {
   return role === 'writer' || role === 'operator';
 }
+
+type CheckedRequest = AuditedRequest & Pick<FastifyRequest, 'headers'>;
 
 const safeMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);
 
@@ -43,38 +45,36 @@ export class AccessGuard implements CanActivate {
     const users = this.reflector.get(NeedsRole, context.getHandler());
     if (users === undefined) throw forbidden('This route has no role. Declare it with @Endpoint.');
 
-    request.token = this.tokens?.inHeader(request.headers.authorization) ?? undefined;
     request.senderAddress = request.ip;
-    try {
-      this.#checkSender(request, users);
-    } catch (error) {
-      // Strangers must not be able to fill the log.
-      if (request.token !== undefined) this.audit.recordFailure(request, error);
-      throw error;
-    }
+    this.admit(request, users, isChanging(users) || !safeMethods.has(request.method));
 
     // Fastify handles HEAD like GET, but HEAD must not change anything, and some GET routes do.
     if (request.method === 'HEAD' && isChanging(users)) throw this.methods.refusal(request);
     return true;
   }
 
-  #checkSender(request: FastifyRequest, users: Users): void {
-    const refusal = this.origins.refusal(
-      request,
-      isChanging(users) || !safeMethods.has(request.method),
-    );
-    if (refusal !== null) throw forbidden(refusal);
-    if (this.tokens === null || users.role === 'anyone') return;
-    if (request.token === undefined) throw unauthorized(request);
-    checkUser(request.token, users);
+  /** Sets the token of the request. @throws HttpError 401, 403 */
+  admit(request: CheckedRequest, users: Users, changesState: boolean): void {
+    request.token = this.tokens?.inHeader(request.headers.authorization) ?? undefined;
+    try {
+      const refusal = this.origins.refusal(request, changesState);
+      if (refusal !== null) throw forbidden(refusal);
+      if (this.tokens === null || users.role === 'anyone') return;
+      if (request.token === undefined) throw unauthorized(request);
+      checkUser(request.token, users);
+    } catch (error) {
+      // Strangers must not be able to fill the log.
+      if (request.token !== undefined) this.audit.recordFailure(request, error);
+      throw error;
+    }
   }
 }
 
-export function forbidden(message: string): HttpError {
+function forbidden(message: string): HttpError {
   return new HttpError(403, errorBody('forbidden', message));
 }
 
-export function unauthorized({ headers }: Pick<FastifyRequest, 'headers'>): HttpError {
+function unauthorized({ headers }: CheckedRequest): HttpError {
   const isMissing = headers.authorization === undefined;
   const message = isMissing
     ? "This node needs a token. Send the header 'Authorization: Bearer TOKEN'."

@@ -26,6 +26,16 @@ export type AuditedRequest = Pick<
   'token' | 'senderAddress' | 'endedOwner' | 'method' | 'params' | 'query' | 'body' | 'rawBody'
 > & { readonly routeOptions: { readonly url?: string | undefined } };
 
+/** For a request that Fastify has not seen. Its body is never logged. */
+export function auditedRequest(
+  senderAddress: string,
+  method: string,
+  path: string,
+  query: RawQuery,
+): AuditedRequest {
+  return { senderAddress, method, routeOptions: { url: path }, params: {}, query, body: undefined };
+}
+
 /** Logs requests with their sender and their result. */
 @Injectable()
 export class Audit {

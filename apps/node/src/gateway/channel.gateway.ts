@@ -18,7 +18,7 @@ import {
 } from '@quorate/services';
 import type { FastifyInstance } from 'fastify';
 import type { WebSocket, WebSocketServer as Server } from 'ws';
-import { Audit, type AuditedRequest, noteEnding } from '../access/audit.js';
+import { Audit, auditedRequest, noteEnding } from '../access/audit.js';
 import { Tokens } from '../access/tokens.js';
 import { ClusterGuard } from '../cluster/cluster.guard.js';
 import { httpErrorOf } from '../http-error-of.js';
@@ -67,15 +67,8 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
     token: Token | undefined,
   ): Promise<ChannelAnswer> {
     const query = parseQuery(queryText);
-    const request: AuditedRequest = {
-      token,
-      senderAddress: channel.address,
-      method,
-      routeOptions: { url: path },
-      params: {},
-      query,
-      body: undefined,
-    };
+    const request = auditedRequest(channel.address, method, path, query);
+    request.token = token;
     const checkWriter = this.audit.writerCheck(request);
     const takeForRead = (bytes: number) =>
       memory.bytes + bytes > SMALL_REQUEST_BYTES ? tooLarge : memory.take(bytes);

@@ -1,15 +1,17 @@
-import type { IncomingMessage, Server as HttpServer } from 'node:http';
+import type { Server as HttpServer } from 'node:http';
 import type { Socket } from 'node:net';
 import type { INestApplicationContext } from '@nestjs/common';
 import { IoAdapter } from '@nestjs/platform-socket.io';
 import { channelPath, maxChannelRequestBytes } from '@quorate/contract';
-import type { HttpError, OriginGuard } from '@quorate/http';
+import type { OriginGuard } from '@quorate/http';
 import type { Namespace, Server, ServerOptions } from 'socket.io';
 import { WebSocketServer } from 'ws';
 import { installSocketAccess } from './socket-access.js';
-import { forbidden, unauthorized } from '../access/access.guard.js';
+import type { AccessGuard } from '../access/access.guard.js';
+import { auditedRequest } from '../access/audit.js';
 import type { Tokens } from '../access/tokens.js';
 import { type ConnectionLimit, tooManyConnections } from '../http/connection-limit.js';
+import { httpErrorOf } from '../http-error-of.js';
 
 /** Clients only send short messages. */
 const MAX_MESSAGE_BYTES = 16 * 1024;
@@ -19,6 +21,7 @@ export class GuardedIoAdapter extends IoAdapter {
   constructor(
     app: INestApplicationContext,
     private readonly guard: OriginGuard,
+    private readonly access: AccessGuard,
     private readonly tokens: Tokens | null,
     private readonly connections: ConnectionLimit,
   ) {
@@ -56,11 +59,16 @@ export class GuardedIoAdapter extends IoAdapter {
       autoPong: false,
       ...{ maxFragments: 2, maxBufferedChunks: 128 },
       maxPayload: maxChannelRequestBytes,
-      verifyClient: ({ req }, answer) => {
-        const refusal = this.#refusalOfChannel(req);
-        if (refusal === null) return answer(true);
-        const headers = { ...refusal.headers, 'Content-Type': 'application/json' };
-        answer(false, refusal.status, JSON.stringify(refusal.body), headers);
+      verifyClient: ({ req: { socket, headers } }, answer) => {
+        const request = auditedRequest(socket.remoteAddress ?? 'unknown', 'GET', channelPath, {});
+        try {
+          this.access.admit({ ...request, headers }, { role: 'reader', limited: 'checked' }, true);
+        } catch (error) {
+          const { status, body, headers: more } = httpErrorOf(error);
+          const json = { ...more, 'Content-Type': 'application/json' };
+          return answer(false, status, JSON.stringify(body), json);
+        }
+        answer(true);
       },
     });
     (this.httpServer as HttpServer).on('upgrade', (request, socket, head) => {
@@ -68,13 +76,6 @@ export class GuardedIoAdapter extends IoAdapter {
       server.handleUpgrade(request, socket, head, (one) => server.emit('connection', one, request));
     });
     return server;
-  }
-
-  #refusalOfChannel(request: IncomingMessage): HttpError | null {
-    const refusal = this.guard.refusal(request, true);
-    if (refusal !== null) return forbidden(refusal);
-    const isUnknown = this.tokens?.inHeader(request.headers.authorization) === null;
-    return isUnknown ? unauthorized(request) : null;
   }
 
   /** Returns the reason if there is no room for another lasting connection. */

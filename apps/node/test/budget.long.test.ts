@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { io } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../../tools/test-kit/index.mjs';
-import { ask, type Habit, habits } from './careless-client.js';
+import { ask, askOnChannel, fitsChannel, type Habit, habits } from './careless-client.js';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { batch, newLease } from './coordination-requests.js';
@@ -20,12 +20,17 @@ const memory = 512 * MIB;
 const seed = Number(process.env.SEED ?? 1);
 /** Bursts that run at the same time. */
 const LANES = 5;
+/** The channels that share a burst. */
+const CHANNELS = 20;
 /** Nearly all that a node admits. One node has them, so that the others have their whole budget for the bursts. */
 const IDLE_WATCHES = 3000;
 
 const expected = new Set([
   'result',
   'left',
+  // Only on a channel. The client then uses HTTP.
+  'declined',
+  'closed',
   '429 overloaded not-applied',
   '504 deadline unknown',
   '409 lock-waiting unknown',
@@ -35,16 +40,19 @@ const expected = new Set([
 interface Burst {
   readonly kind: string;
   readonly habit: Habit;
+  readonly isOnChannel: boolean;
   readonly node: number;
   /** The percentage of the largest number of copies. */
   readonly percent: number;
 }
 
-/** Every kind of request with every habit, in an order and at nodes that follow from the seed. */
+/** Every kind of request with every habit on both ways, in an order and at nodes that follow from the seed. */
 function plan(): Burst[] {
-  const pairs = [...Object.keys(heavyRequests), 'dashboard'].flatMap((kind) =>
-    habits.map((habit) => ({ kind, habit })),
-  );
+  const pairs = [...Object.keys(heavyRequests), 'dashboard'].flatMap((kind) => {
+    const request = heavyRequests[kind];
+    const ways = request !== undefined && fitsChannel(request) ? [false, true] : [false];
+    return ways.flatMap((isOnChannel) => habits.map((habit) => ({ kind, habit, isOnChannel })));
+  });
   const draw = fc.record({
     order: fc.nat(),
     node: fc.nat(2),
@@ -71,19 +79,22 @@ interface Paused {
   readonly ws: { pause(): void; terminate(): void };
 }
 
-function send(
-  { kind, habit, percent }: Burst,
+async function send(
+  { kind, habit, isOnChannel, percent }: Burst,
   node: NodeProcess,
   lease: number,
 ): Promise<string[]> {
   const request = heavyRequests[kind];
   if (request === undefined) return Promise.all(times(percent / 2, () => dashboard(node, habit)));
-  return Promise.all(
-    times((request.maxCopies * percent) / 100, (n) => {
-      const line = request.line.replace('{n}', String(n + 1)).replace('{lease}', String(lease));
-      return ask(node.url, { ...request, line }, habit);
-    }),
+  const lines = times((request.maxCopies * percent) / 100, (n) =>
+    request.line.replace('{n}', String(n + 1)).replace('{lease}', String(lease)),
   );
+  if (!isOnChannel) {
+    return Promise.all(lines.map((line) => ask(node.url, { ...request, line }, habit)));
+  }
+  const shares = times(CHANNELS, (i) => lines.filter((_, n) => n % CHANNELS === i));
+  const asking = shares.map((share) => askOnChannel(node.url, share, request.body, habit));
+  return (await Promise.all(asking)).flat();
 }
 
 async function openIdleWatches({ httpPort }: NodeProcess): Promise<Socket[]> {
@@ -166,6 +177,7 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
   expect(Math.max(...peaks)).toBeLessThan(memory);
   expect([...wrong]).toEqual([]);
   expect(counts['429 overloaded not-applied']).toBeGreaterThan(0);
+  expect(counts.declined).toBeGreaterThan(0);
   expect(idleWatches.filter(({ readable }) => readable)).toHaveLength(IDLE_WATCHES);
   for (const socket of idleWatches) socket.destroy();
   for (const node of nodes) {

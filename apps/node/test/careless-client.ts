@@ -3,8 +3,9 @@ import { type IncomingMessage, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ErrorBody } from '@quorate/contract';
+import { ErrorBody, isCarried, maxChannelRequestBytes } from '@quorate/contract';
 import type { HeavyRequest } from './heavy-requests.js';
+import { RawChannel } from './raw-channel.js';
 
 export const habits = ['reads', 'reads late', 'never reads', 'stops sending', 'vanishes'] as const;
 export type Habit = (typeof habits)[number];
@@ -49,4 +50,41 @@ export async function ask(
   } finally {
     sent.destroy();
   }
+}
+
+export function fitsChannel({ line, body }: HeavyRequest): boolean {
+  const [method = '', path = ''] = line.split(/[ ?]/);
+  return isCarried(method, path) && (body?.length ?? 0) < maxChannelRequestBytes;
+}
+
+/** Like `ask`, for many requests at once on a new channel. It can also return `declined` and `closed`. */
+export async function askOnChannel(
+  url: string,
+  lines: readonly string[],
+  body: Buffer | undefined,
+  habit: Habit,
+): Promise<string[]> {
+  const channel = await RawChannel.open(url).catch(() => null);
+  if (channel === null) return ['closed'];
+  const { socket } = channel;
+  const content =
+    lines[0] === 'POST /batch' ? (JSON.parse(String(body)) as object) : body?.toString();
+  if (habit === 'reads late' || habit === 'never reads') socket.pause();
+  const answers = Promise.all(lines.map((line) => channel.ask(line, content)));
+  if (habit === 'stops sending')
+    socket.send('x'.repeat(maxChannelRequestBytes - 1), { fin: false });
+  if (habit !== 'reads' && habit !== 'vanishes') await sleep(PAUSE_MS);
+  if (habit === 'vanishes' || habit === 'never reads') {
+    socket.terminate();
+    return ['left'];
+  }
+  socket.resume();
+  const endings = (await answers).map((answer) => {
+    if (answer?.status === undefined) return answer === null ? 'closed' : 'declined';
+    if (answer.status === 200) return 'result';
+    const { code, outcome } = ErrorBody.parse(answer.json);
+    return `${answer.status} ${code} ${outcome}`;
+  });
+  socket.terminate();
+  return endings;
 }

@@ -65,6 +65,17 @@ export const heavyRequests: Readonly<Record<string, HeavyRequest>> = {
     40,
     times(maxBatchOperations, (i) => ({ type: 'set', key: `medium/${i}`, value: medium })),
   ),
+  'batch of some reads': batch(
+    400,
+    times(60, (i) => get(`medium/${i}`)),
+  ),
+  'batch of some writes': batch(
+    200,
+    times(15, (i) => ({ type: 'set', key: `medium/${i}`, value: medium })),
+  ),
+  'batch with escapes': batch(100, [
+    { type: 'txn', then: [get('escaped'), { type: 'increment', key: 'counter' }] },
+  ]),
   'reading transaction': txn(
     200,
     times(maxTxnOperations, (i) => get(`medium/${i}`)),
@@ -78,6 +89,11 @@ export const heavyRequests: Readonly<Record<string, HeavyRequest>> = {
   'watch of many keys': watch(200, times(100, (i) => `key=medium/${i}`).join('&')),
   'wait for a lock': {
     line: 'POST /locks/job?lease={lease}&request={n}&waitMs=2000',
+    body: Buffer.from(medium),
+    maxCopies: 200,
+  },
+  'wait for a named lock': {
+    line: 'POST /locks?name=named&lease={lease}&request={n}&waitMs=2000',
     body: Buffer.from(medium),
     maxCopies: 200,
   },

@@ -82,7 +82,7 @@ export async function threadedSyncs(
   }
 }
 
-function preallocated(dir: string): string {
+export function preallocated(dir: string): string {
   const path = join(dir, 'raw');
   const file = openSync(path, 'w');
   const zeros = Buffer.alloc(1 << 20);
@@ -95,6 +95,6 @@ function preallocated(dir: string): string {
 }
 
 /** Offset of a write. After the end of the file, writes continue near its start. */
-function offsetOf(write: number, bytes: number): number {
+export function offsetOf(write: number, bytes: number): number {
   return (write * bytes) % (preallocatedBytes - bytes);
 }

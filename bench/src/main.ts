@@ -6,6 +6,7 @@ import { hasEtcdLoad, versions } from './clusters/peers.js';
 import { hasWrk } from './load/wrk.js';
 import { describeMachine, processorTime, withheldSince } from './machine.js';
 import type { Part, Run } from './part.js';
+import { delay } from './parts/delay.js';
 import { failover } from './parts/failover.js';
 import { fanout } from './parts/fanout.js';
 import { http } from './parts/http.js';
@@ -31,6 +32,7 @@ const parts: Record<string, Part> = {
   library,
   typed,
   http,
+  delay,
   quiet,
   failover,
   outage,
@@ -54,7 +56,8 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
   npm run bench                 all parts; about an hour
   npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
   npm run bench -- --only http,quiet     the comparison with the other systems; about 9 minutes
-  npm run bench -- --rounds 10  each load of the part http, and each failover, ten times
+  npm run bench -- --only delay          the same for one caller, with 1 ms of delay on each link
+  npm run bench -- --rounds 10  each load of the parts http and delay, and each failover, ten times
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
   npm run bench -- --only typed --beside ../old     typed state beside that of another built checkout
   npm run bench -- --json figures.json
@@ -101,7 +104,7 @@ function prepareRun(): Run {
     beside,
     rounds: Number(rounds ?? (quick ? 1 : 3)),
     failovers: Number(rounds ?? (quick ? 1 : 5)),
-    seconds: quick ? 1 : 3,
+    seconds: quick ? 1 : 2,
     keys: quick ? 10_000 : 100_000,
     progress(text) {
       const seconds = Math.round((Date.now() - startedAt) / 1000);

@@ -1,13 +1,11 @@
-import type { RaftNode } from '@quorate/raft';
-
 /** The functions that a member's process runs for the benchmark. Each takes at most one argument. */
 export type Calls = Record<string, (argument: never) => Promise<unknown>>;
 
 /** A message from a member's process: its address after the start, then one answer to each call. */
 export type Answer = { readonly result: unknown } | { readonly error: string };
 
-/** Reports that the node is open, answers each call of the benchmark, and ends the process with the benchmark. */
-export function answerCalls(node: Pick<RaftNode<unknown>, 'status' | 'close'>, calls: Calls): void {
+/** Reports that the member is ready, answers each call of the benchmark, and ends the process with the benchmark. */
+export function answerCalls(address: string, calls: Calls): void {
   const send = (answer: Answer) => process.send?.(answer);
   process.on('message', ([name, argument]: [string, never]) => {
     void calls[name]?.(argument).then(
@@ -15,6 +13,6 @@ export function answerCalls(node: Pick<RaftNode<unknown>, 'status' | 'close'>, c
       (error: unknown) => send({ error: String(error) }),
     );
   });
-  process.on('disconnect', () => void node.close().then(() => process.exit(0)));
-  send({ result: node.status.address });
+  process.on('disconnect', () => process.exit(0));
+  send({ result: address });
 }

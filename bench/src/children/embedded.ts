@@ -15,7 +15,7 @@ const calls = {
   measureLocalReads: (load: Load) => measureCalls(localReader(), load),
 };
 export type EmbeddedCalls = typeof calls;
-answerCalls(node, calls);
+answerCalls(node.status.address, calls);
 
 /** A local read may need no turn of the event loop. Without pauses, the node could send no heartbeats. */
 function localReader(): KeyClient {

@@ -58,7 +58,7 @@ const calls = {
   },
 };
 export type LibraryCalls = typeof calls;
-answerCalls(node, calls);
+answerCalls(node.status.address, calls);
 
 /** Keeps a constant number of proposals outstanding, and counts the proposals that were committed and applied. */
 async function measure({ bytes, outstanding, until }: ProposalLoad): Promise<Outcome> {

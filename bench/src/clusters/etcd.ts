@@ -1,9 +1,9 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts } from '../../../tools/test-kit/index.mjs';
 import { value } from '../load/load.js';
 import { nodes, startChild } from './cluster.js';
 import { HttpCluster, type KeyedRequest, type MemberState, send } from './http-cluster.js';
+import { directNetwork } from './network.js';
 import { etcdProgram } from './peers.js';
 
 interface EtcdStatus {
@@ -32,22 +32,22 @@ export class EtcdCluster extends HttpCluster {
     contentType: 'application/json',
   };
 
-  static async start(parent: string): Promise<EtcdCluster> {
+  static async start(parent: string, network = directNetwork): Promise<EtcdCluster> {
     const dir = await mkdtemp(join(parent, 'etcd-'));
-    const first = await freePorts(2 * nodes);
+    const first = await network.ports(2 * nodes);
     const addresses = Array.from({ length: nodes }, (_, at) => ({
       name: `e${at + 1}`,
-      url: `http://127.0.0.1:${first + 2 * at}`,
-      peerUrl: `http://127.0.0.1:${first + 2 * at + 1}`,
+      url: `http://${network.host}:${first + 2 * at}`,
+      peerUrl: `http://${network.host}:${first + 2 * at + 1}`,
     }));
     const all = addresses.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
     const members = addresses.map(({ name, url, peerUrl }) => {
       const args = [
         ['--name', name],
         ['--data-dir', join(dir, name)],
-        ['--listen-client-urls', url],
+        ['--listen-client-urls', url.replace(network.host, '127.0.0.1')],
         ['--advertise-client-urls', url],
-        ['--listen-peer-urls', peerUrl],
+        ['--listen-peer-urls', peerUrl.replace(network.host, '127.0.0.1')],
         ['--initial-advertise-peer-urls', peerUrl],
         ['--initial-cluster', all],
         ['--log-level', 'error'],

@@ -5,12 +5,13 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { freePorts, type Program, until } from '../../../tools/test-kit/index.mjs';
 import type { Answer, Calls } from '../children/answer-calls.js';
 import type { EmbeddedCalls } from '../children/embedded.js';
+import type { FloorCalls } from '../children/floor.js';
 import type { LibraryCalls } from '../children/member.js';
-import { Cluster, nodes, startChild } from './cluster.js';
+import { Cluster, type Member, nodes, startChild } from './cluster.js';
 
 const ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
 
-/** A process that runs one member with the library, or an embedded node, and makes its own calls. */
+/** A process that runs one member, and makes its own calls. */
 export class CallingMember<C extends Calls> {
   address = '';
 
@@ -61,8 +62,28 @@ export class CallingMember<C extends Calls> {
   }
 }
 
-/** Applications that each embed a whole node. The callers run in the process of the leader. */
-export class EmbeddedCluster extends Cluster<CallingMember<EmbeddedCalls>> {
+interface Caller extends Member {
+  call(name: 'leads' | 'write'): Promise<unknown>;
+}
+
+/** A cluster whose callers run in the process of the leader. */
+abstract class CallingCluster<M extends Caller> extends Cluster<M> {
+  leader(): Promise<M> {
+    return until('a leader', async () => {
+      for (const member of this.running) {
+        if (await member.call('leads')) return member;
+      }
+      return null;
+    });
+  }
+
+  async writeOnce(): Promise<void> {
+    await (await this.leader()).call('write');
+  }
+}
+
+/** Applications that each embed a whole node. */
+export class EmbeddedCluster extends CallingCluster<CallingMember<EmbeddedCalls>> {
   readonly name = 'embedded';
 
   static async start(parent: string): Promise<EmbeddedCluster> {
@@ -78,13 +99,20 @@ export class EmbeddedCluster extends Cluster<CallingMember<EmbeddedCalls>> {
     );
     return new EmbeddedCluster(dir, await Promise.all(members));
   }
+}
 
-  leader(): Promise<CallingMember<EmbeddedCalls>> {
-    return leaderAmong(this.running);
-  }
+/** Processes that only send, sync and acknowledge each write. The first member is the leader. */
+export class FloorCluster extends CallingCluster<CallingMember<FloorCalls>> {
+  readonly name = 'floor';
 
-  async writeOnce(): Promise<void> {
-    await (await this.leader()).call('write');
+  static async start(parent: string): Promise<FloorCluster> {
+    const dir = await mkdtemp(join(parent, 'floor-'));
+    const members = await Promise.all(
+      ids.map((id) => CallingMember.start<FloorCalls>('floor.js', id, { CLUSTER_DIR: dir })),
+    );
+    const followerPorts = members.slice(1).map(({ address }) => address);
+    await members[0]?.call('lead', followerPorts);
+    return new FloorCluster(dir, members);
   }
 }
 
@@ -98,7 +126,7 @@ interface LibrarySetup {
 }
 
 /** Members that use only the library. The first member is the leader after the start. */
-export class LibraryCluster extends Cluster<CallingMember<LibraryCalls>> {
+export class LibraryCluster extends CallingCluster<CallingMember<LibraryCalls>> {
   readonly name = 'library';
 
   static async start(parent: string, setup: LibrarySetup = {}): Promise<LibraryCluster> {
@@ -109,14 +137,6 @@ export class LibraryCluster extends Cluster<CallingMember<LibraryCalls>> {
     await founder?.call('bootstrap');
     for (const { id, address } of others) await founder?.call('addVoter', { id, address });
     return new LibraryCluster(dir, members);
-  }
-
-  leader(): Promise<CallingMember<LibraryCalls>> {
-    return leaderAmong(this.running);
-  }
-
-  async writeOnce(): Promise<void> {
-    await (await this.leader()).call('write');
   }
 }
 
@@ -132,14 +152,5 @@ export function startLibraryMember(
     ...(checkout !== undefined && {
       MEMBER_LIBRARY: pathToFileURL(join(checkout, 'libs/raft/dist/index.js')).href,
     }),
-  });
-}
-
-function leaderAmong<M extends { call(name: 'leads'): Promise<boolean> }>(members: readonly M[]) {
-  return until('a leader', async () => {
-    for (const member of members) {
-      if (await member.call('leads')) return member;
-    }
-    return null;
   });
 }

@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import { jetstream } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
-import { eventually, freePorts, type Program, until } from '../../../tools/test-kit/index.mjs';
+import { eventually, type Program, until } from '../../../tools/test-kit/index.mjs';
 import { value } from '../load/load.js';
 import { Cluster, type Member, nodes, startChild } from './cluster.js';
+import { directNetwork } from './network.js';
 import { natsProgram } from './peers.js';
 
 export const natsBucket = 'bench';
@@ -21,17 +22,26 @@ interface Server extends Member {
 export class NatsCluster extends Cluster<Server> {
   readonly name = 'nats';
 
-  static async start(parent: string): Promise<NatsCluster> {
+  static async start(parent: string, network = directNetwork): Promise<NatsCluster> {
     const dir = await mkdtemp(join(parent, 'nats-'));
-    const first = await freePorts(2 * nodes);
-    const routes = Array.from({ length: nodes }, (_, at) => `127.0.0.1:${first + 2 * at + 1}`);
+    const first = await network.ports(2 * nodes);
+    const routes = Array.from(
+      { length: nodes },
+      (_, at) => `${network.host}:${first + 2 * at + 1}`,
+    );
     const members = routes.map((route, at) => {
-      const [name, address] = [`s${at + 1}`, `127.0.0.1:${first + 2 * at}`];
+      const [name, address] = [`s${at + 1}`, `${network.host}:${first + 2 * at}`];
       const config = {
         server_name: name,
-        listen: address,
+        listen: address.replace(network.host, '127.0.0.1'),
+        client_advertise: address,
         jetstream: { store_dir: join(dir, name), sync_interval: 'always' },
-        cluster: { name: 'bench', listen: route, routes: routes.map((one) => `nats://${one}`) },
+        cluster: {
+          name: 'bench',
+          listen: route.replace(network.host, '127.0.0.1'),
+          advertise: route,
+          routes: routes.map((one) => `nats://${one}`),
+        },
       };
       writeFileSync(join(dir, `${name}.conf`), JSON.stringify(config, null, 2));
       return { name, address, program: launch(dir, name) };

@@ -4,9 +4,10 @@ import { mkdtemp } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { NodeStatus } from '@quorate/contract';
-import { eventually, freePorts, until } from '../../../tools/test-kit/index.mjs';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { nodes, startChild } from './cluster.js';
 import { HttpCluster, type MemberState } from './http-cluster.js';
+import { directNetwork, type Network } from './network.js';
 
 const { resolve } = createRequire(import.meta.url);
 /** Options of Node.js that `longestPause` needs. */
@@ -19,6 +20,7 @@ export class QuorateCluster extends HttpCluster {
 
   private constructor(
     dir: string,
+    private readonly network: Network,
     private readonly nodeOptions: readonly string[],
   ) {
     super(dir, []);
@@ -28,24 +30,31 @@ export class QuorateCluster extends HttpCluster {
    * @param parent a directory on the measured disk
    * @param nodeOptions options of Node.js for each process
    */
-  static async start(parent: string, nodeOptions: readonly string[] = []): Promise<QuorateCluster> {
+  static async start(
+    parent: string,
+    network = directNetwork,
+    nodeOptions: readonly string[] = [],
+  ): Promise<QuorateCluster> {
     const dir = await mkdtemp(join(parent, 'quorate-'));
-    const cluster = new QuorateCluster(dir, nodeOptions);
+    const cluster = new QuorateCluster(dir, network, nodeOptions);
     for (let at = 1; at <= nodes; at++) await cluster.add(`n${at}`, at === 1);
     return cluster;
   }
 
   /** Starts another node and returns its HTTP origin once it is a voter. */
   async add(id: string, first = false): Promise<string> {
-    const httpPort = await freePorts(2);
+    const { host } = this.network;
+    const httpPort = await this.network.ports(2);
     const raftPort = httpPort + 1;
-    const url = `http://127.0.0.1:${httpPort}`;
+    const url = `http://${host}:${httpPort}`;
     const launch = (founds = false) => {
       const env = {
         NODE_ENV: 'production',
         RAFT_NODE_ID: id,
         HTTP_SERVER_PORT: String(httpPort),
         RAFT_SERVER_PORT: String(raftPort),
+        HTTP_ADVERTISE_HOST: host,
+        RAFT_ADVERTISE_HOST: host,
         RAFT_VOLUME_DIR: join(this.dir, id),
         RAFT_BOOTSTRAP: String(founds),
         LOG_LEVEL: 'warn',
@@ -56,7 +65,9 @@ export class QuorateCluster extends HttpCluster {
     await eventually(() => statusOf(url));
     if (!first) {
       const leader = await this.leaderUrl();
-      await fetch(`${leader}/join?nodeId=${id}&raftPort=${raftPort}`, { method: 'POST' });
+      await fetch(`${leader}/join?nodeId=${id}&host=${host}&raftPort=${raftPort}`, {
+        method: 'POST',
+      });
     }
     await until(
       `${id} to become a voter`,

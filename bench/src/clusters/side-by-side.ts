@@ -6,11 +6,12 @@ import { EtcdCluster } from './etcd.js';
 import { HashicorpCluster } from './hashicorp.js';
 import type { HttpCluster } from './http-cluster.js';
 import { NatsCluster } from './nats.js';
+import type { Network } from './network.js';
 import { versions } from './peers.js';
 import { QuorateCluster } from './quorate.js';
 
 interface System<C extends Cluster> {
-  start(parent: string): Promise<C>;
+  start(parent: string, network?: Network): Promise<C>;
 }
 
 // Each list has only the systems that are built or installed.

@@ -18,7 +18,16 @@ export async function wrkLoad(
     { length: keys },
     (_, at) => `${path(keyOf(at))} ${body(keyOf(at)) ?? ''}\n`,
   );
-  const options = ['-t1', `-c${callers}`, `-d${seconds}s`, '--timeout', '10s', '-s', script];
+  // wrk takes only whole seconds.
+  const options = [
+    '-t1',
+    `-c${callers}`,
+    `-d${Math.ceil(seconds)}s`,
+    '--timeout',
+    '10s',
+    '-s',
+    script,
+  ];
   const request = contentType === null ? [method] : [method, contentType];
   const running = promisify(execFile)('wrk', [
     ...options,

@@ -1,6 +1,6 @@
 import { connect } from '@quorate/client';
 import type { HttpCluster } from '../clusters/http-cluster.js';
-import { EmbeddedCluster, LibraryCluster } from '../clusters/in-process.js';
+import { EmbeddedCluster, FloorCluster, LibraryCluster } from '../clusters/in-process.js';
 import type { NatsCluster } from '../clusters/nats.js';
 import { hasEtcdLoad } from '../clusters/peers.js';
 import { alone, httpSystems, nats, sideBySide } from '../clusters/side-by-side.js';
@@ -19,18 +19,20 @@ import { hasWrk, wrkLoad } from '../load/wrk.js';
 import { percent, type Row, type Run, whole } from '../part.js';
 import { medianOutcome, ratio, spread } from '../stats.js';
 
-type Compared = HttpCluster | NatsCluster | EmbeddedCluster | LibraryCluster;
+type Compared = HttpCluster | NatsCluster | EmbeddedCluster | FloorCluster | LibraryCluster;
 
 /** Each system with each of its clients, and the numbers of callers with which it is measured. */
 const setups = {
   'Quorate with quorate/client': { writes: [256, 8, 1], reads: [256, 8, 1] },
   'Quorate with quorate/client and TTLs': { writes: [256], reads: [] },
+  'Quorate with quorate/client on fetch': { writes: [1], reads: [1] },
   'Quorate with wrk': { writes: [256], reads: [256] },
   'Quorate embedded': { writes: [256, 1], reads: [1] },
   'Quorate embedded, local reads': { writes: [], reads: [1] },
+  'the floor': { writes: [1], reads: [] },
   "the library's propose": { writes: [256], reads: [] },
   'NATS KV with @nats-io/kv': { writes: [256, 8, 1], reads: [256, 8, 1] },
-  'etcd with etcd3': { writes: [256, 1], reads: [256, 1] },
+  'etcd with etcd3': { writes: [256, 8, 1], reads: [256, 8, 1] },
   'etcd with its Go client': { writes: [256], reads: [256] },
   "etcd's gateway with wrk": { writes: [256], reads: [256] },
   'hashicorp/raft with wrk': { writes: [256], reads: [256] },
@@ -49,13 +51,17 @@ const client = 'Quorate with quorate/client';
 const embedded = 'Quorate embedded';
 const etcd3 = 'etcd with etcd3';
 const natsKv = 'NATS KV with @nats-io/kv';
+const floor = 'the floor';
 const propose = "the library's propose";
 const comparisons: readonly Comparison[] = [
-  { ours: client, theirs: etcd3, callers: 1, times: { writes: 1.2, reads: 1.5 } },
-  { ours: client, theirs: natsKv, callers: 8, times: { writes: 1.3, reads: 1.3 } },
+  { ours: client, theirs: etcd3, callers: 1, times: { writes: 1.3, reads: 2 } },
+  { ours: client, theirs: natsKv, callers: 1, times: { writes: 1, reads: 1 } },
+  { ours: client, theirs: natsKv, callers: 8, times: { writes: 1.3, reads: 2 } },
   { ours: client, theirs: natsKv, callers: 256, times: { writes: 2.5, reads: 5 } },
   { ours: `${client} and TTLs`, theirs: natsKv, callers: 256, times: { writes: 2.5 } },
-  { ours: embedded, theirs: etcd3, callers: 1, times: { writes: 1.8, reads: 3 } },
+  { ours: client, theirs: `${client} on fetch`, callers: 1, times: { writes: 1.2, reads: 1.4 } },
+  { ours: embedded, theirs: floor, callers: 1, times: { writes: 0.6 } },
+  { ours: embedded, theirs: etcd3, callers: 1, times: { reads: 3 } },
   { ours: embedded, theirs: propose, callers: 256, times: { writes: 0.4 } },
   {
     ours: 'Quorate with wrk',
@@ -69,75 +75,96 @@ const maxLocalReadMicroseconds = 10;
 /** Longer than a run, so that reads find all keys. */
 const withTtl = { ttlMs: 24 * 60 * 60 * 1000 };
 
-/** The result of one load in one round. */
-export interface HttpFigure extends Outcome {
+interface NamedLoad {
   readonly setup: Setup;
   readonly operation: Operation;
   readonly callers: number;
 }
 
-/** Compares writes and reads of all systems. Each round measures one load on all systems before the next load. */
-export async function http({ dir, quick, rounds, seconds, keys, progress }: Run): Promise<Row[]> {
+/** The result of one load in one round. */
+export type HttpFigure = NamedLoad & Outcome;
+type RunLoad = (load: Load) => Promise<Outcome>;
+
+/** Compares writes and reads of all systems. */
+export async function http(run: Run): Promise<Row[]> {
   // In this order, most loads run right after the load that they are compared with.
-  const starts = [...nats, ...httpSystems, EmbeddedCluster, LibraryCluster].map(
-    (system) => async () => {
-      const cluster = await system.start(dir);
-      progress(`writing ${keys} keys: ${cluster.name}`);
-      if (cluster.name === 'embedded') await (await cluster.leader()).call('fill', keys);
-      else if (cluster.name !== 'library') await fill(cluster, keys);
-      return cluster;
-    },
-  );
+  const systems = [...nats, ...httpSystems, EmbeddedCluster, FloorCluster, LibraryCluster];
+  const starts = systems.map((system) => () => system.start(run.dir));
+  return httpRows(await measureRounds(run, starts, [256, 8, 1]));
+}
+
+/** Each round measures one load on all systems before the next load. */
+export async function measureRounds(
+  { quick, rounds, seconds, keys, progress }: Run,
+  starts: readonly (() => Promise<Compared>)[],
+  callerCounts: readonly number[],
+): Promise<HttpFigure[]> {
+  const startsWithKeys = starts.map((start) => async () => {
+    const cluster = await start();
+    if (cluster.name === 'library' || cluster.name === 'floor') return cluster;
+    progress(`writing ${keys} keys: ${cluster.name}`);
+    if (cluster.name === 'embedded') await (await cluster.leader()).call('fill', keys);
+    else await fill(cluster, keys);
+    return cluster;
+  });
   const figures: HttpFigure[] = [];
-  await sideBySide<Compared>(starts, async (clusters) => {
+  await sideBySide(startsWithKeys, async (clusters) => {
     if (!quick) {
-      // Node.js optimizes a function after thousands of calls, and a batch calls the functions of a request only once.
-      // Without this, a single caller would measure the compiler, in Quorate's nodes and in the clients of all systems.
       progress('warming up all systems');
-      await measureAll(clusters, { callers: 1, seconds: 20, keys }, () => undefined);
+      await forEachLoad(clusters, 1, (load, run) => warmUp(run, { ...load, keys, seconds: 1 }));
     }
     for (let round = 1; round <= rounds; round++) {
-      for (const callers of [256, 8, 1]) {
-        await measureAll(clusters, { callers, seconds, keys }, (figure) => {
+      for (const callers of callerCounts) {
+        await forEachLoad(clusters, callers, async (load, run) => {
+          // Warms up client and cluster, and lets an election after the pause end.
+          await run({ ...load, keys, seconds: 0.5 });
+          const figure = { ...load, ...(await run({ ...load, keys, seconds })) };
           progress(`round ${round} of ${rounds}: ${nameOf(figure)}: ${whole(figure.rate)}/s`);
           figures.push(figure);
         });
       }
     }
   });
-  return httpRows(figures);
+  return figures;
 }
 
-/** Measures writes and then reads with each client of these paused clusters that is listed for this number of callers. */
-async function measureAll(
+/**
+ * Node.js optimizes a function after thousands of calls, and a batch calls the functions of a request only once.
+ * Without this, a single caller would measure the compiler, in Quorate's nodes and in the clients of all systems.
+ */
+async function warmUp(run: RunLoad, load: Load): Promise<void> {
+  let calls = 0;
+  for (let seconds = 0; seconds < 20 && calls < 5000; seconds += load.seconds) {
+    calls += (await run(load)).rate * load.seconds;
+  }
+}
+
+/** Visits writes and then reads with each client of these paused clusters that is listed for this number of callers. */
+async function forEachLoad(
   clusters: readonly Compared[],
-  { callers, seconds, keys }: Omit<Load, 'operation'>,
-  onFigure: (figure: HttpFigure) => void,
+  callers: number,
+  visit: (load: NamedLoad, run: RunLoad) => Promise<void>,
 ): Promise<void> {
   for (const operation of operations) {
-    const load = { operation, callers, seconds, keys };
     for (const cluster of clusters) {
       const own = clientsOf(cluster).flatMap(([setup, run]) =>
         run && setups[setup][operation].some((count) => count === callers) ? { setup, run } : [],
       );
       if (own.length === 0) continue;
       await alone(cluster, async () => {
-        for (const { setup, run } of own) {
-          // Warms up client and cluster, and lets an election after the pause end.
-          await run({ ...load, seconds: 1 });
-          onFigure({ setup, operation, callers, ...(await run(load)) });
-        }
+        for (const { setup, run } of own) await visit({ setup, operation, callers }, run);
       });
     }
   }
 }
 
 /** false for a client that is not at hand. */
-function clientsOf(cluster: Compared): [Setup, false | ((load: Load) => Promise<Outcome>)][] {
+function clientsOf(cluster: Compared): [Setup, false | RunLoad][] {
   switch (cluster.name) {
     case 'quorate':
       return [
         ['Quorate with quorate/client', (load) => clientLoad(cluster, load)],
+        ['Quorate with quorate/client on fetch', (load) => fetchLoad(cluster, load)],
         ['Quorate with quorate/client and TTLs', (load) => ttlLoad(cluster, load)],
         ['Quorate with wrk', hasWrk && ((load) => wrkLoad(cluster, load))],
       ];
@@ -149,6 +176,8 @@ function clientsOf(cluster: Compared): [Setup, false | ((load: Load) => Promise<
           async (load) => (await cluster.leader()).call('measureLocalReads', load),
         ],
       ];
+    case 'floor':
+      return [['the floor', async (load) => (await cluster.leader()).call('measure', load)]];
     case 'library':
       return [["the library's propose", (load) => proposeLoad(cluster, load)]];
     case 'nats':
@@ -162,6 +191,12 @@ function clientsOf(cluster: Compared): [Setup, false | ((load: Load) => Promise<
     case 'hashicorp':
       return [['hashicorp/raft with wrk', hasWrk && ((load) => wrkLoad(cluster, load))]];
   }
+}
+
+/** A client that is given a `fetch` sends each batch as an HTTP request. */
+async function fetchLoad(cluster: HttpCluster, load: Load): Promise<Outcome> {
+  await using db = connect(await cluster.leaderUrl(), { fetch });
+  return await measureCalls(db, load);
 }
 
 /** A load of Quorate's client in which each write has a TTL. */
@@ -181,20 +216,28 @@ async function proposeLoad(cluster: LibraryCluster, { callers, seconds }: Load):
 
 /** The medians of each load, and then the comparisons. */
 export function httpRows(figures: readonly HttpFigure[]): Row[] {
-  const roundsOf = (name: string) => figures.filter((figure) => nameOf(figure) === name);
-  const rows = [...new Set(figures.map(nameOf))].map((name) => loadRow(name, roundsOf(name)));
+  const rows = loadRows(figures);
   for (const { ours, theirs, callers, times } of comparisons) {
     for (const operation of operations) {
       const least = times[operation];
-      const ourRounds = roundsOf(nameOf({ setup: ours, operation, callers }));
-      const theirRounds = roundsOf(nameOf({ setup: theirs, operation, callers }));
+      const ourRounds = roundsOf(figures, nameOf({ setup: ours, operation, callers }));
+      const theirRounds = roundsOf(figures, nameOf({ setup: theirs, operation, callers }));
       if (least === undefined || ourRounds.length === 0 || theirRounds.length === 0) continue;
       const name = `${ours} against ${theirs}: ${operation}, ${callers} at a time`;
-      // The embedded client calls `propose`, so its p99 cannot be lower.
-      rows.push({ name, ...compare(ourRounds, theirRounds, least, theirs !== propose) });
+      // These two do only a part of the embedded client's work, so its p99 cannot be lower.
+      const checksP99 = theirs !== propose && theirs !== floor;
+      rows.push({ name, ...compare(ourRounds, theirRounds, least, checksP99) });
     }
   }
   return rows;
+}
+
+export function loadRows(figures: readonly HttpFigure[]): Row[] {
+  return [...new Set(figures.map(nameOf))].map((name) => loadRow(name, roundsOf(figures, name)));
+}
+
+function roundsOf(figures: readonly HttpFigure[], name: string): HttpFigure[] {
+  return figures.filter((figure) => nameOf(figure) === name);
 }
 
 function loadRow(name: string, rounds: readonly HttpFigure[]): Row {
@@ -230,6 +273,6 @@ function compare(
 
 const rates = (rounds: readonly Outcome[]) => rounds.map(({ rate }) => rate);
 
-function nameOf({ setup, operation, callers }: Omit<HttpFigure, keyof Outcome>): string {
+function nameOf({ setup, operation, callers }: NamedLoad): string {
   return `${setup}: ${operation}, ${callers} at a time`;
 }

@@ -1,6 +1,7 @@
 import { NodeStatus, SnapshotTaken } from '@quorate/contract';
 import { until } from '../../../tools/test-kit/index.mjs';
 import { rssOf } from '../clusters/process-usage.js';
+import { directNetwork } from '../clusters/network.js';
 import { pauseMeter, QuorateCluster } from '../clusters/quorate.js';
 import { fill } from '../load/npm-clients.js';
 import { mebibytes, megabytes, type Row, type Run, whole } from '../part.js';
@@ -10,7 +11,7 @@ const keys = 1_000_000;
 
 /** Writes the keys, takes a snapshot, and adds a node that receives the snapshot. */
 export async function million({ dir, progress }: Run): Promise<Row[]> {
-  await using cluster = await QuorateCluster.start(dir, pauseMeter);
+  await using cluster = await QuorateCluster.start(dir, directNetwork, pauseMeter);
   progress(`${keys} keys: writing, snapshot, new node`);
   await fill(cluster, keys);
   const leader = await cluster.leaderUrl();

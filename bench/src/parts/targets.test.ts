@@ -25,8 +25,14 @@ test('a load has no target if the other system was not measured', () => {
 });
 
 test.each([
-  [client, 1.2, 'writes', 'etcd with etcd3', 1],
-  [client, 1.3, 'reads', nats, 8],
+  [client, 1.3, 'writes', 'etcd with etcd3', 1],
+  [client, 2, 'reads', 'etcd with etcd3', 1],
+  [client, 1, 'writes', nats, 1],
+  [client, 1, 'reads', nats, 1],
+  [client, 1.3, 'writes', nats, 8],
+  [client, 2, 'reads', nats, 8],
+  [client, 2.5, 'writes', nats, 256],
+  [client, 1.4, 'reads', 'Quorate with quorate/client on fetch', 1],
   [client, 5, 'reads', nats, 256],
   ['Quorate with quorate/client and TTLs', 2.5, 'writes', nats, 256],
   ['Quorate embedded', 3, 'reads', 'etcd with etcd3', 1],
@@ -48,11 +54,18 @@ test.each([
   expect(passed(httpRows([http(client, 1e6), http(nats, 1, theirs)]))).toEqual([false]);
 });
 
-test('the embedded client needs 40 % of the rate of propose, with any p99', () => {
-  const propose = http("the library's propose", 1000, { p99: 1 });
-  const at = (rate: number) => passed(httpRows([http('Quorate embedded', rate), propose]));
-  expect([at(400), at(399)]).toEqual([[true], [false]]);
-});
+test.each([
+  [40, "the library's propose", 256],
+  [60, 'the floor', 1],
+] as const)(
+  'the embedded client needs %d percent of the rate of %s, with any p99',
+  (share, setup, callers) => {
+    const theirs = http(setup, 1000, { callers, p99: 1 });
+    const at = (rate: number) =>
+      passed(httpRows([http('Quorate embedded', rate, { callers }), theirs]));
+    expect([at(share * 10), at(share * 10 - 1)]).toEqual([[true], [false]]);
+  },
+);
 
 test('a local read must take under 10 µs', () => {
   const load = { operation: 'reads', callers: 1 } as const;

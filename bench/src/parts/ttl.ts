@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/client';
 import { until } from '../../../tools/test-kit/index.mjs';
+import { directNetwork } from '../clusters/network.js';
 import { pauseMeter, QuorateCluster } from '../clusters/quorate.js';
 import { type Row, type Run, whole } from '../part.js';
 import { median } from '../stats.js';
@@ -21,7 +22,7 @@ export async function ttl({ dir, quick, progress }: Run): Promise<Row[]> {
   const rows: Row[] = [];
   for (const times of [1, 10]) {
     progress(`keys with a TTL, at ${times} times the usual size`);
-    await using cluster = await QuorateCluster.start(dir, pauseMeter);
+    await using cluster = await QuorateCluster.start(dir, directNetwork, pauseMeter);
     const url = await cluster.leaderUrl();
     await using db = connect(url, { discover: false, timeoutMs: 60_000 });
     rows.push(

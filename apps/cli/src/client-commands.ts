@@ -1,16 +1,24 @@
 import { Consistency } from '@quorate/contract';
-import { type Command, Option } from 'commander';
+import { Argument, type Command, Option } from 'commander';
 import { snapshot } from './commands/backup.js';
 import { health, status, transfer } from './commands/cluster.js';
-import { exportKeys } from './commands/export.js';
-import { importKeys } from './commands/import.js';
-import { get, list, remove, set } from './commands/keys.js';
+import { exportKeys, importKeys } from './commands/import-export.js';
+import { get, list, remove, set, watch } from './commands/keys.js';
+import {
+  grantLease,
+  listLeases,
+  listLocks,
+  lock,
+  renewLease,
+  revokeLease,
+  showLease,
+  unlock,
+} from './commands/leases-and-locks.js';
 import { addMember, listMembers, promoteMember, removeMember } from './commands/members.js';
+import { increment, txn } from './commands/transactions.js';
 import { usage } from './commands/usage.js';
-import { watch } from './commands/watch.js';
 import type { Context } from './context.js';
-import { indexIn, keepIn, topIn } from './option-values.js';
-import { fenceOption, leaseOption, ttlOption } from './write-options.js';
+import { fenceIn, indexIn, keepIn, topIn, ttlIn, waitIn, wholeNumberIn } from './option-values.js';
 
 /** Makes an action that runs a command with a client. The command gets its arguments, and then its options. */
 export type WithClient = <Args extends unknown[]>(
@@ -30,6 +38,32 @@ The input is the output of \`quorate export\`, \`consul kv export\` or \`etcdctl
   {"key":"logo","value":"AP8K","encoding":"base64"}
 
 All of it is checked before the first write. Existing keys are overwritten.`;
+
+const txnHelp = `
+The input is JSON. If a condition is false, "else" runs and the exit code is 4.
+
+  {"if": [{"key":"owner","exists":false}],
+   "then": [{"type":"set","key":"owner","value":"ann"}, {"type":"increment","key":"owners"}],
+   "else": [{"type":"get","key":"owner"}]}`;
+
+const lockHelp = `
+The lock is held until the command and its child processes have ended. The exit code is that of the command, or 4 if
+--wait has passed. If the lock is lost, these processes get SIGTERM and soon SIGKILL, and the exit code is 5. The command
+receives QUORATE_FENCING_TOKEN, and QUORATE_FENCE for the option --fence of writes.`;
+
+const ttlOption = new Option(
+  '--ttl <time>',
+  'remove the key after this time, such as 30s or 7d',
+).argParser(ttlIn);
+
+const leaseOption = new Option('--lease <id>', 'remove the key when this lease ends')
+  .argParser(wholeNumberIn)
+  .conflicts('ttl');
+
+const fenceOption = new Option(
+  '--fence <lock:token>',
+  'only if this grant still holds its lock',
+).argParser(fenceIn);
 
 /** Adds the commands that send requests to a cluster. */
 export function addClientCommands(program: Command, withClient: WithClient): void {
@@ -65,6 +99,7 @@ export function addClientCommands(program: Command, withClient: WithClient): voi
       ]),
     )
     .action(withClient(snapshot, snapshotTimeoutMs));
+  addCoordinationCommands(program, withClient);
 }
 
 function addKeyCommands(program: Command, withClient: WithClient): void {
@@ -138,4 +173,76 @@ function addMemberCommands(program: Command, withClient: WithClient): void {
     .command('promote <node>')
     .description('make a learner a voter')
     .action(withClient(promoteMember));
+}
+
+/** Adds the commands for transactions, leases and locks. */
+function addCoordinationCommands(program: Command, withClient: WithClient): void {
+  program
+    .command('increment <key>')
+    .description('add to a number and print the sum; --ttl and --lease apply only to a new key')
+    .option('--by <number>', 'a whole number, also below 0 (default: 1)', wholeNumberIn)
+    .addOption(ttlOption)
+    .addOption(leaseOption)
+    .addOption(fenceOption)
+    .action(withClient(increment));
+  program
+    .command('txn [file]')
+    .description('run a transaction from a file or standard input')
+    .addHelpText('after', txnHelp)
+    .action(withClient(txn));
+  addLeaseCommands(program, withClient);
+  addLockCommands(program, withClient);
+}
+
+function addLeaseCommands(program: Command, withClient: WithClient): void {
+  const id = new Argument('<id>').argParser(wholeNumberIn);
+  const leases = program
+    .command('leases')
+    .description('print the leases, or grant, renew, revoke or show one')
+    .action(withClient(listLeases));
+  leases
+    .command('grant')
+    .description('create a lease and print its id')
+    .argument('<ttl>', 'how long it lasts without a renewal, such as 30s', ttlIn)
+    .action(withClient(grantLease));
+  leases
+    .command('renew')
+    .description('start the TTL of a lease again')
+    .addArgument(id)
+    .action(withClient(renewLease));
+  leases
+    .command('revoke')
+    .description('end a lease with its keys and locks')
+    .addArgument(id)
+    .action(withClient(revokeLease));
+  leases
+    .command('show')
+    .description('print the time left, the keys and the locks of a lease')
+    .addArgument(id)
+    .action(withClient(showLease));
+}
+
+function addLockCommands(program: Command, withClient: WithClient): void {
+  program
+    .command('lock <name> <command...>')
+    .usage('[options] <name> -- <command...>')
+    .description('wait for a lock, and hold it while a command runs')
+    .addOption(
+      new Option('--ttl <time>', 'how long the lock outlives this process if it dies')
+        .argParser(ttlIn)
+        .default(10_000, '10s'),
+    )
+    .option('--wait <time>', 'give up after this time; 0 takes only a free lock', waitIn)
+    .option('--value <text>', 'what others see as the value of the lock')
+    .addHelpText('after', lockHelp)
+    .action(withClient(lock));
+  program
+    .command('locks [prefix]')
+    .description('print the locks that are held')
+    .action(withClient(listLocks));
+  program
+    .command('unlock <name>')
+    .description('take a lock from its holder, which may still be working')
+    .option('--if-token <token>', 'only from the holder with this fencing token', wholeNumberIn)
+    .action(withClient(unlock));
 }

@@ -1,7 +1,7 @@
 import type { Client } from '@quorate/client';
 import { jsonOf } from '@quorate/client/transfer';
 import { CommandError, exitCodeOf, exitCodes, messageOf } from './errors.js';
-import type { Output } from './output/output.js';
+import type { Output } from './output.js';
 
 /** The output of a command, in the format that the user wants. */
 export interface Printer extends Output {

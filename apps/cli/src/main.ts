@@ -1,6 +1,6 @@
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { processInput } from './input.js';
-import { processOutput } from './output/output.js';
+import { processOutput } from './output.js';
 import { execute } from './program.js';
 
 /** Relative to this file, the paths are the same in the repository and in the published package. */

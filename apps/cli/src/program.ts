@@ -7,7 +7,6 @@ import { addClientCommands, type WithClient } from './client-commands.js';
 import { verify } from './commands/backup.js';
 import { addCompletionCommand } from './completion.js';
 import type { Context } from './context.js';
-import { addCoordinationCommands } from './coordination-commands.js';
 import { CommandError, escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
 import { addInitCommand } from './init/init-command.js';
 import { refuseUsedInput } from './input.js';
@@ -65,7 +64,6 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   const warn = (text: string) => io.printError(`quorate: warning: ${text}\n`);
   const withClient = withClientOf(program, io, warn);
   addClientCommands(program, withClient);
-  addCoordinationCommands(program, withClient);
   const printer = () => ({ ...io, json: program.opts<GlobalOptions>().json ?? false });
   addInitCommand(program, printer, withClient);
   program

@@ -5,13 +5,18 @@ import { QuorateError } from '@quorate/client';
 import { downloadBackup, jsonOf } from '@quorate/client/transfer';
 import { lastBackupKey } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
-import { createFolder, datedName, removeOldBackups } from '../backup/backup-folder.js';
-import { checkBackup } from '../backup/check-backup.js';
-import { createFile, refuseExisting } from '../backup/create-file.js';
+import {
+  checkBackup,
+  createFile,
+  createFolder,
+  datedName,
+  refuseExisting,
+  removeOldBackups,
+} from '../backup-files.js';
 import { type Context, type Printer, show, showChange } from '../context.js';
 import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
 import { bytesOf } from '../input.js';
-import { keyCount } from '../output/key-count.js';
+import { keyCount } from '../output.js';
 
 interface SnapshotOptions {
   readonly stale?: boolean;

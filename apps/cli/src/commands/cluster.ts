@@ -9,7 +9,7 @@ import {
 import { show, showChange, type Context } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { olderNodeExplainsWait } from '../legacy/index.js';
-import { table } from '../output/table.js';
+import { table } from '../output.js';
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (

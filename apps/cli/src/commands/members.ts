@@ -1,5 +1,5 @@
 import { type Context, show, showChange } from '../context.js';
-import { table } from '../output/table.js';
+import { table } from '../output.js';
 
 export async function listMembers(context: Context): Promise<void> {
   const answer = await context.client.members();

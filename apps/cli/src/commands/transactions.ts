@@ -3,8 +3,7 @@ import { decodeText, printable } from '@quorate/client/transfer';
 import { maxBatchBytes } from '@quorate/contract';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
-import { bytesOf } from '../input.js';
-import { readAll } from '../read-all.js';
+import { bytesOf, readAll } from '../input.js';
 import { entryLine } from './keys.js';
 
 export async function increment(

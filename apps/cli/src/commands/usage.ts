@@ -2,8 +2,7 @@ import { printable } from '@quorate/client/transfer';
 import { QuotaParts, sizeText, Usage } from '@quorate/contract';
 import { type Context, show } from '../context.js';
 import { CommandError, exitCodes, hasCode } from '../errors.js';
-import { keyCount } from '../output/key-count.js';
-import { table } from '../output/table.js';
+import { keyCount, table } from '../output.js';
 
 const partNames: Readonly<Record<keyof QuotaParts, string>> = {
   keys: 'keys',

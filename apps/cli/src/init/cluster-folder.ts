@@ -5,7 +5,16 @@ import { messageOf } from '../errors.js';
 import { compareCopy, refreshCopy } from '../legacy/index.js';
 import { authorityIn, certificatesIn, createAuthority, hasKey } from './authority.js';
 import { Draft } from './draft.js';
-import { hostsIn, refuse } from './lists.js';
+import {
+  changedPlan,
+  findNode,
+  hostsIn,
+  noPlan,
+  Plan,
+  type PlanChanges,
+  planFile,
+  refuse,
+} from './plan.js';
 import {
   filesOf,
   linkTokens,
@@ -13,7 +22,6 @@ import {
   updateSettings,
   type PlanUpdate,
 } from './node-folder.js';
-import { changedPlan, findNode, noPlan, Plan, planFile, type PlanChanges } from './plan.js';
 import { clientSettings } from './settings.js';
 import {
   createTokens,

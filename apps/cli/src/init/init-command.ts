@@ -7,10 +7,9 @@ import type { WithClient } from '../client-commands.js';
 import { showChange, type Printer } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import type { FolderChanges } from './cluster-folder.js';
-import { refuse } from './lists.js';
+import { findNode, newPlan, peerAddressOf, type Plan, planFile, refuse } from './plan.js';
 import { stepsAfterChange, stepsAfterCreation } from './next-steps.js';
 import type { PlanUpdate } from './node-folder.js';
-import { findNode, newPlan, peerAddressOf, planFile, type Plan } from './plan.js';
 import { shellWord } from './settings.js';
 
 interface InitOptions extends FolderChanges {

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { parseTokenLines, type TokenLine } from '@quorate/http';
 import { messageOf } from '../errors.js';
 import type { Draft } from './draft.js';
-import { refuse } from './lists.js';
+import { refuse } from './plan.js';
 
 /** The names of the tokens of a new cluster, by their role. */
 export const firstNames = { operator: 'admin', writer: 'app', reader: 'monitoring' };

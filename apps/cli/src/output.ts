@@ -1,5 +1,5 @@
 import { fstatSync, writeFileSync } from 'node:fs';
-import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
+import { CommandError, exitCodes, hasCode, messageOf } from './errors.js';
 
 /** Where a command prints. */
 export interface Output {
@@ -62,4 +62,23 @@ function write(stream: NodeJS.WriteStream, text: string | Uint8Array): Promise<v
   return new Promise((resolve, reject) => {
     stream.write(text, (error) => (error ? reject(error) : resolve()));
   });
+}
+
+/** Columns that are as wide as their widest cell. */
+export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
+  const lines = [header, ...rows];
+  const widths = header.map((_, column) =>
+    Math.max(...lines.map((cells) => cells[column]?.length ?? 0)),
+  );
+  const text = lines.map((cells) =>
+    cells
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
+      .join('  ')
+      .trimEnd(),
+  );
+  return text.join('\n');
+}
+
+export function keyCount(count: number): string {
+  return count === 1 ? '1 key' : `${count} keys`;
 }

@@ -2,7 +2,9 @@ import {
   BadLine,
   type CheckedImport,
   checkImport,
+  exportLines,
   itemsIn,
+  jsonOf,
   maxImportBytes,
   printable,
   writeImport,
@@ -10,11 +12,23 @@ import {
 import { Access, isWithin } from '@quorate/contract';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
-import { bytesOf } from '../input.js';
-import { keyCount } from '../output/key-count.js';
-import { readAll } from '../read-all.js';
+import { bytesOf, readAll } from '../input.js';
+import { keyCount } from '../output.js';
 
 const accessTimeoutMs = 3000;
+
+/** Prints the keys with the prefix as JSON Lines, for `import`. */
+export async function exportKeys(context: Context, prefix = ''): Promise<void> {
+  let keys = 0;
+  for await (const line of exportLines(context.client, prefix)) {
+    await context.print(line);
+    keys += 1;
+    context.progress(`exported ${keyCount(keys)}`);
+  }
+  if (keys === 0 && prefix !== '') {
+    context.printError(`quorate: warning: No key begins with ${jsonOf(prefix)}.\n`);
+  }
+}
 
 /** Checks a whole file, or standard input, and then writes its keys. */
 export async function importKeys(context: Context, file = '-'): Promise<void> {
@@ -42,7 +56,7 @@ async function readAndCheck(context: Context, file: string) {
   }
 }
 
-/** Otherwise the import would write the other keys, and could never be completed. */
+/** Refuses an input with keys that the token may not write. Otherwise the import would write the other keys, and could never be completed. */
 async function checkLimits({ client }: Context, { text }: CheckedImport): Promise<void> {
   // An older node has no such route, and no limits. The writes report every other failure.
   const access = await client

@@ -4,7 +4,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { constants } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { processStat } from '@quorate/http';
-import { CommandError, hasCode, messageOf } from '../errors.js';
+import { CommandError, hasCode, messageOf } from './errors.js';
 
 /** No event reports the end of a process that is not a child. */
 const pollMs = 20;

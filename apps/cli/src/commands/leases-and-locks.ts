@@ -1,0 +1,136 @@
+import type { Client, HeldLock, HttpRequest, Schema } from '@quorate/client';
+import { printable } from '@quorate/client/transfer';
+import {
+  LeaseDetails,
+  LeaseGranted,
+  LeaseList,
+  type LeaseSummary,
+  LockList,
+  Removed,
+} from '@quorate/contract';
+import { type Context, show, showChange } from '../context.js';
+import { CommandError } from '../errors.js';
+import { exitCodeOfSignal, ProcessSession } from '../process-session.js';
+import { table } from '../output.js';
+
+/** The client aborts when a tenth of the TTL is left. The command may use half of that to stop. */
+const graceShare = 0.05;
+const handledSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGTSTP'] as const;
+
+/** Runs a command under a lock, and ends with its exit code. */
+export async function lock(
+  context: Context,
+  name: string,
+  command: readonly string[],
+  { ttl, wait, value }: { ttl: number; wait?: number; value?: string },
+): Promise<void> {
+  const waiting = new AbortController();
+  let session: ProcessSession | undefined;
+  const onSignal = (signal: NodeJS.Signals) => {
+    // Ctrl-Z would stop the renewals, while the command runs on.
+    if (signal === 'SIGTSTP') return;
+    if (session) session.signal(signal);
+    else waiting.abort(new CommandError(exitCodeOfSignal(signal), 'The command was not started.'));
+  };
+  const work = ({ signal, token }: HeldLock) => {
+    session = new ProcessSession(command, {
+      QUORATE_FENCE: `${name}:${token}`,
+      QUORATE_FENCING_TOKEN: String(token),
+    });
+    return session.run(signal, ttl * graceShare, () =>
+      context.printError(
+        `quorate: The command has ended. The lock '${name}' is held until its other processes have ended.\n`,
+      ),
+    );
+  };
+
+  for (const signal of handledSignals) process.on(signal, onSignal);
+  try {
+    const options = { ttlMs: ttl, waitMs: wait, value, signal: waiting.signal };
+    const code = await context.client.lock(name, work, options);
+    if (code !== 0) throw new CommandError(code, '');
+  } catch (error) {
+    waiting.signal.throwIfAborted();
+    throw error;
+  } finally {
+    for (const signal of handledSignals) process.off(signal, onSignal);
+  }
+}
+
+export async function listLocks(context: Context, prefix = ''): Promise<void> {
+  const locks = await allPages(context.client, { path: '/locks', query: { prefix } }, LockList);
+  const rows = locks.map(({ name, token, lease, waiters, value, encoding }) =>
+    [name, token, lease, waiters, encoding === 'utf8' ? value : `base64:${value}`].map((cell) =>
+      printable(String(cell)),
+    ),
+  );
+  await show(context, { locks }, table(['LOCK', 'TOKEN', 'LEASE', 'WAITERS', 'VALUE'], rows));
+}
+
+export async function unlock(
+  context: Context,
+  name: string,
+  { ifToken }: { ifToken?: number },
+): Promise<void> {
+  const answer = await context.client.unlock(name, ifToken === undefined ? {} : { ifToken });
+  await showChange(context, answer, answer.existed ? 'unlocked' : 'there was no such holder');
+}
+
+export async function listLeases(context: Context): Promise<void> {
+  const leases = await allPages(context.client, { path: '/leases' }, LeaseList);
+  await show(context, { leases }, leaseTable(leases));
+}
+
+export async function showLease(context: Context, id: number): Promise<void> {
+  const lease = await context.client.request({ path: `/leases/${id}` }, LeaseDetails);
+  const keys = lease.keys.map((key) => `key\t${printable(key)}`);
+  const locks = lease.locks.map((name) => `lock\t${printable(name)}`);
+  await show(context, lease, [leaseTable([lease]), ...keys, ...locks].join('\n'));
+}
+
+/** Prints only the id, for a variable of the shell. */
+export async function grantLease(context: Context, ttlMs: number): Promise<void> {
+  const request = { method: 'POST', path: '/leases', query: { ttlMs } } as const;
+  const lease = await context.client.request(request, LeaseGranted);
+  await showChange(context, lease, String(lease.id));
+}
+
+export async function renewLease(context: Context, id: number): Promise<void> {
+  const request = { method: 'POST', path: `/leases/${id}/renew` } as const;
+  const lease = await context.client.request(request, LeaseGranted);
+  await showChange(context, lease, `renewed for ${seconds(lease.ttlMs)}`);
+}
+
+export async function revokeLease(context: Context, id: number): Promise<void> {
+  const answer = await context.client.request({ method: 'DELETE', path: `/leases/${id}` }, Removed);
+  await showChange(context, answer, answer.existed ? 'revoked' : 'the lease did not exist');
+}
+
+function leaseTable(leases: readonly LeaseSummary[]): string {
+  const rows = leases.map(({ id, ttlMs, remainingMs }) => [
+    String(id),
+    seconds(ttlMs),
+    seconds(remainingMs),
+  ]);
+  return table(['LEASE', 'TTL', 'LEFT'], rows);
+}
+
+function seconds(ms: number): string {
+  return `${ms / 1000}s`;
+}
+
+/** The items of a route that answers in pages. */
+async function allPages<Item>(
+  client: Client,
+  { path, query }: HttpRequest,
+  schema: Schema<{ items: Item[]; next: string | number | null }>,
+): Promise<Item[]> {
+  const items: Item[] = [];
+  let after: string | number | undefined;
+  do {
+    const page = await client.request({ path, query: { ...query, after, limit: 1000 } }, schema);
+    items.push(...page.items);
+    after = page.next ?? undefined;
+  } while (after !== undefined);
+  return items;
+}

@@ -1,3 +1,0 @@
-export function keyCount(count: number): string {
-  return count === 1 ? '1 key' : `${count} keys`;
-}

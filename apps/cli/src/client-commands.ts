@@ -21,10 +21,10 @@ import type { Context } from './context.js';
 import { fenceIn, indexIn, keepIn, topIn, ttlIn, waitIn, wholeNumberIn } from './option-values.js';
 
 /** Makes an action that runs a command with a client. The command gets its arguments, and then its options. */
-export type WithClient = <Args extends unknown[]>(
-  command: (context: Context, ...args: Args) => Promise<void>,
+export type WithClient = <Args extends unknown[], Result>(
+  command: (context: Context, ...args: Args) => Promise<Result>,
   defaultTimeoutMs?: number,
-) => (...args: Args) => Promise<void>;
+) => (...args: Args) => Promise<Result>;
 
 /** A monitor wants its answer soon. An election takes less than this. */
 const healthTimeoutMs = 5000;

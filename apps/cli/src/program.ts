@@ -131,7 +131,7 @@ function withClientOf(program: Command, io: ProcessIo, warn: (text: string) => v
       const client = connect(urls, { token, timeoutMs: timeout });
       const input = () => (tokenFile === '-' ? refuseUsedInput() : io.input());
       try {
-        await command({ ...io, input, client, json }, ...args);
+        return await command({ ...io, input, client, json }, ...args);
       } finally {
         await client.close();
       }

@@ -81,8 +81,9 @@ async function init(printer: Printer, options: InitOptions, withClient: WithClie
     throw new CommandError(exitCodes.usage, message);
   }
 
+  const askMembers = withClient(async ({ client }) => (await client.members()).members);
   const outcome = await changeFolder(dir, changes, async (change) => {
-    if (!changes.clusterIsGone) await checkKeepsMember(change, () => membersOf(withClient));
+    if (!changes.clusterIsGone) await checkKeepsMember(change, askMembers);
   });
   const { before, after, files, warnings } = outcome;
   for (const text of warnings) printer.printError(`quorate: warning: ${text}\n`);
@@ -90,14 +91,6 @@ async function init(printer: Printer, options: InitOptions, withClient: WithClie
   const nodes = changes.add === undefined ? after.nodes : added;
   const result = { dir, nodes, files: Object.fromEntries(files) };
   return showChange(printer, result, stepsAfterChange(dir, outcome, changes).join('\n'));
-}
-
-async function membersOf(withClient: WithClient): Promise<readonly Member[]> {
-  let members: readonly Member[] = [];
-  await withClient(async ({ client }) => {
-    ({ members } = await client.members());
-  })();
-  return members;
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { SupervisorInfo } from '@quorate/contract';
 import type { ClientToken } from '@quorate/http';
 import manifest from '../../../package.json' with { type: 'json' };
-import { maxNodes } from './data/cluster-options.js';
+import { maxNodes } from './data/place.js';
 import { dashboardOrigins } from './fleet/ports.js';
 
 /**

@@ -1,15 +1,16 @@
 #!/usr/bin/env node
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { LineOutput } from '@quorate/http';
+import { type ClientToken, LineOutput } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
+import type { PageDirs } from './api/pages.js';
 import { helpText } from './cli/option-list.js';
 import { readOptions, type Options } from './cli/options.js';
-import { stopRequest, type StopRequest } from './cli/stop-request.js';
 import { DataDirectory } from './data/data-directory.js';
 import { endLeftovers, PidFile } from './data/pid-file.js';
 import { planPlaces, type Place } from './data/place.js';
-import { showElsewhere } from './elsewhere/show-elsewhere.js';
+import { RemoteCluster } from './remote-cluster.js';
 import { messageOf, SupervisorError } from './errors.js';
 import { Fleet } from './fleet/fleet.js';
 import type { NodeProcess } from './fleet/node-process.js';
@@ -50,6 +51,42 @@ async function main(): Promise<void> {
   } finally {
     pids.release();
   }
+}
+
+export interface ShowInit {
+  /** HTTP addresses of nodes, of which one must answer. */
+  nodes: readonly URL[];
+  /** The address to listen on. Default: only this machine. */
+  host: string | undefined;
+  /** The port of the dashboard on this machine. */
+  port: number;
+  /** The token for the nodes; null if they need none. */
+  token: ClientToken;
+  pageDirs: PageDirs;
+  say: (text: string) => void;
+  failed: (error: unknown) => void;
+}
+
+/** Serves a dashboard for a cluster that runs elsewhere, until a request to stop. */
+async function showElsewhere(init: ShowInit): Promise<void> {
+  const { nodes, host, port, token, pageDirs, say, failed } = init;
+  const stop = stopRequest(() => process.exit(1));
+  await checkPorts([{ port, purpose: 'the dashboard' }]);
+  const cluster = await RemoteCluster.atAnyOf(nodes, token);
+  const { serve } = await import('./api/server.js');
+  // The nodes do not know this page, so it reaches all of them through this process.
+  const info = { ...supervisorInfo('', port, token), origins: [] };
+  const api = await serve({ fleet: cluster, info, host, port, token, pageDirs, failed });
+  const ids = cluster.report().elsewhere?.map(({ id }) => id);
+  say(`The dashboard of ${ids?.join(', ') ?? 'the cluster'}: http://localhost:${port}`);
+  if (host !== undefined) {
+    say(
+      `It listens on ${host} without a password. Everyone who reaches it has its access to the cluster.`,
+    );
+  }
+  await stop.asked;
+  cluster.stop();
+  await api.close();
 }
 
 async function run(options: Options, data: DataDirectory, pids: PidFile): Promise<void> {
@@ -124,6 +161,42 @@ The same in the short form:
 
 Ctrl-C stops everything. The data stays.
 `;
+}
+
+/** One Ctrl-C can arrive as two signals. A second signal within this many milliseconds is ignored. */
+const duplicateMs = 500;
+
+export interface StopRequest {
+  /** Aborted when the supervisor is asked to stop. */
+  signal: AbortSignal;
+  asked: Promise<unknown>;
+}
+
+/**
+ * Waits for a request to stop: SIGTERM, Ctrl-C, a closed terminal, or the end of the program that started the
+ * supervisor.
+ * @param onRepeat called for each further request
+ */
+function stopRequest(onRepeat: () => void): StopRequest {
+  const controller = new AbortController();
+  const { signal } = controller;
+  let askedAt = 0;
+  const ask = () => {
+    if (!signal.aborted) {
+      askedAt = performance.now();
+      controller.abort();
+    } else if (performance.now() - askedAt > duplicateMs) {
+      onRepeat();
+    }
+  };
+  process.on('SIGTERM', ask);
+  process.on('SIGHUP', ask);
+  process.on('SIGINT', () => {
+    // The terminal sends SIGINT to the launcher too, which then sends SIGTERM to the supervisor.
+    if (process.env.QUORATE_SUPERVISED !== 'on') ask();
+  });
+  process.on('disconnect', ask);
+  return { signal, asked: once(signal, 'abort') };
 }
 
 function wantedPorts(port: number, places: readonly Place[]): WantedPort[] {

@@ -6,7 +6,7 @@ import { connect as connectTls } from 'node:tls';
 import { pageTokenHeader, probeHeader } from '@quorate/contract';
 import { type ClientToken, errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
-import type { Nodes } from './nodes.js';
+import type { Nodes } from '../fleet/fleet.js';
 
 /** `/nodes/n1/status` is `/status` of n1. */
 const proxiedPath = /^\/nodes\/([^/]+)(\/.*)$/;

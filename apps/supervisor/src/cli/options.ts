@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type ClientToken, followedToken, meantPath } from '@quorate/http';
-import { maxNodes } from '../data/cluster-options.js';
+import { maxNodes } from '../data/place.js';
 import { messageOf, SupervisorError } from '../errors.js';
 import { optionList } from './option-list.js';
 

@@ -1,8 +1,7 @@
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { SupervisorError } from '../errors.js';
-import { readJson, writeJson } from './json-file.js';
+import { messageOf, SupervisorError } from '../errors.js';
 import { Place } from './place.js';
 
 const Layout = z.object({ version: z.literal(1), nodes: z.array(Place).min(1) });
@@ -56,5 +55,26 @@ export class DataDirectory {
       `${this.#volumes} exists, but ${this.#file} does not, so the supervisor did not create these ` +
         'volumes. Move them away, or choose another directory with --data-dir.',
     );
+  }
+}
+
+/** Replaces a file atomically: after a crash it has the old content or the new one. */
+export function writeJson(file: string, value: unknown): void {
+  const written = `${file}.new`;
+  writeFileSync(written, `${JSON.stringify(value, null, 2)}\n`, { flush: true });
+  renameSync(written, file);
+}
+
+/**
+ * Returns null if the file does not exist.
+ * @param advice what to do if the file is invalid, for the error message
+ */
+export function readJson<T>(file: string, schema: z.ZodType<T>, advice: string): T | null {
+  if (!existsSync(file)) return null;
+  try {
+    return schema.parse(JSON.parse(readFileSync(file, 'utf8')));
+  } catch (error) {
+    const reason = error instanceof z.ZodError ? z.prettifyError(error) : messageOf(error);
+    throw new SupervisorError('data-directory', `${file} is invalid. ${advice}\n${reason}`);
   }
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { fakeNode } from '../../test/fixtures.js';
-import { writeJson } from './json-file.js';
+import { writeJson } from './data-directory.js';
 import { endLeftovers, identify, isAlive, PidFile } from './pid-file.js';
 
 /** A process that runs until it gets a signal. */

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { processStat } from '@quorate/http';
 import { z } from 'zod';
 import { SupervisorError } from '../errors.js';
-import { readJson, writeJson } from './json-file.js';
+import { readJson, writeJson } from './data-directory.js';
 
 /** Identifies a process, also if a later process gets the same pid. */
 const ProcessIdentity = z.object({

@@ -1,7 +1,16 @@
 import { nodeIdPattern } from '@quorate/contract';
 import { z } from 'zod';
 import { SupervisorError } from '../errors.js';
-import type { ClusterOptions } from './cluster-options.js';
+
+/** Limits the memory that a local cluster can use: each node takes about 100 MB. */
+export const maxNodes = 32;
+
+/** The cluster that the command line asks for. null for options that are not set. */
+export interface ClusterOptions {
+  nodes: number | null;
+  httpPort: number | null;
+  raftPort: number | null;
+}
 
 const Port = z.number().int().min(1).max(65535);
 

@@ -5,10 +5,9 @@ import type {
   ProcessList,
 } from '@quorate/contract';
 import { type ClientToken, plainValue } from '@quorate/http';
+import { maxNodes, overlap, type Place, placeAt } from '../data/place.js';
 import type { DataDirectory } from '../data/data-directory.js';
 import type { PidFile } from '../data/pid-file.js';
-import { overlap, type Place, placeAt } from '../data/place.js';
-import { maxNodes } from '../data/cluster-options.js';
 import { SupervisorError } from '../errors.js';
 import { NodeProcess } from './node-process.js';
 import { dashboardOrigins, isFree, loopback } from './ports.js';
@@ -30,6 +29,12 @@ export interface FleetInit {
 
 /** Called after each change: of a process's state, or only of its log. */
 export type FleetListener = (what: 'state' | 'log') => void;
+
+/** The nodes that a dashboard shows: the nodes of this machine, or of a cluster that runs elsewhere. */
+export type Nodes = Pick<
+  Fleet,
+  'report' | 'onChange' | 'urlOf' | 'add' | 'perform' | 'forget' | 'logOf'
+>;
 
 /** The node processes of this machine. */
 export class Fleet {

@@ -1,8 +1,8 @@
 import { connectNode, QuorateError } from '@quorate/client';
 import { type Member, type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
 import type { ClientToken } from '@quorate/http';
-import { SupervisorError } from '../errors.js';
-import type { FleetListener } from '../fleet/fleet.js';
+import { SupervisorError } from './errors.js';
+import type { FleetListener } from './fleet/fleet.js';
 
 const Status = NodeStatus.pick({ id: true, members: true, clusterId: true }).partial({
   clusterId: true,

@@ -1,12 +1,8 @@
 import { createServer } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import {
-  eventually,
-  listenOnFreePort,
-  temporaryFolder,
-} from '../../../../tools/test-kit/index.mjs';
-import { serve } from '../api/server.js';
-import { supervisorInfo } from '../info.js';
+import { eventually, listenOnFreePort, temporaryFolder } from '../../../tools/test-kit/index.mjs';
+import { serve } from './api/server.js';
+import { supervisorInfo } from './info.js';
 import { RemoteCluster } from './remote-cluster.js';
 
 /** A server that answers every request with this body. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LogTail } from './log-tail.js';
+import { LogTail } from './node-process.js';
 
 it('returns complete lines, however the output is split into chunks', () => {
   const line = fc.string({ minLength: 1, maxLength: 20 }).filter((text) => /^\w+$/.test(text));

@@ -2,21 +2,20 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { type ClientToken, LineOutput } from '@quorate/http';
+import { LineOutput } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
-import type { PageDirs } from './api/pages.js';
 import { helpText } from './cli/option-list.js';
 import { readOptions, type Options } from './cli/options.js';
 import { DataDirectory } from './data/data-directory.js';
 import { endLeftovers, PidFile } from './data/pid-file.js';
 import { planPlaces, type Place } from './data/place.js';
-import { RemoteCluster } from './remote-cluster.js';
 import { messageOf, SupervisorError } from './errors.js';
 import { Fleet } from './fleet/fleet.js';
 import type { NodeProcess } from './fleet/node-process.js';
 import { checkPorts, type WantedPort } from './fleet/ports.js';
 import { form } from './formation.js';
 import { supervisorInfo } from './info.js';
+import { RemoteCluster } from './remote-cluster.js';
 
 /** The built projects lie beside each other, in the repository and in the package `quorate`. */
 const built = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -34,8 +33,7 @@ async function main(): Promise<void> {
     return;
   }
   if (options.connect !== null) {
-    const { connect: nodes, host, port, token } = options;
-    await showElsewhere({ nodes, host, port, token, pageDirs, say, failed });
+    await showElsewhere(options.connect, options);
     return;
   }
   if (!existsSync(nodeScript)) {
@@ -53,23 +51,8 @@ async function main(): Promise<void> {
   }
 }
 
-export interface ShowInit {
-  /** HTTP addresses of nodes, of which one must answer. */
-  nodes: readonly URL[];
-  /** The address to listen on. Default: only this machine. */
-  host: string | undefined;
-  /** The port of the dashboard on this machine. */
-  port: number;
-  /** The token for the nodes; null if they need none. */
-  token: ClientToken;
-  pageDirs: PageDirs;
-  say: (text: string) => void;
-  failed: (error: unknown) => void;
-}
-
 /** Serves a dashboard for a cluster that runs elsewhere, until a request to stop. */
-async function showElsewhere(init: ShowInit): Promise<void> {
-  const { nodes, host, port, token, pageDirs, say, failed } = init;
+async function showElsewhere(nodes: readonly URL[], { host, port, token }: Options): Promise<void> {
   const stop = stopRequest(() => process.exit(1));
   await checkPorts([{ port, purpose: 'the dashboard' }]);
   const cluster = await RemoteCluster.atAnyOf(nodes, token);

@@ -1,18 +1,15 @@
 import type { Client } from '@quorate/client';
 import type { RaftNode } from '@quorate/raft';
-import { checkOptions } from './check-options.js';
+import { closest } from 'fastest-levenshtein';
 import { directClient } from './client/direct-client.js';
 import { readApplicationConfig } from './config/application-config.js';
 import { type Config, ConfigError } from './config/config.js';
-import { Log } from './log/log.js';
-import { toLogger } from './log/sinks.js';
-import { describeStartFailure } from './node/start-failure.js';
-import { type RunningNode, startNode } from './node/start-node.js';
+import { Log, toLogger } from './log/log.js';
+import { describeStartFailure } from './node/failures.js';
+import { isVolumeInUse, type RunningNode, startNode } from './node/start-node.js';
 import { untilReady } from './node/until-ready.js';
-import { isVolumeInUse } from './node/waiting-for-volume.js';
 import type { EmbedOptions, ReadyOptions } from './options.js';
 import { clearTimeout, setTimeout } from './real-timers.js';
-import { StartError } from './start-error.js';
 
 /** Without a majority, the client cannot revoke its leases. They expire then. */
 const releaseMs = 2000;
@@ -35,6 +32,11 @@ export interface Embedded extends AsyncDisposable {
   ready(options?: ReadyOptions): Promise<void>;
   /** Closes `db`, transfers leadership, and closes all ports and files. Closing twice is no error. */
   close(): Promise<void>;
+}
+
+/** An embedded node has not started, and has left nothing open. The message says what to change. */
+export class StartError extends Error {
+  override readonly name = 'StartError';
 }
 
 /**
@@ -94,4 +96,47 @@ function release(db: Client): Promise<void> {
       resolve();
     });
   });
+}
+
+type Rule = readonly [isValid: (value: unknown) => boolean, what: string];
+
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const hasMethods = (value: unknown, ...names: string[]) =>
+  isObject(value) && names.every((name) => typeof Reflect.get(value, name) === 'function');
+
+const rules: Readonly<Record<keyof EmbedOptions, Rule>> = {
+  states: [
+    (states) => isObject(states) && Object.values(states).every((one) => hasMethods(one, 'read')),
+    'instances by their names, such as { stock: new Stock() }',
+  ],
+  formerState: [(name) => typeof name === 'string', 'the name of a state'],
+  server: [(server) => hasMethods(server, 'start'), 'the result of serve(), from quorate/server'],
+  variables: [isObject, "an object, such as { RAFT_NODE_ID: 'n1' }"],
+  inMemory: [(value) => typeof value === 'boolean', 'true or false'],
+  timeoutMs: [(ms) => typeof ms === 'number' && ms > 0 && ms < 2 ** 31, 'a number of milliseconds'],
+  volumeWaitMs: [(ms) => typeof ms === 'number' && ms >= 0, 'a number of milliseconds from 0'],
+  logger: [
+    (logger) => hasMethods(logger, 'info', 'warn', 'error'),
+    'an object with the methods info, warn and error, such as console',
+  ],
+};
+
+/**
+ * An option that is ignored without an error could start a node on the wrong volume, or outside its cluster.
+ * @throws StartError
+ */
+function checkOptions(options: EmbedOptions): void {
+  if (!isObject(options)) throw new StartError('The options of embed must be an object.');
+  const known = new Map(Object.entries(rules));
+  for (const [name, value] of Object.entries(options)) {
+    const [isValid, what] = known.get(name) ?? [];
+    if (isValid === undefined) {
+      throw new StartError(
+        `An embedded node has no option ${name}. Did you mean ${closest(name, [...known.keys()])}? ` +
+          "Its id, members, volume and timing are variables: 'quorate node --help' lists them.",
+      );
+    }
+    if (value !== undefined && !isValid(value)) throw new StartError(`${name} must be ${what}.`);
+  }
 }

@@ -17,4 +17,4 @@ export type {
   Server,
   State,
 } from './options.js';
-export { StartError } from './start-error.js';
+export { StartError } from './embed.js';

@@ -1,22 +1,22 @@
 // What the server, the command and the Nest module need besides the public API.
 export { directClient } from './client/direct-client.js';
-export { addressOf, isHost } from './config/address.js';
 export { type Config, ConfigError, readConfig } from './config/config.js';
-export type { Endpoint } from './config/endpoints.js';
-export { Environment } from './config/environment.js';
+export { addressOf, type Endpoint } from './config/endpoints.js';
+export { Environment, isHost } from './config/environment.js';
 export { shortenedNames } from './config/unknown-variables.js';
-export { onFileChange } from './files/on-file-change.js';
-export { Log } from './log/log.js';
-export { toLines } from './log/sinks.js';
-export { bootstrapIfBlank } from './node/bootstrap.js';
-export type { OpenNode, Surroundings } from './node/open-node.js';
-export { describeStartFailure } from './node/start-failure.js';
-export { type RunningNode, type StartingNode, startNode } from './node/start-node.js';
-export { describeStop } from './node/stop-failure.js';
-export { untilReady } from './node/until-ready.js';
-export { savedAt, storesOf } from './node/volume.js';
-export { waitingForVolume } from './node/waiting-for-volume.js';
+export { Log, toLines } from './log/log.js';
+export { describeStartFailure, describeStop } from './node/failures.js';
 export { inTurn } from './node/in-turn.js';
+export type { OpenNode, Surroundings } from './node/open-node.js';
+export { savedAt, storesOf } from './node/raft-options.js';
+export {
+  bootstrapIfBlank,
+  type RunningNode,
+  type StartingNode,
+  startNode,
+  waitingForVolume,
+} from './node/start-node.js';
+export { untilReady } from './node/until-ready.js';
+export { onFileChange } from './on-file-change.js';
 export { NodeMachine } from './states/node-machine.js';
-export { Certificate } from './tls/certificate.js';
-export { Certificates } from './tls/certificates.js';
+export { Certificate, Certificates } from './tls/certificate.js';

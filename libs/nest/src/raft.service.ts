@@ -8,9 +8,8 @@ import {
 import type { Logger, ReadyOptions } from '@quorate/embed';
 import { bootstrapIfBlank, untilReady } from '@quorate/embed/internals';
 import type { BootstrapOptions, RaftNode } from '@quorate/raft';
-import { Host } from './hosts/host.js';
+import { Host, nestLogger } from './hosts/host.js';
 import { MachineHost } from './hosts/machine-host.js';
-import { nestLogger } from './node-logger.js';
 import { type MachineOptions, RAFT_OPTIONS } from './options.js';
 
 /** Where a `RaftService` gets its node. */

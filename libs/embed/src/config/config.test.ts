@@ -1,6 +1,6 @@
 import { homedir } from 'node:os';
 import { describe, expect, it } from 'vitest';
-import { addressOf } from './address.js';
+import { addressOf } from './endpoints.js';
 import { ConfigError, readConfig } from './config.js';
 
 const read = (env: NodeJS.ProcessEnv) => readConfig(env, false);

@@ -1,20 +1,19 @@
 import { join } from 'node:path';
 import { plainValue, withoutFinalDot } from '@quorate/http';
 import type { AutopilotOptions, FailedEntry, InitialMember } from '@quorate/raft';
-import { isHost } from './address.js';
-import { contradictions } from './contradictions.js';
 import {
+  type Endpoint,
+  hostOf,
   httpEndpoint,
   isLoopback,
+  isWildcard,
   listedHost,
-  peerEndpoint,
-  type Endpoint,
   type PeerEndpoint,
+  peerEndpoint,
 } from './endpoints.js';
-import { Environment } from './environment.js';
+import { Environment, isHost, type LogFormat, type LogLevel } from './environment.js';
 import { memoryOfProcess, memoryWarnings, planMemory, type MemoryPlan } from './memory.js';
 import { unknownVariables } from './unknown-variables.js';
-import type { LogFormat, LogLevel } from './values.js';
 import { volumeDirOf } from './volume-dir.js';
 
 /** The environment variables do not describe a valid configuration. The message has one line per error. */
@@ -148,6 +147,79 @@ function plainValues(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   );
 }
 
+/** Files that only work together, by their purpose. */
+const fileSets = {
+  'TLS between nodes': ['RAFT_TLS_CERT_FILE', 'RAFT_TLS_KEY_FILE', 'RAFT_TLS_CA_FILE'],
+  HTTPS: ['QUORATE_TLS_CERT_FILE', 'QUORATE_TLS_KEY_FILE'],
+} as const;
+
+/** Errors that concern more than one variable. */
+function contradictions(values: Environment): string[] {
+  const faults: string[] = [];
+  const peers = peerEndpoint(values);
+  if (values.HTTP_SERVER_PORT === peers.port) {
+    faults.push(
+      `HTTP_SERVER_PORT and RAFT_SERVER_PORT are both ${values.HTTP_SERVER_PORT}: they must differ`,
+    );
+  }
+  if (values.RAFT_ELECTION_MS[0] <= values.RAFT_HEARTBEAT_MS) {
+    faults.push(
+      `RAFT_ELECTION_MS starts at ${values.RAFT_ELECTION_MS[0]}: it must start above ${values.RAFT_HEARTBEAT_MS} (RAFT_HEARTBEAT_MS)`,
+    );
+  }
+  for (const [server, { advertise }] of Object.entries({
+    HTTP: httpEndpoint(values),
+    RAFT: peers,
+  })) {
+    if (isWildcard(advertise)) {
+      faults.push(
+        `${server}_HOST='${advertise}' means all addresses of this machine: set ${server}_ADVERTISE_HOST to one that others can reach`,
+      );
+    }
+  }
+  faults.push(...faultsOfList(values));
+  const [, longestElectionMs] = values.RAFT_ELECTION_MS;
+  if (values.RAFT_AUTOPILOT !== 'off' && values.RAFT_AUTOPILOT_DEAD_AFTER_MS < longestElectionMs) {
+    faults.push(
+      `RAFT_AUTOPILOT_DEAD_AFTER_MS=${values.RAFT_AUTOPILOT_DEAD_AFTER_MS}: it must be at least the longest election timeout, ${longestElectionMs} (RAFT_ELECTION_MS)`,
+    );
+  }
+  for (const [purpose, variables] of Object.entries(fileSets)) {
+    const missing = variables.filter((name) => values[name] === undefined);
+    if (missing.length > 0 && missing.length < variables.length) {
+      faults.push(
+        `${purpose} needs all of ${variables.join(', ')}: set ${missing.join(' and ')} too`,
+      );
+    }
+  }
+  const id = values.RAFT_NODE_ID;
+  if (values.RAFT_VOLUME_DIR === undefined && (id === '.' || id === '..')) {
+    faults.push(`RAFT_NODE_ID='${id}' cannot be the name of a directory: set RAFT_VOLUME_DIR`);
+  }
+  return faults;
+}
+
+/** Contradictions between the list of initial members and the other variables. */
+function faultsOfList({
+  RAFT_INITIAL_MEMBERS: members,
+  RAFT_NODE_ID: id,
+  RAFT_HOST: host,
+}: Environment): string[] {
+  const listed = members.find((member) => member.id === id);
+  if (listed === undefined) {
+    const similar = members.find((member) => member.id.toLowerCase() === id.toLowerCase());
+    return similar === undefined
+      ? []
+      : [
+          `RAFT_INITIAL_MEMBERS names ${similar.id}, but RAFT_NODE_ID is ${id}: use the same upper and lower case`,
+        ];
+  }
+  if (host !== undefined || isLoopback(hostOf(listed.address))) return [];
+  return [
+    `RAFT_INITIAL_MEMBERS has ${id} at ${listed.address}, but this node listens only on 127.0.0.1, where others cannot reach it: set RAFT_HOST to the address to listen on, or to 0.0.0.0 for all addresses`,
+  ];
+}
+
 function isPeerPortOpen(values: Environment): boolean {
   const isIntended = values.QUORATE_INSECURE && values.QUORATE_TOKENS_FILE === undefined;
   return !isIntended && tlsOf(values) === null && !isLoopback(peerEndpoint(values).host);
@@ -182,9 +254,9 @@ function allowedHostsIn(items: readonly string[]): {
   readonly hosts: readonly string[];
   readonly warnings: readonly string[];
 } {
-  const hosts = items.map(hostOf).filter(isHost);
+  const hosts = items.map(hostInItem).filter(isHost);
   const warnings = items
-    .filter((item) => !isHost(hostOf(item)))
+    .filter((item) => !isHost(hostInItem(item)))
     .map(
       (item) =>
         `QUORATE_ALLOWED_HOSTS has '${item}', which is not a host name and has no effect. Write each name in full, for example quorate.example.`,
@@ -193,9 +265,29 @@ function allowedHostsIn(items: readonly string[]): {
 }
 
 /** Accepts whole addresses: `http://quorate:8000/` and `quorate:8000` mean `quorate`. */
-function hostOf(item: string): string {
+function hostInItem(item: string): string {
   const url = item.includes('://') ? item : `http://${item}`;
   return URL.canParse(url)
     ? withoutFinalDot(new URL(url).hostname).replace(/^\[(.*)\]$/, '$1')
     : item;
+}
+
+/** What everybody in the network can do to this node; null if it is protected, or the user has confirmed it. */
+export function networkWarning({ http, chaos, isUnprotected }: Config): string | null {
+  if (!isUnprotected) return null;
+  const faults = chaos ? ', and break the connections between the nodes' : '';
+  return (
+    `HTTP_HOST=${http.host}: everybody who can reach port ${http.port} can read, change and delete all keys, add and ` +
+    `remove members${faults}. To prevent this, set QUORATE_TOKENS_FILE. If it is intended, set QUORATE_INSECURE=on.`
+  );
+}
+
+/** What everybody in the network can do at the port for the other nodes; null if it is protected. */
+export function peerPortWarning({ raft, isPeerPortOpen }: Config): string | null {
+  if (!isPeerPortOpen) return null;
+  return (
+    `RAFT_HOST=${raft.host}: the peer port ${raft.port} has no TLS. Everybody who can reach it can act as a member, and ` +
+    'read and change all keys without a token. To prevent this, set RAFT_TLS_CERT_FILE, RAFT_TLS_KEY_FILE and ' +
+    "RAFT_TLS_CA_FILE. 'quorate init' creates these files."
+  );
 }

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { isFor } from '../tls/pem-files.js';
-import { addressOf } from './address.js';
 import type { Environment } from './environment.js';
 
 /** The address on which a server listens, and the host that others use to reach it. */
@@ -70,6 +70,11 @@ export function isLoopback(host: string): boolean {
 
 function listedAddress({ RAFT_INITIAL_MEMBERS: members, RAFT_NODE_ID: own }: Environment) {
   return members.find(({ id }) => id === own)?.address;
+}
+
+/** `host:port`, with an IPv6 address in brackets. */
+export function addressOf(host: string, port: number): string {
+  return isIP(host) === 6 ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 /** The host, without the brackets of an IPv6 address. */

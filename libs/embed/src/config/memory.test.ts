@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readConfig } from './config.js';
 import { memoryOfProcess, planMemory } from './memory.js';
-import { Size } from './values.js';
+import { Size } from './environment.js';
 
 const MIB = 2 ** 20;
 const configWith = (quota: string) => readConfig({ QUORATE_QUOTA: quota }, false);

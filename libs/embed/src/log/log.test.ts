@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import type { LogFormat, LogLevel } from '../config/values.js';
-import { Log } from './log.js';
-import { toLines } from './sinks.js';
+import type { LogFormat, LogLevel } from '../config/environment.js';
+import { Log, toLines } from './log.js';
 
 function record(level: LogLevel, format: LogFormat) {
   const lines: string[] = [];

@@ -1,18 +1,17 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
-import { type KvResult, quotaAttributes } from '@quorate/kv';
-import { RaftNode } from '@quorate/raft';
+import { type KvResult, type KvStateMachine, quotaAttributes } from '@quorate/kv';
+import { type LocalIdentity, type Marks, RaftError, RaftNode } from '@quorate/raft';
 import type { Config } from '../config/config.js';
 import { logEvents } from '../log/log-events.js';
-import { logProgress } from '../log/log-progress.js';
 import type { Log } from '../log/log.js';
 import type { EmbedOptions } from '../options.js';
-import { type RunningServices, startServices } from './start-services.js';
 import type { NodeMachine } from '../states/node-machine.js';
-import type { Certificates } from '../tls/certificates.js';
-import { findPeer, noPeerPort } from './find-peer.js';
+import type { Certificates } from '../tls/certificate.js';
 import { HeapQuota, type Reading, watchHeap } from './heap-quota.js';
 import { logMemberAdvice, memberAdvice } from './listed-members.js';
 import { placementOf, settingsOf } from './raft-options.js';
+import { type RunningServices, startServices } from './start-services.js';
 
 /** What a node has before its volume is opened. */
 export interface Surroundings {
@@ -74,4 +73,71 @@ function logQuota(bytes: number, reading: Reading, { memory }: Config, log: Log)
   log.warn(
     `${text}, and the store has ${sizeText(reading.storeBytes)}. Remove data, or give the process a larger heap.`,
   );
+}
+
+const progressIntervalMs = 2000;
+
+/** Logs how far a slow start is, until the node has applied the entries of its volume. */
+export function logProgress(
+  opening: Promise<{ readonly marks: Pick<Marks, 'commit' | 'applied'> }>,
+  machine: Pick<KvStateMachine, 'loadedKeys'>,
+  log: Pick<Log, 'info'>,
+  ended: AbortSignal,
+): void {
+  let progress = (): string | null =>
+    machine.loadedKeys === null
+      ? 'reading the log and checking the snapshot'
+      : `${machine.loadedKeys} keys of the snapshot are loaded`;
+  const timer = setInterval(() => {
+    const text = ended.aborted ? null : progress();
+    if (text === null) clearInterval(timer);
+    else log.info(`loading the volume: ${text}`);
+  }, progressIntervalMs).unref();
+  opening.then(
+    (node) => {
+      const { commit } = node.marks;
+      progress = () => {
+        const left = commit - node.marks.applied;
+        return left > 0 ? `${left} entries of the log are left to apply` : null;
+      };
+    },
+    () => clearInterval(timer),
+  );
+}
+
+/** Longer than the transport needs to give up, whatever is at the address. */
+const failureAfterMs = 2500;
+
+/**
+ * Returns the identity of the node that answers its peers at this address. If there is none, the error and its time do not
+ * depend on what is there instead: otherwise, every client could use this node to search its network for open ports. Only
+ * the log has the reason.
+ * @throws RaftError `peer-unreachable`, `invalid-argument`
+ */
+async function findPeer(
+  { status: { id }, membership }: Pick<RaftNode<never>, 'status' | 'membership'>,
+  address: string,
+  log: Log,
+): Promise<LocalIdentity> {
+  const failureTime = sleep(failureAfterMs, undefined, { ref: false });
+  try {
+    return await membership.probe(address);
+  } catch (error) {
+    if (!(error instanceof RaftError) || !isAboutPeer(error)) throw error;
+    log.info(`found no node at ${address}: ${error.message}`);
+    await failureTime;
+    const message = `No node answers its peers at ${address}. Start the node, and name its peer port (RAFT_SERVER_PORT), not its HTTP port. Either all nodes use TLS, or none. The log of ${id} has the reason. Nothing was changed.`;
+    throw new RaftError('peer-unreachable', message, { outcome: 'not-applied', retryable: true });
+  }
+}
+
+/** The answer of a node that runs alone. */
+function noPeerPort(): RaftError {
+  const message =
+    'This node runs alone, and has no port for peers. Restart it with RAFT_INITIAL_MEMBERS, which lists it and the new members. Nothing was changed.';
+  return new RaftError('peer-unreachable', message, { outcome: 'not-applied', retryable: false });
+}
+
+function isAboutPeer({ code }: RaftError): boolean {
+  return code === 'peer-unreachable' || code === 'peer-mismatch';
 }

@@ -1,18 +1,22 @@
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { quotaAttributes } from '@quorate/kv';
 import {
-  faultyTransport,
-  inMemory,
-  tcpTransport,
   type Faults,
+  faultyTransport,
+  fileLog,
+  fileSnapshots,
+  inMemory,
   type RaftNodeOptions,
+  type SnapshotInfo,
+  tcpTransport,
   type Transport,
 } from '@quorate/raft';
 import { realClock, systemClock } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
+import { addressOf } from '../config/endpoints.js';
 import { logLimits } from '../config/memory.js';
-import type { Certificates } from '../tls/certificates.js';
-import { attributesOf } from './member-url.js';
-import { storesOf } from './volume.js';
+import type { Certificates } from '../tls/certificate.js';
 
 type Options = Omit<RaftNodeOptions<unknown>, 'stateMachine' | 'results' | 'failedCommands'>;
 type Placement = Pick<Options, 'id' | 'log' | 'transport'> & { readonly faults: Faults | null };
@@ -52,6 +56,16 @@ export function settingsOf(config: Config, hasServer: boolean) {
   } satisfies Partial<Options>;
 }
 
+// A member publishes its HTTP address to the cluster as the attribute `http`.
+
+function attributesOf(config: Config): Record<string, string> {
+  return { http: ownUrl(config) };
+}
+
+export function ownUrl({ http, https }: Config): string {
+  return `${https === null ? 'http' : 'https'}://${addressOf(http.advertise, http.port)}`;
+}
+
 /** The connections of a node to its peers. */
 interface PeerTransport {
   readonly transport: Transport;
@@ -70,4 +84,25 @@ function peerTransport({ raft, chaos }: Config, { peers }: Certificates): PeerTr
   if (!chaos) return { transport: tcp, faults: null };
   const transport = faultyTransport(tcp);
   return { transport, faults: transport.faults };
+}
+
+/** The stores for the log and the snapshots of a node. */
+export function storesOf({ volumeDir }: Config) {
+  return {
+    log: fileLog({ dir: volumeDir }),
+    snapshots: fileSnapshots({ dir: snapshotsIn(volumeDir) }),
+  };
+}
+
+/** When this node stored a snapshot; null if it has been replaced by a newer one. */
+export async function savedAt({ volumeDir }: Config, { id }: SnapshotInfo): Promise<Date | null> {
+  try {
+    return (await stat(join(snapshotsIn(volumeDir), `${id}.snapshot`))).mtime;
+  } catch {
+    return null;
+  }
+}
+
+function snapshotsIn(volumeDir: string): string {
+  return join(volumeDir, 'snapshots');
 }

@@ -1,19 +1,18 @@
 import { sizeText } from '@quorate/contract';
-import { RaftError, type RaftNode } from '@quorate/raft';
+import { type BootstrapOptions, RaftError, type RaftNode, StorageError } from '@quorate/raft';
 import { releaseOnFailure } from '@quorate/raft/internals';
-import type { Config } from '../config/config.js';
+import { type Config, networkWarning, peerPortWarning } from '../config/config.js';
 import { describeMemory } from '../config/memory.js';
-import { networkWarning, peerPortWarning } from '../config/network-warning.js';
 import type { Log } from '../log/log.js';
-import type { EmbedOptions, RunningServer, Server } from '../options.js';
+import type { EmbedOptions, Logger, RunningServer, Server } from '../options.js';
+import { pause } from '../real-timers.js';
 import { NodeMachine } from '../states/node-machine.js';
-import { Certificates } from '../tls/certificates.js';
-import { bootstrapIfBlank } from './bootstrap.js';
-import { ownUrl } from './member-url.js';
+import { Certificates } from '../tls/certificate.js';
+import { findListenError } from './failures.js';
 import { type OpenNode, openNode, type Surroundings } from './open-node.js';
-import { waitingForVolume } from './waiting-for-volume.js';
+import { ownUrl } from './raft-options.js';
 
-/** Members that know an earlier volume of this node connect every second. Then it must not create a second cluster. */
+/** Members that know an earlier volume of this node connect every second. So a node listens for this long before it founds a cluster. */
 const listenMs = 2000;
 
 /** What a server gets. It checks its own files before it opens the node, and answers probes meanwhile. */
@@ -29,7 +28,7 @@ export interface RunningNode extends OpenNode {
 
 type StartOptions = Omit<EmbedOptions, 'variables' | 'inMemory' | 'logger'>;
 
-/** Starts a whole node: that of `quorate node`, or one in an application. If a part fails, all are closed again. */
+/** Starts a whole node, for `quorate node` or in an application. If a part fails, all parts are closed again. */
 export async function startNode(
   config: Config,
   log: Log,
@@ -101,5 +100,52 @@ async function bootstrap(node: RaftNode<unknown>, log: Log): Promise<void> {
   } catch (error) {
     if (!(error instanceof RaftError && error.code === 'already-bootstrapped')) throw error;
     log.warn(error.message);
+  }
+}
+
+/**
+ * Makes this node the first member of a new cluster, unless it belongs to one already.
+ * @throws RaftError `already-bootstrapped` if this node has lost its volume and a cluster still has it as a member
+ */
+export async function bootstrapIfBlank(
+  node: RaftNode<unknown>,
+  options?: BootstrapOptions,
+): Promise<void> {
+  try {
+    await node.bootstrap(options);
+  } catch (error) {
+    const isRefused = error instanceof RaftError && error.code === 'already-bootstrapped';
+    const { clusterId, lastIndex } = node.status;
+    if (!isRefused || (clusterId === null && lastIndex === 0)) throw error;
+  }
+}
+
+const retryMs = 200;
+
+export function isVolumeInUse(error: unknown): error is StorageError {
+  return error instanceof StorageError && error.code === 'in-use';
+}
+
+/**
+ * Repeats a start while its volume is in use. A tool that restarts an application may not wait for the old process. That
+ * process ends its requests before it closes its node, so the volume does not show whether it is stopping.
+ */
+export async function waitingForVolume<T>(
+  start: () => Promise<T>,
+  log: Pick<Logger, 'warn'>,
+  waitMs: number,
+): Promise<T> {
+  for (let waitedMs = 0; ; waitedMs += retryMs) {
+    try {
+      return await start();
+    } catch (error) {
+      // The holder frees the port of its server after the volume.
+      const isPortInUse = waitedMs > 0 && findListenError(error)?.code === 'EADDRINUSE';
+      if (waitedMs >= waitMs || !(isVolumeInUse(error) || isPortInUse)) throw error;
+      if (waitedMs === 0) {
+        log.warn(`the volume is in use: waiting up to ${waitMs} ms for its holder to stop`);
+      }
+    }
+    await pause(retryMs);
   }
 }

@@ -44,8 +44,8 @@ export function isFor(certificate: X509Certificate, host: string): boolean {
   return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined;
 }
 
-/** Leaves out damaged ones. */
-export function certificatesIn(text: string): X509Certificate[] {
+/** Leaves out damaged certificates. */
+function certificatesIn(text: string): X509Certificate[] {
   const blocks = text.match(/-----BEGIN [\w ]*CERTIFICATE-----[^-]*-----END [\w ]*-----/g) ?? [];
   return blocks.flatMap((block) => {
     try {
@@ -96,4 +96,64 @@ function formatProblem(text: string, wanted: string, command: string): string {
   return text.slice(0, 8).includes('\x02\x01\x03')
     ? "the format is PFX (PKCS #12), not PEM. Convert it with 'openssl pkcs12 -nodes -in FILE -out NEW'"
     : `the format is DER, not PEM. Convert it with 'openssl ${command} -inform DER -in FILE -out NEW'`;
+}
+
+interface Link {
+  readonly certificate: X509Certificate;
+  readonly file: PemFile;
+  readonly expiresAt: Date;
+}
+
+interface Sources<Value> {
+  readonly cert: Value;
+  readonly ca?: Value;
+}
+
+/** A node's certificate and the certificates that have signed it, as far as the files have them. Other certificates in the files do not count. */
+export class Chain {
+  readonly own: Link;
+  readonly firstToExpire: Link;
+  /** Equal for two chains that end at the same authority. */
+  readonly authority: string;
+
+  constructor(files: Sources<PemFile>, pem: Sources<string>) {
+    const signers = new Set([...linksIn(files.ca, pem.ca), ...linksIn(files.cert, pem.cert)]);
+    let last = linkOf(files.cert, new X509Certificate(pem.cert));
+    this.own = last;
+    this.firstToExpire = last;
+    while (!isSignedBy(last, last)) {
+      const signer = [...signers].find((each) => isSignedBy(last, each));
+      if (signer === undefined) break;
+      signers.delete(signer);
+      if (signer.expiresAt < this.firstToExpire.expiresAt) this.firstToExpire = signer;
+      last = signer;
+    }
+    const { publicKey, issuer } = last.certificate;
+    this.authority = isSignedBy(last, last)
+      ? publicKey.export({ type: 'spki', format: 'der' }).toString('hex')
+      : issuer;
+  }
+
+  /** Names the certificate that expires first, for a message. */
+  get expiring(): string {
+    const { firstToExpire: first, own } = this;
+    const which = first === own ? 'certificate' : `authority ${first.certificate.subject}`;
+    return `${first.file.variable}='${first.file.path}': the ${which}`;
+  }
+}
+
+/** The latest first, because a file may have an authority's certificate from before and after its renewal. */
+function linksIn(file: PemFile | undefined, text = ''): Link[] {
+  if (file === undefined) return [];
+  return certificatesIn(text)
+    .map((certificate) => linkOf(file, certificate))
+    .sort((a, b) => b.expiresAt.getTime() - a.expiresAt.getTime());
+}
+
+function linkOf(file: PemFile, certificate: X509Certificate): Link {
+  return { certificate, file, expiresAt: new Date(certificate.validTo) };
+}
+
+function isSignedBy({ certificate }: Link, { certificate: signer }: Link): boolean {
+  return certificate.checkIssued(signer) && certificate.verify(signer.publicKey);
 }

@@ -1,16 +1,27 @@
+import { Logger } from '@nestjs/common';
 import type { Client } from '@quorate/client';
-import type { Logger } from '@quorate/embed';
+import type { Logger as NodeLogger } from '@quorate/embed';
 import type { Period, RaftNode } from '@quorate/raft';
-import { nestLogger, silence } from '../node-logger.js';
 import type { ApplicationOptions, StateClass, StoreOptions } from '../options.js';
 
 /** Longer than a usual call, because a run is lost if the replica that has claimed it gives up waiting. */
 export const claimTimeoutMs = 30_000;
 
+const logger = new Logger('Raft');
+const ignore = () => undefined;
+
+export const nestLogger: NodeLogger = {
+  info: (text) => logger.log(text),
+  warn: (text) => logger.warn(text),
+  error: (text) => logger.error(text),
+};
+
+const silence: NodeLogger = { info: ignore, warn: ignore, error: ignore };
+
 /** How an application reaches its cluster. The options of `RaftModule` choose the kind. */
 export abstract class Host {
   readonly drainMs: number;
-  readonly logger: Logger;
+  readonly logger: NodeLogger;
   /** This is true from the start of the application's shutdown on. */
   isStopping = false;
 

@@ -1,7 +1,7 @@
 import { readConfig } from '@quorate/embed/internals';
 import { RaftError } from '@quorate/raft';
 import { expect, it } from 'vitest';
-import { describeStop } from './stop-failure.js';
+import { describeStop } from './failures.js';
 
 const details = { outcome: 'unknown', retryable: false } as const;
 

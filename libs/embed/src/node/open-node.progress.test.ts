@@ -1,6 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { logProgress } from './log-progress.js';
+import { logProgress } from './open-node.js';
 
 test('a slow start logs each of its steps, and nothing once the entries of the volume are applied', async () => {
   vi.useFakeTimers();

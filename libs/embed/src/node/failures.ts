@@ -1,6 +1,5 @@
-import type { Config } from '../config/config.js';
 import { RaftError, StorageError } from '@quorate/raft';
-import { describeStop } from './stop-failure.js';
+import type { Config } from '../config/config.js';
 
 /** The properties of the error of a failed `listen`. */
 interface ListenError {
@@ -33,4 +32,14 @@ export function findListenError(error: unknown): ListenError | null {
   const { code, port } = error as Partial<ListenError>;
   if (typeof code === 'string' && typeof port === 'number') return { code, port };
   return findListenError(error.cause);
+}
+
+/** Describes why the Raft node has stopped because of an error, and what to do. This is the last line of the log. */
+export function describeStop({ message, entry }: RaftError): string {
+  if (entry === null) return message;
+  return (
+    `${message}. Every node that cannot apply this command stops, and stops again at each start. ` +
+    `Start a version that can apply it, or skip the command on all nodes: ` +
+    `RAFT_SKIP_COMMANDS=${entry.index}/${entry.term}`
+  );
 }

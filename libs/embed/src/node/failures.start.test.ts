@@ -4,7 +4,7 @@ import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { readConfig } from '../config/config.js';
 import { RaftError, StorageError } from '@quorate/raft';
 import { expect, it } from 'vitest';
-import { describeStartFailure } from './start-failure.js';
+import { describeStartFailure } from './failures.js';
 
 /** The error of the system when a server cannot listen there. */
 async function listenError(port: number, host: string): Promise<Error> {

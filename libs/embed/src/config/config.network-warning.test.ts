@@ -1,6 +1,5 @@
-import { readConfig } from './config.js';
+import { networkWarning, peerPortWarning, readConfig } from './config.js';
 import { expect, it } from 'vitest';
-import { networkWarning, peerPortWarning } from './network-warning.js';
 
 const network = { HTTP_HOST: '0.0.0.0', HTTP_ADVERTISE_HOST: 'n1.example' };
 

@@ -1,4 +1,4 @@
-export { type Counts } from './counts.js';
+export { type Counts } from './journal.js';
 export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
 export { type Violation } from './journal.js';
 export { type Rule } from './oracles/rules.js';

@@ -9,12 +9,12 @@ export {
 export { Random, type Span } from './time/random.js';
 export { Timeline } from './time/timeline.js';
 export type { Cluster } from './world/cluster.js';
-export { decodeCommand } from './world/command.js';
-export { calm } from './world/conditions.js';
+export { decodeCommand } from './world/ledger.js';
+export { calm } from './world/link-conditions.js';
 export type { CrashKind, Disk } from './world/disk.js';
 export { Lifetime } from './world/lifetime.js';
 export { type Lane, LinkConditions } from './world/link-conditions.js';
 export { SimMachine, volumePlace } from './world/machine.js';
 export { Network } from './world/network.js';
-export type { Process } from './world/process.js';
-export type { Spectator } from './world/spectator.js';
+export type { Process } from './world/world.js';
+export type { Spectator } from './world/cluster.js';

@@ -1,9 +1,10 @@
-import type { LogStore, SnapshotStore } from '@quorate/raft';
+import type { LogStore, ProtocolRange, SnapshotStore } from '@quorate/raft';
 import {
   type CoreOptions,
   FileLog,
   FileSnapshots,
   type NodeParts,
+  PROTOCOLS,
   RaftCore,
   type SnapshotPlace,
   type VolumeParts,
@@ -24,3 +25,15 @@ export const product: Product = {
   snapshots: (place) => new FileSnapshots(place),
   change: () => undefined,
 };
+
+/**
+ * The protocol versions of simulated nodes: those of the product, and an imagined next one. So a cluster always
+ * has an older version to work with, even while the product speaks only one.
+ */
+export const allProtocols: ProtocolRange = {
+  oldest: PROTOCOLS.oldest,
+  newest: PROTOCOLS.newest + 1,
+};
+
+/** An imagined feature that a node has after the fault `upgrade`. */
+export const nextFeature = 'next-version';

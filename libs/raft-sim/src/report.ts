@@ -1,5 +1,4 @@
-import type { Counts } from './counts.js';
-import type { Violation } from './journal.js';
+import type { Counts, Violation } from './journal.js';
 
 /** The result of a run. Only `passed` shows that the product works. */
 export type Verdict = 'passed' | 'violated' | 'too-little-progress';

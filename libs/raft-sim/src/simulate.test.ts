@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Tap } from '@quorate/raft';
 import { type Effects, type Input, RaftCore } from '@quorate/raft/internals';
-import { addCounts, noCounts } from './counts.js';
+import { addCounts, noCounts } from './journal.js';
 import { faultKinds, formatReport, simulate } from './index.js';
 import { rules } from './oracles/rules.js';
 import { Timeline } from './time/timeline.js';
-import type { Process } from './world/process.js';
+import type { Process } from './world/world.js';
 
 /** Enough seeds that each kind of fault occurs. */
 const seeds = [1, 9, 12, 32, 34, 38, 47, 48, 51, 52, 63, 70];

@@ -1,9 +1,7 @@
 import type { Member, StateMachine } from '@quorate/raft';
 import { isQuorum } from '@quorate/raft/internals';
-import { tryCopiedVolume } from './trials/copied-volume.js';
+import { RollbackTrial, tryCopiedVolume, tryToFoundAgain } from './trials.js';
 import { Faults } from './faults/faults.js';
-import { RollbackTrial } from './trials/rollback.js';
-import { tryToFoundAgain } from './trials/second-founding.js';
 import { Journal } from './journal.js';
 import { Administrator } from './load/administrator.js';
 import { Caller } from './load/caller.js';
@@ -22,9 +20,8 @@ import { drawWeather, healedDiskMs, type Weather } from './weather.js';
 import type { Workload } from './workload/workload.js';
 import { WorkloadRun } from './workload/workload-run.js';
 import { LinkConditions } from './world/link-conditions.js';
-import { Cluster } from './world/cluster.js';
+import { Cluster, type Spectator } from './world/cluster.js';
 import { Network } from './world/network.js';
-import type { Spectator } from './world/spectator.js';
 
 /** Client writes per virtual second, on average, below which a run does not count. */
 const leastWritesPerSecond = 1;

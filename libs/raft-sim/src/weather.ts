@@ -5,7 +5,7 @@ import type { FaultsOptions } from './faults/faults.js';
 import type { Pace } from './load/client.js';
 import type { SessionClientOptions } from './load/session-client.js';
 import type { Random, Span } from './time/random.js';
-import type { Conditions } from './world/conditions.js';
+import type { Conditions } from './world/link-conditions.js';
 
 /** Few runs copy volumes, because an operator hardly ever does. */
 const copiesChance = 0.1;

@@ -3,7 +3,7 @@ import type { SimulationReport } from '../report.js';
 import { simulate, type SimulationOptions } from '../simulate.js';
 import { storeRun } from '../store/store-run.js';
 import type { Span } from '../time/random.js';
-import type { Spectator } from '../world/spectator.js';
+import type { Spectator } from '../world/cluster.js';
 
 /** Everything that determines one run. Can be sent to a worker thread. */
 export type Job =

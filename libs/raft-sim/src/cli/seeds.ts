@@ -1,4 +1,4 @@
-import { addCounts, noCounts } from '../counts.js';
+import { addCounts, noCounts } from '../journal.js';
 import type { FaultKind } from '../faults/fault-kinds.js';
 import { formatReport, type SimulationReport } from '../report.js';
 import { runSeedsOn, type Job, type Runner } from './job.js';

@@ -1,4 +1,6 @@
-import type { Fault } from './fault.js';
+import type { Span } from '../time/random.js';
+import type { SimNode } from '../world/sim-node.js';
+import type { Fault, FaultContext } from './fault.js';
 import { victim } from './node-faults.js';
 
 const options = { timeoutMs: 1500 };
@@ -40,3 +42,61 @@ export const demotion: Fault = {
     return context.administrator.takeAway(victim(context).id, 'vote');
   },
 };
+
+/** The time that a deployment gives each node. */
+const turnMs: Span = [50, 1500];
+
+/** Closes a node in order, so a leader hands over first. */
+export const shutdown: Fault = {
+  lastsMs: [50, 4000],
+  inject(context) {
+    const node = victim(context);
+    return node.process === null ? null : shutDown(node);
+  },
+};
+
+/** Gives all nodes a new feature. The leader must switch it on, but not before every member has it. */
+export const upgrade: Fault = {
+  lastsMs: [2000, 8000],
+  inject(context) {
+    const { nodes } = context.cluster;
+    if (nodes.some(({ isUpgraded }) => isUpgraded)) return null;
+    return deploy(context, nodes, (node) => (node.isUpgraded = true));
+  },
+};
+
+/**
+ * Changes and restarts one node at a time, in a random order.
+ * @returns a function that does the same with all remaining nodes at once
+ */
+function deploy(
+  { cluster, random }: FaultContext,
+  nodes: readonly SimNode[],
+  change: (node: SimNode) => void,
+): () => void {
+  const waiting = random.shuffled(nodes);
+  let startAgain: (() => void) | undefined;
+  let cancel: (() => void) | undefined;
+  const next = () => {
+    cancel?.();
+    startAgain?.();
+    const node = waiting.pop();
+    if (node !== undefined) change(node);
+    startAgain = node && shutDown(node);
+    cancel = node && cluster.world.timeline.after(random.early(turnMs), next);
+  };
+  next();
+  return () => {
+    while (startAgain !== undefined) next();
+  };
+}
+
+/** @returns a function that kills the process if it still runs, and starts the next one */
+export function shutDown(node: SimNode): () => void {
+  const { lifetime } = node;
+  node.shutDown();
+  return () => {
+    if (node.lifetime === lifetime) node.crash('kill');
+    node.start();
+  };
+}

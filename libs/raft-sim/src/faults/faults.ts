@@ -1,11 +1,12 @@
 import type { Span } from '../time/random.js';
-import { demotion, election, removal, transfer } from './cluster-faults.js';
-import { shutdown, upgrade } from './deployment-faults.js';
+import { demotion, election, removal, shutdown, transfer, upgrade } from './cluster-faults.js';
 import {
   damage,
   diskFailure,
   diskStall,
   fullDisk,
+  interruptedReadmission,
+  rollback,
   slowDisk,
   unreadableDisk,
 } from './disk-faults.js';
@@ -33,7 +34,6 @@ import {
   wipe,
   wrongList,
 } from './node-faults.js';
-import { interruptedReadmission, rollback } from './volume-faults.js';
 
 const faults: Readonly<Record<FaultKind, Fault>> = {
   crash,

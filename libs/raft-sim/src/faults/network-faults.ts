@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/raft';
-import type { Barrier, Conditions } from '../world/conditions.js';
+import type { Barrier, Conditions } from '../world/link-conditions.js';
 import type { Fault, FaultContext } from './fault.js';
 import { victim } from './node-faults.js';
 

@@ -2,7 +2,7 @@ import type { Member, MembershipChanges, NodeId } from '@quorate/raft';
 import { findMember, isQuorum } from '@quorate/raft/internals';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
-import type { Process } from '../world/process.js';
+import type { Process } from '../world/world.js';
 import type { SimNode } from '../world/sim-node.js';
 import type { Caller } from './caller.js';
 import { patienceMs } from './client.js';

@@ -6,7 +6,7 @@ import type { History, WriteRequest } from '../oracles/history.js';
 import { rules } from '../oracles/rules.js';
 import type { Timeline } from '../time/timeline.js';
 import type { Observation } from '../world/ledger.js';
-import type { Process } from '../world/process.js';
+import type { Process } from '../world/world.js';
 
 /** How late a call may end: the product checks deadlines every 50 ms. */
 const graceMs = 60;

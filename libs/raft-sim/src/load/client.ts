@@ -3,7 +3,7 @@ import type { WriteRequest } from '../oracles/history.js';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Observation } from '../world/ledger.js';
-import type { Process } from '../world/process.js';
+import type { Process } from '../world/world.js';
 import type { Caller, Ended } from './caller.js';
 
 const attemptMs: Span = [100, 2000];

@@ -9,8 +9,14 @@ import {
   type Operation,
   type Value,
 } from '../linearizability/operation.js';
-import { decodeCommand, encodeCommand, type KeyCommand } from '../world/command.js';
-import { Ledger, type Checkpoint, type Observation } from '../world/ledger.js';
+import {
+  type Checkpoint,
+  decodeCommand,
+  encodeCommand,
+  type KeyCommand,
+  Ledger,
+  type Observation,
+} from '../world/ledger.js';
 import { rules } from './rules.js';
 
 /** What the history needs of a running workload. */

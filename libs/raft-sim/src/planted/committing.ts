@@ -3,12 +3,12 @@ import {
   beforeStep,
   changeMessages,
   commitByCounting,
+  type Planted,
   reached,
   withCore,
   withStep,
-} from './broken-core.js';
+} from './planted.js';
 import { lostDisks } from './conditions.js';
-import type { Planted } from './planted.js';
 
 /** Faults in deciding what is committed (paper §5.3, §5.4.2). */
 export const commitFaults: readonly Planted[] = [

@@ -1,6 +1,6 @@
 import { defaultElections, defaultLimits } from '@quorate/raft/internals';
 import type { Weather } from '../weather.js';
-import { calm, type Conditions } from '../world/conditions.js';
+import { calm, type Conditions } from '../world/link-conditions.js';
 
 /** Conditions in which one kind of problem is frequent. */
 type TargetedWeather = Partial<Weather>;

@@ -1,8 +1,7 @@
 import type { FoundingClaim } from '@quorate/raft';
 import type { Reply } from '@quorate/raft/internals';
 import type { Product } from '../product.js';
-import { type Inside, withNode } from './broken-node.js';
-import type { Planted } from './planted.js';
+import { type Inside, type Planted, withNode } from './planted.js';
 import { wrongLists } from './conditions.js';
 
 type Claimed = (reply: Reply, blank: FoundingClaim, id: string) => Reply;

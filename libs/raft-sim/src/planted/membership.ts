@@ -1,8 +1,6 @@
 import { encodeConfiguration, isVoter } from '@quorate/raft/internals';
-import { beforeStep, commitByCounting, withCore } from './broken-core.js';
-import { withNode } from './broken-node.js';
+import { beforeStep, commitByCounting, type Planted, withCore, withNode } from './planted.js';
 import { changingMembers, movingNodes, upgrades } from './conditions.js';
-import type { Planted } from './planted.js';
 
 /** Faults in what the configuration holds: features, addresses, and changes of members (thesis §4.1, §4.3). */
 export const membershipFaults: readonly Planted[] = [

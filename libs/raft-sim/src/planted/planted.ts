@@ -1,3 +1,24 @@
+import type {
+  InitialMember,
+  LogIndex,
+  LogStore,
+  Message,
+  NodeId,
+  Outcome,
+  Term,
+} from '@quorate/raft';
+import {
+  type AddressBook,
+  type CoreOptions,
+  type Effects,
+  type Input,
+  type Outbound,
+  RaftCore,
+  type RaftState,
+  reachedByMajority,
+  type Replica,
+  type Reply,
+} from '@quorate/raft/internals';
 import type { RuleName } from '../oracles/rules.js';
 import type { Product } from '../product.js';
 import type { SimStore } from '../store/sim-store.js';
@@ -21,4 +42,118 @@ export interface Planted {
   readonly weather?: Partial<Weather>;
   /** The number of nodes with which the bug is found soonest. Default 3. */
   readonly nodes?: number;
+}
+
+/** An input without an effect. */
+export const nothing: Input = { type: 'persisted', write: 0 };
+
+/** The product with a core that starts from other options. */
+export function withOptions(change: (options: CoreOptions) => CoreOptions): Partial<Product> {
+  return { core: (options) => new RaftCore(change(options)) };
+}
+
+/** The product with a change in each new core. `raft` is the private state of the core. */
+export function withCore(breakIt: (raft: RaftState, core: RaftCore) => void): Partial<Product> {
+  return {
+    core: (options) => {
+      const core = new RaftCore(options);
+      breakIt((core as unknown as { readonly state: RaftState }).state, core);
+      return core;
+    },
+  };
+}
+
+type Step = (input: Input) => Effects;
+
+/** The product with another step. @param broken is called once for each core, and gets the correct step */
+export function withStep(broken: (step: Step, raft: RaftState) => Step): Partial<Product> {
+  return withCore((raft, core) => {
+    const step = core.step.bind(core);
+    let time = { now: 0, wall: 0 };
+    const brokenStep = broken((input) => step(time.now, input, time.wall), raft);
+    core.step = (now, input, wall = now) => {
+      time = { now, wall };
+      return brokenStep(input);
+    };
+  });
+}
+
+/** The product with a core that changes its state before each step. */
+export function beforeStep(act: (raft: RaftState, input: Input) => void): Partial<Product> {
+  return withStep((step, raft) => (input) => {
+    act(raft, input);
+    return step(input);
+  });
+}
+
+/** The product with a core that changes each input. */
+export function withInput(change: (input: Input, raft: RaftState) => Input): Partial<Product> {
+  return withStep((step, raft) => (input) => step(change(input, raft)));
+}
+
+/** Changes each message of a step. */
+export function changeMessages(effects: Effects, change: (sent: Outbound) => Outbound): Effects {
+  effects.messages = effects.messages.map(change);
+  return effects;
+}
+
+/** The highest index that a majority of the given peers has, including the leader's own disk. */
+export function reached({ leadership, disk }: RaftState, counts: (id: string) => boolean): number {
+  const peers = [...(leadership?.progress.values() ?? [])].filter(({ id }) => counts(id));
+  return leadership === null
+    ? 0
+    : reachedByMajority([disk.durableIndex, ...peers.map((p) => p.match)]);
+}
+
+/** Commits up to `reached`, if that entry is of the leader's term. */
+export function commitByCounting(raft: RaftState, counts: (id: string) => boolean): void {
+  const index = reached(raft, counts);
+  if (raft.log.termAt(index) === raft.term) raft.commitTo(index);
+}
+
+/** Members of a node that planted faults change. Most are private. */
+export interface Inside {
+  readonly clock: { setTimer(delayMs: number, fire: () => void): void };
+  readonly replica: Replica<unknown>;
+  readonly peers: { readonly book: AddressBook; send(to: NodeId, message: Message): void };
+  readonly snapshotOptions: { readonly machine: { snapshot(): Iterable<Uint8Array> } };
+  readonly founder: {
+    readonly list: readonly InitialMember[];
+    readonly waitMs: number;
+    readonly claims: { readonly otherCluster: string | null };
+    readonly peers: { probe(address: string): Promise<Reply> };
+  };
+  readonly featureSwitch: { membersWithout(name: string): readonly NodeId[]; look(): void };
+  readonly driver: {
+    persistFailed(write: number, error: unknown): void;
+    readonly applier: { resumeAt(index: LogIndex): void };
+    readonly clusterClock: { intervalMs(): number };
+    readonly outbox: { hold(outbound: Outbound): void; release(write: number): void };
+    readonly writer: { readonly log: LogStore; whenDurable(): Promise<boolean> };
+    readonly calls: {
+      readonly reads: { serveFrom(index: LogIndex, reads: readonly unknown[]): void };
+      readonly proposals: { sendAgain(proposal: unknown, outcome: Outcome): void };
+      readonly placed: { settle(write: unknown, term: Term, applied: { term: Term }): void };
+    };
+  };
+}
+
+/** The product with a change in each node. */
+export function withNode(breakIt: (inside: Inside) => void): Partial<Product> {
+  return { change: (parts) => breakIt(parts as unknown as Inside) };
+}
+
+/** The product with a changed driver. */
+export function withDriver(breakIt: (driver: Inside['driver']) => void): Partial<Product> {
+  return withNode(({ driver }) => breakIt(driver));
+}
+
+type Apply = Inside['replica']['apply'];
+
+/** The product with another way to apply entries. @param broken is called once for each process */
+export function withApply(broken: (apply: Apply, inside: Inside) => Apply): Partial<Product> {
+  return withNode((inside) => {
+    const { replica } = inside;
+    replica.apply = broken(replica.apply.bind(replica), inside);
+  });
 }

@@ -1,6 +1,5 @@
-import { beforeStep, nothing, withInput } from './broken-core.js';
+import { beforeStep, nothing, type Planted, withInput } from './planted.js';
 import { delayedHeartbeats, staleLeaders } from './conditions.js';
-import type { Planted } from './planted.js';
 
 /** Faults in reads, which use no log entry (thesis §6.4). */
 export const readFaults: readonly Planted[] = [

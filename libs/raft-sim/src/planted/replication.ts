@@ -1,13 +1,12 @@
 import type { Entry, LogIndex } from '@quorate/raft';
 import { EntryRun, findMember, type Input } from '@quorate/raft/internals';
-import { beforeStep, nothing, withInput, withStep } from './broken-core.js';
+import { beforeStep, nothing, type Planted, withInput, withStep } from './planted.js';
 import {
   followersBehindTheMemory,
   lateMessages,
   messagesOfEmptiedNodes,
   replacedLeaders,
 } from './conditions.js';
-import type { Planted } from './planted.js';
 
 /** Faults in replication (paper §5.3), also of entries that the leader reads from its disk. */
 export const replicationFaults: readonly Planted[] = [

@@ -1,5 +1,4 @@
-import { beforeStep, nothing, withInput, withOptions, withStep } from './broken-core.js';
-import type { Planted } from './planted.js';
+import { beforeStep, nothing, type Planted, withInput, withOptions, withStep } from './planted.js';
 
 /** Faults with members that come back with an older or an empty volume (core/rollback.ts, core/replication.ts). */
 export const returningFaults: readonly Planted[] = [

@@ -1,6 +1,5 @@
 import type { Applied } from '@quorate/raft/internals';
-import { withApply, withDriver, withNode } from './broken-node.js';
-import type { Planted } from './planted.js';
+import { type Planted, withApply, withDriver, withNode } from './planted.js';
 
 /** Faults in the driver, which carries out the effects of the core. */
 export const runnerFaults: readonly Planted[] = [

@@ -1,6 +1,5 @@
 import { type Applied, decodeSessionEntry } from '@quorate/raft/internals';
-import { withApply, withDriver, withNode } from './broken-node.js';
-import type { Planted } from './planted.js';
+import { type Planted, withApply, withDriver, withNode } from './planted.js';
 import { unknownOutcomes } from './conditions.js';
 
 /** Faults in sessions, which apply each command exactly once (thesis §6.3). */

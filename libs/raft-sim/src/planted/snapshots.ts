@@ -1,6 +1,13 @@
-import { beforeStep, changeMessages, withCore, withOptions, withStep } from './broken-core.js';
-import { withDriver, withNode } from './broken-node.js';
-import type { Planted } from './planted.js';
+import {
+  beforeStep,
+  changeMessages,
+  type Planted,
+  withCore,
+  withDriver,
+  withNode,
+  withOptions,
+  withStep,
+} from './planted.js';
 import { snapshotsOnFailingDisks, startsFromSnapshots } from './conditions.js';
 
 /** Faults in snapshots, compaction and the start of a node (paper §7). */

@@ -1,8 +1,7 @@
 import { decodeCommand, encodeCommand, type KvResult } from '@quorate/kv';
 import { type Command, Deadlines } from '@quorate/raft';
 import { SimStore } from '../store/sim-store.js';
-import { withDriver } from './broken-node.js';
-import type { Planted } from './planted.js';
+import { type Planted, withDriver } from './planted.js';
 
 /** Faults in transactions, watches, expiry and locks. */
 export const storeFaults: readonly Planted[] = [

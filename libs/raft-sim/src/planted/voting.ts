@@ -1,6 +1,5 @@
-import { beforeStep, withCore, withInput, withOptions, withStep } from './broken-core.js';
+import { beforeStep, type Planted, withCore, withInput, withOptions, withStep } from './planted.js';
 import { lossyElections, manyCandidates } from './conditions.js';
-import type { Planted } from './planted.js';
 
 /** Faults in elections (paper §5.2, §5.4.1). */
 export const votingFaults: readonly Planted[] = [

@@ -7,7 +7,7 @@ import { withGlobals } from '../time/globals.js';
 import type { Random } from '../time/random.js';
 import { textOf } from '../workload/text-of.js';
 import type { Cluster } from '../world/cluster.js';
-import type { Process } from '../world/process.js';
+import type { Process } from '../world/world.js';
 import { actionTimeoutMs, type ProgramRun } from './program-run.js';
 import { callIn } from './typed-workload.js';
 

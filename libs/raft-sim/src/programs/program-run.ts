@@ -8,9 +8,8 @@ import { difference, textOf } from '../workload/text-of.js';
 import type { Workload } from '../workload/workload.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Lifetime } from '../world/lifetime.js';
-import type { NodeOptions } from '../world/process.js';
+import type { NodeOptions, Programs } from '../world/world.js';
 import type { SimNode } from '../world/sim-node.js';
-import type { Programs } from '../world/world.js';
 import { contentOf, instanceOf, notOwn } from './typed-workload.js';
 
 /** The `timeoutMs` of each replica. */

@@ -1,4 +1,4 @@
-import { shutDown } from '../faults/deployment-faults.js';
+import { shutDown } from '../faults/cluster-faults.js';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
 import type { SimNode } from '../world/sim-node.js';

@@ -8,8 +8,7 @@ import type { BegunWrite } from '../oracles/history.js';
 import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
-import { withPayload } from '../world/command.js';
-import type { Observation } from '../world/ledger.js';
+import { type Observation, withPayload } from '../world/ledger.js';
 
 const thinkMs: Span = [50, 400];
 const batchSize: Span = [4, 10];

@@ -1,6 +1,6 @@
 import { KvStateMachine } from '@quorate/kv';
 import { Budget, type Watch, WatchHub, watchTickMs } from '@quorate/services';
-import type { Process } from '../world/process.js';
+import type { Process } from '../world/world.js';
 
 /** About 25 changes, so that watchers often resume near the oldest one. */
 const historyBytes = 5000;

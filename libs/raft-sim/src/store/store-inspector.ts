@@ -12,8 +12,7 @@ import type { AppliedCommand, Inspector } from '../workload/workload.js';
 import type { Cluster } from '../world/cluster.js';
 import { lockNames } from './commands.js';
 import { type Effect, keyGone, keySet, lockChanged, mismatch } from './effect.js';
-import { ExpiryTimes } from './expiry-times.js';
-import { Model } from './model.js';
+import { Model, type Ttl } from './model.js';
 import { Watcher } from './watcher.js';
 
 /** The time after the recovery in which everything must expire, and the watchers must see that. */
@@ -23,7 +22,7 @@ const finishMs = 30_000;
 export class StoreInspector implements Inspector {
   private readonly model = new Model();
   private readonly times: ExpiryTimes;
-  /** The model's, by index. */
+  /** The effects of each entry in the model, by the entry's index. */
   private readonly effects: (readonly Effect[])[] = [[]];
   private readonly watchers: readonly Watcher[];
   /** What the store has reported for the present entry. */
@@ -134,4 +133,71 @@ function includes(actual: unknown, expected: unknown): boolean {
   return Object.getOwnPropertyNames(expected).every((name) =>
     includes(Reflect.get(actual, name), Reflect.get(expected, name)),
   );
+}
+
+/** The most by which a simulated clock is fast or slow. */
+const drift = 0.05;
+/** How late an expiry may be, and how much each change of the leader may add. */
+const lateMs = 1000;
+const sampleMs = 100;
+
+/** Compares the ends of keys and leases with virtual time, which no node knows. */
+class ExpiryTimes {
+  /** The time during which a leader committed without delay, less what changes of the leader may cost. */
+  private stableMs = 0;
+  private previous = { term: 0, lastIndex: 0, isTransferring: false };
+  private readonly commands = new Map<number, { sentAt: number; stableMs: number }>();
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly model: Model,
+  ) {
+    this.sample();
+  }
+
+  committed(index: number, sentAt: number): void {
+    this.commands.set(index, { sentAt, stableMs: this.stableMs });
+  }
+
+  expired(what: string, { ms, index }: Ttl): void {
+    const { journal } = this.cluster.world;
+    journal.counts.expiries++;
+    const livedMs = journal.now - (this.commands.get(index)?.sentAt ?? 0);
+    if (livedMs * (1 + drift) >= ms) return;
+    journal.violate(
+      rules.neverEarly,
+      `${what} got ${ms} ms at entry ${index}, and expired ${livedMs.toFixed(0)} ms after that was sent`,
+    );
+  }
+
+  private sample(): void {
+    this.measure();
+    for (const [key, { ttl }] of this.model.keys) if (ttl) this.checkAge(`the key ${key}`, ttl);
+    for (const [id, { ttl }] of this.model.leases) this.checkAge(`the lease ${id}`, ttl);
+    this.cluster.world.timeline.after(sampleMs, () => this.sample());
+  }
+
+  private measure(): void {
+    const leader = this.cluster.leader();
+    if (leader === undefined) return;
+    const { previous } = this;
+    const { core, lifetime, raft } = leader;
+    const { term, lastIndex } = core;
+    const isTransferring = core.status(lifetime.now).transferTo !== null;
+    const wasAwake =
+      lifetime.isAwake && this.cluster.world.timeline.now - lifetime.awakeSince >= sampleMs;
+    const hasCommitted = raft.marks.applied >= previous.lastIndex && !previous.isTransferring;
+    if (term !== previous.term) this.stableMs -= lateMs;
+    else if (wasAwake && hasCommitted) this.stableMs += sampleMs * (1 - drift);
+    this.previous = { term, lastIndex, isTransferring };
+  }
+
+  private checkAge(what: string, { ms, index }: Ttl): void {
+    const ageMs = this.stableMs - (this.commands.get(index)?.stableMs ?? 0);
+    if (ageMs <= ms + lateMs) return;
+    this.cluster.world.journal.violate(
+      rules.expiresInTime,
+      `${what} got ${ms} ms at entry ${index}, and exists after ${ageMs.toFixed(0)} ms with a stable leader`,
+    );
+  }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addCounts, noCounts } from '../counts.js';
+import { addCounts, noCounts } from '../journal.js';
 import { formatReport, simulate } from '../index.js';
 import { storeRun } from './store-run.js';
 

@@ -11,7 +11,7 @@ import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import { WorkloadLedger } from '../workload/workload-ledger.js';
 import type { Cluster } from '../world/cluster.js';
-import type { Process } from '../world/process.js';
+import type { Process } from '../world/world.js';
 import {
   type Effect,
   inWords,

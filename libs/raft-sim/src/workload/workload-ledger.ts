@@ -2,8 +2,13 @@ import type { Command, Restoration, StateMachine } from '@quorate/raft';
 import { applyWith } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import { rules } from '../oracles/rules.js';
-import { decodeCommand, payloadOf, withPayload } from '../world/command.js';
-import { Ledger, type Observation } from '../world/ledger.js';
+import {
+  decodeCommand,
+  Ledger,
+  type Observation,
+  payloadOf,
+  withPayload,
+} from '../world/ledger.js';
 import { difference, textOf } from './text-of.js';
 import type { Workload } from './workload.js';
 

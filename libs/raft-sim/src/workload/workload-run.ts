@@ -6,9 +6,8 @@ import { type Rule, rules } from '../oracles/rules.js';
 import { type Globals, startDate, withGlobals } from '../time/globals.js';
 import type { Random, Span } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
-import { decodeCommand, payloadOf } from '../world/command.js';
-import type { Observation } from '../world/ledger.js';
-import { nextFeature } from '../world/next-version.js';
+import { decodeCommand, type Observation, payloadOf } from '../world/ledger.js';
+import { nextFeature } from '../product.js';
 import type { Inspector, Workload } from './workload.js';
 import { WorkloadLedger, type SharedByLedgers } from './workload-ledger.js';
 

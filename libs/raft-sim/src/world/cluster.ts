@@ -7,9 +7,9 @@ import type {
   PlacedConfiguration,
 } from '@quorate/raft';
 import { decodeConfiguration } from '@quorate/raft/internals';
-import type { Process } from './process.js';
+import type { Timeline } from '../time/timeline.js';
 import { SimNode } from './sim-node.js';
-import type { World } from './world.js';
+import type { Process, World } from './world.js';
 
 /** All nodes of one run, and facts about them that no single node knows. */
 export class Cluster {
@@ -101,6 +101,16 @@ export class Cluster {
       node?.volume?.incarnation === incarnation && !node.volume.isDamaged && !node.isRolledBack
     );
   }
+}
+
+/** Watches a run. It can let time pass as slowly as it likes, but must not change anything. */
+export interface Spectator {
+  /** The time of the run. */
+  readonly timeline: Timeline;
+  /** Called once, before the first event. */
+  clusterCreated(cluster: Cluster): void;
+  /** Called for each process, before it receives its first message. It may tap the node. */
+  processStarted(process: Process): void;
 }
 
 /** Configurations after an index. */

@@ -4,8 +4,7 @@ import { PROTOCOLS } from '@quorate/raft/internals';
 import { Journal } from '../journal.js';
 import { Random } from '../time/random.js';
 import { Timeline } from '../time/timeline.js';
-import { LinkConditions } from './link-conditions.js';
-import { calm, type Barrier } from './conditions.js';
+import { type Barrier, calm, LinkConditions } from './link-conditions.js';
 import { Lifetime } from './lifetime.js';
 import { Network, NetworkTransport } from './network.js';
 

@@ -19,12 +19,10 @@ import { Ledger, type Observation } from './ledger.js';
 import type { Lifetime } from './lifetime.js';
 import { SimMachine, volumePlace } from './machine.js';
 import type { NetworkTransport } from './network.js';
-import { allProtocols, nextFeature } from './next-version.js';
-import type { NodeOptions, Process } from './process.js';
-import { Volume } from './volume.js';
+import { allProtocols, nextFeature } from '../product.js';
+import type { NodeOptions, Process, World } from './world.js';
+import { Volume, WatchedLog } from './volume.js';
 import { watchNode } from './watch-node.js';
-import { WatchedLog } from './watched-log.js';
-import type { World } from './world.js';
 
 /** Delay before a process that could not start is started again. */
 const restartMs: Span = [100, 500];

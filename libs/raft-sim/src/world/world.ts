@@ -1,14 +1,14 @@
-import type { Limits, Timing, Elections, RaftNode } from '@quorate/raft';
+import type { Elections, Limits, NodeId, RaftNode, Timing } from '@quorate/raft';
+import type { RaftCore, SimulatedNodeOptions } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import type { Oracles } from '../oracles/oracles.js';
 import type { Product } from '../product.js';
 import type { Random, Span } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
-import type { Ledger } from './ledger.js';
+import type { Ledger, Observation } from './ledger.js';
 import type { Lifetime } from './lifetime.js';
 import type { LinkConditions } from './link-conditions.js';
-import type { Network } from './network.js';
-import type { NodeOptions, Process } from './process.js';
+import type { Network, NetworkTransport } from './network.js';
 
 /** Shared by all nodes of one run. */
 export interface World {
@@ -45,4 +45,20 @@ export interface Programs {
     random: Random,
     options: NodeOptions,
   ): Promise<RaftNode<unknown>>;
+}
+
+/** The options of a node that do not depend on what it replicates. */
+export type NodeOptions = Omit<SimulatedNodeOptions<unknown>, 'stateMachine' | 'results'>;
+
+/** One process of a machine, after it has opened its node. */
+export interface Process {
+  readonly id: NodeId;
+  readonly lifetime: Lifetime;
+  /** Call it only while the process is awake: see `Lifetime.enter`. */
+  readonly raft: RaftNode<Observation>;
+  /** The core of that node, to read from. */
+  readonly core: RaftCore;
+  /** Stays empty if the node replicates typed state. */
+  readonly ledger: Ledger;
+  readonly transport: NetworkTransport;
 }

@@ -1,9 +1,9 @@
-import type { Caller } from '../load/caller.js';
-import { rules } from '../oracles/rules.js';
-import type { Recovery } from '../recovery.js';
-import type { Random, Span } from '../time/random.js';
-import type { Cluster } from '../world/cluster.js';
-import type { SimNode } from '../world/sim-node.js';
+import type { Caller } from './load/caller.js';
+import { rules } from './oracles/rules.js';
+import type { Recovery } from './recovery.js';
+import type { Random, Span } from './time/random.js';
+import type { Cluster } from './world/cluster.js';
+import type { SimNode } from './world/sim-node.js';
 
 /** Long enough for a leader to lose its quorum, in some runs. */
 const downMs: Span = [0, 3000];
@@ -11,8 +11,8 @@ const stepMs = 5000;
 const electionMs = 2500;
 
 /**
- * After a run, rolls back a member on which the latest writes depend. It meets a node that has seen what it acknowledged.
- * Then it is left with the members that lack these writes, and must not help them to elect a leader.
+ * After a run, rolls back a member on which the latest writes depend. The member first meets a node that has seen its
+ * acknowledgements. Then it is left with the members that lack these writes, and must not help them to elect a leader.
  */
 export class RollbackTrial {
   constructor(
@@ -98,4 +98,51 @@ export class RollbackTrial {
     const { timeline, journal } = this.cluster.world;
     await timeline.runUntil(timeline.now + ms, () => journal.violation !== null || isOver());
   }
+}
+
+const returnMs = 5000;
+const copyRunsMs = 4000;
+
+/**
+ * After a run, starts a process on a copy of a member's volume, at another address. While the member itself
+ * runs, no other member may accept the copy, because both could vote in the same term.
+ */
+export async function tryCopiedVolume(cluster: Cluster, random: Random): Promise<void> {
+  const { timeline, journal } = cluster.world;
+  const node = random.pick(cluster.nodes);
+  node.crash('kill');
+  const copy = node.copy();
+  const isBroken = () => journal.violation !== null;
+  node.start();
+  const others = cluster.nodes.filter((each) => each !== node);
+  const isBack = () => others.every(({ process }) => process?.transport.reaches(node.id));
+  await timeline.runUntil(timeline.now + returnMs, () => isBack() || isBroken());
+  if (!isBack()) return;
+  copy.start();
+  await timeline.runUntil(timeline.now + copyRunsMs, isBroken);
+  copy.crash('kill');
+}
+
+const startMs: Span = [0, 2000];
+/** Nodes with data may start later than the others need to form a cluster. */
+const survivorStartMs: Span = [0, 10_000];
+const foundingTrialMs = 10_000;
+
+/**
+ * After a run whose nodes formed their cluster from a list, stops all nodes and empties most of them. The
+ * emptied nodes must not form a second cluster, however few nodes still have data, and whenever these start.
+ */
+export async function tryToFoundAgain(cluster: Cluster, random: Random): Promise<void> {
+  const { timeline, journal } = cluster.world;
+  const [survivor, ...others] = random.shuffled(cluster.nodes);
+  if (survivor === undefined) return;
+  const survivors = [survivor, ...random.some(others, 0.2)];
+  for (const node of cluster.nodes) {
+    const hasData = survivors.includes(node);
+    node.initialMembers = cluster.initialMembers;
+    if (hasData) node.crash('kill');
+    else node.wipe();
+    timeline.after(random.between(hasData ? survivorStartMs : startMs), () => node.start());
+  }
+  await timeline.runUntil(timeline.now + foundingTrialMs, () => journal.violation !== null);
 }

@@ -2,8 +2,10 @@ import { expect, test } from 'vitest';
 import { Random } from '../time/random.js';
 import { Timeline } from '../time/timeline.js';
 import { Lifetime } from '../world/lifetime.js';
-import { clockJump, sleep } from './clock-faults.js';
+import { clockFaults } from './clock-faults.js';
 import type { FaultContext } from './fault.js';
+
+const { 'clock-jump': clockJump, sleep } = clockFaults;
 
 test('the wall clock is not changed while the machine sleeps, but can be changed when it is awake', () => {
   const lifetime = new Lifetime(new Timeline());

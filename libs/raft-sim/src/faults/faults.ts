@@ -1,75 +1,18 @@
 import type { Span } from '../time/random.js';
-import { demotion, election, removal, shutdown, transfer, upgrade } from './cluster-faults.js';
-import {
-  damage,
-  diskFailure,
-  diskStall,
-  fullDisk,
-  interruptedReadmission,
-  rollback,
-  slowDisk,
-  unreadableDisk,
-} from './disk-faults.js';
+import { clockFaults } from './clock-faults.js';
+import { clusterFaults } from './cluster-faults.js';
+import { diskFaults } from './disk-faults.js';
 import type { FaultKind } from './fault-kinds.js';
 import type { Fault, FaultContext } from './fault.js';
-import {
-  bridge,
-  brokenConnection,
-  isolate,
-  noise,
-  oneWay,
-  split,
-  storm,
-} from './network-faults.js';
-import { clockDrift, clockJump, sleep } from './clock-faults.js';
-import {
-  copiedVolume,
-  crash,
-  crashInWrite,
-  newAddress,
-  oldVersion,
-  pause,
-  powerLoss,
-  restartStorm,
-  wipe,
-  wrongList,
-} from './node-faults.js';
+import { networkFaults } from './network-faults.js';
+import { nodeFaults } from './node-faults.js';
 
 const faults: Readonly<Record<FaultKind, Fault>> = {
-  crash,
-  'crash-in-write': crashInWrite,
-  'power-loss': powerLoss,
-  'restart-storm': restartStorm,
-  pause,
-  wipe,
-  split,
-  isolate,
-  'one-way': oneWay,
-  bridge,
-  'broken-connection': brokenConnection,
-  storm,
-  noise,
-  'disk-failure': diskFailure,
-  'unreadable-disk': unreadableDisk,
-  'full-disk': fullDisk,
-  'slow-disk': slowDisk,
-  'disk-stall': diskStall,
-  damage,
-  sleep,
-  'clock-drift': clockDrift,
-  'clock-jump': clockJump,
-  'old-version': oldVersion,
-  'wrong-list': wrongList,
-  'new-address': newAddress,
-  transfer,
-  election,
-  removal,
-  demotion,
-  'copied-volume': copiedVolume,
-  rollback,
-  'interrupted-readmission': interruptedReadmission,
-  shutdown,
-  upgrade,
+  ...clockFaults,
+  ...clusterFaults,
+  ...diskFaults,
+  ...networkFaults,
+  ...nodeFaults,
 };
 
 export interface FaultsOptions {

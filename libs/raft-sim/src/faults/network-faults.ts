@@ -1,99 +1,103 @@
 import type { NodeId } from '@quorate/raft';
 import type { Barrier, Conditions } from '../world/link-conditions.js';
-import type { Fault, FaultContext } from './fault.js';
-import { victim } from './node-faults.js';
+import { type FaultContext, type FaultsByKind, victim } from './fault.js';
 
 const clogChance = 0.4;
 
-/** Divides the nodes into two groups without a connection between them. */
-export const split: Fault = {
-  lastsMs: [100, 4000],
-  inject(context) {
-    const group = new Set(context.random.some(ids(context), 0.5));
-    return raise(context, (from, to) => group.has(from) !== group.has(to));
+export const networkFaults = {
+  /** Divides the nodes into two groups without a connection between them. */
+  split: {
+    lastsMs: [100, 4000],
+    inject(context) {
+      const group = new Set(context.random.some(ids(context), 0.5));
+      return raise(context, (from, to) => group.has(from) !== group.has(to));
+    },
   },
-};
 
-/** Disconnects one node from all others. */
-export const isolate: Fault = {
-  lastsMs: [100, 4000],
-  inject(context) {
-    const { id } = victim(context);
-    return raise(context, (from, to) => from === id || to === id);
+  /** Disconnects one node from all others. */
+  isolate: {
+    lastsMs: [100, 4000],
+    inject(context) {
+      const { id } = victim(context);
+      return raise(context, (from, to) => from === id || to === id);
+    },
   },
-};
 
-/** Blocks messages in one direction between one node and some others. */
-export const oneWay: Fault = {
-  lastsMs: [100, 4000],
-  inject(context) {
-    const { id } = victim(context);
-    const others = new Set(context.random.some(ids(context), 0.6));
-    return context.random.chance(0.5)
-      ? raise(context, (from, to) => from === id && others.has(to))
-      : raise(context, (from, to) => to === id && others.has(from));
+  /** Blocks messages in one direction between one node and some others. */
+  'one-way': {
+    lastsMs: [100, 4000],
+    inject(context) {
+      const { id } = victim(context);
+      const others = new Set(context.random.some(ids(context), 0.6));
+      return context.random.chance(0.5)
+        ? raise(context, (from, to) => from === id && others.has(to))
+        : raise(context, (from, to) => to === id && others.has(from));
+    },
   },
-};
 
-/** Divides the nodes into two groups that only one node can reach both of. */
-export const bridge: Fault = {
-  lastsMs: [500, 5000],
-  inject(context) {
-    const { id } = victim(context);
-    const group = new Set(context.random.some(ids(context), 0.5));
-    const isBridged = (from: NodeId, to: NodeId) => from === id || to === id;
-    return raise(context, (from, to) => !isBridged(from, to) && group.has(from) !== group.has(to));
+  /** Divides the nodes into two groups that only one node can reach both of. */
+  bridge: {
+    lastsMs: [500, 5000],
+    inject(context) {
+      const { id } = victim(context);
+      const group = new Set(context.random.some(ids(context), 0.5));
+      const isBridged = (from: NodeId, to: NodeId) => from === id || to === id;
+      return raise(
+        context,
+        (from, to) => !isBridged(from, to) && group.has(from) !== group.has(to),
+      );
+    },
   },
-};
 
-/** Closes the connections between two nodes. They can connect again at once. */
-export const brokenConnection: Fault = {
-  lastsMs: [0, 0],
-  inject({ cluster, random }) {
-    const [one, other] = random.shuffled(cluster.nodes);
-    if (one === undefined || other === undefined) return null;
-    cluster.world.network.disconnect(one.id, other.id);
-    return () => undefined;
+  /** Closes the connections between two nodes. They can connect again at once. */
+  'broken-connection': {
+    lastsMs: [0, 0],
+    inject({ cluster, random }) {
+      const [one, other] = random.shuffled(cluster.nodes);
+      if (one === undefined || other === undefined) return null;
+      cluster.world.network.disconnect(one.id, other.id);
+      return () => undefined;
+    },
   },
-};
 
-/** Many messages are lost, late or duplicated on all links. */
-export const storm: Fault = {
-  lastsMs: [200, 4000],
-  inject({ cluster, random }) {
-    const { links } = cluster.world;
-    const conditions: Conditions = {
-      delayMs: [1, random.between([5, 200])],
-      overtakeChance: random.pick([0, 1]),
-      lossChance: random.between([0, 0.4]),
-      duplicateChance: random.between([0, 0.4]),
-      lateChance: random.between([0, 0.2]),
-      lateMs: [50, random.between([100, 2000])],
-      noiseChance: 0,
-    };
-    links.startStorm(conditions);
-    return () => links.endStorm(conditions);
+  /** Many messages are lost, late or duplicated on all links. */
+  storm: {
+    lastsMs: [200, 4000],
+    inject({ cluster, random }) {
+      const { links } = cluster.world;
+      const conditions: Conditions = {
+        delayMs: [1, random.between([5, 200])],
+        overtakeChance: random.pick([0, 1]),
+        lossChance: random.between([0, 0.4]),
+        duplicateChance: random.between([0, 0.4]),
+        lateChance: random.between([0, 0.2]),
+        lateMs: [50, random.between([100, 2000])],
+        noiseChance: 0,
+      };
+      links.startStorm(conditions);
+      return () => links.endStorm(conditions);
+    },
   },
-};
 
-/** Bytes of messages are corrupted. A node that receives such a frame closes the connection. */
-export const noise: Fault = {
-  lastsMs: [200, 3000],
-  inject({ cluster, random }) {
-    const { links } = cluster.world;
-    const conditions: Conditions = {
-      delayMs: [0.1, 5],
-      overtakeChance: 0,
-      lossChance: 0,
-      duplicateChance: 0,
-      lateChance: 0,
-      lateMs: [0, 0],
-      noiseChance: random.pick([0.002, 0.02, 0.1]),
-    };
-    links.startStorm(conditions);
-    return () => links.endStorm(conditions);
+  /** Bytes of messages are corrupted. A node that receives such a frame closes the connection. */
+  noise: {
+    lastsMs: [200, 3000],
+    inject({ cluster, random }) {
+      const { links } = cluster.world;
+      const conditions: Conditions = {
+        delayMs: [0.1, 5],
+        overtakeChance: 0,
+        lossChance: 0,
+        duplicateChance: 0,
+        lateChance: 0,
+        lateMs: [0, 0],
+        noiseChance: random.pick([0.002, 0.02, 0.1]),
+      };
+      links.startStorm(conditions);
+      return () => links.endStorm(conditions);
+    },
   },
-};
+} satisfies FaultsByKind;
 
 function ids({ cluster }: FaultContext): NodeId[] {
   return cluster.nodes.map(({ id }) => id);

@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest';
-import { Story } from './journal.js';
+import { Journal } from './journal.js';
 
 test('a story keeps the latest lines in order', () => {
-  const story = new Story(3);
-  for (const at of [1, 2, 3, 4, 5]) story.add(at, 'n1', () => `event ${at}`);
-  expect(story.read()).toEqual([
+  const timeline = { now: 0 };
+  const journal = new Journal(timeline, 3);
+  for (const at of [1, 2, 3, 4, 5]) {
+    timeline.now = at;
+    journal.log('n1', () => `event ${at}`);
+  }
+  expect(journal.story).toEqual([
     '     3.000  n1        event 3',
     '     4.000  n1        event 4',
     '     5.000  n1        event 5',
@@ -12,9 +16,9 @@ test('a story keeps the latest lines in order', () => {
 });
 
 test('a line that is not read is never formatted', () => {
-  const story = new Story(1);
+  const journal = new Journal({ now: 3 }, 1);
   let words = 0;
-  for (const at of [1, 2, 3]) story.add(at, 'n1', () => `${words++}`);
-  expect(story.read()).toEqual(['     3.000  n1        0']);
+  for (let line = 0; line < 3; line++) journal.log('n1', () => `${words++}`);
+  expect(journal.story).toEqual(['     3.000  n1        0']);
   expect(words).toBe(1);
 });

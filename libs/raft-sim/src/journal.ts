@@ -14,18 +14,24 @@ export interface Violation {
   readonly story: readonly string[];
 }
 
+interface Line {
+  readonly at: number;
+  readonly who: string;
+  readonly what: () => string;
+}
+
 /** The record of a run: counts, the latest events, and the first broken rule. */
 export class Journal {
   readonly counts: Counts = noCounts();
-  private readonly lines: Story;
+  /** A ring with the latest events. A line is formatted only when it is read, because most lines are never read. */
+  private readonly lines: Line[] = [];
+  private nextLine = 0;
   private firstViolation: Violation | null = null;
 
   constructor(
-    private readonly timeline: Timeline,
-    storyLines: number,
-  ) {
-    this.lines = new Story(storyLines);
-  }
+    private readonly timeline: Pick<Timeline, 'now'>,
+    private readonly storyLines: number,
+  ) {}
 
   /** Virtual milliseconds. */
   get now(): number {
@@ -36,8 +42,12 @@ export class Journal {
     return this.firstViolation;
   }
 
+  /** The latest events, oldest first. */
   get story(): readonly string[] {
-    return this.lines.read();
+    const { lines, nextLine } = this;
+    return [...lines.slice(nextLine), ...lines.slice(0, nextLine)].map(
+      ({ at, who, what }) => `${at.toFixed(3).padStart(10)}  ${who.padEnd(8)}  ${what()}`,
+    );
   }
 
   /**
@@ -45,7 +55,8 @@ export class Journal {
    * @param what is called later, or never: it must only use values that no longer change
    */
   log(who: string, what: () => string): void {
-    this.lines.add(this.timeline.now, who, what);
+    this.lines[this.nextLine] = { at: this.timeline.now, who, what };
+    this.nextLine = (this.nextLine + 1) % this.storyLines;
   }
 
   /** Records the first broken rule, which ends the run. Later ones are only consequences. */
@@ -54,38 +65,6 @@ export class Journal {
     const { now: at } = this.timeline;
     this.log('ORACLE', () => `${rule.name} (${rule.source}): ${detail}`);
     this.firstViolation = { rule, detail, at, step: this.counts.steps, story: this.story };
-  }
-}
-
-interface Line {
-  readonly at: number;
-  readonly who: string;
-  readonly what: () => string;
-}
-
-/**
- * The latest events of a run, one line each. A line is formatted only when it is read, because most lines are
- * never read.
- */
-export class Story {
-  private readonly entries: Line[] = [];
-  private next = 0;
-
-  /** @param lines how many lines are kept */
-  constructor(private readonly lines: number) {}
-
-  /** @param what is called later, or never: it must only use values that no longer change */
-  add(at: number, who: string, what: () => string): void {
-    this.entries[this.next] = { at, who, what };
-    this.next = (this.next + 1) % this.lines;
-  }
-
-  /** Oldest first. */
-  read(): readonly string[] {
-    const inOrder = [...this.entries.slice(this.next), ...this.entries.slice(0, this.next)];
-    return inOrder.map(
-      ({ at, who, what }) => `${at.toFixed(3).padStart(10)}  ${who.padEnd(8)}  ${what()}`,
-    );
   }
 }
 

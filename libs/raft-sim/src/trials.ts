@@ -34,14 +34,14 @@ export class RollbackTrial {
     if (await this.writeWith(node)) {
       // The leader may be about to commit what the node has acknowledged. The disk must still hold it then.
       node.crash('kill');
-      await this.wait(random.between(downMs));
+      await cluster.wait(random.between(downMs));
       restore();
       node.start();
-      await this.wait(stepMs, () => node.volume?.isRollbackStored === true);
+      await cluster.wait(stepMs, () => node.volume?.isRollbackStored === true);
       this.separate([node, ...lagging]);
       if (random.chance(0.5)) node.crash('power-loss');
       node.start();
-      await this.wait(electionMs);
+      await cluster.wait(electionMs);
     }
     await this.recover();
   }
@@ -50,9 +50,9 @@ export class RollbackTrial {
   private async saveImage(node: SimNode): Promise<() => void> {
     this.separate([node]);
     for (let count = 0; count < 20; count++) this.write(node);
-    await this.wait(100);
+    await this.cluster.wait(100);
     const restore = node.saveImage();
-    await this.wait(stepMs, () => this.cluster.leader() !== undefined);
+    await this.cluster.wait(stepMs, () => this.cluster.leader() !== undefined);
     node.start();
     return restore;
   }
@@ -67,7 +67,7 @@ export class RollbackTrial {
         .flatMap(({ core }) => core.acknowledged)
         .some(({ nodeId, index }) => nodeId === node.id && index > lastIndex);
     this.write(node);
-    await this.wait(stepMs, isSeen);
+    await cluster.wait(stepMs, isSeen);
     return isSeen();
   }
 
@@ -88,15 +88,12 @@ export class RollbackTrial {
   private async recover(): Promise<boolean> {
     const { links, journal } = this.cluster.world;
     links.heal();
-    await this.wait(stepMs, () => this.cluster.nodes.every(({ process }) => process !== null));
+    await this.cluster.wait(stepMs, () =>
+      this.cluster.nodes.every(({ process }) => process !== null),
+    );
     const missing = await this.recovery.run();
     if (missing !== null) journal.violate(rules.liveness, missing);
     return journal.violation === null;
-  }
-
-  private async wait(ms: number, isOver = () => false): Promise<void> {
-    const { timeline, journal } = this.cluster.world;
-    await timeline.runUntil(timeline.now + ms, () => journal.violation !== null || isOver());
   }
 }
 
@@ -108,18 +105,16 @@ const copyRunsMs = 4000;
  * runs, no other member may accept the copy, because both could vote in the same term.
  */
 export async function tryCopiedVolume(cluster: Cluster, random: Random): Promise<void> {
-  const { timeline, journal } = cluster.world;
   const node = random.pick(cluster.nodes);
   node.crash('kill');
   const copy = node.copy();
-  const isBroken = () => journal.violation !== null;
   node.start();
   const others = cluster.nodes.filter((each) => each !== node);
   const isBack = () => others.every(({ process }) => process?.transport.reaches(node.id));
-  await timeline.runUntil(timeline.now + returnMs, () => isBack() || isBroken());
+  await cluster.wait(returnMs, isBack);
   if (!isBack()) return;
   copy.start();
-  await timeline.runUntil(timeline.now + copyRunsMs, isBroken);
+  await cluster.wait(copyRunsMs);
   copy.crash('kill');
 }
 
@@ -133,7 +128,7 @@ const foundingTrialMs = 10_000;
  * emptied nodes must not form a second cluster, however few nodes still have data, and whenever these start.
  */
 export async function tryToFoundAgain(cluster: Cluster, random: Random): Promise<void> {
-  const { timeline, journal } = cluster.world;
+  const { timeline } = cluster.world;
   const [survivor, ...others] = random.shuffled(cluster.nodes);
   if (survivor === undefined) return;
   const survivors = [survivor, ...random.some(others, 0.2)];
@@ -144,5 +139,5 @@ export async function tryToFoundAgain(cluster: Cluster, random: Random): Promise
     else node.wipe();
     timeline.after(random.between(hasData ? survivorStartMs : startMs), () => node.start());
   }
-  await timeline.runUntil(timeline.now + foundingTrialMs, () => journal.violation !== null);
+  await cluster.wait(foundingTrialMs);
 }

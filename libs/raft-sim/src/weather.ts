@@ -1,4 +1,4 @@
-import type { Elections, Limits, Timing } from '@quorate/raft';
+import type { Limits, Timing } from '@quorate/raft';
 import { defaultElections, defaultLimits, defaultTiming } from '@quorate/raft/internals';
 import { type FaultKind, faultKinds } from './faults/fault-kinds.js';
 import type { FaultsOptions } from './faults/faults.js';
@@ -6,30 +6,15 @@ import type { Pace } from './load/client.js';
 import type { SessionClientOptions } from './load/session-client.js';
 import type { Random, Span } from './time/random.js';
 import type { Conditions } from './world/link-conditions.js';
+import type { NodeSettings } from './world/world.js';
 
 /** Few runs copy volumes, because an operator hardly ever does. */
 const copiesChance = 0.1;
 const usualKinds = faultKinds.filter((kind) => kind !== 'copied-volume');
 
 /** The conditions of one run: timing, limits, clients, faults. */
-export interface Weather {
-  readonly timing: Timing;
-  /** The nodes use these settings in turn. */
-  readonly elections: readonly [Elections, ...Elections[]];
-  readonly limits: Limits;
-  readonly leaseReads: boolean;
-  /** Whether a leader removes nodes that have been silent for a short time. */
-  readonly hasAutopilot: boolean;
-  readonly diskMs: Span;
-  readonly segmentBytes: number;
-  readonly largeBytes: number;
+export interface Weather extends NodeSettings {
   readonly conditions: Conditions;
-  readonly checksIncarnation: boolean;
-  /**
-   * Whether the nodes form their cluster from a list of initial members. Otherwise the administrator
-   * bootstraps it.
-   */
-  readonly hasInitialMembers: boolean;
   readonly clients: Pace & {
     /** Number of different keys. */
     readonly keys: number;

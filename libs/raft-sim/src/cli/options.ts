@@ -25,24 +25,13 @@ Exit code: 0 if no rule was broken, 1 if one was broken or a planted bug was not
 
 export type NodeCount = readonly [least: number, most: number];
 
-export interface Options {
-  readonly seeds: number;
-  readonly from: number;
-  readonly nodes: NodeCount;
-  readonly steps: number | undefined;
-  readonly store: boolean;
-  readonly trace: boolean;
-  readonly planted: boolean;
-  readonly record: boolean;
-  readonly workers: number;
-  readonly help: boolean;
-}
+export type Options = ReturnType<typeof readOptions>;
 
 /** The command line is invalid. The message names the option. */
 export class UsageError extends Error {}
 
 /** @throws UsageError */
-export function readOptions(args: readonly string[], cores: number): Options {
+export function readOptions(args: readonly string[], cores: number) {
   const values = parse(args);
   const seed = integer('--seed', values.seed);
   if (values.trace === true && seed === undefined) {

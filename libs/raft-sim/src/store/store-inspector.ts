@@ -58,12 +58,12 @@ export class StoreInspector implements Inspector {
   }
 
   async finish(): Promise<void> {
-    const { timeline, journal } = this.cluster.world;
+    const { journal } = this.cluster.world;
     const { model, watchers } = this;
     const hasExpired = () =>
       model.leases.size === 0 && [...model.keys.values()].every(({ ttl }) => ttl === undefined);
     const isDone = () => hasExpired() && watchers.every(({ isCurrent }) => isCurrent);
-    await timeline.runUntil(timeline.now + finishMs, () => journal.violation !== null || isDone());
+    await this.cluster.wait(finishMs, isDone);
     if (!hasExpired()) journal.violate(rules.expiresInTime, 'a key or lease never expires');
     else if (!isDone()) journal.violate(rules.watches, 'a watcher never gets the last changes');
   }

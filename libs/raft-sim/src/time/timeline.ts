@@ -2,6 +2,7 @@
 export class Timeline {
   private readonly queue = new EventQueue();
   private time = 0;
+  private planned = 0;
   private hasPromises = false;
 
   /**
@@ -27,7 +28,8 @@ export class Timeline {
 
   /** Like `after`, but with an absolute time. If that has passed, the event runs as soon as possible. */
   at(moment: number, fire: () => void): () => void {
-    const event: PlannedEvent = { at: Math.max(this.time, moment), fire, cancelled: false };
+    const at = Math.max(this.time, moment);
+    const event: PlannedEvent = { at, order: this.planned++, fire, cancelled: false };
     this.queue.add(event);
     return () => {
       event.cancelled = true;
@@ -52,7 +54,7 @@ export class Timeline {
         this.time = Math.max(this.time, end);
         return;
       }
-      this.queue.take();
+      this.queue.dropFirst();
       if (next.cancelled) continue;
       this.time = next.at;
       next.fire();
@@ -75,39 +77,30 @@ async function endOfTick(): Promise<void> {
 interface PlannedEvent {
   /** Virtual milliseconds. */
   readonly at: number;
+  /** Events at the same time run in the order in which they were planned. */
+  readonly order: number;
   readonly fire: () => void;
   cancelled: boolean;
 }
 
-interface Queued {
-  readonly event: PlannedEvent;
-  /** Events at the same time run in the order in which they were added. */
-  readonly order: number;
-}
-
 /** A binary heap of events, ordered by time. */
 class EventQueue {
-  private readonly heap: Queued[] = [];
-  private planned = 0;
+  private readonly heap: PlannedEvent[] = [];
 
   add(event: PlannedEvent): void {
-    this.heap.push({ event, order: this.planned++ });
+    this.heap.push(event);
     this.rise(this.heap.length - 1);
   }
 
   peek(): PlannedEvent | undefined {
-    return this.heap[0]?.event;
+    return this.heap[0];
   }
 
-  take(): PlannedEvent | undefined {
-    const first = this.heap[0];
+  dropFirst(): void {
     const last = this.heap.pop();
-    if (first === undefined || last === undefined) return undefined;
-    if (this.heap.length > 0) {
-      this.heap[0] = last;
-      this.sink(0);
-    }
-    return first.event;
+    if (last === undefined || this.heap.length === 0) return;
+    this.heap[0] = last;
+    this.sink(0);
   }
 
   private rise(from: number): void {
@@ -138,8 +131,7 @@ class EventQueue {
     const one = this.heap[a];
     const other = this.heap[b];
     if (one === undefined || other === undefined) return false;
-    if (one.event.at !== other.event.at) return one.event.at < other.event.at;
-    return one.order < other.order;
+    return one.at === other.at ? one.order < other.order : one.at < other.at;
   }
 
   private swap(a: number, b: number): void {

@@ -55,6 +55,12 @@ export class Cluster {
     );
   }
 
+  /** Lets this much virtual time pass. Ends early when `isOver` holds, or a rule is broken. */
+  wait(ms: number, isOver = () => false): Promise<void> {
+    const { timeline, journal } = this.world;
+    return timeline.runUntil(timeline.now + ms, () => journal.violation !== null || isOver());
+  }
+
   /** All running processes, including paused ones. */
   running(): readonly Process[] {
     return this.nodes.flatMap(({ process }) => process ?? []);

@@ -10,26 +10,36 @@ import type { Lifetime } from './lifetime.js';
 import type { LinkConditions } from './link-conditions.js';
 import type { Network, NetworkTransport } from './network.js';
 
+/** How the nodes of one run are set up. */
+export interface NodeSettings {
+  readonly timing: Timing;
+  /** The nodes use these settings in turn. */
+  readonly elections: readonly [Elections, ...Elections[]];
+  readonly limits: Limits;
+  readonly leaseReads: boolean;
+  /** Whether a leader removes nodes that have been silent for a short time. */
+  readonly hasAutopilot: boolean;
+  readonly diskMs: Span;
+  /** Small, so that a log has many segments. */
+  readonly segmentBytes: number;
+  /** Batches of at least this size are written at the same time as others. */
+  readonly largeBytes: number;
+  readonly checksIncarnation: boolean;
+  /**
+   * Whether the nodes form their cluster from a list of initial members. Otherwise the administrator
+   * bootstraps it.
+   */
+  readonly hasInitialMembers: boolean;
+}
+
 /** Shared by all nodes of one run. */
-export interface World {
+export interface World extends NodeSettings {
   readonly timeline: Timeline;
   readonly random: Random;
   readonly journal: Journal;
   readonly links: LinkConditions;
   readonly network: Network;
   readonly oracles: Oracles;
-  readonly timing: Timing;
-  readonly elections: readonly [Elections, ...Elections[]];
-  readonly limits: Limits;
-  readonly leaseReads: boolean;
-  readonly hasAutopilot: boolean;
-  readonly checksIncarnation: boolean;
-  readonly hasInitialMembers: boolean;
-  readonly diskMs: Span;
-  /** Small, so that a log has many segments. */
-  readonly segmentBytes: number;
-  /** Batches of at least this size are written at the same time as others. */
-  readonly largeBytes: number;
   readonly product: Product;
   readonly workload?: { newLedger(): Ledger } | undefined;
   /** Instead of a workload, for typed state. */

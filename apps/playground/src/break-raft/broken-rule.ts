@@ -1,5 +1,5 @@
 import type { SafetyRule } from '@quorate/raft-sim/parts';
-import type { Setup } from '../cluster/setup.js';
+import type { Setup } from '../cluster/run.js';
 import { type Lesson, type Stop, t, type Text } from '../lessons/lesson.js';
 import type { FaultName } from '../protocol.js';
 import { all } from '../scripts/conditions.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { replayed } from '../../test/replayed.js';
 import { fault, request, visit } from '../../test/sample-runs.js';
-import type { Setup } from './setup.js';
+import type { Setup } from './run.js';
 import { Simulation } from './simulation.js';
 
 /** A cluster that n1 leads. */

@@ -8,12 +8,35 @@ import type {
 } from '../protocol.js';
 import { step } from './changes.js';
 import { onlyObserves } from './cluster-requests.js';
-import { nextTask, realNow, sleep } from './real-time.js';
 import { createRun, replay } from './replay.js';
 import type { Run } from './run.js';
 import { Server } from './server.js';
 import { simulateGlobals } from './simulated-globals.js';
 import { Simulation } from './simulation.js';
+
+// The clock and timers of the browser, kept before `simulateGlobals` replaces them.
+
+const [clock, later] = [performance.now.bind(performance), globalThis.setTimeout.bind(globalThis)];
+
+const realNow = (): number => clock();
+
+function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => {
+    later(resolve, ms);
+  });
+}
+
+const { port1, port2 } = new MessageChannel();
+const waiting: (() => void)[] = [];
+port1.onmessage = () => waiting.shift()?.();
+
+/** Resolves after the promises that are settled now, and everything that follows from them. */
+function nextTask(): Promise<void> {
+  return new Promise((resolve) => {
+    waiting.push(resolve);
+    port2.postMessage(null);
+  });
+}
 
 /** Time between two reports of a running cluster: one frame of the screen. */
 const frameMs = 16;

@@ -15,7 +15,7 @@ export async function createRun(
   }
   if (job === null) return new Simulation({ seed, fault }, settled);
   // Most visitors never need the simulator.
-  const { SimulatorRun } = await import('./simulator/simulator-run.js');
+  const { SimulatorRun } = await import('./simulator-run.js');
   return new SimulatorRun(job, settled);
 }
 

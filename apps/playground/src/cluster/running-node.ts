@@ -18,8 +18,7 @@ import {
 import { Budget, FaultsService, nodeStatus, TraceService, WatchHub } from '@quorate/services';
 import { startTime } from '../protocol.js';
 import type { Links } from './links.js';
-import type { WatchedNode } from './run.js';
-import type { Setup } from './setup.js';
+import type { Setup, WatchedNode } from './run.js';
 
 /** Where and how a node stores its log. */
 export const volume = { ...volumePlace, segmentBytes: 256 * 1024, largeBytes: 32 * 1024 };

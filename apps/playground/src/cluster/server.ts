@@ -4,7 +4,7 @@ import type { ClusterAnswer, ClusterRequest, FromWorker } from '../protocol.js';
 import { json } from './messages.js';
 import { NodeSocket } from './node-socket.js';
 import type { Run, WatchedMachine } from './run.js';
-import { supervisorInfo } from './supervisor-requests.js';
+import { supervisorInfo } from './cluster-requests.js';
 
 /** A request without an answer ends after this much of the cluster's time. */
 const patienceMs = 60_000;

@@ -1,3 +1,4 @@
+import type { LogEntry } from '@quorate/contract';
 import type { RaftEvent } from '@quorate/raft';
 import { type CoreOptions, RaftCore } from '@quorate/raft/internals';
 import {
@@ -9,21 +10,21 @@ import {
   SafetyWatch,
   Timeline,
 } from '@quorate/raft-sim/parts';
-import type {
-  ClusterAnswer,
-  ClusterRequest,
-  Details,
-  Intervention,
-  SafetyViolation,
+import { logPage, tracedMessage } from '@quorate/services';
+import {
+  type ClusterAnswer,
+  type ClusterRequest,
+  type Details,
+  entryKey,
+  type Intervention,
+  type SafetyViolation,
+  startTime,
 } from '../protocol.js';
-import { ClusterRequests } from './cluster-requests.js';
-import { DetailCollector } from './details.js';
+import { ClusterRequests, type Fleet } from './cluster-requests.js';
 import { Links, type MessageFilter } from './links.js';
 import { Machine, type Surroundings } from './machine.js';
-import type { Run } from './run.js';
+import type { Run, Setup } from './run.js';
 import type { RunningNode } from './running-node.js';
-import type { Setup } from './setup.js';
-import type { Fleet } from './supervisor-requests.js';
 
 /** How many lines the journal of the simulator keeps. */
 const storyLines = 50;
@@ -188,3 +189,41 @@ function renewLongestFault({ faults }: RunningNode, event: RaftEvent): void {
   const { peer, direction, effect, owner, ttlMs } = event;
   if (ttlMs === longestFaultMs) faults.inject({ peer, direction, effect, owner, ttlMs });
 }
+
+/** How many of the latest entries are read from each log. A page shows the values of fewer entries. */
+const latestEntries = 30;
+
+/** Collects what only a simulation can show to a page. */
+class DetailCollector {
+  readonly #logEnds = new WeakMap<RunningNode, string>();
+  readonly #entries = new Map<string, LogEntry>();
+
+  /** Call this after each event: the only node with an entry may crash at the next one. */
+  readLog(id: string, node: RunningNode): void {
+    const { last, lastTerm } = node.raft.marks;
+    const end = `${last}@${lastTerm}`;
+    if (this.#logEnds.get(node) === end) return;
+    this.#logEnds.set(node, end);
+    for (const entry of logPage(node.raft, { limit: latestEntries }).entries) {
+      this.#entries.set(entryKey(id, entry.index, entry.term), entry);
+    }
+  }
+
+  take(links: Links, machines: readonly Machine[]): Details {
+    const entries = [...this.#entries];
+    this.#entries.clear();
+    return {
+      entries,
+      electionAt: new Map(machines.map(({ id, electionAt }) => [id, wallTime(electionAt)])),
+      messages: links.messages.map((flight) => ({
+        ...flight,
+        message: tracedMessage(flight.message),
+        sentAt: startTime + flight.sentAt,
+        arrivesAt: startTime + flight.arrivesAt,
+        lostAt: wallTime(flight.lostAt),
+      })),
+    };
+  }
+}
+
+const wallTime = (ms: number | null) => (ms === null ? null : startTime + ms);

@@ -1,5 +1,5 @@
 import type { MessageFilter } from '../cluster/links.js';
-import type { Setup } from '../cluster/setup.js';
+import type { Setup } from '../cluster/run.js';
 import { all, isQuiet, leads, logsAgree, succeeded } from './conditions.js';
 import { scriptSpeeds } from './progress.js';
 import type { Condition, Move } from './scripted-simulation.js';

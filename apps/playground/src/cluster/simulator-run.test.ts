@@ -1,7 +1,7 @@
 import { type Job, runJob } from '@quorate/raft-sim/job';
 import recordedSeeds from '@quorate/raft-sim/recorded-seeds.json' with { type: 'json' };
 import { expect, test } from 'vitest';
-import { NodeSocket } from '../node-socket.js';
+import { NodeSocket } from './node-socket.js';
 import { SimulatorRun } from './simulator-run.js';
 
 const name = 'takes-refusals-for-votes';

@@ -10,7 +10,7 @@ import {
   addresseeOf,
   isUnnamedCommand,
   namedStatesFeature,
-} from '../typed/named/addressed.js';
+} from '../typed/named/named-commands.js';
 import type { Costs } from '../typed/named/costs.js';
 import { StateSize } from '../typed/named/state-size.js';
 import { type Proposer, tryAgain } from '../typed/sending/proposer.js';

@@ -4,8 +4,7 @@ import type { Restoration } from '../node/state-machine.js';
 import { copy } from '../values/copy.js';
 import { type Fields, kindOf, setField } from '../values/kinds.js';
 import { Decoder, Encoder, type Token } from '../values/tokens.js';
-import { noParts, type ReceivedParts } from './changes/parts.js';
-import { parseJson } from './commands.js';
+import { noParts, parseJson, type ReceivedParts } from './commands.js';
 import { StateSize } from './named/state-size.js';
 
 const chunkBytes = 64 * 1024;

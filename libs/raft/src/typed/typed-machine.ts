@@ -10,16 +10,17 @@ import { copy } from '../values/copy.js';
 import { decode } from '../values/tokens.js';
 import type { Fence } from './action-options.js';
 import { decodeChange, reportsOf } from './changes/change.js';
-import { noParts, partsUpTo } from './changes/parts.js';
-import { editsOf, noEdits } from './changes/patch.js';
 import {
   decodeCommand,
   type Header,
   mustBeOwn,
+  noParts,
+  partsUpTo,
   type TypedResult,
   typedResultBytes,
   type Verdict,
 } from './commands.js';
+import { editsOf, noEdits } from './changes/patch.js';
 import type { Definition } from './definition.js';
 import { applyEdit, ownContents } from './drafts/content.js';
 import { synchronous, transact } from './drafts/transaction.js';

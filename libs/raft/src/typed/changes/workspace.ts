@@ -13,8 +13,7 @@ import type { Views } from '../drafts/draft.js';
 import { KeyedChanges } from '../drafts/keyed-changes.js';
 import { ListChanges } from '../drafts/list-changes.js';
 import { transact, type Transaction } from '../drafts/transaction.js';
-import type { Patch } from './patch.js';
-import { Paths } from './paths.js';
+import { type Patch, Paths } from './patch.js';
 
 /** The values in a workspace were checked and copied by the transaction that wrote them. */
 const asStored: Views = {

@@ -8,7 +8,7 @@ import { StartedChunks } from '../../replica/started-chunks.js';
 import type { Restoration } from '../../node/state-machine.js';
 import { parseJson } from '../commands.js';
 import { StoredState } from '../stored-state.js';
-import { namedMark } from './addressed.js';
+import { namedMark } from './named-commands.js';
 
 const version = 1;
 /** No chunk of a state is this short. */

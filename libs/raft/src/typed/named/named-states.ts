@@ -21,7 +21,7 @@ import { connect, machineOf, reserve } from '../replicated.js';
 import { Proposer, type Route } from '../sending/proposer.js';
 import { TypedMachine } from '../typed-machine.js';
 import { TypedReplica } from '../typed-replica.js';
-import { addressed, addresseeOf, isForStore, namedStatesFeature } from './addressed.js';
+import { addressed, addresseeOf, isForStore, namedStatesFeature } from './named-commands.js';
 import { costsFeature, type Costs } from './costs.js';
 import { namedSnapshot, snapshotReader } from './named-snapshot.js';
 import { StateSize } from './state-size.js';

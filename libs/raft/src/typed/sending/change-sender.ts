@@ -1,7 +1,6 @@
 import type { NodeId } from '../../core/entry.js';
 import type { SteadyClock } from '../../node/options.js';
-import { splitIntoParts } from '../changes/parts.js';
-import { encodeCommand, type Header, type Verdict } from '../commands.js';
+import { encodeCommand, type Header, splitIntoParts, type Verdict } from '../commands.js';
 import type { TypedMachine } from '../typed-machine.js';
 import type { Proposer } from './proposer.js';
 

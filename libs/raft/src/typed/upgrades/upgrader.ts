@@ -18,7 +18,7 @@ import { encodeChange, tooLarge, type LoggedChange } from '../changes/change.js'
 import { Workspace } from '../changes/workspace.js';
 import type { CheckedMigration } from '../definition.js';
 import { synchronous } from '../drafts/transaction.js';
-import { namedStatesFeature } from '../named/addressed.js';
+import { namedStatesFeature } from '../named/named-commands.js';
 import type { ChangeSender } from '../sending/change-sender.js';
 import { tryAgain, unsent, type Proposer } from '../sending/proposer.js';
 import type { TypedMachine } from '../typed-machine.js';

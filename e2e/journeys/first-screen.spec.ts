@@ -2,39 +2,63 @@ import type { Locator } from '@playwright/test';
 import { ClusterPage, screens } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 
-test('a visitor adds a node, writes a key, kills the leader and starts it again without scrolling', async ({
+// Drawing the messages takes more processor time than all else. The journey through a lesson has animations.
+test.use({ viewport: screens.laptop, contextOptions: { reducedMotion: 'reduce' } });
+
+test('a visitor watches the nodes, adds one, writes keys, kills the leader and starts it again without scrolling', async ({
   cluster,
   dashboard,
 }) => {
   const { page } = dashboard;
   const first = new ClusterPage(page);
 
-  async function clickInSight(control: Locator): Promise<void> {
-    for (const screen of [screens.desktop, screens.laptop]) {
-      await page.setViewportSize(screen);
-      for (const part of [control, first.ring, first.logs]) {
-        await expect(part).toBeInViewport({ ratio: 1 });
-      }
+  async function expectInSight(...controls: Locator[]): Promise<void> {
+    for (const part of [...controls, first.ring, first.logs]) {
+      await expect(part).toBeInViewport({ ratio: 1 });
     }
-    await control.click();
+  }
+
+  async function clickInSight(name: string): Promise<void> {
+    await expectInSight(first.button(name));
+    await first.button(name).click();
+  }
+
+  /** Waits until the ring shows this role for the node, with the term and the commit index of the leader. */
+  async function expectCurrent(id: string, role: string): Promise<void> {
+    await expect(async () => {
+      const { term, commitIndex } = (await cluster.status(await dashboard.leader()))!;
+      expect(await first.caption(id).innerText()).toMatch(
+        new RegExp(`${role}\\D+${term}\\D+${commitIndex}\\b`),
+      );
+    }).toPass();
   }
 
   await dashboard.expectHealthy();
-  await clickInSight(first.button('Add a node'));
+  const leader = await dashboard.leader();
+  await expectCurrent(leader, 'Leader');
+
+  await clickInSight('Add a node');
   await expect(first.node('n4')).toHaveAccessibleName(/Follower/);
 
-  await page.getByRole('textbox', { name: 'Key', exact: true }).fill('colour');
-  await page.getByRole('textbox', { name: 'Value' }).fill('red');
-  await clickInSight(first.button('Write'));
-  await expect.poll(() => cluster.get('n4', 'colour')).toBe('red');
+  await dashboard.askAt('n2');
+  await dashboard.set('colour', 'blue');
+  await expectInSight(first.button('Write'));
+  expect(await cluster.get('n4', 'colour')).toBe('blue');
 
-  const leader = await dashboard.leader();
-  await clickInSight(first.button(`Kill ${leader}`));
-  await clickInSight(first.button(`Confirm kill ${leader}`));
+  await clickInSight(`Kill ${leader}`);
+  await clickInSight(`Confirm kill ${leader}`);
   await expect(first.node(leader)).toHaveAccessibleName(/Down/);
-  await dashboard.leaderAfter(leader);
+  const next = await dashboard.leaderAfter(leader);
+  await dashboard.expectHealth('at-risk');
+  expect((await cluster.set(next, 'shape', 'round')).status).toBe(200);
 
-  await clickInSight(first.button(`Start ${leader}`));
-  await expect(first.node(leader)).toHaveAccessibleName(/Follower/);
+  await clickInSight(`Start ${leader}`);
   await dashboard.expectHealthy();
+  await expectCurrent(leader, 'Follower');
+  await dashboard.askAt(leader);
+  await expect(await dashboard.get('colour')).toHaveText('blue');
+  await expect(await dashboard.get('shape')).toHaveText('round');
+
+  await page.setViewportSize(screens.desktop);
+  await expectInSight(...['Add a node', 'Write', /^Kill n/].map((name) => first.button(name)));
 });

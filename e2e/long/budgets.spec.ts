@@ -102,7 +102,7 @@ test('while the cluster is under load, the Cluster page has no long task and is 
   const slowness = await slownessOf(page);
   await dashboard.goTo('cluster');
   const writer = new Writer(cluster, ids, { concurrency: 64 });
-  await expect.poll(() => writer.acknowledged.size).toBeGreaterThan(200);
+  await expect.poll(() => writer.acknowledged).toBeGreaterThan(200);
   const usedShare = await lowest(1, async () => {
     const { longestTaskMs, busyMs } = await watchMainThread(page, () => draw(page, measuredMs));
     const busyShare = busyMs / measuredMs;

@@ -90,6 +90,6 @@ test('a pending write is explained by the nodes that have not acknowledged it', 
   const writer = new Writer(cluster, [leader]);
   await expect(answer(dashboard)).toHaveAttribute('data-cause', 'acknowledgements');
   await writer.stop();
-  expect(writer.acknowledged.size).toBeGreaterThan(0);
+  expect(writer.acknowledged).toBeGreaterThan(0);
   await expect(answer(dashboard)).toHaveAttribute('data-cause', 'nothing-pending');
 });

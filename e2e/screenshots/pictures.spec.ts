@@ -58,7 +58,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await picture(page, 'timeline');
     await dashboard.goTo('metrics');
     const writer = new Writer(cluster, ['n1', 'n2', 'n3'], { pauseMs: 20 });
-    await expect.poll(() => writer.acknowledged.size).toBeGreaterThan(400);
+    await expect.poll(() => writer.acknowledged).toBeGreaterThan(400);
     await picture(page, 'metrics');
     await writer.stop();
   });

@@ -23,12 +23,6 @@ const maxNodes = 7;
  */
 const electionMs = '1500-2500';
 
-/** One page of a key listing. */
-interface Keys {
-  readonly items: readonly { readonly key: string; readonly value: string }[];
-  readonly next: string | null;
-}
-
 /** A supervisor and its node processes, with their own ports and data directory. */
 export class Cluster {
   /** HTTP addresses of the nodes. Cached, because the list of processes includes their logs and is large. */
@@ -190,21 +184,6 @@ export class Cluster {
     const url = await this.urlOf(id);
     const response = await fetch(`${url}/kv/${encodeURIComponent(key)}`);
     return response.status === 404 ? null : response.text();
-  }
-
-  /** All keys with a prefix and their values, read from one node. */
-  async list(id: string, prefix: string): Promise<ReadonlyMap<string, string>> {
-    const found = new Map<string, string>();
-    let after: string | null = null;
-    do {
-      const query = new URLSearchParams({ prefix, limit: '1000' });
-      if (after !== null) query.set('after', after);
-      const response = await this.request(id, 'GET', `/kv?${query.toString()}`);
-      const page = (await response.json()) as Keys;
-      for (const { key, value } of page.items) found.set(key, value);
-      after = page.next;
-    } while (after !== null);
-    return found;
   }
 
   async set(id: string, key: string, value: string): Promise<Response> {

@@ -14,9 +14,9 @@ interface Load {
   readonly traced?: boolean;
 }
 
-/** Writes keys to the nodes in turn until it is stopped, and records the acknowledged writes. */
+/** Writes keys to the nodes in turn until it is stopped, and counts the acknowledged writes. */
 export class Writer {
-  readonly acknowledged = new Map<string, string>();
+  acknowledged = 0;
   #running = true;
   #next = 0;
   readonly #finished: Promise<unknown>;
@@ -54,7 +54,7 @@ export class Writer {
       };
       const response = await fetch(url, init).catch(() => null);
       await response?.arrayBuffer().catch(() => null);
-      if (response?.ok === true) this.acknowledged.set(key, value);
+      if (response?.ok === true) this.acknowledged += 1;
       if (pauseMs > 0) await sleep(pauseMs);
     }
   }

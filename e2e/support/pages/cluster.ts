@@ -31,6 +31,11 @@ export class ClusterPage {
     return this.ring.getByRole('button', { name: new RegExp(`^${id}, `) });
   }
 
+  /** Role, term and commit index beside a node in the ring. */
+  caption(id: string): Locator {
+    return this.node(id).locator('+ [data-caption]');
+  }
+
   button(name: string | RegExp): Locator {
     return this.page.getByRole('button', { name, exact: true });
   }

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { type NodeProcess, ProcessList } from '@quorate/contract';
+import type { NodeProcess } from '@quorate/contract';
 import { freePorts, Program } from '../../../tools/test-kit/index.mjs';
 
 const main = fileURLToPath(new URL('../dist/main.js', import.meta.url));
@@ -54,11 +54,6 @@ export class Api {
 
   constructor(port: number) {
     this.#url = `http://127.0.0.1:${port}`;
-  }
-
-  async processes(): Promise<NodeProcess[]> {
-    const response = await fetch(`${this.#url}/api/processes`);
-    return ProcessList.parse(await response.json()).processes;
   }
 
   async post(path: string): Promise<NodeProcess> {

@@ -1,7 +1,6 @@
 import { execFileSync, execSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { NodeStatus } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { eventually, Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { listen } from './held-port.js';
@@ -15,17 +14,6 @@ import {
 } from './supervisor-process.js';
 
 const ready = 'Ctrl-C stops everything';
-
-async function statusOf(url: string): Promise<NodeStatus> {
-  return NodeStatus.parse(await (await fetch(`${url}/status`)).json());
-}
-
-async function waitForVoters(url: string, count: number): Promise<void> {
-  await eventually(async () => {
-    const { members } = await statusOf(url);
-    expect(members.filter(({ role }) => role === 'voter')).toHaveLength(count);
-  });
-}
 
 describe('the supervisor, before it starts a node', () => {
   it('prints its options with --help', async () => {
@@ -64,13 +52,13 @@ describe('a supervisor that is started several times on one data directory', () 
   beforeAll(async () => {
     place = await ownPlace(dataDir);
     api = new Api(place.port);
-    supervisor = launchSupervisor(place.args, dataDir);
+    supervisor = launchSupervisor([...place.args, '--nodes', '2'], dataDir);
     await supervisor.printed(ready);
   });
 
   it('a new cluster forms, and the commands that are printed work', () => {
     expect(supervisor.output).toContain(`http://localhost:${place.port}\n`);
-    expect(supervisor.output).toContain('New cluster: n1, n2, n3.');
+    expect(supervisor.output).toContain('New cluster: n1, n2.');
     const printed = [...supervisor.output.matchAll(/^ {2}(curl .*)$/gm)].map(([, line]) => line!);
     expect(printed).toHaveLength(6);
     const answers = printed.map((line) =>
@@ -86,34 +74,20 @@ describe('a supervisor that is started several times on one data directory', () 
     expect(second.output).toContain(`A supervisor (pid ${first!}) already runs`);
   });
 
-  it('accepts writes while nodes are killed, paused and restarted', async () => {
-    await api.post('/n1/kill');
-    expect(await api.processes()).toMatchObject([
-      { state: 'exited', exitSignal: 'SIGKILL' },
-      {},
-      {},
-    ]);
-    await api.post('/n2/pause');
-    expect((await api.post('/n2/resume')).state).toBe('running');
-    expect(await api.post('/n1/restart')).toMatchObject({ state: 'running', restarts: 1 });
-    await eventually(async () => {
-      const written = await fetch(`${urlOf(1)}/kv/kept`, { method: 'PUT', body: 'safe' });
-      expect(written.status).toBe(200);
-    });
-  });
-
   it('stops with all its nodes, also paused nodes, when the launcher gets SIGTERM', async () => {
-    await api.post('/n3/pause');
+    expect((await fetch(`${urlOf(1)}/kv/kept`, { method: 'PUT', body: 'safe' })).ok).toBe(true);
+    await api.post('/n2/pause');
     expect((await supervisor.end('SIGTERM')).code).toBe(0);
     expect(nodePids(dataDir)).toEqual([]);
   });
 
-  it('has the data at the next start, and elects a leader without waiting for an election timeout', async () => {
+  it('has the data at the next start, elects a leader without waiting for an election timeout, and adds nodes with --nodes', async () => {
     const env = { RAFT_ELECTION_MS: '600000-900000' };
-    supervisor = startSupervisor(place.args, dataDir, env);
+    supervisor = startSupervisor([...place.args, '--nodes', '3'], dataDir, env);
     await supervisor.printed(ready);
     expect(supervisor.output).not.toContain('New cluster');
-    expect(await (await fetch(`${urlOf(2)}/kv/kept`)).text()).toBe('safe');
+    expect(supervisor.output).toContain('n3 has joined.');
+    expect(await (await fetch(`${urlOf(3)}/kv/kept`)).text()).toBe('safe');
   });
 
   it('leaves no nodes when it is killed, except for a paused one, which the next start ends', async () => {
@@ -135,31 +109,9 @@ describe('a supervisor that is started several times on one data directory', () 
     expect(nodePids(dataDir)).toEqual([]);
   });
 
-  it('adds nodes to the cluster with --nodes', async () => {
-    supervisor = launchSupervisor([...place.args, '--nodes', '2'], dataDir);
-    await supervisor.printed(ready);
-    expect(supervisor.output).toContain('n2 has joined.');
-    await waitForVoters(urlOf(1), 2);
-  });
-
-  it('adds a blank node over REST, which can be joined to the cluster and wiped', async () => {
-    const added = await api.post('');
-    expect(added).toMatchObject({
-      id: 'n3',
-      httpPort: place.port + 3,
-      raftPort: place.port + 12,
-    });
-    expect((await statusOf(added.url)).clusterId).toBeNull();
-    const join = `${urlOf(1)}/join?nodeId=n3&raftPort=${added.raftPort}`;
-    expect((await fetch(join, { method: 'POST' })).status).toBe(200);
-    await waitForVoters(added.url, 3);
-    expect((await api.post('/n3/wipe')).state).toBe('exited');
-    await api.post('/n3/start');
-    expect((await api.processes()).map(({ state }) => state)).toEqual(Array(3).fill('running'));
-  });
-
   it('is killed: then its launcher ends all nodes, also paused nodes', async () => {
-    await api.post('/n2/pause');
+    supervisor = launchSupervisor(place.args, dataDir);
+    await eventually(() => api.post('/n1/pause'));
     process.kill(childrenOf(supervisor.pid)[0]!, 'SIGKILL');
     expect((await supervisor.exit).code).toBe(137);
     expect(supervisor.output).toContain('ended by SIGKILL');

@@ -73,7 +73,10 @@ it('kills a node of a dead supervisor that does not end by itself', async () => 
     supervisor: await deadProcess(),
     nodes: [{ id: 'n1', ...identify(node.pid) }],
   });
-  await endLeftovers(directory);
+  const ending = endLeftovers(directory);
+  vi.setSystemTime(Date.now() + 5000);
+  onTestFinished(() => void vi.useRealTimers());
+  await ending;
   expect(await left).toEqual([null, 'SIGKILL']);
   expect(readdirSync(directory)).toEqual([]);
 });

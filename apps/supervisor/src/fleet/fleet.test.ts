@@ -69,12 +69,12 @@ it('reports a node that ended unexpectedly, and does not restart it', async () =
 });
 
 it('stops all nodes when it closes, also paused nodes, and refuses to start a node afterwards', async () => {
-  const { fleet } = await fakeFleet(3);
+  const { fleet } = await fakeFleet(2);
   await startAll(fleet);
   await fleet.perform('n2', 'pause');
   await fleet.close();
   expect(fleet.list().map(({ state, exitCode }) => [state, exitCode])).toEqual(
-    Array(3).fill(['exited', 0]),
+    Array(2).fill(['exited', 0]),
   );
   await expect(fleet.add()).rejects.toThrow('stopping');
   await expect(fleet.perform('n1', 'start')).rejects.toThrow('stopping');

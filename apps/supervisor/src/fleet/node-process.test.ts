@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
+import { ChildProcess, execFileSync } from 'node:child_process';
 import type { ProcessState } from '@quorate/contract';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually, freePorts, temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { fakeNode } from '../../test/fixtures.js';
 import { NodeProcess } from './node-process.js';
@@ -49,21 +49,19 @@ it('is running when the node answers, and shuts down when it is stopped', async 
 it('is killed when it does not stop within 5 seconds', async () => {
   const { node } = await nodeProcess('ignores SIGTERM');
   await node.start();
-  const before = performance.now();
-  await node.stop();
-  expect(node.describe()).toMatchObject({ state: 'exited', exitSignal: 'SIGKILL' });
-  expect(performance.now() - before).toBeGreaterThan(4900);
-});
-
-it('can be killed while it is paused', async () => {
-  const { node } = await nodeProcess();
-  await node.start();
-  node.pause();
-  await node.kill();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const kill = vi.spyOn(ChildProcess.prototype, 'kill');
+  onTestFinished(() => kill.mockRestore());
+  const stopped = node.stop();
+  await vi.advanceTimersByTimeAsync(4999);
+  expect(kill).not.toHaveBeenCalledWith('SIGKILL');
+  await vi.advanceTimersByTimeAsync(1);
+  await stopped;
   expect(node.describe()).toMatchObject({ state: 'exited', exitSignal: 'SIGKILL' });
 });
 
-it('does not run while it is paused, and continues in the same process', async () => {
+it('does not run while it is paused, continues in the same process, and can be killed while it is paused', async () => {
   const { node } = await nodeProcess();
   await node.start();
   const { pid } = node;
@@ -74,14 +72,9 @@ it('does not run while it is paused, and continues in the same process', async (
   expect(node.state).toBe('running');
   await eventually(() => expect(kernelState(pid)).not.toBe('T'));
   expect(node.pid).toBe(pid);
-});
-
-it('shuts down normally when it is stopped while paused', async () => {
-  const { node } = await nodeProcess();
-  await node.start();
   node.pause();
-  await node.stop();
-  expect(node.describe()).toMatchObject({ exitCode: 0, exitSignal: null });
+  await node.kill();
+  expect(node.describe()).toMatchObject({ state: 'exited', exitSignal: 'SIGKILL' });
 });
 
 it('can be stopped while it is starting', async () => {

@@ -1,5 +1,6 @@
 import { readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { connect as connectClient } from '@quorate/client';
 import { AccessRole } from '@quorate/contract';
 import { includesRole } from '@quorate/services';
 import { io, type Socket } from 'socket.io-client';
@@ -169,6 +170,13 @@ it('a reader may send a transaction only if neither branch writes', async () => 
   await failure(send('/txn', writing), 403, 'needs-writer');
   const batch = await success(send('/batch', { operations: [{ type: 'txn', ...writing }] }));
   expect(batch).toMatchObject({ results: [{ status: 403 }] });
+});
+
+it("a client reads with a reader's token, while the writes of the same batch are refused", async () => {
+  await using db = connectClient(node.url, { token: 'reader-token' });
+  const refused = { reason: { code: 'needs-writer', status: 403, outcome: 'not-applied' } };
+  const results = await Promise.allSettled([db.set('c', '1'), db.get('c'), db.remove('b')]);
+  expect(results).toMatchObject([refused, { value: null }, refused]);
 });
 
 it('a follower passes the token on to the leader, and both log who has asked for the change', async () => {

@@ -1,6 +1,7 @@
-import type { NodeStatus, Written } from '@quorate/contract';
+import { cp } from 'node:fs/promises';
+import { ElectionStarted, type NodeStatus, type Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
+import { freePorts, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -110,12 +111,51 @@ describe('POST /leadership/transfer', () => {
   });
 });
 
+it('POST /election makes another node the leader, although there is one', async () => {
+  const [challenger] = followers as [HostedNode];
+  const { term } = await leader.status();
+  const answer = await post(challenger, '/election');
+  expect(answer.status).toBe(202);
+  expect(ElectionStarted.parse(await answer.json())).toEqual({ term: term + 1 });
+  await until('the node leads', async () => (await challenger.status()).role === 'leader');
+  await until('the request is logged', () => challenger.output.includes('election requested'));
+  await takeStock();
+});
+
+it("a node on a copy of a member's volume is refused, logged and listed in the status, and the member continues", async () => {
+  const [member] = followers as [HostedNode];
+  const { id, volumeDir: original } = member;
+  const volumeDir = `${original}-copy`;
+  await member.stop();
+  await cp(original, volumeDir, { recursive: true });
+  await member.start();
+  await takeStock();
+
+  const port = await freePorts(2);
+  await using copy = new HostedNode({ id, httpPort: port, raftPort: port + 1, volumeDir });
+  await copy.start();
+  const address = `127.0.0.1:${copy.raftPort}`;
+  const shown = await until('the status lists the copy', async () => {
+    const { copies } = await leader.status();
+    return copies.length > 0 ? copies : null;
+  });
+  expect(shown).toEqual([{ id, address, original: `127.0.0.1:${member.raftPort}` }]);
+  expect(leader.output).toContain(`the node at ${address} runs on a copy of its volume`);
+  expect((await copy.status()).leader).toBeNull();
+  await success(member.fetch('/set?key=a&value=b'));
+});
+
 describe('changing a member', () => {
-  it('a member can be demoted and promoted at any node', async () => {
+  it('a member can be demoted and promoted at any node, and starts no election as a learner', async () => {
     const [first, second] = followers;
     const { index } = await success<Written>(post(first!, `/members/${second!.id}/demote`));
     expect(index).toBeGreaterThan(0);
     expect(await roleOf(leader, second!.id)).toBe('learner');
+    // Until the learner knows that the change is committed, it may still have to campaign.
+    await until('the learner knows of the change', async () => {
+      return (await second!.status()).commitIndex >= index;
+    });
+    await failure(post(second!, '/election'), 409, 'not-a-voter');
     await success(post(leader, `/members/${second!.id}/promote`));
     expect(await roleOf(leader, second!.id)).toBe('voter');
   });

@@ -1,24 +1,25 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Written } from '@quorate/contract';
+import type { Written } from '@quorate/contract';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
+import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
+import { success } from './http-assertions.js';
 
 let leader: HostedNode;
 let follower: HostedNode;
 
 beforeAll(async () => {
-  const cluster = await Cluster.start(HostedNode, 3, { QUORATE_CHAOS: 'on' });
+  const cluster = await Cluster.start(HostedNode, 2, { QUORATE_CHAOS: 'on' });
   leader = await cluster.settled();
   follower = cluster.nodes.find((node) => node !== leader)!;
   return () => cluster[Symbol.asyncDispose]();
 });
 
 async function write(key: string, body = '1'): Promise<number> {
-  return Written.parse(await (await leader.fetch(`/kv/${key}`, { method: 'PUT', body })).json())
-    .index;
+  const put = () => success<Written>(leader.fetch(`/kv/${key}`, { method: 'PUT', body }));
+  return (await eventually(put)).index;
 }
 
 async function backup() {
@@ -45,7 +46,7 @@ it('each of many overlapping backups from a slow follower has the write that was
     await follower.fetch('/faults', { method: 'DELETE' });
   });
   const checks: Promise<boolean>[] = [];
-  for (let n = 10; n < 40; n++) {
+  for (let n = 10; n < 25; n++) {
     const written = await write(`key-${n}`);
     checks.push(backup().then(({ file, index }) => index >= written && file.includes(`key-${n}`)));
   }

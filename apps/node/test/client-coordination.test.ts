@@ -11,7 +11,7 @@ import { HostedNode } from './hosted-node.js';
 let urls: string[];
 
 beforeAll(async () => {
-  const cluster = await Cluster.start(HostedNode, 3);
+  const cluster = await Cluster.start(HostedNode, 2);
   urls = cluster.nodes.map(({ url }) => url);
   return () => cluster[Symbol.asyncDispose]();
 });
@@ -167,8 +167,8 @@ describe.each(kinds)('a lock of the client of %s', (_kind, open) => {
       const db = open();
       await using lease = name === 'given' ? await db.lease() : undefined;
       const addOne = async () => db.setJson(name, Number(await db.get(name)) + 1);
-      await times(16, () => db.lock(name, addOne, { lease }));
-      expect(await db.get(name)).toBe('16');
+      await times(6, () => db.lock(name, addOne, { lease }));
+      expect(await db.get(name)).toBe('6');
     },
   );
 

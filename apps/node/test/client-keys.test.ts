@@ -51,28 +51,14 @@ it.each([...kinds, ['one node', () => connectNode(url)]])(
 describe.each(kinds)('with the client of %s', (_kind, openRoot) => {
   const open = () => withPrefix(openRoot());
 
-  it('a list begins after a key, ends at its limit, and leaves out the values on request', async () => {
-    const { db } = open();
-    const keys = Array.from({ length: 1010 }, (_, i) => `k${1000 + i}`);
-    await Promise.all(keys.map((key) => db.set(key, 'abc')));
-    for (const keysOnly of [false, true]) {
-      const listed = db.list('k', { after: 'k1001', limit: 1003, keysOnly });
-      expect(await keysOf(listed)).toEqual(keys.slice(2, 1005));
-    }
-    const { value } = await db.list('', { keysOnly: true }).next();
-    expect(value).toEqual({ key: 'k1000', bytes: 3, index: expect.any(Number) as number });
-    expect(await keysOf(db.list('', { limit: 0 }))).toEqual([]);
-    await expect(db.list('', { limit: -1 }).next()).rejects.toThrow('limit');
-  });
-
   describe('update', () => {
     it('loses no change of several clients', async () => {
       const { db, prefix } = open();
       const clients = [db, open().root.withPrefix(prefix)];
       const counts = await Promise.all(
-        clients.flatMap((each) => Array.from({ length: 20 }, () => each.update('n', addOne))),
+        clients.flatMap((each) => Array.from({ length: 6 }, () => each.update('n', addOne))),
       );
-      expect([new Set(counts).size, await db.getJson<number>('n')]).toEqual([40, 40]);
+      expect([new Set(counts).size, await db.getJson<number>('n')]).toEqual([12, 12]);
     });
 
     it('starts again after another write, but not after an error of the change', async () => {

@@ -1,17 +1,14 @@
-import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
-import { join } from 'node:path';
 import { connect, connectNode } from '@quorate/client';
 import { Consistency, maxValueBytes } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Authority } from '../../../libs/raft/src/transport/test/certificates.js';
-import { listenOnFreePort, temporaryFolder } from '../../../tools/test-kit/index.mjs';
+import { listenOnFreePort } from '../../../tools/test-kit/index.mjs';
 import { isDeep } from '../../../tools/vitest/properties.js';
 import { clientKinds, losingAnswers } from './client-kinds.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 
-const dir = temporaryFolder(afterAll);
 let cluster: Cluster<HostedNode>;
 let urls: string[];
 
@@ -60,15 +57,27 @@ describe.each([...kinds, ['one node', () => connectNode(urls[1]!)]])(
 
 describe.each(kinds)('the client of %s', (_kind, open) => {
   it('writes, lists and removes more keys than fit into a request, and leaves no session', async () => {
-    const db = open();
-    const before = (await db.status()).sessions;
-    const keys = Array.from({ length: 2500 }, (_, i) => `many/${1000 + i}`);
+    const root = open();
+    const db = root.withPrefix('scope/');
+    const before = (await root.status()).sessions;
+    const keys = Array.from({ length: 1010 }, (_, i) => `many/${1000 + i}`);
     await Promise.all(keys.map((key) => db.set(key, key)));
-    const listed = [];
-    for await (const item of db.list('many/')) listed.push(item.text());
-    expect(listed).toEqual(keys);
-    expect(await db.removePrefix('many/')).toEqual({ removed: 2500 });
-    await db.close();
+    const listed = async (options = {}) => {
+      const found = [];
+      for await (const { key } of db.list('many/', options)) found.push(key);
+      return found;
+    };
+    expect(await listed()).toEqual(keys);
+    for (const keysOnly of [false, true]) {
+      expect(await listed({ after: keys[1], limit: 1003, keysOnly })).toEqual(keys.slice(2, 1005));
+    }
+    expect((await db.list('many/').next()).value?.text()).toBe(keys[0]);
+    const { value } = await db.list('many/', { keysOnly: true }).next();
+    expect(value).toEqual({ key: keys[0], bytes: 9, index: expect.any(Number) as number });
+    expect(await listed({ limit: 0 })).toEqual([]);
+    await expect(listed({ limit: -1 })).rejects.toThrow('limit');
+    expect(await db.removePrefix('many/')).toEqual({ removed: 1010 });
+    await root.close();
     const other = open();
     await expect
       .poll(async () => (await other.status()).sessions, { timeout: 20_000 })
@@ -192,21 +201,6 @@ describe('the client over HTTP', () => {
       { status: { id: 'n2' } },
       { status: { id: 'n3' } },
     ]);
-  });
-
-  it("reads with a reader's token, while the writes of the same batch are refused", async () => {
-    const file = join(dir, 'tokens');
-    await writeFile(file, 'reader reader-token ann\n');
-    await using guarded = await Cluster.prepare(HostedNode, 1, {
-      QUORATE_TOKENS_FILE: file,
-      RAFT_BOOTSTRAP: 'true',
-    });
-    await guarded.nodes[0]!.start();
-    const db = connect(guarded.nodes[0]!.url, { token: 'reader-token' });
-    const refused = { reason: { code: 'needs-writer', status: 403, outcome: 'not-applied' } };
-    expect(await Promise.allSettled([db.set('a', '1'), db.get('a'), db.remove('b')])).toMatchObject(
-      [refused, { value: null }, refused],
-    );
   });
 
   it('names an untrusted certificate, and a node without TLS', async () => {

@@ -1,4 +1,6 @@
+import { writeFile } from 'node:fs/promises';
 import { NodeStatus } from '@quorate/contract';
+import { success } from './http-assertions.js';
 
 export interface NodeLocation {
   readonly id: string;
@@ -69,5 +71,22 @@ export abstract class ClusterNode implements NodeLocation, AsyncDisposable {
   async status(): Promise<NodeStatus> {
     const response = await this.fetch('/status');
     return NodeStatus.parse(await response.json());
+  }
+
+  /** Drops all messages between this node and these peers until its faults are healed. Needs QUORATE_CHAOS. */
+  async cutOff(peers: readonly ClusterNode[]): Promise<void> {
+    const fault = { direction: 'both', effect: { type: 'cut' }, owner: 'test', ttlMs: 600_000 };
+    const headers = { 'content-type': 'application/json' };
+    for (const peer of peers.map(({ id }) => id).filter((id) => id !== this.id)) {
+      const body = JSON.stringify({ peer, ...fault });
+      await success(this.fetch('/faults', { method: 'POST', headers, body }));
+    }
+  }
+
+  /** Saves a backup beside the volume, and returns its path. */
+  async saveBackup(): Promise<string> {
+    const file = `${this.volumeDir}.backup`;
+    await writeFile(file, new Uint8Array(await (await this.fetch('/backup')).arrayBuffer()));
+    return file;
   }
 }

@@ -1,4 +1,3 @@
-import { writeFile } from 'node:fs/promises';
 import {
   type Lock,
   type LockHolder,
@@ -7,11 +6,9 @@ import {
   type SessionOpened,
   TxnAnswer,
 } from '@quorate/contract';
-import { Log, readConfig } from '@quorate/embed/internals';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { isDeep } from '../../../tools/vitest/properties.js';
-import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { batch, newLease, send } from './coordination-requests.js';
@@ -36,18 +33,6 @@ const queued = (node: HostedNode, name: string, count: number) =>
   );
 
 describe('a transaction', () => {
-  it('takes one branch first, and the other one after that', async () => {
-    const key = 'order/7';
-    const then = [
-      { type: 'set', key, value: 'open' },
-      { type: 'increment', key: 'orders' },
-    ];
-    const txn = { if: [{ key, exists: false }], then, else: [{ type: 'get', key }] };
-    const run = () => success(send(n2, 'POST /txn', txn));
-    expect(await run()).toMatchObject({ results: [{ type: 'set' }, { value: 1 }] });
-    expect(await run()).toMatchObject({ results: [{ found: { value: 'open' } }] });
-  });
-
   it.runIf(isDeep)(
     'is not applied again after its result was dropped for the limit of kept bytes',
     async () => {
@@ -264,34 +249,34 @@ describe('a lock', () => {
   });
 });
 
-it.each(['restore', 'recover'])('leases survive a restart, and end at %s', async (command) => {
+it('leases survive a restart, and end at a restore and at a recovery', async () => {
   await using nodes = await Cluster.prepare(HostedNode, 2);
   const [old, blank] = nodes.nodes as [HostedNode, HostedNode];
-  await old.start({ RAFT_BOOTSTRAP: 'true' });
-  const lease = await eventually(() => newLease(old));
+  await old.start();
+  await nodes.form([old]);
+  const lease = await newLease(old);
   const { token } = await success<LockHolder>(send(old, `POST /locks/job?lease=${lease}`));
   const fenced = `PUT /kv/own?ttlMs=600000&lock=job&token=${token}`;
   await success(send(old, fenced));
   await success(send(old, `PUT /kv/bound?lease=${lease}`));
-  const file = `${old.volumeDir}.backup`;
-  await writeFile(file, Buffer.from(await (await old.fetch('/backup')).arrayBuffer()));
+  await blank.offline(['restore', await old.saveBackup()]);
   await old.stop();
   await old.start();
   await eventually(() => success(send(old, fenced)));
   await old.stop();
+  await old.offline(['recover', '--reason', 'a test']);
 
-  const [node, args] = command === 'restore' ? [blank, [file]] : [old, ['--reason', 'a test']];
-  const log = new Log(() => undefined);
-  await offlineCommand([command, ...args])!(readConfig(node.environment(), false), log);
-  await node.start();
-  await nodes.settled([node]);
-  await failure(send(node, fenced), 409, 'lock-lost');
-  await failure(send(node, `POST /leases/${lease}/renew`), 404);
-  expect(await success(node.fetch('/kv?prefix='))).toMatchObject({
-    items: [{ key: 'own', ttlMs: expect.any(Number) as number }],
-  });
-  const next = await success<LockHolder>(
-    send(node, `POST /locks/job?lease=${await newLease(node)}`),
-  );
-  expect(next.token).toBeGreaterThan(token + 1_000_000);
+  for (const node of [blank, old]) {
+    await node.start();
+    await nodes.settled([node]);
+    await failure(send(node, fenced), 409, 'lock-lost');
+    await failure(send(node, `POST /leases/${lease}/renew`), 404);
+    expect(await success(node.fetch('/kv?prefix='))).toMatchObject({
+      items: [{ key: 'own', ttlMs: expect.any(Number) as number }],
+    });
+    const next = await success<LockHolder>(
+      send(node, `POST /locks/job?lease=${await newLease(node)}`),
+    );
+    expect(next.token).toBeGreaterThan(token + 1_000_000);
+  }
 });

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { Cluster } from './cluster.js';
 import { NodeProcess } from './node-process.js';
 
-it('a node with more idle clients than file descriptors still writes, takes a snapshot and reports metrics', async () => {
+it('a node with more idle clients than file descriptors still writes, takes a snapshot, reports metrics, and stops cleanly at SIGTERM', async () => {
   await using cluster = await Cluster.prepare(NodeProcess, 1);
   const node = cluster.nodes[0]!;
   node.launcher = ['sh', '-c', 'ulimit -n 128 && exec "$@"', 'sh'];
@@ -28,4 +28,7 @@ it('a node with more idle clients than file descriptors still writes, takes a sn
   await ask('PUT', '/kv/a');
   await ask('POST', '/snapshot');
   expect(await ask('GET', '/metrics')).toContain('connections_limit 64\n');
+  // If a connection delayed the stop, the exit code would be 1.
+  expect(await node.end('SIGTERM')).toEqual({ code: 0, signal: null });
+  expect(node.output).toContain('stopped');
 });

@@ -22,20 +22,17 @@ async function commitUnreadable({ id, raftPort, volumeDir }: HostedNode): Promis
 }
 
 it('the last log line of a node that cannot apply a command names a setting that skips it, and this works', async () => {
-  await using cluster = await Cluster.prepare(HostedNode, 1, {
-    RAFT_BOOTSTRAP: 'true',
-    LOG_FORMAT: 'json',
-  });
+  await using cluster = await Cluster.start(HostedNode, 1, { LOG_FORMAT: 'json' });
   const node = cluster.nodes[0]!;
-  await node.start();
-  await cluster.settled();
   await success(node.fetch('/kv/a', { method: 'PUT', body: 'x' }));
   await node.stop();
   await commitUnreadable(node);
 
   const { output, ...exit } = await runToEnd([], node.environment());
   expect(exit).toEqual({ code: 1, signal: null });
-  const { text } = JSON.parse(output.trimEnd().split('\n').at(-1)!) as { text: string };
+  // With LOG_FORMAT=json, each line is JSON.
+  const lines = (node.output + output).trimEnd().split('\n');
+  const { text } = lines.map((line) => JSON.parse(line) as { text: string }).at(-1)!;
   expect(text).toMatch(/the state machine at entry \d+ of term \d+ threw: a command of version/);
 
   const [, RAFT_SKIP_COMMANDS] = /RAFT_SKIP_COMMANDS=(\S+)$/.exec(text)!;

@@ -1,4 +1,4 @@
-import type { Fault, FaultList, FaultRequest, NodeEvent } from '@quorate/contract';
+import type { AutopilotStatus, Fault, FaultList, FaultRequest, NodeEvent } from '@quorate/contract';
 import { io } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventually, until } from '../../../tools/test-kit/index.mjs';
@@ -12,7 +12,13 @@ let leader: HostedNode;
 let follower: HostedNode;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(HostedNode, 3, { QUORATE_CHAOS: 'on', ...quickElections });
+  cluster = await Cluster.start(HostedNode, 3, {
+    QUORATE_CHAOS: 'on',
+    RAFT_AUTOPILOT: 'dry-run',
+    // Not below the longest election timeout.
+    RAFT_AUTOPILOT_DEAD_AFTER_MS: '1000',
+    ...quickElections,
+  });
   leader = await cluster.settled();
   follower = cluster.nodes.find((node) => node !== leader)!;
 });
@@ -78,46 +84,6 @@ describe('faults over REST', () => {
     expect(message).toContain('is this node');
   });
 
-  it('that cut off the leader cause a new election, and the old leader follows after healing', async () => {
-    using leaderEvents = eventsOf(leader);
-    const others = cluster.nodes.filter((node) => node !== leader);
-    for (const { id } of others) await success(inject(leader, { peer: id }));
-    await until('the others elect another leader', async () => {
-      const statuses = await Promise.all(others.map((node) => node.status()));
-      return statuses.some(({ role }) => role === 'leader');
-    });
-    await until('the old leader steps down', async () => (await leader.status()).role !== 'leader');
-    await success(send(leader, 'DELETE', '/faults'));
-    await cluster.settled();
-    const faults = await until('all faults are reported', () => {
-      const all = leaderEvents.events.filter(({ type }) => type.startsWith('fault-'));
-      return all.length < 4 ? null : all;
-    });
-    expect(faults).toMatchObject([
-      { type: 'fault-injected', peer: others[0]!.id, owner: 'ann', direction: 'both' },
-      { type: 'fault-injected', peer: others[1]!.id },
-      { type: 'fault-healed', peer: others[0]!.id, why: 'healed' },
-      { type: 'fault-healed', peer: others[1]!.id, why: 'healed' },
-    ]);
-    expect(faults[0]!.text).toContain('of ann started: for 60 s, messages to and from');
-  });
-
-  it('that cut off a node keep it from answering a read-only transaction', async () => {
-    const cutOff = await cluster.settled();
-    const others = cluster.nodes.filter((node) => node !== cutOff);
-    for (const { id } of others) await success(inject(cutOff, { peer: id }));
-    await until(
-      'the others give up their leader',
-      async () => (await others[0]!.status()).leader?.id !== cutOff.id,
-    );
-    await eventually(() => success(send(others[0]!, 'PUT', '/kv/newer')));
-    const read = { if: [{ key: 'newer', exists: true }] };
-    expect((await send(cutOff, 'POST', '/txn', read)).status).toBeOneOf([503, 504]);
-    await success(send(cutOff, 'DELETE', '/faults'));
-    await cluster.settled();
-    expect(await success(send(cutOff, 'POST', '/txn', read))).toMatchObject({ succeeded: true });
-  });
-
   it('are reported when they expire', async () => {
     using reported = eventsOf(follower);
     await success(inject(follower, { effect: { type: 'loss', chance: 0.001 }, ttlMs: 50 }));
@@ -128,13 +94,62 @@ describe('faults over REST', () => {
   });
 });
 
-it('a node without QUORATE_CHAOS=on refuses faults, and the message names the variable', async () => {
-  await using plain = await Cluster.prepare(HostedNode, 1);
-  const [node] = plain.nodes as [HostedNode];
-  await node.start();
-  for (const answer of [node.fetch('/faults'), inject(node), send(node, 'DELETE', '/faults')]) {
-    const { message } = await failure(answer, 404, 'chaos-off');
-    expect(message).toContain('QUORATE_CHAOS=on');
-  }
-  expect((await node.status()).faults).toBeNull();
+describe('a leader that is cut off', () => {
+  const newer = { if: [{ key: 'newer', exists: true }] };
+
+  // The requests wait for their time limits at the same time.
+  it('is replaced, answers each request in time, and reports whether a write may have been applied', async () => {
+    leader = await cluster.settled();
+    const others = cluster.nodes.filter((node) => node !== leader);
+    await leader.cutOff(others);
+    const early = [leader.fetch('/set?key=lost&value=1'), leader.fetch('/get?key=lost')];
+    await until('the old leader steps down', async () => (await leader.status()).role !== 'leader');
+    await failure(leader.fetch('/health/ready'), 503, 'not-ready');
+    // It has stepped down, so this write is certainly not applied.
+    const late = failure(leader.fetch('/set?key=late&value=1'), 503, 'no-leader');
+    const ahead = failure(leader.fetch('/kv/a?consistency=local&minIndex=999999'), 504, 'deadline');
+    await cluster.settled(others);
+    await eventually(() => success(send(others[0]!, 'PUT', '/kv/newer')));
+    const answers = await Promise.all([...early, send(leader, 'POST', '/txn', newer)]);
+
+    for (const { status } of answers) expect(status).toBeOneOf([503, 504]);
+    const errors = [...answers.map((answer) => failure(answer, answer.status)), late, ahead];
+    expect((await Promise.all(errors)).map(({ outcome }) => outcome)).toEqual([
+      'unknown',
+      ...Array<string>(4).fill('not-applied'),
+    ]);
+  });
+
+  it('follows after healing, and has reported its faults', async () => {
+    using reported = eventsOf(leader);
+    const others = cluster.nodes.filter((node) => node !== leader);
+    await success(send(leader, 'DELETE', '/faults'));
+    await cluster.settled();
+    await failure(leader.fetch('/kv/late'), 404);
+    expect(await success(send(leader, 'POST', '/txn', newer))).toMatchObject({ succeeded: true });
+    const faults = await until('all faults are reported', () => {
+      const all = reported.events.filter(({ owner }) => owner === 'test');
+      return all.length < 4 ? null : all;
+    });
+    expect(faults).toMatchObject([
+      ...others.map(({ id }) => ({ type: 'fault-injected', peer: id, direction: 'both' })),
+      ...others.map(({ id }) => ({ type: 'fault-healed', peer: id, why: 'healed' })),
+    ]);
+    expect(faults[0]!.text).toContain('of test started: for 600 s, messages to and from');
+  });
+});
+
+it('in a dry run, GET /autopilot reports a failed member and why it is not removed yet', async () => {
+  leader = await cluster.settled();
+  const [dead, other] = cluster.nodes.filter((node) => node !== leader);
+  expect(await success(other!.fetch('/autopilot'))).toEqual({ mode: 'dry-run', plan: null });
+  await dead!.stop();
+  const kept = await until('the member counts as failed', async () => {
+    const now = await cluster.settled([leader, other!]);
+    const { plan } = await success<AutopilotStatus>(now.fetch('/autopilot'));
+    return plan?.keep.find(({ id }) => id === dead!.id);
+  });
+  expect(kept).toMatchObject({ role: 'voter' });
+  expect(kept.silentMs).toBeGreaterThanOrEqual(1000);
+  expect(['not-settled', 'min-voters']).toContain(kept.because);
 });

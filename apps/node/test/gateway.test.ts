@@ -76,13 +76,6 @@ describe('a connected dashboard', () => {
     expect(frame.status.keys).toBeGreaterThan(0);
   });
 
-  it('receives few frames while nothing changes', async () => {
-    const { frames } = watch(fromStart);
-    await until('five frames', () => frames[4]);
-    const [first, , , , fifth] = frames as [StatusFrame, ...StatusFrame[]];
-    expect(fifth!.at - first.at).toBeGreaterThan(700);
-  });
-
   it('receives at most 20 frames per second under load', async () => {
     const { frames } = watch(fromStart);
     await until('the first frame', () => frames[0]);
@@ -160,13 +153,14 @@ describe('a dashboard with a subscription for keys', () => {
   });
 });
 
-it('a connection receives nothing before it sends `resume`', async () => {
+it('a connection receives nothing before it sends `resume`, and few frames while nothing changes', async () => {
   const socket = connect();
   const messages: string[] = [];
   socket.onAny((name: string) => messages.push(name));
   await until('the socket connects', () => socket.connected);
-  const other = watch(fromStart);
-  await until('another connection receives three frames', () => other.frames[2]);
+  const { frames } = watch(fromStart);
+  const third = await until('another connection receives three frames', () => frames[2]);
+  expect(third.at - frames[0]!.at).toBeGreaterThan(350);
   expect(messages).toEqual([]);
 });
 

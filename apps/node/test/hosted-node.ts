@@ -1,5 +1,6 @@
 import type { EmbedOptions } from '@quorate/embed';
 import {
+  type Config,
   describeStartFailure,
   Log,
   readConfig,
@@ -7,6 +8,7 @@ import {
   startNode,
   toLines,
 } from '@quorate/embed/internals';
+import { offlineCommand } from '../src/offline/command.js';
 import { serve } from '../src/server.js';
 import { ClusterNode } from './cluster-node.js';
 
@@ -22,17 +24,15 @@ export class HostedNode extends ClusterNode {
   #output: string[] = [];
 
   async start(env: NodeJS.ProcessEnv = {}): Promise<void> {
-    const output: string[] = [];
-    this.#output = output;
-    const config = readConfig(this.environment(env), false);
-    const log = new Log(
-      toLines({ ...config.log, node: config.id, write: (line) => output.push(line) }),
+    const { server, states } = this;
+    this.#running = await this.#run(env, (config, log) =>
+      startNode(config, log, { server, states }),
     );
-    try {
-      this.#running = await startNode(config, log, { server: this.server, states: this.states });
-    } catch (error) {
-      throw new Error(describeStartFailure(error, config), { cause: error });
-    }
+  }
+
+  /** Runs a command such as `restore` for the volume of the stopped node, and returns its report. */
+  offline(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<string> {
+    return this.#run(env, offlineCommand(args)!);
   }
 
   async stop(): Promise<void> {
@@ -43,5 +43,20 @@ export class HostedNode extends ClusterNode {
 
   get output(): string {
     return this.#output.join('');
+  }
+
+  /** Begins a new log. Rejects with the message that the program would print. */
+  async #run<T>(env: NodeJS.ProcessEnv, run: (config: Config, log: Log) => Promise<T>): Promise<T> {
+    const output: string[] = [];
+    this.#output = output;
+    const config = readConfig(this.environment(env), false);
+    const log = new Log(
+      toLines({ ...config.log, node: config.id, write: (line) => output.push(line) }),
+    );
+    try {
+      return await run(config, log);
+    } catch (error) {
+      throw new Error(describeStartFailure(error, config), { cause: error });
+    }
   }
 }

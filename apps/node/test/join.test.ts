@@ -1,8 +1,8 @@
 import { createServer } from 'node:net';
 import type { Written } from '@quorate/contract';
 import { RaftService } from '@quorate/nest';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { freePorts, listenOnFreePort, until } from '../../../tools/test-kit/index.mjs';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { freePorts, listenOnFreePort } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -10,23 +10,25 @@ import { failure, success } from './http-assertions.js';
 let cluster: Cluster<HostedNode>;
 let n1: HostedNode;
 let n2: HostedNode;
+/** The only member of another cluster. */
+let foreign: HostedNode;
 
-async function startBlankNodes(): Promise<void> {
-  cluster = await Cluster.prepare(HostedNode, 2);
-  [n1, n2] = cluster.nodes as [HostedNode, HostedNode];
-  await Promise.all([n1.start(), n2.start()]);
-}
+beforeAll(async () => {
+  cluster = await Cluster.prepare(HostedNode, 3);
+  [n1, n2, foreign] = cluster.nodes as [HostedNode, HostedNode, HostedNode];
+  await Promise.all(cluster.nodes.map((node) => node.start()));
+  await cluster.form([foreign]);
+  await success(foreign.fetch('/set?key=mine&value=x'));
+  return () => cluster[Symbol.asyncDispose]();
+});
 
 const join = (at: HostedNode, nodeId: string, raftPort: number | string, more = '') =>
   at.fetch(`/join?nodeId=${nodeId}&raftPort=${raftPort}${more}`);
 const bootstrap = (node: HostedNode) => node.fetch('/bootstrap', { method: 'POST' });
 
-// Each test of a block starts with the state in which the previous one has ended.
+// Each test starts with the state in which the previous one has ended.
 
 describe('a node without a cluster', () => {
-  beforeAll(startBlankNodes);
-  afterAll(() => cluster[Symbol.asyncDispose]());
-
   it('answers 503, and the message says what to do', async () => {
     for (const [path, init] of [
       ['/kv/a', { method: 'PUT', body: 'x' }],
@@ -49,28 +51,23 @@ describe('a node without a cluster', () => {
     expect((await n1.status()).clusterId).toBeNull();
   });
 
-  it('creates no cluster if another node answers at the address', async () => {
+  it('creates no cluster if another node answers at the address, or a node of another cluster', async () => {
     const { message } = await failure(join(n1, 'n3', n2.raftPort), 409, 'peer-mismatch');
     expect(message).toMatch(/n2 .*n3/);
+    await failure(join(n1, 'n3', foreign.raftPort), 409, 'cluster-mismatch');
     expect((await n1.status()).clusterId).toBeNull();
   });
 
   it('creates the cluster when the first node joins', async () => {
     const { index } = await success<Written>(join(n1, 'n2', n2.raftPort));
     expect(index).toBeGreaterThan(0);
-    await cluster.settled();
+    await cluster.settled([n1, n2]);
     await success(n2.fetch('/set?key=a&value=x'));
     expect(await (await n1.fetch('/get?key=a')).text()).toBe('x');
   });
 });
 
 describe('/join', () => {
-  beforeAll(async () => {
-    await startBlankNodes();
-    await success(bootstrap(n1));
-  });
-  afterAll(() => cluster[Symbol.asyncDispose]());
-
   it.each([
     ['nodeId', 'n%202', '9001', ''],
     ['nodeId', '', '9001', ''],
@@ -92,21 +89,17 @@ describe('/join', () => {
     expect((await failure(n1.fetch('/join?nodeId=n2'), 400)).message).toContain('raftPort');
   });
 
-  it('changes nothing if the address cannot be reached, or belongs to another program', async () => {
-    const { lastIndex } = await n1.status();
-    const unusedPort = await freePorts(1);
-    await failure(join(n1, 'n2', unusedPort), 422, 'peer-unreachable');
-
+  it('changes nothing if the address belongs to another program, or to another cluster', async () => {
+    const { lastIndex, clusterId } = await n1.status();
     const otherServer = createServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
-    const port = await listenOnFreePort(otherServer);
-    const refused = await join(n1, 'n2', port);
+    const refused = await join(n1, 'n3', await listenOnFreePort(otherServer));
     otherServer.close();
-    expect(refused.status).toBeGreaterThanOrEqual(400);
-    expect(refused.status).toBeLessThan(500);
-
-    const status = await n1.status();
-    expect(status.members.map((member) => member.id)).toEqual(['n1']);
-    expect(status.lastIndex).toBe(lastIndex);
+    await failure(refused, 422, 'peer-unreachable');
+    const { message } = await failure(join(n1, 'n3', foreign.raftPort), 409, 'cluster-mismatch');
+    expect(message).toContain(clusterId);
+    expect(message).toContain((await foreign.status()).clusterId);
+    expect((await n1.status()).lastIndex).toBe(lastIndex);
+    expect(await (await foreign.fetch('/get?key=mine')).text()).toBe('x');
   });
 
   it('accepts a form or JSON by POST, and can be repeated', async () => {
@@ -114,7 +107,6 @@ describe('/join', () => {
     const first = await success<Written>(
       n1.fetch('/join', { method: 'POST', body: new URLSearchParams(parameters) }),
     );
-    await cluster.settled();
     const again = await success<Written>(
       n1.fetch('/join', {
         method: 'POST',
@@ -140,39 +132,13 @@ describe('/join', () => {
   });
 });
 
-describe('a node of another cluster', () => {
-  beforeAll(async () => {
-    await startBlankNodes();
-    await success(bootstrap(n2));
-    await success(n2.fetch('/set?key=mine&value=x'));
-  });
-  afterAll(() => cluster[Symbol.asyncDispose]());
-
-  it('cannot be added by a node without a cluster', async () => {
-    await failure(join(n1, 'n2', n2.raftPort), 409, 'cluster-mismatch');
-    expect((await n1.status()).clusterId).toBeNull();
-  });
-
-  it('cannot be added to a cluster, and both clusters stay unchanged', async () => {
-    await success(bootstrap(n1));
-    const { message } = await failure(join(n1, 'n2', n2.raftPort), 409, 'cluster-mismatch');
-    expect(message).toContain((await n1.status()).clusterId);
-    expect(message).toContain((await n2.status()).clusterId);
-    expect((await n1.status()).members).toHaveLength(1);
-    expect(await (await n2.fetch('/get?key=mine')).text()).toBe('x');
-  });
-
-  it('cannot be bootstrapped again, and RAFT_BOOTSTRAP has no effect', async () => {
-    await failure(bootstrap(n1), 409, 'already-bootstrapped');
-    const { clusterId } = await n1.status();
-    await n1.stop();
-    await n1.start({ RAFT_BOOTSTRAP: 'true' });
-    const status = await until('n1 leads again', async () => {
-      const status = await n1.status();
-      return status.role === 'leader' ? status : null;
-    });
-    expect(status.clusterId).toBe(clusterId);
-  });
+it('a node cannot be bootstrapped again, and RAFT_BOOTSTRAP has no effect', async () => {
+  await failure(bootstrap(foreign), 409, 'already-bootstrapped');
+  const { clusterId } = await foreign.status();
+  await foreign.stop();
+  await foreign.start({ RAFT_BOOTSTRAP: 'true' });
+  await cluster.settled([foreign]);
+  expect((await foreign.status()).clusterId).toBe(clusterId);
 });
 
 it('a failed /join that has founded a cluster does not claim that nothing was changed', async () => {

@@ -8,6 +8,7 @@ import {
 } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from './cluster.js';
+import { batch } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
 import { rawRequest } from './raw-request.js';
@@ -17,7 +18,7 @@ let leader: HostedNode;
 let follower: HostedNode;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(HostedNode, 3);
+  cluster = await Cluster.start(HostedNode, 2);
   leader = await cluster.settled();
   follower = cluster.nodes.find((node) => node !== leader)!;
 });
@@ -118,7 +119,7 @@ describe('a write with a condition', () => {
 
   it('succeeds only once among many concurrent ones', async () => {
     const tries = Array.from({ length: 20 }, (_, i) =>
-      cluster.nodes[i % 3]!.fetch('/kv/one', { method: 'PUT', body: `${i}`, headers: ifNone }),
+      cluster.nodes[i % 2]!.fetch('/kv/one', { method: 'PUT', body: `${i}`, headers: ifNone }),
     );
     const statuses = (await Promise.all(tries)).map(({ status }) => status);
     expect(statuses.toSorted()).toEqual([200, ...Array<number>(19).fill(412)]);
@@ -221,12 +222,10 @@ describe('the keys with a prefix', () => {
   const ask = async (query: string) => success<unknown>(follower.fetch(`/kv?${query}`));
 
   beforeAll(async () => {
-    await Promise.all(
-      ['tree/a/1', 'tree/a/2', 'tree/b', 'tree/c/1'].map((key) => written(`/kv/${key}`, 'x')),
-    );
-    for (let i = 0; i < names.length; i += 100) {
-      await Promise.all(names.slice(i, i + 100).map((key) => written(`/kv/${key}`)));
-    }
+    const keys = ['tree/a/1', 'tree/a/2', 'tree/b', 'tree/c/1', ...names];
+    const writes = keys.map((key) => ({ type: 'set', key, value: 'x' }));
+    await batch(leader, writes.slice(0, 1000));
+    await batch(leader, writes.slice(1000));
   });
 
   it('can be listed in groups and pages', async () => {

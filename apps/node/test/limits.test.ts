@@ -154,12 +154,12 @@ async function foreignState() {
 }
 
 /** Reads the body, or only the first event of a stream. */
-async function textOf({ headers, body }: Response): Promise<string> {
-  const isStream = headers.get('content-type')?.startsWith('text/event-stream') === true;
+async function textOf(answer: Response): Promise<string> {
+  if (!answer.headers.get('content-type')?.startsWith('text/event-stream')) return answer.text();
   let text = '';
-  for await (const part of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+  for await (const part of answer.body!.pipeThrough(new TextDecoderStream())) {
     text += part;
-    if (isStream && text.includes('\nid: ')) break;
+    if (text.includes('\nid: ')) break;
   }
   return text;
 }
@@ -220,13 +220,12 @@ describe('every route', () => {
         expect(refusals, JSON.stringify(request)).toHaveLength(isRelease ? 0 : 1);
       }
       if (!JSON.stringify(own).includes('lease')) continue;
-      for (const [foreign, held] of foreignLeases) {
-        await statusesOf(user, withForeignAt(null, foreign));
-        await statusesOf(
-          user,
-          requestTo(operation, parameters, { name: () => held, lease: foreign, fencingToken }),
-        );
-      }
+      const [foreign, held] = oneOf([...foreignLeases]);
+      await statusesOf(user, withForeignAt(null, foreign));
+      await statusesOf(
+        user,
+        requestTo(operation, parameters, { name: () => held, lease: foreign, fencingToken }),
+      );
     }
     return ownStatuses;
   }

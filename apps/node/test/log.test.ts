@@ -1,6 +1,5 @@
-import { ElectionStarted, LogPage, type Written } from '@quorate/contract';
+import { LogPage, type Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
@@ -9,7 +8,7 @@ let cluster: Cluster<HostedNode>;
 let leader: HostedNode;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(HostedNode, 3);
+  cluster = await Cluster.start(HostedNode, 1);
   leader = await cluster.settled();
 });
 
@@ -56,30 +55,5 @@ describe('the log of a node', () => {
     for (const query of ['?limit=501', '?limit=0', '?from=-1', '?from=a']) {
       await failure(leader.fetch(`/log${query}`), 400, 'bad-request');
     }
-  });
-});
-
-describe('POST /election', () => {
-  it('makes another node the leader, although there is one', async () => {
-    const challenger = cluster.nodes.find((node) => node !== leader)!;
-    const { term } = await leader.status();
-    const answer = await challenger.fetch('/election', { method: 'POST' });
-    expect(answer.status).toBe(202);
-    expect(ElectionStarted.parse(await answer.json())).toEqual({ term: term + 1 });
-    await until('the node leads', async () => (await challenger.status()).role === 'leader');
-    await until('the request is logged', () => challenger.output.includes('election requested'));
-    leader = await cluster.settled();
-  });
-
-  it('is refused by a learner', async () => {
-    const learner = cluster.nodes.find((node) => node !== leader)!;
-    await success(leader.fetch(`/members/${learner.id}/demote`, { method: 'POST' }));
-    // Until the learner knows that the change is committed, it may still have to campaign.
-    await until('the learner knows of the change', async () => {
-      const { members, configurationCommitted } = await learner.status();
-      const isLearner = members.some(({ id, role }) => id === learner.id && role === 'learner');
-      return isLearner && configurationCommitted;
-    });
-    await failure(learner.fetch('/election', { method: 'POST' }), 409, 'not-a-voter');
   });
 });

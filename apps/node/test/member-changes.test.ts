@@ -77,10 +77,25 @@ describe('POST /members/changes', () => {
     await cluster.settled([n1, n2, n3]);
   });
 
+  it('a node that joins with learner=true stays a learner', async () => {
+    const n4 = others[2]!;
+    const join = `/join?nodeId=n4&raftPort=${n4.raftPort}`;
+    expect((await failure(n1.fetch(`${join}&learner=maybe`), 400)).message).toContain('learner');
+    await success(n1.fetch(`${join}&learner=true`));
+    const write = () => success<Written>(n1.fetch('/set?key=a&value=x'));
+    const { index } = await write();
+    await until('n4 has caught up', async () => (await n4.status()).appliedIndex >= index);
+    await write();
+    expect(rolesIn(await n1.status())).toContain('n4 learner');
+  });
+
   it('replaces a voter in one step, at any node', async () => {
-    const [, n3, n4] = others as [HostedNode, HostedNode, HostedNode];
-    const { configurationIndex } = await n3.status();
-    const changes = [add(n4), { type: 'promote', id: 'n4' }, { type: 'remove', id: 'n2' }] as const;
+    const n3 = others[1]!;
+    const { configurationIndex } = await n1.status();
+    const changes = [
+      { type: 'promote', id: 'n4' },
+      { type: 'remove', id: 'n2' },
+    ] as const;
     await success(change(n3, { changes: [...changes], expectedIndex: configurationIndex }));
     const roles = await until('n3 knows the new members', async () => {
       const roles = rolesIn(await n3.status());
@@ -100,19 +115,4 @@ describe('POST /members/changes', () => {
     await failure(change(n1, { changes: [] }), 400, 'bad-request');
     expect((await n1.status()).members).toEqual(before.members);
   });
-});
-
-it('a node that joins with learner=true stays a learner until it is promoted', async () => {
-  const [n2] = others as [HostedNode];
-  await n2.stop();
-  await n2.start({ RAFT_VOLUME_DIR: `${n2.volumeDir}-anew` });
-  const query = `nodeId=n2&raftPort=${n2.raftPort}`;
-  await success(n1.fetch(`/join?${query}&learner=true`));
-  const write = () => success<Written>(n1.fetch('/set?key=a&value=x'));
-  const { index } = await write();
-  await until('n2 has caught up', async () => (await n2.status()).appliedIndex >= index);
-  await write();
-  expect(rolesIn(await n1.status())).toContain('n2 learner');
-  const { message } = await failure(n1.fetch(`/join?${query}&learner=maybe`), 400);
-  expect(message).toContain('learner');
 });

@@ -1,45 +1,46 @@
 import { existsSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
-import type { NodeStatus, SnapshotTaken, Written } from '@quorate/contract';
-import { describeStartFailure, Log, readConfig } from '@quorate/embed/internals';
-import { describe, expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
+import { readFile, writeFile } from 'node:fs/promises';
+import type { SnapshotTaken, Written } from '@quorate/contract';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
-import { runToEnd } from './node-process.js';
 import { failure, success } from './http-assertions.js';
 
-/** Runs a command for the volume of a stopped node in a separate process. */
-const run = (node: HostedNode, ...args: string[]) => runToEnd(args, node.environment());
+let cluster: Cluster<HostedNode>;
+let n1: HostedNode;
+let n2: HostedNode;
 
-const log = new Log(() => undefined);
-
-/** Runs such a command in this process. Returns its report, or rejects with its error message. */
-async function answerOf(node: HostedNode, ...args: string[]): Promise<string> {
-  const config = readConfig(node.environment(), false);
-  return offlineCommand(args)!(config, log).catch((error: unknown) => {
-    throw new Error(describeStartFailure(error, config));
-  });
+async function preparePair() {
+  cluster = await Cluster.prepare(HostedNode, 2);
+  [n1, n2] = cluster.nodes as [HostedNode, HostedNode];
+  return () => cluster[Symbol.asyncDispose]();
 }
-const write = (node: HostedNode, key: string) =>
-  success<Written>(node.fetch(`/set?key=${key}&value=x`));
-const leads = (node: HostedNode): Promise<NodeStatus> =>
-  until(`${node.id} leads`, async () => {
-    const status = await node.status();
-    return status.role === 'leader' ? status : null;
-  });
+
+const write = (key: string) => success<Written>(n1.fetch(`/set?key=${key}&value=x`));
+
+// Each test of a block starts with the state in which the previous one has ended.
 
 describe('a snapshot', () => {
+  beforeAll(preparePair);
+  const take = () => n1.fetch('/snapshot', { method: 'POST' });
+  const file = () => `${n1.volumeDir}.snapshot`;
+
+  it('needs a cluster', async () => {
+    await n1.start();
+    await failure(take(), 503, 'not-bootstrapped');
+    await failure(n1.fetch('/snapshot'), 503, 'not-bootstrapped');
+    await cluster.form([n1]);
+  });
+
   it('has its last entry and its time in the headers, and HEAD never takes one', async () => {
-    await using cluster = await Cluster.start(HostedNode, 1);
-    const [node] = cluster.nodes as [HostedNode];
-    const head = () => node.fetch('/snapshot', { method: 'HEAD' });
+    const head = () => n1.fetch('/snapshot', { method: 'HEAD' });
     expect((await head()).status).toBe(404);
-    expect((await node.status()).snapshotIndex).toBe(0);
-    const { index, term } = await write(node, 'a');
-    const answer = await node.fetch('/snapshot');
-    expect((await answer.arrayBuffer()).byteLength).toBeGreaterThan(0);
+    expect((await n1.status()).snapshotIndex).toBe(0);
+    const { index, term } = await write('kept');
+    const answer = await n1.fetch('/snapshot');
+    await writeFile(file(), new Uint8Array(await answer.arrayBuffer()));
+    expect(answer.headers.get('content-disposition')).toContain('n1.snapshot');
     for (const { headers } of [answer, await head()]) {
       expect(headers.get('quorate-index')).toBe(String(index));
       expect(headers.get('quorate-term')).toBe(String(term));
@@ -49,74 +50,43 @@ describe('a snapshot', () => {
   });
 
   it('can be taken with POST /snapshot, and the status has its index', async () => {
-    await using cluster = await Cluster.prepare(HostedNode, 1);
-    const [node] = cluster.nodes as [HostedNode];
-    await node.start();
-    const take = () => node.fetch('/snapshot', { method: 'POST' });
-    await failure(take(), 503, 'not-bootstrapped');
-    await failure(node.fetch('/snapshot'), 503, 'not-bootstrapped');
-    await success(node.fetch('/bootstrap', { method: 'POST' }));
-    const written = await write(node, 'a');
+    const written = await write('later');
     const taken = await success<SnapshotTaken>(take());
     expect(taken).toMatchObject({ index: written.index, term: written.term });
     expect(taken.bytes).toBeGreaterThan(0);
-    expect((await node.status()).snapshotIndex).toBe(written.index);
+    expect((await n1.status()).snapshotIndex).toBe(written.index);
   });
 
-  it('can be restored as a new cluster with all keys of the old one', async () => {
-    await using cluster = await Cluster.prepare(HostedNode, 2);
-    const [old, next] = cluster.nodes as [HostedNode, HostedNode];
-    await old.start({ RAFT_BOOTSTRAP: 'true' });
-    const { clusterId } = await leads(old);
-    await write(old, 'kept');
-    const answer = await old.fetch('/snapshot');
-    expect(answer.headers.get('content-disposition')).toContain('n1.snapshot');
-    const file = `${old.volumeDir}.snapshot`;
-    await writeFile(file, new Uint8Array(await answer.arrayBuffer()));
-
-    const { code, output } = await run(next, 'restore', file);
-    expect([code, output]).toEqual([0, expect.stringContaining('n2 is the first member')]);
-    expect(output).toMatch(/AUDIT n2 {2}user \d+ at .*: restore .*: done/);
-    await next.start();
-    expect((await leads(next)).clusterId).not.toBe(clusterId);
-    expect(await (await next.fetch('/get?key=kept')).text()).toBe('x');
-
-    await next.stop();
-    const again = await run(next, 'restore', file);
-    expect(again.code).toBe(1);
-    expect(again.output).toContain('already contains data');
+  it('cannot be restored if its file is incomplete or invalid, and the attempt leaves nothing behind', async () => {
+    const bad = `${file()}.bad`;
+    await expect(n2.offline(['restore', bad])).rejects.toThrow('ENOENT');
+    await expect(n2.offline(['restore', import.meta.dirname])).rejects.toThrow('is a folder');
+    for (const bytes of [(await readFile(file())).subarray(0, -1), 'no snapshot at all']) {
+      await writeFile(bad, bytes);
+      await expect(n2.offline(['restore', bad])).rejects.toThrow(bad);
+      expect(existsSync(n2.volumeDir)).toBe(false);
+    }
   });
 
   it('names the listed nodes that a restore waits for, and the other members of the backup', async () => {
-    await using cluster = await Cluster.prepare(HostedNode, 2);
-    const [old, next] = cluster.nodes as [HostedNode, HostedNode];
-    await old.start({ RAFT_BOOTSTRAP: 'true' });
-    await leads(old);
-    const file = `${old.volumeDir}.snapshot`;
-    await writeFile(file, new Uint8Array(await (await old.fetch('/snapshot')).arrayBuffer()));
-    const own = readConfig(next.environment(), false);
-    const initialMembers = ['n2', 'n3'].map((id) => ({ id, address: `${id}:9000` }));
-    expect(await offlineCommand(['restore', file])!({ ...own, initialMembers }, log)).toMatch(
+    const env = {
+      RAFT_VOLUME_DIR: `${n2.volumeDir}-listed`,
+      RAFT_INITIAL_MEMBERS: `n2=127.0.0.1:${n2.raftPort},n3=127.0.0.1:${n1.raftPort}`,
+    };
+    expect(await n2.offline(['restore', file()], env)).toMatch(
       /backup: n2, n3\..*other members: n1\..*--retire.*--cluster-is-gone/s,
     );
   });
 
-  it('cannot be restored if its file is incomplete or invalid, and the attempt leaves nothing behind', async () => {
-    await using cluster = await Cluster.prepare(HostedNode, 2);
-    const [old, next] = cluster.nodes as [HostedNode, HostedNode];
-    await old.start({ RAFT_BOOTSTRAP: 'true' });
-    await leads(old);
-    const whole = new Uint8Array(await (await old.fetch('/snapshot')).arrayBuffer());
-    const file = `${old.volumeDir}.snapshot`;
-    for (const bytes of [whole.subarray(0, -1), new TextEncoder().encode('no snapshot at all')]) {
-      await writeFile(file, bytes);
-      await expect(answerOf(next, 'restore', file)).rejects.toThrow(file);
-      expect(existsSync(next.volumeDir)).toBe(false);
-    }
-    await expect(answerOf(next, 'restore', `${file}.nowhere`)).rejects.toThrow('ENOENT');
-    await expect(answerOf(next, 'restore', import.meta.dirname)).rejects.toThrow('is a folder');
-    await next.start();
-    expect((await next.status()).clusterId).toBeNull();
+  it('can be restored as a new cluster with all keys of the old one, but not over data', async () => {
+    expect(await n2.offline(['restore', file()])).toContain('n2 is the first member');
+    expect(n2.output).toMatch(/AUDIT n2 {2}user \d+ at .*: restore .*: done/);
+    await n2.start();
+    await cluster.settled([n2]);
+    expect((await n2.status()).clusterId).not.toBe((await n1.status()).clusterId);
+    expect(await (await n2.fetch('/get?key=kept')).text()).toBe('x');
+    await n2.stop();
+    await expect(n2.offline(['restore', file()])).rejects.toThrow('already contains data');
   });
 });
 
@@ -135,28 +105,35 @@ describe('the command line', () => {
 });
 
 describe('the command recover', () => {
-  it('reports what the node has, and with a reason turns it into a new cluster with much higher indexes', async () => {
-    await using cluster = await Cluster.start(HostedNode, 3);
-    const [n1] = cluster.nodes as [HostedNode];
-    await write(n1, 'kept');
-    const { clusterId, lastIndex } = await n1.status();
-    await Promise.all(cluster.nodes.map((node) => node.stop()));
+  beforeAll(preparePair);
+  const recover = ['recover', '--reason', 'a machine has burnt'];
 
-    const plan = await answerOf(n1, 'recover');
+  it('is refused on the volume of a running node', async () => {
+    await Promise.all([n1.start(), n2.start()]);
+    await cluster.form();
+    await expect(n1.offline(recover)).rejects.toThrow('RAFT_VOLUME_DIR');
+    await write('kept');
+  });
+
+  it('reports what the node has, and with a reason turns it into a new cluster with much higher indexes', async () => {
+    const { clusterId, lastIndex } = await n1.status();
+    await n2.stop();
+    await n1.stop();
+    const plan = await n1.offline(['recover']);
     expect(plan).toContain(`voter of the cluster ${clusterId!}`);
     expect(plan).toContain(`ends at index ${lastIndex}`);
-    expect(plan).toContain(`n3 (voter, 127.0.0.1:${cluster.nodes[2]!.raftPort})`);
+    expect(plan).toContain(`n2 (voter, 127.0.0.1:${n2.raftPort})`);
 
-    const done = await run(n1, 'recover', '--reason', 'two machines burnt');
-    expect(done).toMatchObject({ code: 0 });
+    const report = await n1.offline(recover);
     await n1.start();
-    const status = await leads(n1);
-    expect(done.output).toContain(status.clusterId);
+    await cluster.settled([n1]);
+    const status = await n1.status();
+    expect(report).toContain(status.clusterId);
     expect(status.clusterId).not.toBe(clusterId);
     expect(status.members.map(({ id }) => id)).toEqual(['n1']);
     expect(await (await n1.fetch('/get?key=kept')).text()).toBe('x');
 
-    const { index } = await write(n1, 'later');
+    const { index } = await write('later');
     expect(index).toBeGreaterThan(lastIndex + 1_000_000_000);
     await success(n1.fetch('/snapshot', { method: 'POST' }));
     await n1.stop();
@@ -166,24 +143,13 @@ describe('the command recover', () => {
   });
 
   it('keeps the recorded address, unless --address sets another one', async () => {
-    await using cluster = await Cluster.start(HostedNode, 1);
-    const [node] = cluster.nodes as [HostedNode];
-    await node.stop();
-    const shell = { ...node.environment(), RAFT_SERVER_PORT: '9000' };
-    const recover = (...args: string[]) =>
-      offlineCommand(['recover', '--reason', 'a test', ...args])!(readConfig(shell, false), log);
-    expect(await recover()).toContain(`at 127.0.0.1:${node.raftPort}`);
-    expect(await recover('--address', 'n1.example:9000')).toContain('at n1.example:9000');
-    await node.start();
-    expect(node.output).toContain('has recorded this node at n1.example:9000');
-    await expect(recover('--address', 'n1.example')).rejects.toThrow('host:port');
-  });
-
-  it('is refused on the volume of a running node', async () => {
-    await using cluster = await Cluster.start(HostedNode, 1);
-    const [node] = cluster.nodes as [HostedNode];
-    const answer = answerOf(node, 'recover', '--reason', 'none');
-    await expect(answer).rejects.toThrow('RAFT_VOLUME_DIR');
-    await write(node, 'a');
+    await n1.stop();
+    const recoverWith = (...args: string[]) =>
+      n1.offline([...recover, ...args], { RAFT_SERVER_PORT: '9000' });
+    await expect(recoverWith('--address', 'n1.example')).rejects.toThrow('host:port');
+    expect(await recoverWith()).toContain(`at 127.0.0.1:${n1.raftPort}`);
+    expect(await recoverWith('--address', 'n1.example:9000')).toContain('at n1.example:9000');
+    await n1.start();
+    expect(n1.output).toContain('has recorded this node at n1.example:9000');
   });
 });

@@ -1,8 +1,8 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
-import { createConfig, lintFromString } from '@redocly/openapi-core';
 import { Ajv } from 'ajv';
 import formats from 'ajv-formats';
 import { beforeAll, expect, it } from 'vitest';
+import { isDeep } from '../../../tools/vitest/properties.js';
 import { Cluster } from './cluster.js';
 import { newLease, send } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
@@ -32,7 +32,8 @@ function expectDocumented(value: unknown, line: string, status: number, type: st
   expect(validate(value), `${line}: ${ajv.errorsText(validate.errors)}`).toBe(true);
 }
 
-it("the document passes the recommended rules of Redocly's linter", async () => {
+it.runIf(isDeep)("the document passes the recommended rules of Redocly's linter", async () => {
+  const { createConfig, lintFromString } = await import('@redocly/openapi-core');
   const config = await createConfig({
     extends: ['recommended'],
     // zod writes an `allOf` of one schema for an optional reference, which is correct.
@@ -44,7 +45,7 @@ it("the document passes the recommended rules of Redocly's linter", async () => 
   );
 });
 
-it('every schema of the document compiles in Ajv', () => {
+it.runIf(isDeep)('every schema of the document compiles in Ajv', () => {
   const schemas = new Set(
     Object.values(document.components!.schemas!).map((s) => JSON.stringify(s)),
   );

@@ -8,6 +8,7 @@ import { NeedsRole } from '../src/access/access.guard.js';
 import { createApp } from '../src/app.js';
 import { ClusterController } from '../src/controllers/cluster.controller.js';
 import { Cluster } from './cluster.js';
+import { send } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
 import { NodeProcess } from './node-process.js';
@@ -45,33 +46,24 @@ async function changedNode(change: (app: NestFastifyApplication) => void): Promi
   return changed;
 }
 
-it('a global guard that denies everything refuses every route', async () => {
-  const closed = await changedNode((app) => app.useGlobalGuards({ canActivate: () => false }));
-  expect(operations).toContainEqual(expect.objectContaining({ method: 'PUT', route: '/kv/{key}' }));
-  const others = [
-    { method: 'GET', path: '/nowhere' },
-    { method: 'HEAD', path: '/kv/a' },
-  ];
-  for (const { method, path } of [...operations, ...others]) {
-    expect((await closed.fetch(path, { method })).status, `${method} ${path}`).toBe(403);
-  }
-});
-
-it('the server has no route that is missing in the document', async () => {
+it('the server has only the routes of the document, and a global guard that denies everything refuses each', async () => {
   const served: string[] = [];
-  await changedNode((app) => {
-    app
-      .getHttpAdapter()
-      .getInstance()
-      .addHook('onRoute', ({ method, url }) => {
-        if (method !== 'HEAD' && url !== '/*') {
-          served.push(`${String(method)} ${url.replace(/\*|:\w+/, '9')}`);
-        }
-      });
+  const closed = await changedNode((app) => {
+    app.useGlobalGuards({ canActivate: () => false });
+    const server = app.getHttpAdapter().getInstance();
+    server.addHook('onRoute', ({ method, url }) => {
+      if (method !== 'HEAD' && url !== '/*') {
+        served.push(`${String(method)} ${url.replace(/\*|:\w+/, '9')}`);
+      }
+    });
   });
+  expect(served).toContain('PUT /kv/9');
   expect(served.toSorted()).toEqual(
     operations.map(({ method, path }) => `${method} ${path}`).toSorted(),
   );
+  for (const line of [...served, 'GET /nowhere', 'HEAD /kv/a']) {
+    expect((await send(closed, line)).status, line).toBe(403);
+  }
 });
 
 it('each route of the table has a method of a controller with its name and its path', () => {

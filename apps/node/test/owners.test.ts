@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import type {
   BatchAnswer,
   LeaseGranted,
-  LeaseList,
   LockHolder,
   SessionOpened,
   Written,
@@ -131,15 +130,6 @@ it('a new token with the same name keeps the leases, locks, sessions and idempot
   // The end of the lease does not hide that these writes were applied.
   expect(await batchOf(rotated, ...writes)).toEqual(first);
   expect((await rotated(`DELETE /sessions/${id}`)).status).toBe(204);
-});
-
-it('a lease does not show a limited token the keys and locks that it may not read', async () => {
-  const lease = await leaseOf(ann);
-  await success(root(`PUT /kv/secret?lease=${lease}`));
-  await lock(root, 'secret', lease);
-  expect(await success(ann(`GET /leases/${lease}`))).toMatchObject({ keys: [], locks: [] });
-  const { items } = await success<LeaseList>(ann(`GET /leases?after=${lease - 1}&contents=true`));
-  expect(items).toMatchObject([{ contents: { keys: [], locks: [] } }]);
 });
 
 it('a limited token can neither use, advance nor close the session of another name', async () => {

@@ -1,10 +1,8 @@
-import { rm, writeFile } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { connect } from '@quorate/client';
 import type { LockHolder } from '@quorate/contract';
-import { readConfig } from '@quorate/embed/internals';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { restore } from '../src/offline/restore.js';
 import { Cluster } from './cluster.js';
 import { batch, newLease, send } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
@@ -76,8 +74,7 @@ it('the limit is that of the smallest member, and a volume or backup above it op
   await n2.start({ QUORATE_QUOTA: '40kB' });
   await success(n1.fetch(`/join?nodeId=n2&raftPort=${n2.raftPort}&learner=true`));
   await expectFull(40_000);
-  const backup = `${n2.volumeDir}.snapshot`;
-  await writeFile(backup, Buffer.from(await (await n2.fetch('/backup')).arrayBuffer()));
+  const backup = await n2.saveBackup();
 
   // The first start finds the limit only in the snapshot that the backup has taken.
   for (const limit of [40_000, 30_000]) {
@@ -91,7 +88,7 @@ it('the limit is that of the smallest member, and a volume or backup above it op
 
   await Promise.all([n1.stop(), n2.stop()]);
   await rm(n2.volumeDir, { recursive: true });
-  await restore(readConfig(n2.environment(), false), backup);
+  await n2.offline(['restore', backup]);
   await n2.start({ QUORATE_QUOTA: '20kB' });
   await expectFull(20_000);
 });

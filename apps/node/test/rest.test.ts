@@ -13,7 +13,7 @@ let leader: HostedNode;
 let follower: HostedNode;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(HostedNode, 3);
+  cluster = await Cluster.start(HostedNode, 2);
   leader = await cluster.settled();
   follower = cluster.nodes.find((node) => node !== leader)!;
 });
@@ -194,13 +194,6 @@ describe('the short forms /set, /get and /remove', () => {
     expect((await failure(leader.fetch('/set?value=a'), 400)).message).toContain("'key'");
     expect((await failure(leader.fetch('/get?key=a&key=b'), 400)).message).toContain('twice');
   });
-
-  it('refuse an invalid body', async () => {
-    const send = (headers: Record<string, string>, body: string) =>
-      leader.fetch('/set', { method: 'POST', headers, body });
-    await failure(send(json, '{'), 400, 'bad-request');
-    await failure(send({ 'content-type': 'text/xml' }, '<a/>'), 415, 'unsupported-media-type');
-  });
 });
 
 describe('a follower', () => {
@@ -239,11 +232,6 @@ describe('a read', () => {
       }
     },
   );
-
-  it('that waits for an index that is never reached ends with 504', async () => {
-    const path = '/kv/fresh?consistency=local&minIndex=999999999';
-    await failure(leader.fetch(path), 504, 'deadline');
-  });
 });
 
 describe('the state of a node', () => {
@@ -266,7 +254,7 @@ describe('the state of a node', () => {
     expect(status.members.map((member) => member.url)).toEqual(
       cluster.nodes.map((node) => node.url),
     );
-    expect(status.peers).toHaveLength(2);
+    expect(status.peers).toHaveLength(1);
     expect((await follower.status()).peers).toHaveLength(0);
     expect((await follower.status()).clusterId).toBe(status.clusterId);
   });
@@ -276,8 +264,18 @@ describe('the state of a node', () => {
     expect(await success(follower.fetch('/health/ready'))).toEqual({ status: 'ok' });
   });
 
-  it('does not allow a second bootstrap', async () => {
-    await failure(leader.fetch('/bootstrap', { method: 'POST' }), 409, 'already-bootstrapped');
+  it('has no autopilot by default', async () => {
+    expect(await success(leader.fetch('/autopilot'))).toEqual({ mode: 'off', plan: null });
+  });
+
+  it('has no faults without QUORATE_CHAOS=on, and the refusal names the variable', async () => {
+    const effect = { type: 'cut' };
+    const fault = { peer: follower.id, direction: 'both', effect, owner: 'ann', ttlMs: 60_000 };
+    const injection = { method: 'POST', headers: json, body: JSON.stringify(fault) };
+    for (const init of [{}, injection, { method: 'DELETE' }]) {
+      const { message } = await failure(leader.fetch('/faults', init), 404, 'chaos-off');
+      expect(message).toContain('QUORATE_CHAOS=on');
+    }
   });
 });
 

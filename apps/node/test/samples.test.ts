@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { Program, samplesOf, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -36,26 +36,26 @@ const programs = ['README.md', 'libs/raft/README.md', ...filesIn('docs', '.md')]
   .map((page) => ({ page, samples: samplesOf(page, 'code').filter((one) => !isInExample(one)) }))
   .filter(({ samples }) => samples.length > 0);
 
-const dir = temporaryFolder(afterAll);
-let cluster: Cluster<HostedNode>;
-
-beforeAll(async () => {
+// One process runs the pages in turn, because loading the libraries takes longer than the samples.
+it('each sample of the docs is part of a file in examples, or runs as JavaScript and prints what its comments say', async () => {
+  await using cluster = await Cluster.start(HostedNode, 3);
+  const dir = temporaryFolder(onTestFinished);
   symlinkSync(join(root, 'node_modules'), join(dir, 'node_modules'));
-  cluster = await Cluster.start(HostedNode, 3);
-  return () => cluster[Symbol.asyncDispose]();
-});
-
-it.each(programs)(
-  'each sample of $page is part of a file in examples, or runs as JavaScript and prints what its comments say',
-  async ({ samples }) => {
+  let script = '';
+  let expected = '';
+  for (const { page, samples } of programs) {
     const code = samples
       .join('')
       .replaceAll("'quorate/stores'", "'quorate/client/stores'")
       .replaceAll("'quorate/", "'@quorate/")
       .replaceAll(/http:\/\/localhost:800(\d)/g, (_, i: string) => cluster.nodes[Number(i)]!.url);
-    const program = Program.node(['--input-type=module', '-e', code], { cwd: dir, env: {} });
-    onTestFinished(() => program.signal('SIGKILL'));
-    expect(await program.exit, program.output).toMatchObject({ code: 0 });
-    expect(program.output).toBe(code.match(/(?<=; \/\/ ).*\n/g)?.join('') ?? '');
-  },
-);
+    const file = `${page.replaceAll('/', '-')}.mjs`;
+    writeFileSync(join(dir, file), code);
+    script += `console.log('${page}'); await import('./${file}');`;
+    expected += `${page}\n${code.match(/(?<=; \/\/ ).*\n/g)?.join('') ?? ''}`;
+  }
+  const program = Program.node(['--input-type=module', '-e', script], { cwd: dir, env: {} });
+  onTestFinished(() => program.signal('SIGKILL'));
+  expect(await program.exit, program.output).toMatchObject({ code: 0 });
+  expect(program.output).toBe(expected);
+});

@@ -16,14 +16,12 @@ let cluster: Cluster<HostedNode>;
 let plain: HostedNode;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(HostedNode, 2);
+  cluster = await Cluster.prepare(HostedNode, 2);
   const stock = new Stock();
-  const replica = cluster.nodes[1]!;
   plain = cluster.nodes[0]!;
-  await replica.stop();
-  replica.states = { stock };
-  await replica.start();
-  await cluster.settled();
+  cluster.nodes[1]!.states = { stock };
+  await Promise.all(cluster.nodes.map((node) => node.start()));
+  await cluster.form();
   await Promise.all([stock.add('a/b', 1), stock.add('pear', 2)]);
 });
 

@@ -24,7 +24,7 @@ const newKey = '-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes';
 
 beforeAll(() => {
   openssl(`req -x509 ${newKey} -days 3650 -subj /CN=quorate -keyout ca.key -out ca.pem`);
-  for (const id of ['n1', 'n2', 'n3']) {
+  for (const id of ['n1', 'n2']) {
     openssl(`req ${newKey} -subj /CN=${id} -keyout ${id}.key -out ${id}.csr`);
     openssl(
       `x509 -req -in ${id}.csr -CA ca.pem -CAkey ca.key -CAcreateserial -days 365 -out ${id}.pem`,
@@ -40,24 +40,14 @@ const tlsOf = (id: string) => ({
 
 describe('TLS between nodes', () => {
   it('accepts only nodes that have a certificate', async () => {
-    await using cluster = await Cluster.prepare(HostedNode, 4);
-    const [n1, n2, n3, stranger] = cluster.nodes as [
-      HostedNode,
-      HostedNode,
-      HostedNode,
-      HostedNode,
-    ];
-    await Promise.all([n1, n2, n3].map((node) => node.start(tlsOf(node.id))));
-    await Promise.all([stranger.start(), success(n1.fetch('/bootstrap', { method: 'POST' }))]);
-    const join = (node: HostedNode) =>
-      n1.fetch(`/join?nodeId=${node.id}&raftPort=${node.raftPort}`);
-    for (const node of [n2, n3]) {
-      await until(`${node.id} joins`, async () => (await join(node)).ok);
-    }
-    await cluster.settled([n1, n2, n3]);
+    await using cluster = await Cluster.prepare(HostedNode, 3);
+    const [n1, n2, stranger] = cluster.nodes as [HostedNode, HostedNode, HostedNode];
+    await Promise.all([n1.start(tlsOf('n1')), n2.start(tlsOf('n2')), stranger.start()]);
+    await cluster.form([n1, n2]);
     await success(n2.fetch('/set?key=a&value=x'));
 
-    const { message } = await failure(join(stranger), 422, 'peer-unreachable');
+    const joining = n1.fetch(`/join?nodeId=n3&raftPort=${stranger.raftPort}`);
+    const { message } = await failure(joining, 422, 'peer-unreachable');
     expect(message).toContain('TLS');
   });
 

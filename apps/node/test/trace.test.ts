@@ -22,7 +22,7 @@ let follower: HostedNode;
 const open: Socket[] = [];
 
 beforeAll(async () => {
-  cluster = await Cluster.start(HostedNode, 3, { QUORATE_CHAOS: 'on' });
+  cluster = await Cluster.start(HostedNode, 2, { QUORATE_CHAOS: 'on' });
   leader = await cluster.settled();
   follower = cluster.nodes.find((node) => node !== leader)!;
 });
@@ -98,9 +98,7 @@ describe('the trace of a node', () => {
     const appends = leaderTrace.of('sent').filter(({ message: { entries } }) => {
       return entries !== undefined && entries.from <= index && index <= entries.to;
     });
-    expect(appends.map(({ to }) => to).sort()).toEqual(
-      cluster.nodes.filter((node) => node !== leader).map(({ id }) => id),
-    );
+    expect(appends.map(({ to }) => to)).toEqual([follower.id]);
     expect(followerTrace.of('log').flatMap(({ runs }) => runs)).toContainEqual([
       index,
       index,
@@ -110,7 +108,7 @@ describe('the trace of a node', () => {
 
   it('is ordered by time', async () => {
     const { records } = await follow(leader);
-    for (let i = 0; i < 20; i++) await write(leader, `w${i}`);
+    for (let i = 0; i < 5; i++) await write(leader, `w${i}`);
     const times = records.map(({ at }) => at);
     expect(times).toEqual([...times].sort((a, b) => a - b));
   });

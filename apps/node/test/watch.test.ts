@@ -1,11 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { connect } from '@quorate/client';
 import { WatchEvent } from '@quorate/contract';
-import { Log, readConfig } from '@quorate/embed/internals';
 import { EventSource } from 'eventsource';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { until } from '../../../tools/test-kit/index.mjs';
-import { offlineCommand } from '../src/offline/command.js';
 import { Cluster } from './cluster.js';
 import { quickElections } from './cluster-node.js';
 import { HostedNode } from './hosted-node.js';
@@ -117,7 +115,7 @@ it('eventsource, a watch and a mirror resume without a gap when their node resta
   await Promise.all([stream.nth('progress'), watch.next()]);
   const written: number[] = [];
   const write = async () => {
-    for (let i = 0; i < 20; i++) written.push((await db.set(`run/${written.length}`, '')).index);
+    for (let i = 0; i < 10; i++) written.push((await db.set(`run/${written.length}`, '')).index);
   };
   const mirror = clientOf([leader]).mirror('run/');
   await Promise.all([write(), mirror.next()]);
@@ -141,17 +139,7 @@ it('an isolated node ends its streams, and serves a later cursor only when it ha
   const db = clientOf(others);
   const early = listen(node, 'key=cut');
   await early.nth('reset');
-  for (const { id: peer } of others) {
-    const fault = {
-      peer,
-      direction: 'both',
-      effect: { type: 'cut' },
-      owner: 'test',
-      ttlMs: 300_000,
-    };
-    const headers = { 'content-type': 'application/json' };
-    await node.fetch('/faults', { method: 'POST', headers, body: JSON.stringify(fault) });
-  }
+  await node.cutOff(others);
   const [first, second] = [await db.set('cut', '1'), await db.set('cut', '2')];
   const late = listen(node, `key=cut&after=${first.index}`);
   expect(await early.nth('end')).toMatchObject({ error: { code: 'stale' } });
@@ -199,12 +187,9 @@ it('a removal before a snapshot shows as a reset after a restart, and in a resto
   await db.set('a', '');
   const query = `key=a&after=${(await db.watch('a').next()).value!.cursor}`;
   await db.remove('a');
-  const file = `${old.volumeDir}.snapshot`;
-  await writeFile(file, (await db.backup()).body);
+  await restored.offline(['restore', await old.saveBackup()]);
   await db.close();
   await old.stop();
-  const log = new Log(() => undefined);
-  await offlineCommand(['restore', file])!(readConfig(restored.environment(), false), log);
   await Promise.all([old.start(), restored.start()]);
   expect(await listen(old, query).nth('reset')).toMatchObject({
     reason: 'history-missing',

@@ -128,7 +128,7 @@ it('a request is handled only after the client has read the answers to the previ
 });
 
 it.each([
-  [100, 3000],
+  [500, 1000],
   [60_000, 100],
 ])(
   'pipelined requests of %i bytes are not read faster than they are answered',

@@ -5,6 +5,7 @@ import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
+import { isDeep } from '../../../tools/vitest/properties.js';
 import { Cluster } from '../../node/test/cluster.js';
 import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing, listening, passOn, refuse, serving } from './fixtures.js';
@@ -408,19 +409,25 @@ describe.runIf(existsSync('/dev/full'))('standard input and output', () => {
     await quorate(['set', 'large'], { input: 'x'.repeat(500_000) });
   });
 
-  it.each([
+  type Case = [line: string, code: number, errors: RegExp];
+  /** Each case starts a process or two. */
+  const variants: Case[] = [
     ['quorate list >/dev/full', 1, /ENOSPC/],
     ['quorate --help >/dev/full', 1, /ENOSPC/],
     ['ulimit -f 1; quorate get large >file', 1, /EFBIG/],
+    ['echo a b | quorate list --token-file -', 1, /must contain only a token/],
+    ['quorate snapshot - | head -c -1 | RAFT_VOLUME_DIR=v quorate restore -', 1, /standard input/],
+  ];
+
+  it.each<Case>([
     ['quorate set a 1 >/dev/full', 5, /has succeeded: written by entry/],
     ['quorate list | head -c 1', 0, /^$/],
     ['quorate snapshot - | head -c 1', 1, /incomplete.*EPIPE/],
-    ['echo a b | quorate list --token-file -', 1, /must contain only a token/],
     ['echo 3f9c | quorate set a --token-file -', 2, /both the token and the data/],
     ['echo RAFT_PRIORITY=high | quorate node --config -', 1, /RAFT_PRIORITY='high'/],
-    ['quorate snapshot - | head -c -1 | RAFT_VOLUME_DIR=v quorate restore -', 1, /standard input/],
     ['quorate snapshot - | RAFT_VOLUME_DIR=v quorate restore -', 0, /restore -: done/],
     ['quorate set a <.', 1, /Standard input is a folder/],
+    ...(isDeep ? variants : []),
   ])('`%s` ends with code %i', async (line, code, errors) => {
     const shell = `set -o pipefail; quorate() { "$NODE" "$SCRIPT" "$@"; }; ${line}`;
     const env = { ...process.env, NODE: process.execPath, SCRIPT: script, QUORATE_URL: url };

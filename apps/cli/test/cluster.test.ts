@@ -37,20 +37,7 @@ function portFor(nodes: readonly HostedNode[], { hasBackup = true } = {}): Promi
 
 async function cutOffFollower(): Promise<HostedNode> {
   const node = cluster.nodes.find((each) => each !== leader)!;
-  for (const { id: peer } of cluster.nodes.filter((each) => each !== node)) {
-    const fault = {
-      peer,
-      direction: 'both',
-      effect: { type: 'cut' },
-      owner: 'test',
-      ttlMs: 60_000,
-    };
-    await node.fetch('/faults', {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(fault),
-    });
-  }
+  await node.cutOff(cluster.nodes);
   onTestFinished(async () => {
     await node.fetch('/faults', { method: 'DELETE' });
   });

@@ -18,17 +18,24 @@ import { parseTokenLines } from '@quorate/http';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { checkKeepsMember } from '../src/init/init-command.js';
 import { changedPlan, newPlan } from '../src/init/plan.js';
-import { allFiles, certificateOf, dir, init, pathOf, textOf, useFolder } from './init-folder.js';
+import {
+  allFiles,
+  certificateOf,
+  dir,
+  init,
+  pathOf,
+  textOf,
+  useFolder,
+  useMembers,
+} from './init-folder.js';
 import { quorateAt } from './quorate.js';
-
-beforeEach(useFolder);
 
 const listOf = (id: string) => /^RAFT_INITIAL_MEMBERS=(.*)/m.exec(textOf(`${id}/node.env`))![1];
 const edit = (name: string, from: string | RegExp, to: string) =>
   writeFileSync(pathOf(name), textOf(name).replace(from, to));
 
 describe('members and names', () => {
-  beforeEach(() => init('--members', 'n1=a,n2=b,n3=c'));
+  useMembers('n1=a,n2=b,n3=c');
 
   it('a replacement reaches each list, leaves nothing of the old node, and names the steps', async () => {
     appendFileSync(pathOf('n1/node.env'), 'LOG_LEVEL=debug\n');
@@ -66,24 +73,26 @@ describe('members and names', () => {
     expect(textOf('n1/node.env')).toContain('ALLOWED_HOSTS=db.example\n');
   });
 
-  it.each([
-    ['--retire n9', 'The nodes are n1, n2, n3'],
-    ['--retire n1,n2,n3', 'no node'],
-    ['--retire ,', 'names no node'],
-    ['--move n2=a', 'used twice'],
-    ['--move n2', 'is not like'],
-    ['--add n2=x', '--move'],
-    ['--add-names n2', 'act as that node'],
-    ['--names lb', '--add-names'],
-    [
-      '--replace-tokens app,writer',
-      'Word 2 of the list is not the name of a token. The names are admin, app, monitoring',
-    ],
-    ['--replace-authority 2', '--replace-authority 1 first'],
-  ])('refuses %s, and changes nothing', async (line, cause) => {
+  it('refuses a change that is wrong, and changes nothing', async () => {
     const before = allFiles();
-    const { code, errors } = await init(...line.split(' '));
-    expect([code, errors]).toEqual([2, expect.stringContaining(cause)]);
+    for (const [line, cause] of [
+      ['--retire n9', 'The nodes are n1, n2, n3'],
+      ['--retire n1,n2,n3', 'no node'],
+      ['--retire ,', 'names no node'],
+      ['--move n2=a', 'used twice'],
+      ['--move n2', 'is not like'],
+      ['--add n2=x', '--move'],
+      ['--add-names n2', 'act as that node'],
+      ['--names lb', '--add-names'],
+      [
+        '--replace-tokens app,writer',
+        'Word 2 of the list is not the name of a token. The names are admin, app, monitoring',
+      ],
+      ['--replace-authority 2', '--replace-authority 1 first'],
+    ] as const) {
+      const { code, errors } = await init(...line.split(' '));
+      expect([code, errors], line).toEqual([2, expect.stringContaining(cause)]);
+    }
     expect(allFiles()).toEqual(before);
   });
 
@@ -145,7 +154,7 @@ describe('members and names', () => {
 });
 
 describe('secrets', () => {
-  beforeEach(() => init('--members', 'n1=a'));
+  useMembers('n1=a');
 
   it("a node's folder has no token of its own, and follows tokens also after a move of the folder", async () => {
     renameSync(dir, `${dir}2`);
@@ -227,9 +236,9 @@ describe('a folder of plan 1', () => {
   const setAge = (name: string, seconds: number) =>
     utimesSync(pathOf(name), 0, Date.now() / 1000 - seconds);
 
+  useMembers('n1=a,n2=b');
   /** As version 0.2 left it after `--members n1=a --add n2=b`. */
-  beforeEach(async () => {
-    await init('--members', 'n1=a,n2=b');
+  beforeEach(() => {
     const node = { raftPort: 9000, httpPort: 8000 };
     const nodes = [
       { id: 'n1', host: 'a', ...node, initial: true },
@@ -287,6 +296,8 @@ describe('a folder of plan 1', () => {
 });
 
 describe('after an interruption', () => {
+  beforeEach(useFolder);
+
   /** A folder in the place of a temporary file makes the run fail there. */
   async function interrupt(file: string, ...args: string[]) {
     const obstacle = pathOf(file.replace(/[^/]+$/, '.$&.partial'));

@@ -1,16 +1,34 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { quorateAt } from './quorate.js';
 
 /** The folder of `quorate init` in the running test. */
 export let dir: string;
 
+const oddName = "it's a $cluster";
+
 /** For `beforeEach`. */
 export function useFolder(): void {
-  dir = join(temporaryFolder(onTestFinished), "it's a $cluster");
+  dir = join(temporaryFolder(onTestFinished), oddName);
+}
+
+/** Gives each test of a block the folder of `--members`. It is a copy, because certificates take long to make. */
+export function useMembers(members: string): void {
+  const [place, original] = [temporaryFolder(afterAll), temporaryFolder(afterAll)];
+  // The links and client.sh have the path of the folder, so each copy has that path, too.
+  const copy = { recursive: true, verbatimSymlinks: true };
+  beforeAll(async () => {
+    dir = join(place, oddName);
+    await init('--members', members);
+    cpSync(place, original, copy);
+  });
+  beforeEach(() => {
+    rmSync(place, { recursive: true });
+    cpSync(original, place, copy);
+  });
 }
 
 export const init = (...args: string[]) =>

@@ -1,6 +1,8 @@
 import { type Client, connect, QuorateError } from '@quorate/client';
 import { connectDirect } from '@quorate/client/internals';
+import { isCarried, LockList } from '@quorate/contract';
 import { beforeAll, onTestFinished } from 'vitest';
+import type { Nodes } from '../../../libs/client/dist/routing/nodes.js';
 import { ownNode } from '../../../libs/embed/src/client/direct-client.js';
 import { openCluster } from '../../../libs/embed/src/client/test/own-nodes.js';
 import type { RunningServices } from '../../../libs/embed/src/node/start-services.js';
@@ -19,7 +21,7 @@ function closing(client: Client): Client {
 }
 
 /**
- * The two kinds of client that must behave alike. Each has its own cluster. Call this at the top of a file.
+ * The kinds of client that must behave alike. The one in this process has its own cluster. Call this at the top of a file.
  * @param urls of the cluster for HTTP, once it has started
  */
 export function clientKinds(urls: () => string[]): [string, OpenClient][] {
@@ -46,9 +48,30 @@ export function clientKinds(urls: () => string[]): [string, OpenClient][] {
   };
 
   return [
-    ['a cluster', overHttp],
+    ['a cluster over HTTP', overHttp],
+    [
+      'a cluster on a channel',
+      (link) => closing(onChannels(connect(urls()), link)).withPrefix('channel/'),
+    ],
     ['a follower in this process', inProcess],
   ];
+}
+
+/** Lets each request wait until the channel to its node is open, and then pass the link. */
+export function onChannels(client: Client, link = intact): Client {
+  for (const node of (Reflect.get(client, 'nodes') as Nodes).given) {
+    const json = node.json.bind(node);
+    node.json = (request, schema, signal) => {
+      const { method = 'GET', path } = request;
+      return link(`${method} ${path}`, async () => {
+        while (isCarried(method, path) && !node.hasChannel) {
+          await json({ path: '/locks', query: { limit: 1 } }, LockList, signal);
+        }
+        return json(request, schema, signal);
+      });
+    };
+  }
+  return client;
 }
 
 /** What a link throws. */

@@ -9,6 +9,7 @@ import {
 } from '@quorate/client';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { until } from '../../../tools/test-kit/index.mjs';
+import { lost, onChannels } from './client-kinds.js';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { faults } from './leader-faults.js';
@@ -130,12 +131,14 @@ test('over 1,000 hand-overs through kills, pauses and partitions, no write of a 
       seen.refused++;
     }
   };
-  const contender = () => {
+  const contender = (_: unknown, i: number) => {
     let isCutOff = false;
-    const own = open({
-      fetch: (url, init) =>
-        isCutOff ? Promise.reject(new TypeError('cut off')) : fetch(url, init),
-    });
+    const link = <T>(_route: string, send: () => Promise<T>) =>
+      isCutOff ? Promise.reject(lost()) : send();
+    const own =
+      i % 2 === 0
+        ? onChannels(open({}), link)
+        : open({ fetch: (url, init) => link(url, () => fetch(url, init)) });
     /** Ignores the signal, and goes on only when the lease has expired. */
     const stall = async ({ token }: HeldLock) => {
       seen.stalls++;

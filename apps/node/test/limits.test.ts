@@ -2,14 +2,15 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { INestApplication } from '@nestjs/common';
 import { type Client, connect, type WatchEvent } from '@quorate/client';
-import type {
-  BatchAnswer,
-  KeyList,
-  LeaseGranted,
-  LeaseList,
-  Lock,
-  LockHolder,
-  LockList,
+import {
+  type BatchAnswer,
+  type KeyList,
+  type LeaseGranted,
+  type LeaseList,
+  type Lock,
+  type LockHolder,
+  type LockList,
+  isCarried,
 } from '@quorate/contract';
 import { Replicated } from '@quorate/raft';
 import type { Server } from 'socket.io';
@@ -25,6 +26,7 @@ import { HostedNode } from './hosted-node.js';
 import { failure, success } from './http-assertions.js';
 import { type Naming, requestTo, variantsOf } from './limited-requests.js';
 import { type Operation, operationsIn } from './operations.js';
+import { RawChannel } from './raw-channel.js';
 
 const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b`;
 const limitsOf = {
@@ -84,7 +86,12 @@ function writeTokens(changes: Partial<Record<User, string>> = {}): void {
   renameSync(join(dir, 'new'), join(dir, 'tokens'));
 }
 
-function send(user: User, request: string, body?: object | string): Promise<Response> {
+/** While a user has a channel here, only the requests that it declines go over HTTP. */
+const channels = new Map<User, RawChannel>();
+
+async function send(user: User, request: string, body?: object | string): Promise<Response> {
+  const { status, json } = (await channels.get(user)?.ask(request, body)) ?? {};
+  if (status !== undefined) return Response.json(json, { status });
   const [method = '', path = ''] = request.split(' ');
   const isJson = typeof body === 'object';
   return node.fetch(path, {
@@ -250,25 +257,42 @@ describe('every route', () => {
     expect(await foreignState()).toEqual(before);
   });
 
-  it('that checks the limits serves the token’s part, and neither shows nor changes anything foreign', async () => {
-    const before = await foreignState();
-    for (let round = 0; round < runs(1); round++) {
-      for (const operation of operations.filter((one) => one['x-limited'] === 'checked')) {
-        const route = `${operation.method} ${operation.route}`;
-        const lease = await leaseOf('a');
-        const fencingToken = await occupy('a', 'team-a/1', lease, 'own');
-        const statuses = await tryRoute('a', operation, lease, fencingToken);
-        expect(statuses, route).not.toContain(403);
-        expect(
-          statuses.some((status) => status !== 400),
-          route,
-        ).toBe(true);
-        if (round > 0) await tryRoute('viewer', operation, lease, fencingToken);
-        await success(node.fetch(`/leases/${lease}`, { method: 'DELETE' }));
+  it.each(['over HTTP', 'on a channel'])(
+    'that checks the limits serves the token’s part %s, and neither shows nor changes anything foreign',
+    async (way) => {
+      const before = await foreignState();
+      let checked = operations.filter((one) => one['x-limited'] === 'checked');
+      if (way === 'on a channel') {
+        checked = checked.filter(({ method, route }) =>
+          isCarried(method, route.replace('{id}', '1')),
+        );
+        expect(checked).toHaveLength(11);
+        for (const user of ['a', 'viewer'] as const) {
+          channels.set(
+            user,
+            await RawChannel.open(node.url, { authorization: `Bearer ${tokenOf(user)}` }),
+          );
+        }
+        onTestFinished(() => channels.clear());
       }
-      expect(await foreignState()).toEqual(before);
-    }
-  });
+      for (let round = 0; round < runs(1); round++) {
+        for (const operation of checked) {
+          const route = `${operation.method} ${operation.route}`;
+          const lease = await leaseOf('a');
+          const fencingToken = await occupy('a', 'team-a/1', lease, 'own');
+          const statuses = await tryRoute('a', operation, lease, fencingToken);
+          expect(statuses, route).not.toContain(403);
+          expect(
+            statuses.some((status) => status !== 400),
+            route,
+          ).toBe(true);
+          if (round > 0) await tryRoute('viewer', operation, lease, fencingToken);
+          await success(node.fetch(`/leases/${lease}`, { method: 'DELETE' }));
+        }
+        expect(await foreignState()).toEqual(before);
+      }
+    },
+  );
 });
 
 it('a refusal names the prefixes that the token may use, as GET /access does', async () => {

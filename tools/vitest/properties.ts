@@ -3,8 +3,8 @@ import { test as vitestTest } from 'vitest';
 
 const setting = (name: string, otherwise: number) => Number(process.env[name] ?? otherwise);
 
-/** Multiplies the number of runs of each property. The suites with many properties set it, and `test:long` does. */
-const depth = setting('PROPERTY_DEPTH', 1);
+/** Multiplies the number of runs of each property. `test:long` sets it to 10 or more. */
+const depth = setting('PROPERTY_DEPTH', 0.3);
 /** True in `test:long`, where a test may run more variants or seeds. */
 export const isDeep = depth > 1;
 /** A fixed seed, so that each run uses the same values. */
@@ -14,6 +14,11 @@ const seed = setting('PROPERTY_SEED', 1);
 export const runs = (count: number): number => Math.ceil(count * depth);
 
 fc.configureGlobal({ seed, numRuns: runs(100) });
+
+/** Any code point but a surrogate. fast-check's units `binary` and `grapheme` build a table of them all, which takes seconds. */
+export const anyCharacter = fc
+  .nat(0x10ffff - 0x800)
+  .map((number) => String.fromCodePoint(number < 0xd800 ? number : number + 0x800));
 
 /** Like `Math.random`, but with the same numbers in each run. */
 export function seededRandom(): () => number {

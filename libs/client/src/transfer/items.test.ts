@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { describe, expect } from 'vitest';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
+import { anyCharacter, fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { decodeValue } from '../keys/values.js';
 import { BadLine } from './bad-line.js';
 import { checkImport, decodeText } from './import-keys.js';
@@ -133,7 +133,7 @@ test.each([
   expect(() => checkImport(bytes)).toThrow(advice);
 });
 
-test.prop([fc.string({ unit: 'binary', minLength: 1 }), fc.string({ unit: 'binary' })])(
+test.prop([fc.string({ unit: anyCharacter, minLength: 1 }), fc.string({ unit: anyCharacter })])(
   'reads any text as it was exported',
   (key, value) => {
     expect(read(jsonOf({ key, value }))).toEqual([{ key, value: decodeValue(value) }]);

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
+import { anyCharacter, fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { readTextFile } from '../text-file.js';
 import { digestOf, digestOfAll, parseTokens, type Token } from './parse-tokens.js';
 
@@ -220,10 +220,7 @@ describe('a line with limits', () => {
 
   const anyPrefix = fc
     .string({
-      unit: fc.oneof(
-        fc.constantFrom(...' #",\\*:\n\u2028'.split('')),
-        fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }),
-      ),
+      unit: fc.oneof(fc.constantFrom(...' #",\\*:\n\u2028'.split('')), anyCharacter),
       minLength: 1,
     })
     .filter((prefix) => !/\*$|\uFFFD/.test(prefix));

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
+import { anyCharacter, fc, test } from '../../../../tools/vitest/properties.js';
 import { KvCommandError } from './command-bytes.js';
 import {
   decodeCommand,
@@ -11,7 +11,7 @@ import {
 import { TimedStore } from './test/timed-store.js';
 
 // Only text that UTF-8 can encode: a request cannot contain anything else.
-const key = fc.string({ unit: 'binary' });
+const key = fc.string({ unit: anyCharacter });
 const value = fc.uint8Array();
 
 const index = fc.integer({ min: 1, max: 2 ** 48 - 1 });

@@ -1,9 +1,9 @@
 import { type StoreChange, toStored } from '@quorate/kv';
-import { fc, test } from '../../../../tools/vitest/properties.js';
+import { anyCharacter, fc, test } from '../../../../tools/vitest/properties.js';
 import { expect } from 'vitest';
 import { History } from './history.js';
 
-const key = fc.string({ unit: 'grapheme' });
+const key = fc.string({ unit: anyCharacter });
 const value = fc.oneof(
   fc.string(),
   fc.uint8Array().map(toStored),

@@ -1,6 +1,6 @@
 import { compareKeys, type KeyTree } from '@quorate/contract';
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../../tools/vitest/properties.js';
+import { anyCharacter, fc, test } from '../../../../../tools/vitest/properties.js';
 import { storeWith, withVisitCount } from '../test/machine.js';
 import { endOfPrefix, listTree } from './list-tree.js';
 
@@ -69,7 +69,7 @@ it('a listing visits only one key of each group', () => {
   expect(visits()).toBe(10);
 });
 
-const keys = fc.string({ unit: 'binary' });
+const keys = fc.string({ unit: anyCharacter });
 const prefix = fc.oneof(
   keys,
   fc.constantFrom('a/', 'a\uD7FF', '\u{10FFFF}', 'b\u{10FFFF}\u{10FFFF}'),

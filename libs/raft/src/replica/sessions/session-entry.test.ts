@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../../tools/vitest/properties.js';
+import { anyCharacter, fc, test } from '../../../../../tools/vitest/properties.js';
 import {
   decodeSessionEntry,
   encodeSessionEntry,
@@ -10,7 +10,7 @@ import { maxTtlMs } from './session-rules.js';
 
 const number = fc.integer({ min: 1, max: 2 ** 47 });
 const data = fc.uint8Array({ maxLength: 100 }).map((bytes) => Buffer.from(bytes));
-const key = fc.string({ minLength: 1, maxLength: 80, unit: 'grapheme' }).filter(isKey);
+const key = fc.string({ minLength: 1, maxLength: 80, unit: anyCharacter }).filter(isKey);
 
 const entry: fc.Arbitrary<SessionEntry> = fc.oneof(
   fc.record({

@@ -36,14 +36,6 @@ describe('a cluster keeps all rules during faults and after them', () => {
   });
 });
 
-test('the same seed leads to exactly the same run', async () => {
-  const options = { seed: 11, nodes: 5, durationMs: 5000, storyLines: 100_000 };
-  const once = await simulate(options);
-  const again = await simulate(options);
-  expect(again).toEqual(once);
-  expect(once.story.length).toBeGreaterThan(1000);
-});
-
 test('different seeds lead to different runs', async () => {
   const [one, other] = [
     await simulate({ seed: 12, durationMs: 1000 }),
@@ -80,7 +72,7 @@ test('a violation is reported with its seed, its rule and the latest events, one
   expect(text).toMatch(/commit index above 30$/);
 });
 
-test('a run is the same whether it is watched or not', async () => {
+test('the same seed leads to exactly the same run, whether it is watched or not', async () => {
   const options = { seed: 11, nodes: 5, durationMs: 5000, storyLines: 100_000 };
   let received = 0;
   const tap: Tap = {
@@ -96,5 +88,6 @@ test('a run is the same whether it is watched or not', async () => {
   };
   const watched = await simulate({ ...options, spectator });
   expect(received).toBeGreaterThan(100);
+  expect(watched.story.length).toBeGreaterThan(1000);
   expect(watched).toEqual(await simulate(options));
 });

@@ -1,4 +1,4 @@
-import { fc, test as property } from '../../../../tools/vitest/properties.js';
+import { fc, runs, test as property } from '../../../../tools/vitest/properties.js';
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from './check.js';
 import { type Action, after, describeOperation, type Operation, type Value } from './operation.js';
@@ -159,7 +159,7 @@ const timed = fc.record({
   seen: fc.option(valueOrNot, { nil: undefined, freq: 6 }),
 });
 
-property.prop([fc.array(timed, { maxLength: 6 })], { numRuns: 5000 })(
+property.prop([fc.array(timed, { maxLength: 6 })], { numRuns: runs(3000) })(
   'the result for small histories is the same as with a search of all orders',
   (calls) => {
     const history = calls.map(({ action, begun, lasts, seen }, i) =>

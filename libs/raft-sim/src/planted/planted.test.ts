@@ -11,9 +11,18 @@ const recordCommand = 'npm run sim -- --planted --record';
  */
 let searches = 20;
 
+/** Another fault breaks the same rule in a much shorter run. */
+const slowToFind = [
+  'never-sends-again',
+  'reads-without-proof',
+  'reads-before-its-own-entry',
+  'takes-the-state-later-than-its-index',
+];
+const candidates = allPlanted.filter(({ name }) => !slowToFind.includes(name));
+
 /** One fault for each rule shows that the simulator checks that rule. */
-const firstOfEachRule = allPlanted.filter(
-  (planted) => planted === allPlanted.find(({ breaks }) => breaks[0] === planted.breaks[0]),
+const firstOfEachRule = candidates.filter(
+  (planted) => planted === candidates.find(({ breaks }) => breaks[0] === planted.breaks[0]),
 );
 
 describe('the simulator finds the planted fault', () => {

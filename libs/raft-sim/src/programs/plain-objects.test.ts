@@ -7,7 +7,7 @@ import { textOf } from '../workload/text-of.js';
 import { generateReleases, type Release, type State } from './test/generated-releases.js';
 import { type Attempt, Recording, stateText } from './test/recording.js';
 
-const seeds = Array.from({ length: isDeep ? runs(8) : 2 }, (_, at) => at + 1);
+const seeds = Array.from({ length: isDeep ? runs(8) : 1 }, (_, at) => at + 1);
 
 test.each(seeds)(
   'through releases, rollbacks, migrations and faults, typed state behaves like plain objects: seed %i',

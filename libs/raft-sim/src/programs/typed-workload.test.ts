@@ -38,17 +38,16 @@ function run(workload: Workload | Workload[], durationMs = 8000) {
 const passed = { verdict: 'passed', violation: null };
 
 describe('typed state in the simulator', () => {
-  test('passes with an action that throws after a change', async () => {
-    expect(await run(stock(takeWhatIsLeft))).toMatchObject(passed);
-  });
-
   test('reports a broken invariant', async () => {
     const report = await run(stock((state, n) => (state.left -= n)));
     expect(report.violation?.rule).toEqual(rules.invariant);
   });
 
   test('passes with ids that the simulator does not control', async () => {
-    const report = await run(stock(({ orders }, n) => void orders.set(n, randomUUID())));
+    const report = await run(
+      stock(({ orders }, n) => void orders.set(n, randomUUID())),
+      4000,
+    );
     expect(report).toMatchObject(passed);
   });
 

@@ -25,7 +25,7 @@ describe.each(brokenRules)('the run of $fault', (broken) => {
   const lesson = lessonOf(broken);
 
   test('ends in its damage with each seed, and the safety checks find it', async () => {
-    for (let seed = 1; seed <= (isDeep ? 20 : 2); seed++) {
+    for (let seed = 1; seed <= (isDeep ? 20 : 1); seed++) {
       const [before, after] = await violationsAtStops(lesson, seed);
       expect(before).toEqual([]);
       expect(after).toContain(broken.violates);

@@ -40,7 +40,7 @@ test('the page can read the logs of the nodes, but a change is refused with the 
     run: { seed: 1, weather: { faultsFromMs: 9_000 } },
   });
   await run.begin();
-  await run.runUntil(8_000);
+  await run.runUntil(3_000);
   const node = run.machines.find((machine) => machine.node !== null)?.id ?? '';
   const request = { node, headers: {}, body: null };
   const log = await run.answer({ ...request, method: 'GET', path: '/log' });

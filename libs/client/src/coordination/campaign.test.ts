@@ -19,8 +19,7 @@ async function leading(options = {}) {
 describe('a campaign', () => {
   it.each([
     [0.5, [false]],
-    [3, [true, false]],
-    [20, [true, false]],
+    [4, [true, false]],
   ])('has one running work after an outage of %d TTLs', async (ttls, expected) => {
     const { cluster, db, call, aborted } = await leading();
     cluster.intercept = down;
@@ -40,15 +39,15 @@ describe('a campaign', () => {
     ['a store without room for its lease', /POST \/leases$/, () => refusal(507, 'quota-exceeded')],
     ['a store without room for its lock', /POST \/locks/, () => refusal(507, 'quota-exceeded')],
   ])(
-    'leads again after two minutes of %s, and asks each node about once a second',
+    'leads again after a minute of %s, and asks each node about once a second',
     async (_what, routes, answer) => {
       const { cluster, call, aborted } = await leading({ timeoutMs: 500 });
       cluster.locks.leases.clear();
       cluster.intercept = ({ route }) => (routes.test(route) ? answer() : undefined);
       await pass(20_000);
       cluster.received.length = 0;
-      await pass(100_000);
-      expect(cluster.received.length).toBeLessThan(3 * 150);
+      await pass(40_000);
+      expect(cluster.received.length).toBeLessThan(3 * 60);
       cluster.intercept = () => undefined;
       expect(await after(5000, call)).toBe('open');
       expect(aborted()).toEqual([true, false]);

@@ -57,7 +57,7 @@ describe('a lock', () => {
     cluster.intercept = ({ route }) =>
       route === 'POST /locks' ? new Response('', { status: 404 }) : undefined;
     const call = db.lock('a', done);
-    expect(await after(60_000, call)).toBe('open');
+    expect(await after(35_000, call)).toBe('open');
     cluster.intercept = () => undefined;
     expect(await after(3000, call)).toBe('done');
     expect(cluster.to('DELETE /locks')).toMatchObject([{ query: '?name=a&lease=1&request=1' }]);

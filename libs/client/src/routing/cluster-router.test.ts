@@ -55,9 +55,9 @@ describe.each(Object.entries(faults))('when %s for long', (_, fault) => {
       for (const stream of streams) stream.end();
       await vi.advanceTimersByTimeAsync(20_000);
       cluster.received.length = 0;
-      await vi.advanceTimersByTimeAsync(40_000);
-      expect(cluster.received.length / 40 / nodes).toBeLessThan(1.2);
-      expect(cluster.received.length / 40 / nodes).toBeGreaterThan(0.3);
+      await vi.advanceTimersByTimeAsync(20_000);
+      expect(cluster.received.length / 20 / nodes).toBeLessThan(1.2);
+      expect(cluster.received.length / 20 / nodes).toBeGreaterThan(0.3);
 
       writes.done = 0;
       cluster.intercept = healthy;

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
+import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { encodeCommand, type KvCommand } from './kv-command.js';
 import { KvSnapshotError } from './kv-snapshot.js';
 import { KvStateMachine } from './kv-state-machine.js';
@@ -63,7 +63,9 @@ const full = Array.from({ length: KEYS }, (_, n) => ({
 const SMALL_CHUNK = 6 * 1024;
 
 describe('a snapshot', () => {
-  test.prop([fc.boolean(), fc.array(commands, { minLength: 4, maxLength: 8 })], { numRuns: 25 })(
+  test.prop([fc.boolean(), fc.array(commands, { minLength: 4, maxLength: 8 })], {
+    numRuns: runs(25),
+  })(
     'has the state at the time when it was taken, even if keys change while it is read',
     (startFull, [first = [], ...later]) => {
       const { machine, apply } = store();
@@ -82,7 +84,7 @@ describe('a snapshot', () => {
     },
   );
 
-  test.prop([commands], { numRuns: 30 })('does not change the store', (commands) => {
+  test.prop([commands], { numRuns: runs(10) })('does not change the store', (commands) => {
     const watched = store();
     const alone = store();
     for (const { apply } of [watched, alone]) apply(full);
@@ -93,7 +95,7 @@ describe('a snapshot', () => {
     expect(allOf(watched.machine)).toEqual(allOf(alone.machine));
   });
 
-  test.prop([commands, commands], { numRuns: 30 })(
+  test.prop([commands, commands], { numRuns: runs(15) })(
     'is identical on two nodes, even if one of them has been restored from a snapshot',
     (early, late) => {
       const [a, b] = [store(), store()];

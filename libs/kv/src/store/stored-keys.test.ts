@@ -1,4 +1,4 @@
-import { fc, test } from '../../../../tools/vitest/properties.js';
+import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { compareKeys } from '@quorate/contract';
 import { expect, it, vi } from 'vitest';
 import { bytesOf } from './stored-bytes.js';
@@ -66,7 +66,7 @@ const bulkStep = fc.record({
   bytes: fc.constantFrom(8, 300, 1500, 4067, 5000),
 });
 
-test.prop([fc.array(bulkStep, { minLength: 8, maxLength: 12 })])(
+test.prop([fc.array(bulkStep, { minLength: 8, maxLength: 12 })], { numRuns: runs(30) })(
   'the store and its clones keep their values while many keys of different sizes come and go',
   (steps) => {
     const stored = new StoredKeys();

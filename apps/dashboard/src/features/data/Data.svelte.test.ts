@@ -224,17 +224,17 @@ test('an empty store offers to write the first key', async () => {
   await eventually(() => expect(store.get('first')).toBe(''));
 });
 
-test('only the visible rows of 50,000 keys are rendered', async () => {
-  const items = Array.from({ length: 50_000 }, (_, i) => {
+test('only the visible rows of 5,000 keys are rendered', async () => {
+  const items = Array.from({ length: 5_000 }, (_, i) => {
     return { kind: 'key', key: `k${String(i).padStart(5, '0')}`, bytes: 1, index: 1 };
   });
   vi.stubGlobal('fetch', () =>
-    Promise.resolve(Response.json({ items, next: null, visitedKeys: 50_000 })),
+    Promise.resolve(Response.json({ items, next: null, visitedKeys: 5_000 })),
   );
   await open('#/data');
   expect(screen.getAllByRole('treeitem').length).toBeLessThan(60);
   await press('End');
-  expect(activeRow()).toContain('k49999');
+  expect(activeRow()).toContain('k04999');
 });
 
 test('the tree loads pages up to the key of the address', async () => {

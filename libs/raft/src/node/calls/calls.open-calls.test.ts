@@ -10,7 +10,7 @@ const settle = { resolve: () => undefined, reject: () => undefined };
 
 /** A call that keeps about 10 kB alive, like the call of a web request. */
 function heavyCall(): Read {
-  const held = Array.from({ length: 1250 }, (_, at) => at + 0.5);
+  const held = Array<number>(1250).fill(0.5);
   return new Read(() => held, needs, terms, settle);
 }
 

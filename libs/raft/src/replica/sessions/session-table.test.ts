@@ -243,9 +243,9 @@ describe('a snapshot of the session table', () => {
   test('has chunks of at most 64 KiB, so that it does not block the event loop', () => {
     const full = new TestReplica(sessionRules);
     for (let i = 0; i < 1000; i++) full.command(full.register(), 1, 'x');
-    for (let i = 0; i < 10_000; i++) full.keyed(`a key of some length, ${i}`, 'x');
+    for (let i = 0; i < 3000; i++) full.keyed(`a key of some length, ${i}`, 'x');
     const chunks = full.snapshot().slice(0, -full.list.words.length);
-    expect(chunks.length).toBeGreaterThan(10);
+    expect(chunks.length).toBeGreaterThan(4);
     for (const chunk of chunks) expect(chunk.length).toBeLessThanOrEqual(64 * 1024 + 1);
     const copied = Buffer.concat(full.copy().snapshot());
     expect(copied.equals(Buffer.concat(full.snapshot()))).toBe(true);

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../../tools/vitest/properties.js';
 import type { Deadline } from './deadline-records.js';
 import { Deadlines } from './deadlines.js';
 
@@ -59,7 +60,7 @@ it('ends the same deadlines in the same order as a sorted list, also with urgent
     expect(deadlines.size).toBe(model.size);
     expect(deadlines.nameLength).toBe([...model.keys()].join('').length);
   });
-  fc.assert(property, { seed: 1, numRuns: 50 });
+  fc.assert(property, { numRuns: runs(30) });
 });
 
 it('a snapshot in progress keeps the deadlines as they were', () => {

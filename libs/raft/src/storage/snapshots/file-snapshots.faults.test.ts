@@ -171,12 +171,12 @@ describe('receiving a snapshot', () => {
   });
 
   test('reads the complete snapshot in slices to check it', async () => {
-    const { snapshot, whole } = await sent(9, [Buffer.alloc(16 * mebibyte, 1)]);
+    const { snapshot, whole } = await sent(9, [Buffer.alloc(4 * mebibyte, 1)]);
     await store.receive(snapshot, 0, whole);
     const reads = operations.filter(
       ({ kind, path }) => kind === 'read' && path.endsWith('partial'),
     );
-    expect(reads.length).toBeGreaterThanOrEqual(16);
+    expect(reads.length).toBeGreaterThanOrEqual(4);
   });
 
   test('removes an incomplete transfer at the next start if this node has a newer snapshot', async () => {

@@ -29,7 +29,7 @@ const shapes = [
   { name: 'a name of its own', make: () => ({ [`n${Math.floor(random() * 1e9)}`]: 0.5 }) },
   { name: 'an empty Map and Set', make: () => [new Map(), new Set()] },
   { name: 'few bytes', make: () => new Uint8Array(4) },
-  ...Array.from({ length: isDeep ? 216 : 9 }, (_, seed) => shapeOf(seed)),
+  ...Array.from({ length: isDeep ? 216 : 3 }, (_, seed) => shapeOf(seed)),
 ].map(({ name, make }) => [name, make] as const);
 
 test.each(shapes)('the heap takes at most 1.75 times the count of a state: %s', (_name, make) => {

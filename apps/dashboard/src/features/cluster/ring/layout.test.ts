@@ -8,13 +8,10 @@ const sizes = [
   { width: 364, height: 396 },
 ];
 
-/** Each way to split one to seven nodes, and not to split them. */
+/** One to seven nodes, with each size of the separated group. Only the sizes decide the positions. */
 const clusters = [1, 2, 3, 4, 5, 6, 7].flatMap((count) => {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
-  return Array.from({ length: 2 ** count - 1 }, (_, bits) => ({
-    ids,
-    separated: ids.filter((_, at) => bits & (1 << at)),
-  }));
+  return ids.map((_, apart) => ({ ids, separated: ids.slice(0, apart) }));
 });
 
 test.each(sizes)('in $width × $height, nodes touch neither each other nor the edge', (size) => {

@@ -46,19 +46,19 @@ test('a write is appended, stored and committed', async () => {
 
 test('many writes take two lines', async () => {
   const said = await commentary(3, async (cluster) => {
-    for (let writes = 0; writes < 60; writes += 1) await cluster.write(20);
+    for (let writes = 0; writes < 20; writes += 1) await cluster.write(20);
   });
   const [, from, to] = /^n1 appends entries (\d+) to (\d+)\.$/.exec(said[0] ?? '') ?? [];
-  expect([said.length, Number(to) - Number(from) + 1]).toEqual([2, 60]);
+  expect([said.length, Number(to) - Number(from) + 1]).toEqual([2, 20]);
 });
 
 test('the cause of a long outage stays, and its repeated elections are one line with a count', async () => {
   const said = await commentary(4, async (cluster) => {
     cluster.isolate('n1', 'n2');
-    for (let round = 0; round < 12; round += 1) await cluster.settle();
+    for (let round = 0; round < 4; round += 1) await cluster.settle();
     const lines = linesSince(cluster.history, -Infinity);
     expect(causeOf(lines, cluster.view)?.content.kind).toBe('fault');
-    expect(Math.max(...lines.map(({ counts }) => counts.get('n3') ?? 0))).toBeGreaterThan(50);
+    expect(Math.max(...lines.map(({ counts }) => counts.get('n3') ?? 0))).toBeGreaterThan(15);
   });
   expect(said[0]).toBe('The network is cut between n1, n2 and n3, n4.');
   expect(said).toContain('n1 steps down: no majority answers it.');

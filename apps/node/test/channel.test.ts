@@ -5,7 +5,8 @@ import { connect as connectTcp, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { type Client, connect, type ConnectOptions } from '@quorate/client';
 import { type LeaseGranted, maxChannelRequestBytes } from '@quorate/contract';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Call } from '../../../libs/client/dist/routing/call.js';
 import { listenOnFreePort, temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -147,14 +148,46 @@ describe('a client', () => {
     expect(await db.get('once')).toBe('1');
   });
 
-  it('leaves a channel on which a call got no answer in time', async () => {
+  it('uses HTTP after a call on its channel got no answer in time', async () => {
     const { db, proxy } = await withChannel();
     proxy.onChannel = 'is silent';
     await expect(db.set('silent', '', { timeoutMs: 50 })).rejects.toMatchObject({
       outcome: 'unknown',
     });
-    await until('the channel is closed', () => proxy.channels[0]?.destroyed);
+    const { messages } = proxy;
     expect(await db.get('silent')).toBeNull();
+    expect(proxy.messages).toBeLessThanOrEqual(messages + 1);
+  });
+
+  it('closes a silent channel while the node answers over HTTP, and repeats its calls', async () => {
+    const { db, proxy } = await withChannel();
+    proxy.onChannel = 'is silent';
+    const failed = vi.spyOn(Call.prototype, 'attemptFailed');
+    onTestFinished(() => failed.mockRestore());
+    expect(await db.increment('after silence')).toBe(1);
+    expect(String(failed.mock.calls[0])).toContain('its channel is silent');
+  });
+
+  it('keeps its channel when a wait for a lock is aborted', async () => {
+    const { db, proxy } = await withChannel();
+    await db.lock('aborted', async () => {
+      const control = new AbortController();
+      const options = { lease: await db.lease(), signal: control.signal };
+      const waiting = db.lock('aborted', () => undefined, options).catch(() => undefined);
+      await until('the request waits', async () => (await db.holder('aborted'))?.waiters === 1);
+      const { messages } = proxy;
+      control.abort();
+      await waiting;
+      await until(
+        'the release and a ping are sent',
+        () => proxy.messages + proxy.requests.length > messages + 1,
+      );
+    });
+    await until('calls use the channel', async () => {
+      await db.get('a');
+      return proxy.requests.splice(0).length === 0;
+    });
+    expect(proxy.channels).toHaveLength(1);
   });
 
   it.each(['refuses', 'is silent'] as const)(

@@ -6,6 +6,8 @@ import type { Nodes } from '../../../libs/client/dist/routing/nodes.js';
 import { ownNode } from '../../../libs/embed/src/client/direct-client.js';
 import { openCluster } from '../../../libs/embed/src/client/test/own-nodes.js';
 import type { RunningServices } from '../../../libs/embed/src/node/start-services.js';
+import { Cluster } from './cluster.js';
+import { HostedNode } from './hosted-node.js';
 
 /** Stands between a client and its nodes. To lose a request or its answer, it throws. */
 type Link = <T>(route: string, send: () => Promise<T>) => Promise<T>;
@@ -21,7 +23,7 @@ function closing(client: Client): Client {
 }
 
 /**
- * The kinds of client that must behave alike. The one in this process has its own cluster. Call this at the top of a file.
+ * The kinds of client that must behave alike. Each has its own cluster. Call this at the top of a file.
  * @param urls of the cluster for HTTP, once it has started
  */
 export function clientKinds(urls: () => string[]): [string, OpenClient][] {
@@ -29,6 +31,13 @@ export function clientKinds(urls: () => string[]): [string, OpenClient][] {
   beforeAll(async () => {
     const cluster = await openCluster();
     ({ follower } = await cluster.roles());
+    return () => cluster[Symbol.asyncDispose]();
+  });
+
+  let urlsOfChannels: string[];
+  beforeAll(async () => {
+    const cluster = await Cluster.start(HostedNode, 3);
+    urlsOfChannels = cluster.nodes.map(({ url }) => url);
     return () => cluster[Symbol.asyncDispose]();
   });
 
@@ -49,10 +58,7 @@ export function clientKinds(urls: () => string[]): [string, OpenClient][] {
 
   return [
     ['a cluster over HTTP', overHttp],
-    [
-      'a cluster on a channel',
-      (link) => closing(onChannels(connect(urls()), link)).withPrefix('channel/'),
-    ],
+    ['a cluster on a channel', (link) => closing(onChannels(connect(urlsOfChannels), link))],
     ['a follower in this process', inProcess],
   ];
 }

@@ -5,21 +5,19 @@ import {
   maxChannelRequestBytes,
 } from '@quorate/contract';
 import { onAbort } from '../routing/on-abort.js';
+import { type Dispatcher, plainDispatcher } from './dispatcher.js';
 import type { Tokens } from './tokens.js';
-import {
-  type Dispatcher,
-  frameOf,
-  MessageReader,
-  opcodes,
-  type Socket,
-  upgrade,
-} from './web-socket.js';
+import { frameOf, MessageReader, opcodes, type Socket, upgrade } from './web-socket.js';
 
 /** A program that makes only a call or two would gain nothing from a channel. */
 const answersBeforeOpening = 4;
 const openingMs = 2000;
-/** The pause after a failed opening, for example at an older node or behind a proxy without WebSockets. */
+/** The pause after an opening that has led to no usable channel, for example at an older node or behind a proxy without WebSockets. */
 const retryMs = 30_000;
+/** A channel that is silent for this time, while its node answers over HTTP, is lost. */
+const silentMs = 1000;
+/** A node declines this request at once. */
+const ping = JSON.stringify({ id: 0, method: 'GET', path: '/', query: '' });
 /** Below the 60 s after which a node or nginx closes a silent connection. */
 const idleMs = 30_000;
 
@@ -40,15 +38,21 @@ export class Channels {
     if (present === null) return null;
     const { channel, dispatcher, token } = present;
     const isSame = token === this.tokens.current && dispatcher === plainDispatcher();
-    if (isSame && !channel.isEnding) return channel;
-    this.end();
-    return null;
+    if (!isSame || channel.isEnding) this.end();
+    if (!channel.isUsable) return null;
+    this.#nextOpeningAt = -Infinity;
+    return channel;
+  }
+
+  /** Call this when the node has reported its status over HTTP. */
+  probed(): void {
+    this.#present?.channel.checkSilence();
   }
 
   /** Call this when `fetch` has brought an answer that a channel could have brought. */
   answeredByFetch(): void {
     if (this.#present !== null || ++this.#answers < answersBeforeOpening) return;
-    if (performance.now() >= this.#nextOpeningAt) void this.#connect();
+    if (performance.now() >= this.#nextOpeningAt) this.#connect().catch(() => undefined);
   }
 
   /** Requests that are under way still get their answers. Later ones use `fetch`, until a new channel is open. */
@@ -61,17 +65,10 @@ export class Channels {
   async #connect(): Promise<void> {
     const [dispatcher, token] = [plainDispatcher(), this.tokens.current];
     if (dispatcher === null || token === null) return;
-    this.#nextOpeningAt = Infinity;
-    try {
-      const signal = AbortSignal.timeout(openingMs);
-      const channel = new Channel(await upgrade(dispatcher, this.url + channelPath, token, signal));
-      // A node declines this. A proxy may accept the upgrade, and then pass nothing on.
-      await channel.send({ method: 'GET', path: '/', query: '' }, signal);
-      this.#present = { channel, dispatcher, token };
-      this.#nextOpeningAt = -Infinity;
-    } catch {
-      this.#nextOpeningAt = performance.now() + retryMs;
-    }
+    this.#nextOpeningAt = performance.now() + retryMs;
+    const signal = AbortSignal.timeout(openingMs);
+    const socket = await upgrade(dispatcher, this.url + channelPath, token, signal);
+    this.#present = { channel: new Channel(socket), dispatcher, token };
   }
 }
 
@@ -81,10 +78,16 @@ export class Channel {
   isEnding = false;
   readonly #waiting = new Map<number, (answer: ChannelAnswer | Error) => void>();
   #lastId = 0;
+  /** When a ping was sent; null if anything has arrived since. */
+  #pingedAt: number | null = null;
+  /** Whether anything has arrived since the last check. */
+  #hasReceived = false;
 
   constructor(private readonly socket: Socket) {
     const reader = new MessageReader((opcode, content) => this.#receive(opcode, content));
     socket.on('data', (piece) => {
+      this.#pingedAt = null;
+      this.#hasReceived = true;
       try {
         reader.add(piece);
       } catch {
@@ -97,6 +100,20 @@ export class Channel {
     socket.on('timeout', () => this.end());
     socket.setTimeout(idleMs);
     socket.unref();
+    // A proxy may accept the upgrade, and then pass nothing on.
+    this.#ping();
+  }
+
+  get isUsable(): boolean {
+    return !this.isEnding && this.#pingedAt === null;
+  }
+
+  /** A firewall may forget one connection, while others still work. */
+  checkSilence(): void {
+    if (!this.#hasReceived) this.#ping();
+    this.#hasReceived = false;
+    if (performance.now() - (this.#pingedAt ?? Infinity) < silentMs) return;
+    this.#fail(new Error('its channel is silent'));
   }
 
   /** Resolves without a status if the request has to go over HTTP. After a rejection, it may have been applied. */
@@ -105,9 +122,9 @@ export class Channel {
     const content = Buffer.from(JSON.stringify({ id, ...request }));
     if (content.length >= maxChannelRequestBytes || signal.aborted) return Promise.resolve({ id });
     return new Promise((resolve, reject) => {
-      // The connection may have become silent, so the next attempt must not use it.
+      // The connection may have become silent, so the next attempt must not rely on it.
       const stopListening = onAbort(signal, () => {
-        this.end();
+        this.#ping();
         this.#settle(id, new Error(String(signal.reason)));
       });
       this.#waiting.set(id, (answer) => {
@@ -124,6 +141,12 @@ export class Channel {
   end(): void {
     this.isEnding = true;
     if (this.#waiting.size === 0) this.socket.destroy();
+  }
+
+  #ping(): void {
+    if (!this.isUsable) return;
+    this.#pingedAt = performance.now();
+    this.socket.write(frameOf(opcodes.text, Buffer.from(ping)));
   }
 
   #receive(opcode: number, content: Buffer): void {
@@ -145,29 +168,4 @@ export class Channel {
     this.end();
     for (const id of this.#waiting.keys()) this.#settle(id, error);
   }
-}
-
-/** Node.js sets them when it loads `fetch`, and `setGlobalDispatcher` replaces them. */
-const dispatcherOne = Symbol.for('undici.globalDispatcher.1');
-const dispatcherTwo = Symbol.for('undici.globalDispatcher.2');
-const globals: typeof globalThis & { [dispatcherOne]?: Dispatcher; [dispatcherTwo]?: object } =
-  globalThis;
-let lastSeen: { readonly fetch: unknown; readonly isOfNode: boolean } | undefined;
-
-/**
- * The dispatcher of `fetch`, if it does nothing but connect. null if something wants to see each request: another
- * runtime, a mock, a tracer, a proxy or an interceptor.
- */
-function plainDispatcher(): Dispatcher | null {
-  if (lastSeen?.fetch !== fetch) {
-    lastSeen = { fetch, isOfNode: Function.prototype.toString.call(fetch).includes('deps/undici') };
-  }
-  const dispatcher = globals[dispatcherOne];
-  if (!lastSeen.isOfNode || dispatcher === undefined) return null;
-  // A newer undici offers version 1 through a wrapper.
-  const isWrapper = dispatcher.constructor.name === 'Dispatcher1Wrapper';
-  const agent = (isWrapper ? globals[dispatcherTwo] : null) ?? dispatcher;
-  const { name, prototype } = agent.constructor as { name: string; prototype: object };
-  const isPlain = Reflect.get(agent, 'dispatch') === Reflect.get(prototype, 'dispatch');
-  return name === 'Agent' && isPlain ? dispatcher : null;
 }

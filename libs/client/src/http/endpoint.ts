@@ -1,6 +1,7 @@
 import { acceptWithId, BatchFailure, requestIdHeader } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import type { NodeOptions } from '../options.js';
+import { OneAttempt } from './dispatcher.js';
 import { networkError } from './network-error.js';
 import type { Tokens } from './tokens.js';
 import { queryText, type Query } from './urls.js';
@@ -32,7 +33,6 @@ export interface Connection {
 const sizeStatuses = new Set([413, 414, 431]);
 /** A proxy answers with these, and with those from 500, while it has no node to pass the request to. */
 const passingStatuses = new Set([404, 408, 429]);
-const noBytes = new Uint8Array(0);
 
 /** Sends requests to one URL, each of them once. */
 export class Endpoint {
@@ -69,19 +69,21 @@ export class Endpoint {
     if (token) headers.authorization = `Bearer ${token}`;
     if (json !== undefined) headers['content-type'] = 'application/json';
     else if (body !== null) headers['content-type'] ??= 'application/octet-stream';
-    const response = await this.receive(
-      send(this.url + path + queryText(query), {
-        method,
-        headers,
-        // A dispatcher such as `RetryAgent` would repeat a write that has no body at all.
-        body:
-          json === undefined ? (body ?? (method === 'GET' ? null : noBytes)) : JSON.stringify(json),
-        signal,
-        // A node never redirects, and a redirect could turn a write into a GET or lead from https to http.
-        redirect: 'manual',
-        ...withoutCache(),
-      }),
-    );
+    const content = json === undefined ? body : JSON.stringify(json);
+    const dispatcher = method !== 'GET' && send === fetch ? OneAttempt.ifNeeded() : undefined;
+    const response = await send(this.url + path + queryText(query), {
+      method,
+      headers,
+      // Over HTTP/2, undici 7 never ends an empty body.
+      body: content?.length === 0 ? null : content,
+      signal,
+      // A node never redirects, and a redirect could turn a write into a GET or lead from https to http.
+      redirect: 'manual',
+      ...withoutCache(),
+      ...(dispatcher && ({ dispatcher } as object)),
+    }).catch((cause: unknown) => {
+      throw networkError(this.url, cause, dispatcher?.isSent);
+    });
     checkRequestId(this.url, id, response);
     if (!response.ok) {
       const error = await this.read(response, BatchFailure.shape.error);

@@ -3,10 +3,10 @@ import { createServer, type RequestListener } from 'node:http';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
+import type { Client } from '../client.js';
 import { connectNode } from '../connect.js';
 
 const written = { index: 1, term: 1 };
-const removed = { ...written, existed: true };
 const found = { 'Quorate-Index': 3, 'quorate-created-index': 2, 'quorate-version': 1 };
 
 async function serve(listener: RequestListener) {
@@ -16,19 +16,50 @@ async function serve(listener: RequestListener) {
   return { server, url: `http://127.0.0.1:${port}` };
 }
 
-type Dispatch = (request: { body: unknown }, handler: object) => unknown;
+type Handler = Record<
+  'onConnect' | 'onHeaders' | 'onData' | 'onComplete' | 'onError',
+  () => unknown
+>;
+type Dispatch = (request: { path: string; headers: object }, handler: Handler) => unknown;
 
-it('each write has a body, because a dispatcher such as RetryAgent repeats a request without one', async () => {
-  const { url } = await serve((_, response) => response.end(JSON.stringify(removed)));
+/** Replaces the dispatcher as `setGlobalDispatcher` does. */
+function intercept(interceptor: (next: Dispatch) => Dispatch): void {
   const name = Symbol.for('undici.globalDispatcher.1');
   // Node.js sets the dispatcher when it loads this class.
   new Headers().has('a');
   const before = Reflect.get(globalThis, name) as { dispatch: Dispatch };
-  const dispatch = vi.fn(before.dispatch.bind(before));
-  Reflect.set(globalThis, name, { dispatch });
+  Reflect.set(globalThis, name, { dispatch: interceptor(before.dispatch.bind(before)) });
   onTestFinished(() => void Reflect.set(globalThis, name, before));
-  await connectNode(url).remove('a', { ifIndex: 7 });
-  expect(dispatch.mock.calls[0]?.[0].body).toBeTruthy();
+}
+
+describe.each([
+  ['set', (db: Client) => db.set('a', '1', { ifAbsent: true })],
+  ['once', (db: Client) => db.once('a')],
+  ['remove', (db: Client) => db.remove('a', { ifIndex: 7 })],
+])('%s through a dispatcher that repeats failed requests', (_, write) => {
+  it.each(['still listens', 'has stopped'])(
+    'is sent once and is in doubt if the node %s',
+    async (node) => {
+      let arrived = 0;
+      const { server, url } = await serve(({ socket }) => {
+        arrived++;
+        if (node === 'has stopped') server.close();
+        socket.destroy();
+      });
+      intercept(
+        (next) => (request, handler) =>
+          next(request, { ...handler, onError: () => next(request, handler) }),
+      );
+      await expect(write(connectNode(url))).rejects.toMatchObject({ outcome: 'unknown' });
+      expect(arrived).toBe(1);
+    },
+  );
+});
+
+it('an empty value is sent without a body, which undici 7 would never end over HTTP/2', async () => {
+  const own = vi.fn<typeof fetch>().mockResolvedValue(Response.json(written));
+  await connectNode('http://node', { fetch: own }).set('a', '');
+  expect(own.mock.calls[0]?.[1]?.body).toBeNull();
 });
 
 it('a call uses a global fetch that was replaced, for as long as it is', async () => {

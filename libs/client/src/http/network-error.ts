@@ -6,24 +6,27 @@ const refusedCertificate = /CERT|^UNABLE_TO_VERIFY_LEAF_SIGNATURE$|^INVALID_(CA|
 const unknownAuthority = /SELF_SIGNED|^UNABLE_TO_/;
 const speaksNoTls = /^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG)$/;
 
-/** Explains an error of `fetch`. Node.js names the reason in its `cause`; a browser names none. */
-export function networkError(url: string, cause: unknown): QuorateError {
+/**
+ * Explains an error of `fetch`. Node.js names the reason in its `cause`; a browser names none.
+ * @param isSent the cause may be that of a later attempt of the dispatcher, such as a refused connection
+ */
+export function networkError(url: string, cause: unknown, isSent = false): QuorateError {
   const { code, syscall, message } = reasonOf(cause);
-  if (refusedCertificate.test(code)) {
+  if (!isSent && refusedCertificate.test(code)) {
     const advice = unknownAuthority.test(code)
       ? ' Name the file of its certificate authority in NODE_EXTRA_CA_CERTS.'
       : '';
     const explained = `The certificate of ${url} is not trusted: ${message} (${code}).${advice}`;
     return new QuorateError('tls', explained, { url, cause });
   }
-  if (speaksNoTls.test(code)) {
+  if (!isSent && speaksNoTls.test(code)) {
     return new QuorateError('tls', `${url} does not use TLS. Try http://.`, { url, cause });
   }
   // `fetch` refuses the ports of some other protocols, with this message and no code.
   const isUnsent = neverSent.test(code) || syscall === 'connect' || message === 'bad port';
   const reason = /^E[A-Z_]+$/.test(code) ? code : message;
   return new QuorateError('unreachable', `No answer from ${url} (${reason}).`, {
-    outcome: isUnsent ? 'not-applied' : 'unknown',
+    outcome: isUnsent && !isSent ? 'not-applied' : 'unknown',
     retryable: true,
     url,
     cause,

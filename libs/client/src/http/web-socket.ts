@@ -2,6 +2,7 @@
 // keeps a process running, and `ws` imports modules of Node.js, which bundles for browsers and edge runtimes refuse.
 
 import { onAbort } from '../routing/on-abort.js';
+import type { Dispatcher } from './dispatcher.js';
 
 /** The members of a `net.Socket` that are used here. */
 export interface Socket {
@@ -13,18 +14,6 @@ export interface Socket {
   ref(): unknown;
   unref(): unknown;
   destroy(): unknown;
-}
-
-/** Version 1 of the interface of undici, through which the `fetch` of Node.js sends its requests. */
-export interface Dispatcher {
-  dispatch(
-    request: { origin: string; path: string; method: 'GET'; upgrade: string; headers: object },
-    handler: {
-      onConnect(abort: () => void): void;
-      onUpgrade(status: number, headers: unknown, socket: Socket): void;
-      onError(error: Error): void;
-    },
-  ): unknown;
 }
 
 /** Connects as `fetch` would, with the same authorities and name lookup. The caller must check who answers. */
@@ -47,11 +36,11 @@ export function upgrade(
     dispatcher.dispatch(
       { origin, path, method: 'GET', upgrade: 'websocket', headers },
       {
-        onConnect(abort) {
+        onConnect(abort: () => void) {
           if (signal.aborted) abort();
           else stopListening = onAbort(signal, abort);
         },
-        onUpgrade(_status, _headers, socket) {
+        onUpgrade(_status: number, _headers: unknown, socket: Socket) {
           stopListening?.();
           resolve(socket);
         },

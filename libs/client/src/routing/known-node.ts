@@ -152,6 +152,7 @@ export class KnownNode extends Endpoint {
       this.reportedAt = performance.now();
       this.failure = null;
       this.cluster.learn(this.report, this.isGiven);
+      this.#channels?.probed();
     } catch (error) {
       if (control.signal.reason === 'cancelled') return;
       this.reportedAt = null;

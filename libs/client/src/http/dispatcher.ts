@@ -1,0 +1,65 @@
+/** The interface of undici through which the `fetch` of Node.js sends its requests. */
+export interface Dispatcher {
+  readonly isMockActive?: boolean;
+  dispatch(request: object, handler: object): unknown;
+}
+
+/** Node.js sets them when it loads `fetch`, and `setGlobalDispatcher` replaces them. They differ in the form of a handler. */
+const versionOne = Symbol.for('undici.globalDispatcher.1');
+const versionTwo = Symbol.for('undici.globalDispatcher.2');
+const globals: typeof globalThis & { [versionOne]?: Dispatcher; [versionTwo]?: Dispatcher } =
+  globalThis;
+let lastSeen: { readonly fetch: unknown; readonly isOfNode: boolean } | undefined;
+
+/** undefined for any other `fetch`: that of another runtime, a mock, or one that a tracer has wrapped. */
+function dispatcherOfFetch(): Dispatcher | undefined {
+  if (lastSeen?.fetch !== fetch) {
+    lastSeen = { fetch, isOfNode: Function.prototype.toString.call(fetch).includes('deps/undici') };
+  }
+  return lastSeen.isOfNode ? globals[versionOne] : undefined;
+}
+
+/** The dispatcher of `fetch` in version 1, if it only connects. null if a proxy, mock or interceptor must see each request. */
+export function plainDispatcher(): Dispatcher | null {
+  const dispatcher = dispatcherOfFetch();
+  const isWrapper = dispatcher?.constructor.name === 'Dispatcher1Wrapper';
+  const agent = isWrapper ? globals[versionTwo] : dispatcher;
+  if (agent?.constructor.name !== 'Agent') return null;
+  const isPlain = agent.dispatch === (agent.constructor.prototype as Dispatcher).dispatch;
+  return isPlain ? (dispatcher ?? null) : null;
+}
+
+interface Write {
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: AsyncIterable<Uint8Array> | null;
+}
+
+/**
+ * Stands between `fetch` and a dispatcher that may repeat requests. Only the client knows whether a write can be repeated.
+ * `RetryAgent` would even send it again without its body, and so store an empty value.
+ */
+export class OneAttempt implements Dispatcher {
+  isSent = false;
+
+  static ifNeeded(): OneAttempt | undefined {
+    const dispatcher = dispatcherOfFetch();
+    const isHarmless = dispatcher === undefined || dispatcher.isMockActive || plainDispatcher();
+    return isHarmless ? undefined : new OneAttempt();
+  }
+
+  dispatch(request: Write, handler: object): unknown {
+    const dispatcher = ('onConnect' in handler ? null : globals[versionTwo]) ?? globals[versionOne];
+    // With a length of 0, HTTP/2 would not read the body.
+    const headers = Object.fromEntries(
+      Object.entries(request.headers).filter((one) => one.join() !== 'content-length,0'),
+    );
+    const body = { [Symbol.asyncIterator]: () => this.#once(request.body) };
+    return dispatcher?.dispatch({ ...request, headers, body }, handler);
+  }
+
+  async *#once(body: Write['body']): AsyncGenerator<Uint8Array> {
+    if (this.isSent) throw new Error('the global dispatcher has tried to repeat a write');
+    this.isSent = true;
+    if (body !== null) yield* body;
+  }
+}

@@ -22,11 +22,15 @@ function dispatcherOfFetch(): Dispatcher | undefined {
 /** The dispatcher of `fetch` in version 1, if it only connects. null if a proxy, mock or interceptor must see each request. */
 export function plainDispatcher(): Dispatcher | null {
   const dispatcher = dispatcherOfFetch();
-  const isWrapper = dispatcher?.constructor.name === 'Dispatcher1Wrapper';
-  const agent = isWrapper ? globals[versionTwo] : dispatcher;
-  if (agent?.constructor.name !== 'Agent') return null;
-  const isPlain = agent.dispatch === (agent.constructor.prototype as Dispatcher).dispatch;
-  return isPlain ? (dispatcher ?? null) : null;
+  if (dispatcher === undefined || !isPlain(globals[versionTwo] ?? dispatcher)) return null;
+  return dispatcher.constructor.name === 'Dispatcher1Wrapper' || isPlain(dispatcher)
+    ? dispatcher
+    : null;
+}
+
+function isPlain(agent: Dispatcher): boolean {
+  const { name, prototype } = agent.constructor as { name: string; prototype: Dispatcher };
+  return name === 'Agent' && agent.dispatch === prototype.dispatch;
 }
 
 interface Write {

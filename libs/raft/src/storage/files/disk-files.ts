@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { write } from 'node:fs';
 import {
   constants,
   link,
@@ -12,6 +13,7 @@ import {
 } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { promisify } from 'node:util';
 import { isCode } from '../storage-fault.js';
 import { synced } from './synced.js';
 import type { VolumeFile, VolumeFiles } from './volume-files.js';
@@ -35,11 +37,18 @@ export const diskFiles: VolumeFiles = {
   syncDirectory,
 };
 
+/** Takes less time than `FileHandle.write`, but the handle does not know of it. */
+const writeAt = promisify(write);
+
 class DiskFile implements VolumeFile {
   private readonly handle: FileHandle;
+  /** -1 from the call of `close` on, so that later writes fail. */
+  private fd: number;
+  private lastWrite: Promise<{ bytesWritten: number }> | undefined;
 
   constructor(handle: FileHandle) {
     this.handle = handle;
+    this.fd = handle.fd;
   }
 
   async size(): Promise<number> {
@@ -61,7 +70,8 @@ class DiskFile implements VolumeFile {
     let done = 0;
     while (done < bytes.length) {
       const left = bytes.length - done;
-      const { bytesWritten } = await this.handle.write(bytes, done, left, position + done);
+      this.lastWrite = writeAt(this.fd, bytes, done, left, position + done);
+      const { bytesWritten } = await this.lastWrite;
       if (bytesWritten === 0) throw new Error('the file system took no byte of a write');
       done += bytesWritten;
     }
@@ -71,8 +81,11 @@ class DiskFile implements VolumeFile {
     return this.handle.datasync();
   }
 
-  close(): Promise<void> {
-    return this.handle.close();
+  /** Waits for the write in flight, which could otherwise reach the next file that gets this descriptor. */
+  async close(): Promise<void> {
+    this.fd = -1;
+    await Promise.allSettled([this.lastWrite]);
+    await this.handle.close();
   }
 }
 

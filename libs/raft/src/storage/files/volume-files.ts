@@ -8,7 +8,7 @@ export interface ReadableFile {
 
 /** A file open for reading and writing. */
 export interface VolumeFile extends ReadableFile {
-  /** Writes all of `bytes` at `position`. None of it is durable before `datasync`. */
+  /** Writes all of `bytes` at `position`. None of it is durable before `datasync`. One write at a time. */
   write(bytes: Uint8Array, position: number): Promise<void>;
   /**
    * Makes everything durable that was written since the file was opened. When it rejects, any of it may be

@@ -1,0 +1,31 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { diskFiles } from './disk-files.js';
+
+async function newDirectory(): Promise<string> {
+  const dir = await mkdtemp(join(tmpdir(), 'quorate-files-'));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  return dir;
+}
+
+test('closes a file only after its write in flight has ended', async () => {
+  const file = await diskFiles.create(join(await newDirectory(), 'a'));
+  const ended: string[] = [];
+  await Promise.all([
+    file.write(Buffer.alloc(8 * 1024 * 1024), 0).then(() => ended.push('write')),
+    file.close().then(() => ended.push('close')),
+  ]);
+  expect(ended).toEqual(['write', 'close']);
+});
+
+test('refuses a write to a closed file, even if another file has its descriptor now', async () => {
+  const dir = await newDirectory();
+  const closed = await diskFiles.create(join(dir, 'a'));
+  await closed.close();
+  const next = await diskFiles.create(join(dir, 'b'));
+  onTestFinished(() => next.close());
+  await expect(closed.write(Buffer.from('x'), 0)).rejects.toThrow('fd');
+  expect(await next.size()).toBe(0);
+});

@@ -40,19 +40,23 @@ abstract class BaseCall {
   inDoubt = false;
   /** Why the last attempt was refused, while the call waits for the next one. */
   refusal: Refusal | null = null;
+  /** Removes the listener from `signal`. */
+  stopListening: (() => void) | null = null;
   readonly timeoutMs: number;
   readonly deadline: number;
   readonly forward: boolean;
+  readonly signal: AbortSignal | undefined;
 
   constructor(terms: CallTerms) {
     this.timeoutMs = terms.timeoutMs;
     this.deadline = terms.deadline;
     this.forward = terms.forward;
+    this.signal = terms.signal;
   }
 }
 
 /** Options that only proposals have. */
-export interface ProposalTerms {
+interface ProposalTerms {
   /** The command has a session or a key, so it is applied once, however often it is sent. */
   readonly repeatable?: boolean | undefined;
   /** Called with the index and term of the command each time a leader has appended it. */

@@ -1,12 +1,10 @@
 import type { Proposed } from '../proposed.js';
 import { bounded } from './bounded.js';
 import {
-  type Call,
   type CallTerms,
   type Order,
   type Placed,
   Proposal,
-  type ProposalTerms,
   Read,
   type ReadNeeds,
   type Settle,
@@ -64,11 +62,13 @@ export class Caller<Result> {
       warnOfUnknown('propose', options, proposeOptions);
       checkCommand(command);
       const entry = entryOf(command, options);
-      const proposal = { repeatable: entry.type === 'session', placed: options.placed };
+      const repeatable = entry.type === 'session';
+      const placed = options.placed && orElse(reject, options.placed);
       const terms = this.begin(options);
+      const proposal = new Proposal(entry, terms, { resolve, reject }, { repeatable, placed });
       const send = () => {
         this.extensions?.checkProposal?.(command);
-        this.append(entry, terms, proposal, { resolve, reject });
+        this.driver.calls.submit(proposal);
       };
       const delay = this.extensions?.delayProposal?.(command);
       if (delay) this.prepare(delay, terms).then(send).catch(reject);
@@ -86,7 +86,8 @@ export class Caller<Result> {
     checkCommand(data);
     const proposal = { repeatable: list.session !== 0, commands: list.commands.length };
     const { result } = await new Promise<Proposed<unknown>>((resolve, reject) => {
-      this.append({ type: 'session', data }, terms, proposal, { resolve, reject });
+      const command = { type: 'session', data } as const;
+      this.driver.calls.submit(new Proposal<Result>(command, terms, { resolve, reject }, proposal));
     });
     // `Calls.endList` gives a list this result.
     return result as ListOutcomes<Result>;
@@ -96,20 +97,19 @@ export class Caller<Result> {
   appendOnce(entry: SessionEntry, terms: CallTerms): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
       const command = { type: 'session', data: encodeSessionEntry(entry) } as const;
-      this.append(command, terms, { repeatable: true }, { resolve, reject });
+      const proposal = new Proposal(command, terms, { resolve, reject }, { repeatable: true });
+      this.driver.calls.submit(proposal);
     });
   }
 
   read<T>(query: () => T, needs: ReadNeeds, terms: CallTerms, settle: Settle<T>): void {
-    // Safe, because a read resolves with the value that its own query has returned.
-    const settleAny = settle as Settle<unknown>;
-    this.submit(terms, settleAny, (settleOnce) => new Read(query, needs, terms, settleOnce));
+    this.driver.calls.submit(new Read(query, needs, terms, settle));
   }
 
   /** Sends a request of the kind `single`. Resolves with its log entry, or null if it has none. */
   order(order: Order, terms: CallTerms): Promise<Placed | null> {
     return new Promise((resolve, reject) => {
-      this.submit(terms, { resolve, reject }, (settle) => new Single(order, terms, settle));
+      this.driver.calls.submit(new Single(order, terms, { resolve, reject }));
     });
   }
 
@@ -128,44 +128,6 @@ export class Caller<Result> {
       timedOut: () => failures.deadline(call),
       aborted: (reason) => failures.aborted(call, reason),
     });
-  }
-
-  private append(
-    command: NewCommand,
-    terms: CallTerms,
-    { repeatable, placed, commands }: ProposalTerms,
-    settle: Settle<Proposed<Result>>,
-  ): void {
-    const told = placed && orElse((error) => settle.reject(error), placed);
-    const make = (settleOnce: Settle<Proposed<Result>>) =>
-      new Proposal(command, terms, settleOnce, { repeatable, placed: told, commands });
-    this.submit(terms, settle, make);
-  }
-
-  private submit<T>(
-    { signal }: CallTerms,
-    settle: Settle<T>,
-    make: (settle: Settle<T>) => Call<Result>,
-  ): void {
-    if (signal === undefined) {
-      this.driver.calls.submit(make(settle));
-      return;
-    }
-    const abort = () => this.driver.calls.abort(call, signal.reason);
-    const release = () => signal.removeEventListener('abort', abort);
-    const call = make({
-      resolve: (value) => {
-        release();
-        settle.resolve(value);
-      },
-      reject: (error) => {
-        release();
-        settle.reject(error);
-      },
-    });
-    signal.addEventListener('abort', abort, { once: true });
-    this.driver.calls.submit(call);
-    if (signal.aborted) abort();
   }
 }
 

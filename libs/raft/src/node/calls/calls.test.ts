@@ -14,6 +14,7 @@ import { Failures } from './failures.js';
 type Ask = Extract<Input, { id: number }>;
 
 interface ProposeOptions {
+  readonly signal?: AbortSignal;
   readonly timeoutMs?: number;
   readonly forward?: boolean;
   readonly bytes?: number;
@@ -70,8 +71,8 @@ function setup(limits: Partial<Limits> = {}) {
       } else ends.push(`${name}: ${String(error)}`);
     },
   });
-  const terms = ({ timeoutMs = 5000, forward = true } = {}): CallTerms => {
-    return { timeoutMs, deadline: systemClock.now() + timeoutMs, forward, signal: undefined };
+  const terms = ({ timeoutMs = 5000, forward = true, signal }: ProposeOptions = {}): CallTerms => {
+    return { timeoutMs, deadline: systemClock.now() + timeoutMs, forward, signal };
   };
 
   return {
@@ -83,12 +84,7 @@ function setup(limits: Partial<Limits> = {}) {
     propose: (name: string, options: ProposeOptions = {}) => {
       const command = { type: 'command', data: new Uint8Array(options.bytes ?? 1) } as const;
       const { repeatable = false, placed } = options;
-      const call = new Proposal<string>(command, terms(options), settle(name), {
-        repeatable,
-        placed,
-      });
-      calls.submit(call);
-      return call;
+      calls.submit(new Proposal(command, terms(options), settle(name), { repeatable, placed }));
     },
     read: (
       name: string,
@@ -175,17 +171,18 @@ describe('sending calls to the core', () => {
     expect(few.ends).toEqual(['b: overloaded not-applied retry']);
 
     const small = setup({ maxUncommittedBytes: 10 });
-    const first = small.propose('a', { bytes: 8 });
+    const first = new AbortController();
+    small.propose('a', { bytes: 8, signal: first.signal });
     small.propose('b', { bytes: 8 });
-    small.calls.abort(first, 'enough');
+    first.abort('enough');
     small.propose('c', { bytes: 8 });
     expect(small.ends).toEqual(['b: overloaded not-applied retry', 'a: aborted not-applied final']);
   });
 
   it('ignores the abort of a call that was refused because of a limit', () => {
-    const { propose, calls, ends } = setup({ maxUncommittedBytes: 10 });
+    const { propose, ends } = setup({ maxUncommittedBytes: 10 });
     propose('a', { bytes: 8 });
-    calls.abort(propose('b', { bytes: 8 }), 'enough');
+    propose('b', { bytes: 8, signal: AbortSignal.abort('enough') });
     propose('c', { bytes: 8 });
     expect(ends).toEqual(['b: overloaded not-applied retry', 'c: overloaded not-applied retry']);
   });
@@ -246,12 +243,13 @@ describe('a proposal that the leader has appended', () => {
   });
 
   it('fails with unknown when it reaches its deadline or is aborted', () => {
-    const { propose, flush, asked, appended, calls, ends, apply } = setup();
+    const { propose, flush, asked, appended, ends, apply } = setup();
     propose('late', { timeoutMs: 200 });
-    const aborted = propose('aborted');
+    const control = new AbortController();
+    propose('aborted', { signal: control.signal });
     flush();
     appended(asked[0], 7, 2);
-    calls.abort(aborted, 'no patience');
+    control.abort('no patience');
     vi.advanceTimersByTime(250);
     apply(7, 2);
     apply(8, 2);
@@ -425,11 +423,12 @@ describe('a refused call', () => {
   });
 
   it('fails with not-applied if it is aborted while it waits', () => {
-    const { propose, flush, asked, refuse, calls, ends } = setup();
-    const call = propose('a');
+    const { propose, flush, asked, refuse, ends } = setup();
+    const control = new AbortController();
+    propose('a', { signal: control.signal });
     flush();
     refuse(asked[0], 'transfer-in-progress');
-    calls.abort(call, 'no patience');
+    control.abort('no patience');
     expect(ends).toEqual(['a: aborted not-applied final']);
   });
 

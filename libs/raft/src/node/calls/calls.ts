@@ -1,5 +1,5 @@
 import type { Answer } from '../../core/effects.js';
-import type { Entry, LogIndex, NodeId, Term } from '../../core/entry.js';
+import type { Entry, LogIndex, NodeId } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
 import { RaftError } from '../../errors.js';
 import { AppliedList, type Applied } from '../../replica/sessions/applied.js';
@@ -77,10 +77,7 @@ export class Calls<Result> {
     if (call.kind === 'proposal') this.proposals.add(call);
     else if (call.kind === 'read') this.reads.add(call);
     else this.orders.add(call);
-  }
-
-  abort(call: Call<Result>, reason: unknown): void {
-    this.fail(call, this.driver.failures.aborted(call, reason));
+    if (call.open && call.signal !== undefined) this.failOnAbort(call, call.signal);
   }
 
   /** Rejects all open calls and all later calls. */
@@ -99,12 +96,8 @@ export class Calls<Result> {
     const { id } = answer;
     switch (answer.type) {
       case 'appended':
-        for (const [position, write] of [
-          ...proposals.appended(id),
-          ...orders.answered(id),
-        ].entries()) {
-          if (write.open) this.place(write, answer.index + position, answer.term);
-        }
+        this.place(proposals.appended(id), answer);
+        this.place(orders.answered(id), answer);
         return;
       case 'readable':
         reads.serveFrom(answer.index, reads.answered(id));
@@ -231,9 +224,20 @@ export class Calls<Result> {
     return this.proposals.hasUnanswered || this.orders.hasUnanswered;
   }
 
-  private place(write: Write<Result>, index: LogIndex, term: Term): void {
-    if (write.kind === 'proposal') write.placed?.(index, term);
-    this.placed.place(write, index, term);
+  private failOnAbort(call: Call<Result>, signal: AbortSignal): void {
+    const abort = () => this.fail(call, this.driver.failures.aborted(call, signal.reason));
+    signal.addEventListener('abort', abort);
+    call.stopListening = () => signal.removeEventListener('abort', abort);
+    if (signal.aborted) abort();
+  }
+
+  /** The writes have consecutive entries, from `index` on. */
+  private place(writes: readonly Write<Result>[], { index, term }: Placed): void {
+    for (const [position, write] of writes.entries()) {
+      if (!write.open) continue;
+      if (write.kind === 'proposal') write.placed?.(index + position, term);
+      this.placed.place(write, index + position, term);
+    }
   }
 
   private outcomeOf(
@@ -351,6 +355,7 @@ export class OpenCalls<Result> {
   close(call: Call<Result>): boolean {
     if (!call.open) return false;
     call.open = false;
+    call.stopListening?.();
     this.remove(call);
     this.bytes -= callBytes(call);
     return true;

@@ -4,7 +4,7 @@ import type { Outcome } from '../../errors.js';
 import type { Driver } from '../driver.js';
 import type { Proposal } from './call.js';
 import type { Calls } from './calls.js';
-import { type Handed, Unanswered } from './unanswered.js';
+import { type Handed, Unanswered } from './request-queue.js';
 
 /** A batch that was sent to the core and is not answered yet. */
 interface HandedBatch<Result> extends Handed<Proposal<Result>> {

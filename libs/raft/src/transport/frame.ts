@@ -92,6 +92,7 @@ export class FrameParser {
 
   private nextInChunk(): Buffer | null {
     const left = this.chunk.length - this.offset;
+    if (left === 0) return null;
     if (left < HEADER_BYTES) return this.nextAcrossChunks();
     const frameBytes = this.frameBytes(this.chunk, this.offset);
     if (left < frameBytes) return this.nextAcrossChunks();

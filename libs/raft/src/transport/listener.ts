@@ -5,17 +5,126 @@ import {
   type Server,
   type Socket,
 } from 'node:net';
+import { MalformedMessageError } from '../codec/malformed.js';
 import type { NodeId } from '../core/entry.js';
-import type { Message } from '../core/message.js';
+import { isResponse, type Message } from '../core/message.js';
 import { formatAddress, type HostAndPort } from './address.js';
 import { failure } from './failures.js';
-import { messageFrame } from './frame.js';
-import type { SendResult } from './framed-socket.js';
-import { InboundConnection, type Caller } from './inbound-connection.js';
+import { frameOf, messageFrame, readMessageFrame } from './frame.js';
+import { FramedSocket, type SendResult } from './framed-socket.js';
+import {
+  decodeHello,
+  encodeAnswer,
+  judgeHello,
+  refuse,
+  type Dialer,
+  type Hello,
+  type Probe,
+  type Verdict,
+} from './handshake.js';
 import { laneOf, type Lane } from './lane.js';
+import { isTemporary, refuseCopies } from './peer-directory.js';
 import type { TcpSettings } from './tcp-settings.js';
+import { certificateProblem } from './tls/certificate-problem.js';
 import { TlsHandshake } from './tls/tls-handshake.js';
 import type { TransportHandler } from './transport.js';
+
+/** The node that dialled, and the protocol version of the connection. */
+interface Caller {
+  readonly dialer: Dialer;
+  readonly lane: Lane;
+  readonly protocol: number;
+}
+
+interface InboundOwner {
+  accepted(caller: Caller): void;
+  /** The connection closed before a hello was accepted. Not called after a probe or a temporary refusal. */
+  refused(reason: string): void;
+  /** The connection closed after `accepted`. `broken`: because of invalid bytes from the other side. */
+  disconnected(caller: Caller, reason: string, broken: boolean): void;
+}
+
+/** One accepted connection: it receives the requests of a peer and sends back the responses. */
+class InboundConnection {
+  private readonly framed: FramedSocket;
+  /** null until a hello is accepted. */
+  private caller: Caller | null = null;
+  /** It answered a probe or a temporary refusal, so its end is not reported. */
+  private isDone = false;
+
+  constructor(
+    private readonly socket: Socket,
+    private readonly settings: TcpSettings,
+    private readonly handler: TransportHandler,
+    private readonly owner: InboundOwner,
+  ) {
+    this.framed = new FramedSocket(socket, settings, {
+      frame: (payload) => {
+        if (this.caller === null) this.hello(decodeHello(payload));
+        else this.request(this.caller, payload);
+      },
+      drained: () => undefined,
+      closed: (reason, broken) => this.closed(reason, broken),
+    });
+  }
+
+  send(frame: Buffer): SendResult {
+    return this.framed.send(frame);
+  }
+
+  keepAlive(): void {
+    if (this.caller !== null) this.framed.keepAlive();
+  }
+
+  close(reason: string): void {
+    this.framed.close(reason);
+  }
+
+  private hello(hello: Hello): void {
+    const verdict = this.judge(hello);
+    if (verdict.type === 'refused') {
+      const { refusal } = verdict;
+      this.isDone = isTemporary(refusal);
+      this.framed.finish(frameOf(encodeAnswer({ refusal })), refusal.message);
+      return;
+    }
+    const { protocol } = verdict;
+    const welcome = frameOf(encodeAnswer({ welcome: this.handler.identity(), protocol }));
+    if (verdict.type === 'probe') {
+      this.isDone = true;
+      this.framed.finish(welcome, 'probe answered');
+      return;
+    }
+    this.caller = { dialer: verdict.dialer, lane: hello.lane, protocol };
+    this.framed.handshakeDone();
+    this.framed.allowRequests();
+    this.framed.send(welcome);
+    this.owner.accepted(this.caller);
+  }
+
+  private judge(hello: Hello): Verdict | Probe {
+    const problem = certificateProblem(this.socket, hello.from.nodeId);
+    if (problem !== null) return refuse('certificate-mismatch', problem);
+    this.handler.greeted?.(hello.from, hello.to);
+    const verdict = judgeHello(this.handler.identity(), this.settings.protocols, hello);
+    return refuseCopies(verdict, this.handler.directory);
+  }
+
+  private request({ dialer, protocol }: Caller, payload: Buffer): void {
+    const { message, traceId } = readMessageFrame(payload);
+    if (isResponse(message)) {
+      throw new MalformedMessageError(`received ${message.type} instead of a request`);
+    }
+    const { nodeId: from, incarnation, clusterId } = dialer;
+    this.settings.counters.messagesReceived++;
+    this.handler.received({ from, incarnation, clusterId, protocol, message, traceId });
+  }
+
+  private closed(reason: string, broken: boolean): void {
+    if (this.caller !== null) this.owner.disconnected(this.caller, reason, broken);
+    else if (!this.isDone) this.owner.refused(reason);
+  }
+}
 
 /** An accepted connection in any state, also during its handshake. */
 type Accepted = Pick<InboundConnection, 'close'>;
@@ -23,7 +132,7 @@ type Accepted = Pick<InboundConnection, 'close'>;
 /** Accepts connections from peers. */
 export class Listener {
   private readonly server: Server;
-  private readonly peers = new InboundPeers();
+  readonly peers = new InboundPeers();
   private readonly connections = new Set<InboundConnection>();
   /** Connections whose other side has not identified itself yet, oldest first, by accepted socket. */
   private readonly unidentified = new Map<Socket, Accepted>();
@@ -56,10 +165,6 @@ export class Listener {
         resolve((server.address() as AddressInfo).port);
       });
     });
-  }
-
-  send(to: NodeId, message: Message, traceId?: number): SendResult {
-    return this.peers.send(to, message, traceId);
   }
 
   keepAlive(): void {
@@ -104,18 +209,10 @@ export class Listener {
 
   private accept(socket: Socket, remote: string, identified: () => void): InboundConnection {
     const { handler, peers } = this;
-    const connection: InboundConnection = new InboundConnection(socket, this.settings, {
-      identity: () => handler.identity(),
-      greeted: (from, to) => handler.greeted?.(from, to),
-      directory: handler.directory,
+    const connection: InboundConnection = new InboundConnection(socket, this.settings, handler, {
       accepted: (caller) => {
         identified();
         peers.accept(caller, connection);
-      },
-      received: ({ dialer, protocol }, traced) => {
-        const { nodeId: from, incarnation, clusterId } = dialer;
-        this.settings.counters.messagesReceived++;
-        handler.received({ from, incarnation, clusterId, protocol, ...traced });
       },
       refused: (reason) => this.refused(remote, reason),
       disconnected: (caller, reason, broken) => {

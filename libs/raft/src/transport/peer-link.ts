@@ -6,18 +6,11 @@ import type { HelloRefusal } from './handshake.js';
 import type { LocalIdentity } from './hello-parts.js';
 import { laneOf, type Lane } from './lane.js';
 import { OutboundConnection } from './outbound-connection.js';
-import type { PeerDirectory } from './peer-directory.js';
 import type { TcpSettings } from './tcp-settings.js';
-import type { PeerAddress, PeerState, Received } from './transport.js';
+import type { PeerAddress, PeerState, Received, TransportHandler } from './transport.js';
 
 const FIRST_MS = 20;
 const LONGEST_MS = 1000;
-
-export interface PeerLinkOwner extends Pick<DialledLaneOwner, 'identity' | 'received'> {
-  /** If it is undefined, the peer is only dialled at the address from `setPeers`. */
-  readonly directory: PeerDirectory | undefined;
-  stateChanged(state: PeerState): void;
-}
 
 /** Both lanes to one peer. */
 export class PeerLink {
@@ -28,7 +21,7 @@ export class PeerLink {
   constructor(
     private address: PeerAddress,
     private readonly settings: TcpSettings,
-    private readonly owner: PeerLinkOwner,
+    private readonly handler: TransportHandler,
   ) {
     this.control = this.lane('control');
     this.bulk = this.lane('bulk');
@@ -63,12 +56,12 @@ export class PeerLink {
   }
 
   private lane(lane: Lane): DialledLane {
-    const { settings, owner } = this;
+    const { settings, handler } = this;
     const { id, incarnation } = this.address;
     // Only the control lane looks up the address: both lanes must lead to the same process.
-    const directory = lane === 'control' ? owner.directory : undefined;
+    const directory = lane === 'control' ? handler.directory : undefined;
     return new DialledLane(lane, { id, incarnation }, settings, {
-      identity: () => owner.identity(),
+      identity: () => handler.identity(),
       address: () => {
         const address = directory?.addressOf(id) ?? this.address.address;
         this.address = { id, incarnation, address };
@@ -79,7 +72,7 @@ export class PeerLink {
       closed: () => directory?.closed(id),
       received: (received) => {
         settings.counters.messagesReceived++;
-        owner.received(received);
+        handler.received(received);
       },
       changed: () => this.laneChanged(),
     });
@@ -102,7 +95,7 @@ export class PeerLink {
     const hasChanged =
       state.connected !== connected || state.error !== error || state.protocol !== protocol;
     this.reported = state;
-    if (hasChanged) this.owner.stateChanged(state);
+    if (hasChanged) this.handler.peerState(this.address.id, state);
   }
 }
 
@@ -193,8 +186,8 @@ class DialledLane {
         this.owner.answered(welcome);
         this.changed(null);
       },
-      received: (traced, protocol) =>
-        this.owner.received({ from: id, incarnation, clusterId, protocol, ...traced }),
+      received: ({ message, traceId }, protocol) =>
+        this.owner.received({ from: id, incarnation, clusterId, protocol, message, traceId }),
       drained: () => this.changed(null),
       closed: (reason, refusal) => {
         if (this.connection !== connection) return;

@@ -116,7 +116,7 @@ export class TcpTransport implements Transport {
 
   setPeers(peers: readonly PeerAddress[]): void {
     if (this.isClosed()) return;
-    const { running, links } = this;
+    const { running, links, settings } = this;
     if (running === null) throw notListening();
     const wanted = new Map(peers.map((peer) => [peer.id, peer]));
     for (const [id, link] of links) {
@@ -125,14 +125,14 @@ export class TcpTransport implements Transport {
       links.delete(id);
     }
     for (const peer of peers) {
-      if (!links.has(peer.id)) links.set(peer.id, this.linkTo(peer, running.handler));
+      if (!links.has(peer.id)) links.set(peer.id, new PeerLink(peer, settings, running.handler));
     }
   }
 
   send(to: NodeId, message: Message, traceId?: number): void {
     const { running, links, settings } = this;
     const sent = isResponse(message)
-      ? running?.listener.send(to, message, traceId)
+      ? running?.listener.peers.send(to, message, traceId)
       : links.get(to)?.send(message, traceId);
     const result = sent ?? 'closed';
     if (result === 'sent') settings.counters.messagesSent++;
@@ -156,15 +156,6 @@ export class TcpTransport implements Transport {
 
   private isClosed(): boolean {
     return this.stop.signal.aborted;
-  }
-
-  private linkTo(peer: PeerAddress, handler: TransportHandler): PeerLink {
-    return new PeerLink(peer, this.settings, {
-      directory: handler.directory,
-      identity: () => handler.identity(),
-      received: (received) => handler.received(received),
-      stateChanged: (state) => handler.peerState(peer.id, state),
-    });
   }
 
   private keepAlive(): void {

@@ -137,6 +137,7 @@ export class LogWriter {
   }
 
   private release(): void {
+    if (this.waiting.length === 0) return;
     const due = this.waiting.filter(({ write }) => write <= this.durableWrite);
     this.waiting = this.waiting.filter(({ write }) => write > this.durableWrite);
     for (const { resolve } of due) resolve(true);

@@ -77,11 +77,13 @@ export class Tapping {
   }
 
   sent(to: NodeId, message: Message): number | undefined {
+    if (this.tap === null) return undefined;
     if (this.rests() && !isSeldom(message) && !isResponse(message)) return undefined;
     return this.tell((tap) => tap.sent(to, message));
   }
 
   received(received: Received): void {
+    if (this.tap === null) return;
     const { message, traceId } = received;
     if (this.rests() && traceId === undefined && !isSeldom(message)) return;
     this.tell((tap) => tap.received(received));
@@ -92,13 +94,12 @@ export class Tapping {
   }
 
   changed(): void {
-    if (!this.rests()) this.tell((tap) => tap.changed());
+    if (this.tap !== null && !this.rests()) this.tell((tap) => tap.changed());
   }
 
-  /** Whether to skip frequent messages. Also true without a tap. */
+  /** Whether to skip frequent messages. */
   private rests(): boolean {
-    if (this.tap === null) return true;
-    const { restsUntil = 0 } = this.tap;
+    const restsUntil = this.tap?.restsUntil ?? 0;
     return restsUntil > 0 && this.now() < restsUntil;
   }
 

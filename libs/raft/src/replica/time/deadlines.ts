@@ -77,6 +77,7 @@ export class Deadlines {
    * @internal
    */
   get nextInMs(): number {
+    if (this.table.size === 0) return Infinity;
     const untilFirst = Math.max(0, this.table.firstAt - this.now);
     return Math.min(untilFirst, this.table.hasUnstarted ? 1 : Infinity);
   }

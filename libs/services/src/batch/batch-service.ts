@@ -56,6 +56,8 @@ export class BatchService {
     const writes = operations.filter((operation) => operation.type !== 'get');
     reserve(options.memory, GET_BYTES * gets.length + WRITE_BYTES * writes.length);
     const reads = roomForReads(options.memory);
+    if (gets.length === 0) return this.#writeAll(writes, options, checkWriter, reads);
+    if (writes.length === 0) return this.#readAll(gets, { ...options, memory: reads });
     const [written, read] = await Promise.all([
       this.#writeAll(writes, options, checkWriter, reads),
       this.#readAll(gets, { ...options, memory: reads }),
@@ -85,7 +87,6 @@ export class BatchService {
   }
 
   async #readAll(gets: readonly Get[], options: ReadOptions): Promise<Outcome[]> {
-    if (gets.length === 0) return [];
     try {
       const values = await this.kv.getMany(
         gets.map(({ key }) => key),
@@ -108,7 +109,7 @@ export class BatchService {
     const refused = withoutRoom(writes, maxBatchBytes, (key) =>
       this.kv.localValueBytes(key, caller),
     );
-    const lists = this.kv.writeLists({ forward });
+    const lists = writes.length > 1 ? this.kv.writeLists({ forward }) : undefined;
     return Promise.all(
       writes.map(async (write) => {
         try {

@@ -10,7 +10,7 @@ const withoutBuild = `${nx} --exclude-task-dependencies`;
 
 /**
  * A browser and a cluster use the processors for as long as they run, but mostly wait for timeouts and disks. So they go
- * first, and the checks that only compute use the rest.
+ * first. The checks that only compute have a lower priority, but not so low that a busy machine would starve them.
  */
 const stages = [
   [{ name: 'Build', command: `${nx} -t build --parallel=3` }],
@@ -23,7 +23,7 @@ const stages = [
     },
     {
       name: 'Types, lint, format and other tests',
-      command: `nice -n 10 ${withoutBuild} -t typecheck lint unused format-check test test-tools --exclude=tag:real-clusters --parallel=2`,
+      command: `nice -n 5 ${withoutBuild} -t typecheck lint unused format-check test test-tools --exclude=tag:real-clusters --parallel=2`,
     },
   ],
 ];

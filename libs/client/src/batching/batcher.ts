@@ -21,8 +21,10 @@ import type { Session, SessionPool } from './session-pool.js';
 
 /** Batches in flight for each queue. Later calls wait, and so form larger batches. */
 const maxBatches = 4;
-/** Characters of keys and values in a batch of several calls. Many proxies refuse bodies above 1 MB. */
-const maxCharacters = 256 * 1024;
+/** Limits of a batch with several calls. The characters are those of keys and values. Many proxies refuse bodies above 1 MB. */
+const large = { characters: 256 * 1024, parts: maxBatchOperations };
+/** With the names of its fields, a batch within these limits usually fits a channel. */
+const small = { characters: 32 * 1024, parts: 256 };
 const maxUnfinishedCalls = 250_000;
 
 const resultSchemas = { get: FoundValue, set: Written, remove: Removed, txn: TxnAnswer };
@@ -46,6 +48,7 @@ export class Batcher implements KeySender {
   readonly #queues = new Map<string, Queue>();
   readonly #deliveries = new Set<Promise<void>>();
   #unfinished = 0;
+  #usesChannel = false;
 
   constructor(
     private readonly router: Router,
@@ -83,7 +86,7 @@ export class Batcher implements KeySender {
 
   #flush(queue: Queue): void {
     while (queue.calls.length > 0 && queue.batches < maxBatches) {
-      const delivery = this.#deliver(queue, takeBatch(queue.calls)).then(() => {
+      const delivery = this.#deliver(queue, this.#takeBatch(queue)).then(() => {
         this.#deliveries.delete(delivery);
         this.#flush(queue);
       });
@@ -91,26 +94,39 @@ export class Batcher implements KeySender {
     }
   }
 
+  /**
+   * On a channel, a request costs little, and with several small batches the client and the nodes work at the same time. A
+   * long queue still gets large batches, because small ones would need too many round trips.
+   */
+  #takeBatch({ calls }: Queue): KeyCall[] {
+    const few = this.#usesChannel ? countWithin(calls, small) : 0;
+    return calls.splice(0, calls.length <= few * 2 * maxBatches ? few : countWithin(calls, large));
+  }
+
   async #deliver(queue: Queue, calls: readonly KeyCall[]): Promise<void> {
     const batch = new Batch(this.sessions, queue.query);
     queue.batches++;
-    await this.router.deliver(calls, targetOf(queue.query), batch.attempt.bind(batch));
+    await this.router.deliver(calls, targetOf(queue.query), (node, signal, open) => {
+      this.#usesChannel = node.hasChannel;
+      return batch.attempt(node, signal, open);
+    });
     batch.releaseSessions();
     this.#unfinished -= calls.length;
     if (--queue.batches === 0 && queue.calls.length === 0) this.#queues.delete(queue.name);
   }
 }
 
-function takeBatch(calls: KeyCall[]): KeyCall[] {
+/** How many of the first calls fit into one batch. At least one does. */
+function countWithin(calls: readonly KeyCall[], limits: typeof small): number {
   let parts = 0;
   let characters = 0;
   const end = calls.findIndex(({ operation }, position) => {
     const size = sizeOf(operation);
     parts += size.parts;
     characters += size.characters;
-    return position > 0 && (parts > maxBatchOperations || characters > maxCharacters);
+    return position > 0 && (parts > limits.parts || characters > limits.characters);
   });
-  return calls.splice(0, end === -1 ? calls.length : end);
+  return end === -1 ? calls.length : end;
 }
 
 /**

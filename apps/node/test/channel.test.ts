@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { type Client, connect, type ConnectOptions } from '@quorate/client';
 import { type LeaseGranted, maxChannelRequestBytes } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Channel } from '../../../libs/client/dist/http/channel.js';
 import { Call } from '../../../libs/client/dist/routing/call.js';
 import { listenOnFreePort, temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
@@ -250,6 +251,15 @@ describe('a client', () => {
       await db.set('rotated', '');
       return proxy.channels.length === 2;
     });
+  });
+
+  it('closes its channel when it is closed', async () => {
+    const { db, proxy } = await withChannel();
+    const end = vi.spyOn(Channel.prototype, 'end');
+    onTestFinished(() => end.mockRestore());
+    await db.close();
+    expect(end).toHaveBeenCalled();
+    await until('the channel is closed', () => proxy.channels[0]?.destroyed);
   });
 
   it('lets its program end while the channel is idle', async () => {

@@ -346,6 +346,7 @@ export class Client extends ClusterCalls {
     this.#watches.close();
     await this.keys.close();
     await this.#locks.close();
+    for (const node of this.nodes.all) node.closeChannel();
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -26,6 +26,7 @@ export class Channels {
   #present: { channel: Channel; dispatcher: Dispatcher; token: string } | null = null;
   #answers = 0;
   #nextOpeningAt = -Infinity;
+  #isClosed = false;
 
   constructor(
     private readonly url: string,
@@ -51,7 +52,7 @@ export class Channels {
 
   /** Call this when `fetch` has brought an answer that a channel could have brought. */
   answeredByFetch(): void {
-    if (this.#present !== null || ++this.#answers < answersBeforeOpening) return;
+    if (this.#isClosed || this.#present !== null || ++this.#answers < answersBeforeOpening) return;
     if (performance.now() >= this.#nextOpeningAt) this.#connect().catch(() => undefined);
   }
 
@@ -62,6 +63,11 @@ export class Channels {
     this.#answers = 0;
   }
 
+  close(): void {
+    this.#isClosed = true;
+    this.end();
+  }
+
   async #connect(): Promise<void> {
     const [dispatcher, token] = [plainDispatcher(), this.tokens.current];
     if (dispatcher === null || token === null) return;
@@ -69,6 +75,7 @@ export class Channels {
     const signal = AbortSignal.timeout(openingMs);
     const socket = await upgrade(dispatcher, this.url + channelPath, token, signal);
     this.#present = { channel: new Channel(socket), dispatcher, token };
+    if (this.#isClosed) this.end();
   }
 }
 

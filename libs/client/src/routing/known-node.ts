@@ -125,6 +125,10 @@ export class KnownNode extends Endpoint {
     return this.#probe.ended;
   }
 
+  closeChannel(): void {
+    this.#channels?.close();
+  }
+
   cancelProbe(): void {
     this.#probe?.control.abort('cancelled');
   }

@@ -123,7 +123,7 @@ export class FakeStore {
     }
     if (headers.has('if-none-match') && stored) return refusal(412, 'condition-failed');
     if (method === 'PUT') {
-      const { body } = init;
+      const body = init.body ?? '';
       const value = typeof body === 'string' ? body : new TextDecoder().decode(body as Uint8Array);
       const keepsTtl = query.includes('keepTtl');
       if (keepsTtl && this.withoutKeepTtl) {

@@ -71,8 +71,9 @@ export async function askOnChannel(
     lines[0] === 'POST /batch' ? (JSON.parse(String(body)) as object) : body?.toString();
   if (habit === 'reads late' || habit === 'never reads') socket.pause();
   const answers = Promise.all(lines.map((line) => channel.ask(line, content)));
-  if (habit === 'stops sending')
+  if (habit === 'stops sending') {
     socket.send('x'.repeat(maxChannelRequestBytes - 1), { fin: false });
+  }
   if (habit !== 'reads' && habit !== 'vanishes') await sleep(PAUSE_MS);
   if (habit === 'vanishes' || habit === 'never reads') {
     socket.terminate();

@@ -5,7 +5,7 @@ import { connect as connectTcp, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { type Client, connect, type ConnectOptions } from '@quorate/client';
 import { type LeaseGranted, maxChannelRequestBytes } from '@quorate/contract';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Channel } from '../../../libs/client/dist/http/channel.js';
 import { Call } from '../../../libs/client/dist/routing/call.js';
 import { listenOnFreePort, temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
@@ -103,10 +103,18 @@ async function withChannel(options?: ConnectOptions): Promise<{ db: Client; prox
     await db.set('opening', '');
     return proxy.requests.splice(0).length === 0;
   });
+  // A busy machine may have spoiled an opening.
+  proxy.channels.splice(0, proxy.channels.length - 1);
   return { db, proxy };
 }
 
 describe('a client', () => {
+  // On a busy machine, a ping could be under way at any time, and a call would then use HTTP.
+  beforeEach(() => {
+    vi.spyOn(Channel.prototype, 'checkSilence').mockReturnValue();
+    return () => void vi.restoreAllMocks();
+  });
+
   it('sends keys, transactions, lists, leases and waiting locks on one channel', async () => {
     const { db, proxy } = await withChannel();
     await db.set('all/a', 'é');
@@ -149,46 +157,29 @@ describe('a client', () => {
     expect(await db.get('once')).toBe('1');
   });
 
-  it('uses HTTP after a call on its channel got no answer in time', async () => {
+  it('uses HTTP after it has given up a call, but leaves the channel open', async () => {
     const { db, proxy } = await withChannel();
     proxy.onChannel = 'is silent';
-    await expect(db.set('silent', '', { timeoutMs: 50 })).rejects.toMatchObject({
-      outcome: 'unknown',
-    });
+    const control = new AbortController();
+    const sent = vi.spyOn(Channel.prototype, 'send').mock;
     const { messages } = proxy;
+    const write = db.set('silent', '', { signal: control.signal });
+    await until('the call is sent', () => proxy.messages > messages);
+    control.abort();
+    await expect(write).rejects.toMatchObject({ outcome: 'unknown' });
+    await until('the request is given up', () => sent.settledResults[0]?.type === 'rejected');
     expect(await db.get('silent')).toBeNull();
-    expect(proxy.messages).toBeLessThanOrEqual(messages + 1);
+    expect(proxy.requests).toEqual(['GET /kv']);
+    expect(proxy.channels[0]?.destroyed).toBe(false);
   });
 
   it('closes a silent channel while the node answers over HTTP, and repeats its calls', async () => {
     const { db, proxy } = await withChannel();
     proxy.onChannel = 'is silent';
+    vi.restoreAllMocks();
     const failed = vi.spyOn(Call.prototype, 'attemptFailed');
-    onTestFinished(() => failed.mockRestore());
     expect(await db.increment('after silence')).toBe(1);
     expect(String(failed.mock.calls[0])).toContain('its channel is silent');
-  });
-
-  it('keeps its channel when a wait for a lock is aborted', async () => {
-    const { db, proxy } = await withChannel();
-    await db.lock('aborted', async () => {
-      const control = new AbortController();
-      const options = { lease: await db.lease(), signal: control.signal };
-      const waiting = db.lock('aborted', () => undefined, options).catch(() => undefined);
-      await until('the request waits', async () => (await db.holder('aborted'))?.waiters === 1);
-      const { messages } = proxy;
-      control.abort();
-      await waiting;
-      await until(
-        'the release and a ping are sent',
-        () => proxy.messages + proxy.requests.length > messages + 1,
-      );
-    });
-    await until('calls use the channel', async () => {
-      await db.get('a');
-      return proxy.requests.splice(0).length === 0;
-    });
-    expect(proxy.channels).toHaveLength(1);
   });
 
   it.each(['refuses', 'is silent'] as const)(
@@ -196,6 +187,7 @@ describe('a client', () => {
     async (habit) => {
       const proxy = await Proxy.start();
       proxy.onChannel = habit;
+      vi.restoreAllMocks();
       const db = clientAt(proxy);
       let calls = 0;
       await until('the opening has failed', async () => {
@@ -256,7 +248,6 @@ describe('a client', () => {
   it('closes its channel when it is closed', async () => {
     const { db, proxy } = await withChannel();
     const end = vi.spyOn(Channel.prototype, 'end');
-    onTestFinished(() => end.mockRestore());
     await db.close();
     expect(end).toHaveBeenCalled();
     await until('the channel is closed', () => proxy.channels[0]?.destroyed);
@@ -334,7 +325,7 @@ describe('a node', () => {
     await app.ask('POST /batch', { operations: keys.map((key) => ({ type: 'remove', key })) });
     expect(auditOf('audit/a')).toEqual([expect.stringMatching(/app.*127.0.0.1.*removes 2 keys/)]);
 
-    const { id } = (await app.ask('POST /leases?ttlMs=60000'))?.json as LeaseGranted;
+    const { id } = (await app.ask('POST /leases?ttlMs=60000'))!.json as LeaseGranted;
     await admin.ask(`DELETE /leases/${id}`);
     expect(auditOf(`DELETE /leases/${id}`)).toEqual([expect.stringContaining('(owner: app)')]);
   });

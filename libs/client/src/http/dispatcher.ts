@@ -47,8 +47,9 @@ export class OneAttempt implements Dispatcher {
 
   static ifNeeded(): OneAttempt | undefined {
     const dispatcher = dispatcherOfFetch();
-    const isHarmless = dispatcher === undefined || dispatcher.isMockActive || plainDispatcher();
-    return isHarmless ? undefined : new OneAttempt();
+    // A mock compares the body, and so needs it whole.
+    if (dispatcher === undefined || dispatcher.isMockActive === true) return undefined;
+    return plainDispatcher() === null ? new OneAttempt() : undefined;
   }
 
   dispatch(request: Write, handler: object): unknown {

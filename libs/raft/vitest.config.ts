@@ -1,16 +1,18 @@
 import { configDefaults, defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
-/** These tests count the timers, sockets or memory of the process. So they run separately, and must leave nothing running. */
-const counting = [
-  'src/node/{driver,calls/calls,calls/calls.open-calls,watching/feed}.test.ts',
+/** These tests count the timers of the process. So they run separately, and must not leave timers behind. */
+const countingTimers = [
+  'src/node/{driver,calls/calls,watching/feed}.test.ts',
   'src/replica/sessions/session.test.ts',
   'src/node/{snapshots/snapshot-taker,effects/log-writer.stall-watch}.test.ts',
-  'src/typed/named/costs.test.ts',
-  'src/transport/tcp-transport.test.ts',
 ];
-/** These tests replace modules. So each file runs in its own process. */
-const alone = ['src/transport/versions.test.ts'];
+/** These tests replace modules or measure the whole process. So each file runs in its own process. */
+const alone = [
+  'src/node/calls/calls.open-calls.test.ts',
+  'src/typed/named/costs.test.ts',
+  'src/transport/{frame,tcp-transport,versions}.test.ts',
+];
 
 /** Many tests wait for timeouts of real nodes. */
 const options = { ...sharedTestOptions, maxWorkers: 2 };
@@ -22,15 +24,14 @@ export default defineConfig({
         test: {
           ...options,
           name: 'shared process',
-          exclude: [...configDefaults.exclude, ...counting, ...alone],
+          exclude: [...configDefaults.exclude, ...countingTimers, ...alone],
         },
       },
       {
         test: {
           ...options,
-          name: 'counting',
-          execArgv: ['--expose-gc'],
-          include: counting,
+          name: 'timers',
+          include: countingTimers,
         },
       },
       {
@@ -38,6 +39,7 @@ export default defineConfig({
           ...options,
           name: 'own process',
           isolate: true,
+          execArgv: ['--expose-gc'],
           include: alone,
         },
       },

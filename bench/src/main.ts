@@ -55,7 +55,7 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
 
   npm run bench                 all parts; about an hour
   npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
-  npm run bench -- --only http,quiet     the comparison with the other systems; about 9 minutes
+  npm run bench -- --only http,quiet     the comparison with the other systems; about 10 minutes
   npm run bench -- --only delay          the same for one caller, with 1 ms of delay on each link
   npm run bench -- --rounds 10  each load of the parts http and delay, and each failover, ten times
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})

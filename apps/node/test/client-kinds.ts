@@ -58,19 +58,22 @@ export function clientKinds(urls: () => string[]): [string, OpenClient][] {
 
   return [
     ['a cluster over HTTP', overHttp],
-    ['a cluster on a channel', (link) => closing(onChannels(connect(urlsOfChannels), link))],
+    [
+      'a cluster on a channel',
+      (link) => closing(linked(connect(urlsOfChannels), link, { waitsForChannel: true })),
+    ],
     ['a follower in this process', inProcess],
   ];
 }
 
-/** Lets each request wait until the channel to its node is open, and then pass the link. */
-export function onChannels(client: Client, link = intact): Client {
+/** Lets each request pass the link, on its channel or not. */
+export function linked(client: Client, link = intact, { waitsForChannel = false } = {}): Client {
   for (const node of (Reflect.get(client, 'nodes') as Nodes).given) {
     const json = node.json.bind(node);
     node.json = (request, schema, signal) => {
       const { method = 'GET', path } = request;
       return link(`${method} ${path}`, async () => {
-        while (isCarried(method, path) && !node.hasChannel) {
+        while (waitsForChannel && isCarried(method, path) && !node.hasChannel) {
           await json({ path: '/locks', query: { limit: 1 } }, LockList, signal);
         }
         return json(request, schema, signal);

@@ -9,7 +9,7 @@ import {
 } from '@quorate/client';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { until } from '../../../tools/test-kit/index.mjs';
-import { lost, onChannels } from './client-kinds.js';
+import { linked, lost } from './client-kinds.js';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
 import { faults } from './leader-faults.js';
@@ -137,7 +137,7 @@ test('over 1,000 hand-overs through kills, pauses and partitions, no write of a 
       isCutOff ? Promise.reject(lost()) : send();
     const own =
       i % 2 === 0
-        ? onChannels(open({}), link)
+        ? linked(open(), link)
         : open({ fetch: (url, init) => link(url, () => fetch(url, init)) });
     /** Ignores the signal, and goes on only when the lease has expired. */
     const stall = async ({ token }: HeldLock) => {

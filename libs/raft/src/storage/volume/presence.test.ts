@@ -1,4 +1,5 @@
-import { mkdir, readdir } from 'node:fs/promises';
+import { mkdir, readdir, realpath, symlink, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
@@ -34,3 +35,16 @@ test.runIf(platform !== 'win32').each([platform, 'darwin'])(
 test('showPresence returns null where no socket can be created', async () => {
   expect(await showPresence(join(dir, 'missing'), 'sign')).toBeNull();
 });
+
+test.runIf(platform !== 'win32')(
+  'the application still finds its linked packages after the socket is removed',
+  async () => {
+    await writeFile(join(dir, 'package.js'), '');
+    await symlink('package.js', join(dir, 'link.js'));
+    const { resolve } = createRequire(join(dir, 'main.js'));
+    resolve('./package.js');
+    const presence = await showPresence(dir, 'sign');
+    await presence!.end();
+    expect(resolve('./link.js')).toBe(await realpath(join(dir, 'package.js')));
+  },
+);

@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { open, rm, stat, symlink, unlink } from 'node:fs/promises';
+import { open, stat, symlink, unlink } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import type { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { diskFiles } from '../files/disk-files.js';
+import { removeIfThere } from '../files/if-there.js';
 import { isCode } from '../storage-fault.js';
 
 /** A Unix socket in a directory. It shows other processes that this one runs. */
@@ -23,7 +25,9 @@ export async function showPresence(dir: string, name: string): Promise<Presence 
   const end = async () => {
     await new Promise((resolve) => server.close(resolve));
     // Node.js tries to remove it by the short path, which may no longer be valid.
-    await rm(join(dir, name), { force: true });
+    // Not with `rm`: it calls `lstat`, and after an `lstat` of a socket, `import` and `require` stop
+    // following symbolic links, which is how pnpm installs packages.
+    await removeIfThere(diskFiles, join(dir, name));
   };
   try {
     await withShortPath(dir, (short) => listen(server, join(short, name)));

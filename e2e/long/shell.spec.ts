@@ -13,22 +13,6 @@ test('the command palette can open a page and take a snapshot', async ({ cluster
     .toBeGreaterThan(before);
 });
 
-test('the language can be changed to German and back to English', async ({ dashboard }) => {
-  const { page } = dashboard;
-  await dashboard.choose('language deutsch');
-  const link = (name: string) => page.getByRole('navigation').getByRole('link', { name });
-  await expect(link('Knoten')).toBeVisible();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
-  await page.reload();
-  await expect(link('Knoten')).toBeVisible();
-
-  await page.getByRole('button', { name: 'Einstellungen' }).click();
-  await page.getByRole('radio', { name: 'English' }).check();
-  await page.keyboard.press('Escape');
-  await expect(link('Nodes')).toBeVisible();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-});
-
 test('the first Esc closes the palette, also when it contains text', async ({ dashboard }) => {
   const { page } = dashboard;
   await page.getByRole('button', { name: 'Search all actions' }).click();

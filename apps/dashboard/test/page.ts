@@ -3,7 +3,6 @@ import { afterAll, beforeAll, vi } from 'vitest';
 import { useBackend } from '../src/api/backend.js';
 import { realBackend } from '../src/api/real-backend.js';
 import { loadClient } from '../src/api/request.js';
-import { I18n } from '../src/state/i18n.svelte.js';
 
 // Timeout of `findBy…`. Long enough for a busy machine.
 configure({ asyncUtilTimeout: 50_000 });
@@ -26,7 +25,6 @@ await loadClient();
 globalThis.fetch = () => Promise.reject(new TypeError('no server in tests'));
 
 // A test shows its component without the loader that waits for the words.
-beforeAll(() => new I18n().loadPageWords());
 
 // All test files share one window, so reset it before each.
 beforeAll(() => {

@@ -1,7 +1,7 @@
 import type { Verdict } from '../src/history/cluster/verdict.js';
 import type { ClusterView } from '../src/history/cluster/cluster-view.js';
-import { en } from '../src/i18n/en.js';
-import { say } from '../src/i18n/phrases.js';
+import { say } from '../src/text/phrases.js';
+import { verdictWords } from '../src/text/verdict.js';
 
 /** The verdict of a view in English. */
 export function verdictSaid({ verdict }: ClusterView): Omit<Verdict, 'headline' | 'reasons'> & {
@@ -10,7 +10,7 @@ export function verdictSaid({ verdict }: ClusterView): Omit<Verdict, 'headline' 
 } {
   return {
     ...verdict,
-    headline: say(en.verdict.headlines, verdict.headline),
-    reasons: verdict.reasons.map((reason) => say(en.verdict.reasons, reason)),
+    headline: say(verdictWords.headlines, verdict.headline),
+    reasons: verdict.reasons.map((reason) => say(verdictWords.reasons, reason)),
   };
 }

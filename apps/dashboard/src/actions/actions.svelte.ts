@@ -1,14 +1,12 @@
 import { type AccessRole, isWithin } from '@quorate/contract';
 import type { Access } from '../state/access.svelte.js';
 import type { Cluster } from '../state/cluster.svelte.js';
-import type { I18n } from '../state/i18n.svelte.js';
 import type { Playhead } from '../state/playhead.svelte.js';
 import { type Action, changesCluster } from './action.js';
 
 interface Dependencies {
   readonly access: Access;
   readonly cluster: Cluster;
-  readonly i18n: I18n;
   readonly playhead: Playhead;
 }
 
@@ -41,15 +39,18 @@ export class Actions {
     needed: AccessRole,
     { inPast, key }: { inPast?: boolean | undefined; key?: string | undefined } = {},
   ): string | null {
-    const { access, cluster, i18n, playhead } = this.deps;
-    const words = i18n.t.actions;
-    if (cluster.recording) return words.recorded;
-    if (!access.allows(needed)) return words.needsRole(needed);
+    const { access, cluster, playhead } = this.deps;
+    if (cluster.recording) {
+      return 'The page shows a recording. Go back to the live cluster to do this.';
+    }
+    if (!access.allows(needed)) return `This needs a token with the role ${needed}.`;
     const prefixes = access.limits?.write;
     if (prefixes && key !== undefined && !isWithin(prefixes, key)) {
-      return words.writesOnly(prefixes);
+      return `Your token writes only under ${prefixes.join(', ')}`;
     }
-    return playhead.isLive || inPast ? null : words.past;
+    return playhead.isLive || inPast
+      ? null
+      : 'The page shows the past. Go back to live to do this.';
   }
 
   #restricted(action: Action): Action {

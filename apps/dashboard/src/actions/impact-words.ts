@@ -1,9 +1,9 @@
 import type { Impact } from './what-if/impact.js';
 import type { Availability } from '../history/cluster/availability.js';
-import { count } from '../i18n/phrases.js';
+import { count } from '../text/phrases.js';
 
 /** The effect of an action on the cluster. */
-export const impact = {
+export const impactWords = {
   ofNode(impact: Impact): string {
     const { act, node, leads, votes, whatIf } = impact;
     const parts = leads && act !== 'wipe' ? [`${node} leads; another must be elected.`] : [];
@@ -17,27 +17,10 @@ export const impact = {
     return parts.join(' ');
   },
   remaining,
-  forget: (node: string) =>
-    `${node} is not a member. Its volume is deleted, and it disappears from this page.`,
-  leaderGoes: (leader: string) => `${leader} leads; another must be elected.`,
   election: (node: string, leader: string | null) =>
     leader === null
       ? `${node} starts an election in a new term.`
       : `${node} starts an election in a new term. ${leader} leads now; writes wait until the election is over.`,
-  table: {
-    caption: 'The cluster before and after',
-    before: 'Now',
-    after: 'Afterwards',
-    voters: 'Voters',
-    working: 'Working',
-    quorum: 'Needed for a quorum',
-    tolerance: 'Tolerated failures',
-    leader: 'Leader',
-    noLeader: 'none',
-    noFailures: 'none',
-    noQuorum: 'no quorum',
-    elected: 'to be elected',
-  },
 };
 
 function remaining({ voters, working, quorum, tolerance }: Availability): string {

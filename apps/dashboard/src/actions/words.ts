@@ -40,25 +40,9 @@ const groups: Record<Group, string> = {
 };
 
 /** Actions and confirmations. */
-export const actions = {
+export const actionWords = {
   groups,
   processes,
-  needsRole: (role: string) => `This needs a token with the role ${role}.`,
-  writesOnly: (prefixes: readonly string[]) =>
-    `Your token writes only under ${prefixes.join(', ')}`,
-  past: 'The page shows the past. Go back to live to do this.',
-  recorded: 'The page shows a recording. Go back to the live cluster to do this.',
-  noSupervisor: 'The supervisor does not answer.',
-  bootstrap: {
-    label: 'Make it the first member',
-    name: (node: string) => `Make ${node} the first member`,
-    busy: (node: string) => `${node} is creating a cluster…`,
-  },
-  join: {
-    label: 'Join',
-    name: (node: string) => `Join ${node}`,
-    busy: (node: string) => `Joining ${node}…`,
-  },
   members: {
     promote: process('Promote', 'Promoting'),
     demote: process('Demote', 'Demoting'),
@@ -74,41 +58,5 @@ export const actions = {
     onlyVoter: 'A cluster needs one voter.',
     underWay: 'An earlier change of the membership is not committed yet.',
     notUp: (node: string) => `${node} is not up.`,
-  },
-  nodes: {
-    forget: {
-      label: 'Forget',
-      name: (node: string) => `Forget ${node}`,
-      confirm: (node: string) => `Forget ${node}`,
-      busy: (node: string) => `Forgetting ${node}…`,
-    },
-    election: {
-      label: 'Force an election',
-      name: (node: string) => `Force an election at ${node}`,
-      confirm: (node: string) => `Confirm election at ${node}`,
-      busy: (node: string) => `${node} is starting an election…`,
-    },
-    snapshot: {
-      label: 'Take a snapshot',
-      name: (node: string) => `Take a snapshot on ${node}`,
-      busy: (node: string) => `${node} is taking a snapshot…`,
-    },
-  },
-  help: 'Show the shortcuts',
-  palette: 'Search all actions',
-  write: 'Write a key',
-  search: 'Search the keys',
-  theme: 'Change theme',
-  settings: 'Settings',
-  add: 'Add a node',
-  adding: 'Adding a node…',
-  addInSteps: 'Add a node step by step',
-  more: (node: string) => `More actions on ${node}`,
-  goTo: (place: string) => `Go to ${place}`,
-  confirm: {
-    type: (word: string) => `Type ${word} to confirm`,
-    cancel: 'Cancel',
-    takeBack: 'Esc cancels.',
-    on: (node: string) => `Actions on ${node}`,
   },
 };

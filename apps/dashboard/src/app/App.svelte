@@ -2,7 +2,6 @@
   import { onMount, untrack } from 'svelte';
   import { backend } from '../api/backend.js';
   import { invoke } from '../actions/perform.js';
-  import { languageOf } from '../i18n/languages.js';
   import { Keyboard, nodeOf, opensPalette } from './shortcuts.js';
   import FaultStrip from '../features/faults/FaultStrip.svelte';
   import RecordingBanner from '../features/playback/RecordingBanner.svelte';
@@ -18,10 +17,12 @@
   import { clusterName } from './shown-name.js';
   import { useEmbedding } from '../embedding.js';
   import { browserStorage } from '../state/preferences.svelte.js';
+  import { shellWords } from './words.js';
+  import { verdictWords } from '../text/verdict.js';
 
   const services = createServices(window, browserStorage());
   provideServices(services);
-  const { actions, announcer, appearance, cluster, confirmation, drafts, i18n } = services;
+  const { actions, announcer, appearance, cluster, confirmation, drafts } = services;
   const { overlay, playhead, preferences, router, timeInAddress } = services;
   const embedding = useEmbedding();
   const keyboard = new Keyboard();
@@ -29,20 +30,19 @@
   let footHeight = $state(0);
 
   const verdict = $derived(cluster.view.verdict);
-  const t = $derived(i18n.t.shell);
   const OwnPage = $derived(router.page === 'cluster' ? embedding.page : null);
   /** The page comes first, so that browser tabs can be distinguished. */
   const title = $derived.by(() => {
-    if (OwnPage) return `${t.bar.lessons} · ${t.bar.simulation} · Quorate`;
-    const name = router.missing === null ? t.pages[router.page] : t.missing.title;
+    if (OwnPage) return `Lessons · Simulation · Quorate`;
+    const name = router.missing === null ? shellWords.pages[router.page] : 'Page not found';
     const place = router.item === null ? name : `${router.item} · ${name}`;
-    const shown = backend().isSimulated ? t.bar.simulation : clusterName(cluster);
-    const health = i18n.t.verdict.health[embedding.alarm ? 'damaged' : verdict.health];
+    const shown = backend().isSimulated ? 'Simulation' : clusterName(cluster);
+    const health = verdictWords.health[embedding.alarm ? 'damaged' : verdict.health];
     return [place, shown, health, 'Quorate'].filter(Boolean).join(' · ');
   });
   // Do not load the page again when only the parameters of its address change.
   const pageName = $derived(router.page);
-  const page = $derived(loadPage(pageName, i18n));
+  const page = $derived(loadPage(pageName));
 
   onMount(() => cluster.start());
   onMount(() => () => timeInAddress.stop());
@@ -79,14 +79,7 @@
   });
 
   $effect(() => {
-    const { language } = preferences.chosen;
-    void i18n.use(language === 'system' ? languageOf(navigator.languages) : language);
-  });
-
-  $effect(() => {
-    const root = document.documentElement;
-    root.lang = i18n.language;
-    Object.assign(root.dataset, appearance.attributes);
+    Object.assign(document.documentElement.dataset, appearance.attributes);
   });
 
   function onkeydown(event: KeyboardEvent): void {
@@ -125,9 +118,9 @@
   }}
 />
 
-<a class="button skip" href="#main" onclick={skip}>{t.skip}</a>
+<a class="button skip" href="#main" onclick={skip}>Skip to the page</a>
 <TopBar isPlain={Boolean(OwnPage)} />
-<p class="hidden-text" role="status" aria-label={t.announcements}>
+<p class="hidden-text" role="status" aria-label="Announcements">
   {OwnPage ? '' : announcer.message}
 </p>
 
@@ -143,18 +136,18 @@
       class={{ outdated: verdict.health === 'disconnected' }}
     >
       {#if router.missing !== null}
-        <h1>{t.missing.title}</h1>
-        <p>{t.missing.text(router.missing)}</p>
-        <p><a class="button" href={href('cluster')}>{t.missing.toCluster}</a></p>
+        <h1>Page not found</h1>
+        <p>There is no page “{router.missing}”.</p>
+        <p><a class="button" href={href('cluster')}>Go to the Cluster page</a></p>
       {:else if OwnPage}
         <OwnPage />
       {:else}
         {#await page}
-          <p class="eyebrow">{t.loading}</p>
+          <p class="eyebrow">Loading the page…</p>
         {:then Page}
           <Page />
         {:catch problem}
-          <p role="alert">{t.notLoaded(String(problem))}</p>
+          <p role="alert">This page could not be loaded: {String(problem)}</p>
         {/await}
       {/if}
     </main>

@@ -1,21 +1,22 @@
 <script lang="ts">
-  import { say } from '../i18n/phrases.js';
-  import { useAccess, useCluster, useI18n } from '../state/context.js';
+  import { list, say } from '../text/phrases.js';
+  import { useAccess, useCluster } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
+  import { shellWords } from './words.js';
 
   /** Warns when the page below is old or incomplete. */
   const access = useAccess();
   const cluster = useCluster();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.shell.banner);
   const view = $derived(cluster.view);
   /** A node with an open connection and unreadable messages has another protocol version. */
   const skewed = $derived(
     view.nodes.filter(({ link, problem }) => link === 'open' && problem !== null),
   );
   const skews = $derived([
-    ...(cluster.supervisorSkew ? [say(words.supervisorSkew, cluster.supervisorSkew)] : []),
-    ...(skewed.length > 0 ? [words.skew(skewed.map(({ id }) => id))] : []),
+    ...(cluster.supervisorSkew
+      ? [say(shellWords.banner.supervisorSkew, cluster.supervisorSkew)]
+      : []),
+    ...(skewed.length > 0 ? [shellWords.banner.skew(skewed.map(({ id }) => id))] : []),
   ]);
   /** The warnings about access do not apply to a recording. */
   const nodesWith = (risk: 'isUnprotected' | 'isPeerPortOpen') =>
@@ -30,31 +31,44 @@
   });
 </script>
 
-<section aria-label={words.warnings}>
+<section aria-label="Warnings">
   {#if view.verdict.health === 'disconnected'}
     <div class="crit">
-      <p><b>{words.old(age)}</b> {words.again}</p>
+      <p><b>{shellWords.banner.old(age)}</b> Retrying once a second.</p>
       <button type="button" class="button" onclick={cluster.retry}>
-        <Icon name="retry" size={15} />{words.retry}
+        <Icon name="retry" size={15} />Retry now
       </button>
     </div>
   {/if}
   {#if access.isRefused}
     <div class="warn">
-      <p>{i18n.t.shell.token[access.hasOwnToken ? 'wrong' : 'missing']}</p>
-      <button type="button" class="button" onclick={access.ask}>{words.enterToken}</button>
+      <p>{shellWords.token[access.hasOwnToken ? 'wrong' : 'missing']}</p>
+      <button type="button" class="button" onclick={access.ask}>Enter a token</button>
     </div>
   {/if}
   {#if unprotected.length > 0}
-    <div class="warn"><p>{words.unprotected(unprotected)}</p></div>
+    <div class="warn">
+      <p>
+        Everybody in the network can change and delete all data of {list(unprotected)}, and remove
+        members. To prevent this, set QUORATE_TOKENS_FILE. If it is intended, set
+        QUORATE_INSECURE=on.
+      </p>
+    </div>
   {/if}
   {#if openToPeers.length > 0}
-    <div class="warn"><p>{words.openPeerPort(openToPeers)}</p></div>
+    <div class="warn">
+      <p>
+        The peer port of {list(openToPeers)} has no TLS. Everybody who reaches it can read and change
+        all data without a token. The command quorate init creates the certificates.
+      </p>
+    </div>
   {/if}
   {#if skews.length > 0}
     <div class="warn">
       <p>{skews.join(' ')}</p>
-      <button type="button" class="button" onclick={() => location.reload()}>{words.reload}</button>
+      <button type="button" class="button" onclick={() => location.reload()}>
+        Reload the page
+      </button>
     </div>
   {/if}
 </section>

@@ -1,28 +1,26 @@
 <script lang="ts">
   import { backend } from '../api/backend.js';
   import { tabStorage } from '../api/node-token.js';
-  import { useCluster, useI18n } from '../state/context.js';
+  import { useCluster } from '../state/context.js';
   import { clusterName, wayBackKey } from './shown-name.js';
 
   /** Names what the page shows, so that no user mistakes a simulation or another cluster for their own. */
   const cluster = useCluster();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.shell.bar);
   const { isSimulated } = backend();
   const back = isSimulated && tabStorage()?.getItem(wayBackKey);
   const { clusterId } = $derived(cluster.view.configuration);
 </script>
 
-<p class={{ simulated: isSimulated }} title={clusterId && words.cluster(clusterId)}>
+<p class={{ simulated: isSimulated }} title={clusterId && `Cluster ${clusterId}`}>
   <svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true">
     <path d="M5.5 16 11 5.5" stroke="var(--leader)" stroke-width="2" />
     <circle cx="11" cy="5.5" r="3.5" fill="var(--leader)" />
     <circle cx="5.5" cy="16" r="3.5" fill="var(--leader)" />
     <circle cx="16.5" cy="16" r="2.8" fill="none" stroke="var(--gone)" stroke-width="1.5" />
   </svg>
-  <b>{isSimulated ? words.simulation : 'Quorate'}</b>
+  <b>{isSimulated ? 'Simulation' : 'Quorate'}</b>
   {#if back}
-    <a href={back}>{words.back}</a>
+    <a href={back}>To your cluster</a>
   {:else if !isSimulated}
     <small>{clusterName(cluster)}</small>
   {/if}

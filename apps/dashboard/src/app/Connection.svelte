@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { clock } from '../i18n/notation.js';
-  import { useCluster, useI18n, usePlayhead } from '../state/context.js';
+  import { clock } from '../text/notation.js';
+  import { useCluster, usePlayhead } from '../state/context.js';
+  import { count } from '../text/phrases.js';
+  import { shellWords } from './words.js';
 
   /** Shows whether the page is live, and how many nodes are connected. */
   const cluster = useCluster();
-  const i18n = useI18n();
   const playhead = usePlayhead();
-  const words = $derived(i18n.t.shell.connection);
   const { supervisor, nodes } = $derived(cluster.view);
   const heard = $derived(nodes.filter(({ liveness }) => liveness === 'live').length);
 </script>
@@ -14,16 +14,18 @@
 <p class={supervisor} data-field="supervisor">
   {#if !playhead.isLive}
     {#if !cluster.recording}
-      <button type="button" class="button" onclick={() => playhead.live()}>{words.goLive}</button>
+      <button type="button" class="button" onclick={() => playhead.live()}>Back to live</button>
     {/if}
-    <span class="past mono">{words.past(clock(cluster.view.at))}</span>
+    <span class="past mono">As it was at {clock(cluster.view.at)}</span>
   {:else if supervisor === 'open'}
     <i aria-hidden="true"></i>
-    <span class="words" title={words.heard(heard, nodes.length)}>
-      <span class="hidden-text">{words.supervisor.open}. </span>{words.live}
+    <span class="words" title="{heard} of {count(nodes.length, 'node')} connected">
+      <span class="hidden-text">Supervisor connected. </span>Live
     </span>
   {:else if cluster.view.verdict.health !== 'disconnected'}
-    <span title={words.supervisor[supervisor]}>{words.supervisor[supervisor]}</span>
+    <span title={shellWords.connection.supervisor[supervisor]}>
+      {shellWords.connection.supervisor[supervisor]}
+    </span>
   {/if}
 </p>
 

@@ -1,14 +1,9 @@
 <script lang="ts">
-  import {
-    useConfirmation,
-    useI18n,
-    useOverlay,
-    usePreferences,
-    useRouter,
-  } from '../state/context.js';
+  import { useConfirmation, useOverlay, usePreferences, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
   import { inspectionKinds, loadInspection } from './inspections.js';
   import WidthHandle from './WidthHandle.svelte';
+  import { shellWords } from './words.js';
 
   /**
    * The panel on the right that shows one thing in detail, on every page. It covers a part of the page,
@@ -16,13 +11,11 @@
    * opens it. To add a kind of thing, add a line in inspections.ts. Esc closes the panel.
    */
   const confirmation = useConfirmation();
-  const i18n = useI18n();
   const overlay = useOverlay();
   const preferences = usePreferences();
   const router = useRouter();
 
   const kind = $derived(inspectionKinds.find((name) => router.params[name] !== undefined));
-  const words = $derived(i18n.t.shell.inspector);
 
   function close(): void {
     if (kind) router.set({ [kind]: null });
@@ -50,22 +43,22 @@
 {#if kind}
   <aside
     tabindex="-1"
-    aria-label={words.titles[kind]}
+    aria-label={shellWords.inspector.titles[kind]}
     style:--width="{preferences.inspectorWidth}px"
     {@attach focused}
   >
     <WidthHandle />
     <header>
-      <h2>{words.titles[kind]}</h2>
-      <button type="button" class="button icon" aria-label={i18n.t.shell.close} onclick={close}>
+      <h2>{shellWords.inspector.titles[kind]}</h2>
+      <button type="button" class="button icon" aria-label="Close" onclick={close}>
         <Icon name="close" />
       </button>
     </header>
     <div class="content">
-      {#await loadInspection(kind, i18n) then Inspection}
+      {#await loadInspection(kind) then Inspection}
         <Inspection subject={router.params[kind] ?? ''} />
       {:catch problem}
-        <p role="alert">{i18n.t.shell.notLoaded(String(problem))}</p>
+        <p role="alert">This page could not be loaded: {String(problem)}</p>
       {/await}
     </div>
   </aside>

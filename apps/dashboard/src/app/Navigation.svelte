@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { useI18n, useRouter } from '../state/context.js';
+  import { useRouter } from '../state/context.js';
   import { href, pages } from '../state/route.js';
+  import { shellWords } from './words.js';
 
   /** A tab for each page. */
-  const i18n = useI18n();
   const router = useRouter();
 </script>
 
-<nav aria-label={i18n.t.shell.navigation}>
+<nav aria-label="Pages">
   {#each pages as page (page)}
     {@const isCurrent = router.missing === null && router.page === page}
     <a href={href(page)} aria-current={isCurrent ? 'page' : undefined}>
-      {i18n.t.shell.pages[page]}
+      {shellWords.pages[page]}
     </a>
   {/each}
 </nav>

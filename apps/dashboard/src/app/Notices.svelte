@@ -1,21 +1,21 @@
 <script lang="ts">
-  import { say } from '../i18n/phrases.js';
-  import { useI18n, useNotices } from '../state/context.js';
+  import { say } from '../text/phrases.js';
+  import { useNotices } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
+  import { shellWords } from './words.js';
 
   /** Short-lived notices of the page itself. They do not cover the time bar. */
-  const i18n = useI18n();
   const notices = useNotices();
 </script>
 
-<div role="log" aria-label={i18n.t.shell.banner.notices}>
+<div role="log" aria-label="Notices">
   {#each notices.all as { id, notice } (id)}
     <p>
-      <span>{say(i18n.t.shell.notices, notice)}</span>
+      <span>{say(shellWords.notices, notice)}</span>
       <button
         type="button"
         class="button icon"
-        aria-label={i18n.t.shell.banner.dismiss}
+        aria-label="Dismiss"
         onclick={() => notices.dismiss(id)}
       >
         <Icon name="close" size={14} />

@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Component } from 'svelte';
-  import { useAccess, useConfirmation, useI18n, useOverlay } from '../state/context.js';
+  import { useAccess, useConfirmation, useOverlay } from '../state/context.js';
   import type { OverlayName } from '../state/overlay.svelte.js';
   import ConfirmDialog from '../ui/ConfirmDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
+  import { shellWords } from './words.js';
 
   /** The dialog that is open: at most one. A confirmation never waits for the network. */
   const access = useAccess();
   const confirmation = useConfirmation();
-  const i18n = useI18n();
   const overlay = useOverlay();
 
   const dialogs: Readonly<Record<OverlayName, () => Promise<{ readonly default: Component }>>> = {
@@ -30,8 +30,8 @@
   {#await dialogs[overlay.open]() then { default: Content }}
     <Content />
   {:catch problem}
-    <Dialog title={i18n.t.shell[overlay.open].title} onclose={overlay.close}>
-      <p role="alert">{i18n.t.shell.notLoaded(String(problem))}</p>
+    <Dialog title={shellWords[overlay.open].title} onclose={overlay.close}>
+      <p role="alert">This page could not be loaded: {String(problem)}</p>
     </Dialog>
   {/await}
 {/if}

@@ -2,16 +2,15 @@
   import type { Action } from '../actions/action.js';
   import { invoke } from '../actions/perform.js';
   import { fuzzyFilter } from './fuzzy.js';
-  import { useActions, useConfirmation, useI18n, useOverlay } from '../state/context.js';
+  import { useActions, useConfirmation, useOverlay } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
   import Keys from '../ui/Keys.svelte';
+  import { actionWords } from '../actions/words.js';
 
   /** Finds every action by its name. The arrow keys select one, Enter runs it. */
   const actions = useActions();
   const confirmation = useConfirmation();
-  const i18n = useI18n();
   const overlay = useOverlay();
-  const words = $derived(i18n.t.shell.palette);
   const listId = $props.id();
   /** Rows shown at most. */
   const shown = 60;
@@ -23,7 +22,7 @@
   const current = $derived(found[Math.min(chosen, found.length - 1)]);
 
   function nameIn({ name, group }: Action): string {
-    return `${name} ${i18n.t.actions.groups[group]}`;
+    return `${name} ${actionWords.groups[group]}`;
   }
 
   function take(action: Action | undefined): void {
@@ -45,24 +44,24 @@
   }
 </script>
 
-<Dialog title={words.title} onclose={overlay.close}>
+<Dialog title="What do you want to do?" onclose={overlay.close}>
   <!-- svelte-ignore a11y_autofocus -->
   <input
     type="text"
     role="combobox"
-    aria-label={words.field}
+    aria-label="Search all actions"
     aria-expanded="true"
     aria-controls={listId}
     aria-activedescendant={current && `${listId}-${current.id}`}
     autocomplete="off"
     spellcheck="false"
     autofocus
-    placeholder={words.field}
+    placeholder="Search all actions"
     bind:value={query}
     oninput={() => (chosen = 0)}
     {onkeydown}
   />
-  <ul id={listId} role="listbox" aria-label={words.title}>
+  <ul id={listId} role="listbox" aria-label="What do you want to do?">
     {#each found as action (action.id)}
       <!-- The keys are handled by the input field. -->
       <!-- svelte-ignore a11y_click_events_have_key_events -->
@@ -76,12 +75,12 @@
         {@attach action === current && intoView}
       >
         <span>{action.name}</span>
-        <small>{action.unavailable ?? i18n.t.actions.groups[action.group]}</small>
+        <small>{action.unavailable ?? actionWords.groups[action.group]}</small>
         {#if action.key && action.node === null}<Keys keys={action.key} />{/if}
       </li>
     {/each}
   </ul>
-  <p role="status" class="none">{found.length === 0 ? words.none : ''}</p>
+  <p role="status" class="none">{found.length === 0 ? 'No matching action.' : ''}</p>
 </Dialog>
 
 <style>

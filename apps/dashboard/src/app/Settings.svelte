@@ -1,24 +1,23 @@
 <script lang="ts">
-  import { useI18n, useOverlay, usePreferences } from '../state/context.js';
+  import { useOverlay, usePreferences } from '../state/context.js';
   import { choices, type Choices } from '../state/preferences.svelte.js';
   import Dialog from '../ui/Dialog.svelte';
+  import { shellWords } from './words.js';
 
   /** Settings of the page, stored in this browser. */
-  const i18n = useI18n();
   const overlay = useOverlay();
   const preferences = usePreferences();
-  const words = $derived(i18n.t.shell.settings);
   const names = Object.keys(choices) as (keyof Choices)[];
 </script>
 
-<Dialog title={words.title} onclose={overlay.close}>
+<Dialog title="Settings" onclose={overlay.close}>
   {#each names as name (name)}
-    {@const labels: Readonly<Record<string, string>> = words.choices[name]}
+    {@const labels: Readonly<Record<string, string>> = shellWords.settings.choices[name]}
     <fieldset>
-      <legend>{words.choiceTitles[name]}</legend>
+      <legend>{shellWords.settings.choiceTitles[name]}</legend>
       <div>
         {#each choices[name] as choice (choice)}
-          <label lang={name === 'language' && choice !== 'system' ? choice : undefined}>
+          <label>
             <input
               type="radio"
               {name}

@@ -23,9 +23,9 @@ test('settings take effect at once', async () => {
 });
 
 test('settings are restored at the next visit, and invalid ones are ignored', () => {
-  const kept = storage({ 'quorate.language': 'de', 'quorate.theme': 'pink' });
+  const kept = storage({ 'quorate.motion': 'reduced', 'quorate.theme': 'pink' });
   const before = new Preferences(kept);
-  expect(before.chosen).toMatchObject({ language: 'de', theme: 'system' });
+  expect(before.chosen).toMatchObject({ motion: 'reduced', theme: 'system' });
   before.choose('density', 'compact');
   before.inspectorWidth = 9_999;
   const after = new Preferences(kept);

@@ -1,15 +1,14 @@
 <script lang="ts">
   import { byGroup } from '../actions/action.js';
-  import { useActions, useI18n, useOverlay, usePreferences } from '../state/context.js';
+  import { useActions, useOverlay, usePreferences } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
   import Keys from '../ui/Keys.svelte';
+  import { actionWords } from '../actions/words.js';
 
   /** All shortcuts, read from the actions themselves. */
   const actions = useActions();
-  const i18n = useI18n();
   const overlay = useOverlay();
   const preferences = usePreferences();
-  const words = $derived(i18n.t.shell.help);
 
   const withKeys = $derived(actions.all.filter(({ key }) => key !== null));
   const sections = $derived(byGroup(withKeys.filter(({ node }) => node === null)));
@@ -23,12 +22,12 @@
   );
 </script>
 
-<Dialog title={words.title} onclose={overlay.close}>
+<Dialog title="Keyboard shortcuts" onclose={overlay.close}>
   {#if preferences.chosen.shortcuts === 'off'}
-    <p>{words.off}</p>
+    <p>Single-key shortcuts are off. Turn them on in the settings.</p>
   {/if}
   {#each sections as { group, actions: rows } (group)}
-    <h3>{i18n.t.actions.groups[group]}</h3>
+    <h3>{actionWords.groups[group]}</h3>
     <dl>
       {#each rows as { id, key, name: what } (id)}
         <div>
@@ -38,7 +37,7 @@
       {/each}
     </dl>
   {/each}
-  <h3>{words.onNodes}</h3>
+  <h3>When the focus is on a node’s panel or row</h3>
   <dl>
     {#each onNodes as { id, key, label } (id)}
       <div>
@@ -48,7 +47,7 @@
     {/each}
     <div>
       <dt><Keys keys="Esc" /></dt>
-      <dd>{words.escape}</dd>
+      <dd>Cancel a confirmation; close a panel</dd>
     </div>
   </dl>
 </Dialog>

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { useAccess, useI18n } from '../state/context.js';
+  import { useAccess } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
 
   /** Asks for the token that the nodes want. */
   const access = useAccess();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.shell.token);
   const reason = $derived.by(() => {
-    if (access.neededRole) return i18n.t.actions.needsRole(access.neededRole);
-    if (!access.isRefused) return words.replaces;
-    return access.hasOwnToken ? words.wrong : words.missing;
+    if (access.neededRole) return `This needs a token with the role ${access.neededRole}.`;
+    if (!access.isRefused) return 'The page uses this token instead of the present one.';
+    return access.hasOwnToken
+      ? 'The nodes do not know this token. It may have been replaced.'
+      : 'The nodes of this cluster need a token.';
   });
   let token = $state('');
 
@@ -19,16 +19,16 @@
   }
 </script>
 
-<Dialog title={words.title} onclose={access.cancel}>
+<Dialog title="Enter your token" onclose={access.cancel}>
   <form {onsubmit}>
     <p>{reason}</p>
     <label class="field">
-      {words.field}
+      Token
       <!-- svelte-ignore a11y_autofocus -->
       <input type="password" bind:value={token} autocomplete="off" autofocus />
     </label>
-    <p class="eyebrow">{words.kept}</p>
-    <button class="button primary">{words.use}</button>
+    <p class="eyebrow">This browser tab keeps it until you close the tab.</p>
+    <button class="button primary">Use this token</button>
   </form>
 </Dialog>
 

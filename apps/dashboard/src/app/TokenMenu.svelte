@@ -1,12 +1,11 @@
 <script lang="ts">
-  import { useAccess, useCluster, useI18n } from '../state/context.js';
+  import { useAccess, useCluster } from '../state/context.js';
   import Menu from '../ui/Menu.svelte';
+  import { shellWords } from './words.js';
 
   /** The role of the token in use. Not shown for a cluster without tokens. */
   const access = useAccess();
   const cluster = useCluster();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.shell.token);
   // One node may refuse a token that the others accept.
   const isWithdrawn = $derived(
     access.isRefused && cluster.present.nodes.every(({ liveness }) => liveness !== 'live'),
@@ -16,16 +15,16 @@
 </script>
 
 {#if role !== null || access.hasOwnToken}
-  <Menu label={role ?? words.field} name={role ? words.role(role) : words.own}>
+  <Menu label={role ?? 'Token'} name={role ? `Role: ${role}` : 'Your token'}>
     {#if role && access.limits}
       {@const { read, write } = access.limits}
-      <p class="eyebrow">{words.reads} <code>{starred(read)}</code></p>
-      {#if write.length > 0}<p class="eyebrow">{words.writes} <code>{starred(write)}</code></p>{/if}
-    {:else if role}<p class="eyebrow">{words.allows[role]}</p>{/if}
+      <p class="eyebrow">This token reads only <code>{starred(read)}</code></p>
+      {#if write.length > 0}<p class="eyebrow">It writes only <code>{starred(write)}</code></p>{/if}
+    {:else if role}<p class="eyebrow">{shellWords.token.allows[role]}</p>{/if}
     <div class="menu-items">
-      <button type="button" class="button" onclick={access.ask}>{words.another}</button>
+      <button type="button" class="button" onclick={access.ask}>Use another token</button>
       {#if access.hasOwnToken}
-        <button type="button" class="button" onclick={access.forget}>{words.forget}</button>
+        <button type="button" class="button" onclick={access.forget}>Forget token</button>
       {/if}
     </div>
   </Menu>

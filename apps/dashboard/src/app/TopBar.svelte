@@ -2,7 +2,7 @@
   import { backend } from '../api/backend.js';
   import { tabStorage } from '../api/node-token.js';
   import { lessonsUrl } from '../state/route.js';
-  import { useCluster, useI18n, useOverlay, useRouter } from '../state/context.js';
+  import { useCluster, useOverlay, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
   import Keys from '../ui/Keys.svelte';
   import Brand from './Brand.svelte';
@@ -11,16 +11,14 @@
   import { wayBackKey } from './shown-name.js';
   import TokenMenu from './TokenMenu.svelte';
   import VerdictPill from './VerdictPill.svelte';
+  import { verdictWords } from '../text/verdict.js';
 
   /** The bar above every page: navigation, state of the cluster, search, settings. */
   const { isPlain = false }: { isPlain?: boolean } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const overlay = useOverlay();
   const router = useRouter();
-  const words = $derived(i18n.t.shell.bar);
-  const verdictWords = $derived(i18n.t.verdict);
   const { leadership, verdict } = $derived(cluster.view);
   const { isSimulated } = backend();
   const onMac = /Mac|iPhone|iPad/.test(navigator.platform);
@@ -31,13 +29,13 @@
   {#if !isPlain}<Navigation /><VerdictPill />{/if}
   <!-- The Cluster page itself shows these values. Without a connection, they are unknown. -->
   <p class={['facts', { hidden: router.page === 'cluster' || leadership.term === null }]}>
-    <span>{words.term} <b class="mono">{leadership.term}</b></span>
+    <span>term <b class="mono">{leadership.term}</b></span>
     <span>
-      {words.leader}
-      <b class="mono" data-field="leader">{leadership.leader ?? words.none}</b>
+      leader
+      <b class="mono" data-field="leader">{leadership.leader ?? 'none'}</b>
     </span>
     {#if verdict.tolerance !== null}<span class={{ hidden: verdict.health !== 'healthy' }}>
-        {words.tolerates} <b>{verdictWords.voters(verdict.tolerance)}</b>
+        tolerates <b>{verdictWords.voters(verdict.tolerance)}</b>
       </span>{/if}
   </p>
   {#if !isSimulated}<Connection />{/if}
@@ -47,10 +45,10 @@
       <a
         class="button lessons"
         href={lessonsUrl}
-        aria-label={words.lessons}
+        aria-label="Lessons"
         onclick={() => tabStorage()?.setItem(wayBackKey, location.href)}
       >
-        <Icon name="lessons" size={15} /><span>{words.lessons}</span>
+        <Icon name="lessons" size={15} /><span>Lessons</span>
       </a>
     {/if}
     <button
@@ -59,15 +57,15 @@
       aria-keyshortcuts={onMac ? 'Meta+K' : 'Control+K'}
       onclick={() => overlay.show('palette')}
     >
-      <Icon name="search" size={15} /><span aria-hidden="true">{words.search}</span>
-      <span class="hidden-text">{i18n.t.actions.palette}</span>
+      <Icon name="search" size={15} /><span aria-hidden="true">Search</span>
+      <span class="hidden-text">Search all actions</span>
       <span aria-hidden="true"><Keys keys={onMac ? '⌘K' : 'Ctrl+K'} /></span>
     </button>
     <button
       type="button"
       class="button icon"
-      aria-label={words.settings}
-      title={words.settings}
+      aria-label="Settings"
+      title="Settings"
       onclick={() => overlay.show('settings')}
     >
       <Icon name="settings" />
@@ -75,8 +73,8 @@
     <button
       type="button"
       class="button icon help"
-      aria-label={words.shortcuts}
-      title={words.shortcuts}
+      aria-label="Keyboard shortcuts"
+      title="Keyboard shortcuts"
       onclick={() => overlay.show('help')}
     >
       <Icon name="help" />

@@ -3,19 +3,19 @@
   import { href } from '../state/route.js';
   import { questionAbout, questionText } from '../features/why/question.js';
   import type { Health } from '../history/cluster/verdict.js';
-  import { say } from '../i18n/phrases.js';
-  import { useCluster, useI18n, useRouter } from '../state/context.js';
+  import { say } from '../text/phrases.js';
+  import { useCluster, useRouter } from '../state/context.js';
+  import { verdictWords } from '../text/verdict.js';
 
   /** The verdict as a word or, where there is room, a sentence. It links to the reasons if there are any. */
   const cluster = useCluster();
   const embedding = useEmbedding();
-  const i18n = useI18n();
   const router = useRouter();
 
   const { verdict } = $derived(cluster.view);
   const health = $derived(embedding.alarm ? 'damaged' : verdict.health);
   const sentence = $derived(
-    embedding.alarm ?? say(i18n.t.verdict.headlines, verdict.headline).replace(/\.$/, ''),
+    embedding.alarm ?? say(verdictWords.headlines, verdict.headline).replace(/\.$/, ''),
   );
   const question = $derived(embedding.alarm ? null : questionAbout(verdict.health));
   const questionMark = 'M5.5 5.5A2.5 2.5 0 1 1 8 8V9.5M8 12.5V12.7';
@@ -39,7 +39,7 @@
   this={question ? 'a' : 'p'}
   href={question &&
     href(router.page, router.item, { ...router.params, why: questionText(question) })}
-  aria-label={question && i18n.t.shell.bar.why(sentence)}
+  aria-label={question && `${sentence}: why?`}
   class={['pill', symbol.tone]}
   data-field="health"
   data-health={health}
@@ -47,7 +47,7 @@
   <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true">
     <path d={symbol.path} />
   </svg>
-  <span class="word">{i18n.t.verdict.health[health]}</span>
+  <span class="word">{verdictWords.health[health]}</span>
   <span class="headline">{sentence}</span>
 </svelte:element>
 

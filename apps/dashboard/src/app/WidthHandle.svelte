@@ -1,9 +1,8 @@
 <script lang="ts">
-  import { useI18n, usePreferences } from '../state/context.js';
+  import { usePreferences } from '../state/context.js';
   import { inspectorWidths } from '../state/preferences.svelte.js';
 
   /** The edge that resizes the inspector: drag it, or use the arrow keys. */
-  const i18n = useI18n();
   const preferences = usePreferences();
   const step = 32;
 
@@ -30,7 +29,7 @@
   role="separator"
   tabindex="0"
   aria-orientation="vertical"
-  aria-label={i18n.t.shell.inspector.width}
+  aria-label="Width of this column"
   aria-valuenow={preferences.inspectorWidth}
   aria-valuemin={inspectorWidths.least}
   aria-valuemax={inspectorWidths.most}

@@ -1,5 +1,4 @@
 import type { Component } from 'svelte';
-import type { I18n } from '../state/i18n.svelte.js';
 
 /** Shows one thing; `subject` is the value of its parameter in the address. */
 export type Inspection = Component<{ subject: string }>;
@@ -21,8 +20,7 @@ export type InspectionKind = keyof typeof loaders;
 
 export const inspectionKinds = Object.keys(loaders) as readonly InspectionKind[];
 
-/** Loads what shows one kind of thing, and its words. */
-export async function loadInspection(kind: InspectionKind, i18n: I18n): Promise<Inspection> {
-  const [loaded] = await Promise.all([loaders[kind](), i18n.loadPageWords()]);
-  return loaded.default;
+/** Loads what shows one kind of thing. */
+export async function loadInspection(kind: InspectionKind): Promise<Inspection> {
+  return (await loaders[kind]()).default;
 }

@@ -1,18 +1,17 @@
 import { type Page, pages } from '../state/route.js';
-import type { Catalogue } from '../i18n/catalogue.js';
 import type { Cluster } from '../state/cluster.svelte.js';
 import type { Overlay, OverlayName } from '../state/overlay.svelte.js';
 import { type Choices, choices, type Preferences } from '../state/preferences.svelte.js';
 import type { Router } from '../state/router.svelte.js';
 import { action, type Action } from '../actions/action.js';
 import { elementIds } from '../actions/element-ids.js';
+import { shellWords } from './words.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
   readonly overlay: Overlay;
   readonly preferences: Preferences;
   readonly router: Router;
-  readonly t: Catalogue;
 }
 
 /** The second key after `g`. */
@@ -23,39 +22,36 @@ export function pageActions(deps: Dependencies): Action[] {
   return [...navigation(deps), ...settingChoices(deps), ...overlays(deps)];
 }
 
-function navigation({ cluster, router, t }: Dependencies): Action[] {
+function navigation({ cluster, router }: Dependencies): Action[] {
   const go = (id: string, name: string, key: string | null, run: () => void) =>
     action({ id, group: 'go', name, key, run });
   return [
     ...pages.map((page) =>
-      go(`page:${page}`, t.actions.goTo(t.shell.pages[page]), `g ${chords[page]}`, () =>
+      go(`page:${page}`, `Go to ${shellWords.pages[page]}`, `g ${chords[page]}`, () =>
         router.go(page),
       ),
     ),
-    go('write', t.actions.write, 'w', () => goTo('cluster', elementIds.key, router)),
-    go('search', t.actions.search, '/', () => goTo('data', elementIds.prefix, router)),
+    go('write', 'Write a key', 'w', () => goTo('cluster', elementIds.key, router)),
+    go('search', 'Search the keys', '/', () => goTo('data', elementIds.prefix, router)),
     ...cluster.present.nodes.map(({ id }, at) =>
-      go(`go:${id}`, t.actions.goTo(id), at < 9 ? String(at + 1) : null, () =>
-        router.go('nodes', id),
-      ),
+      go(`go:${id}`, `Go to ${id}`, at < 9 ? String(at + 1) : null, () => router.go('nodes', id)),
     ),
-    go('add', t.actions.addInSteps, 'a', () => router.go('nodes', null, { add: 'node' })),
+    go('add', 'Add a node step by step', 'a', () => router.go('nodes', null, { add: 'node' })),
   ];
 }
 
-function overlays({ overlay, t }: Dependencies): Action[] {
+function overlays({ overlay }: Dependencies): Action[] {
   const show = (id: OverlayName, name: string, key: string | null) =>
     action({ id, group: 'view', name, key, run: () => overlay.show(id) });
   return [
-    show('help', t.actions.help, '?'),
-    show('settings', t.actions.settings, null),
-    show('palette', t.actions.palette, null),
+    show('help', 'Show the shortcuts', '?'),
+    show('settings', 'Settings', null),
+    show('palette', 'Search all actions', null),
   ];
 }
 
 /** One action for each value of each setting, and a key that changes the theme. */
-function settingChoices({ preferences, t }: Dependencies): Action[] {
-  const { settings } = t.shell;
+function settingChoices({ preferences }: Dependencies): Action[] {
   const view = (id: string, name: string, key: string | null, run: () => void) =>
     action({ id, group: 'view', name, key, run });
   const next = () => {
@@ -64,16 +60,19 @@ function settingChoices({ preferences, t }: Dependencies): Action[] {
     preferences.choose('theme', after ?? 'system');
   };
   const each = (name: keyof Choices) => {
-    const labels: Readonly<Record<string, string>> = settings.choices[name];
+    const labels: Readonly<Record<string, string>> = shellWords.settings.choices[name];
     return choices[name].map((choice) => {
       const label = labels[choice] ?? choice;
-      return view(`${name}:${choice}`, `${settings.choiceTitles[name]}: ${label}`, null, () =>
-        preferences.choose(name, choice),
+      return view(
+        `${name}:${choice}`,
+        `${shellWords.settings.choiceTitles[name]}: ${label}`,
+        null,
+        () => preferences.choose(name, choice),
       );
     });
   };
   return [
-    view('theme', t.actions.theme, 't', next),
+    view('theme', 'Change theme', 't', next),
     ...(Object.keys(choices) as (keyof Choices)[]).flatMap(each),
   ];
 }

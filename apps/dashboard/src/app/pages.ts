@@ -1,7 +1,6 @@
 import type { Component } from 'svelte';
 import Cluster from '../features/cluster/Cluster.svelte';
 import type { Page } from '../state/route.js';
-import type { I18n } from '../state/i18n.svelte.js';
 
 const loaders: Readonly<
   Record<Exclude<Page, 'cluster'>, () => Promise<{ readonly default: Component }>>
@@ -12,9 +11,8 @@ const loaders: Readonly<
   metrics: () => import('../features/metrics/Metrics.svelte'),
 };
 
-/** Loads a page when it is first opened. The first page and its words are always there. */
-export async function loadPage(page: Page, i18n: I18n): Promise<Component> {
+/** Loads a page when it is first opened. The first page is always there. */
+export async function loadPage(page: Page): Promise<Component> {
   if (page === 'cluster') return Cluster;
-  const [loaded] = await Promise.all([loaders[page](), i18n.loadPageWords()]);
-  return loaded.default;
+  return (await loaders[page]()).default;
 }

@@ -9,13 +9,12 @@ import { memberActions } from '../features/members/member-actions.js';
 import { nodeActions } from '../features/nodes/node-actions.js';
 import { processActions } from '../features/nodes/process-actions.js';
 import { timeActions } from '../features/playback/time-actions.js';
-import { say } from '../i18n/phrases.js';
+import { say } from '../text/phrases.js';
 import { Access } from '../state/access.svelte.js';
 import { Actions } from '../actions/actions.svelte.js';
 import { Appearance } from '../state/appearance.svelte.js';
 import { Cluster } from '../state/cluster.svelte.js';
 import { Confirmation } from '../state/confirmation.svelte.js';
-import { I18n } from '../state/i18n.svelte.js';
 import { NodeCommands } from '../state/node-commands.svelte.js';
 import { Notices } from '../state/notices.svelte.js';
 import { Overlay } from '../state/overlay.svelte.js';
@@ -27,6 +26,7 @@ import { Announcer } from '../state/announcer.svelte.js';
 import * as context from '../state/context.js';
 import { TimeInAddress } from '../state/time-in-address.js';
 import { pageActions } from './page-actions.js';
+import { clusterWords } from '../text/cluster.js';
 
 /** Shortcuts, the palette and the menus of nodes contain the actions that these functions list. */
 const actionProviders = [
@@ -48,7 +48,6 @@ export function createServices(
   storage: SettingsStorage | null,
 ) {
   const announcer = new Announcer();
-  const i18n = new I18n();
   const notices = new Notices();
   const preferences = new Preferences(storage);
   const router = new Router(window);
@@ -57,7 +56,7 @@ export function createServices(
   const nodeCommands = new NodeCommands((id) => cluster.addressOf(id));
   const cluster: Cluster = new Cluster(window.location, playhead, {
     announce: (news) => {
-      announcer.say(news.map((one) => say(i18n.t.cluster.announcements, one)));
+      announcer.say(news.map((one) => say(clusterWords.announcements, one)));
       for (const one of news) {
         if (one.kind === 'liveness' && one.liveness === 'live') nodeCommands.returned(one.node);
       }
@@ -76,7 +75,6 @@ export function createServices(
     cluster,
     confirmation: new Confirmation(),
     drafts: new Drafts(),
-    i18n,
     joinWizard: new JoinWizard(cluster, membership),
     membership,
     nodeCommands,
@@ -89,9 +87,7 @@ export function createServices(
     router,
     timeInAddress: new TimeInAddress(router, playhead, range),
   };
-  const actions = new Actions(services, () =>
-    actionProviders.flatMap((list) => list({ ...services, t: i18n.t })),
-  );
+  const actions = new Actions(services, () => actionProviders.flatMap((list) => list(services)));
   return { ...services, actions };
 }
 
@@ -104,7 +100,6 @@ export function provideServices(services: Services): void {
   context.provideAppearance(services.appearance);
   context.provideCluster(services.cluster);
   context.provideConfirmation(services.confirmation);
-  context.provideI18n(services.i18n);
   context.provideNodeCommands(services.nodeCommands);
   context.provideNotices(services.notices);
   context.provideOverlay(services.overlay);

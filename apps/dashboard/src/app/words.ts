@@ -1,9 +1,9 @@
 import type { SupervisorSkew } from '../api/supervisor-stream.js';
 import type { Choices } from '../state/preferences.svelte.js';
 import type { Notice } from '../state/notices.svelte.js';
-import { failure } from '../i18n/en/failure.js';
-import { duration } from '../i18n/notation.js';
-import { count, list, type Sentences } from '../i18n/phrases.js';
+import { failureWords } from '../text/failure.js';
+import { duration } from '../text/notation.js';
+import { count, list, type Sentences } from '../text/phrases.js';
 
 type ChoiceWords = { readonly [Name in keyof Choices]: Record<Choices[Name], string> };
 
@@ -11,7 +11,6 @@ const choices: ChoiceWords = {
   theme: { system: 'As the system', light: 'Light', dark: 'Dark', contrast: 'High contrast' },
   motion: { system: 'As the system', reduced: 'Reduced' },
   density: { comfortable: 'Comfortable', compact: 'Compact' },
-  language: { system: 'As the browser', en: 'English', de: 'Deutsch' },
   shortcuts: { on: 'On', off: 'Off' },
 };
 
@@ -19,12 +18,11 @@ const choiceTitles: Record<keyof Choices, string> = {
   theme: 'Colours',
   motion: 'Motion',
   density: 'Density',
-  language: 'Language',
   shortcuts: 'Single-key shortcuts',
 };
 
 const notices: Sentences<Notice> = {
-  failed: ({ problem }) => failure.explain(problem),
+  failed: ({ problem }) => failureWords.explain(problem),
   replaced: () => 'This is a new cluster. The history of the old one was cleared.',
   returned: ({ node, events, missing }) =>
     missing > 0
@@ -39,7 +37,7 @@ const supervisorSkew: Sentences<SupervisorSkew> = {
 };
 
 /** The frame around every page. */
-export const shell = {
+export const shellWords = {
   skip: 'Skip to the page',
   pages: {
     cluster: 'Cluster',
@@ -59,7 +57,6 @@ export const shell = {
     toCluster: 'Go to the Cluster page',
   },
   close: 'Close',
-  copy: { copy: 'Copy', copied: 'Copied', forbidden: 'Not allowed' },
   inspector: {
     titles: {
       why: 'Why',

@@ -1,17 +1,12 @@
-import { languages, type Language } from '../i18n/languages.js';
-
 const themes = ['system', 'light', 'dark', 'contrast'] as const;
 const motions = ['system', 'reduced'] as const;
 const densities = ['comfortable', 'compact'] as const;
-const languageChoices = ['system', ...(Object.keys(languages) as Language[])] as const;
 
 export interface Choices {
   readonly theme: (typeof themes)[number];
   /** `system` follows the system's setting for reduced motion. */
   readonly motion: (typeof motions)[number];
   readonly density: (typeof densities)[number];
-  /** `system` uses the first supported language of the browser. */
-  readonly language: (typeof languageChoices)[number];
   /** Single-key shortcuts can be turned off (WCAG 2.1.4). */
   readonly shortcuts: 'on' | 'off';
 }
@@ -21,7 +16,6 @@ export const choices: { readonly [Name in keyof Choices]: readonly Choices[Name]
   theme: themes,
   motion: motions,
   density: densities,
-  language: languageChoices,
   shortcuts: ['on', 'off'],
 };
 
@@ -37,7 +31,6 @@ export class Preferences {
     theme: 'system',
     motion: 'system',
     density: 'comfortable',
-    language: 'system',
     shortcuts: 'on',
   });
   #inspectorWidth = $state<number>(inspectorWidths.usual);

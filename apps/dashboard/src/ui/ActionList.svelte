@@ -2,8 +2,9 @@
   import type { Snippet } from 'svelte';
   import type { Action } from '../actions/action.js';
   import type { Problem } from '../api/failure.js';
-  import { useConfirmation, useI18n } from '../state/context.js';
+  import { useConfirmation } from '../state/context.js';
   import ActionButton from './ActionButton.svelte';
+  import { failureWords } from '../text/failure.js';
 
   interface Props {
     actions: readonly Action[];
@@ -20,12 +21,14 @@
   const { actions, problem = null, name, stacked = false, children }: Props = $props();
 
   const confirmation = useConfirmation();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.actions.confirm);
   const armed = $derived(actions.find(({ id }) => confirmation.isArmed(id)));
 </script>
 
-<div class={stacked ? 'menu-items' : 'buttons'} role="group" aria-label={name && words.on(name)}>
+<div
+  class={stacked ? 'menu-items' : 'buttons'}
+  role="group"
+  aria-label={name && `Actions on ${name}`}
+>
   {#each actions as action (action.id)}
     <ActionButton {action} />
   {/each}
@@ -34,11 +37,11 @@
 {#if armed?.confirm}
   <p id="{armed.id}-impact" data-field="impact">
     {armed.confirm.impact}
-    {words.takeBack}
+    Esc cancels.
   </p>
 {/if}
 {#if problem}
-  <p class="problem" role="status" data-field="problem">{i18n.t.failure.explain(problem)}</p>
+  <p class="problem" role="status" data-field="problem">{failureWords.explain(problem)}</p>
 {/if}
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type Action, isLoss } from '../actions/action.js';
   import { perform } from '../actions/perform.js';
-  import { useActions, useConfirmation, useI18n } from '../state/context.js';
+  import { useActions, useConfirmation } from '../state/context.js';
   import Dialog from './Dialog.svelte';
   import WhatIfTable from './WhatIfTable.svelte';
 
@@ -10,8 +10,6 @@
 
   const actions = useActions();
   const confirmation = useConfirmation();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.actions.confirm);
   /** The cluster may change while the dialog is open, so show the current effect. */
   const action = $derived(actions.find(asked.id) ?? asked);
   const confirm = $derived(action.confirm ?? asked.confirm);
@@ -44,7 +42,7 @@
       {/if}
       {#if confirm.grade === 'typed'}
         <label class="field">
-          {words.type(confirm.word)}
+          Type {confirm.word} to confirm
           <input bind:value={typed} autocomplete="off" autocapitalize="off" spellcheck="false" />
         </label>
       {/if}
@@ -53,7 +51,7 @@
       <p class="impact">{action.unavailable}</p>
     {/if}
     <footer>
-      <button type="button" class="button" onclick={confirmation.withdraw}>{words.cancel}</button>
+      <button type="button" class="button" onclick={confirmation.withdraw}>Cancel</button>
       <button class={['button', isLoss(action) ? 'danger' : 'primary']} disabled={isBlocked}>
         {confirm?.name ?? action.name}
       </button>

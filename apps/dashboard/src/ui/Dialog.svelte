@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { useI18n } from '../state/context.js';
   import Icon from './Icon.svelte';
 
   interface Props {
@@ -13,7 +12,6 @@
   /** A native modal dialog. Esc, the close button and a click outside close it. */
   const { title, onclose, focusAfter = (opener) => opener, children }: Props = $props();
 
-  const i18n = useI18n();
   const id = $props.id();
 
   function open(dialog: HTMLDialogElement): () => void {
@@ -45,7 +43,7 @@
   <div>
     <header>
       <h2 id="{id}-title">{title}</h2>
-      <button type="button" class="button icon" aria-label={i18n.t.shell.close} onclick={onclose}>
+      <button type="button" class="button icon" aria-label="Close" onclick={onclose}>
         <Icon name="close" />
       </button>
     </header>

@@ -1,6 +1,4 @@
 <script lang="ts">
-  import { useI18n } from '../state/context.js';
-
   /** Toggle buttons that select some of several options. No selection means all. */
   const {
     label,
@@ -20,8 +18,6 @@
     choose: (names: string | null) => void;
   } = $props();
 
-  const i18n = useI18n();
-
   function toggle(option: string): void {
     const next = chosen?.includes(option)
       ? chosen.filter((one) => one !== option)
@@ -32,7 +28,7 @@
 
 <div role="group" aria-label={label}>
   <button type="button" aria-pressed={chosen === null} onclick={() => choose(null)}>
-    {noneLabel ?? i18n.t.shell.all}
+    {noneLabel ?? 'All'}
   </button>
   {#each options as option (option)}
     <button

@@ -1,15 +1,11 @@
 <script lang="ts">
-  import { useI18n } from '../state/context.js';
-
   /** The keys of a shortcut, for example `k`, or `g` then `c`. */
   const { keys }: { keys: string } = $props();
-
-  const i18n = useI18n();
 </script>
 
 <span>
   {#each keys.split(' ') as key, at (at)}
-    {#if at > 0}<span class="hidden-text">{i18n.t.shell.help.then}</span>{/if}
+    {#if at > 0}<span class="hidden-text">then</span>{/if}
     <kbd>{key}</kbd>
   {/each}
 </span>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { byGroup, mainActionsOf } from '../actions/action.js';
-  import { useActions, useConfirmation, useI18n, useNodeCommands } from '../state/context.js';
+  import { useActions, useConfirmation, useNodeCommands } from '../state/context.js';
   import ActionList from './ActionList.svelte';
   import Menu from './Menu.svelte';
 
@@ -9,7 +9,6 @@
 
   const actions = useActions();
   const confirmation = useConfirmation();
-  const i18n = useI18n();
   const nodeCommands = useNodeCommands();
   const all = $derived(actions.of(node));
   const main = $derived(mainActionsOf(all));
@@ -25,7 +24,7 @@
 
 <ActionList actions={main} problem={nodeCommands.problem(node)} name={node}>
   {#if others.length > 0}
-    <Menu name={i18n.t.actions.more(node)} {onclose}>
+    <Menu name="More actions on {node}" {onclose}>
       {#each byGroup(others) as section (section.group)}
         <section><ActionList actions={section.actions} stacked /></section>
       {/each}

@@ -1,38 +1,35 @@
 <script lang="ts">
   import type { Availability } from '../history/cluster/availability.js';
   import type { WhatIf } from '../actions/what-if/what-if.js';
-  import { useI18n } from '../state/context.js';
 
   /** Voters, quorum, tolerance and leader before and after an action. */
   const { whatIf }: { whatIf: WhatIf } = $props();
 
-  const i18n = useI18n();
-  const words = $derived(i18n.t.impact.table);
   const rows = $derived([
-    { name: words.voters, of: ({ voters }: Availability) => voters.join(', ') },
-    { name: words.working, of: ({ working }: Availability) => String(working.length) },
-    { name: words.quorum, of: ({ quorum }: Availability) => String(quorum) },
-    { name: words.tolerance, of: ({ tolerance }: Availability) => spare(tolerance) },
-    { name: words.leader, of: leaderOf },
+    { name: 'Voters', of: ({ voters }: Availability) => voters.join(', ') },
+    { name: 'Working', of: ({ working }: Availability) => String(working.length) },
+    { name: 'Needed for a quorum', of: ({ quorum }: Availability) => String(quorum) },
+    { name: 'Tolerated failures', of: ({ tolerance }: Availability) => spare(tolerance) },
+    { name: 'Leader', of: leaderOf },
   ]);
 
   function leaderOf({ leader, tolerance }: Availability): string {
-    return leader ?? (tolerance < 0 ? words.noLeader : words.elected);
+    return leader ?? (tolerance < 0 ? 'none' : 'to be elected');
   }
 
   function spare(tolerance: number): string {
-    if (tolerance < 0) return words.noQuorum;
-    return tolerance === 0 ? words.noFailures : String(tolerance);
+    if (tolerance < 0) return 'no quorum';
+    return tolerance === 0 ? 'none' : String(tolerance);
   }
 </script>
 
 <table>
-  <caption class="hidden-text">{words.caption}</caption>
+  <caption class="hidden-text">The cluster before and after</caption>
   <thead>
     <tr>
       <td></td>
-      <th scope="col">{words.before}</th>
-      <th scope="col">{words.after}</th>
+      <th scope="col">Now</th>
+      <th scope="col">Afterwards</th>
     </tr>
   </thead>
   <tbody>

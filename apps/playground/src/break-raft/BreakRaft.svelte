@@ -1,12 +1,10 @@
 <script lang="ts">
-  import { Icon, useI18n } from '@quorate/dashboard/parts';
+  import { Icon } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
   import { brokenRules } from './broken-rules.js';
 
   /** One button for each rule that can be broken. */
   const playground = usePlayground();
-  const i18n = useI18n();
-  const words = $derived(playground.words);
 
   function tryAlone(fault: string): void {
     playground.lesson = null;
@@ -14,31 +12,31 @@
   }
 </script>
 
-<section aria-label={words.breakRaft}>
+<section aria-label="Break Raft">
   <header>
-    <h2 tabindex="-1" {@attach (heading) => heading.focus()}>{words.breakRaft}</h2>
+    <h2 tabindex="-1" {@attach (heading) => heading.focus()}>Break Raft</h2>
     <button
       type="button"
       class="button icon"
-      aria-label={words.close}
+      aria-label="Close"
       onclick={() => (playground.lesson = null)}
     >
       <Icon name="close" />
     </button>
   </header>
-  <p>{words.breakHint}</p>
+  <p>Each button takes one rule out of the nodes, and plays a run that needs it.</p>
   {#each brokenRules as { fault, title, violates } (fault)}
     <button type="button" class="button rule" onclick={() => (playground.lesson = fault)}>
-      <b>{title[i18n.language]}</b>
-      <span>{words.violates(violates)}</span>
+      <b>{title}</b>
+      <span>Violates {violates}</span>
     </button>
   {/each}
   <details>
-    <summary>{words.tryAlone}</summary>
+    <summary>Or cause the damage yourself</summary>
     <div class="menu-items">
       {#each brokenRules as { fault, title } (fault)}
         <button type="button" class="button" onclick={() => tryAlone(fault)}>
-          {title[i18n.language]}
+          {title}
         </button>
       {/each}
     </div>

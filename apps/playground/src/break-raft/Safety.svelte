@@ -1,32 +1,31 @@
 <script lang="ts">
-  import { useI18n } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
+  import { barWords } from '../page/words.js';
   import { brokenRules } from './broken-rules.js';
 
   /** The safety properties of Raft, the broken ones first. */
   const playground = usePlayground();
-  const i18n = useI18n();
-  const { words, violations, job } = $derived(playground);
+  const { violations, job } = $derived(playground);
   const broken = $derived(brokenRules.find(({ fault }) => fault === playground.fault));
-  const meanings: Readonly<Record<string, string>> = $derived(words.rules);
+  const meanings: Readonly<Record<string, string>> = $derived(barWords.rules);
   const kept = $derived(
     Object.keys(meanings).filter((name) => !violations.some(({ rule }) => rule === name)),
   );
 </script>
 
-<h2>{job ? words.simulator(job) : words.safety}</h2>
-{#if job}<p>{words.watchOnly}</p>{/if}
-{#if broken}<p>{words.faulty(broken.title[i18n.language])}</p>{/if}
-<ul aria-label={words.safety}>
+<h2>{job ? barWords.simulator(job) : barWords.safety}</h2>
+{#if job}<p>{barWords.watchOnly}</p>{/if}
+{#if broken}<p>{barWords.faulty(broken.title)}</p>{/if}
+<ul aria-label={barWords.safety}>
   {#each violations as { rule, at, detail } (rule)}
     <li class="broken">
       <b>✕ {rule}</b>
       {meanings[rule]}
-      {words.broken(at, detail)}
+      {barWords.broken(at, detail)}
     </li>
   {/each}
   {#each kept as rule (rule)}
-    <li><b>✓ {rule}</b> {meanings[rule]} <span class="hidden-text">{words.holds}</span></li>
+    <li><b>✓ {rule}</b> {meanings[rule]} <span class="hidden-text">{barWords.holds}</span></li>
   {/each}
 </ul>
 

@@ -1,6 +1,6 @@
 import type { SafetyRule } from '@quorate/raft-sim/parts';
 import type { Setup } from '../cluster/run.js';
-import { type Lesson, type Stop, t, type Text } from '../lessons/lesson.js';
+import { type Lesson, type Stop } from '../lessons/lesson.js';
 import type { FaultName } from '../protocol.js';
 import { all } from '../scripts/conditions.js';
 import { until } from '../scripts/moves.js';
@@ -14,9 +14,9 @@ type LastStop = Omit<Stop, 'moves'>;
 /** One run that ends in damage with a planted fault, and without damage in correct Raft. */
 export interface BrokenRule {
   readonly fault: FaultName;
-  readonly title: Text;
+  readonly title: string;
   /** The rule that the fault takes out. */
-  readonly rule: Text;
+  readonly rule: string;
   /** Its section in the paper. */
   readonly section: string;
   readonly violates: SafetyRule;
@@ -48,7 +48,7 @@ export function lessonOf(broken: BrokenRule): Lesson {
         ...ending,
         moves: withoutLongWaits([...moves, until(ending.goal)]),
         goal: all(ending.goal, check),
-        button: t('Play', 'Abspielen'),
+        button: 'Play',
       },
     ] as const,
   });
@@ -56,14 +56,11 @@ export function lessonOf(broken: BrokenRule): Lesson {
     id: fault,
     title,
     setup: { ...setup, fault },
-    remember: t(
-      `*${violates}* is violated. The missing rule: ${rule.en}`,
-      `*${violates}* ist verletzt. Die fehlende Regel: ${rule.de}`,
-    ),
+    remember: `*${violates}* is violated. The missing rule: ${rule}`,
     ...endingIn(broken.damage, ({ safety }) => safety.violationOf(violates) !== null),
     sequel: {
       id: `${fault}-repaired`,
-      title: t('The same run with the rule in place', 'Derselbe Ablauf mit der Regel'),
+      title: 'The same run with the rule in place',
       setup,
       remember: rule,
       ...endingIn(broken.noDamage, ({ violations }) => violations.length === 0),

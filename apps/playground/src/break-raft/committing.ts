@@ -1,5 +1,5 @@
 import { figure8, movesToPanelB, returnAsCandidate } from '../lessons/course/figure-8.js';
-import { atEntry, reader, t, writer } from '../lessons/lesson.js';
+import { atEntry, reader, writer } from '../lessons/lesson.js';
 import {
   all,
   committedOn,
@@ -33,11 +33,8 @@ import type { BrokenRule } from './broken-rule.js';
 
 export const commitsWithoutComparing: BrokenRule = {
   fault: 'spreads-its-whole-commit',
-  title: t('Commit without comparing logs', 'Committen, ohne Logs zu vergleichen'),
-  rule: t(
-    'A follower commits only as far as its log is known to match the leader’s.',
-    'Ein Follower committet nur so weit, wie sein Log nachweislich dem des Leaders gleicht.',
-  ),
+  title: 'Commit without comparing logs',
+  rule: 'A follower commits only as far as its log is known to match the leader’s.',
   section: '§5.3',
   violates: 'State Machine Safety',
   setup: paperCluster(3),
@@ -51,44 +48,27 @@ export const commitsWithoutComparing: BrokenRule = {
       commit('n2', 'blue'),
     ],
     goal: all(storedOn('red', 'n1'), isWaiting('red'), succeeded('blue')),
-    seen: t(
-      '“red” is only on n1, which is cut off. The others have committed different entries. Now the network is repaired, and a heartbeat reaches n1.',
-      '„red“ liegt nur auf dem abgeschnittenen n1. Die anderen haben andere Einträge committet. Jetzt wird das Netz repariert, und ein Heartbeat erreicht n1.',
-    ),
-    pointers: atEntry(['n1'], 3, t('only on n1', 'nur auf n1')),
+    seen: '“red” is only on n1, which is cut off. The others have committed different entries. Now the network is repaired, and a heartbeat reaches n1.',
+    pointers: atEntry(['n1'], 3, 'only on n1'),
   },
   moves: [wait(60), loseEntriesTo('n1'), heal, until(follows('n1', 'n2')), loseNothing],
   damage: {
     goal: all(committedOn('red', 'n1'), succeeded('red'), committedOn('blue', 'n2', 'n3')),
-    seen: t(
-      'The nodes now have different data. n1 heard “committed up to 4”, and applied its own entry 3. It has confirmed “red”, which no other node will ever have.',
-      'Die Knoten haben jetzt verschiedene Daten. n1 hörte „committet bis 4“ und hat seinen eigenen Eintrag 3 angewendet. Er hat „red“ bestätigt, das kein anderer Knoten je haben wird.',
-    ),
-    pointers: atEntry(
-      ['n1', 'n2', 'n3'],
-      3,
-      t('committed, but different', 'committet, aber verschieden'),
-      'bad',
-    ),
+    seen: 'The nodes now have different data. n1 heard “committed up to 4”, and applied its own entry 3. It has confirmed “red”, which no other node will ever have.',
+    pointers: atEntry(['n1', 'n2', 'n3'], 3, 'committed, but different', 'bad'),
     clients: [writer('n1', 'red', 'done')],
   },
   noDamage: {
     goal: all(isGone('red'), not(succeeded('red')), logsAgree),
-    seen: t(
-      'All nodes have the same data. n1 first replaced “red” by the leader’s entries, and committed only then. “red” was never confirmed.',
-      'Alle Knoten haben dieselben Daten. n1 hat „red“ erst durch die Einträge des Leaders ersetzt und dann committet. „red“ wurde nie bestätigt.',
-    ),
-    pointers: atEntry(['n1', 'n2', 'n3'], 3, t('the same everywhere', 'überall gleich'), 'good'),
+    seen: 'All nodes have the same data. n1 first replaced “red” by the leader’s entries, and committed only then. “red” was never confirmed.',
+    pointers: atEntry(['n1', 'n2', 'n3'], 3, 'the same everywhere', 'good'),
   },
 };
 
 export const commitsOldTerm: BrokenRule = {
   fault: 'counts-older-terms',
-  title: t('Commit an old term’s entry', 'Einen Eintrag aus altem Term committen'),
-  rule: t(
-    'A leader counts copies only for entries of its own term.',
-    'Ein Leader zählt Kopien nur bei Einträgen seines eigenen Terms.',
-  ),
+  title: 'Commit an old term’s entry',
+  rule: 'A leader counts copies only for entries of its own term.',
   section: '§5.4.2',
   violates: 'Leader Completeness',
   setup: figure8.setup,
@@ -96,11 +76,8 @@ export const commitsOldTerm: BrokenRule = {
     // Unlike in the figure, n2 gets the entry of term 4. Only its answer tells n1 that it has “red”.
     moves: [...movesToPanelB, crash('n5'), loseEntriesTo('n4'), returnAsCandidate('n1', 4)],
     goal: all(leads('n1', 4), storedOn('red', 'n1', 'n2', 'n3')),
-    seen: t(
-      'As in figure 8 of the paper, n1 leads term 4 and has copied “red”, of term 2, to a majority. Now a client reads, n1 crashes, and n5 returns.',
-      'Wie in Abbildung 8 des Papers führt n1 Term 4 und hat „red“ aus Term 2 zu einer Mehrheit kopiert. Jetzt liest ein Client, n1 stürzt ab, und n5 kehrt zurück.',
-    ),
-    pointers: atEntry(['n1', 'n2', 'n3'], 3, t('on 3 of 5', 'auf 3 von 5')),
+    seen: 'As in figure 8 of the paper, n1 leads term 4 and has copied “red”, of term 2, to a majority. Now a client reads, n1 crashes, and n5 returns.',
+    pointers: atEntry(['n1', 'n2', 'n3'], 3, 'on 3 of 5'),
   },
   moves: [
     lose(({ from }) => from === 'n1'),
@@ -113,23 +90,17 @@ export const commitsOldTerm: BrokenRule = {
   ],
   damage: {
     goal: succeeded('read', 'red'),
-    seen: t(
-      'The committed “red” is lost. n1 counted three copies and applied it. But the log of n5 ended in term 3, which is newer than “red”. So n5 won, and has overwritten it.',
-      'Das committete „red“ ist verloren. n1 hat drei Kopien gezählt und es angewendet. Aber das Log von n5 endete in Term 3, ist also neuer als „red“. So hat n5 gewonnen und es überschrieben.',
-    ),
+    seen: 'The committed “red” is lost. n1 counted three copies and applied it. But the log of n5 ended in term 3, which is newer than “red”. So n5 won, and has overwritten it.',
     pointers: [
-      ...atEntry(['n1'], 3, t('was committed', 'war committet'), 'bad'),
-      ...atEntry(['n3', 'n2'], 3, t('overwritten', 'überschrieben'), 'bad'),
+      ...atEntry(['n1'], 3, 'was committed', 'bad'),
+      ...atEntry(['n3', 'n2'], 3, 'overwritten', 'bad'),
     ],
     clients: [reader('n1', 'red')],
   },
   noDamage: {
     goal: failed('read', 'not-found'),
-    seen: t(
-      'Nothing committed is lost. n5 overwrites “red” here too, but n1 had not committed it, so no client has seen it.',
-      'Nichts Committetes ist verloren. n5 überschreibt „red“ auch hier, aber n1 hatte es nicht committet, also hat kein Client es gesehen.',
-    ),
-    pointers: atEntry(['n1'], 3, t('never committed', 'nie committet'), 'good'),
-    clients: [{ node: 'n1', request: t('read', 'lesen'), result: t('no value', 'kein Wert') }],
+    seen: 'Nothing committed is lost. n5 overwrites “red” here too, but n1 had not committed it, so no client has seen it.',
+    pointers: atEntry(['n1'], 3, 'never committed', 'good'),
+    clients: [{ node: 'n1', request: 'read', result: 'no value' }],
   },
 };

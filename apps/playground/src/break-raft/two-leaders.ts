@@ -1,4 +1,4 @@
-import { atEntry, atNode, t } from '../lessons/lesson.js';
+import { atEntry, atNode } from '../lessons/lesson.js';
 import {
   all,
   campaigns,
@@ -29,18 +29,15 @@ import {
 import type { BrokenRule } from './broken-rule.js';
 
 const bothLead = (first: string, second: string) => [
-  atNode(first, t('leads term 3', 'führt Term 3'), 'bad'),
-  atNode(second, t('leads term 3 too', 'führt auch Term 3'), 'bad'),
+  atNode(first, 'leads term 3', 'bad'),
+  atNode(second, 'leads term 3 too', 'bad'),
 ];
-const conflict = t('same index and term, but different', 'Index und Term gleich, Inhalt nicht');
+const conflict = 'same index and term, but different';
 
 export const forgetsItsVote: BrokenRule = {
   fault: 'forgets-its-vote',
-  title: t('Forget the vote at a restart', 'Die Stimme beim Neustart vergessen'),
-  rule: t(
-    'A node keeps its vote on disk, so that it votes only once in a term.',
-    'Ein Knoten speichert seine Stimme auf der Platte, damit er in einem Term nur einmal stimmt.',
-  ),
+  title: 'Forget the vote at a restart',
+  rule: 'A node keeps its vote on disk, so that it votes only once in a term.',
   section: '§5.2',
   violates: 'Election Safety',
   setup: paperCluster(3),
@@ -54,11 +51,8 @@ export const forgetsItsVote: BrokenRule = {
       timers({ n2: 520, n3: 990 }),
     ],
     goal: all(leads('n2', 3), is('n1', { votedFor: 'n2' }), is('n3', { term: 2 })),
-    seen: t(
-      'n2 has won term 3 with the vote of n1, but its messages are lost. Now n1 restarts, and n3 asks for a vote in the same term.',
-      'n2 hat Term 3 mit der Stimme von n1 gewonnen, aber seine Nachrichten gehen verloren. Jetzt startet n1 neu, und n3 bittet im selben Term um eine Stimme.',
-    ),
-    pointers: [atNode('n1', t('voted for n2', 'hat für n2 gestimmt'))],
+    seen: 'n2 has won term 3 with the vote of n1, but its messages are lost. Now n1 restarts, and n3 asks for a vote in the same term.',
+    pointers: [atNode('n1', 'voted for n2')],
   },
   moves: [
     lose(({ from, to }) => from === 'n2' || to === 'n2'),
@@ -73,12 +67,9 @@ export const forgetsItsVote: BrokenRule = {
   ],
   damage: {
     goal: all(leads('n2', 3), leads('n3', 3), storedOn('red', 'n2'), storedOn('blue', 'n3')),
-    seen: t(
-      'Term 3 has two leaders: n1 forgot its vote for n2, and voted again. Entry 4 is “red” on n2 and “blue” on n3. Raft compares only index and term, so it cannot notice that.',
-      'Term 3 hat zwei Leader: n1 hat seine Stimme für n2 vergessen und noch einmal gestimmt. Eintrag 4 ist „red“ auf n2 und „blue“ auf n3. Raft vergleicht nur Index und Term und kann das nicht bemerken.',
-    ),
+    seen: 'Term 3 has two leaders: n1 forgot its vote for n2, and voted again. Entry 4 is “red” on n2 and “blue” on n3. Raft compares only index and term, so it cannot notice that.',
     pointers: [
-      atNode('n1', t('voted twice', 'hat zweimal gestimmt'), 'bad'),
+      atNode('n1', 'voted twice', 'bad'),
       ...bothLead('n2', 'n3'),
       ...atEntry(['n2', 'n3'], 4, conflict, 'bad'),
     ],
@@ -90,24 +81,18 @@ export const forgetsItsVote: BrokenRule = {
       campaigns('n3', 3),
       isGone('blue'),
     ),
-    seen: t(
-      'Term 3 has one leader. n1 read its vote from its disk, and refused n3. So n3 cannot append “blue”.',
-      'Term 3 hat einen Leader. n1 hat seine Stimme von der Platte gelesen und n3 abgelehnt. So kann n3 „blue“ nicht anhängen.',
-    ),
+    seen: 'Term 3 has one leader. n1 read its vote from its disk, and refused n3. So n3 cannot append “blue”.',
     pointers: [
-      atNode('n1', t('refuses a second vote', 'verweigert die zweite Stimme'), 'good'),
-      atNode('n2', t('the only leader', 'der einzige Leader'), 'good'),
+      atNode('n1', 'refuses a second vote', 'good'),
+      atNode('n2', 'the only leader', 'good'),
     ],
   },
 };
 
 export const staysLeader: BrokenRule = {
   fault: 'leads-on-in-a-later-term',
-  title: t('Stay leader in a later term', 'In einem späteren Term Leader bleiben'),
-  rule: t(
-    'A leader that sees a higher term becomes a follower at once.',
-    'Ein Leader, der einen höheren Term sieht, wird sofort Follower.',
-  ),
+  title: 'Stay leader in a later term',
+  rule: 'A leader that sees a higher term becomes a follower at once.',
   section: '§5.1',
   violates: 'Election Safety',
   setup: paperCluster(3),
@@ -120,30 +105,21 @@ export const staysLeader: BrokenRule = {
       commit('n2', 'blue'),
     ],
     goal: all(leads('n1', 2), leads('n2', 3)),
-    seen: t(
-      'n1 is cut off, and n2 has committed “blue” in term 3. Now the network is repaired, and a client writes “red” at n1.',
-      'n1 ist abgeschnitten, und n2 hat in Term 3 „blue“ committet. Jetzt wird das Netz repariert, und ein Client schreibt „red“ bei n1.',
-    ),
-    pointers: [atNode('n1', t('still in term 2', 'noch in Term 2'))],
+    seen: 'n1 is cut off, and n2 has committed “blue” in term 3. Now the network is repaired, and a client writes “red” at n1.',
+    pointers: [atNode('n1', 'still in term 2')],
   },
   moves: [wait(60), heal, until(is('n1', { term: 3 })), write('n1', 'red'), wait(15)],
   damage: {
     goal: all(leads('n1', 3), leads('n2', 3), storedOn('red', 'n1'), storedOn('blue', 'n2', 'n3')),
-    seen: t(
-      'Term 3 has two leaders: n1 took over the higher term, but did not step down. It lacks the committed “blue”, and has put “red” where the others have a committed entry.',
-      'Term 3 hat zwei Leader: n1 hat den höheren Term übernommen, ist aber nicht zurückgetreten. Ihm fehlt das committete „blue“, und sein „red“ steht dort, wo die anderen einen committeten Eintrag haben.',
-    ),
+    seen: 'Term 3 has two leaders: n1 took over the higher term, but did not step down. It lacks the committed “blue”, and has put “red” where the others have a committed entry.',
     pointers: [...bothLead('n2', 'n1'), ...atEntry(['n1', 'n2', 'n3'], 3, conflict, 'bad')],
   },
   noDamage: {
     goal: all(follows('n1', 'n2'), committedOn('red', 'n1', 'n2', 'n3')),
-    seen: t(
-      'Term 3 has one leader. n1 stepped down and passed “red” on to n2. All logs agree.',
-      'Term 3 hat einen Leader. n1 ist zurückgetreten und hat „red“ an n2 weitergegeben. Alle Logs stimmen überein.',
-    ),
+    seen: 'Term 3 has one leader. n1 stepped down and passed “red” on to n2. All logs agree.',
     pointers: [
-      atNode('n1', t('stepped down', 'zurückgetreten'), 'good'),
-      ...atEntry(['n1', 'n2', 'n3'], 5, t('the same everywhere', 'überall gleich'), 'good'),
+      atNode('n1', 'stepped down', 'good'),
+      ...atEntry(['n1', 'n2', 'n3'], 5, 'the same everywhere', 'good'),
     ],
   },
 };

@@ -2,12 +2,8 @@
   import { usePlayground } from '../page/context.js';
   import { course, partsOf } from './catalogue.js';
   import { isFinished } from './finished.js';
-  import type { Language } from './lesson.js';
-  import { panelWords } from './words.js';
 
-  const { language }: { language: Language } = $props();
   const playground = usePlayground();
-  const words = $derived(panelWords[language]);
 
   /** With a modifier key, the browser opens the address elsewhere. */
   function open(event: MouseEvent, id: string): void {
@@ -17,16 +13,18 @@
   }
 </script>
 
-{#if playground.lesson}<p role="alert">{words.unknown(playground.lesson)}</p>{/if}
-<p class="intro">{words.intro}</p>
+{#if playground.lesson}<p role="alert">There is no lesson “{playground.lesson}”.</p>{/if}
+<p class="intro">
+  Each takes about two minutes. Time stops where Raft decides, and you predict the result.
+</p>
 <ol>
   {#each course as lesson, position (lesson.id)}
     <li>
       <a href="?lesson={lesson.id}" onclick={(event) => open(event, lesson.id)}>
         <span class="number">{position + 1}</span>
-        {lesson.title[language]}
+        {lesson.title}
         {#if partsOf(lesson).every(({ id }) => isFinished(id))}
-          <span class="finished" role="img" aria-label={words.finished}>✓</span>
+          <span class="finished" role="img" aria-label="finished">✓</span>
         {/if}
       </a>
     </li>

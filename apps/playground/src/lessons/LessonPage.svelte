@@ -38,7 +38,7 @@
     { open: lesson, values: shows.includes('values'), logs: shows.includes('logs') },
   ]}
 >
-  <h1 class="hidden-text">{playground.words.lessons}</h1>
+  <h1 class="hidden-text">Lessons</h1>
   <div class="picture">
     <div class="card ring" style:--ring-height="{lines === 1 ? 10.5 : 11.75}rem">
       <div class="nodes">

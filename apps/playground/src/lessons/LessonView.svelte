@@ -4,20 +4,17 @@
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
   import { lessonAfter } from './catalogue.js';
   import { markFinished } from './finished.js';
-  import type { Prediction, Language, Lesson } from './lesson.js';
+  import type { Lesson } from './lesson.js';
   import Prose from './Prose.svelte';
-  import { panelWords } from './words.js';
 
   interface Props {
     lesson: Lesson;
     progress: ScriptProgress;
-    language: Language;
   }
 
-  const { lesson, progress, language }: Props = $props();
+  const { lesson, progress }: Props = $props();
   const playground = usePlayground();
   const playhead = usePlayhead();
-  const words = $derived(panelWords[language]);
 
   const [start, ...steps] = $derived(lesson.steps);
   /** undefined at the start. */
@@ -25,12 +22,11 @@
   const next = $derived(steps[progress.step]);
   const stop = $derived(step ?? start);
   const isAtStop = $derived(progress.state === 'stopped' && playhead.isLive);
-  const answers = $derived(step && 'answers' in step ? step.answers : []);
-  const rightAnswer = $derived(answers.find(({ isRight }) => isRight));
+  const rightAnswer = $derived(step && 'right' in step ? step.right : null);
   const following = $derived(lessonAfter(lesson));
 
   /** The visitor's prediction for each step. The time bar plays a step without a prediction. */
-  const predictions = $state<Record<number, Prediction | undefined>>({});
+  const predictions = $state<Record<number, string | undefined>>({});
   const prediction = $derived(predictions[progress.step]);
   let view = $state<HTMLElement>();
 
@@ -47,7 +43,7 @@
     if (isAtStop && next === undefined) markFinished(lesson.id);
   });
 
-  function play(answer?: Prediction): void {
+  function play(answer?: string): void {
     predictions[progress.step + 1] = answer;
     playground.setSpeed(scriptSpeeds.slow);
     resetView();
@@ -71,57 +67,60 @@
   bind:this={view}
 >
   {#if progress.state === 'left' || !playhead.isLive}
-    <p>{playhead.isLive ? words.left : words.past}</p>
-    {@render primary(words.resume, () => playground.openLesson(lesson.id, progress.step))}
+    <p>
+      {playhead.isLive
+        ? 'The cluster is yours now: try what you like. The lesson waits.'
+        : 'You are looking at an earlier moment. The lesson waits.'}
+    </p>
+    {@render primary('Back to the lesson', () => playground.openLesson(lesson.id, progress.step))}
   {:else if !isAtStop}
-    {#if lesson.isBreakRaft}<p>{start.seen[language]}</p>
+    {#if lesson.isBreakRaft}<p>{start.seen}</p>
     {:else if step}<p class="prompt">
-        {('question' in step ? step.question : step.button)[language]}
+        {'question' in step ? step.question : step.button}
       </p>{/if}
-    {#if prediction}<p>{words.predicted(prediction[language])}</p>{/if}
-    <button type="button" class="button" onclick={skip}>{words.skip}</button>
+    {#if prediction}<p>Your prediction: {prediction}</p>{/if}
+    <button type="button" class="button" onclick={skip}>Skip to the result</button>
   {:else}
     <p>
-      {#if prediction?.isRight}
-        <strong class="right">{words.right}</strong>
+      {#if prediction === rightAnswer}
+        <strong class="right">You were right.</strong>
       {:else if prediction && rightAnswer}
-        <strong class="wrong">{words.wrong(rightAnswer[language])}</strong>
+        <strong class="wrong">Not quite. The answer: {rightAnswer}.</strong>
       {/if}
-      <Prose text={stop.seen[language]} />
+      <Prose text={stop.seen} />
     </p>
     {#if next === undefined}
       {@const { paper, thesis } = lesson.source}
       <p class="remember">
-        <Prose text={lesson.remember[language]} />
+        <Prose text={lesson.remember} />
         <cite>
-          {#if paper}<a href="https://raft.github.io/raft.pdf">{words.paper} {paper}</a>{/if}
+          {#if paper}<a href="https://raft.github.io/raft.pdf">Raft paper {paper}</a>{/if}
           {#if thesis}<a href="https://github.com/ongardie/dissertation">
-              {words.thesis}
+              Ongaro’s thesis
               {thesis}
             </a>{/if}
         </cite>
       </p>
       {#if lesson.isBreakRaft}
-        {@render primary(
-          following ? playground.words.replayRepaired : playground.words.breakAnother,
-          () => playground.openLesson(following?.id ?? 'break-raft'),
+        {@render primary(following ? 'Replay with the rule in place' : 'Break another rule', () =>
+          playground.openLesson(following?.id ?? 'break-raft'),
         )}
       {:else}
-        {@render primary(following ? words.next(following.title[language]) : words.all, () =>
+        {@render primary(following ? `Next: ${following.title}` : 'All lessons', () =>
           playground.openLesson(following?.id ?? ''),
         )}
       {/if}
     {:else if 'question' in next}
-      <p class="prompt" id="lesson-question">{next.question[language]}</p>
+      <p class="prompt" id="lesson-question">{next.question}</p>
       <div class="answers" role="group" aria-labelledby="lesson-question">
-        {#each next.answers as answer (answer.en)}
+        {#each next.answers as answer (answer)}
           <button type="button" class="button" onclick={() => play(answer)}>
-            {answer[language]}
+            {answer}
           </button>
         {/each}
       </div>
     {:else}
-      {@render primary(next.button[language], () => play())}
+      {@render primary(next.button, () => play())}
     {/if}
   {/if}
 </div>

@@ -1,21 +1,17 @@
 <script lang="ts">
-  import type { Language } from './lesson.js';
-  import { panelWords } from './words.js';
-
   interface Props {
     count: number;
     current: number;
-    language: Language;
     open: (step: number) => unknown;
   }
 
   /** Shows how far the lesson is, and leads back to its earlier stops. */
-  const { count, current, language, open }: Props = $props();
+  const { count, current, open }: Props = $props();
 </script>
 
 <div>
   {#each { length: count }, step (step)}
-    {@const name = panelWords[language].step(step + 1, count)}
+    {@const name = `Step ${step + 1} of ${count}`}
     <button
       type="button"
       aria-label={name}

@@ -265,8 +265,8 @@ test('each lesson has an address of its own, and each question one right answer'
   for (const {
     steps: [, ...steps],
   } of catalogue) {
-    for (const { answers } of steps.filter((step) => 'answers' in step)) {
-      expect(answers.filter(({ isRight }) => isRight)).toHaveLength(1);
+    for (const { answers, right } of steps.filter((step) => 'answers' in step)) {
+      expect(answers.filter((answer) => answer === right)).toHaveLength(1);
     }
   }
 });

@@ -1,8 +1,7 @@
 <script lang="ts">
   import type { MessageInFlight } from '@quorate/dashboard/embedding';
-  import { Icon, useI18n } from '@quorate/dashboard/parts';
+  import { Icon } from '@quorate/dashboard/parts';
   import { untrack } from 'svelte';
-  import { t } from '../lessons/lesson.js';
   import { usePlayground } from '../page/context.js';
   import { inPaperWords } from './message-fields.js';
 
@@ -10,15 +9,13 @@
   const { flight }: { flight: MessageInFlight } = $props();
 
   const playground = usePlayground();
-  const i18n = useI18n();
 
   const words = {
-    drop: t('Drop', 'Verwerfen'),
-    lost: t('This message is lost.', 'Diese Nachricht geht verloren.'),
-    interrupts: t('That interrupts the lesson.', 'Das unterbricht die Lektion.'),
+    drop: 'Drop',
+    lost: 'This message is lost.',
+    interrupts: 'That interrupts the lesson.',
   };
 
-  const { language } = $derived(i18n);
   const { name, fields } = $derived(inPaperWords(flight.message));
 
   let wasRunning = false;
@@ -44,8 +41,8 @@
 
 <div class="card" role="dialog" tabindex="-1" aria-labelledby="message-name" {@attach stopTime}>
   <div class="row">
-    <h2 id="message-name">{name[language]} <span>{flight.from} → {flight.to}</span></h2>
-    <button type="button" class="button icon" aria-label={playground.words.close} onclick={close}>
+    <h2 id="message-name">{name} <span>{flight.from} → {flight.to}</span></h2>
+    <button type="button" class="button icon" aria-label="Close" onclick={close}>
       <Icon name="close" />
     </button>
   </div>
@@ -55,17 +52,17 @@
         <tr>
           <th scope="row" class="mono">{name}</th>
           <td class="mono value">{value}</td>
-          <td>{meaning?.[language]}</td>
+          <td>{meaning}</td>
         </tr>
       {/each}
     </tbody>
   </table>
   <p class="row">
     {#if flight.lostAt === null}
-      <button type="button" class="button" onclick={drop}>{words.drop[language]}</button>
-      {#if playground.page}{words.interrupts[language]}{/if}
+      <button type="button" class="button" onclick={drop}>{words.drop}</button>
+      {#if playground.page}{words.interrupts}{/if}
     {:else}
-      {words.lost[language]}
+      {words.lost}
     {/if}
   </p>
 </div>

@@ -1,65 +1,47 @@
 import type { TracedMessage } from '@quorate/contract';
-import { t, type Text } from '../lessons/lesson.js';
 
 export interface Field {
   readonly name: string;
   readonly value: string;
-  readonly meaning?: Text;
+  readonly meaning?: string;
 }
 
 /** A message with the names of the paper's figures 2 and 13, where it has them. */
 export interface PaperMessage {
-  readonly name: Text;
+  readonly name: string;
   readonly fields: readonly Field[];
 }
 
-const field = (name: string, value: unknown, en: string, de: string): Field => ({
+const field = (name: string, value: unknown, meaning: string): Field => ({
   name,
   value: String(value),
-  meaning: t(en, de),
+  meaning,
 });
 
-const named = (name: string) => t(name, name);
+const answerTo = (name: string) => `Answer to ${name}`;
 
-const answerTo = (name: string) => t(`Answer to ${name}`, `Antwort auf ${name}`);
-
-const itsTerm = ['the term of that entry', 'der Term dieses Eintrags'] as const;
+const itsTerm = 'the term of that entry';
 
 export function inPaperWords(message: TracedMessage): PaperMessage {
   const { name, fields } = withoutTerm(message);
   const term =
     message.preVote === true
-      ? field('term', message.term, 'the term of the election', 'der Term der Wahl')
-      : field('term', message.term, 'the term of the sender', 'der Term des Absenders');
+      ? field('term', message.term, 'the term of the election')
+      : field('term', message.term, 'the term of the sender');
   return { name, fields: [term, ...fields] };
 }
 
 function withoutTerm(message: TracedMessage): PaperMessage {
   const request = message.preVote === true ? 'RequestVote (pre-vote)' : 'RequestVote';
-  const commit = field(
-    'leaderCommit',
-    message.commit,
-    'committed up to here',
-    'bis hier committet',
-  );
+  const commit = field('leaderCommit', message.commit, 'committed up to here');
   switch (message.type) {
     case 'append-request':
       return {
-        name: named('AppendEntries'),
+        name: 'AppendEntries',
         fields: [
-          field(
-            'prevLogIndex',
-            message.prevIndex,
-            'the entry before the new ones',
-            'der Eintrag vor den neuen',
-          ),
-          field('prevLogTerm', message.prevTerm, ...itsTerm),
-          field(
-            'entries',
-            rangeOf(message.entries),
-            'the entries to store',
-            'die zu speichernden Einträge',
-          ),
+          field('prevLogIndex', message.prevIndex, 'the entry before the new ones'),
+          field('prevLogTerm', message.prevTerm, itsTerm),
+          field('entries', rangeOf(message.entries), 'the entries to store'),
           commit,
         ],
       };
@@ -67,25 +49,17 @@ function withoutTerm(message: TracedMessage): PaperMessage {
       return { name: answerTo('AppendEntries'), fields: appendAnswer(message) };
     case 'heartbeat':
       return {
-        name: t(
-          'Heartbeat (AppendEntries without entries)',
-          'Heartbeat (AppendEntries ohne Einträge)',
-        ),
+        name: 'Heartbeat (AppendEntries without entries)',
         fields: [commit],
       };
     case 'heartbeat-response':
-      return { name: t('Answer to a heartbeat', 'Antwort auf einen Heartbeat'), fields: [] };
+      return { name: 'Answer to a heartbeat', fields: [] };
     case 'vote-request':
       return {
-        name: named(request),
+        name: request,
         fields: [
-          field(
-            'lastLogIndex',
-            message.lastIndex,
-            'the candidate’s last entry',
-            'der letzte Eintrag des Kandidaten',
-          ),
-          field('lastLogTerm', message.lastTerm, ...itsTerm),
+          field('lastLogIndex', message.lastIndex, 'the candidate’s last entry'),
+          field('lastLogTerm', message.lastTerm, itsTerm),
         ],
       };
     case 'vote-response': {
@@ -96,48 +70,30 @@ function withoutTerm(message: TracedMessage): PaperMessage {
     }
     case 'snapshot-request':
       return {
-        name: named('InstallSnapshot'),
+        name: 'InstallSnapshot',
         fields: [
-          field(
-            'lastIncludedIndex',
-            message.index,
-            'the last entry that it replaces',
-            'der letzte Eintrag, den er ersetzt',
-          ),
-          field('lastIncludedTerm', message.snapshotTerm, ...itsTerm),
+          field('lastIncludedIndex', message.index, 'the last entry that it replaces'),
+          field('lastIncludedTerm', message.snapshotTerm, itsTerm),
         ],
       };
     default: {
       const fields = Object.entries(message)
         .filter(([name]) => name !== 'type' && name !== 'term')
         .map(([name, value]) => ({ name, value: String(value) }));
-      return { name: named(message.type), fields };
+      return { name: message.type, fields };
     }
   }
 }
 
 function appendAnswer({ match, conflictIndex, conflictTerm }: TracedMessage): Field[] {
-  const success = field(
-    'success',
-    match !== null,
-    'whether the previous entry matched',
-    'ob der vorige Eintrag passte',
-  );
+  const success = field('success', match !== null, 'whether the previous entry matched');
   if (match !== null) {
-    return [
-      success,
-      field('matchIndex', match, 'the logs match up to here', 'bis hier gleichen sich die Logs'),
-    ];
+    return [success, field('matchIndex', match, 'the logs match up to here')];
   }
   return [
     success,
-    field(
-      'conflictIndex',
-      conflictIndex,
-      'the last entry that may match',
-      'der letzte Eintrag, der passen kann',
-    ),
-    field('conflictTerm', conflictTerm, ...itsTerm),
+    field('conflictIndex', conflictIndex, 'the last entry that may match'),
+    field('conflictTerm', conflictTerm, itsTerm),
   ];
 }
 

@@ -1,15 +1,17 @@
 <script lang="ts">
   import { usePlayground } from './context.js';
   import type { Problem } from './playground.svelte.js';
+  import { barWords } from './words.js';
 
   const { problem }: { problem: Problem } = $props();
 
   const playground = usePlayground();
-  const words = $derived(playground.words);
   const text = $derived.by(() => {
-    if (problem.type === 'unknown-fault') return words.problems.unknownFault(problem.name);
-    if (problem.type === 'failed') return words.problems.failed(problem.reason);
-    return words.problems[problem.type];
+    if (problem.type === 'unknown-fault') {
+      return `This link names the fault “${problem.name}”, which this version does not know. A new cluster was started instead.`;
+    }
+    if (problem.type === 'failed') return barWords.problems.failed(problem.reason);
+    return barWords.problems[problem.type];
   });
 </script>
 
@@ -17,12 +19,10 @@
   <p>{text}</p>
   {#if problem.type === 'other-version'}
     <button type="button" class="button primary" onclick={() => playground.open(problem.moment)}>
-      {words.repeat}
+      Repeat its actions
     </button>
   {/if}
-  <button type="button" class="button" onclick={() => (playground.problem = null)}>
-    {words.close}
-  </button>
+  <button type="button" class="button" onclick={() => (playground.problem = null)}> Close </button>
 </div>
 
 <style>

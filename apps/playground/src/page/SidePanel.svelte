@@ -1,9 +1,10 @@
 <script lang="ts">
   import { usePlayground } from './context.js';
+  import { barWords } from './words.js';
 
   /** What the playground shows beside the ring and the logs. */
   const playground = usePlayground();
-  const { words, job, fault, alarm } = $derived(playground);
+  const { job, fault, alarm } = $derived(playground);
 </script>
 
 {#if playground.lesson === 'break-raft'}
@@ -20,14 +21,14 @@
   {/await}
 {:else}
   <section>
-    <h2>{words.welcome.title}</h2>
-    <p>{words.welcome.text}</p>
+    <h2>{barWords.welcome.title}</h2>
+    <p>{barWords.welcome.text}</p>
     <div>
       <button type="button" class="button primary" onclick={() => (playground.lesson = 'one-node')}>
-        {words.welcome.start}
+        {barWords.welcome.start}
       </button>
       <button type="button" class="button" onclick={() => (playground.offersLesson = false)}>
-        {words.welcome.skip}
+        {barWords.welcome.skip}
       </button>
     </div>
   </section>

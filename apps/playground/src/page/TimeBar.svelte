@@ -14,6 +14,7 @@
   import ProblemLine from './ProblemLine.svelte';
   import { stepSentence } from './step-sentence.js';
   import TimeControl from './TimeControl.svelte';
+  import { barWords } from './words.js';
 
   /** The playground's only bar. */
   const playground = usePlayground();
@@ -25,15 +26,12 @@
   const longestLink = 8_000;
 
   let copied = $state<'copied' | 'inAddress' | null>(null);
-  const words = $derived(playground.words);
   const hasRange = $derived(router.page === 'timeline' || router.page === 'metrics');
   const shownMs = $derived(
     playhead.isLive ? playground.elapsedMs : Math.max(0, playhead.time - startTime),
   );
-  const sentence = $derived(
-    playground.lastStep && stepSentence(playground.lastStep, words.changes),
-  );
-  const message = $derived(copied ? words[copied] : sentence);
+  const sentence = $derived(playground.lastStep && stepSentence(playground.lastStep));
+  const message = $derived(copied ? barWords[copied] : sentence);
 
   // In slow motion, a whole visit takes only seconds of the cluster's time.
   const rangeMs = $derived([5_000, 15_000].find((ms) => playground.elapsedMs < ms) ?? 60_000);
@@ -78,7 +76,7 @@
     <MessageCard flight={playground.simulation.opened} />
   {/await}
 {/if}
-<section aria-label={words.bar}>
+<section aria-label="Playground">
   {#if playground.problem}<ProblemLine problem={playground.problem} />{/if}
   <div role="status">
     {#if message}<p>{message}</p>{/if}
@@ -86,15 +84,17 @@
   {#if !playhead.isLive}
     <p class="row">
       <button type="button" class="button primary" onclick={() => playground.continueFrom(shownMs)}>
-        {words.continueFrom(shownMs)}
+        {barWords.continueFrom(shownMs)}
       </button>
-      <button type="button" class="button" onclick={showPresent}>{words.present}</button>
+      <button type="button" class="button" onclick={showPresent}>Back to the present</button>
     </p>
   {/if}
   <div class="row">
     <TimeControl />
     <div class={['time', { needed: hasRange || !playhead.isLive }]}>
-      <span class="mono" role="timer" aria-label={words.elapsed}>{words.seconds(shownMs)}</span>
+      <span class="mono" role="timer" aria-label="Time since the start">
+        {barWords.seconds(shownMs)}
+      </span>
       <!-- A canvas does not follow the theme by itself. -->
       <div class="tape">
         {#key appearance.colours}<TermTape />{/key}
@@ -102,17 +102,17 @@
       {#if hasRange}<RangeChoice />{/if}
     </div>
     <button type="button" class="button lessons" onclick={() => (playground.lesson = '')}>
-      {words.lessons}
+      Lessons
     </button>
     <button type="button" class="button" onclick={() => (playground.lesson = 'break-raft')}>
-      {words.breakRaft}
+      Break Raft
     </button>
-    <Menu name={words.more}>
+    <Menu name="Link and new cluster">
       <div class="menu-items">
         <button type="button" class="button" disabled={playground.replaying} onclick={copy}>
-          {words.copy}
+          Copy link
         </button>
-        <button type="button" class="button" onclick={startAgain}>{words.newCluster}</button>
+        <button type="button" class="button" onclick={startAgain}>New cluster</button>
       </div>
     </Menu>
   </div>

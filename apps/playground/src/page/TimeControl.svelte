@@ -18,7 +18,6 @@
   const range = useTimeRange();
   const speeds = [1 / 1000, 1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1, 10, 100];
 
-  const words = $derived(playground.words);
   const isLive = $derived(playhead.isLive);
   const isPaused = $derived(isLive ? playground.isPaused : !playhead.playing);
 
@@ -82,25 +81,20 @@
   onclick={toggle}
 >
   <Icon name={isPaused ? 'play' : 'pause'} size={16} />
-  <span>{isPaused ? words.run : words.pause}</span>
+  <span>{isPaused ? 'Run' : 'Stop time'}</span>
 </button>
 <button
   type="button"
   class="button"
   aria-keyshortcuts="."
-  title={words.stepHint}
+  title="Runs until the next message, change of role or change of a log"
   disabled={playground.replaying}
   onclick={step}
 >
   <Icon name="step" size={16} />
-  <span>{words.step}</span>
+  <span>Step</span>
 </button>
-<select
-  class="button"
-  aria-label={words.speed}
-  title={words.speed}
-  bind:value={() => playground.speed, choose}
->
+<select class="button" aria-label="Speed" title="Speed" bind:value={() => playground.speed, choose}>
   {#each speeds as speed (speed)}
     <option value={speed}>{speed < 1 ? `1/${Math.round(1 / speed)}` : speed}×</option>
   {/each}

@@ -7,8 +7,6 @@ import type { NodeChange, Moment, RecordedAction, Report, SafetyViolation } from
 import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
 import { tellWorker, worker } from './cluster-worker.js';
 import { SimulationView } from './simulation-view.svelte.js';
-import { Wording } from './wording.svelte.js';
-import type { Words } from './words.js';
 import { WorkerBackend } from './worker-backend.js';
 
 /** Slow enough to see a message travel, and fast enough to wait for an election. */
@@ -44,7 +42,6 @@ export class Playground implements Embedding {
   #actions: RecordedAction[] = [];
   #run = 0;
   #closePage: (() => Promise<void>) | null = null;
-  readonly #wording = new Wording(document.documentElement);
 
   /** The components are passed in, because they import this class. */
   constructor(
@@ -54,10 +51,6 @@ export class Playground implements Embedding {
     private readonly lessonPage: Component,
   ) {
     worker.onerror = ({ message }) => (this.problem = { type: 'failed', reason: message });
-  }
-
-  get words(): Words {
-    return this.#wording.words;
   }
 
   /** The fault that all nodes have; null for none. */
@@ -86,7 +79,7 @@ export class Playground implements Embedding {
 
   get alarm(): string | null {
     const [first] = this.violations;
-    return first ? this.words.alarm(first.rule) : null;
+    return first ? `${first.rule} is violated` : null;
   }
 
   /** The id of the open lesson, which is also in the address; '' for the list, null for none. */

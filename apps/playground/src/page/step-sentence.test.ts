@@ -3,13 +3,12 @@ import { replayed } from '../../test/replayed.js';
 import { request, visit } from '../../test/sample-runs.js';
 import { step } from '../cluster/changes.js';
 import { stepSentence } from './step-sentence.js';
-import { english } from './words.js';
 
 test('each step of a write has a sentence, with the cause before its effects', async () => {
   const run = await replayed({ ...visit(request('n1', 'PUT /kv/a', {})), until: 1_000 });
   const sentences = [];
-  while (sentences.length < 20) sentences.push(stepSentence(await step(run), english.changes));
-  expect(sentences).not.toContain(english.changes.nothing);
+  while (sentences.length < 20) sentences.push(stepSentence(await step(run)));
+  expect(sentences).not.toContain('Only time passes.');
   expect(sentences).toEqual(
     expect.arrayContaining([
       'n2 receives AppendEntries from n1 and appends up to entry 3.',
@@ -22,5 +21,5 @@ test('each step of a write has a sentence, with the cause before its effects', a
 test('a step ends although all nodes are down', async () => {
   const kills = ['n1', 'n2', 'n3'].map((id) => request(null, `POST /api/nodes/${id}/kill`));
   const run = await replayed(visit(...kills));
-  expect(stepSentence(await step(run), english.changes)).toBe('Only time passes.');
+  expect(stepSentence(await step(run))).toBe('Only time passes.');
 });

@@ -1,18 +1,20 @@
 import type { NodeChange } from '../protocol.js';
-import type { Words } from './words.js';
+import { barWords } from './words.js';
+
+const words = barWords.changes;
 
 /** What a step has done, in one sentence for each node. */
-export function stepSentence(changes: readonly NodeChange[], words: Words['changes']): string {
+export function stepSentence(changes: readonly NodeChange[]): string {
   if (changes.length === 0) return words.nothing;
   const nodes = new Set(changes.map(({ node }) => node));
   return Array.from(nodes, (node) => {
     const own = changes.filter((change) => change.node === node);
-    const phrases = new Set(own.map((change) => phrase(change, own, words)));
+    const phrases = new Set(own.map((change) => phrase(change, own)));
     return `${node} ${words.list(phrases)}.`;
   }).join(' ');
 }
 
-function phrase(change: NodeChange, all: readonly NodeChange[], words: Words['changes']): string {
+function phrase(change: NodeChange, all: readonly NodeChange[]): string {
   switch (change.type) {
     case 'started':
     case 'stopped':

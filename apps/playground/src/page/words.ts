@@ -4,7 +4,7 @@ import type { Job } from '@quorate/raft-sim/job';
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`;
 
 /** The texts that the playground adds to the dashboard. */
-export const english = {
+export const barWords = {
   bar: 'Playground',
   run: 'Run',
   pause: 'Stop time',
@@ -101,11 +101,3 @@ export const english = {
   watchOnly:
     'This is a run of the simulator. You can watch it, but not change it. To continue, choose Run or Step.',
 };
-
-/** Another language is another value of this type. */
-export type Words = Texts<typeof english>;
-type Texts<T> = T extends string
-  ? string
-  : T extends (...values: never[]) => string
-    ? T
-    : { readonly [K in keyof T]: Texts<T[K]> };

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { blank, killed, process } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
-import { en } from '../../i18n/en.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import { impactOf, type Disruption } from './impact.js';
+import { impactWords } from '../impact-words.js';
 
 function impact(act: Disruption, id: string, view: ClusterView): string {
   const node = view.nodes.find((candidate) => candidate.id === id)!;
-  return en.impact.ofNode(impactOf(act, node, view));
+  return impactWords.ofNode(impactOf(act, node, view));
 }
 
 test('after killing one of three voters, no further failure is tolerated', () => {

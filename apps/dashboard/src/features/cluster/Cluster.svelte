@@ -1,7 +1,7 @@
 <script lang="ts">
   import { useEmbedding } from '../../embedding.js';
   import { logsOf } from '../../history/logs/node-log.js';
-  import { useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
+  import { useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import EventFeed from '../events/EventFeed.svelte';
   import { draftOf } from '../faults/draft.js';
   import Controls from './components/Controls.svelte';
@@ -17,7 +17,6 @@
   const playhead = usePlayhead();
   const router = useRouter();
   const embedding = useEmbedding();
-  const i18n = useI18n();
   const whyNoTrace = useWhyNoTrace();
 
   const { panel: Panel, simulation } = $derived(embedding);
@@ -45,7 +44,9 @@
       <Majorities {logs} />
       <div class="menu"><MessageMenu /></div>
       {#if hasControls && !draft && !whyNoTrace() && nodes.length <= 5}<p class="eyebrow">
-          {simulation ? i18n.t.clusterPage.simulationHint : i18n.t.clusterPage.hint}
+          {simulation
+            ? 'Click a message to read or drop it, or the timer around a node to let it run out.'
+            : 'Click a node to select it, or a message or entry to see its details.'}
         </p>{/if}
     </div>
     <div class="logs">
@@ -63,7 +64,7 @@
       {#await import('../faults/FaultPlan.svelte') then { default: FaultPlan }}
         <FaultPlan {draft} />
       {:catch problem}
-        <p role="alert">{i18n.t.shell.notLoaded(String(problem))}</p>
+        <p role="alert">This page could not be loaded: {String(problem)}</p>
       {/await}
     {:else if hasControls}
       <Controls node={selected} />

@@ -1,7 +1,7 @@
 import type { MessageKind } from '../../history/flights/message-kind.js';
 import type { VoteState } from '../../history/timeline/ballot.js';
 import type { EntryMark, LogCell } from './logs/log-cells.js';
-import { integer } from '../../i18n/notation.js';
+import { integer } from '../../text/notation.js';
 
 /** The names of the paper and the thesis, as in the lessons. */
 const kinds: Record<MessageKind, string> = {
@@ -40,7 +40,7 @@ const marks: Record<NonNullable<EntryMark>, string> = {
   'no-op': 'the empty entry that begins a leader’s term',
 };
 
-export const clusterPage = {
+export const clusterPageWords = {
   controls: 'Change the cluster',
   selected: 'Selected node',
   details: 'Show all details',

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { Consistency } from '@quorate/contract';
   import { backend } from '../../api/backend.js';
-  import { useAccess, useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
+  import { useAccess, useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import { href } from '../../state/route.js';
   import { chooseNode } from './logic/choose-node.js';
   import { rootOf } from './logic/root.js';
@@ -16,6 +16,7 @@
   import SourceFields from './components/SourceFields.svelte';
   import StatesTab from './components/StatesTab.svelte';
   import Transfers from './components/Transfers.svelte';
+  import { dataWords } from './words.js';
 
   const tabs = ['keys', 'leases', 'locks', 'states'] as const;
 
@@ -24,8 +25,6 @@
   const drafts = useDrafts();
   const playhead = usePlayhead();
   const router = useRouter();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const tab = $derived(tabs.find((one) => one === router.item) ?? 'keys');
   const { key, lock, prefix: group } = $derived(router.params);
   const root = $derived(rootOf(access.limits, [tab === 'locks' ? lock : undefined, key, group]));
@@ -67,24 +66,24 @@
 
 <div class="data">
   <header>
-    <h1>{i18n.t.shell.pages.data}</h1>
+    <h1>Data</h1>
     {#if node?.status?.quota}<Quota {...node.status.quota} />{/if}
     <Transfers prefix={tab === 'keys' ? prefix : root} />
   </header>
   <div class="bar">
-    <nav aria-label={i18n.t.shell.pages.data}>
+    <nav aria-label="Data">
       {#each shownTabs as one (one)}
         <a
           href={href('data', one === 'keys' ? null : one, router.params)}
           aria-current={one === tab ? 'page' : undefined}
         >
-          {t.tabs[one]}
+          {dataWords.tabs[one]}
         </a>
       {/each}
     </nav>
     {#if root !== '' && (tab === 'keys' || tab === 'locks')}
       <label class="field">
-        {t.root}
+        Prefix of your token
         <select
           value={root}
           onchange={({ currentTarget }) =>
@@ -95,7 +94,7 @@
       </label>
     {/if}
     <SourceFields
-      label={t.node}
+      label="Read from"
       node={id}
       consistency={isSimulated ? null : consistency}
       onnode={(chosen: string) => router.set({ node: chosen })}
@@ -103,10 +102,16 @@
         router.set({ level: level === 'linearizable' ? null : level })}
     />
   </div>
-  {#if !playhead.isLive}<p class="warning" role="note">{t.pastNote}</p>{/if}
-  {#if access.limits && tab !== 'keys' && tab !== 'locks'}<p class="note">{t.onlyOwn[tab]}</p>{/if}
+  {#if !playhead.isLive}<p class="warning" role="note">
+      Keys are shown as they are now: the history holds no values.
+    </p>{/if}
+  {#if access.limits && tab !== 'keys' && tab !== 'locks'}<p class="note">
+      {dataWords.onlyOwn[tab]}
+    </p>{/if}
   {#if source === null}
-    <p class="card pane note">{t.noNode} {drafts.unsaved.length > 0 ? t.draftKept : ''}</p>
+    <p class="card pane note">
+      No node answers. {drafts.unsaved.length > 0 ? 'Your draft is kept.' : ''}
+    </p>
   {:else if tab === 'keys'}
     {#key root}<KeysTab {prefix} />{/key}
   {:else if tab === 'leases'}

@@ -2,7 +2,7 @@
   import { Consistency } from '@quorate/contract';
   import { elementIds } from '../../actions/element-ids.js';
   import { problemOf } from '../../api/failure.js';
-  import { useActions, useCluster, useI18n } from '../../state/context.js';
+  import { useActions, useCluster } from '../../state/context.js';
   import { chooseNode } from './logic/choose-node.js';
   import type { Found } from './logic/kv-request.js';
   import { textOf } from './logic/value-text.js';
@@ -11,13 +11,14 @@
   import { readKey } from './state/kv-api.js';
   import SourceFields from './components/SourceFields.svelte';
   import WriteItem from './components/WriteItem.svelte';
+  import { count } from '../../text/phrases.js';
+  import { integer } from '../../text/notation.js';
+  import { failureWords } from '../../text/failure.js';
 
   /** Writes or reads one key at a chosen node, and shows the latest result. */
   const actions = useActions();
   const cluster = useCluster();
   const { writes } = useDrafts();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.write);
 
   let key = $state('');
   let value = $state('');
@@ -31,7 +32,9 @@
   const address = $derived(node === undefined ? null : cluster.addressOf(node));
   const whyNot = $derived(
     actions.whyNot('writer', { key }) ??
-      (cluster.present.verdict.health === 'quorum-lost' ? t.noQuorum : null),
+      (cluster.present.verdict.health === 'quorum-lost'
+        ? 'The quorum is lost: nothing can be written. Local reads still work.'
+        : null),
   );
   const canRead = $derived(address !== null && key !== '');
 
@@ -60,7 +63,6 @@
 
   /** The comparison and its words are no part of the first page. */
   async function loadConflictView() {
-    await i18n.loadPageWords();
     return (await import('./components/ConflictView.svelte')).default;
   }
 
@@ -72,7 +74,7 @@
 </script>
 
 <form
-  aria-label={t.form}
+  aria-label="Write a key"
   onsubmit={read}
   oninput={() => (latest = null)}
   autocomplete="off"
@@ -81,15 +83,11 @@
 >
   <div class="row">
     <label class="field">
-      <input id={elementIds.key} aria-label={t.key} placeholder={t.key} bind:value={key} />
+      <input id={elementIds.key} aria-label="Key" placeholder="Key" bind:value={key} />
     </label>
     <label class="field">
-      <textarea
-        aria-label={t.value}
-        placeholder={t.value}
-        rows="1"
-        bind:value
-        onkeydown={writeOnEnter}></textarea>
+      <textarea aria-label="Value" placeholder="Value" rows="1" bind:value onkeydown={writeOnEnter}
+      ></textarea>
     </label>
     <button
       type="button"
@@ -98,30 +96,30 @@
       title={whyNot}
       onclick={write}
     >
-      {t.write}
+      Write
     </button>
     <SourceFields
       isCompact
-      label={t.node}
+      label="Send to"
       {node}
       {consistency}
       onnode={(id: string) => (chosen = id)}
       onconsistency={(level: Consistency) => (consistency = level)}
     />
-    <button class="button" disabled={!canRead}>{t.read}</button>
+    <button class="button" disabled={!canRead}>Read</button>
   </div>
   <div class="result" aria-live="polite">
     {#if whyNot !== null && key !== ''}<p data-field="note">{whyNot}</p>{/if}
     {#if reading}
       {#await reading}
-        <p>{t.pending}</p>
+        <p>Sent, no answer yet…</p>
       {:then found}
         {#if found}<p class="mono value" data-field="value">
-            {textOf(found.value) ?? t.noText(found.value.length)}
+            {textOf(found.value) ?? `${count(found.value.length, 'byte')}, not text`}
           </p>{/if}
-        <p>{found ? t.writtenBy(found.index) : t.noSuchKey}</p>
+        <p>{found ? `Written by entry ${integer(found.index)}.` : 'There is no such key.'}</p>
       {:catch error}
-        <p data-field="problem">{i18n.t.failure.explain(problemOf(error, 'read'))}</p>
+        <p data-field="problem">{failureWords.explain(problemOf(error, 'read'))}</p>
       {/await}
     {:else if latest?.conflict}
       {@const { theirs } = latest.conflict}
@@ -134,7 +132,7 @@
           takeTheirs={() => show(key, Promise.resolve(theirs))}
         />
       {:catch}
-        <p data-field="problem">{t.conflict}</p>
+        <p data-field="problem">The key changed in the meantime. Nothing was written.</p>
       {/await}
     {:else if writes.all[0]}
       <WriteItem isCompact write={writes.all[0]} {address} />

@@ -1,6 +1,6 @@
 import type { Comparison } from './logic/copies.js';
-import { integer } from '../../i18n/notation.js';
-import { count } from '../../i18n/phrases.js';
+import { integer } from '../../text/notation.js';
+import { count } from '../../text/phrases.js';
 
 const keys = (number: number) => count(number, 'key');
 const comparisons: Readonly<Record<Comparison, string>> = {
@@ -13,7 +13,7 @@ const comparisons: Readonly<Record<Comparison, string>> = {
 };
 
 /** The Data page. */
-export const data = {
+export const dataWords = {
   /** Above the tree. */
   search: 'Search keys',
   node: 'Read from',

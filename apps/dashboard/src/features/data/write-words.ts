@@ -1,9 +1,9 @@
 import type { Written } from '@quorate/contract';
-import { integer } from '../../i18n/notation.js';
-import { count } from '../../i18n/phrases.js';
+import { integer } from '../../text/notation.js';
+import { count } from '../../text/phrases.js';
 
 /** Writing and reading one key. The first page needs these words, too. */
-export const write = {
+export const writeWords = {
   progress: 'Progress of this write',
   requested: 'requested',
   toAccept: 'not in the log yet',

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { useEmbedding } from '../../embedding.js';
-  import { useCluster, useI18n } from '../../state/context.js';
+  import { useCluster } from '../../state/context.js';
   import FeedRow from './components/FeedRow.svelte';
   import { causeOf, type FeedFilter, feedOf, maxLines } from './logic/feed.js';
 
@@ -15,8 +15,6 @@
 
   const cluster = useCluster();
   const embedding = useEmbedding();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.events);
 
   let withDetails = $state(false);
   let pausedAt = $state<number | null>(null);
@@ -29,15 +27,15 @@
 
 <section class="card" aria-labelledby="events-title">
   <header>
-    <h2 id="events-title">{words.title}</h2>
-    <label><input type="checkbox" bind:checked={withDetails} /> {words.details}</label>
+    <h2 id="events-title">What happens</h2>
+    <label><input type="checkbox" bind:checked={withDetails} /> Details</label>
     {#if !filter && !embedding.simulation}
       <label>
         <input
           type="checkbox"
           onchange={({ currentTarget }) => (pausedAt = currentTarget.checked ? span.to : null)}
         />
-        {words.pause}
+        Pause feed
       </label>
     {/if}
   </header>
@@ -47,9 +45,11 @@
     {#each lines as line (line.key)}
       <FeedRow {line} isCause={line === cause} short={!filter} />
     {:else}
-      <li class="eyebrow">{words.none}</li>
+      <li class="eyebrow">Nothing has happened yet.</li>
     {/each}
-    {#if lines.length >= maxLines}<li class="eyebrow">{words.limited}</li>{/if}
+    {#if lines.length >= maxLines}<li class="eyebrow">
+        Older events are left out. Choose their period on the Timeline.
+      </li>{/if}
   </ol>
 </section>
 

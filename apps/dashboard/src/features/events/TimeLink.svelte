@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { clock } from '../../i18n/notation.js';
-  import { useI18n } from '../../state/context.js';
+  import { clock } from '../../text/notation.js';
   import { href } from '../../state/route.js';
 
   interface Props {
@@ -13,11 +12,10 @@
   /** A time of day that leads to the Cluster page at that moment. */
   const { t, short = false, params = {} }: Props = $props();
 
-  const i18n = useI18n();
   const time = $derived(clock(t));
 </script>
 
-<a href={href('cluster', null, { ...params, t: String(t) })} title={i18n.t.events.goTo(time)}>
+<a href={href('cluster', null, { ...params, t: String(t) })} title="Show the cluster at {time}">
   {short ? time.slice(0, 8) : time}
 </a>
 

@@ -1,8 +1,8 @@
 import type { NameSample, StoreEffect } from '@quorate/contract';
 import type { Way } from '../../history/faults/ways.js';
-import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
-import { integer } from '../../i18n/notation.js';
-import { count, groupList, list, type Sentences, verb } from '../../i18n/phrases.js';
+import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
+import { integer } from '../../text/notation.js';
+import { count, groupList, list, type Sentences, verb } from '../../text/phrases.js';
 import type { Entries } from './logic/feed-event.js';
 import type { Statement } from './logic/feed.js';
 import { sidesOf } from './logic/sides.js';
@@ -126,15 +126,8 @@ const sentences: Sentences<Statement> = {
 };
 
 /** The feed of what happens, on all pages. */
-export const events = {
-  title: 'What happens',
+export const eventWords = {
+  stepDowns,
   sentences,
   refusals,
-  stepDowns,
-  details: 'Details',
-  pause: 'Pause feed',
-  repeats: (times: number, last: string) => `${integer(times)} times, last at ${last}`,
-  goTo: (time: string) => `Show the cluster at ${time}`,
-  none: 'Nothing has happened yet.',
-  limited: 'Older events are left out. Choose their period on the Timeline.',
 };

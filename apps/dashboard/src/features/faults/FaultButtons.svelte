@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { useActions, useI18n } from '../../state/context.js';
+  import { useActions } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import ActionList from '../../ui/ActionList.svelte';
   import Menu from '../../ui/Menu.svelte';
@@ -7,14 +7,13 @@
 
   /** Opens the preview of a fault. Empty while faults are off. */
   const actions = useActions();
-  const i18n = useI18n();
 
   const split = $derived(actions.find(splitId));
 </script>
 
 {#if split}
   <ActionButton action={split} />
-  <Menu name={i18n.t.faults.others}>
+  <Menu name="Other faults">
     <ActionList actions={actions.all.filter(({ id }) => id.startsWith('preview:'))} stacked />
   </Menu>
 {/if}

@@ -1,22 +1,21 @@
 <script lang="ts">
   import type { ActiveFault } from '../../history/faults/active-faults.js';
-  import { useActions, useI18n } from '../../state/context.js';
+  import { useActions } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
+  import { faultWords } from './words.js';
 
   /** One fault in force: effect, owner, remaining time, and a button that heals it. */
   const { fault }: { fault: ActiveFault } = $props();
 
   const actions = useActions();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.faults);
   const heal = $derived(actions.find(`heal:${fault.key}`));
 </script>
 
 <div data-fault={fault.key}>
-  <span class="mono">{t.ways(fault.ways)}</span>
-  <span>{t.effect(fault.effect)}</span>
-  <span class="soft">{t.list.by(fault.owner, fault.at)}</span>
-  <span class="left">{t.list.left(Math.ceil(fault.leftMs / 1_000))}</span>
+  <span class="mono">{faultWords.ways(fault.ways)}</span>
+  <span>{faultWords.effect(fault.effect)}</span>
+  <span class="soft">{faultWords.list.by(fault.owner, fault.at)}</span>
+  <span class="left">{faultWords.list.left(Math.ceil(fault.leftMs / 1_000))}</span>
   {#if heal}
     <ActionButton action={heal} />
   {/if}

@@ -1,24 +1,23 @@
 <script lang="ts">
   import { ifLinks } from '../../actions/what-if/what-if.js';
   import { backend } from '../../api/backend.js';
-  import { useActions, useCluster, useI18n, useRouter } from '../../state/context.js';
+  import { useActions, useCluster, useRouter } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import LinkEditor from './components/LinkEditor.svelte';
   import { type Draft, noDraft } from './draft.js';
   import { applyId, draftName } from './fault-actions.js';
   import { place } from './logic/plan.js';
   import { ttls, useFaultInjector } from './state/injector.svelte.js';
+  import { faultWords } from './words.js';
 
   /** A fault before it is applied, and what it would do to the cluster. */
   const { draft }: { draft: Draft } = $props();
 
   const actions = useActions();
   const cluster = useCluster();
-  const i18n = useI18n();
   const injector = useFaultInjector();
   const router = useRouter();
 
-  const words = $derived(i18n.t.faults);
   const effect = $derived(ifLinks(draft.rules, cluster.present));
   const { unplaced } = $derived(place(draft.rules, cluster.present));
   const apply = $derived(actions.find(applyId));
@@ -32,42 +31,44 @@
   tabindex="-1"
   {@attach (section) => section.focus()}
 >
-  <h2 id="plan-title">{draftName(draft, i18n.t)}</h2>
+  <h2 id="plan-title">{draftName(draft)}</h2>
   {#if draft.kind === 'link'}
     <LinkEditor way={draft.way} effect={draft.effect} both={draft.both} />
   {:else}
     <p class="eyebrow">
-      {draft.kind === 'preset' ? words.presetEffects[draft.preset] : words.plan.how}
+      {draft.kind === 'preset'
+        ? faultWords.presetEffects[draft.preset]
+        : 'Click a node to move it to the other side.'}
     </p>
   {/if}
   <p data-field="consequence" aria-live="polite" class={{ problem: effect.after.tolerance < 0 }}>
-    {words.plan.leader(effect)}
-    {words.plan.able(effect)}
+    {faultWords.plan.leader(effect)}
+    {faultWords.plan.able(effect)}
   </p>
   {#if apply}
     {#each new Set(unplaced.map(({ why }) => why)) as reason (reason)}
       <p class="problem">
-        {words.plan.unplaced[reason](
+        {faultWords.plan.unplaced[reason](
           unplaced.filter(({ why }) => why === reason).map(({ rule }) => rule),
         )}
       </p>
     {/each}
     {#if !backend().isSimulated}
       <label class="field">
-        {words.settings.ttl}
+        Heals automatically after
         <select bind:value={injector.ttl}>
-          {#each ttls as ttl (ttl)}<option value={ttl}>{words.settings.ttls(ttl)}</option>{/each}
+          {#each ttls as ttl (ttl)}<option value={ttl}>
+              {faultWords.settings.ttls(ttl)}
+            </option>{/each}
         </select>
       </label>
     {/if}
   {:else}
-    <p class="problem">{words.off}</p>
+    <p class="problem">Faults are switched off: start the nodes with QUORATE_CHAOS=on.</p>
   {/if}
   <div>
     {#if apply}<ActionButton action={apply} />{/if}
-    <button type="button" class="button" onclick={() => router.set(noDraft)}>
-      {i18n.t.actions.confirm.cancel}
-    </button>
+    <button type="button" class="button" onclick={() => router.set(noDraft)}> Cancel </button>
   </div>
 </section>
 

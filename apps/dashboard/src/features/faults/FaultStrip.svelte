@@ -2,22 +2,23 @@
   import { backend } from '../../api/backend.js';
   import { partitionOf } from '../../history/faults/partition.js';
   import { activeFaults } from '../../history/faults/active-faults.js';
-  import { useActions, useCluster, useI18n, usePlayhead, useRouter } from '../../state/context.js';
+  import { useActions, useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import Menu from '../../ui/Menu.svelte';
   import { healAllId } from './fault-actions.js';
   import FaultLine from './FaultLine.svelte';
   import { useFaultInjector } from './state/injector.svelte.js';
+  import { list } from '../../text/phrases.js';
+  import { faultWords } from './words.js';
+  import { failureWords } from '../../text/failure.js';
 
   /** Above every page while an injected fault is in force, so that its effects are not mistaken for a bug. */
   const actions = useActions();
   const cluster = useCluster();
-  const i18n = useI18n();
   const injector = useFaultInjector();
   const playhead = usePlayhead();
   const router = useRouter();
 
-  const words = $derived(i18n.t.faults);
   const faults = $derived(activeFaults(cluster.present));
   const secondsLeft = $derived(faults.map(({ leftMs }) => Math.ceil(leftMs / 1_000)));
   const soonest = $derived(Math.min(...secondsLeft));
@@ -31,44 +32,44 @@
       ({ at, peer, effect }) =>
         effect.type !== 'cut' || other.includes(at) === other.includes(peer),
     );
-    const effects = [...new Set(rest.map(({ effect }) => words.effect(effect)))].map((effect) => {
-      const alike = rest.filter((fault) => words.effect(fault.effect) === effect);
-      return `${words.ways(alike.flatMap(({ ways }) => ways))} ${effect}.`;
-    });
+    const effects = [...new Set(rest.map(({ effect }) => faultWords.effect(effect)))].map(
+      (effect) => {
+        const alike = rest.filter((fault) => faultWords.effect(fault.effect) === effect);
+        return `${faultWords.ways(alike.flatMap(({ ways }) => ways))} ${effect}.`;
+      },
+    );
     if (rest.length === faults.length) return effects;
     // On the Cluster page, the verdict and the ring already name the groups.
     const isShown = router.page === 'cluster' && playhead.isLive;
-    return [isShown ? words.strip.partition : words.strip.split(one, other), ...effects];
+    return [isShown ? 'Injected partition.' : faultWords.strip.split(one, other), ...effects];
   });
 </script>
 
 {#if faults.length > 0}
-  <section aria-label={words.strip.label} data-testid="fault-strip">
+  <section aria-label="Faults in force" data-testid="fault-strip">
     <p>
       <strong>{sentences.join(' ')}</strong>
-      {#if !playhead.isLive}{words.strip.now}{/if}
+      {#if !playhead.isLive}These faults are active now; the page below shows the past.{/if}
       {#if !backend().isSimulated}
         <span>
-          {#if owners.length > 0}{words.strip.by(owners)} ·{/if}
-          {words.strip.next(
-            words.list.left(soonest),
+          {#if owners.length > 0}by {list(owners)} ·{/if}
+          {faultWords.strip.next(
+            faultWords.list.left(soonest),
             secondsLeft.some((left) => left > soonest + 2),
           )}
         </span>
       {/if}
     </p>
     {#if healAll}<ActionButton action={healAll} />{/if}
-    <Menu name={words.strip.show}>
+    <Menu name="Show each fault">
       {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
     </Menu>
   </section>
 {/if}
 {#if injector.problem}
   <section role="alert">
-    <p>{i18n.t.failure.explain(injector.problem)}</p>
-    <button type="button" class="button" onclick={() => (injector.problem = null)}>
-      {i18n.t.shell.close}
-    </button>
+    <p>{failureWords.explain(injector.problem)}</p>
+    <button type="button" class="button" onclick={() => (injector.problem = null)}> Close </button>
   </section>
 {/if}
 

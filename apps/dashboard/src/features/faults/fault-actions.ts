@@ -5,17 +5,17 @@ import type { LinkRule } from '../../history/faults/ways.js';
 import { linkedNodes } from '../../history/faults/reachability.js';
 import { type ActiveFault, activeFaults } from '../../history/faults/active-faults.js';
 import { ifLinks } from '../../actions/what-if/what-if.js';
-import type { Catalogue } from '../../i18n/catalogue.js';
 import type { FaultInjector } from './state/injector.svelte.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Router } from '../../state/router.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
+import { faultWords } from './words.js';
+import { list } from '../../text/phrases.js';
 
 interface Dependencies {
   readonly injector: FaultInjector;
   readonly cluster: Cluster;
   readonly router: Router;
-  readonly t: Catalogue;
 }
 
 export const healAllId = 'heal-all';
@@ -39,14 +39,13 @@ export function faultActions(deps: Dependencies): Action[] {
 /** Never asks for confirmation, and also works while the page shows the past, so healing is always one click away. */
 function healAll(faults: readonly ActiveFault[], deps: Dependencies): Action {
   const { injector } = deps;
-  const words = deps.t.faults.heal;
   return action({
     id: healAllId,
     group: 'fault',
-    name: words.all,
+    name: 'Heal all',
     key: 'h',
-    busy: injector.isPending(healAllId) ? words.allBusy : null,
-    unavailable: faults.length === 0 ? words.allNone : null,
+    busy: injector.isPending(healAllId) ? 'Healing all…' : null,
+    unavailable: faults.length === 0 ? 'No fault is in force now.' : null,
     inPast: true,
     run: () => void injector.healAll(healAllId),
   });
@@ -54,21 +53,20 @@ function healAll(faults: readonly ActiveFault[], deps: Dependencies): Action {
 
 function heal(fault: ActiveFault, deps: Dependencies): Action {
   const { injector } = deps;
-  const words = deps.t.faults.heal;
   const id = `heal:${fault.key}`;
   return action({
     id,
     group: 'fault',
-    label: words.label,
-    name: words.name(fault.ways, fault.effect),
-    busy: injector.isPending(id) ? words.busy : null,
+    label: 'Heal',
+    name: faultWords.heal.name(fault.ways, fault.effect),
+    busy: injector.isPending(id) ? 'Healing…' : null,
     inPast: true,
     run: () => void injector.heal(id, [fault]),
   });
 }
 
 /** These open the preview of a fault. They do not apply it. */
-function previews({ cluster: { present }, router, t }: Dependencies): Action[] {
+function previews({ cluster: { present }, router }: Dependencies): Action[] {
   const ends = linkedNodes(present);
   if (ends.length < 2) return [];
   const preview = (id: string, name: string, params: DraftParams) =>
@@ -76,23 +74,27 @@ function previews({ cluster: { present }, router, t }: Dependencies): Action[] {
       id,
       group: 'fault',
       name,
-      unavailable: draftOf(params, present) ? null : t.faults.noPreset,
+      unavailable: draftOf(params, present) ? null : 'Needs a leader and enough followers.',
       run: () => router.go('cluster', null, params),
     });
   return [
-    preview(splitId, t.faults.split, {
+    preview(splitId, 'Split the network', {
       side: minorityOf(ends, present.leadership.leader).join(','),
     }),
-    ...presets.map((preset) => preview(`preview:${preset}`, t.faults.presets[preset], { preset })),
-    preview('preview:link', t.faults.oneLink, { link: ends.slice(0, 2).join('>'), effect: 'cut' }),
+    ...presets.map((preset) =>
+      preview(`preview:${preset}`, faultWords.presets[preset], { preset }),
+    ),
+    preview('preview:link', 'Cut, delay or disturb one link', {
+      link: ends.slice(0, 2).join('>'),
+      effect: 'cut',
+    }),
   ];
 }
 
 /** Only nodes that are up can be isolated. */
 function isolations(deps: Dependencies): Action[] {
-  const { cluster, injector, t } = deps;
+  const { cluster, injector } = deps;
   const ends = linkedNodes(cluster.present);
-  const words = t.faults.isolate;
   const up = cluster.present.nodes.filter(({ id, liveness }) => {
     return liveness === 'live' && ends.includes(id);
   });
@@ -100,17 +102,17 @@ function isolations(deps: Dependencies): Action[] {
     const id = `isolate:${node}`;
     const others = ends.filter((other) => other !== node);
     const rules = between([node], others, cut);
-    const confirm = confirmation(words.confirm(node), rules, deps);
+    const confirm = confirmation(`Confirm isolate ${node}`, rules, deps);
     return action({
       id,
       group: 'fault',
       node,
       key: 'i',
-      label: words.label,
-      name: words.name(node),
+      label: 'Isolate',
+      name: `Isolate ${node}`,
       confirm,
       loses: confirm.whatIf?.after.electable.length === 0,
-      busy: injector.isPending(id) ? words.busy(node) : null,
+      busy: injector.isPending(id) ? `Isolating ${node}…` : null,
       unavailable: whyUnavailable(rules, deps),
       run: () => void injector.inject(id, rules),
     });
@@ -118,20 +120,19 @@ function isolations(deps: Dependencies): Action[] {
 }
 
 function apply(draft: Draft, deps: Dependencies): Action {
-  const { router, injector, t } = deps;
-  const words = t.faults.plan;
-  const what = draftName(draft, t);
+  const { router, injector } = deps;
+  const what = draftName(draft);
   return action({
     id: applyId,
     group: 'fault',
-    label: words.apply,
-    name: words.applyName(what),
+    label: 'Apply',
+    name: `Apply: ${what}`,
     loses: losesQuorum(draft.rules, deps),
     // The preview is enough as a confirmation, unless the quorum would be lost.
     confirm: losesQuorum(draft.rules, deps)
-      ? confirmation(words.confirm(what), draft.rules, deps)
+      ? confirmation(`Confirm: ${what}`, draft.rules, deps)
       : null,
-    busy: injector.isPending(applyId) ? words.busy : null,
+    busy: injector.isPending(applyId) ? 'Applying…' : null,
     unavailable: whyUnavailable(draft.rules, deps),
     run: () => {
       void injector.inject(applyId, draft.rules).then(() => {
@@ -141,26 +142,24 @@ function apply(draft: Draft, deps: Dependencies): Action {
   });
 }
 
-export function draftName(draft: Draft, t: Catalogue): string {
-  const words = t.faults;
+export function draftName(draft: Draft): string {
   switch (draft.kind) {
     case 'preset':
-      return words.presets[draft.preset];
+      return faultWords.presets[draft.preset];
     case 'partition':
-      return words.plan.asPartition(draft.one, draft.other);
+      return `Separate ${list(draft.one)} from ${list(draft.other)}`;
     case 'link':
-      return words.plan.asLink(draft.way, draft.effect, draft.both);
+      return faultWords.plan.asLink(draft.way, draft.effect, draft.both);
   }
 }
 
 function confirmation(name: string, rules: readonly LinkRule[], deps: Dependencies): Confirm {
-  const words = deps.t.faults.plan;
   const links = ifLinks(rules, deps.cluster.present);
   const lost = links.after.electable.length === 0;
   return {
     grade: lost ? 'dialog' : 'click',
     name,
-    impact: [words.able(links), words.leader(links)].join(' '),
+    impact: [faultWords.plan.able(links), faultWords.plan.leader(links)].join(' '),
     whatIf: links,
     word: '',
   };
@@ -170,11 +169,11 @@ const losesQuorum = (rules: readonly LinkRule[], { cluster }: Dependencies): boo
   ifLinks(rules, cluster.present).after.electable.length === 0;
 
 /** Why no node can apply these rules; null if at least one rule can be applied. */
-function whyUnavailable(rules: readonly LinkRule[], { cluster, t }: Dependencies): string | null {
+function whyUnavailable(rules: readonly LinkRule[], { cluster }: Dependencies): string | null {
   const { placements, unplaced } = place(rules, cluster.present);
   if (placements.length > 0) return null;
   const [first] = unplaced;
   return first
-    ? t.faults.plan.unplaced[first.why](unplaced.map(({ rule }) => rule))
-    : t.faults.plan.how;
+    ? faultWords.plan.unplaced[first.why](unplaced.map(({ rule }) => rule))
+    : 'Click a node to move it to the other side.';
 }

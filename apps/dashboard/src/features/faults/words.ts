@@ -3,8 +3,8 @@ import type { Unplaceable } from './logic/plan.js';
 import type { Preset } from './logic/presets.js';
 import type { Way } from '../../history/faults/ways.js';
 import type { WhatIf } from '../../actions/what-if/what-if.js';
-import { list } from '../../i18n/phrases.js';
-import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
+import { list } from '../../text/phrases.js';
+import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
 
 const presets: Record<Preset, string> = {
   'isolate-leader': 'Isolate the leader',
@@ -22,8 +22,7 @@ const unplaced: Record<Unplaceable, (ways: readonly Way[]) => string> = {
 };
 
 /** Actions with faults, and the strip above every page. */
-export const faults = {
-  off: 'Faults are switched off: start the nodes with QUORATE_CHAOS=on.',
+export const faultWords = {
   effect: effectInWords,
   ways: waysInWords,
   presets,
@@ -61,15 +60,9 @@ export const faults = {
     bothWays: 'both ways',
   },
   settings: {
-    ttl: 'Heals automatically after',
     ttls: (seconds: number) => (seconds < 60 ? `${seconds} s` : `${seconds / 60} min`),
   },
-  noPreset: 'Needs a leader and enough followers.',
-  split: 'Split the network',
-  others: 'Other faults',
-  oneLink: 'Cut, delay or disturb one link',
   plan: {
-    how: 'Click a node to move it to the other side.',
     able({ after: { electable, quorum } }: WhatIf): string {
       if (electable.length === 0) {
         return `No node reaches a quorum of ${quorum}: nothing can be written.`;
@@ -83,12 +76,6 @@ export const faults = {
         : `${leader} leads now and keeps its quorum.`;
     },
     unplaced,
-    apply: 'Apply',
-    applyName: (what: string) => `Apply: ${what}`,
-    confirm: (what: string) => `Confirm: ${what}`,
-    busy: 'Applying…',
-    asPartition: (one: readonly string[], other: readonly string[]) =>
-      `Separate ${list(one)} from ${list(other)}`,
     asLink: (way: Way, it: FaultEffect, both: boolean) =>
       `${way.from} ${both ? '↔' : '→'} ${way.to} ${effectInWords(it)}`,
   },
@@ -98,28 +85,12 @@ export const faults = {
     left: (seconds: number) => (seconds < 60 ? `${seconds} s` : `${Math.ceil(seconds / 60)} min`),
   },
   heal: {
-    label: 'Heal',
     name: (ways: readonly Way[], it: FaultEffect) =>
       `Heal ${waysInWords(ways)} (${effectInWords(it)})`,
-    busy: 'Healing…',
-    all: 'Heal all',
-    allBusy: 'Healing all…',
-    allNone: 'No fault is in force now.',
-  },
-  isolate: {
-    label: 'Isolate',
-    name: (node: string) => `Isolate ${node}`,
-    confirm: (node: string) => `Confirm isolate ${node}`,
-    busy: (node: string) => `Isolating ${node}…`,
   },
   strip: {
-    partition: 'Injected partition.',
     split: (one: readonly string[], other: readonly string[]) =>
       `${list(other)} ${other.length === 1 ? 'is' : 'are'} cut off from ${list(one)}.`,
-    show: 'Show each fault',
-    label: 'Faults in force',
-    now: 'These faults are active now; the page below shows the past.',
-    by: (owners: readonly string[]) => `by ${list(owners)}`,
     /** @param several whether faults heal at different times */
     next: (left: string, several: boolean) => `${several ? 'the first ' : ''}heals in ${left}`,
   },

@@ -1,14 +1,13 @@
 import { action, type Action, type Confirm } from '../../actions/action.js';
 import { backend, type MachineCommand, machineCommands } from '../../api/backend.js';
 import type { NodeView } from '../../history/cluster/node-view.js';
-import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
+import { machineWords } from './words.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
   readonly nodeCommands: NodeCommands;
-  readonly t: Catalogue;
 }
 
 const needPower: readonly MachineCommand[] = ['power-cut', 'torn-write'];
@@ -29,13 +28,12 @@ function possible({ process }: NodeView): readonly MachineCommand[] {
 }
 
 function machineAction(command: MachineCommand, id: string, deps: Dependencies): Action {
-  const { commands, confirm: question } = deps.t.machines;
-  const words = commands[command];
+  const words = machineWords.commands[command];
   const name = words.name(id);
   // A simulated cluster asks for no confirmation, but the button shows the effect as its tooltip.
   const confirm: Confirm = {
     grade: 'click',
-    name: question(name),
+    name: `Confirm: ${name}`,
     impact: words.effect(id),
     whatIf: null,
     word: id,

@@ -9,9 +9,8 @@ interface MachineWords {
 }
 
 /** What a visitor of the playground can do to the machine of a node. */
-export const machines: {
+export const machineWords: {
   readonly commands: Record<MachineCommand, MachineWords>;
-  readonly confirm: (name: string) => string;
 } = {
   commands: {
     'clock-fast': {
@@ -55,5 +54,4 @@ export const machines: {
         `${node} restarts with an empty disk. It votes again after it has copied the log from the leader.`,
     },
   },
-  confirm: (name) => `Confirm: ${name}`,
 };

@@ -1,20 +1,20 @@
 <script lang="ts">
   import { backend } from '../../api/backend.js';
-  import { useActions, useCluster, useI18n } from '../../state/context.js';
+  import { useActions, useCluster } from '../../state/context.js';
   import Dialog from '../../ui/Dialog.svelte';
   import { findingOf, joinable } from './logic/finding.js';
   import { whyNoChange } from './member-actions.js';
   import { useJoinWizard } from './state/join-wizard.svelte.js';
+  import { failureWords } from '../../text/failure.js';
+  import { memberWords } from './words.js';
 
   /** Starts a node or takes its address, shows which node answers there, and joins it. */
   const { onclose }: { onclose: () => void } = $props();
 
   const actions = useActions();
   const cluster = useCluster();
-  const i18n = useI18n();
   const wizard = useJoinWizard();
-  const t = $derived(i18n.t.members.wizard);
-  const whyNot = $derived(actions.whyNot('operator') ?? whyNoChange(cluster.present, i18n.t));
+  const whyNot = $derived(actions.whyNot('operator') ?? whyNoChange(cluster.present));
   const { newNode } = $derived(wizard);
   const finding = $derived(
     newNode?.probed && newNode.address
@@ -44,7 +44,7 @@
   }
 </script>
 
-<Dialog title={t.title} onclose={close}>
+<Dialog title="Add a node" onclose={close}>
   <div class="steps">
     {#if whyNot}<p class="problem">{whyNot}</p>{/if}
     {#if !cluster.runsElsewhere}
@@ -55,15 +55,17 @@
           disabled={whyNot !== null || isWaiting}
           onclick={() => void wizard.startNew()}
         >
-          {t.startNew}
+          Start a new node
         </button>
-        {#if !backend().isSimulated}<span class="eyebrow">{t.startNewHint}</span>{/if}
+        {#if !backend().isSimulated}<span class="eyebrow">
+            One more process on this machine.
+          </span>{/if}
       </p>
     {/if}
     {#if !backend().isSimulated}
       <form onsubmit={check}>
         <label class="field">
-          {t.address}
+          Peer address of a node that runs elsewhere
           <input
             bind:value={address}
             placeholder="10.0.0.4:9000"
@@ -74,30 +76,41 @@
             aria-describedby="address-hint"
           />
         </label>
-        <button class="button" disabled={whyNot !== null}>{t.check}</button>
+        <button class="button" disabled={whyNot !== null}>Check</button>
         <p id="address-hint" class={['eyebrow', { problem: isInvalid }]}>
-          {isInvalid ? t.badAddress : t.addressHint}
+          {isInvalid
+            ? 'Enter host:port, for example 10.0.0.4:9000.'
+            : 'host:port, with the RAFT_SERVER_PORT of that node. Start the node first.'}
         </p>
       </form>
     {/if}
     <div role="status">
       {#if newNode?.problem}
-        <p class="problem">{i18n.t.failure.explain(newNode.problem)}</p>
-        {#if newNode.problem.code === 'peer-unreachable'}<p>{t.unreachable}</p>{/if}
+        <p class="problem">{failureWords.explain(newNode.problem)}</p>
+        {#if newNode.problem.code === 'peer-unreachable'}<p>
+            Is the node started? Did you enter its HTTP port instead of its peer port? Does a
+            firewall block the port? Every member has to reach it.
+          </p>{/if}
       {:else if newNode?.probed && finding}
-        <b>{t.findings[finding](newNode.probed.id)}</b>
+        <b>{memberWords.wizard.findings[finding](newNode.probed.id)}</b>
         <p class="eyebrow mono">{newNode.address}</p>
       {:else if newNode}
-        {newNode.address === null ? t.starting : t.checking(newNode.via ?? '', newNode.address)}
+        {newNode.address === null
+          ? 'Starting a node…'
+          : `${newNode.via ?? ''} is connecting to ${newNode.address}…`}
       {/if}
     </div>
     {#if newNode?.probed && finding && joinable.includes(finding)}
       <label class="row">
         <input type="checkbox" bind:checked={staysLearner} />
-        <span>{t.stay}<br /><span class="eyebrow">{t.stayHint}</span></span>
+        <span>
+          Keep as learner<br /><span class="eyebrow">
+            It receives every entry but has no vote. You can promote it at any time.
+          </span>
+        </span>
       </label>
       <button type="button" class="button primary" disabled={whyNot !== null} onclick={join}>
-        {i18n.t.actions.join.name(newNode.probed.id)}
+        Join {newNode.probed.id}
       </button>
     {/if}
   </div>

@@ -1,22 +1,21 @@
 <script lang="ts">
   import { action } from '../../actions/action.js';
   import { ifMembers } from '../../actions/what-if/what-if.js';
-  import { useActions, useCluster, useI18n } from '../../state/context.js';
+  import { useActions, useCluster } from '../../state/context.js';
   import ActionList from '../../ui/ActionList.svelte';
   import WhatIfTable from '../../ui/WhatIfTable.svelte';
   import { candidatesOf, configurationIndex } from './logic/candidates.js';
   import { changesOf, isJoint, type PlannedRole } from './logic/draft.js';
   import { memberConfirm, whyNoChange } from './member-actions.js';
   import { useMembership } from './membership.svelte.js';
+  import { memberWords } from './words.js';
 
   /** Changes the role of several nodes at once, with a preview. */
   const { onclose }: { onclose: () => void } = $props();
 
   const actions = useActions();
   const cluster = useCluster();
-  const i18n = useI18n();
   const membership = useMembership();
-  const t = $derived(i18n.t.members.draft);
   const draft = $state<Record<string, PlannedRole>>({});
 
   const { present } = $derived(cluster);
@@ -28,19 +27,19 @@
   const changes = $derived(changesOf(draft, members, candidates));
   const whatIf = $derived(ifMembers(present, changes));
   const apply = $derived.by(() => {
-    const confirm = memberConfirm(whatIf, t.confirm, t.word, i18n.t);
+    const confirm = memberConfirm(whatIf, 'Change it', 'membership');
     // The members may change while the dialog is open. Send what it shows, so that the leader then refuses it.
     const [shown, expectedIndex] = [changes, configurationIndex(present)];
     return action({
       id: 'members:change',
       group: 'member',
-      name: t.apply,
-      confirm: { ...confirm, impact: `${t.summary(changes)}. ${confirm.impact}` },
+      name: 'Change the membership',
+      confirm: { ...confirm, impact: `${memberWords.draft.summary(changes)}. ${confirm.impact}` },
       loses: changes.some(({ type }) => type === 'remove'),
       unavailable:
         actions.whyNot('operator') ??
-        whyNoChange(present, i18n.t) ??
-        (changes.length === 0 ? t.nothing : null),
+        whyNoChange(present) ??
+        (changes.length === 0 ? 'No changes.' : null),
       run: () => {
         void membership.change(shown, expectedIndex);
         onclose();
@@ -54,12 +53,12 @@
     <b class="mono">{id}</b>
     <select
       class={{ changed: (draft[id] ?? now) !== now }}
-      aria-label={t.targetOf(id)}
+      aria-label="New role of {id}"
       value={draft[id] ?? now}
       onchange={({ currentTarget }) => (draft[id] = currentTarget.value as PlannedRole)}
     >
       {#each choices as choice (choice)}
-        <option value={choice}>{t.targets[choice]}</option>
+        <option value={choice}>{memberWords.draft.targets[choice]}</option>
       {/each}
     </select>
   </label>
@@ -67,7 +66,7 @@
 
 <section class="card" aria-labelledby="draft-title">
   <div class="form">
-    <h2 id="draft-title">{t.title}</h2>
+    <h2 id="draft-title">Several changes at once</h2>
     <div class="fields">
       {#each members as { id, role } (id)}
         {@render field(id, role, ['voter', 'learner', 'out'])}
@@ -78,16 +77,16 @@
     </div>
     <p data-field="draft">
       {#if changes.length === 0}
-        {t.hint}
+        Either all changes take effect, or none.
       {:else}
-        <b>{t.summary(changes)}.</b>
-        {isJoint(changes, members) ? t.joint : t.single}
+        <b>{memberWords.draft.summary(changes)}.</b>
+        {isJoint(changes, members)
+          ? 'More than one voter changes: until the change is committed, each decision needs a majority of the old and of the new voters.'
+          : 'At most one voter changes: old and new majorities overlap.'}
       {/if}
     </p>
     <ActionList actions={[apply]}>
-      <button type="button" class="button" onclick={onclose}>
-        {i18n.t.actions.confirm.cancel}
-      </button>
+      <button type="button" class="button" onclick={onclose}> Cancel </button>
     </ActionList>
   </div>
   <WhatIfTable {whatIf} />

@@ -1,27 +1,26 @@
 <script lang="ts">
-  import { useCluster, useI18n } from '../../state/context.js';
+  import { useCluster } from '../../state/context.js';
   import Icon from '../../ui/Icon.svelte';
   import WhyLink from '../why/WhyLink.svelte';
   import { progressOf } from './logic/request.js';
   import { useMembership } from './membership.svelte.js';
+  import { memberWords } from './words.js';
 
   /** The changes from this page, with their present progress, also while the page shows the past. */
   const cluster = useCluster();
-  const i18n = useI18n();
   const membership = useMembership();
-  const t = $derived(i18n.t.members.requests);
 </script>
 
 {#if membership.requests.length > 0}
   <section class="card" aria-labelledby="requests-title">
-    <h2 id="requests-title">{t.title}</h2>
+    <h2 id="requests-title">Your changes</h2>
     <ul>
       {#each membership.requests as sent (sent.key)}
         {@const progress = progressOf(sent, cluster.present)}
         <li>
           <p>
-            {t.of(sent.request)}:
-            <span class={progress.at} role="status">{t.progress(progress)}</span>
+            {memberWords.requests.of(sent.request)}:
+            <span class={progress.at} role="status">{memberWords.requests.progress(progress)}</span>
             {#if progress.at === 'failed'}
               <WhyLink question={{ kind: 'refused', code: progress.problem.code, node: null }} />
             {/if}
@@ -30,7 +29,7 @@
             <button
               type="button"
               class="button icon"
-              aria-label="{t.dismiss}: {t.of(sent.request)}"
+              aria-label="Remove from the list: {memberWords.requests.of(sent.request)}"
               onclick={() => membership.dismiss(sent.key)}
             >
               <Icon name="close" size={14} />

@@ -3,19 +3,19 @@ import { candidatesOf, configurationIndex, memberStatus } from './logic/candidat
 import { gradeOf } from '../../actions/what-if/grade.js';
 import { ifTransferred, ifMembers, type WhatIf } from '../../actions/what-if/what-if.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
-import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Notices } from '../../state/notices.svelte.js';
 import type { Membership } from './membership.svelte.js';
 import type { JoinWizard } from './state/join-wizard.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
+import { actionWords } from '../../actions/words.js';
+import { impactWords } from '../../actions/impact-words.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
   readonly joinWizard: JoinWizard;
   readonly membership: Membership;
   readonly notices: Notices;
-  readonly t: Catalogue;
 }
 
 /** Actions that change the membership, and leadership transfers. */
@@ -34,21 +34,21 @@ export function memberActions(deps: Dependencies): Action[] {
   ];
 }
 
-function addNode({ cluster, joinWizard, notices, t }: Dependencies): Action {
+function addNode({ cluster, joinWizard, notices }: Dependencies): Action {
   const { present } = cluster;
   return action({
     id: 'add-node',
     group: 'member',
-    name: t.actions.add,
-    busy: joinWizard.isAdding ? t.actions.adding : null,
-    unavailable: present.supervisor === 'open' ? whyNoChange(present, t) : t.actions.noSupervisor,
+    name: 'Add a node',
+    busy: joinWizard.isAdding ? 'Adding a node…' : null,
+    unavailable:
+      present.supervisor === 'open' ? whyNoChange(present) : 'The supervisor does not answer.',
     run: () => void joinWizard.startAndJoin((problem) => notices.add({ kind: 'failed', problem })),
   });
 }
 
 /** A blank node can become the first member of a new cluster. */
 function bootstrapActions(deps: Dependencies): Action[] {
-  const { bootstrap } = deps.t.actions;
   return deps.cluster.present.nodes
     .filter(({ membership, liveness }) => membership === 'blank' && liveness === 'live')
     .map(({ id }) =>
@@ -57,9 +57,9 @@ function bootstrapActions(deps: Dependencies): Action[] {
         group: 'member',
         node: id,
         key: 'j',
-        label: bootstrap.label,
-        name: bootstrap.name(id),
-        busy: deps.membership.isPending('bootstrap', id) ? bootstrap.busy(id) : null,
+        label: 'Make it the first member',
+        name: `Make ${id} the first member`,
+        busy: deps.membership.isPending('bootstrap', id) ? `${id} is creating a cluster…` : null,
         run: () => void deps.membership.bootstrap(id),
       }),
     );
@@ -67,23 +67,22 @@ function bootstrapActions(deps: Dependencies): Action[] {
 
 /** A node joins as a learner, which cannot endanger the quorum, so no confirmation is needed. */
 function joining(id: string, address: string, deps: Dependencies): Action {
-  const words = deps.t.actions.join;
   return action({
     id: `join:${id}`,
     group: 'member',
     node: id,
     key: 'j',
-    label: words.label,
-    name: words.name(id),
-    busy: deps.membership.isPending('add', id) ? words.busy(id) : null,
-    unavailable: whyNoChange(deps.cluster.present, deps.t),
+    label: 'Join',
+    name: `Join ${id}`,
+    busy: deps.membership.isPending('add', id) ? `Joining ${id}…` : null,
+    unavailable: whyNoChange(deps.cluster.present),
     run: () => void deps.membership.change([{ type: 'add', id, address }]),
   });
 }
 
 function changing(type: 'promote' | 'demote' | 'remove', id: string, deps: Dependencies): Action {
   const { present } = deps.cluster;
-  const words = deps.t.actions.members[type];
+  const words = actionWords.members[type];
   const changes: readonly MemberChange[] = [{ type, id }];
   const isOnlyVoter = present.configuration.members.every(
     (one) => one.id === id || one.role !== 'voter',
@@ -95,9 +94,9 @@ function changing(type: 'promote' | 'demote' | 'remove', id: string, deps: Depen
     label: words.label,
     name: words.name(id),
     loses: type === 'remove',
-    confirm: memberConfirm(ifMembers(present, changes), words.confirm(id), id, deps.t),
+    confirm: memberConfirm(ifMembers(present, changes), words.confirm(id), id),
     busy: deps.membership.isPending(type, id) ? words.busy(id) : null,
-    unavailable: isOnlyVoter ? deps.t.actions.members.onlyVoter : whyNoChange(present, deps.t),
+    unavailable: isOnlyVoter ? 'A cluster needs one voter.' : whyNoChange(present),
     run: () => void deps.membership.change(changes, configurationIndex(present)),
   });
 }
@@ -107,7 +106,6 @@ function handover(id: string, deps: Dependencies): Action[] {
   const { present } = deps.cluster;
   const { leader } = present.leadership;
   if (leader === null || leader === id) return [];
-  const words = deps.t.actions.members.transfer;
   const live = present.nodes.some(
     (node) => node.id === id && (node.liveness === 'live' || node.isHeardByPeers),
   );
@@ -117,34 +115,33 @@ function handover(id: string, deps: Dependencies): Action[] {
       group: 'member',
       node: id,
       key: 'l',
-      label: words.label,
-      name: words.name(id),
-      confirm: memberConfirm(ifTransferred(present, id), words.confirm(id), id, deps.t),
-      busy: deps.membership.isPending('transfer', id) ? words.busy(id) : null,
-      unavailable: live
-        ? whyNoChange(deps.cluster.present, deps.t)
-        : deps.t.actions.members.notUp(id),
+      label: 'Hand leadership over',
+      name: `Hand leadership over to ${id}`,
+      confirm: memberConfirm(ifTransferred(present, id), `Hand over to ${id}`, id),
+      busy: deps.membership.isPending('transfer', id) ? `Handing over to ${id}…` : null,
+      unavailable: live ? whyNoChange(deps.cluster.present) : `${id} is not up.`,
       run: () => void deps.membership.transfer(id),
     }),
   ];
 }
 
 /** The confirmation of a membership change. */
-export function memberConfirm(whatIf: WhatIf, name: string, word: string, t: Catalogue): Confirm {
+export function memberConfirm(whatIf: WhatIf, name: string, word: string): Confirm {
   const { before, after } = whatIf;
   const leaderGoes = before.leader !== null && after.leader === null;
   const impact = [
-    ...(leaderGoes ? [t.impact.leaderGoes(before.leader)] : []),
-    t.impact.remaining(after),
+    ...(leaderGoes ? [`${before.leader} leads; another must be elected.`] : []),
+    impactWords.remaining(after),
   ];
   return { grade: gradeOf(whatIf), name, impact: impact.join(' '), whatIf, word };
 }
 
 /** Why the membership cannot change now; null when it can. */
-export function whyNoChange(present: ClusterView, t: Catalogue): string | null {
-  const words = t.actions.members;
+export function whyNoChange(present: ClusterView): string | null {
   const status = memberStatus(present);
-  if (status === null) return words.noMemberUp;
-  if (!present.leadership.confirmed) return words.noLeader;
-  return status.configurationCommitted && status.outgoing === null ? null : words.underWay;
+  if (status === null) return 'No member is up.';
+  if (!present.leadership.confirmed) return 'There is no leader: the membership cannot change.';
+  return status.configurationCommitted && status.outgoing === null
+    ? null
+    : 'An earlier change of the membership is not committed yet.';
 }

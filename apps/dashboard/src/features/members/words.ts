@@ -2,9 +2,9 @@ import type { MemberChange } from '@quorate/contract';
 import type { Finding } from './logic/finding.js';
 import type { MembershipRequest, Progress } from './logic/request.js';
 import type { PlannedRole } from './logic/draft.js';
-import { integer } from '../../i18n/notation.js';
-import { count, list } from '../../i18n/phrases.js';
-import { failure } from '../../i18n/en/failure.js';
+import { integer } from '../../text/notation.js';
+import { count, list } from '../../text/phrases.js';
+import { failureWords } from '../../text/failure.js';
 
 const findings: Record<Finding, (id: string) => string> = {
   blank: (id) => `${id} answers. It belongs to no cluster and can join.`,
@@ -40,13 +40,8 @@ function change({ type, id }: MemberChange): string {
 }
 
 /** Who is in the cluster, and how that changes. */
-export const members = {
+export const memberWords = {
   quorum: {
-    none: 'No cluster yet. Make one node the first member; the others can join it.',
-    next: 'New configuration',
-    old: 'Old configuration',
-    working: (working: number, voters: number, quorum: number) =>
-      `${working} of ${count(voters, 'voter')} working, ${quorum} needed.`,
     tolerance: (tolerance: number) =>
       tolerance < 0
         ? 'No quorum: nothing can be decided.'
@@ -55,7 +50,6 @@ export const members = {
           : `Tolerates ${count(tolerance, 'failure')}.`,
   },
   requests: {
-    title: 'Your changes',
     of: (request: MembershipRequest) => {
       switch (request.kind) {
         case 'change':
@@ -77,41 +71,15 @@ export const members = {
         case 'handed-over':
           return 'done';
         case 'failed':
-          return failure.explain(progress.problem);
+          return failureWords.explain(progress.problem);
       }
     },
-    dismiss: 'Remove from the list',
   },
   wizard: {
-    open: 'Add a node…',
-    title: 'Add a node',
-    startNew: 'Start a new node',
-    startNewHint: 'One more process on this machine.',
-    address: 'Peer address of a node that runs elsewhere',
-    addressHint: 'host:port, with the RAFT_SERVER_PORT of that node. Start the node first.',
-    badAddress: 'Enter host:port, for example 10.0.0.4:9000.',
-    check: 'Check',
-    starting: 'Starting a node…',
-    checking: (via: string, address: string) => `${via} is connecting to ${address}…`,
     findings,
-    unreachable:
-      'Is the node started? Did you enter its HTTP port instead of its peer port? Does a firewall block the port? Every member has to reach it.',
-    stay: 'Keep as learner',
-    stayHint: 'It receives every entry but has no vote. You can promote it at any time.',
   },
   draft: {
-    open: 'Change members…',
-    title: 'Several changes at once',
-    hint: 'Either all changes take effect, or none.',
     targets,
-    targetOf: (id: string) => `New role of ${id}`,
-    joint:
-      'More than one voter changes: until the change is committed, each decision needs a majority of the old and of the new voters.',
-    single: 'At most one voter changes: old and new majorities overlap.',
-    nothing: 'No changes.',
-    apply: 'Change the membership',
-    confirm: 'Change it',
-    word: 'membership',
     summary: (changes: readonly MemberChange[]) => sentence(list(changes.map(change))),
   },
 };

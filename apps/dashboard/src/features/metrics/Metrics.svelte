@@ -4,19 +4,18 @@
   import { csvOf, curvesOf, timesOf } from './logic/curves.js';
   import { measures, measuresOfProcess } from './logic/measures.js';
   import { backend } from '../../api/backend.js';
-  import { useCluster, useI18n, useRouter, useTimeRange } from '../../state/context.js';
+  import { useCluster, useRouter, useTimeRange } from '../../state/context.js';
   import { download } from '../../ui/download.js';
   import FigureTable from './components/FigureTable.svelte';
   import { leaderPeriodsOf } from '../../history/timeline/leader-periods.js';
   import { timelineOf } from '../../history/timeline/timeline.js';
   import MetricChart from './components/MetricChart.svelte';
+  import { metricWords } from './words.js';
 
   /** A chart for each metric, with a line for the cluster and for each chosen node. */
   const cluster = useCluster();
-  const i18n = useI18n();
   const range = useTimeRange();
   const router = useRouter();
-  const words = $derived(i18n.t.metrics);
   /** Points of a line at most. */
   const most = 300;
   const shown = backend().isSimulated
@@ -76,28 +75,28 @@
 </script>
 
 <header>
-  <h1>{i18n.t.shell.pages.metrics}</h1>
+  <h1>Metrics</h1>
   <div class="tools">
     <label class="field">
-      {words.quantile}
+      Latencies
       <select
         value={quantile}
         onchange={({ currentTarget: { value } }) =>
           router.set({ q: value === 'p99' ? null : value })}
       >
         {#each ['p99', 'p50'] as const as one (one)}
-          <option value={one}>{words.quantiles[one]}</option>
+          <option value={one}>{metricWords.quantiles[one]}</option>
         {/each}
       </select>
     </label>
     <label class="field">
-      {words.messages}
+      Messages
       <select
         value={message ?? ''}
         onchange={({ currentTarget: { value } }) =>
           router.set({ message: value === '' ? null : value })}
       >
-        <option value="">{words.allMessages}</option>
+        <option value="">all types</option>
         {#each messages as type (type)}
           <option value={type}>{type}</option>
         {/each}
@@ -109,31 +108,37 @@
       aria-pressed={asTable}
       onclick={() => router.set({ as: asTable ? null : 'table' })}
     >
-      {words.table}
+      Table
     </button>
-    <button type="button" class="button" onclick={save}>{words.csv}</button>
+    <button type="button" class="button" onclick={save}>Save as CSV</button>
   </div>
 </header>
 
 <div class="filter">
   <Filter
-    label={words.nodes}
-    noneLabel={words.onlyCluster}
+    label="Nodes"
+    noneLabel="Cluster"
     options={order}
     {chosen}
     choose={(names: string | null) => router.set({ of: names })}
   />
-  {#if !asTable}<p class="eyebrow">{words.hint}</p>{/if}
+  {#if !asTable}<p class="eyebrow">
+      Select nodes to add their lines; gold means leader. Click to go to a moment, drag to zoom in.
+    </p>{/if}
 </div>
 
 {#if empty}
-  <p class="card note">{words.none}</p>
+  <p class="card note">
+    No data in this period. Nodes keep their last minutes, unless they have an older version.
+  </p>
 {:else if asTable}
   <FigureTable {all} />
 {:else}
   <div class="charts">
     {#each [...all] as [measure, curves] (measure)}
-      {#if measure === 'size' || measure === 'committed'}<h2>{words.sections[measure]}</h2>{/if}
+      {#if measure === 'size' || measure === 'committed'}<h2>
+          {metricWords.sections[measure]}
+        </h2>{/if}
       <MetricChart {measure} {curves} {span} {leaders} nodes={order} />
     {/each}
   </div>
@@ -148,7 +153,7 @@
         href="{url}/metrics"
         target="_blank"
         rel="noreferrer"
-        aria-label={words.prometheusOf(id)}
+        aria-label="Metrics of {id} in Prometheus format"
       >
         {id}
       </a>

@@ -37,7 +37,7 @@ const units: Record<Unit, string> = {
 };
 
 /** Figures over time. */
-export const metrics = {
+export const metricWords = {
   names,
   units,
   sections: { size: 'Store', committed: 'Raft and processes' },

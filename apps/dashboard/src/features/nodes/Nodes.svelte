@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { useActions, useCluster, useI18n, useRouter } from '../../state/context.js';
+  import { useActions, useCluster, useRouter } from '../../state/context.js';
   import AddNodeDialog from '../members/AddNodeDialog.svelte';
   import ChangeMembers from '../members/ChangeMembers.svelte';
   import QuorumSummary from '../members/QuorumSummary.svelte';
@@ -10,9 +10,7 @@
   /** All nodes and the changes of members, or the page of one node. */
   const actions = useActions();
   const cluster = useCluster();
-  const i18n = useI18n();
   const router = useRouter();
-  const t = $derived(i18n.t.members);
   const { nodes, configuration } = $derived(cluster.view);
   const whyNot = $derived(actions.whyNot('operator'));
   let isChanging = $state(false);
@@ -24,7 +22,7 @@
   <div class="page">
     <header>
       <div>
-        <h1>{i18n.t.shell.pages.nodes}</h1>
+        <h1>Nodes</h1>
         <QuorumSummary />
       </div>
       {#if configuration.members.length > 0}
@@ -36,7 +34,7 @@
           title={whyNot}
           onclick={() => (isChanging = !isChanging)}
         >
-          {t.draft.open}
+          Change members…
         </button>
         <button
           type="button"
@@ -45,13 +43,13 @@
           title={whyNot}
           onclick={() => router.set({ add: 'node' })}
         >
-          {t.wizard.open}
+          Add a node…
         </button>
       {/if}
     </header>
     {#if isChanging}<ChangeMembers onclose={() => (isChanging = false)} />{/if}
     {#if nodes.length === 0}
-      <p>{i18n.t.nodes.noNodes}</p>
+      <p>There are no nodes yet.</p>
     {:else}
       <NodeTable {nodes} />
       <RequestList />

@@ -1,15 +1,14 @@
 import { gradeOf } from '../../actions/what-if/grade.js';
 import { ifTransferred } from '../../actions/what-if/what-if.js';
 import type { NodeView } from '../../history/cluster/node-view.js';
-import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
+import { impactWords } from '../../actions/impact-words.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
   readonly nodeCommands: NodeCommands;
-  readonly t: Catalogue;
 }
 
 /** Actions that a node performs itself. */
@@ -27,12 +26,11 @@ const isMember = ({ membership }: NodeView): boolean =>
 
 /** The node may lose the election, but the leader may change. */
 function election({ id }: NodeView, deps: Dependencies): Action {
-  const words = deps.t.actions.nodes.election;
   const { present } = deps.cluster;
   const confirm: Confirm = {
     grade: gradeOf(ifTransferred(present, id)),
-    name: words.confirm(id),
-    impact: deps.t.impact.election(id, present.leadership.leader),
+    name: `Confirm election at ${id}`,
+    impact: impactWords.election(id, present.leadership.leader),
     whatIf: null,
     word: id,
   };
@@ -40,24 +38,23 @@ function election({ id }: NodeView, deps: Dependencies): Action {
     id: `election:${id}`,
     group: 'node',
     node: id,
-    label: words.label,
-    name: words.name(id),
+    label: 'Force an election',
+    name: `Force an election at ${id}`,
     key: 'v',
     confirm,
-    busy: deps.nodeCommands.pending(id) === 'election' ? words.busy(id) : null,
+    busy: deps.nodeCommands.pending(id) === 'election' ? `${id} is starting an election…` : null,
     run: () => void deps.nodeCommands.perform(id, 'election'),
   });
 }
 
 function snapshot(id: string, deps: Dependencies): Action {
-  const words = deps.t.actions.nodes.snapshot;
   return action({
     id: `snapshot:${id}`,
     group: 'node',
     node: id,
-    label: words.label,
-    name: words.name(id),
-    busy: deps.nodeCommands.pending(id) === 'snapshot' ? words.busy(id) : null,
+    label: 'Take a snapshot',
+    name: `Take a snapshot on ${id}`,
+    busy: deps.nodeCommands.pending(id) === 'snapshot' ? `${id} is taking a snapshot…` : null,
     run: () => void deps.nodeCommands.perform(id, 'snapshot'),
   });
 }

@@ -1,15 +1,15 @@
 import type { ProcessAction } from '@quorate/contract';
 import { impactOf, type Disruption } from '../../actions/what-if/impact.js';
 import type { NodeView } from '../../history/cluster/node-view.js';
-import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
+import { actionWords } from '../../actions/words.js';
+import { impactWords } from '../../actions/impact-words.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
   readonly nodeCommands: NodeCommands;
-  readonly t: Catalogue;
 }
 
 const keys: Record<ProcessAction, string | null> = {
@@ -50,7 +50,7 @@ function possible({ process }: NodeView): readonly ProcessAction[] {
 }
 
 function processAction(command: ProcessAction, node: NodeView, deps: Dependencies): Action {
-  const words = deps.t.actions.processes[command];
+  const words = actionWords.processes[command];
   const { supervisor } = deps.cluster.present;
   return action({
     id: `${command}:${node.id}`,
@@ -62,7 +62,7 @@ function processAction(command: ProcessAction, node: NodeView, deps: Dependencie
     loses: command === 'wipe',
     confirm: isDisruption(command) ? confirmation(command, node, deps) : null,
     busy: deps.nodeCommands.pending(node.id) === command ? words.busy(node.id) : null,
-    unavailable: supervisor === 'open' ? null : deps.t.actions.noSupervisor,
+    unavailable: supervisor === 'open' ? null : 'The supervisor does not answer.',
     run: () => void deps.nodeCommands.perform(node.id, command),
   });
 }
@@ -74,23 +74,23 @@ function isForgettable({ process, membership }: NodeView): boolean {
 
 /** Also deletes the node's data. */
 function forgetting(id: string, deps: Dependencies): Action {
-  const words = deps.t.actions.nodes.forget;
   return action({
     id: `forget:${id}`,
     group: 'node',
     node: id,
-    label: words.label,
-    name: words.name(id),
+    label: 'Forget',
+    name: `Forget ${id}`,
     loses: true,
     confirm: {
       grade: 'dialog',
-      name: words.confirm(id),
-      impact: deps.t.impact.forget(id),
+      name: `Forget ${id}`,
+      impact: `${id} is not a member. Its volume is deleted, and it disappears from this page.`,
       whatIf: null,
       word: id,
     },
-    busy: deps.nodeCommands.pending(id) === 'forget' ? words.busy(id) : null,
-    unavailable: deps.cluster.present.supervisor === 'open' ? null : deps.t.actions.noSupervisor,
+    busy: deps.nodeCommands.pending(id) === 'forget' ? `Forgetting ${id}…` : null,
+    unavailable:
+      deps.cluster.present.supervisor === 'open' ? null : 'The supervisor does not answer.',
     run: () => void deps.nodeCommands.perform(id, 'forget'),
   });
 }
@@ -99,8 +99,8 @@ function confirmation(command: Disruption, node: NodeView, deps: Dependencies): 
   const impact = impactOf(command, node, deps.cluster.present);
   return {
     grade: impact.grade,
-    name: deps.t.actions.processes[command].confirm(node.id),
-    impact: deps.t.impact.ofNode(impact),
+    name: actionWords.processes[command].confirm(node.id),
+    impact: impactWords.ofNode(impact),
     whatIf: impact.votes ? impact.whatIf : null,
     word: node.id,
   };

@@ -1,12 +1,12 @@
 import type { StateName } from './logic/figure.js';
 import type { RowId, SectionId } from './logic/sections.js';
-import { integer } from '../../i18n/notation.js';
-import { count } from '../../i18n/phrases.js';
-import { cluster } from '../../i18n/en/cluster.js';
+import { integer } from '../../text/notation.js';
+import { count } from '../../text/phrases.js';
+import { clusterWords } from '../../text/cluster.js';
 
 const states: Record<StateName, string> = {
-  ...cluster.liveness,
-  ...cluster.membership,
+  ...clusterWords.liveness,
+  ...clusterWords.membership,
   leader: 'leader',
   candidate: 'candidate',
   'pre-candidate': 'pre-candidate',
@@ -92,7 +92,7 @@ const rows: Record<RowId, string> = {
 };
 
 /** The nodes side by side, and the page of each. */
-export const nodes = {
+export const nodeWords = {
   states,
   sections,
   rows,

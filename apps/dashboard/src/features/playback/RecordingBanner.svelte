@@ -1,16 +1,15 @@
 <script lang="ts">
   import { elementIds } from '../../actions/element-ids.js';
   import { useRecordings } from './recordings.svelte.js';
-  import { useActions, useCluster, useI18n } from '../../state/context.js';
+  import { useActions, useCluster } from '../../state/context.js';
   import DropZone from './components/DropZone.svelte';
   import RecordingTrouble from './components/RecordingTrouble.svelte';
+  import { timeWords } from './words.js';
 
   /** Which recording is shown, why one could not be opened, and where to open one without a cluster. */
   const actions = useActions();
   const cluster = useCluster();
-  const i18n = useI18n();
   const recordings = useRecordings();
-  const words = $derived(i18n.t.time.recording);
   const open = $derived(recordings.open);
   const alone = $derived(
     open === null && cluster.present.supervisor === 'closed' && cluster.present.nodes.length === 0,
@@ -24,7 +23,7 @@
   }
 
   function day(time: number): string {
-    return new Intl.DateTimeFormat(i18n.language, {
+    return new Intl.DateTimeFormat(undefined, {
       dateStyle: 'medium',
       timeStyle: 'short',
     }).format(time);
@@ -36,35 +35,42 @@
   hidden
   type="file"
   accept=".raftrec"
-  aria-label={i18n.t.time.actions.open}
+  aria-label="Open a recording"
   onchange={({ currentTarget }) => take(currentTarget)}
 />
 <DropZone />
 
 {#if recordings.busy}
   <p class="note" role="status">
-    {recordings.busy === 'opening' ? words.opening : words.writing}
+    {recordings.busy === 'opening' ? 'Opening the recording…' : 'Writing the recording…'}
   </p>
 {/if}
 {#if recordings.trouble}
   <RecordingTrouble trouble={recordings.trouble} />
 {/if}
 {#if open}
-  <section class="note recorded" aria-label={words.banner(words.cluster(open.clusterId), '')}>
+  <section
+    class="note recorded"
+    aria-label="This is a recording of {timeWords.recording.cluster(open.clusterId)}, made {''}."
+  >
     <p>
-      <b>{words.banner(words.cluster(open.clusterId), day(open.madeAt))}</b>
-      {#if open.redacted}{words.redacted}{/if}
-      {#if recordings.skipped > 0}{words.skipped(recordings.skipped)}{/if}
+      <b>
+        This is a recording of {timeWords.recording.cluster(open.clusterId)}, made {day(
+          open.madeAt,
+        )}.
+      </b>
+      {#if open.redacted}The output of the processes was left out.{/if}
+      {#if recordings.skipped > 0}{timeWords.recording.skipped(recordings.skipped)}{/if}
     </p>
     <button type="button" class="button" onclick={() => recordings.close()}>
-      {i18n.t.time.actions.close}
+      Back to the live cluster
     </button>
   </section>
 {:else if alone}
-  <section class="note" aria-label={i18n.t.time.actions.open}>
-    <p>{words.offer}</p>
+  <section class="note" aria-label="Open a recording">
+    <p>No cluster answers. You can still open a recording.</p>
     <button type="button" class="button primary" onclick={() => actions.find('time:open')?.run()}>
-      {i18n.t.time.actions.open}
+      Open a recording
     </button>
   </section>
 {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { useRecordings } from './recordings.svelte.js';
-  import { useCluster, useI18n, useTimeRange } from '../../state/context.js';
+  import { useCluster, useTimeRange } from '../../state/context.js';
   import { download } from '../../ui/download.js';
   import Dialog from '../../ui/Dialog.svelte';
 
@@ -8,10 +8,8 @@
   const { onclose }: { onclose: () => void } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const range = useTimeRange();
   const recordings = useRecordings();
-  const words = $derived(i18n.t.time.recording);
   let part = $state<'whole' | 'visible'>('whole');
   let redacted = $state(false);
 
@@ -26,20 +24,24 @@
   }
 </script>
 
-<Dialog title={words.export} {onclose}>
+<Dialog title="Save a recording" {onclose}>
   <form onsubmit={save}>
     <fieldset>
-      <legend class="hidden-text">{words.export}</legend>
-      <label><input type="radio" value="whole" bind:group={part} />{words.whole}</label>
-      <label><input type="radio" value="visible" bind:group={part} />{words.visible}</label>
+      <legend class="hidden-text">Save a recording</legend>
+      <label><input type="radio" value="whole" bind:group={part} />The whole history</label>
+      <label>
+        <input type="radio" value="visible" bind:group={part} />The range of the time bar
+      </label>
     </fieldset>
-    <label><input type="checkbox" bind:checked={redacted} />{words.redact}</label>
-    <p class="eyebrow">{words.contains}</p>
+    <label>
+      <input type="checkbox" bind:checked={redacted} />Leave out the output of the processes
+    </label>
+    <p class="eyebrow">
+      A recording holds states, events, messages and metrics. It never holds keys or values.
+    </p>
     <div>
-      <button type="button" class="button" onclick={onclose}>
-        {i18n.t.actions.confirm.cancel}
-      </button>
-      <button class="button primary" disabled={recordings.busy !== null}>{words.save}</button>
+      <button type="button" class="button" onclick={onclose}> Cancel </button>
+      <button class="button primary" disabled={recordings.busy !== null}>Save</button>
     </div>
   </form>
 </Dialog>

@@ -6,7 +6,6 @@
     useAppearance,
     useCluster,
     useConfirmation,
-    useI18n,
     usePlayhead,
     useRouter,
     useTimeRange,
@@ -17,6 +16,7 @@
   import RangeChoice from './components/RangeChoice.svelte';
   import TermTape from './components/TermTape.svelte';
   import TimeField from './components/TimeField.svelte';
+  import { timeWords } from './words.js';
 
   /** The time bar. Shown on pages with a time range, and on all pages while they show the past. */
   const allActions = useActions();
@@ -24,13 +24,11 @@
   const cluster = useCluster();
   const confirmation = useConfirmation();
   const embedding = useEmbedding();
-  const i18n = useI18n();
   const playhead = usePlayhead();
   const range = useTimeRange();
   const router = useRouter();
   const pagesWithTime: readonly Page[] = ['cluster', 'timeline', 'metrics'];
 
-  const words = $derived(i18n.t.time);
   const actions = $derived(allActions.all.filter(({ group }) => group === 'time'));
   const shown = $derived(pagesWithTime.includes(router.page) || !playhead.isLive);
 </script>
@@ -54,20 +52,17 @@
 {#if embedding.timeBar && !cluster.recording}
   <embedding.timeBar />
 {:else if shown}
-  <section
-    class={{ present: playhead.isLive, ring: router.page === 'cluster' }}
-    aria-label={words.bar}
-  >
+  <section class={{ present: playhead.isLive, ring: router.page === 'cluster' }} aria-label="Time">
     <div class="controls">
       {@render control('back')}
       {@render control(playhead.playing ? 'pause' : 'play')}
       {@render control('step')}
       {#if !playhead.isLive}
         <label>
-          {words.speed}
+          Speed
           <select class="button" bind:value={playhead.speed}>
             {#each speeds as speed (speed)}
-              <option value={speed}>{words.speedOf(speed)}</option>
+              <option value={speed}>{timeWords.speedOf(speed)}</option>
             {/each}
           </select>
         </label>
@@ -82,7 +77,7 @@
           playhead.live();
         }}
       >
-        {cluster.recording ? words.end : words.live}
+        {cluster.recording ? 'END' : 'LIVE'}
       </button>
     </div>
     <div class="tape">

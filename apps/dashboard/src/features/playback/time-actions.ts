@@ -1,7 +1,6 @@
 import { backend } from '../../api/backend.js';
 import { hiddenKinds } from '../cluster/hidden-kinds.js';
 import { nextMoment, previousMoment } from './logic/moments.js';
-import type { Catalogue } from '../../i18n/catalogue.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Playhead } from '../../state/playhead.svelte.js';
 import type { TimeRange } from '../../state/time-range.svelte.js';
@@ -17,31 +16,29 @@ interface Dependencies {
   readonly range: TimeRange;
   readonly recordings: Recordings;
   readonly router: Router;
-  readonly t: Catalogue;
 }
 
 /** Actions that move the playhead. None of them changes the cluster. */
 export function timeActions(deps: Dependencies): Action[] {
   const { cluster, playhead, range, recordings } = deps;
-  const words = deps.t.time.actions;
   const time = (id: string, key: string | null, name: string, run: () => void) =>
     action({ id: `time:${id}`, group: 'time', key, name, run });
-  const open = time('open', 'o', words.open, () =>
+  const open = time('open', 'o', 'Open a recording', () =>
     document.getElementById(elementIds.recording)?.click(),
   );
   // A simulation has its own controls for the present.
   if (backend().isSimulated && !cluster.recording) return [open];
   return [
     playhead.playing
-      ? time('pause', 'Space', words.pause, () => playhead.pause())
-      : time('play', 'Space', words.play, () => playhead.play()),
-    time('back', ',', words.back, () => step(previousMoment, deps)),
-    time('step', '.', words.step, () => step(nextMoment, deps)),
-    time('slower', '[', words.slower, () => (playhead.speed = beside(playhead.speed, -1))),
-    time('faster', ']', words.faster, () => (playhead.speed = beside(playhead.speed, 1))),
+      ? time('pause', 'Space', 'Pause playback', () => playhead.pause())
+      : time('play', 'Space', 'Play', () => playhead.play()),
+    time('back', ',', 'Previous event', () => step(previousMoment, deps)),
+    time('step', '.', 'Next event', () => step(nextMoment, deps)),
+    time('slower', '[', 'Slower', () => (playhead.speed = beside(playhead.speed, -1))),
+    time('faster', ']', 'Faster', () => (playhead.speed = beside(playhead.speed, 1))),
     cluster.recording
-      ? time('close', null, words.close, () => recordings.close())
-      : time('live', 'l', words.live, () => {
+      ? time('close', null, 'Back to the live cluster', () => recordings.close())
+      : time('live', 'l', 'Back to live', () => {
           range.follow();
           playhead.live();
         }),

@@ -1,7 +1,7 @@
-import { clock, duration } from '../../i18n/notation.js';
+import { clock, duration } from '../../text/notation.js';
 
 /** The time bar, and recordings. */
-export const time = {
+export const timeWords = {
   actions: {
     play: 'Play',
     pause: 'Pause playback',

@@ -4,18 +4,17 @@
   import { type Topic, topics } from '../events/topics.js';
   import { nodesIn } from './logic/nodes-in.js';
   import { timelineOf } from '../../history/timeline/timeline.js';
-  import { useActions, useCluster, useI18n, useRouter, useTimeRange } from '../../state/context.js';
+  import { useActions, useCluster, useRouter, useTimeRange } from '../../state/context.js';
   import Elections from './components/Elections.svelte';
   import Failovers from './components/Failovers.svelte';
   import Filter from '../../ui/Filter.svelte';
   import Lanes from './components/Lanes.svelte';
+  import { timelineWords } from './words.js';
 
   const actions = useActions();
   const cluster = useCluster();
-  const i18n = useI18n();
   const range = useTimeRange();
   const router = useRouter();
-  const words = $derived(i18n.t.timeline);
   let saving = $state(false);
 
   const timeline = $derived(timelineOf(cluster.history));
@@ -44,18 +43,16 @@
     return found.length === 0 ? null : found;
   }
 
-  const kindNames = (kind: string) => words.kinds[kind as Topic];
+  const kindNames = (kind: string) => timelineWords.kinds[kind as Topic];
 </script>
 
 <header>
-  <h1>{i18n.t.shell.pages.timeline}</h1>
+  <h1>Timeline</h1>
   <div class="tools">
     <button type="button" class="button" onclick={() => actions.find('time:open')?.run()}>
-      {i18n.t.time.actions.open}
+      Open a recording
     </button>
-    <button type="button" class="button" onclick={() => (saving = true)}>
-      {i18n.t.time.recording.export}
-    </button>
+    <button type="button" class="button" onclick={() => (saving = true)}> Save a recording </button>
   </div>
 </header>
 
@@ -63,14 +60,14 @@
   <Lanes {timeline} span={lanesSpan} {nodes} />
   <div class="filters">
     <Filter
-      label={words.filterKinds}
+      label="Kinds"
       options={topics}
       nameOf={kindNames}
       chosen={chosenKinds}
       choose={(names: string | null) => router.set({ kinds: names })}
     />
     <Filter
-      label={words.filterNodes}
+      label="Nodes"
       options={nodes}
       chosen={chosenNodes}
       choose={(names: string | null) => router.set({ of: names })}

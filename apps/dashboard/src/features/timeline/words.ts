@@ -1,7 +1,7 @@
 import type { Topic } from '../events/topics.js';
 import type { Outcome } from '../../history/timeline/elections.js';
-import { duration, integer, latency } from '../../i18n/notation.js';
-import { count } from '../../i18n/phrases.js';
+import { integer, latency } from '../../text/notation.js';
+import { count } from '../../text/phrases.js';
 
 const kinds: Record<Topic, string> = {
   election: 'Elections',
@@ -22,16 +22,8 @@ const outcomes: Record<Outcome, string> = {
 };
 
 /** What happened: elections, leaders, members, faults, processes. */
-export const timeline = {
+export const timelineWords = {
   kinds,
-  filterKinds: 'Kinds',
-  filterNodes: 'Nodes',
-  lanes: 'Leaders by node',
-  lanesHint: 'Drag to zoom in. Bars: terms as leader. ▲ election, ✕ down, amber: a network fault.',
-  whole: 'Show all',
-  leads: (node: string, term: number, ms: number) =>
-    `${node} leads term ${term} for ${duration(ms)}`,
-  down: (node: string) => `${node} is down`,
   failovers: {
     title: 'Changes of leader',
     none: 'No leader changes in this period.',

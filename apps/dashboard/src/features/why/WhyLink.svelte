@@ -1,8 +1,9 @@
 <script lang="ts">
   import { href } from '../../state/route.js';
   import { type Question, questionText } from './question.js';
-  import { say } from '../../i18n/phrases.js';
-  import { useI18n, useRouter } from '../../state/context.js';
+  import { say } from '../../text/phrases.js';
+  import { useRouter } from '../../state/context.js';
+  import { whyWords } from './words.js';
 
   interface Props {
     question: Question;
@@ -11,16 +12,15 @@
   }
   const { question, short = false }: Props = $props();
 
-  const i18n = useI18n();
   const router = useRouter();
-  const sentence = $derived(say(i18n.t.why.questions, question));
+  const sentence = $derived(say(whyWords.questions, question));
 </script>
 
 <a
   href={href(router.page, router.item, { ...router.params, why: questionText(question) })}
   aria-label={sentence}
 >
-  {short ? i18n.t.why.ask : sentence}
+  {short ? 'Why?' : sentence}
 </a>
 
 <style>

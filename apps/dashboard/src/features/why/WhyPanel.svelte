@@ -1,36 +1,35 @@
 <script lang="ts">
   import { explainWhy } from './logic/explain.js';
   import { questionOf } from './question.js';
-  import { clock } from '../../i18n/notation.js';
-  import { say } from '../../i18n/phrases.js';
-  import { useCluster, useI18n, usePlayhead } from '../../state/context.js';
+  import { clock } from '../../text/notation.js';
+  import { say } from '../../text/phrases.js';
+  import { useCluster, usePlayhead } from '../../state/context.js';
   import WhyAnswer from './components/WhyAnswer.svelte';
+  import { whyWords } from './words.js';
 
   /** Answers a question such as `no-leader` or `behind:n3`, for the time that the page shows. */
   const { subject }: { subject: string } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const playhead = usePlayhead();
-  const words = $derived(i18n.t.explanations);
   const question = $derived(questionOf(subject));
   const answers = $derived(question ? explainWhy(question, cluster.history, cluster.view) : []);
 </script>
 
 {#if question}
-  <h3>{say(i18n.t.why.questions, question)}</h3>
+  <h3>{say(whyWords.questions, question)}</h3>
   <ol data-testid="answers">
     {#each answers as answer, at (at)}
       <WhyAnswer {answer} main={at === 0} {subject} />
     {:else}
-      <li>{words.unknown}</li>
+      <li>No explanation was found in the history of this page.</li>
     {/each}
   </ol>
   {#if !playhead.isLive}
-    <p class="eyebrow">{words.seen(clock(cluster.view.at))}</p>
+    <p class="eyebrow">As of {clock(cluster.view.at)}</p>
   {/if}
 {:else}
-  <p>{words.noExplanation(subject)}</p>
+  <p>There is no explanation for “{subject}”.</p>
 {/if}
 
 <style>

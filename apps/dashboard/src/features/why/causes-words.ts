@@ -1,11 +1,11 @@
 import type { Progress } from '@quorate/contract';
 import type { Cause, Refusal } from './logic/cause.js';
 import type { FaultSpan } from '../../history/timeline/faults.js';
-import { duration, integer } from '../../i18n/notation.js';
-import { count, list, say, type Sentences } from '../../i18n/phrases.js';
-import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
-import { events, where } from '../events/words.js';
-import { verdict } from '../../i18n/en/verdict.js';
+import { duration, integer } from '../../text/notation.js';
+import { count, list, say, type Sentences } from '../../text/phrases.js';
+import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
+import { eventWords, where } from '../events/words.js';
+import { verdictWords } from '../../text/verdict.js';
 
 const disks = {
   full: 'is full',
@@ -54,9 +54,9 @@ const old = (it: { before: string | null }): string => it.before ?? 'the leader'
 /** A sentence for each cause. */
 export const causes: Sentences<Cause> = {
   // The verdict
-  headline: ({ headline }) => say(verdict.headlines, headline),
-  reason: ({ reason }) => say(verdict.reasons, reason),
-  tolerates: ({ failures }) => `The cluster tolerates ${verdict.voters(failures)}.`,
+  headline: ({ headline }) => say(verdictWords.headlines, headline),
+  reason: ({ reason }) => say(verdictWords.reasons, reason),
+  tolerates: ({ failures }) => `The cluster tolerates ${verdictWords.voters(failures)}.`,
   'other-faults': ({ faults }) =>
     `${count(faults, 'injected fault is', 'injected faults are')} in force.`,
   stalled: ({ node, ms }) =>
@@ -78,7 +78,7 @@ export const causes: Sentences<Cause> = {
   process: (it) =>
     `${won(it)}, because the process of ${old(it)} ${it.what === 'crashed' ? it.what : `was ${it.what}`}${it.how === null ? '' : ` (${it.how})`}.`,
   'stepped-down': (it) =>
-    `${won(it)}, because ${old(it)} stepped down: ${events.stepDowns[it.reason] ?? it.reason}.`,
+    `${won(it)}, because ${old(it)} stepped down: ${eventWords.stepDowns[it.reason] ?? it.reason}.`,
   'cut-off': (it) => `${won(it)}, because of injected faults ${where(it.links)}${by(it.faults)}.`,
   'loop-stall': (it) =>
     `${won(it)}, because the process of ${old(it)} was blocked for ${duration(it.ms)}.`,

@@ -1,7 +1,7 @@
 import type { Proof } from './logic/answer.js';
-import { duration, integer } from '../../i18n/notation.js';
-import type { Sentences } from '../../i18n/phrases.js';
-import { effectInWords, waysInWords } from '../../i18n/en/faults-in-words.js';
+import { duration, integer } from '../../text/notation.js';
+import type { Sentences } from '../../text/phrases.js';
+import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
 import { causes } from './causes-words.js';
 
 const proofs: Sentences<Proof> = {
@@ -18,13 +18,7 @@ const proofs: Sentences<Proof> = {
 };
 
 /** The panel that answers the questions. */
-export const explanations = {
+export const explanationWords = {
   causes,
   proofs,
-  unknown: 'No explanation was found in the history of this page.',
-  noExplanation: (subject: string) => `There is no explanation for “${subject}”.`,
-  evidence: 'Evidence',
-  more: (number: number) => `${number} more`,
-  remedies: 'Suggested actions',
-  seen: (time: string) => `As of ${time}`,
 };

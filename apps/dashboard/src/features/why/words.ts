@@ -1,5 +1,5 @@
-import { integer } from '../../i18n/notation.js';
-import type { Sentences } from '../../i18n/phrases.js';
+import { integer } from '../../text/notation.js';
+import type { Sentences } from '../../text/phrases.js';
 import type { Question } from './question.js';
 
 const questions: Sentences<Question> = {
@@ -16,7 +16,6 @@ const questions: Sentences<Question> = {
 };
 
 /** Links to the explanations. */
-export const why = {
-  ask: 'Why?',
+export const whyWords = {
   questions,
 };

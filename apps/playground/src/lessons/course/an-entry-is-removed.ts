@@ -23,57 +23,40 @@ import {
   wait,
   write,
 } from '../../scripts/moves.js';
-import { atEntry, atNode, type Lesson, right, t, writer } from '../lesson.js';
+import { atEntry, atNode, type Lesson, writer } from '../lesson.js';
 
 export const anEntryIsRemoved: Lesson = {
   id: 'an-entry-is-removed',
-  title: t('An entry that is not committed', 'Ein Eintrag, der nicht committet ist'),
+  title: 'An entry that is not committed',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
       moves: [founded, split('n1'), timers({ n2: 520, n3: 880 }), halfway],
       goal: leads('n1', 2),
-      seen: t(
-        'n1 is cut off from the others, and has not noticed yet. It still accepts writes.',
-        'n1 ist von den anderen abgeschnitten und hat es noch nicht bemerkt. Er nimmt noch Schreibzugriffe an.',
-      ),
-      pointers: [atNode('n1', t('cut off', 'abgeschnitten'), 'bad')],
+      seen: 'n1 is cut off from the others, and has not noticed yet. It still accepts writes.',
+      pointers: [atNode('n1', 'cut off', 'bad')],
     },
     {
-      button: t('Write “red” at n1', '„red“ bei n1 schreiben'),
+      button: 'Write “red” at n1',
       moves: [write('n1', 'red'), wait(20)],
       goal: all(storedOn('red', 'n1'), isWaiting('red')),
-      seen: t(
-        'n1 stores “red”, but its messages are lost. The client waits.',
-        'n1 speichert „red“, aber seine Nachrichten gehen verloren. Der Client wartet.',
-      ),
-      pointers: atEntry(['n1'], 3, t('only on n1', 'nur auf n1')),
+      seen: 'n1 stores “red”, but its messages are lost. The client waits.',
+      pointers: atEntry(['n1'], 3, 'only on n1'),
       clients: [writer('n1', 'red', 'waiting')],
     },
     {
-      button: t('Write “blue” on the other side', '„blue“ auf der anderen Seite schreiben'),
+      button: 'Write “blue” on the other side',
       moves: [fastUntil(leads('n2', 3)), commit('n2', 'blue')],
       goal: all(storedOn('red', 'n1'), committedOn('blue', 'n2', 'n3')),
-      seen: t(
-        'n2 was elected and has committed “blue”. Now the logs disagree about entry 3.',
-        'n2 wurde gewählt und hat „blue“ committet. Jetzt widersprechen sich die Logs bei Eintrag 3.',
-      ),
-      pointers: [
-        ...atEntry(['n1'], 3, t('conflict', 'Konflikt'), 'bad'),
-        ...atEntry(['n2', 'n3'], 3),
-      ],
+      seen: 'n2 was elected and has committed “blue”. Now the logs disagree about entry 3.',
+      pointers: [...atEntry(['n1'], 3, 'conflict', 'bad'), ...atEntry(['n2', 'n3'], 3)],
       clients: [writer('n2', 'blue', 'done')],
     },
     {
-      question: t(
-        'The network is repaired. What happens to “red”?',
-        'Das Netz wird repariert. Was geschieht mit „red“?',
-      ),
-      answers: [
-        t('It follows “blue”', 'Es folgt auf „blue“'),
-        right(t('It is removed', 'Es wird entfernt')),
-      ],
+      question: 'The network is repaired. What happens to “red”?',
+      answers: ['It follows “blue”', 'It is removed'],
+      right: 'It is removed',
       moves: [heal, fastUntil(follows('n1', 'n2'))],
       goal: all(
         happened({ type: 'log-truncated', node: 'n1', from: 3 }),
@@ -81,16 +64,11 @@ export const anEntryIsRemoved: Lesson = {
         logsAgree,
         not(succeeded('red')),
       ),
-      seen: t(
-        'n1 removes its entries from the conflict on, and takes those of the leader.',
-        'n1 entfernt seine Einträge ab dem Konflikt und übernimmt die des Leaders.',
-      ),
-      pointers: atEntry(['n1'], 3, t('“red” was overwritten', '„red“ wurde überschrieben'), 'bad'),
+      seen: 'n1 removes its entries from the conflict on, and takes those of the leader.',
+      pointers: atEntry(['n1'], 3, '“red” was overwritten', 'bad'),
     },
   ],
-  remember: t(
+  remember:
     'An entry that is not committed may be lost. That breaks no promise: its client was never told of a success.',
-    'Ein Eintrag, der nicht committet ist, kann verloren gehen. Das bricht keine Zusage: Seinem Client wurde nie Erfolg gemeldet.',
-  ),
   source: { paper: '§5.3' },
 };

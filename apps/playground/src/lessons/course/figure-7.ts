@@ -9,7 +9,7 @@ import {
   noLeader,
 } from '../../scripts/conditions.js';
 import { fastUntil, halfway, paperCluster, timers, until } from '../../scripts/moves.js';
-import { atEntry, atMessage, type Lesson, no, right, t, yes } from '../lesson.js';
+import { atEntry, atMessage, type Lesson, no, yes } from '../lesson.js';
 
 // n1 is the leader of the figure, and n2 to n7 are its followers (a) to (f).
 
@@ -24,7 +24,7 @@ const refusals = all(...['n2', 'n3', 'n6', 'n7'].map(refuses));
 
 export const figure7: Lesson = {
   id: 'the-consistency-check',
-  title: t('Figure 7: the consistency check', 'Abbildung 7: die Konsistenzprüfung'),
+  title: 'Figure 7: the consistency check',
   setup: paperCluster(7),
   logs: {
     n1: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
@@ -40,81 +40,52 @@ export const figure7: Lesson = {
     {
       moves: [timers({ ...Object.fromEntries(followers.map((id) => [id, 990])), n1: 560 })],
       goal: noLeader,
-      seen: t(
-        'This is figure 7 of the Raft paper. After many crashes, no two logs are equal. Each entry shows its term. The next leader must find out where each log differs from its own.',
-        'Dies ist Abbildung 7 des Raft-Papers. Nach vielen Abstürzen gleicht kein Log dem anderen. Jeder Eintrag zeigt seinen Term. Der nächste Leader muss finden, wo jedes Log von seinem abweicht.',
-      ),
+      seen: 'This is figure 7 of the Raft paper. After many crashes, no two logs are equal. Each entry shows its term. The next leader must find out where each log differs from its own.',
       pointers: [],
     },
     {
-      button: t('Let n1 win term 8', 'n1 Term 8 gewinnen lassen'),
+      button: 'Let n1 win term 8',
       moves: [fastUntil(campaigns('n1', 8)), until(leads('n1', 8)), halfway],
       goal: all(is('n1', { lastIndex: 11 }), asksAfter(10, 6)),
-      seen: t(
-        'n1 sends its new entry 11. Each AppendEntries also names the *previous entry*: here index 10, term 6. Click a message to see that.',
-        'n1 sendet seinen neuen Eintrag 11. Jedes AppendEntries nennt auch den *vorigen Eintrag*: hier Index 10, Term 6. Ein Klick auf eine Nachricht zeigt das.',
-      ),
-      pointers: [
-        atMessage('n1', 'n7', t('previous: 10, term 6', 'davor: 10, Term 6')),
-        ...atEntry(['n1'], 10),
-      ],
+      seen: 'n1 sends its new entry 11. Each AppendEntries also names the *previous entry*: here index 10, term 6. Click a message to see that.',
+      pointers: [atMessage('n1', 'n7', 'previous: 10, term 6'), ...atEntry(['n1'], 10)],
     },
     {
-      question: t(
-        'n7 has an entry 10 too. Does it accept entry 11?',
-        'Auch n7 hat einen Eintrag 10. Nimmt er Eintrag 11 an?',
-      ),
-      answers: [yes, right(no)],
+      question: 'n7 has an entry 10 too. Does it accept entry 11?',
+      answers: [yes, no],
+      right: no,
       moves: [until(refusals), halfway],
       goal: all(refusals, is('n4', { lastTerm: 8 }), is('n5', { lastIndex: 11, lastTerm: 8 })),
-      seen: t(
-        'n7 refuses: its entry 10 is of term 3, not 6. This is the *consistency check*. n2, n3 and n6 refuse too, because they have no entry 10. Only n4 and n5 accept.',
-        'n7 lehnt ab: Sein Eintrag 10 ist aus Term 3, nicht 6. Das ist die *Konsistenzprüfung*. Auch n2, n3 und n6 lehnen ab, denn ihnen fehlt Eintrag 10. Nur n4 und n5 nehmen an.',
-      ),
+      seen: 'n7 refuses: its entry 10 is of term 3, not 6. This is the *consistency check*. n2, n3 and n6 refuse too, because they have no entry 10. Only n4 and n5 accept.',
       pointers: [
-        atMessage('n7', 'n1', t('“my 10 is of term 3”', '„Meine 10: Term 3“'), 'bad'),
+        atMessage('n7', 'n1', '“my 10 is of term 3”', 'bad'),
         ...atEntry(['n1'], 10),
         ...atEntry(['n7'], 10, undefined, 'bad'),
       ],
     },
     {
-      question: t(
-        'n1 goes back in its log. At which entry will n7 agree?',
-        'n1 geht in seinem Log zurück. Bei welchem Eintrag stimmt n7 zu?',
-      ),
-      answers: [right(t('3', '3')), t('6', '6'), t('9', '9')],
+      question: 'n1 goes back in its log. At which entry will n7 agree?',
+      answers: ['3', '6', '9'],
+      right: '3',
       moves: [until(asksAfter(3, 1)), halfway],
       goal: all(asksAfter(3, 1), happened({ type: 'append-rejected', peer: 'n7', next: 4 })),
-      seen: t(
-        'n1 now names entry 3, and sends all that follow it. Going back one entry for each refusal would work too. But n7 has named its term, so n1 skips its entries of later terms.',
-        'n1 nennt jetzt Eintrag 3 und sendet alle danach. Er könnte auch pro Ablehnung einen Eintrag zurückgehen. Aber n7 hat seinen Term genannt, also überspringt n1 alle späteren Terms.',
-      ),
+      seen: 'n1 now names entry 3, and sends all that follow it. Going back one entry for each refusal would work too. But n7 has named its term, so n1 skips its entries of later terms.',
       pointers: [
-        atMessage('n1', 'n7', t('previous: 3, term 1', 'davor: 3, Term 1'), 'good'),
+        atMessage('n1', 'n7', 'previous: 3, term 1', 'good'),
         ...atEntry(['n1', 'n7'], 3, undefined, 'good'),
       ],
     },
     {
-      question: t(
-        'What does n7 do with its own entries 4 to 11?',
-        'Was macht n7 mit seinen eigenen Einträgen 4 bis 11?',
-      ),
-      answers: [
-        t('It keeps them', 'Er behält sie'),
-        right(t('It replaces them', 'Er ersetzt sie')),
-      ],
+      question: 'What does n7 do with its own entries 4 to 11?',
+      answers: ['It keeps them', 'It replaces them'],
+      right: 'It replaces them',
       moves: [until(is('n7', { lastTerm: 8 })), fastUntil(logsAgree)],
       goal: all(happened({ type: 'log-truncated', node: 'n7', from: 4 }), logsAgree),
-      seen: t(
-        'They were never committed. Now all logs equal that of n1.',
-        'Sie waren nie committet. Jetzt gleichen alle Logs dem von n1.',
-      ),
+      seen: 'They were never committed. Now all logs equal that of n1.',
       pointers: atEntry(['n7'], 4, undefined, 'good'),
     },
   ],
-  remember: t(
+  remember:
     'A follower accepts entries only after one that matches. So logs that share an entry are equal up to it: *Log Matching*.',
-    'Ein Follower nimmt Einträge nur hinter einem passenden an. Logs mit einem gemeinsamen Eintrag sind deshalb bis dorthin gleich: *Log Matching*.',
-  ),
   source: { paper: '§5.3' },
 };

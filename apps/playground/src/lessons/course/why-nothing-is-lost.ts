@@ -20,38 +20,32 @@ import {
   timers,
   until,
 } from '../../scripts/moves.js';
-import { atEntry, atMessage, atNode, type Lesson, no, right, t, writer, yes } from '../lesson.js';
+import { atEntry, atMessage, atNode, type Lesson, no, writer, yes } from '../lesson.js';
 
 const refusal = refused('n2', 'n3', 'log-behind');
 
 export const whyNothingIsLost: Lesson = {
   id: 'why-nothing-is-lost',
-  title: t('Why a committed entry cannot be lost', 'Warum Committetes nicht verloren geht'),
+  title: 'Why a committed entry cannot be lost',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'votes', 'values', 'logs'],
   steps: [
     {
       moves: [founded, crash('n3'), halfway],
       goal: all(leads('n1', 2), isDown('n3')),
-      seen: t(
-        'n3 is down, so it will miss the next write.',
-        'n3 ist ausgefallen und wird deshalb den nächsten Eintrag verpassen.',
-      ),
+      seen: 'n3 is down, so it will miss the next write.',
       pointers: [atNode('n3')],
     },
     {
-      button: t('Write “red”', '„red“ schreiben'),
+      button: 'Write “red”',
       moves: [commit('n1', 'red')],
       goal: all(committedOn('red', 'n1', 'n2'), isDown('n3')),
-      seen: t(
-        '“red” is committed on n1 and n2. If n3 became the leader without it, it would be lost.',
-        '„red“ ist auf n1 und n2 committet. Würde n3 ohne diesen Eintrag Leader, ginge er verloren.',
-      ),
-      pointers: atEntry(['n1', 'n2'], 3, t('committed without n3', 'ohne n3 committet'), 'good'),
+      seen: '“red” is committed on n1 and n2. If n3 became the leader without it, it would be lost.',
+      pointers: atEntry(['n1', 'n2'], 3, 'committed without n3', 'good'),
       clients: [writer('n1', 'red', 'done')],
     },
     {
-      button: t('Crash n1, restart n3', 'n1 abstürzen lassen, n3 starten'),
+      button: 'Crash n1, restart n3',
       moves: [
         crash('n1'),
         restart('n3'),
@@ -64,51 +58,33 @@ export const whyNothingIsLost: Lesson = {
         is('n3', { lastIndex: 2, commitIndex: 0 }),
         storedOn('red', 'n2'),
       ),
-      seen: t(
-        'n3 has kept its log, but not which entries are committed. Its timer ran out first. Its RequestVote names the last entry of its log.',
-        'n3 hat sein Log noch, weiß aber nicht mehr, was committet ist. Sein Timer lief zuerst ab. Sein RequestVote nennt den letzten Eintrag seines Logs.',
-      ),
-      pointers: [
-        atMessage('n3', 'n2', t('“my log ends at 2”', '„Mein Log endet bei 2“')),
-        ...atEntry(['n3'], 2),
-      ],
+      seen: 'n3 has kept its log, but not which entries are committed. Its timer ran out first. Its RequestVote names the last entry of its log.',
+      pointers: [atMessage('n3', 'n2', '“my log ends at 2”'), ...atEntry(['n3'], 2)],
     },
     {
-      question: t(
-        'n2 has not voted in this term. Will it vote for n3?',
-        'n2 hat in diesem Term noch nicht gestimmt. Stimmt er für n3?',
-      ),
-      answers: [yes, right(no)],
+      question: 'n2 has not voted in this term. Will it vote for n3?',
+      answers: [yes, no],
+      right: no,
       moves: [until(refusal), halfway],
       goal: all(refusal, noLeader, storedOn('red', 'n2')),
-      seen: t(
-        'n2 refuses, because its own log is *newer*. Of two logs, the one whose last entry has the higher term is newer. With equal terms, as here, the longer one is.',
-        'n2 lehnt ab, denn sein Log ist *neuer*. Von zwei Logs ist das neuer, dessen letzter Eintrag den höheren Term hat. Bei gleichem Term, wie hier, ist es das längere.',
-      ),
+      seen: 'n2 refuses, because its own log is *newer*. Of two logs, the one whose last entry has the higher term is newer. With equal terms, as here, the longer one is.',
       pointers: [
-        atMessage('n2', 'n3', t('“no, my log is newer”', '„Nein, mein Log ist neuer“'), 'bad'),
-        ...atEntry(['n2'], 3, t('newer', 'neuer'), 'good'),
-        ...atEntry(['n3'], 2, t('older', 'älter'), 'bad'),
+        atMessage('n2', 'n3', '“no, my log is newer”', 'bad'),
+        ...atEntry(['n2'], 3, 'newer', 'good'),
+        ...atEntry(['n3'], 2, 'older', 'bad'),
       ],
     },
     {
-      question: t(
-        'Next, n2 asks. Will n3 vote for it?',
-        'Als Nächster fragt n2. Stimmt n3 für ihn?',
-      ),
-      answers: [right(yes), no],
+      question: 'Next, n2 asks. Will n3 vote for it?',
+      answers: [yes, no],
+      right: yes,
       moves: [fastUntil(campaigns('n2', 4))],
       goal: all(leads('n2', 4), committedOn('red', 'n2', 'n3')),
-      seen: t(
-        'n2 wins term 4, and copies “red” to n3.',
-        'n2 gewinnt Term 4 und kopiert „red“ zu n3.',
-      ),
-      pointers: atEntry(['n3'], 3, t('nothing is lost', 'nichts ist verloren'), 'good'),
+      seen: 'n2 wins term 4, and copies “red” to n3.',
+      pointers: atEntry(['n3'], 3, 'nothing is lost', 'good'),
     },
   ],
-  remember: t(
+  remember:
     'A commit needs a majority, and so does an election. Two majorities always share a node, and that node refuses a candidate without the committed entry.',
-    'Ein Commit braucht eine Mehrheit, eine Wahl auch. Zwei Mehrheiten haben immer einen Knoten gemeinsam, und der lehnt Kandidaten ohne den committeten Eintrag ab.',
-  ),
   source: { paper: '§5.4.1' },
 };

@@ -1,9 +1,8 @@
 <script lang="ts">
   import { type NodeView, nodeStateOf, Votes } from '@quorate/dashboard/cluster-parts';
-  import { useCluster, useI18n, usePlayhead } from '@quorate/dashboard/parts';
+  import { clusterWords, integer, useCluster, usePlayhead } from '@quorate/dashboard/parts';
   import { usePlayground } from '../../page/context.js';
   import type { Detail } from '../lesson.js';
-  import { panelWords } from '../words.js';
   import { colourOfValue } from './colours.js';
 
   /** What a lesson shows beside a node. */
@@ -12,9 +11,7 @@
   const playground = usePlayground();
   const cluster = useCluster();
   const playhead = usePlayhead();
-  const i18n = useI18n();
 
-  const words = $derived(i18n.t.clusterPage);
   const { id, status } = $derived(node);
   const isRunning = $derived(node.liveness === 'live');
   /** It knows only the present. */
@@ -25,20 +22,20 @@
 </script>
 
 <div>
-  {#if shows.includes('roles')}<b>{i18n.t.cluster.states[nodeStateOf(node).word]}</b>{/if}
-  {#if shows.includes('terms') && status}<span>{words.term(status.term)}</span>{/if}
+  {#if shows.includes('roles')}<b>{clusterWords.states[nodeStateOf(node).word]}</b>{/if}
+  {#if shows.includes('terms') && status}<span>term {status.term}</span>{/if}
 </div>
 <div>
   {#if shows.includes('votes') && isRunning}
     <Votes {node} />
-    {#if votedFor !== null && votedFor !== id}<span>{words.votedFor(votedFor)}</span>{/if}
+    {#if votedFor !== null && votedFor !== id}<span>voted for {votedFor}</span>{/if}
   {/if}
   {#if shows.includes('timers') && electionAt !== null}
-    <span>{words.timeLeft(Math.max(0, Math.round(electionAt - cluster.view.at)))}</span>
+    <span>{integer(Math.max(0, Math.round(electionAt - cluster.view.at)))} ms left</span>
   {/if}
   {#if shows.includes('values') && simulation}
     <span class={['value', { none: !value }]} style:background={value && colourOfValue(value)}>
-      {value ?? panelWords[i18n.language].noValue}
+      {value ?? 'no value'}
     </span>
   {/if}
 </div>

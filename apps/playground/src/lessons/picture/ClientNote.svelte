@@ -1,19 +1,14 @@
 <script lang="ts">
-  import { useI18n } from '@quorate/dashboard/parts';
   import type { Client } from '../lesson.js';
-  import { panelWords } from '../words.js';
 
   /** Before the stop, the result would give away the answer. */
   const { client, isAtStop }: { client: Client; isAtStop: boolean } = $props();
-
-  const i18n = useI18n();
-  const { language } = $derived(i18n);
 </script>
 
 <p class={[isAtStop && client.tone]} data-testid="client">
-  <b>{panelWords[language].client} {client.name}</b>
-  <span>{client.request[language]}</span>
-  <b class="result" style:visibility={isAtStop ? null : 'hidden'}>{client.result[language]}</b>
+  <b>Client {client.name}</b>
+  <span>{client.request}</span>
+  <b class="result" style:visibility={isAtStop ? null : 'hidden'}>{client.result}</b>
 </p>
 
 <style>

@@ -1,16 +1,13 @@
 <script lang="ts">
-  import { useI18n } from '@quorate/dashboard/parts';
   import type { Pointer } from '../lesson.js';
   import { colourOfTone } from './colours.js';
 
   /** `caret` is where on the upper edge a tip points up, 0 to 1. */
   const { pointer, caret }: { pointer: Pointer; caret?: number } = $props();
-
-  const i18n = useI18n();
 </script>
 
 <mark data-testid="pointer" style:background={colourOfTone(pointer.tone)}>
-  {#if caret !== undefined}<i style:left="{caret * 100}%"></i>{/if}{pointer.label?.[i18n.language]}
+  {#if caret !== undefined}<i style:left="{caret * 100}%"></i>{/if}{pointer.label}
 </mark>
 
 <style>

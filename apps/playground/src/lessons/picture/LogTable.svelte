@@ -11,10 +11,9 @@
     termAt,
     termStyle,
   } from '@quorate/dashboard/cluster-parts';
-  import { useCluster, useI18n, useRouter } from '@quorate/dashboard/parts';
+  import { clusterPageWords, integer, useCluster, useRouter } from '@quorate/dashboard/parts';
   import { usePlayground } from '../../page/context.js';
   import type { Pointer } from '../lesson.js';
-  import { panelWords } from '../words.js';
   import { colourOfTone, colourOfValue } from './colours.js';
   import Label from './Label.svelte';
 
@@ -31,7 +30,6 @@
   const playground = usePlayground();
   const cluster = useCluster();
   const router = useRouter();
-  const i18n = useI18n();
 
   /** The least width of an entry with words, and that of the nodes' names, px. */
   const widths = { entry: 52, name: 40 };
@@ -39,7 +37,6 @@
 
   let width = $state(0);
 
-  const words = $derived(i18n.t.clusterPage.log);
   const end = $derived(Math.max(0, ...logs.map(({ last }) => last)));
   const fitting = $derived(Math.floor((width - widths.name) / widths.entry));
   const columns = $derived(
@@ -51,19 +48,19 @@
 
   function textOf(log: NodeLog, index: number, entry: LogEntry | null): string {
     const mark = markOf(log, index, entry);
-    if (mark) return words.shortMarks[mark];
+    if (mark) return clusterPageWords.log.shortMarks[mark];
     if (entry === null) return '';
-    if (entry.subject?.kind === 'txn') return panelWords[i18n.language].addOne;
+    if (entry.subject?.kind === 'txn') return 'add 1';
     return entry.command?.preview ?? summaryOf(entry);
   }
 </script>
 
-<section class="card" aria-label={words.title} data-testid="logs">
+<section class="card" aria-label="Logs" data-testid="logs">
   <header>
-    <h2>{words.title}</h2>
-    {#if hasContents}<p><Square state="committed" />{words.legend.committed}</p>
-      <p><Square state="uncommitted" />{words.cells.uncommitted}</p>{:else}<p>
-        {words.legend.term}
+    <h2>Logs</h2>
+    {#if hasContents}<p><Square state="committed" />committed</p>
+      <p><Square state="uncommitted" />{clusterPageWords.log.cells.uncommitted}</p>{:else}<p>
+        number and colour: the term of the entry
       </p>{/if}
   </header>
   <div
@@ -83,7 +80,7 @@
       </b>
       {#if compacted > 0}
         <div class="entry" style:grid-column="span {compacted}">
-          <Square state="compacted" value={words.snapshot(log.first - 1)} />
+          <Square state="compacted" value="snapshot 1–{integer(log.first - 1)}" />
         </div>
       {/if}
       {#each indexes.slice(compacted) as index (index)}
@@ -98,13 +95,13 @@
           <button
             type="button"
             class="entry"
-            title={words.cell(log.id, index, term, state)}
+            title={clusterPageWords.log.cell(log.id, index, term, state)}
             onclick={() => router.set({ entry: `${log.id}:${index}` })}
           >
             <Square
               state={hasContents ? state : 'committed'}
               quiet={hasContents && markOf(log, index, entry) !== null}
-              term={hasContents ? i18n.t.clusterPage.term(term) : null}
+              term={hasContents ? `term ${term}` : null}
               colour={colourOfValue(text) ?? termStyle(term)}
               value={text}
               outline={pointer && colourOfTone(pointer.tone)}

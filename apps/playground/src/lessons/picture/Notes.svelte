@@ -7,7 +7,7 @@
     positionOf,
     simulatedSprites,
   } from '@quorate/dashboard/cluster-parts';
-  import { useCluster, useI18n } from '@quorate/dashboard/parts';
+  import { useCluster } from '@quorate/dashboard/parts';
   import { usePlayground } from '../../page/context.js';
   import { startTime } from '../../protocol.js';
   import type { Client, Pointer } from '../lesson.js';
@@ -28,7 +28,6 @@
 
   const playground = usePlayground();
   const cluster = useCluster();
-  const i18n = useI18n();
 
   const messageRadius = 14;
 
@@ -105,7 +104,7 @@
 
   // The sizes of captions and notes are known only after they were drawn.
   $effect(() => {
-    void [cluster.view, i18n.language];
+    void cluster.view;
     const around = { ...layout, boxes: boxesOnRing(), points: pointsOnLinks() };
     const elements = layer.querySelectorAll('.note');
     places = notes.map(({ at, gap }, position) => {

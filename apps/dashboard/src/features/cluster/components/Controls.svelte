@@ -1,34 +1,33 @@
 <script lang="ts">
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import type { NodeView } from '../../../history/cluster/node-view.js';
-  import { useActions, useI18n, useRouter } from '../../../state/context.js';
+  import { useActions, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
   import NodeActions from '../../../ui/NodeActions.svelte';
   import QuickWrite from '../../data/QuickWrite.svelte';
   import FaultButtons from '../../faults/FaultButtons.svelte';
+  import { clusterWords } from '../../../text/cluster.js';
 
   /** Everything that changes the cluster. `node` is selected on the ring. */
   const { node }: { node: NodeView | undefined } = $props();
 
   const actions = useActions();
   const router = useRouter();
-  const i18n = useI18n();
 
-  const words = $derived(i18n.t.clusterPage);
   const addNode = $derived(actions.find('add-node'));
 
   /** The selection follows the leader until it is used: after Kill, the same node must offer Start. */
   const keepSelection = () => router.set({ who: node?.id ?? null });
 </script>
 
-<section class="card" aria-label={words.controls}>
+<section class="card" aria-label="Change the cluster">
   {#if node}
     {@const shown = nodeStateOf(node)}
     <div
       role="group"
-      aria-label={words.selected}
+      aria-label="Selected node"
       data-node={node.id}
       tabindex="-1"
       onfocusin={keepSelection}
@@ -36,8 +35,8 @@
     >
       <header>
         <Glyph shape={shown.shape} />
-        <h2><a href={href('nodes', node.id)} title={words.details}>{node.id}</a></h2>
-        {i18n.t.cluster.states[shown.word]}
+        <h2><a href={href('nodes', node.id)} title="Show all details">{node.id}</a></h2>
+        {clusterWords.states[shown.word]}
       </header>
       <NodeActions node={node.id} />
     </div>

@@ -1,30 +1,28 @@
 <script lang="ts">
   import { useEmbedding } from '../../../embedding.js';
-  import { say } from '../../../i18n/phrases.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { say } from '../../../text/phrases.js';
+  import { useCluster } from '../../../state/context.js';
   import { questionAbout } from '../../why/question.js';
   import WhyLink from '../../why/WhyLink.svelte';
+  import { verdictWords } from '../../../text/verdict.js';
 
   const cluster = useCluster();
   const embedding = useEmbedding();
-  const i18n = useI18n();
 
   const { health, headline, reasons, tolerance } = $derived(cluster.view.verdict);
   const question = $derived(questionAbout(health));
-  const sentences = $derived(
-    reasons.map((reason) => say(i18n.t.verdict.reasons, reason)).join(' '),
-  );
+  const sentences = $derived(reasons.map((reason) => say(verdictWords.reasons, reason)).join(' '));
 </script>
 
 <section aria-labelledby="verdict" data-testid="verdict" data-health={health}>
   <div>
     <h1 id="verdict" data-field="headline">
-      {embedding.alarm ?? say(i18n.t.verdict.headlines, headline)}
+      {embedding.alarm ?? say(verdictWords.headlines, headline)}
     </h1>
     {#if !embedding.alarm}
       {#if tolerance !== null && health !== 'quorum-lost'}<b data-field="tolerance">
-          {i18n.t.verdict.canLose}
-          {i18n.t.verdict.voters(tolerance)}.
+          Tolerates
+          {verdictWords.voters(tolerance)}.
         </b>{/if}
       {#if question}<WhyLink {question} />{/if}
     {/if}

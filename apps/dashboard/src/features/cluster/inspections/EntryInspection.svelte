@@ -1,19 +1,19 @@
 <script lang="ts">
   import { logsOf, termAt } from '../../../history/logs/node-log.js';
   import { cellOf, markOf } from '../logs/log-cells.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { useCluster } from '../../../state/context.js';
   import { useWhyNoTrace } from '../why-no-trace.js';
   import EntryContent from './EntryContent.svelte';
   import EntryTimes from './EntryTimes.svelte';
   import Facts from './Facts.svelte';
+  import { integer } from '../../../text/notation.js';
+  import { clusterPageWords } from '../words.js';
 
   /** One entry of one node's log. `subject` is the node and the index, as `n1:42`. */
   const { subject }: { subject: string } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const whyNoTrace = useWhyNoTrace();
-  const t = $derived(i18n.t.inspections.entry);
   const node = $derived(subject.slice(0, subject.lastIndexOf(':')));
   const index = $derived(Number(subject.slice(subject.lastIndexOf(':') + 1)));
   const view = $derived(cluster.view);
@@ -27,14 +27,14 @@
 {#if whyNoTrace()}
   <p>{whyNoTrace()}</p>
 {:else if log && index >= 1 && index <= log.last}
-  <p class="title">{t.title(node, index)}</p>
+  <p class="title">Entry {integer(index)} of {node}</p>
   <Facts>
-    <dt>{t.term}</dt>
+    <dt>Term</dt>
     <dd class="mono">{term ?? '?'}</dd>
-    <dt>{t.state}</dt>
+    <dt>State</dt>
     <dd>
-      {i18n.t.clusterPage.log.cells[cellOf(log, leader, log.last, index)]}{mark
-        ? `; ${i18n.t.clusterPage.log.marks[mark]}`
+      {clusterPageWords.log.cells[cellOf(log, leader, log.last, index)]}{mark
+        ? `; ${clusterPageWords.log.marks[mark]}`
         : ''}
     </dd>
   </Facts>
@@ -45,7 +45,7 @@
     <EntryTimes {index} {term} />
   {/if}
 {:else}
-  <p>{t.gone(node, index)}</p>
+  <p>{node} has no entry {integer(index)} in its log.</p>
 {/if}
 
 <style>

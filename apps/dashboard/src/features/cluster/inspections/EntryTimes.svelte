@@ -1,13 +1,12 @@
 <script lang="ts">
   import { entryTimes } from './entry-times.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { useCluster } from '../../../state/context.js';
+  import { inspectionWords } from './words.js';
 
   /** When each node received and committed an entry, as a small chart. */
   const { index, term }: { index: number; term: number } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.inspections.entry);
   const steps = ['appended', 'durable', 'committed', 'applied'] as const;
   const all = $derived(
     cluster.view.nodes.flatMap(({ id }) => {
@@ -23,17 +22,17 @@
   const share = (at: number) => (span === 0 ? 0 : ((at - first) / span) * 100);
 </script>
 
-<h3>{t.times}</h3>
+<h3>When each node stored it</h3>
 {#if moments.length === 0}
-  <p class="eyebrow">{t.before}</p>
+  <p class="eyebrow">No times are known: the nodes stored it before this page was opened.</p>
 {:else}
   <div class="scroll">
     <table>
       <thead>
         <tr>
-          <th scope="col">{t.columns.node}</th>
+          <th scope="col">Node</th>
           {#each steps as step (step)}
-            <th scope="col">{t.columns[step]}</th>
+            <th scope="col">{inspectionWords.entry.columns[step]}</th>
           {/each}
         </tr>
       </thead>
@@ -43,7 +42,7 @@
             <th scope="row">{times.id}</th>
             {#each steps as step (step)}
               <td class="mono">
-                {times[step] === null ? '–' : t.after((times[step] - first).toFixed(2))}
+                {times[step] === null ? '–' : `+${(times[step] - first).toFixed(2)} ms`}
               </td>
             {/each}
           </tr>
@@ -62,7 +61,7 @@
       </tbody>
     </table>
   </div>
-  <p class="eyebrow">{t.timesFrom}</p>
+  <p class="eyebrow">Times count from the first append.</p>
 {/if}
 
 <style>

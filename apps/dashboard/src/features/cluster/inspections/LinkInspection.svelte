@@ -1,20 +1,20 @@
 <script lang="ts">
   import { reachability } from '../../../history/faults/reachability.js';
-  import { useActions, useCluster, useI18n } from '../../../state/context.js';
+  import { useActions, useCluster } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import { splitId } from '../../faults/fault-actions.js';
   import FaultLine from '../../faults/FaultLine.svelte';
   import { linkOf, trafficAt } from '../ring/traffic.js';
   import MessageList from './MessageList.svelte';
+  import { count } from '../../../text/phrases.js';
+  import { faultWords } from '../../faults/words.js';
 
   /** The link between two nodes. `subject` names them, as `n1~n2`. */
   const { subject }: { subject: string } = $props();
 
   const actions = useActions();
   const cluster = useCluster();
-  const i18n = useI18n();
 
-  const words = $derived(i18n.t.inspections.link);
   const ends = $derived(subject.split('~'));
   const links = $derived(
     reachability(cluster.view).filter(({ from, to }) => ends.includes(from) && ends.includes(to)),
@@ -25,15 +25,15 @@
 {#each links as { from, to, faults, error } (from)}
   {@const link = linkOf(from, to)}
   <p>
-    {words.way(from, to, Math.round(traffic.get(link)?.rate ?? 0))}
+    {from} → {to}: {count(Math.round(traffic.get(link)?.rate ?? 0), 'message')} per second
     {#if actions.find(splitId)}
-      <a class="button" href={href('cluster', null, { link, effect: 'cut' })}>{words.faults}</a>
+      <a class="button" href={href('cluster', null, { link, effect: 'cut' })}>Inject a fault…</a>
     {/if}
   </p>
-  {#if error !== null}<p>{i18n.t.faults.link.connection(error)}</p>{/if}
+  {#if error !== null}<p>{faultWords.link.connection(error)}</p>{/if}
   {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
 {/each}
-<h3>{i18n.t.clusterPage.latestMessages}</h3>
+<h3>Latest messages</h3>
 <MessageList {subject} />
 
 <style>

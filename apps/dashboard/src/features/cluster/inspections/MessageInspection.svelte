@@ -2,8 +2,8 @@
   import { isReply } from '../../../history/flights/message-kind.js';
   import { flightTime } from '../../../history/flights/flight.js';
   import { href } from '../../../state/route.js';
-  import { clock } from '../../../i18n/notation.js';
-  import { useCluster, useI18n, usePlayhead, useRouter } from '../../../state/context.js';
+  import { clock, integer } from '../../../text/notation.js';
+  import { useCluster, usePlayhead, useRouter } from '../../../state/context.js';
   import Facts from './Facts.svelte';
   import MessageShape from '../ring/MessageShape.svelte';
   import { outcomeInWords, messageInWords } from './message-words.js';
@@ -12,10 +12,8 @@
   const { subject }: { subject: string } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const playhead = usePlayhead();
   const router = useRouter();
-  const t = $derived(i18n.t.inspections.message);
   const flight = $derived(cluster.history.flights.find(subject));
   const answer = $derived(flight && cluster.history.flights.answerTo(flight));
   const took = $derived(flight && flightTime(flight));
@@ -38,41 +36,43 @@
   {@const { message, entries } = { message: flight.message, entries: flight.message.entries }}
   <p class="head">
     <MessageShape kind={flight.kind} reply={isReply(message)} />
-    <b>{messageInWords(message, i18n.t.clusterPage)}</b>
+    <b>{messageInWords(message)}</b>
     {flight.from} → {flight.to}
   </p>
   <Facts>
-    <dt>{t.sent}</dt>
-    <dd class="mono">{flight.sentAt === null ? t.unwatched : clock(flight.sentAt)}</dd>
-    <dt>{t.received}</dt>
+    <dt>Sent</dt>
+    <dd class="mono">{flight.sentAt === null ? 'not traced' : clock(flight.sentAt)}</dd>
+    <dt>Received</dt>
     <dd class="mono">{flight.receivedAt === null ? '–' : clock(flight.receivedAt)}</dd>
-    <dt>{t.took}</dt>
+    <dt>Latency</dt>
     <dd class="mono">{took === null ? '–' : `${took.toFixed(3)} ms`}</dd>
-    <dt>{t.outcome}</dt>
-    <dd>{outcomeInWords(flight, playhead.time, i18n.t.inspections)}</dd>
+    <dt>Result</dt>
+    <dd>{outcomeInWords(flight, playhead.time)}</dd>
     {#if flight.answers}
-      <dt>{t.answers}</dt>
+      <dt>Answers</dt>
       <dd>
         <a href={other(flight.answers.key)}>
-          {messageInWords(flight.answers.message, i18n.t.clusterPage)}, {clock(flight.answers.t)}
+          {messageInWords(flight.answers.message)}, {clock(flight.answers.t)}
         </a>
       </dd>
     {/if}
     {#if answer}
-      <dt>{t.answer}</dt>
+      <dt>Answer</dt>
       <dd>
-        <a href={other(answer.key)}>{messageInWords(answer.message, i18n.t.clusterPage)}</a>
+        <a href={other(answer.key)}>{messageInWords(answer.message)}</a>
       </dd>
     {/if}
   </Facts>
-  <button type="button" class="button" onclick={() => show(flight.t)}>{t.show}</button>
-  <h3>{t.fields}</h3>
+  <button type="button" class="button" onclick={() => show(flight.t)}>Go to this moment</button>
+  <h3>Fields</h3>
   <Facts>
     <dt class="mono">type</dt>
     <dd class="mono">{message.type}</dd>
     {#if entries}
       <dt class="mono">entries</dt>
-      <dd class="mono">{t.entries(entries.from, entries.to, entries.bytes)}</dd>
+      <dd class="mono">
+        {integer(entries.from)}…{integer(entries.to)}, {integer(entries.bytes)} bytes
+      </dd>
       <dt class="mono">terms</dt>
       <dd class="mono">{entries.terms.join(', ')}</dd>
     {/if}
@@ -82,7 +82,7 @@
     {/each}
   </Facts>
 {:else}
-  <p>{t.gone}</p>
+  <p>This message is no longer in the history of this page.</p>
 {/if}
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { isReply } from '../../../history/flights/message-kind.js';
-  import { clock } from '../../../i18n/notation.js';
-  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { clock } from '../../../text/notation.js';
+  import { useCluster, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import { hiddenKinds } from '../hidden-kinds.js';
   import MessageShape from '../ring/MessageShape.svelte';
@@ -14,11 +14,9 @@
 
   const cluster = useCluster();
   const router = useRouter();
-  const i18n = useI18n();
   const whyNoTrace = useWhyNoTrace();
 
   const limit = 50;
-  const words = $derived(i18n.t.clusterPage);
   const hidden = $derived(hiddenKinds(router.params));
   const flights = $derived(
     latestFlights(
@@ -34,18 +32,18 @@
     href(router.page, router.item, { ...router.params, ...params });
 </script>
 
-<ul aria-label={words.latestMessages}>
+<ul aria-label="Latest messages">
   {#each flights as flight (flight.key)}
     {@const { key, from, to, kind, message } = flight}
     <li>
       <span class="mono">{clock(flight.t)}</span>
       <a href={hrefWith({ between: `${from}~${to}` })}>{from} → {to}</a>
       <MessageShape {kind} reply={isReply(message)} />
-      <a href={hrefWith({ message: key })}>{messageInWords(message, words)}</a>
-      <span class="eyebrow">{outcomeInWords(flight, cluster.view.at, i18n.t.inspections)}</span>
+      <a href={hrefWith({ message: key })}>{messageInWords(message)}</a>
+      <span class="eyebrow">{outcomeInWords(flight, cluster.view.at)}</span>
     </li>
   {:else}
-    <li class="eyebrow">{whyNoTrace() ?? i18n.t.inspections.link.quiet}</li>
+    <li class="eyebrow">{whyNoTrace() ?? 'No messages.'}</li>
   {/each}
 </ul>
 

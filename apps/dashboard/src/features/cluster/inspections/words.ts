@@ -1,6 +1,6 @@
 import type { Outcome } from '../../../history/flights/flight.js';
-import { integer } from '../../../i18n/notation.js';
-import { count } from '../../../i18n/phrases.js';
+import { integer } from '../../../text/notation.js';
+import { count } from '../../../text/phrases.js';
 
 const outcomes: Record<Outcome, string> = {
   flying: 'in flight',
@@ -9,7 +9,7 @@ const outcomes: Record<Outcome, string> = {
   unreported: 'arrival not reported',
 };
 
-export const inspections = {
+export const inspectionWords = {
   outcomes,
   message: {
     gone: 'This message is no longer in the history of this page.',

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { useI18n } from '../../../state/context.js';
   import Menu from '../../../ui/Menu.svelte';
   import { markSigns } from './log-cells.js';
   import Square from './Square.svelte';
+  import { clusterPageWords } from '../words.js';
 
   interface Props {
     /** The last visible index, and the last one of any log. */
@@ -12,24 +12,21 @@
   }
 
   const { last, end, scrollTo }: Props = $props();
-
-  const i18n = useI18n();
-  const words = $derived(i18n.t.clusterPage.log);
 </script>
 
 <header>
-  <h2>{words.title}</h2>
+  <h2>Logs</h2>
   {#if last < end}
-    <button type="button" class="button" onclick={() => scrollTo(end)}>{words.follow}</button>
+    <button type="button" class="button" onclick={() => scrollTo(end)}>Follow latest</button>
   {:else}
-    <p><Square state="committed" />{words.legend.committed}</p>
-    <p><Square state="uncommitted" />{words.cells.uncommitted}</p>
+    <p><Square state="committed" />committed</p>
+    <p><Square state="uncommitted" />{clusterPageWords.log.cells.uncommitted}</p>
   {/if}
-  <Menu name={words.more}>
+  <Menu name="Signs and earlier entries">
     <div>
       {#if end > 1}
         <label class="field">
-          {words.jump}
+          Go to index
           <input
             type="number"
             min="1"
@@ -41,18 +38,18 @@
           min="1"
           max={end}
           value={last}
-          aria-label={words.scroll}
+          aria-label="Last index shown"
           oninput={(event) => scrollTo(event.currentTarget.valueAsNumber)}
         />
       {/if}
-      <p><Square state="committed" term={2} />{words.legend.term}</p>
-      <p><Square state="conflicting" term={2} />{words.cells.conflicting}</p>
+      <p><Square state="committed" term={2} />number and colour: the term of the entry</p>
+      <p><Square state="conflicting" term={2} />{clusterPageWords.log.cells.conflicting}</p>
       {#each ['configuration', 'joint', 'no-op', 'session'] as const as mark (mark)}
-        <p><b>{markSigns[mark]}</b>{words.marks[mark]}</p>
+        <p><b>{markSigns[mark]}</b>{clusterPageWords.log.marks[mark]}</p>
       {/each}
-      <p><b>▁</b>{words.cells.compacted}</p>
-      <p><b>●</b>{words.legend.match}</p>
-      <p><b>○</b>{words.legend.next}</p>
+      <p><b>▁</b>{clusterPageWords.log.cells.compacted}</p>
+      <p><b>●</b>the leader knows that the log matches up to here</p>
+      <p><b>○</b>the leader sends this entry next</p>
     </div>
   </Menu>
 </header>

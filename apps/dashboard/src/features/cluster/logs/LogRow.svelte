@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { LogEntry, Progress } from '@quorate/contract';
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
-  import { integer } from '../../../i18n/notation.js';
-  import { useI18n } from '../../../state/context.js';
+  import { integer } from '../../../text/notation.js';
   import { termStyle } from '../../../ui/palette.js';
   import { cellOf, type EntryMark, markOf, markSigns, summaryOf } from './log-cells.js';
   import { type Column, contains } from './log-columns.js';
   import Square from './Square.svelte';
+  import { clusterPageWords } from '../words.js';
 
   interface Props {
     log: NodeLog;
@@ -28,9 +28,6 @@
   const { log, leader, progress, columns, end, cursor, hasWords, contentOf, open }: Props =
     $props();
 
-  const i18n = useI18n();
-
-  const words = $derived(i18n.t.clusterPage.log);
   const compacted = $derived(columns.filter(({ to }) => to < log.first).length);
   const missing = $derived(columns.filter(({ from }) => from > log.last && from <= end));
   const isBehind = $derived(missing.length > 1);
@@ -40,14 +37,14 @@
 
   function labelOf(entries: number, mark: EntryMark, content: LogEntry | null): string {
     if (entries > 1) return `${markSigns.session} ×${integer(entries)}`;
-    if (mark) return (hasWords ? words.shortMarks : markSigns)[mark];
+    if (mark) return (hasWords ? clusterPageWords.log.shortMarks : markSigns)[mark];
     return content ? summaryOf(content) : '';
   }
 </script>
 
 {#if compacted > 0}
   <div style:grid-column="span {compacted}">
-    <Square state="compacted" value={words.snapshot(log.first - 1)} />
+    <Square state="compacted" value="snapshot 1–{integer(log.first - 1)}" />
   </div>
 {/if}
 <!-- Keyed by column: under load, all indexes change with each update. -->
@@ -57,7 +54,11 @@
   {@const term = termAt(log, index)}
   {@const content = term === null ? null : contentOf(index, term, log.id)}
   {@const mark = markOf(log, index, content)}
-  {@const title = [words.cell(log.id, index, term, state), content?.command?.key, content?.text]}
+  {@const title = [
+    clusterPageWords.log.cell(log.id, index, term, state),
+    content?.command?.key,
+    content?.text,
+  ]}
   <div
     role="presentation"
     class={{
@@ -65,14 +66,16 @@
       next: progress?.next === index && progress.match !== index - 1,
       saved: index <= log.snapshot,
     }}
-    title={index > column.from ? words.marks.session : title.filter(Boolean).join('\n')}
+    title={index > column.from
+      ? clusterPageWords.log.marks.session
+      : title.filter(Boolean).join('\n')}
     data-entry="{log.id}:{index}"
     onclick={() => open(index)}
   >
     <Square
       {state}
       quiet={mark !== null || index > column.from}
-      term={hasWords && term !== null ? i18n.t.clusterPage.term(term) : term}
+      term={hasWords && term !== null ? `term ${term}` : term}
       colour={term === null ? undefined : termStyle(term)}
       value={labelOf(index - column.from + 1, mark, content)}
       outline={contains(column, cursor) ? 'var(--ink)' : undefined}
@@ -83,7 +86,7 @@
   <div style:grid-column="span {missing.length}">
     <Square
       state="missing"
-      value={words.behind(end - log.last)}
+      value="{integer(end - log.last)} behind"
       outline={cursor !== null && cursor > log.last ? 'var(--ink)' : undefined}
     />
   </div>

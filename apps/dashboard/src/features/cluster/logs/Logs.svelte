@@ -4,8 +4,8 @@
   import { useEmbedding } from '../../../embedding.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
-  import { integer } from '../../../i18n/notation.js';
-  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { integer } from '../../../text/notation.js';
+  import { useCluster, useRouter } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { clamp } from '../ring/layout.js';
   import { assumedEntries, EntryContents } from './entry-contents.svelte.js';
@@ -14,13 +14,13 @@
   import LogHeader from './LogHeader.svelte';
   import LogRow from './LogRow.svelte';
   import { progressAt } from './progress-at.js';
+  import { clusterPageWords } from '../words.js';
 
   const { logs }: { logs: readonly NodeLog[] } = $props();
 
   const cluster = useCluster();
   const embedding = useEmbedding();
   const router = useRouter();
-  const i18n = useI18n();
   const contents = new EntryContents();
 
   /** Widths in px: of the nodes' names, and of a square. */
@@ -35,7 +35,6 @@
   let scrolledTo = $state<number | null>(null);
   let cursor = $state.raw<{ row: number; index: number } | null>(null);
 
-  const words = $derived(i18n.t.clusterPage.log);
   const { nodes, leadership, at } = $derived(cluster.view);
   const leader = $derived(logs.find(({ id }) => id === leadership.leader) ?? null);
   const progress = $derived(leader ? progressAt(cluster.history.of(leader.id), at) : []);
@@ -49,7 +48,7 @@
     if (!cursor || !log) return '';
     const { index } = cursor;
     const term = termAt(log, index);
-    const cell = words.cell(log.id, index, term, cellOf(log, leader, end, index));
+    const cell = clusterPageWords.log.cell(log.id, index, term, cellOf(log, leader, end, index));
     const text = term === null ? null : contentOf(index, term, log.id)?.text;
     return text ? `${cell}. ${text}` : cell;
   });
@@ -144,14 +143,14 @@
   }
 </script>
 
-<section class="card" aria-label={words.title} data-testid="logs">
+<section class="card" aria-label="Logs" data-testid="logs">
   <LogHeader {last} {end} {scrollTo} />
   <!-- A single stop in the Tab order. The arrow keys move from entry to entry. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div
     role="application"
     tabindex="0"
-    aria-label={words.region}
+    aria-label="The logs of all nodes. Arrow keys move, Enter opens the entry."
     class={{ large: isLarge }}
     style:--rows={logs.length}
     style:--columns={count}

@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { LinkView } from '../../../history/faults/reachability.js';
   import { paired, type Way } from '../../../history/faults/ways.js';
-  import { useI18n, useRouter } from '../../../state/context.js';
+  import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import type { Layout } from './layout.js';
+  import { faultWords } from '../../faults/words.js';
 
   interface Props {
     layout: Layout;
@@ -16,7 +17,6 @@
   const { layout, links, planned }: Props = $props();
 
   const router = useRouter();
-  const i18n = useI18n();
 
   const { divider, nodes, height } = $derived(layout);
   const pairs = $derived(
@@ -40,7 +40,7 @@
 {#each pairs as { key, from, to, state, isPlanned, path } (key)}
   <!-- Not in the Tab order, because seven nodes have 21 links. The list of messages leads to them too. -->
   <a href={href('cluster', null, { ...router.params, between: key })} tabindex="-1">
-    <title>{i18n.t.clusterPage.link(from, to)}: {i18n.t.faults.linkStates[state]}</title>
+    <title>Link between {from} and {to}: {faultWords.linkStates[state]}</title>
     <path class="target" d={path} />
     <path class={['line', state, { planned: isPlanned }]} d={path} />
   </a>

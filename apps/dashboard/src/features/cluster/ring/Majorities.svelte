@@ -1,14 +1,13 @@
 <script lang="ts">
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { useCluster } from '../../../state/context.js';
+  import { clusterPageWords } from '../words.js';
 
   /** In a joint configuration: the old and the new voters, and which of them have stored its entry (paper §6). */
   const { logs }: { logs: readonly NodeLog[] } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
 
-  const words = $derived(i18n.t.clusterPage.joint);
   const { nodes, availability } = $derived(cluster.view);
   const source = $derived(
     nodes.find(({ leads }) => leads) ?? nodes.find(({ status }) => status?.outgoing),
@@ -24,17 +23,17 @@
 </script>
 
 {#if availability.majorities.length > 1}
-  <ul aria-label={words.title}>
+  <ul aria-label="Joint configuration: both majorities are needed">
     {#each availability.majorities.toReversed() as { voters, quorum }, at (at)}
       {@const stored = voters.filter(hasEntry).length}
       <li>
         <p>
-          <b>{at === 0 ? words.old : words.new}</b>
+          <b>{at === 0 ? 'Old' : 'New'}</b>
           {#each voters as id (id)}<span class={{ stored: hasEntry(id) }}>
               {id}{hasEntry(id) ? '✓' : ''}
             </span>{/each}
         </p>
-        <p>{words.stored(index, stored, voters.length, stored >= quorum)}</p>
+        <p>{clusterPageWords.joint.stored(index, stored, voters.length, stored >= quorum)}</p>
       </li>
     {/each}
   </ul>

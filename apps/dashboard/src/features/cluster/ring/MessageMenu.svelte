@@ -1,20 +1,19 @@
 <script lang="ts">
   import { useEmbedding } from '../../../embedding.js';
   import { type MessageKind, messageKinds } from '../../../history/flights/message-kind.js';
-  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { useCluster, useRouter } from '../../../state/context.js';
   import Menu from '../../../ui/Menu.svelte';
   import { hiddenKinds, withoutParam } from '../hidden-kinds.js';
   import { messageInWords } from '../inspections/message-words.js';
   import MessageShape from './MessageShape.svelte';
+  import { clusterPageWords } from '../words.js';
 
   /** The legend and filter of the messages. It also offers to a keyboard what a click on the ring does. */
   const cluster = useCluster();
   const router = useRouter();
   const embedding = useEmbedding();
-  const i18n = useI18n();
 
   const { simulation } = $derived(embedding);
-  const words = $derived(i18n.t.clusterPage);
   const hidden = $derived(hiddenKinds(router.params));
 
   function toggle(kind: MessageKind): void {
@@ -28,27 +27,25 @@
   }
 </script>
 
-<Menu name={words.messages}>
+<Menu name="Messages">
   <div class="menu-items">
     {#each messageKinds as kind (kind)}
       <label>
         <input type="checkbox" checked={!hidden.has(kind)} onchange={() => toggle(kind)} />
         <MessageShape {kind} />
-        {words.kinds[kind]}
+        {clusterPageWords.kinds[kind]}
       </label>
     {/each}
-    <button type="button" class="button" onclick={openList}>
-      {words.latestMessages}
-    </button>
+    <button type="button" class="button" onclick={openList}> Latest messages </button>
     {#if simulation?.isStopped}
       {#each simulation.messages.filter(({ lostAt }) => lostAt === null) as { id, from, to, message } (id)}
         <button type="button" class="button" onclick={() => simulation.dropMessage(id)}>
-          {words.drop(`${messageInWords(message, words)} ${from} → ${to}`)}
+          Drop: {`${messageInWords(message)} ${from} → ${to}`}
         </button>
       {/each}
       {#each cluster.view.nodes.filter(({ id }) => simulation.electionAt(id) !== null) as { id } (id)}
         <button type="button" class="button" onclick={() => simulation.expireTimer(id)}>
-          {words.expire(id)}
+          Let the timer of {id} run out
         </button>
       {/each}
     {/if}

@@ -3,13 +3,7 @@
   import { useEmbedding } from '../../../embedding.js';
   import { isPositive, kindOf } from '../../../history/flights/message-kind.js';
   import type { LinkView } from '../../../history/faults/reachability.js';
-  import {
-    useAppearance,
-    useCluster,
-    useI18n,
-    usePlayhead,
-    useRouter,
-  } from '../../../state/context.js';
+  import { useAppearance, useCluster, usePlayhead, useRouter } from '../../../state/context.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
   import { hiddenKinds } from '../hidden-kinds.js';
@@ -18,6 +12,7 @@
   import { paintMessage, paintStream, paintTimer } from './painter.js';
   import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
   import { linkOf, trafficAt } from './traffic.js';
+  import { clusterPageWords } from '../words.js';
 
   interface Props {
     layout: Layout;
@@ -33,7 +28,6 @@
   const embedding = useEmbedding();
   const playhead = usePlayhead();
   const router = useRouter();
-  const i18n = useI18n();
 
   /** Messages per second on the screen above which a link is drawn as a stream. */
   const streamRate = 60;
@@ -43,7 +37,6 @@
   /** How far from a message or timer a click still hits it, px. */
   const reach = 16;
 
-  const words = $derived(i18n.t.clusterPage);
   const simulation = $derived(playhead.isLive ? embedding.simulation : undefined);
   const isStopped = $derived(simulation?.isStopped ?? !playhead.playing);
   const moving = $derived(!isStopped && !appearance.reducedMotion);
@@ -91,13 +84,12 @@
   }
 
   function labelOf({ message }: Sprite): string | null {
-    const { labels } = words;
-    if (isPositive(message) === false) return labels.no;
-    if (message.type === 'vote-response') return labels.yes;
+    if (isPositive(message) === false) return 'no';
+    if (message.type === 'vote-response') return '✓ yes';
     if (message.type === 'vote-request') {
-      return message.preVote === true ? labels.preVote : labels.vote;
+      return message.preVote === true ? 'pre-vote?' : 'vote?';
     }
-    if (message.type === 'snapshot-request') return words.kinds.snapshot;
+    if (message.type === 'snapshot-request') return clusterPageWords.kinds.snapshot;
     if (!message.entries) return null;
     const { from, to } = message.entries;
     return from === to ? `#${from}` : `#${from}–${to}`;

@@ -5,7 +5,7 @@
   import type { NodeView } from '../../../history/cluster/node-view.js';
   import { partitionOf } from '../../../history/faults/partition.js';
   import { reachability } from '../../../history/faults/reachability.js';
-  import { useAppearance, useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { useAppearance, useCluster, useRouter } from '../../../state/context.js';
   import { type Draft, withNodeMoved } from '../../faults/draft.js';
   import { type Layout, layoutBetween, type Point, ringLayout, type Size } from './layout.js';
   import Links from './Links.svelte';
@@ -29,7 +29,6 @@
   const appearance = useAppearance();
   const cluster = useCluster();
   const router = useRouter();
-  const i18n = useI18n();
 
   let width = $state(0);
   let height = $state(0);
@@ -72,7 +71,7 @@
 
 <div
   role="group"
-  aria-label={i18n.t.clusterPage.ring}
+  aria-label="Nodes and the messages between them"
   data-testid="ring"
   style:cursor={isOverTarget ? 'pointer' : null}
   bind:this={element}

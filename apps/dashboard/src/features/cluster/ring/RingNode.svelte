@@ -3,11 +3,14 @@
   import { useEmbedding } from '../../../embedding.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import type { NodeView } from '../../../history/cluster/node-view.js';
-  import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
+  import { useCluster, usePlayhead } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { termStyle } from '../../../ui/palette.js';
   import type { Layout, NodePosition } from './layout.js';
   import Votes from './Votes.svelte';
+  import { clusterPageWords } from '../words.js';
+  import { integer } from '../../../text/notation.js';
+  import { clusterWords } from '../../../text/cluster.js';
 
   interface Props {
     node: NodeView;
@@ -23,12 +26,10 @@
   const cluster = useCluster();
   const embedding = useEmbedding();
   const playhead = usePlayhead();
-  const i18n = useI18n();
 
-  const words = $derived(i18n.t.clusterPage);
   const { id, status, liveness } = $derived(node);
   const shown = $derived(nodeStateOf(node));
-  const role = $derived(i18n.t.cluster.states[shown.word]);
+  const role = $derived(clusterWords.states[shown.word]);
   const votedFor = $derived(
     liveness === 'live' && status?.role === 'follower' && !status.leader ? status.votedFor : null,
   );
@@ -58,7 +59,7 @@
   <button
     type="button"
     class={['disc', shown.shape]}
-    aria-label={words.node(id, role, status?.term ?? null)}
+    aria-label={clusterPageWords.node(id, role, status?.term ?? null)}
     aria-pressed={selected}
     title={id}
     {onclick}
@@ -71,17 +72,17 @@
       <div>
         <b>{role}</b>
         {#if status}<span>
-            <i style:background={termStyle(status.term)}></i>{words.term(status.term)}
+            <i style:background={termStyle(status.term)}></i>term {status.term}
           </span>
-          <span data-field="commit">{words.commit(status.commitIndex)}</span>
+          <span data-field="commit">commit {integer(status.commitIndex)}</span>
         {/if}
       </div>
       <div>
         {#if liveness === 'live'}<Votes {node} />{/if}
-        {#if votedFor !== null && votedFor !== id}<span>{words.votedFor(votedFor)}</span>{/if}
+        {#if votedFor !== null && votedFor !== id}<span>voted for {votedFor}</span>{/if}
         {#if electionAt !== null}
           <span data-field="timer">
-            {words.timeLeft(Math.max(0, Math.round(electionAt - cluster.view.at)))}
+            {integer(Math.max(0, Math.round(electionAt - cluster.view.at)))} ms left
           </span>
         {/if}
       </div>

@@ -2,13 +2,13 @@
   import { backend } from '../../../api/backend.js';
   import type { NodeView } from '../../../history/cluster/node-view.js';
   import { ballotAt, isCurrent } from '../../../history/timeline/ballot.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { useCluster } from '../../../state/context.js';
+  import { clusterPageWords } from '../words.js';
 
   /** The votes for a node, during its election and shortly afterwards. */
   const { node }: { node: NodeView } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
 
   /** An election is too short to see, so its result stays this long, ms. */
   const resultMs = 1_500;
@@ -37,14 +37,14 @@
 
 {#if ballot}
   {@const granted = ballot.votes.filter(({ state }) => state === 'granted').length}
-  <span role="img" aria-label={i18n.t.clusterPage.ballot(ballot.preVote, granted, ballot.needed)}>
+  <span role="img" aria-label={clusterPageWords.ballot(ballot.preVote, granted, ballot.needed)}>
     {#each ballot.votes as { voter, state } (voter)}
       <svg
         class={state}
         viewBox="-0.5 -0.5 13 13"
         width="{Math.min(1.3, 7 / ballot.votes.length)}em"
       >
-        <title>{voter}: {i18n.t.clusterPage.votes[state]}</title>
+        <title>{voter}: {clusterPageWords.votes[state]}</title>
         <circle cx="6" cy="6" r="5.4" />
         <path d={signs[state]} />
       </svg>

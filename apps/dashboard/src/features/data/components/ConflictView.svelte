@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { duration } from '../../../i18n/notation.js';
-  import { useI18n } from '../../../state/context.js';
+  import { duration, integer } from '../../../text/notation.js';
   import type { Found } from '../logic/kv-request.js';
   import { withLineFeeds } from '../logic/line-ends.js';
   import { diffValues } from '../logic/value-diff.js';
   import { textOf } from '../logic/value-text.js';
   import type { KeyWrite } from '../state/key-write.svelte.js';
+  import { count } from '../../../text/phrases.js';
 
   interface Props {
     readonly write: KeyWrite;
@@ -18,8 +18,6 @@
   /** The key is not as the user was shown it: shows both values, and asks what to do. */
   const { write, theirs, isBusy, overwrite, takeTheirs, editAgain }: Props = $props();
 
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const text = $derived(theirs && textOf(theirs.value));
   const lines = $derived(text === null ? null : diffValues(withLineFeeds(text), write.draft));
   const { ttlMs, lease } = $derived(write.lifetime);
@@ -34,24 +32,29 @@
 >
   <p class="reason" role="alert">
     {#if theirs}
-      <b>{write.base ? i18n.t.write.conflict : t.conflictExists}</b>
-      {t.conflictTheirs(theirs.index)}
-      {#if mayForce}{t.conflictAgain}{/if}
+      <b>
+        {write.base
+          ? 'The key changed in the meantime. Nothing was written.'
+          : 'The key exists already. Nothing was written.'}
+      </b>
+      The current value was written by entry {integer(theirs.index)}.
+      {#if mayForce}If the key changes too often, you can overwrite any value. This cannot be
+        undone.{/if}
     {:else}
-      <b>{t.conflictGone}</b>
-      {#if lease !== undefined}{t.againWithLease(lease)}
-      {:else if ttlMs !== undefined}{t.againWithTtl(duration(ttlMs))}{/if}
+      <b>The key has expired or was deleted. Nothing was written.</b>
+      {#if lease !== undefined}It can be created again with lease {lease}, unless that has ended.
+      {:else if ttlMs !== undefined}If you create it again, it expires in {duration(ttlMs)}.{/if}
     {/if}
   </p>
   {#if lines}
     <!-- Only an element that takes the focus can be scrolled by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="diff" tabindex="0" role="region" aria-label={t.diff}>
+    <div class="diff" tabindex="0" role="region" aria-label="Current value and yours">
       <table>
         <tbody>
           {#each lines as line, at (at)}
             {#if line.kind === 'folded'}
-              <tr class="folded"><td colspan="4">⋯ {t.folded(line.lines)}</td></tr>
+              <tr class="folded"><td colspan="4">⋯ {count(line.lines, 'unchanged line')}</td></tr>
             {:else}
               <tr class={line.kind}>
                 <td class="number">{line.theirs ?? ''}</td>
@@ -60,7 +63,7 @@
                   <span aria-hidden="true">{signs[line.kind]}</span>
                   {#if line.kind !== 'same'}
                     <span class="hidden-text">
-                      {line.kind === 'theirs' ? t.lineTheirs : t.lineYours}
+                      {line.kind === 'theirs' ? 'current' : 'yours'}
                     </span>
                   {/if}
                 </td>
@@ -72,10 +75,10 @@
       </table>
     </div>
     <p class="legend">
-      <span class="theirs">− {t.lineTheirs}</span> <span class="yours">+ {t.lineYours}</span>
+      <span class="theirs">− current</span> <span class="yours">+ yours</span>
     </p>
   {:else if theirs}
-    <p>{t.noDiff}</p>
+    <p>The two values cannot be compared line by line.</p>
   {/if}
   <div class="choices">
     <button
@@ -84,16 +87,16 @@
       disabled={isBusy}
       onclick={() => overwrite(false)}
     >
-      {theirs ? t.overwrite : t.createAgain}
+      {theirs ? 'Overwrite' : 'Create it again'}
     </button>
-    <button type="button" class="button" onclick={takeTheirs}>{t.takeTheirs}</button>
+    <button type="button" class="button" onclick={takeTheirs}>Discard mine</button>
     {#if editAgain}<button type="button" class="button" onclick={editAgain}>
-        {t.editAgain}
+        Edit again
       </button>{/if}
     <!-- Last, so that a double click on the first button cannot hit it. -->
     {#if mayForce}
       <button type="button" class="button danger" disabled={isBusy} onclick={() => overwrite(true)}>
-        {t.overwriteAny}
+        Overwrite any value
       </button>
     {/if}
   </div>

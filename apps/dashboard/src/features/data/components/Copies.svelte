@@ -3,20 +3,21 @@
   import { SvelteMap, SvelteSet } from 'svelte/reactivity';
   import { untrack } from 'svelte';
   import { problemOf } from '../../../api/failure.js';
-  import { integer } from '../../../i18n/notation.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { integer } from '../../../text/notation.js';
+  import { useCluster } from '../../../state/context.js';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
   import { compared, type Copy, referenceOf } from '../logic/copies.js';
   import { textOf } from '../logic/value-text.js';
   import { readKey } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
+  import { count } from '../../../text/phrases.js';
+  import { dataWords } from '../words.js';
+  import { failureWords } from '../../../text/failure.js';
 
   /** Compares the copies of a key on all nodes. */
   const { key }: { key: string } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   /** Characters of a value shown at most. */
   const previewLength = 40;
 
@@ -31,10 +32,10 @@
   );
   const summary = $derived(
     copies.some(({ state }) => state === 'reading')
-      ? t.reading
+      ? 'Reading…'
       : differing > 0
-        ? t.someDiffer(differing)
-        : t.allSame(rows.filter(({ comparison }) => comparison === 'same').length),
+        ? `${count(differing, 'copy differs', 'copies differ')}.`
+        : dataWords.allSame(rows.filter(({ comparison }) => comparison === 'same').length),
   );
   const silent = $derived(copies.filter(({ state }) => state === 'failed').length);
 
@@ -73,24 +74,24 @@
 </script>
 
 <details bind:open={isOpen} data-testid="copies">
-  <summary>{t.copies}</summary>
-  <p class="note">{t.copiesHint}</p>
+  <summary>This key on every node</summary>
+  <p class="note">Reads the local copy of each node, which may be stale.</p>
   {#if isOpen}
     <div class="head">
       <p role="status" class:warning={differing > 0}>
         {summary}
-        {silent > 0 ? t.notAsked(silent) : ''}
+        {silent > 0 ? `${count(silent, 'node does', 'nodes do')} not answer.` : ''}
       </p>
-      <button type="button" class="button" onclick={read}>{t.compare}</button>
+      <button type="button" class="button" onclick={read}>Compare</button>
     </div>
-    <ScrollArea name={t.copies}>
+    <ScrollArea name="This key on every node">
       <table class="rows">
         <thead>
           <tr>
-            <th scope="col">{t.copyColumns.node}</th>
-            <th scope="col">{t.copyColumns.index}</th>
-            <th scope="col">{t.copyColumns.value}</th>
-            <th scope="col">{t.copyColumns.comparison(reference?.node ?? '–')}</th>
+            <th scope="col">Node</th>
+            <th scope="col">Index</th>
+            <th scope="col">Value</th>
+            <th scope="col">Compared with {reference?.node ?? '–'}</th>
           </tr>
         </thead>
         <tbody>
@@ -104,10 +105,10 @@
               {#if copy.state === 'read'}
                 <td>{copy.found ? integer(copy.found.index) : '–'}</td>
                 <td class="mono value">{previewOf(copy)}</td>
-                <td>{comparison ? t.comparisons[comparison] : ''}</td>
+                <td>{comparison ? dataWords.comparisons[comparison] : ''}</td>
               {:else}
                 <td colspan="3">
-                  {copy.state === 'failed' ? i18n.t.failure.explain(copy.problem) : t.reading}
+                  {copy.state === 'failed' ? failureWords.explain(copy.problem) : 'Reading…'}
                 </td>
               {/if}
             </tr>

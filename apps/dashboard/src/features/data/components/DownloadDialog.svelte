@@ -1,11 +1,11 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
-  import { useI18n } from '../../../state/context.js';
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { exportKeys, saveBackup } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
+  import { dataWords } from '../words.js';
 
   interface Props {
     readonly kind: 'export' | 'backup';
@@ -17,35 +17,33 @@
   let prefix = $derived(suggested);
 
   const store = useLiveStore();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const job = new Job();
   const start = $derived({
-    label: t.download,
+    label: 'Download',
     isPossible: true,
     run: (source: Source) =>
       job.run(kind === 'export' ? exportKeys(source, prefix) : saveBackup(source), 'read'),
   });
 
   function describe(progress: number): string {
-    if (job.state === 'stopped' || job.state === 'failed') return t.notSaved;
-    return t.received(kind === 'export' ? t.keyCount(progress) : sizeText(progress));
+    if (job.state === 'stopped' || job.state === 'failed') return 'No file was saved.';
+    return `${kind === 'export' ? dataWords.keyCount(progress) : sizeText(progress)} received.`;
   }
 </script>
 
-<JobDialog title={t[`${kind}Title`]} {job} {describe} {start} {onclose}>
-  <p class="note">{t[`${kind}Hint`]}</p>
+<JobDialog title={dataWords[`${kind}Title`]} {job} {describe} {start} {onclose}>
+  <p class="note">{dataWords[`${kind}Hint`]}</p>
   {#if kind === 'export'}
     <label class="field">
-      {t.exportPrefix}<input
+      Keys that begin with<input
         bind:value={prefix}
-        placeholder={t.allKeys}
+        placeholder="All keys"
         autocapitalize="off"
         spellcheck="false"
       />
     </label>
   {/if}
   {#if store.source?.consistency === 'local'}<p class="warning">
-      {t.localCopy(store.source.address.id)}
+      This is the local copy of {store.source.address.id}. It may lack the latest writes.
     </p>{/if}
 </JobDialog>

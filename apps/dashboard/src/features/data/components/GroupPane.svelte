@@ -1,6 +1,5 @@
 <script lang="ts">
   import { QuotaParts, sizeText } from '@quorate/contract';
-  import { useI18n } from '../../../state/context.js';
   import { groupsAround } from '../logic/branch.js';
   import { readUsage, restMsAfterVisiting } from '../state/listings.js';
   import { LiveRead } from '../state/live-read.svelte.js';
@@ -9,6 +8,7 @@
   import PaneHead from './PaneHead.svelte';
   import RemovalDialog from './RemovalDialog.svelte';
   import SizeTable from './SizeTable.svelte';
+  import { dataWords } from '../words.js';
 
   interface Props {
     /** Empty for all keys. */
@@ -22,8 +22,6 @@
   const minRestMs = 500;
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   let isRemoving = $state(false);
 
   const read = new LiveRead(
@@ -38,23 +36,30 @@
 <article class="pane" aria-labelledby="key-title" data-testid="group">
   <PaneHead name={prefix} {go} />
   <p class="total">
-    <span data-field="count">{usage ? t.keyCount(usage.keys) : '…'}</span>
+    <span data-field="count">{usage ? dataWords.keyCount(usage.keys) : '…'}</span>
     {#if usage?.usedBytes}· {sizeText(usage.usedBytes)}{/if}
   </p>
-  <p class="note">{whyNot(prefix) ?? t.groupHint}</p>
+  <p class="note">
+    {whyNot(prefix) ??
+      'Sizes as the quota counts them: value, name, expiry and 48 bytes for each key.'}
+  </p>
   {#if usage?.quota}
     {@const { largestFolders = [], largestKeys = [], usedBytes = 0, quota } = usage}
     {@const rest = largestFolders.reduce((left, folder) => left - folder.usedBytes, usedBytes)}
-    {@const others = { label: t.otherKeys, usedBytes: rest < usedBytes ? rest : 0 }}
+    {@const others = { label: 'Other keys', usedBytes: rest < usedBytes ? rest : 0 }}
     {#if prefix === '' && quota.usedBytes > quota.parts.keys}
       {@const parts = partNames.map((name) => ({
-        label: t.quotaParts[name],
+        label: dataWords.quotaParts[name],
         usedBytes: quota.parts[name],
       }))}
-      <SizeTable title={t.quotaTitle(sizeText(quota.usedBytes))} total={quota.usedBytes} {parts} />
+      <SizeTable
+        title="The {sizeText(quota.usedBytes)} in the quota"
+        total={quota.usedBytes}
+        {parts}
+      />
     {/if}
-    <SizeTable title={t.largestFolders} total={usedBytes} parts={[...largestFolders, others]} />
-    <SizeTable title={t.largestKeys} total={usedBytes} parts={largestKeys} />
+    <SizeTable title="Largest folders" total={usedBytes} parts={[...largestFolders, others]} />
+    <SizeTable title="Largest keys" total={usedBytes} parts={largestKeys} />
   {/if}
   <p>
     <button
@@ -63,7 +68,7 @@
       disabled={whyNot(prefix) !== null}
       onclick={() => (isRemoving = true)}
     >
-      {t.removeTitle(prefix)}…
+      {dataWords.removeTitle(prefix)}…
     </button>
   </p>
 </article>

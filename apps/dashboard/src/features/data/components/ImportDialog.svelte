@@ -2,26 +2,25 @@
   import { sizeText } from '@quorate/contract';
   import { type CheckedImport, checkImport, itemsIn } from '@quorate/client/transfer';
   import { problemOf } from '../../../api/failure.js';
-  import { useI18n } from '../../../state/context.js';
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { importKeys } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
+  import { dataWords } from '../words.js';
+  import { failureWords } from '../../../text/failure.js';
 
   const { onclose }: { onclose: () => void } = $props();
 
   /** The page does not respond while it checks a file. */
   const maxBytes = 20 * 1024 ** 2;
   const sampleSize = 5;
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const job = new Job();
   let input = $state.raw<CheckedImport | null>(null);
   let refusal = $state<string | null>(null);
   const total = $derived(input?.total ?? 0);
   const start = $derived({
-    label: input ? t.importCount(total) : t.importTitle,
+    label: input ? dataWords.importCount(total) : 'Import keys',
     isPossible: total > 0,
     loses: true,
     async run(source: Source) {
@@ -31,12 +30,15 @@
 
   async function check(file: File | undefined): Promise<void> {
     input = null;
-    refusal = file && file.size > maxBytes ? t.importTooLarge(sizeText(maxBytes)) : null;
+    refusal =
+      file && file.size > maxBytes
+        ? `The file has more than ${sizeText(maxBytes)}. Use the command quorate import.`
+        : null;
     if (!file || refusal !== null) return;
     try {
       input = checkImport(new Uint8Array(await file.arrayBuffer()));
     } catch (error) {
-      refusal = `${file.name}, ${i18n.t.failure.explain(problemOf(error, 'read'))}`;
+      refusal = `${file.name}, ${failureWords.explain(problemOf(error, 'read'))}`;
     }
   }
 
@@ -48,15 +50,15 @@
 </script>
 
 <JobDialog
-  title={t.importTitle}
+  title="Import keys"
   {job}
   {total}
-  describe={(keys: number) => t.imported(keys, total)}
+  describe={(keys: number) => dataWords.imported(keys, total)}
   {start}
   {onclose}
 >
   <label class="field">
-    {t.importFile}<input
+    A file from quorate export, etcdctl get -w json or consul kv export<input
       type="file"
       onchange={({ currentTarget }) => check(currentTarget.files?.[0])}
     />
@@ -66,5 +68,5 @@
     <KeySample keys={firstKeys(input)} {total} />
     {#each input.warnings as warning (warning)}<p class="warning" role="status">{warning}</p>{/each}
   {/if}
-  <p class="note">{t.importImpact}</p>
+  <p class="note">Keys with the same names are overwritten. This cannot be undone.</p>
 </JobDialog>

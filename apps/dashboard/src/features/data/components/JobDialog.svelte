@@ -1,10 +1,11 @@
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte';
-  import { useI18n } from '../../../state/context.js';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
+  import { dataWords } from '../words.js';
+  import { failureWords } from '../../../text/failure.js';
 
   interface Props {
     readonly title: string;
@@ -25,8 +26,6 @@
   const { title, job, total, describe, start, onclose, children }: Props = $props();
 
   const store = useLiveStore();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const leave = $derived(job.isRunning ? job.stop : onclose);
   onDestroy(() => job.stop());
 
@@ -45,15 +44,15 @@
       {:else}
         {#if job.isRunning && total}<progress max={total} value={job.progress} aria-label={title}
           ></progress>{/if}
-        <p role="status"><b>{t.job[job.state]}</b> {describe(job.progress)}</p>
+        <p role="status"><b>{dataWords.job[job.state]}</b> {describe(job.progress)}</p>
         {#if job.problem}<p class="problem" role="alert">
-            {t.lastRequest}
-            {i18n.t.failure.explain(job.problem)}
+            The request that failed:
+            {failureWords.explain(job.problem)}
           </p>{/if}
       {/if}
       <footer class="buttons">
         <button type="button" class="button" onclick={leave}>
-          {job.state === 'ready' ? t.cancel : job.isRunning ? t.stop : t.ok}
+          {job.state === 'ready' ? 'Cancel' : job.isRunning ? 'Stop' : 'OK'}
         </button>
         {#if job.state === 'ready'}<button
             class={['button', start.loses ? 'danger' : 'primary']}

@@ -1,12 +1,14 @@
 <script lang="ts">
   import { maxTtlMs } from '@quorate/contract';
-  import { useI18n } from '../../../state/context.js';
   import type { KeyEdit } from '../state/key-edit.svelte.js';
   import { readKey } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
   import ConflictView from './ConflictView.svelte';
+  import { dataWords } from '../words.js';
+  import { integer } from '../../../text/notation.js';
+  import { failureWords } from '../../../text/failure.js';
 
   interface Props {
     readonly edit: KeyEdit;
@@ -17,8 +19,6 @@
   const units = { seconds: 1_000, minutes: 60_000, hours: 3_600_000, days: 86_400_000 };
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   /** Shows that another client has changed the key. It does not touch the draft. */
   const current = new LiveRead(
     () => store.revisionOf(edit.key),
@@ -27,10 +27,12 @@
   const change = $derived.by(() => {
     const found = current.answer?.value;
     if (found === undefined || edit.isNew || edit.isSaving || edit.base === null) return null;
-    if (found === null) return t.removedMeanwhile;
-    return found.index > edit.base.index ? t.changedMeanwhile(found.index) : null;
+    if (found === null) return 'Deleted or expired in the meantime.';
+    return found.index > edit.base.index
+      ? `Changed in the meantime, by entry ${integer(found.index)}.`
+      : null;
   });
-  const problem = $derived(edit.problem ? i18n.t.failure.explain(edit.problem) : whyNot(edit.key));
+  const problem = $derived(edit.problem ? failureWords.explain(edit.problem) : whyNot(edit.key));
   const jsonProblem = $derived(edit.jsonProblem);
   const possible = $derived(edit.key !== '' && !edit.isSaving && whyNot(edit.key) === null);
   let valueField = $state<HTMLTextAreaElement>();
@@ -60,10 +62,10 @@
 </script>
 
 <form class="pane" aria-labelledby="edit-title" onsubmit={submit} data-testid="editor">
-  <h2 id="edit-title">{edit.isNew ? t.newKey : t.editing(edit.key)}</h2>
+  <h2 id="edit-title">{edit.isNew ? 'New key' : `Edit ${edit.key}`}</h2>
   {#if edit.isNew}
     <label class="field">
-      {i18n.t.write.key}
+      Key
       <input
         {@attach focus}
         bind:value={edit.key}
@@ -86,7 +88,7 @@
     />
   {:else}
     <label class="field value">
-      {t.value}
+      Value
       <textarea
         {@attach edit.isNew ? null : focus}
         bind:this={valueField}
@@ -95,23 +97,23 @@
         spellcheck="false"></textarea>
     </label>
     {#if jsonProblem !== null}
-      <p class="warning" role="status">{t.brokenJson(jsonProblem)}</p>
+      <p class="warning" role="status">The value was JSON, and this text is not: {jsonProblem}</p>
     {/if}
     {#if change}<p class="warning" role="status" data-field="changed-meanwhile">{change}</p>{/if}
     <div class="buttons">
       <label class="field">
-        {t.expires}
+        Expires
         <select bind:value={edit.expiry}>
-          {#if !edit.isNew}<option value="keep">{t.expiry.keep}</option>{/if}
-          <option value="never">{t.expiry.never}</option>
-          <option value="after">{t.expiry.after}</option>
+          {#if !edit.isNew}<option value="keep">as before</option>{/if}
+          <option value="never">never</option>
+          <option value="after">after…</option>
         </select>
       </label>
       {#if edit.expiry === 'after'}
         <label class="field amount">
           <input
             type="number"
-            aria-label={t.ttl}
+            aria-label="Time to live"
             required
             min="1"
             max={maxTtlMs / edit.ttl.unitMs}
@@ -119,9 +121,9 @@
           />
         </label>
         <label class="field">
-          <select aria-label={t.unit} bind:value={edit.ttl.unitMs}>
+          <select aria-label="Unit" bind:value={edit.ttl.unitMs}>
             {#each Object.entries(units) as [unit, ms] (unit)}<option value={ms}>
-                {t.units[unit as keyof typeof units]}
+                {dataWords.units[unit as keyof typeof units]}
               </option>{/each}
           </select>
         </label>
@@ -129,9 +131,9 @@
     </div>
     <div class="buttons">
       <button class="button primary" disabled={!possible}>
-        {edit.isSaving ? t.saving : jsonProblem === null ? t.save : t.saveAnyway}
+        {edit.isSaving ? 'Saving…' : jsonProblem === null ? 'Save' : 'Save anyway'}
       </button>
-      <button type="button" class="button" onclick={() => onend(edit, false)}>{t.cancel}</button>
+      <button type="button" class="button" onclick={() => onend(edit, false)}>Cancel</button>
     </div>
   {/if}
   {#if problem}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { action } from '../../../actions/action.js';
-  import { useCluster, useConfirmation, useI18n } from '../../../state/context.js';
+  import { useCluster, useConfirmation } from '../../../state/context.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { curlOf, type Found, requestOf } from '../logic/kv-request.js';
@@ -28,8 +28,6 @@
   const { writes } = useDrafts();
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
 
   // A touch, or the renewal of a lease, moves the expiry of a key without changing it.
   const read = new LiveRead<Found | null>(
@@ -42,16 +40,24 @@
     (answer?.at ?? 0) + (found?.ttlMs ?? Infinity) <= cluster.present.at,
   );
   const formats = $derived(found && formatsOf(found.value));
-  const whyNotEdit = $derived(whyNot(key) ?? (formats?.text === null ? t.editUnavailable : null));
+  const whyNotEdit = $derived(
+    whyNot(key) ?? (formats?.text === null ? 'Binary values cannot be edited here.' : null),
+  );
   const removal = $derived(
     action({
       id: `remove-key:${encodeURIComponent(key)}`,
       group: 'data',
-      label: t.remove,
-      name: t.removeName(key),
+      label: 'Delete',
+      name: `Delete ${key}`,
       loses: true,
       unavailable: whyNot(key),
-      confirm: { grade: 'click', name: t.removeConfirm(key), impact: '', whatIf: null, word: '' },
+      confirm: {
+        grade: 'click',
+        name: `Confirm delete ${key}`,
+        impact: '',
+        whatIf: null,
+        word: '',
+      },
       run: () => void remove(),
     }),
   );
@@ -71,11 +77,11 @@
 </script>
 
 <article class="pane" aria-labelledby="key-title" data-testid="key">
-  <PaneHead name={key} {go}><CopyButton text={key} name={t.copyKey} /></PaneHead>
+  <PaneHead name={key} {go}><CopyButton text={key} name="Copy the key" /></PaneHead>
   {#if problem}<ReadProblem {problem} />{/if}
   {#if answer}
     {@const { address, consistency } = answer.source}
-    {#if found}<KeyFacts {answer} {found} />{:else}<p class="note">{i18n.t.write.noSuchKey}</p>{/if}
+    {#if found}<KeyFacts {answer} {found} />{:else}<p class="note">There is no such key.</p>{/if}
     <div class="buttons">
       <button
         type="button"
@@ -84,30 +90,29 @@
         title={whyNotEdit}
         onclick={() => startEdit(key, found)}
       >
-        {found ? t.edit : t.makeIt}
+        {found ? 'Edit' : 'Create it'}
       </button>
       {#if formats}
         {#if formats.text !== null}<CopyButton
             text={formats.text}
-            name={t.copyValue}
-            label={t.copyValue}
+            name="Copy value"
+            label="Copy value"
           />{/if}
         <CopyButton
           text={curlOf(requestOf(address.url, { verb: 'get', key, consistency }))}
-          name={i18n.t.write.curl}
-          label={i18n.t.write.curl}
+          name="Copy as curl"
+          label="Copy as curl"
         />
         <ActionButton action={removal} />
       {/if}
     </div>
     {#if whyNot(key)}<p class="note">{whyNot(key)}</p>{/if}
     {#if confirmation.isArmed(removal.id)}<p class="problem" id="{removal.id}-impact">
-        {t.removeImpact}
-        {i18n.t.actions.confirm.takeBack}
+        Deletes the key on every node. You can undo it until someone writes the key. Esc cancels.
       </p>{/if}
     {#if found && formats}<ValueView value={found.value} {formats} />{/if}
     <Copies {key} />
   {:else if !problem}
-    <p class="note">{t.reading}</p>
+    <p class="note">Reading…</p>
   {/if}
 </article>

@@ -1,43 +1,44 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
-  import { useI18n } from '../../../state/context.js';
   import { maxItems } from '../logic/branch.js';
   import type { Row } from '../logic/tree-rows.js';
   import type { KeyBrowser } from '../state/key-browser.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import TimeLeft from './TimeLeft.svelte';
+  import { dataWords } from '../words.js';
+  import { count } from '../../../text/phrases.js';
+  import { integer } from '../../../text/notation.js';
+  import { failureWords } from '../../../text/failure.js';
 
   const { row, browser }: { row: Row; browser: KeyBrowser | null } = $props();
 
-  const i18n = useI18n();
   const store = useLiveStore();
-  const words = $derived(i18n.t.data);
   const freshAt = $derived(row.kind === 'key' ? store.fresh.get(row.key) : undefined);
 
   $effect(() => browser?.keepPosition(row.under, row.position - 1));
 
   const restWords = $derived({
-    reading: words.reading,
-    full: words.full(maxItems),
-    empty: words.noKeysHere,
-    failed: words.tryAgain,
+    reading: 'Reading…',
+    full: `The first ${integer(maxItems)} keys are shown. Search to find others.`,
+    empty: 'No keys here any more.',
+    failed: 'Try again',
   });
 </script>
 
 {#if row.kind === 'group'}
   <span class="label group">{row.label}</span>
   {#if row.keys !== undefined && row.usedBytes !== undefined}
-    <span class="facts">{words.keyCount(row.keys)} · {sizeText(row.usedBytes)}</span>
+    <span class="facts">{dataWords.keyCount(row.keys)} · {sizeText(row.usedBytes)}</span>
   {/if}
 {:else if row.kind === 'key'}
   <span class="label">{row.label}</span>
   {#if row.lease !== undefined}
-    <span class="facts tag">{words.lease(row.lease)}</span>
+    <span class="facts tag">Lease {row.lease}</span>
   {:else if row.expiresAt !== undefined}
-    <span class="facts tag">{words.expires} <TimeLeft until={row.expiresAt} /></span>
+    <span class="facts tag">Expires <TimeLeft until={row.expiresAt} /></span>
   {/if}
   <span class="facts">
-    <span class="hidden-text">{words.bytes(row.bytes)}, {words.index(row.index)}</span>
+    <span class="hidden-text">{count(row.bytes, 'byte')}, index {integer(row.index)}</span>
     <span aria-hidden="true">{sizeText(row.bytes)}</span>
   </span>
   {#key freshAt}
@@ -45,7 +46,7 @@
   {/key}
 {:else}
   <span class="label rest">
-    {#if row.problem}<span class="problem">{i18n.t.failure.explain(row.problem)}</span>{/if}
+    {#if row.problem}<span class="problem">{failureWords.explain(row.problem)}</span>{/if}
     {restWords[row.state]}
   </span>
 {/if}

@@ -1,14 +1,12 @@
 <script lang="ts">
-  import { useI18n } from '../../../state/context.js';
+  import { integer } from '../../../text/notation.js';
 
   const { keys, total }: { keys: readonly string[]; total: number } = $props();
-
-  const i18n = useI18n();
 </script>
 
 <ul class="mono" hidden={total === 0}>
   {#each keys as key, at (at)}<li>{key}</li>{/each}
-  {#if total > keys.length}<li class="note">{i18n.t.data.andMore(total - keys.length)}</li>{/if}
+  {#if total > keys.length}<li class="note">and {integer(total - keys.length)} more</li>{/if}
 </ul>
 
 <style>

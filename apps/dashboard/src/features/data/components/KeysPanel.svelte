@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { elementIds } from '../../../actions/element-ids.js';
-  import { useI18n, useRouter } from '../../../state/context.js';
+  import { useRouter } from '../../../state/context.js';
   import { groupId, keyId, type Row } from '../logic/tree-rows.js';
   import { KeyBrowser } from '../state/key-browser.svelte.js';
   import { KeySearch } from '../state/key-search.svelte.js';
@@ -10,6 +10,7 @@
   import KeyRow from './KeyRow.svelte';
   import ReadProblem from './ReadProblem.svelte';
   import Tree from './Tree.svelte';
+  import { dataWords } from '../words.js';
 
   interface Props {
     /** What is shown beside the tree: a key, or else the group with the prefix. */
@@ -23,8 +24,6 @@
   const router = useRouter();
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const browser = new KeyBrowser(store, store.root);
   const search = new KeySearch(store.root);
 
@@ -34,9 +33,11 @@
   const selected = $derived(key === null ? groupId(prefix) : keyId(key));
   const first = $derived(rows.at(0));
   const searchStatus = $derived.by(() => {
-    if (search.state === 'searching') return t.searching(search.reached);
-    if (rows.length === 0 && search.state === 'done') return t.nothingFound(text);
-    return search.state === 'done' ? t.found(rows.length) : t.searchPaused(rows.length);
+    if (search.state === 'searching') return dataWords.searching(search.reached);
+    if (rows.length === 0 && search.state === 'done') return `No key has “${text}” in its name.`;
+    return search.state === 'done'
+      ? dataWords.found(rows.length)
+      : dataWords.searchPaused(rows.length);
   });
 
   $effect(() => {
@@ -79,21 +80,21 @@
       id={elementIds.prefix}
       type="search"
       value={text}
-      aria-label={t.search}
-      placeholder={t.search}
+      aria-label="Search keys"
+      placeholder="Search keys"
       autocomplete="off"
       autocapitalize="off"
       spellcheck="false"
       oninput={({ currentTarget: { value } }) => router.set({ q: value === '' ? null : value })}
     />
   </label>
-  {@render newButton(t.newKey, true)}
+  {@render newButton('New key', true)}
   {#if isSearch}
     <p class="note" role="status">{searchStatus}</p>
     {#if search.state === 'searching'}
-      <button type="button" class="button" onclick={() => search.stop()}>{t.stop}</button>
+      <button type="button" class="button" onclick={() => search.stop()}>Stop</button>
     {:else if search.state === 'paused'}
-      <button type="button" class="button" onclick={() => search.more()}>{t.goOn}</button>
+      <button type="button" class="button" onclick={() => search.more()}>Continue</button>
     {/if}
   {/if}
 </div>
@@ -105,7 +106,7 @@
 {#if first?.kind !== 'rest'}
   {#if first}
     <Tree
-      name={t.tree(store.source?.address.id ?? '')}
+      name="Keys at {store.source?.address.id ?? ''}"
       {rows}
       {selected}
       isOpen={(row: Row) => (row.kind === 'group' ? row.isOpen : undefined)}
@@ -118,11 +119,11 @@
   {/if}
 {:else if first.state === 'empty'}
   <div class="pane">
-    <p class="note">{store.root === '' ? t.noKeys : t.noKeysUnder(store.root)}</p>
-    <p>{@render newButton(t.firstKey, false)}</p>
+    <p class="note">{store.root === '' ? 'No keys yet.' : `No key begins with ${store.root}`}</p>
+    <p>{@render newButton('Write the first key', false)}</p>
   </div>
 {:else if first.state === 'reading'}
-  <p class="pane note">{t.reading}</p>
+  <p class="pane note">Reading…</p>
 {/if}
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { useI18n, useRouter } from '../../../state/context.js';
+  import { useRouter } from '../../../state/context.js';
   import type { Found } from '../logic/kv-request.js';
   import { groupId, keyId } from '../logic/tree-rows.js';
   import { useDrafts } from '../state/drafts.js';
@@ -18,8 +18,6 @@
   const drafts = useDrafts();
   const router = useRouter();
   const store = useLiveStore();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
 
   const key = $derived(router.params.key ?? null);
   /** The open editor. A key with an unsaved draft opens with it. */
@@ -72,7 +70,7 @@
     {/key}
     {#if drafts.writes.all.length > 0}
       <section class="pane" aria-labelledby="writes-title" aria-live="polite">
-        <h3 id="writes-title" class="eyebrow">{t.writes}</h3>
+        <h3 id="writes-title" class="eyebrow">Your writes</h3>
         {#each drafts.writes.all as write (write.trace)}<WriteItem
             {write}
             address={store.source?.address ?? null}

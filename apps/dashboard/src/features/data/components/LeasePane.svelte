@@ -3,7 +3,7 @@
   import { action } from '../../../actions/action.js';
   import { type Problem, problemOf } from '../../../api/failure.js';
   import { revokeLease } from '../../../api/node-api.js';
-  import { useI18n, useRouter } from '../../../state/context.js';
+  import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import { readJson } from '../state/kv-api.js';
@@ -12,14 +12,14 @@
   import { useWhyNot } from '../state/why-not.js';
   import ReadProblem from './ReadProblem.svelte';
   import TimeLeft from './TimeLeft.svelte';
+  import { failureWords } from '../../../text/failure.js';
+  import { dataWords } from '../words.js';
 
   const { id }: { id: number } = $props();
 
   const router = useRouter();
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const lease = new LiveRead(
     () => store.logRevision,
     (source) => readJson(source, `/leases/${id}`, LeaseDetails),
@@ -27,15 +27,15 @@
   let failure = $state.raw<Problem | null>(null);
 
   function revocation({ id: revoked, keys, locks }: LeaseDetails) {
-    const impact = t.revokeImpact(keys.length, locks.length);
+    const impact = dataWords.revokeImpact(keys.length, locks.length);
     return action({
       id: `revoke:${revoked}`,
       group: 'data',
-      label: t.revoke,
-      name: t.revokeName(revoked),
+      label: 'Revoke',
+      name: `Revoke lease ${revoked}`,
       loses: true,
       unavailable: whyNot(),
-      confirm: { grade: 'dialog', name: t.revoke, impact, whatIf: null, word: '' },
+      confirm: { grade: 'dialog', name: 'Revoke', impact, whatIf: null, word: '' },
       run() {
         failure = null;
         if (!store.source) return;
@@ -59,19 +59,19 @@
   </section>
 {/snippet}
 
-<h2>{t.lease(id)}</h2>
+<h2>Lease {id}</h2>
 {#if lease.problem?.code === 'lease-not-found'}
-  <p class="note" role="status">{t.leaseEnded}</p>
+  <p class="note" role="status">This lease has ended, or has never existed.</p>
 {:else if lease.problem}
   <ReadProblem problem={lease.problem} />
 {:else if lease.answer}
   {@const { value, at } = lease.answer}
-  <p class="note">{t.withoutRenewal} <TimeLeft until={at + value.remainingMs} /></p>
+  <p class="note">Unless it is renewed, it expires <TimeLeft until={at + value.remainingMs} /></p>
   <p><ActionButton action={revocation(value)} /> <span class="note">{whyNot()}</span></p>
-  {@render links(t.leaseLocks, value.locks, 'locks', 'lock')}
-  {@render links(t.tabs.keys, value.keys, null, 'key')}
+  {@render links('Locks that it holds or waits for', value.locks, 'locks', 'lock')}
+  {@render links('Keys', value.keys, null, 'key')}
 {/if}
-{#if failure}<p class="problem" role="alert">{i18n.t.failure.explain(failure)}</p>{/if}
+{#if failure}<p class="problem" role="alert">{failureWords.explain(failure)}</p>{/if}
 
 <style>
   li {

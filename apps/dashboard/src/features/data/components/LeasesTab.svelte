@@ -1,50 +1,49 @@
 <script lang="ts">
   import type { LeaseList } from '@quorate/contract';
-  import { duration } from '../../../i18n/notation.js';
-  import { useI18n, useRouter } from '../../../state/context.js';
+  import { duration, integer } from '../../../text/notation.js';
+  import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import { readLeases } from '../state/listings.js';
   import LeasePane from './LeasePane.svelte';
   import PagedTable from './PagedTable.svelte';
   import TimeLeft from './TimeLeft.svelte';
+  import { dataWords } from '../words.js';
 
   type Lease = LeaseList['items'][number];
 
   const router = useRouter();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const selected = $derived(Number(router.params.lease) || null);
 </script>
 
 {#snippet more(count = 0, named: readonly unknown[] = [])}
-  {#if count > named.length}<p class="note">{t.andMore(count - named.length)}</p>{/if}
+  {#if count > named.length}<p class="note">and {integer(count - named.length)} more</p>{/if}
 {/snippet}
 
 <div class="split">
   <div class="card pane">
     <PagedTable
-      name={t.tabs.leases}
-      columns={t.leaseColumns}
+      name="Leases"
+      columns={dataWords.leaseColumns}
       read={readLeases}
       idOf={({ id }: Lease) => id}
-      empty={t.noLeases}
+      empty="No client has a lease."
     >
       {#snippet row({ id, ttlMs, remainingMs, owner, contents }: Lease, at: number)}
         <tr class:selected={id === selected}>
           <th scope="row">
             <a href={href('data', 'leases', { ...router.params, lease: String(id) })}>
-              {t.lease(id)}
+              Lease {id}
             </a>
-            {#if owner !== undefined}<p class="eyebrow">{t.owner(owner)}</p>{/if}
+            {#if owner !== undefined}<p class="eyebrow">owned by {owner}</p>{/if}
           </th>
           <td>
-            {#if !contents}<p class="note">{t.noContents}</p>{/if}
+            {#if !contents}<p class="note">unknown: the node is older</p>{/if}
             {#each contents?.keys ?? [] as key (key)}<p class="mono">{key}</p>{/each}
             {@render more(contents?.keyCount, contents?.keys)}
             {#each contents?.locks ?? [] as { name, isHeld, holder }, position (position)}
               <p>
                 <span class="mono">{name}</span>
-                <span class="note">{t.lockUse(isHeld, holder)}</span>
+                <span class="note">{dataWords.lockUse(isHeld, holder)}</span>
               </p>
             {/each}
             {@render more(contents?.lockCount, contents?.locks)}
@@ -59,9 +58,10 @@
   </div>
   <div class="card pane details" data-testid="lease">
     {#key selected}
-      {#if selected === null}<p class="note">{t.leasesHint}</p>{:else}<LeasePane
-          id={selected}
-        />{/if}
+      {#if selected === null}<p class="note">
+          A client renews its lease while it runs. When the lease ends, its keys are deleted and its
+          locks are released. Select a lease to see all, or to revoke it.
+        </p>{:else}<LeasePane id={selected} />{/if}
     {/key}
   </div>
 </div>

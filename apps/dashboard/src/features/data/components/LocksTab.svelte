@@ -3,22 +3,22 @@
   import { action } from '../../../actions/action.js';
   import { problemOf } from '../../../api/failure.js';
   import { evictHolder } from '../../../api/node-api.js';
-  import { integer } from '../../../i18n/notation.js';
-  import { useI18n, useRouter } from '../../../state/context.js';
+  import { integer } from '../../../text/notation.js';
+  import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import { readJson, type Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
   import PagedTable from './PagedTable.svelte';
+  import { dataWords } from '../words.js';
+  import { failureWords } from '../../../text/failure.js';
 
   /** Characters of a request's value that are shown. */
   const previewLength = 80;
   const router = useRouter();
   const store = useLiveStore();
   const whyNot = useWhyNot('operator');
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const prefix = $derived(router.params.lock ?? '');
   const listed = $derived(store.root.startsWith(prefix) ? store.root : prefix);
   let failure = $state<string | null>(null);
@@ -28,23 +28,23 @@
     if (!store.source) return;
     try {
       const { existed } = await evictHolder(store.source.address, name, token);
-      failure = existed ? null : t.releasedAlready(name);
+      failure = existed ? null : `That holder no longer had ${name}. Nothing was changed.`;
     } catch (error) {
-      failure = i18n.t.failure.explain(problemOf(error, 'change'));
+      failure = failureWords.explain(problemOf(error, 'change'));
     }
     store.refresh();
   }
 
   function release(lock: Lock) {
-    const impact = t.releaseImpact(lock.lease, lock.token, lock.waiters);
+    const impact = dataWords.releaseImpact(lock.lease, lock.token, lock.waiters);
     return action({
       id: `release:${lock.token}:${lock.name}`,
       group: 'data',
-      label: t.release,
-      name: t.releaseName(lock.name),
+      label: 'Release',
+      name: `Release ${lock.name}`,
       loses: true,
       unavailable: whyNot(),
-      confirm: { grade: 'dialog', name: t.release, impact, whatIf: null, word: '' },
+      confirm: { grade: 'dialog', name: 'Release', impact, whatIf: null, word: '' },
       run: () => void evict(lock),
     });
   }
@@ -55,9 +55,9 @@
       {value.slice(0, previewLength)}
     </span> ·{/if}
   <a href={href('data', 'leases', { ...router.params, lease: String(lease) })}>
-    {t.lease(lease)}
+    Lease {lease}
   </a>
-  {#if owner !== undefined}<span class="note">{t.owner(owner)}</span>{/if}
+  {#if owner !== undefined}<span class="note">owned by {owner}</span>{/if}
 {/snippet}
 
 <div class="card pane">
@@ -65,8 +65,8 @@
     <input
       type="search"
       value={prefix}
-      aria-label={t.lockPrefix}
-      placeholder={t.lockPrefix}
+      aria-label="Name begins with"
+      placeholder="Name begins with"
       autocapitalize="off"
       spellcheck="false"
       oninput={({ currentTarget: { value } }) => router.set({ lock: value === '' ? null : value })}
@@ -75,12 +75,14 @@
   {#if failure !== null}<p class="warning" role="alert">{failure}</p>{/if}
   {#key listed}
     <PagedTable
-      name={t.tabs.locks}
-      columns={t.lockColumns}
+      name="Locks"
+      columns={dataWords.lockColumns}
       read={(source: Source, after: string) =>
         readJson(source, '/locks', LockList, { prefix: listed, after })}
       idOf={({ name }: Lock) => name}
-      empty={listed === '' ? t.noLocks : t.noSuchLocks}
+      empty={listed === ''
+        ? 'No lock is held. A lock appears here while a client holds it.'
+        : 'No such lock is held.'}
     >
       {#snippet row(lock: Lock)}
         <tr>
@@ -97,7 +99,7 @@
                 {/each}
               </ol>
               {#if lock.waiters > lock.queue.length}
-                <p class="note">{t.andMore(lock.waiters - lock.queue.length)}</p>
+                <p class="note">and {integer(lock.waiters - lock.queue.length)} more</p>
               {/if}
             {:else}
               {integer(lock.waiters)}
@@ -108,7 +110,7 @@
       {/snippet}
     </PagedTable>
   {/key}
-  {#if whyNot()}<p class="note">{t.release}: {whyNot()}</p>{/if}
+  {#if whyNot()}<p class="note">Release: {whyNot()}</p>{/if}
 </div>
 
 <style>

@@ -1,6 +1,5 @@
 <script lang="ts" generics="Item">
   import type { Snippet } from 'svelte';
-  import { useI18n } from '../../../state/context.js';
   import type { Source } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
@@ -23,8 +22,6 @@
   const { name, columns, read, idOf, empty, row }: Props = $props();
 
   const store = useLiveStore();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const cursors = $state<string[]>([]);
   const after = $derived(cursors.at(-1) ?? '');
   const page = new LiveRead(
@@ -36,7 +33,7 @@
 </script>
 
 {#if problem?.code === 'not-found'}
-  <p class="note">{t.olderNode}</p>
+  <p class="note">This node has no leases or locks. Upgrade it, or read from another node.</p>
 {:else if problem}
   <ReadProblem {problem} />
 {:else if answer?.value.items.length}
@@ -51,12 +48,12 @@
     </tbody>
   </table>
 {:else}
-  <p class="note">{answer ? empty : t.reading}</p>
+  <p class="note">{answer ? empty : 'Reading…'}</p>
 {/if}
 {#if after !== '' || next !== after}
   <div class="buttons">
     <button type="button" class="button" disabled={after === ''} onclick={() => cursors.pop()}>
-      {t.previous}
+      Previous
     </button>
     <button
       type="button"
@@ -64,7 +61,7 @@
       disabled={next === after}
       onclick={() => cursors.push(next)}
     >
-      {t.next}
+      Next
     </button>
   </div>
 {/if}

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { useI18n } from '../../../state/context.js';
   import { groupsUnder } from '../logic/branch.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
 
@@ -13,18 +12,16 @@
   /** The path of a key or group, with a link to each group in it. */
   const { name, go, children }: Props = $props();
 
-  const i18n = useI18n();
   const { root } = useLiveStore();
-  const t = $derived(i18n.t.data);
   const groups = $derived(groupsUnder(root, name).filter((group) => group !== name));
   const own = $derived(name.slice(groups.at(-1)?.length ?? 0));
 </script>
 
 <header>
   {#if name !== root}
-    <nav aria-label={t.allKeys}>
+    <nav aria-label="All keys">
       <button type="button" class="button" onclick={() => go(root ? { prefix: root } : {})}>
-        {root || t.allKeys}
+        {root || 'All keys'}
       </button>
       {#each groups as group, at (group)}
         <button type="button" class="step mono" onclick={() => go({ prefix: group })}>
@@ -34,7 +31,7 @@
     </nav>
   {/if}
   <div class="name">
-    <h2 id="key-title" class:mono={own !== ''}>{own || t.allKeys}</h2>
+    <h2 id="key-title" class:mono={own !== ''}>{own || 'All keys'}</h2>
     {@render children?.()}
   </div>
 </header>

@@ -1,22 +1,23 @@
 <script lang="ts">
   import { type QuotaStatus, sizeText } from '@quorate/contract';
   import { almostFullFrom } from '../../../history/cluster/store-use.js';
-  import { useI18n } from '../../../state/context.js';
 
   const { usedBytes, limitBytes }: QuotaStatus = $props();
 
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const share = $derived(limitBytes === null ? 0 : usedBytes / limitBytes);
 </script>
 
-<p class={share >= almostFullFrom ? 'warning' : 'note'} data-testid="quota" title={t.quotaHint}>
+<p
+  class={share >= almostFullFrom ? 'warning' : 'note'}
+  data-testid="quota"
+  title="A full store refuses writes that add data."
+>
   {#if limitBytes === null}
-    {t.stored(sizeText(usedBytes))}
+    {sizeText(usedBytes)} stored
   {:else}
     <span aria-hidden="true" style:--used="{Math.max(2, 100 * share)}%"></span>
-    {t.quota(sizeText(usedBytes), sizeText(limitBytes), Math.floor(100 * share))}
-    {#if share >= almostFullFrom}· {t.quotaHint}{/if}
+    Quota: {sizeText(usedBytes)} of {sizeText(limitBytes)} ({Math.floor(100 * share)} %)
+    {#if share >= almostFullFrom}· A full store refuses writes that add data.{/if}
   {/if}
 </p>
 

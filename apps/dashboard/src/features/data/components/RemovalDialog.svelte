@@ -2,20 +2,19 @@
   import { KeyCount, KeySearch } from '@quorate/contract';
   import { backend } from '../../../api/backend.js';
   import { problemOf } from '../../../api/failure.js';
-  import { useI18n } from '../../../state/context.js';
   import { Job } from '../state/job.svelte.js';
   import { readJson, removePrefix, type Source } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
+  import { dataWords } from '../words.js';
+  import { failureWords } from '../../../text/failure.js';
 
   const { prefix, onclose }: { prefix: string; onclose: () => void } = $props();
 
   /** To delete more keys than this, the user must type their number. */
   const typedAbove = 100;
   const { isSimulated } = backend();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const job = new Job();
   // Read once: a number that keeps changing could not be typed.
   const first = new LiveRead(() => 0, readExtent);
@@ -27,7 +26,7 @@
   const mustType = $derived(total > typedAbove && !isSimulated);
   let typed = $state('');
   const start = $derived({
-    label: t.removeAll(total),
+    label: dataWords.removeAll(total),
     isPossible: !isChecking && total > 0 && (!mustType || typed.trim() === String(total)),
     loses: true,
     async run(source: Source) {
@@ -61,18 +60,28 @@
   }
 </script>
 
-<JobDialog title={t.removeTitle(prefix)} {job} {total} describe={t.removed} {start} {onclose}>
-  {#if changed}<p class="warning" role="alert">{t.removeChanged}</p>{/if}
+<JobDialog
+  title={dataWords.removeTitle(prefix)}
+  {job}
+  {total}
+  describe={dataWords.removed}
+  {start}
+  {onclose}
+>
+  {#if changed}<p class="warning" role="alert">
+      These keys have changed, so nothing was deleted. If you confirm again, keys that are added
+      until then are deleted, too.
+    </p>{/if}
   {#if extent}
-    <p>{t.removeCount(total)}</p>
+    <p>{dataWords.removeCount(total)}</p>
     <KeySample {...extent} />
   {/if}
   {#if !extent || first.problem}
-    <p role="status">{first.problem ? i18n.t.failure.explain(first.problem) : t.reading}</p>
+    <p role="status">{first.problem ? failureWords.explain(first.problem) : 'Reading…'}</p>
   {/if}
   {#if mustType}
     <label class="field">
-      {t.typeCount(total)}<input bind:value={typed} inputmode="numeric" autocomplete="off" />
+      Type {total} to confirm<input bind:value={typed} inputmode="numeric" autocomplete="off" />
     </label>
   {/if}
 </JobDialog>

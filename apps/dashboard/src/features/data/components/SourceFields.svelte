@@ -1,6 +1,8 @@
 <script lang="ts">
   import { Consistency } from '@quorate/contract';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { useCluster } from '../../../state/context.js';
+  import { clusterWords } from '../../../text/cluster.js';
+  import { writeWords } from '../write-words.js';
 
   interface Props {
     /** The label of the list of nodes. */
@@ -15,8 +17,6 @@
   const { label, node, consistency, isCompact = false, onnode, onconsistency }: Props = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.write);
 </script>
 
 <label class="field">
@@ -26,23 +26,23 @@
     title={label}
     onchange={({ currentTarget }) => onnode(currentTarget.value)}
   >
-    {#if node === undefined}<option value="" disabled>{t.noNode}</option>{/if}
+    {#if node === undefined}<option value="" disabled>none answers</option>{/if}
     {#each cluster.present.nodes.filter(({ url }) => url !== null) as { id, leads, liveness } (id)}
-      {@const remark = liveness === 'live' ? leads && t.leader : i18n.t.cluster.liveness[liveness]}
+      {@const remark = liveness === 'live' ? leads && 'leader' : clusterWords.liveness[liveness]}
       <option value={id}>{remark ? `${id} (${remark})` : id}</option>
     {/each}
   </select>
 </label>
 {#if consistency !== null}
   <label class="field">
-    <span class:hidden-text={isCompact}>{t.consistency}</span>
+    <span class:hidden-text={isCompact}>Consistency</span>
     <select
       value={consistency}
-      title={t.levels[consistency]}
+      title={writeWords.levels[consistency]}
       onchange={({ currentTarget }) => onconsistency(Consistency.parse(currentTarget.value))}
     >
       {#each Consistency.options as level (level)}<option value={level}>
-          {isCompact ? level : t.levels[level]}
+          {isCompact ? level : writeWords.levels[level]}
         </option>{/each}
     </select>
   </label>

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { useI18n } from '../../../state/context.js';
   import type { Place } from '../logic/state-rows.js';
   import { LiveRead } from '../state/live-read.svelte.js';
   import { readLevel, restMsAfter, type StateBrowser } from '../state/state-browser.svelte.js';
@@ -8,7 +7,6 @@
   /** More of one value than its row has room for. Render it again for another place. */
   const { place, browser }: { place: Place; browser: StateBrowser } = $props();
 
-  const i18n = useI18n();
   const read = new LiveRead(
     (): string => browser.revisionOf(place.state, read.problem),
     (source) => readLevel(source, place, 0, 1),
@@ -24,7 +22,7 @@
   <p class="eyebrow">{value.kind}</p>
   <p class="mono" data-field="value">{value.preview}</p>
 {:else}
-  <p class="note">{value === null ? i18n.t.data.valueGone : i18n.t.data.reading}</p>
+  <p class="note">{value === null ? 'This value no longer exists.' : 'Reading…'}</p>
 {/if}
 
 <style>

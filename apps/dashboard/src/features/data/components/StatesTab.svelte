@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { useI18n } from '../../../state/context.js';
   import { idOf, type Place, type StateRow as Row } from '../logic/state-rows.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { StateBrowser } from '../state/state-browser.svelte.js';
@@ -9,8 +8,6 @@
   import Tree from './Tree.svelte';
 
   const store = useLiveStore();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const browser = new StateBrowser();
   const { answer, problem } = $derived(browser.list);
   const rows = $derived.by(() => {
@@ -38,13 +35,17 @@
 {#if problem && problem.code !== 'not-found'}
   <div class="card pane"><ReadProblem {problem} /></div>
 {:else if problem || rows.length === 0}
-  <p class="card pane note">{problem || answer ? t.noStates : t.reading}</p>
+  <p class="card pane note">
+    {problem || answer
+      ? 'No states. The state of an application appears here with its first action.'
+      : 'Reading…'}
+  </p>
 {:else}
   <div class="split">
     <div class="card tall">
       <Tree
         bind:this={tree}
-        name={t.stateTree(store.source?.address.id ?? '')}
+        name="States at {store.source?.address.id ?? ''}"
         {rows}
         {selected}
         isOpen={(row: Row) => row.isOpen}
@@ -60,7 +61,9 @@
         {#if shown}
           <StateValue place={shown} {browser} />
         {:else}
-          <p class="note">{t.statesHint}</p>
+          <p class="note">
+            Only the actions of the application change a state. Select a value to see more of it.
+          </p>
         {/if}
       {/key}
     </div>

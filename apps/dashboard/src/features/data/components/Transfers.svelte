@@ -1,18 +1,17 @@
 <script lang="ts">
   import { backend } from '../../../api/backend.js';
-  import { useAccess, useI18n } from '../../../state/context.js';
+  import { useAccess } from '../../../state/context.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
   import DownloadDialog from './DownloadDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
+  import { dataWords } from '../words.js';
 
   const { prefix }: { prefix: string } = $props();
 
   const access = useAccess();
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.data);
   const kinds = [
     'import',
     'export',
@@ -23,13 +22,15 @@
   const reasons = $derived({
     import: whyNot(),
     export: null,
-    backup: access.limits && i18n.t.shell.token.limited,
+    backup:
+      access.limits &&
+      'A token that is limited to prefixes gets no messages, log entries or backups.',
   });
 </script>
 
 <div class="buttons">
   {#each kinds as kind (kind)}
-    {@const reason = store.source === null ? t.noNode : reasons[kind]}
+    {@const reason = store.source === null ? 'No node answers.' : reasons[kind]}
     <button
       type="button"
       class="button"
@@ -37,7 +38,7 @@
       title={reason}
       onclick={() => (open = kind)}
     >
-      {t.transfers[kind]}
+      {dataWords.transfers[kind]}
     </button>
   {/each}
 </div>

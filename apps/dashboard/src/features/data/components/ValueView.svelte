@@ -7,7 +7,10 @@
     type ValueView,
     valueViews,
   } from '../logic/value-view.js';
-  import { useI18n, useRouter } from '../../../state/context.js';
+  import { useRouter } from '../../../state/context.js';
+  import { dataWords } from '../words.js';
+  import { integer } from '../../../text/notation.js';
+  import { count } from '../../../text/phrases.js';
 
   interface Props {
     readonly value: Uint8Array;
@@ -18,9 +21,7 @@
   /** Longer texts are shown in part until the user asks for the rest, because their layout takes long. */
   const maxCharacters = 50_000;
 
-  const i18n = useI18n();
   const router = useRouter();
-  const t = $derived(i18n.t.data);
   const id = $props.id();
   const view = $derived(valueViews.find((one) => one === router.params.view) ?? formats.best);
   const text = $derived(
@@ -32,9 +33,9 @@
   );
   const problem = $derived(
     formats.text === null
-      ? t.noText
+      ? 'These bytes are not UTF-8 text. Show them as hex.'
       : formats.json && 'problem' in formats.json
-        ? t.noJson(formats.json.problem)
+        ? `This is not valid JSON: ${formats.json.problem}`
         : null,
   );
   let showsAll = $state(false);
@@ -57,7 +58,7 @@
 </script>
 
 <section>
-  <div role="tablist" tabindex="-1" aria-label={t.viewsName} {onkeydown}>
+  <div role="tablist" tabindex="-1" aria-label="Show the value as" {onkeydown}>
     {#each valueViews as one (one)}
       <button
         type="button"
@@ -68,13 +69,13 @@
         tabindex={one === view ? 0 : -1}
         onclick={() => show(one)}
       >
-        {t.views[one]}
+        {dataWords.views[one]}
       </button>
     {/each}
   </div>
   <div role="tabpanel" id="{id}-value" aria-labelledby="{id}-{view}" data-field="value">
     {#if value.length === 0}
-      <p class="note">{t.emptyValue}</p>
+      <p class="note">The value is empty.</p>
     {:else if view === 'hex'}
       <VirtualRows
         class="hex"
@@ -82,7 +83,7 @@
         rowHeight={22}
         tabindex={0}
         role="region"
-        aria-label={t.value}
+        aria-label="Value"
       >
         {#snippet row(at: number)}
           {@const { offset, hex, ascii } = hexRow(value, at)}
@@ -94,15 +95,13 @@
     {:else}
       <!-- Only an element that takes the focus can be scrolled by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre role="group" tabindex="0" aria-label={t.value}>{isCut
+      <pre role="group" tabindex="0" aria-label="Value">{isCut
           ? text.slice(0, maxCharacters)
           : text}</pre>
       {#if isCut}
         <p class="note">
-          {t.cut(maxCharacters, text.length)}
-          <button type="button" class="button" onclick={() => (showsAll = true)}>
-            {t.showAll}
-          </button>
+          The first {integer(maxCharacters)} of {count(text.length, 'character')} are shown.
+          <button type="button" class="button" onclick={() => (showsAll = true)}> Show all </button>
         </p>
       {/if}
     {/if}

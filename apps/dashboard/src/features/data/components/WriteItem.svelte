@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { Address } from '../../../api/node-stream.js';
-  import { useI18n } from '../../../state/context.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { useDrafts } from '../state/drafts.js';
   import { useWhyNot } from '../state/why-not.js';
   import { isConflict, type Write } from '../state/writes.svelte.js';
   import WriteProgress from './WriteProgress.svelte';
+  import { failureWords } from '../../../text/failure.js';
+  import { writeWords } from '../write-words.js';
 
   interface Props {
     readonly write: Write;
@@ -17,31 +18,31 @@
 
   const { writes } = useDrafts();
   const whyNot = useWhyNot();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.write);
   const { operation, problem, answered } = $derived(write);
-  const name = $derived(t[operation.verb](operation.key));
+  const name = $derived(writeWords[operation.verb](operation.key));
 </script>
 
 <div data-testid="write" data-state={problem ? 'failed' : answered ? 'done' : 'requested'}>
   <p class="head">
-    <b>{write.isUndo ? `${t.undo}: ${name}` : name}</b>
+    <b>{write.isUndo ? `Undo: ${name}` : name}</b>
     {#if write.canUndo && address}
       <button
         type="button"
         class="button"
-        aria-label={t.undoName(operation.key)}
+        aria-label="Undo the change of {operation.key}"
         disabled={whyNot() !== null}
         title={whyNot()}
         onclick={() => writes.undo(write, address)}
       >
-        {t.undo}
+        Undo
       </button>
     {/if}
-    <CopyButton text={write.curl} name={t.curl} label="curl" />
+    <CopyButton text={write.curl} name="Copy as curl" label="curl" />
   </p>
   {#if problem}<p data-field="problem">
-      {isConflict(problem) ? t.conflict : i18n.t.failure.explain(problem)}
+      {isConflict(problem)
+        ? 'The key changed in the meantime. Nothing was written.'
+        : failureWords.explain(problem)}
     </p>{/if}
   {#if problem?.outcome !== 'not-applied'}<WriteProgress
       {write}

@@ -1,8 +1,9 @@
 <script lang="ts">
   import WhyLink from '../../why/WhyLink.svelte';
-  import { latency } from '../../../i18n/notation.js';
+  import { latency } from '../../../text/notation.js';
   import { type FollowedWrite, progressOf } from '../logic/write-progress.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { useCluster } from '../../../state/context.js';
+  import { writeWords } from '../write-words.js';
 
   interface Props {
     write: FollowedWrite;
@@ -15,8 +16,6 @@
   const { write, failed = false, isCompact = false }: Props = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.write);
   const members = $derived(cluster.view.configuration.members.map(({ id }) => id));
   const progress = $derived(progressOf(cluster.history, write, members, cluster.view.at));
   /** A member that joins or returns later applies the write, too. */
@@ -38,22 +37,22 @@
       cluster.view.at - progress.accepted.at > patientMs,
   );
   const all = $derived([
-    { step: 'requested', text: words.requested, at: write.sentAt, done: true },
+    { step: 'requested', text: 'requested', at: write.sentAt, done: true },
     {
       step: 'accepted',
-      text: progress.accepted ? words.accepted(progress.accepted) : words.toAccept,
+      text: progress.accepted ? writeWords.accepted(progress.accepted) : 'not in the log yet',
       at: progress.accepted?.at,
       done: progress.accepted !== null,
     },
     {
       step: 'committed',
-      text: progress.committedAt === null ? words.toCommit : words.committed,
+      text: progress.committedAt === null ? 'not committed yet' : 'committed',
       at: progress.committedAt,
       done: progress.committedAt !== null,
     },
     {
       step: 'applied',
-      text: words.applied(applied, members.length),
+      text: `applied on ${applied} of ${members.length}`,
       at: applied === progress.applied.length ? progress.applied.at(-1)?.at : null,
       done: applied > 0 && applied >= members.length,
     },
@@ -67,7 +66,7 @@
   );
 </script>
 
-<ol aria-label={words.progress} class={{ failed }}>
+<ol aria-label="Progress of this write" class={{ failed }}>
   {#each steps as { step, text, at, done } (step)}
     <li data-step={step} data-done={done} class={{ done, begun: done || typeof at === 'number' }}>
       <svg width="9" height="9" viewBox="-5 -5 10 10" aria-hidden="true"><circle r="3.6" /></svg>

@@ -1,9 +1,11 @@
-import { useActions, useCluster, useI18n } from '../../../state/context.js';
+import { useActions, useCluster } from '../../../state/context.js';
 
 /** Returns a function that says why a change of a key or prefix is not possible now, or null. Call this while a component is created. */
 export function useWhyNot(role: 'writer' | 'operator' = 'writer') {
-  const [actions, cluster, i18n] = [useActions(), useCluster(), useI18n()];
+  const [actions, cluster] = [useActions(), useCluster()];
   return (key?: string): string | null =>
     actions.whyNot(role, { key }) ??
-    (cluster.present.leadership.leader === null ? i18n.t.write.noLeader : null);
+    (cluster.present.leadership.leader === null
+      ? 'There is no leader: nothing can be written.'
+      : null);
 }

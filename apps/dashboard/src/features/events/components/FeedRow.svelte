@@ -1,12 +1,13 @@
 <script lang="ts">
-  import { clock, integer } from '../../../i18n/notation.js';
-  import { say } from '../../../i18n/phrases.js';
-  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { clock, integer } from '../../../text/notation.js';
+  import { say } from '../../../text/phrases.js';
+  import { useCluster, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import { statementOf } from '../logic/feed.js';
   import { type FeedLine, turningPoints } from '../logic/fold.js';
   import { inspectionOf } from '../logic/inspection.js';
   import TimeLink from '../TimeLink.svelte';
+  import { eventWords } from '../words.js';
 
   interface Props {
     line: FeedLine;
@@ -18,11 +19,10 @@
   const { line, isCause, short }: Props = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const router = useRouter();
 
   const { kind } = $derived(line.content);
-  const sentence = $derived(say(i18n.t.events.sentences, statementOf(line)));
+  const sentence = $derived(say(eventWords.sentences, statementOf(line)));
   const times = $derived(Math.max(...line.counts.values()));
   const inspection = $derived(inspectionOf(cluster.history, line));
 </script>
@@ -35,7 +35,7 @@
       {sentence}
     {/if}
     {#if times > 1}
-      <b title={i18n.t.events.repeats(times, clock(line.lastAt))}>×{integer(times)}</b>
+      <b title="{integer(times)} times, last at {clock(line.lastAt)}">×{integer(times)}</b>
     {/if}
   </p>
   <TimeLink t={line.t} {short} />

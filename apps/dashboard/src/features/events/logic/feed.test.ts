@@ -6,8 +6,8 @@ import { Recorded } from '../../../../test/recorded.js';
 import { SimulatedCluster } from '../../../../test/simulated-cluster.js';
 import { Story } from '../../../../test/story.js';
 import type { History } from '../../../history/history.js';
-import { say } from '../../../i18n/phrases.js';
-import { events } from '../words.js';
+import { say } from '../../../text/phrases.js';
+import { eventWords } from '../words.js';
 import { causeOf, feedOf, statementOf } from './feed.js';
 import { inspectionOf } from './inspection.js';
 
@@ -17,7 +17,7 @@ const linesSince = (history: History, from: number, to = Date.now()) =>
 /** Oldest first. */
 const sentences = (...span: Parameters<typeof linesSince>) =>
   linesSince(...span)
-    .map((line) => say(events.sentences, statementOf(line)))
+    .map((line) => say(eventWords.sentences, statementOf(line)))
     .reverse();
 
 /** Runs a scenario in which n1 leads at first, and returns the sentences about it. */

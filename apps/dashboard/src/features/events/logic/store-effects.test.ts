@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { Recorded } from '../../../../test/recorded.js';
 import { readRecording } from '../../../history/recording/read-recording.js';
 import { writeRecording } from '../../../history/recording/write-recording.js';
-import { say } from '../../../i18n/phrases.js';
-import { events } from '../words.js';
+import { say } from '../../../text/phrases.js';
+import { eventWords } from '../words.js';
 import { feedOf, statementOf } from './feed.js';
 
 const names = (...first: string[]) => ({ first, more: 0 });
@@ -31,7 +31,7 @@ function recorded(effects: StoreEffect[], stepMs: number) {
 const sentences = (effects: StoreEffect[], stepMs = 3_000) =>
   feedOf(recorded(effects, stepMs), { span })
     .filter(({ content }) => content.kind === 'effect')
-    .map((line) => say(events.sentences, statementOf(line)))
+    .map((line) => say(eventWords.sentences, statementOf(line)))
     .reverse();
 
 test('the feed names keys, each new holder of a lock, and what has ended with a lease', () => {

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { FaultEffect } from '@quorate/contract';
-  import { useI18n } from '../../../state/context.js';
 
   /** The parameters of an effect. Values that a node would refuse are ignored. */
   interface Props {
@@ -9,23 +8,26 @@
   }
   const { effect, change }: Props = $props();
 
-  const i18n = useI18n();
-  const words = $derived(i18n.t.faults.link);
-
   const fields = $derived.by(() => {
     switch (effect.type) {
       case 'cut':
         return [];
       case 'delay':
-        return [{ name: 'ms', label: words.delayMs, value: effect.ms, min: 1, max: 60_000 }];
+        return [{ name: 'ms', label: 'Delay, ms', value: effect.ms, min: 1, max: 60_000 }];
       case 'loss': {
         const percent = Math.round(effect.chance * 100);
-        return [{ name: 'chance', label: words.lossPercent, value: percent, min: 1, max: 100 }];
+        return [{ name: 'chance', label: 'Loss, %', value: percent, min: 1, max: 100 }];
       }
       case 'flap':
         return [
-          { name: 'cutMs', label: words.cutMs, value: effect.cutMs, min: 50, max: 60_000 },
-          { name: 'wholeMs', label: words.wholeMs, value: effect.wholeMs, min: 50, max: 60_000 },
+          { name: 'cutMs', label: 'Cut for, ms', value: effect.cutMs, min: 50, max: 60_000 },
+          {
+            name: 'wholeMs',
+            label: 'Restored for, ms',
+            value: effect.wholeMs,
+            min: 50,
+            max: 60_000,
+          },
         ];
     }
   });

@@ -2,18 +2,17 @@
   import type { FaultEffect } from '@quorate/contract';
   import { linkedNodes } from '../../../history/faults/reachability.js';
   import type { Way } from '../../../history/faults/ways.js';
-  import { useCluster, useI18n, useRouter } from '../../../state/context.js';
+  import { useCluster, useRouter } from '../../../state/context.js';
   import { effectText, defaultEffects } from '../logic/effect-text.js';
   import Amounts from './Amounts.svelte';
+  import { faultWords } from '../words.js';
 
   /** Edits the planned fault of one link, which the address contains. */
   const { way, effect, both }: { way: Way; effect: FaultEffect; both: boolean } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const router = useRouter();
 
-  const words = $derived(i18n.t.faults.link);
   const change = (changed: FaultEffect) => router.set({ effect: effectText(changed) });
 
   /** Choosing the node at the other end reverses the link. */
@@ -26,19 +25,19 @@
 <div>
   {#each ['from', 'to'] as const as end (end)}
     <label class="field">
-      {words[end]}
+      {faultWords.link[end]}
       <select value={way[end]} onchange={(event) => choose(end, event.currentTarget.value)}>
         {#each linkedNodes(cluster.present) as id (id)}<option value={id}>{id}</option>{/each}
       </select>
     </label>
   {/each}
   <label class="field">
-    {words.kind}
+    Effect
     <select
       value={effect.type}
       onchange={(event) => change(defaultEffects[event.currentTarget.value as FaultEffect['type']])}
     >
-      {#each Object.entries(words.kinds) as [type, name] (type)}<option value={type}>
+      {#each Object.entries(faultWords.link.kinds) as [type, name] (type)}<option value={type}>
           {name}
         </option>{/each}
     </select>
@@ -47,7 +46,7 @@
 <Amounts {effect} {change} />
 <label>
   <input type="checkbox" checked={both} onchange={() => router.set({ both: both ? null : '1' })} />
-  {words.bothWays}
+  both ways
 </label>
 
 <style>

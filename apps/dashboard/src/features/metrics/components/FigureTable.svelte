@@ -1,38 +1,37 @@
 <script lang="ts">
   import { clusterLine, type Curves, summariesOf } from '../logic/curves.js';
   import { definitions, type Measure } from '../logic/measures.js';
-  import { useI18n } from '../../../state/context.js';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
   import { figureText } from './figures.js';
+  import { metricWords } from '../words.js';
 
   /** The same as the charts, in figures. */
   const { all }: { all: ReadonlyMap<Measure, Curves> } = $props();
 
-  const i18n = useI18n();
-  const words = $derived(i18n.t.metrics);
   const figures = ['last', 'lowest', 'median', 'highest'] as const;
 </script>
 
 <div class="card">
-  <ScrollArea name={words.table}>
+  <ScrollArea name="Table">
     <table class="rows">
       <thead>
         <tr>
-          <th scope="col">{i18n.t.shell.pages.metrics}</th>
-          <th scope="col">{words.node}</th>
-          {#each figures as figure (figure)}<th scope="col">{words[figure]}</th>{/each}
+          <th scope="col">Metrics</th>
+          <th scope="col">Node</th>
+          {#each figures as figure (figure)}<th scope="col">{metricWords[figure]}</th>{/each}
         </tr>
       </thead>
       {#each [...all] as [measure, curves] (measure)}
         {@const { unit } = curves}
-        {@const cluster = words.combinations[definitions[measure].combination]}
+        {@const cluster = metricWords.combinations[definitions[measure].combination]}
         {@const rows = summariesOf(curves)}
         <tbody>
           {#each rows as row, at (row.node)}
             <tr>
               {#if at === 0}
                 <th scope="rowgroup" rowspan={rows.length}>
-                  {words.names[measure]} <span class="eyebrow">{words.units[unit]}</span>
+                  {metricWords.names[measure]}
+                  <span class="eyebrow">{metricWords.units[unit]}</span>
                 </th>
               {/if}
               <th scope="row">{row.node === clusterLine ? cluster : row.node}</th>

@@ -4,11 +4,12 @@
   import { clusterLine, type Curves, summariesOf } from '../logic/curves.js';
   import { definitions, type Measure } from '../logic/measures.js';
   import type { Span } from '../../../history/recording/kept-record.js';
-  import { useAppearance, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
+  import { useAppearance, usePlayhead, useTimeRange } from '../../../state/context.js';
   import { Chart } from './draw-chart.js';
   import { figureText, scaled } from './figures.js';
   import { dashesOf } from './dashes.js';
   import Legend from './Legend.svelte';
+  import { metricWords } from '../words.js';
 
   /** One measure over time, with a text for screen readers. */
   interface Props {
@@ -23,16 +24,15 @@
   const { measure, curves, span, nodes, leaders }: Props = $props();
 
   const appearance = useAppearance();
-  const i18n = useI18n();
   const playhead = usePlayhead();
   const range = useTimeRange();
-  const words = $derived(i18n.t.metrics);
   const unit = $derived(curves.unit);
   const nameOf = (line: string) =>
-    line === clusterLine ? words.combinations[definitions[measure].combination] : line;
+    line === clusterLine ? metricWords.combinations[definitions[measure].combination] : line;
   const figures = $derived(
-    summariesOf(curves).map(({ node, last, highest }) =>
-      words.figures(nameOf(node), figureText(last, unit), figureText(highest, unit)),
+    summariesOf(curves).map(
+      ({ node, last, highest }) =>
+        `${nameOf(node)} ${figureText(last, unit)}, at most ${figureText(highest, unit)}`,
     ),
   );
   const lines = $derived(
@@ -75,13 +75,13 @@
 
 <figure class="card">
   <figcaption>
-    <b>{words.names[measure]}</b>
-    <span class="eyebrow">{words.units[unit]}</span>
+    <b>{metricWords.names[measure]}</b>
+    <span class="eyebrow">{metricWords.units[unit]}</span>
   </figcaption>
   <div
     class="plot"
     role="img"
-    aria-label={words.summary(words.names[measure], figures)}
+    aria-label="{metricWords.names[measure]}: {figures.join('; ')}"
     bind:this={parent}
     bind:clientWidth={width}
   ></div>

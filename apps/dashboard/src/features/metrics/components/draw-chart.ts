@@ -1,6 +1,6 @@
 import uPlot from 'uplot';
 import type { Span } from '../../../history/recording/kept-record.js';
-import { clock } from '../../../i18n/notation.js';
+import { clock } from '../../../text/notation.js';
 import { tickSteps } from '../../timeline/axis.js';
 import { readPalette } from '../../../ui/palette.js';
 

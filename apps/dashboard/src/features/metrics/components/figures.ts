@@ -1,5 +1,5 @@
 import type { Unit } from '../logic/measures.js';
-import { integer } from '../../../i18n/notation.js';
+import { integer } from '../../../text/notation.js';
 
 /** Size of one displayed unit in the unit of the samples. */
 const scales: Partial<Record<Unit, number>> = { kib: 1024, mib: 1024 * 1024, share: 0.01 };

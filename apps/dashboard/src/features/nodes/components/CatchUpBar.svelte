@@ -1,25 +1,23 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
   import type { CatchUp } from '../../../history/cluster/catch-up.js';
-  import { useI18n } from '../../../state/context.js';
+  import { count } from '../../../text/phrases.js';
 
   /** A follower's replication progress as a bar and in words. */
   const { catchUp, name }: { catchUp: CatchUp; name: string } = $props();
 
-  const i18n = useI18n();
-  const t = $derived(i18n.t.nodes.catchUp);
   const percent = $derived(Math.floor(catchUp.share * 100));
   const words = $derived(
     catchUp.missing === 0
-      ? t.complete
+      ? 'complete'
       : catchUp.by === 'snapshot'
-        ? t.snapshot(percent, sizeText(catchUp.missing))
-        : t.entries(catchUp.missing),
+        ? `snapshot ${percent} %, ${sizeText(catchUp.missing)} to go`
+        : `${count(catchUp.missing, 'entry', 'entries')} to go`,
   );
 </script>
 
 <div class="catch-up">
-  <progress max="100" value={percent} aria-label={t.name(name)}></progress>
+  <progress max="100" value={percent} aria-label="Replication progress of {name}"></progress>
   <span>{words}</span>
 </div>
 

@@ -1,20 +1,19 @@
 <script lang="ts">
   import { backend } from '../../../api/backend.js';
   import type { NodeView } from '../../../history/cluster/node-view.js';
-  import { integer } from '../../../i18n/notation.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { integer } from '../../../text/notation.js';
+  import { useCluster } from '../../../state/context.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
   import { type Cell, compare } from '../logic/compare.js';
   import { factsOf } from '../logic/node-facts.js';
   import { figureInWords } from './figure-words.js';
+  import { nodeWords } from '../words.js';
 
   /** All values of a node beside the leader's. Differences are marked. */
   const { nodes }: { nodes: readonly NodeView[] } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.nodes);
   const hiddenSections = backend().isSimulated ? ['process', 'resources'] : [];
   const { view } = $derived(cluster);
   const facts = $derived(
@@ -27,36 +26,42 @@
   {@const distance = integer(Math.abs(by))}
   <small aria-hidden="true">{by === 0 ? '≠' : `${by < 0 ? '−' : '+'}${distance}`}</small>
   <span class="hidden-text">
-    ({by === 0 ? t.differs : by < 0 ? t.behind(distance) : t.ahead(distance)})
+    ({by === 0
+      ? 'differs from the leader'
+      : by < 0
+        ? `${distance} behind the leader`
+        : `${distance} ahead of the leader`})
   </span>
 {/snippet}
 
 <section aria-labelledby="details-title" style:--nodes={nodes.length}>
   <header>
-    <h2 id="details-title">{t.details}</h2>
+    <h2 id="details-title">Details</h2>
     <CopyButton
       text={JSON.stringify({ at: view.at, nodes: facts }, null, 2)}
-      name={t.copy}
-      label={t.copy}
+      name="Copy as JSON"
+      label="Copy as JSON"
     />
   </header>
   <div class="sections">
     {#each all as section (section.id)}
       <div class="card">
-        <ScrollArea name={t.sections[section.id]}>
+        <ScrollArea name={nodeWords.sections[section.id]}>
           <table>
             <thead>
               <tr>
-                <th scope="col">{t.sections[section.id]}</th>
+                <th scope="col">{nodeWords.sections[section.id]}</th>
                 {#each nodes as { id, leads } (id)}
-                  <th scope="col" class="mono">{id}{leads ? ` (${t.states.leader})` : ''}</th>
+                  <th scope="col" class="mono">
+                    {id}{leads ? ` (${nodeWords.states.leader})` : ''}
+                  </th>
                 {/each}
               </tr>
             </thead>
             <tbody>
               {#each section.rows as row (row.id)}
                 <tr>
-                  <th scope="row">{t.rows[row.id]}</th>
+                  <th scope="row">{nodeWords.rows[row.id]}</th>
                   {#each row.cells as cell, at (cell.node)}
                     <td
                       class={{ marked: cell.isProblem, outdated: nodes[at]?.liveness !== 'live' }}
@@ -64,7 +69,7 @@
                       data-value={cell.figure?.value}
                       title={cell.figure?.kind === 'digest' ? cell.figure.value : null}
                     >
-                      {figureInWords(cell.figure, t)}
+                      {figureInWords(cell.figure)}
                       {#if cell.differs}{@render difference(cell)}{/if}
                     </td>
                   {/each}

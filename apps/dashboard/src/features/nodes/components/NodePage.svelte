@@ -1,27 +1,26 @@
 <script lang="ts">
   import { backend } from '../../../api/backend.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { useCluster } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import EventFeed from '../../events/EventFeed.svelte';
   import RequestList from '../../members/RequestList.svelte';
   import Comparison from './Comparison.svelte';
   import NodeTable from './NodeTable.svelte';
   import ProcessLog from './ProcessLog.svelte';
+  import { nodeWords } from '../words.js';
 
   /** One node: its row, events and output, and its values beside the leader's. */
   const { id }: { id: string } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.nodes);
   const { nodes } = $derived(cluster.view);
   const node = $derived(nodes.find((one) => one.id === id));
 </script>
 
-<article aria-label={t.nodeNamed(id)} data-node={id} data-liveness={node?.liveness} tabindex="-1">
+<article aria-label="Node {id}" data-node={id} data-liveness={node?.liveness} tabindex="-1">
   <header>
-    <h1>{t.nodeNamed(id)}</h1>
-    <a class="button" href={href('nodes')}>{t.toAll}</a>
+    <h1>Node {id}</h1>
+    <a class="button" href={href('nodes')}>All nodes</a>
     {#each nodes.filter((one) => one !== node) as other (other.id)}
       <a class="button mono" href={href('nodes', other.id)}>{other.id}</a>
     {/each}
@@ -29,15 +28,17 @@
   {#if node}
     {@const { status, process, problem } = node}
     <NodeTable nodes={[node]} />
-    {#if status?.clusterId === null}<p>{t.blank}</p>{/if}
-    {#if status?.removed}<p>{t.removed}</p>{/if}
-    {#if !process}<p>{t.elsewhere}</p>{/if}
+    {#if status?.clusterId === null}<p>Its volume is empty: it belongs to no cluster yet.</p>{/if}
+    {#if status?.removed}<p>
+        The cluster has removed it. It is inactive until it is added again.
+      </p>{/if}
+    {#if !process}<p>Started elsewhere: it cannot be stopped or started here.</p>{/if}
     {#if node.liveness === 'live'}
       {#each status?.connections.filter(({ connected }) => !connected) ?? [] as peer (peer.id)}
-        <p class="warning">{t.notConnected(peer.id, peer.error)}</p>
+        <p class="warning">{nodeWords.notConnected(peer.id, peer.error)}</p>
       {/each}
     {:else if problem}
-      <p class="warning">{t.problem(problem)}</p>
+      <p class="warning">Connection: {problem}</p>
     {/if}
     <RequestList />
     <div class="feeds">
@@ -46,7 +47,7 @@
     </div>
     <Comparison nodes={[node, ...nodes.filter((one) => one.leads && one !== node)]} />
   {:else}
-    <p>{t.unknownNode(id)}</p>
+    <p>There is no node {id}.</p>
   {/if}
 </article>
 

@@ -2,21 +2,21 @@
   import { catchUpOf } from '../../../history/cluster/catch-up.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import type { NodeView } from '../../../history/cluster/node-view.js';
-  import { integer } from '../../../i18n/notation.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { integer } from '../../../text/notation.js';
+  import { useCluster } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import NodeActions from '../../../ui/NodeActions.svelte';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
   import WhyLink from '../../why/WhyLink.svelte';
   import CatchUpBar from './CatchUpBar.svelte';
+  import { clusterWords } from '../../../text/cluster.js';
+  import { nodeWords } from '../words.js';
 
   /** A row for each node, with its actions. */
   const { nodes }: { nodes: readonly NodeView[] } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
-  const t = $derived(i18n.t.nodes);
   const { availability, configuration } = $derived(cluster.view);
   const leader = $derived(cluster.view.nodes.find(({ leads }) => leads)?.status);
   /** From the same report as the match indexes. With a later one, all followers could seem to lack a committed entry. */
@@ -41,18 +41,16 @@
     <th scope="row">
       <a class="mono" href={href('nodes', id)}><Glyph shape={shown.shape} size={16} />{id}</a>
     </th>
-    <td data-field="role">{i18n.t.cluster.states[shown.word]}</td>
+    <td data-field="role">{clusterWords.states[shown.word]}</td>
     <td>
-      {#if isLeaving}{t.table.leaving}{:else if membership !== shown.word}{t.states[
-          membership
-        ]}{/if}
-      {#if availability.critical.includes(id)}<small class="warn">{t.table.critical}</small>{/if}
+      {#if isLeaving}leaving{:else if membership !== shown.word}{nodeWords.states[membership]}{/if}
+      {#if availability.critical.includes(id)}<small class="warn">needed for the quorum</small>{/if}
     </td>
-    <td class={['number', { warn: differs.term }]} data-label={t.rows.term}>
-      {differs.term ? '≠ ' : ''}{status?.term ?? t.none}
+    <td class={['number', { warn: differs.term }]} data-label={nodeWords.rows.term}>
+      {differs.term ? '≠ ' : ''}{status?.term ?? '–'}
     </td>
-    <td class="number" data-label={t.rows.commitIndex}>
-      {status ? integer(status.commitIndex) : t.none}
+    <td class="number" data-label={nodeWords.rows.commitIndex}>
+      {status ? integer(status.commitIndex) : '–'}
     </td>
     <td>
       {#if leader && progress}
@@ -64,25 +62,25 @@
       {#if differs.lagging}<WhyLink question={{ kind: 'behind', node: id }} short />{/if}
     </td>
     <td class={{ detail: liveness === 'live' }} data-field="age">
-      {lastContactMs === null ? t.table.never : i18n.t.cluster.ago(lastContactMs)}
+      {lastContactMs === null ? 'never' : clusterWords.ago(lastContactMs)}
     </td>
     <td class="actions"><NodeActions node={id} /></td>
   </tr>
 {/snippet}
 
 <div class="card">
-  <ScrollArea name={t.table.name}>
+  <ScrollArea name="Table of nodes">
     <table>
       <thead>
         <tr>
-          <th scope="col">{t.table.node}</th>
-          <th scope="col">{t.rows.role}</th>
-          <th scope="col">{t.rows.membership}</th>
-          <th scope="col" class="number">{t.rows.term}</th>
-          <th scope="col" class="number">{t.rows.commitIndex}</th>
-          <th scope="col">{t.table.replicated}</th>
-          <th scope="col">{t.table.contact}</th>
-          <th scope="col">{t.table.actions}</th>
+          <th scope="col">Node</th>
+          <th scope="col">{nodeWords.rows.role}</th>
+          <th scope="col">{nodeWords.rows.membership}</th>
+          <th scope="col" class="number">{nodeWords.rows.term}</th>
+          <th scope="col" class="number">{nodeWords.rows.commitIndex}</th>
+          <th scope="col">Replicated</th>
+          <th scope="col">Last contact</th>
+          <th scope="col">Actions</th>
         </tr>
       </thead>
       <tbody>

@@ -2,14 +2,14 @@
   import type { NodeLog, NodeProcess } from '@quorate/contract';
   import { logOf } from '../../../api/supervisor-api.js';
   import { type Problem, problemOf } from '../../../api/failure.js';
-  import { useI18n, usePlayhead } from '../../../state/context.js';
+  import { usePlayhead } from '../../../state/context.js';
+  import { nodeWords } from '../words.js';
+  import { failureWords } from '../../../text/failure.js';
 
   /** The latest output of a node's process; on request, everything that the supervisor keeps. */
   const { process }: { process: NodeProcess } = $props();
 
-  const i18n = useI18n();
   const playhead = usePlayhead();
-  const t = $derived(i18n.t.nodes.log);
   const shownLines = 60;
 
   /** The node is stored with the answer, because the page may show another node by then. */
@@ -36,17 +36,17 @@
 
 <section class="card" aria-labelledby="log-title">
   <header>
-    <h2 id="log-title">{t.title}</h2>
+    <h2 id="log-title">Output of its process (times in UTC)</h2>
     {#if all}
-      <p class="eyebrow">{t.kept(all.lines.length, all.earlier)}</p>
-      <button type="button" class="button" onclick={() => (fetched = null)}>{t.follow}</button>
+      <p class="eyebrow">{nodeWords.log.kept(all.lines.length, all.earlier)}</p>
+      <button type="button" class="button" onclick={() => (fetched = null)}>Follow latest</button>
     {:else if playhead.isLive}
-      <button type="button" class="button" onclick={() => void fetchAll()}>{t.more}</button>
+      <button type="button" class="button" onclick={() => void fetchAll()}>Show all lines</button>
     {/if}
   </header>
-  {#if problem}<p class="problem" role="status">{i18n.t.failure.explain(problem)}</p>{/if}
+  {#if problem}<p class="problem" role="status">{failureWords.explain(problem)}</p>{/if}
   {#if lines.length === 0}
-    <p class="eyebrow">{t.none}</p>
+    <p class="eyebrow">No output yet.</p>
   {:else}
     {#key all}
       <!-- Only an element that takes the focus can be scrolled by keyboard. -->

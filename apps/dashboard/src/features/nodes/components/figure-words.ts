@@ -1,13 +1,13 @@
 import { sizeText } from '@quorate/contract';
 import type { Figure } from '../logic/figure.js';
-import { duration, integer, latency } from '../../../i18n/notation.js';
-import type { Catalogue } from '../../../i18n/catalogue.js';
+import { duration, integer, latency } from '../../../text/notation.js';
+import { nodeWords } from '../words.js';
 
 /** Formats a value for the page. */
-export function figureInWords(figure: Figure | null, t: Catalogue['nodes']): string {
+export function figureInWords(figure: Figure | null): string {
   switch (figure?.kind) {
     case undefined:
-      return t.none;
+      return '–';
     case 'name':
       return figure.value;
     case 'digest':
@@ -25,8 +25,8 @@ export function figureInWords(figure: Figure | null, t: Catalogue['nodes']): str
     case 'share':
       return `${Math.round(figure.value * 100)} %`;
     case 'state':
-      return t.states[figure.value];
+      return nodeWords.states[figure.value];
     case 'truth':
-      return figure.value ? t.yes : t.no;
+      return figure.value ? 'yes' : 'no';
   }
 }

@@ -1,9 +1,7 @@
 <script lang="ts">
   import { useRecordings } from '../recordings.svelte.js';
-  import { useI18n } from '../../../state/context.js';
 
   /** A recording can be dropped anywhere on the page. */
-  const i18n = useI18n();
   const recordings = useRecordings();
   let over = $state(false);
 
@@ -31,7 +29,7 @@
 
 <svelte:window {ondragover} {ondragleave} {ondrop} />
 {#if over}
-  <p>{i18n.t.time.recording.drop}</p>
+  <p>Drop the recording to open it</p>
 {/if}
 
 <style>

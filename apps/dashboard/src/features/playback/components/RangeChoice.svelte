@@ -1,11 +1,10 @@
 <script lang="ts">
-  import { useI18n, useTimeRange } from '../../../state/context.js';
+  import { useTimeRange } from '../../../state/context.js';
   import { lengths } from '../../../state/time-range.svelte.js';
+  import { timeWords } from '../words.js';
 
   /** Selects the length of the visible range. */
-  const i18n = useI18n();
   const range = useTimeRange();
-  const words = $derived(i18n.t.time);
   const value = $derived(lengths.find((ms) => ms === range.lengthMs));
 
   function choose(text: string): void {
@@ -16,21 +15,26 @@
 <div>
   <select
     class="button"
-    aria-label={words.follow}
+    aria-label="Show the last"
     value={value?.toString() ?? ''}
     onchange={({ currentTarget }) => choose(currentTarget.value)}
   >
     {#each lengths as ms (ms)}
-      <option value={ms.toString()}>{words.last(ms)}</option>
+      <option value={ms.toString()}>{timeWords.last(ms)}</option>
     {/each}
     {#if value === undefined}
-      <option value="">{words.part}: {words.last(range.lengthMs)}</option>
+      <option value="">selection: {timeWords.last(range.lengthMs)}</option>
     {/if}
   </select>
-  <button type="button" class="button" aria-label={words.zoomIn} onclick={() => range.zoom(1 / 2)}>
+  <button
+    type="button"
+    class="button"
+    aria-label="Show less time"
+    onclick={() => range.zoom(1 / 2)}
+  >
     +
   </button>
-  <button type="button" class="button" aria-label={words.zoomOut} onclick={() => range.zoom(2)}>
+  <button type="button" class="button" aria-label="Show more time" onclick={() => range.zoom(2)}>
     −
   </button>
 </div>

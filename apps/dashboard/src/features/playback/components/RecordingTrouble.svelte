@@ -1,33 +1,31 @@
 <script lang="ts">
   import { useRecordings } from '../recordings.svelte.js';
-  import { useI18n } from '../../../state/context.js';
   import type { RecordingTrouble } from '../recordings.svelte.js';
+  import { timeWords } from '../words.js';
 
   /** Why a file could not be opened or written. */
   const { trouble }: { trouble: RecordingTrouble } = $props();
 
-  const i18n = useI18n();
   const recordings = useRecordings();
-  const words = $derived(i18n.t.time.recording);
   const sentence = $derived.by(() => {
     switch (trouble.kind) {
       case 'foreign':
-        return words.trouble.foreign();
+        return 'This file is not a recording.';
       case 'newer':
-        return words.trouble.newer(trouble.version);
+        return `A later version of Quorate wrote this recording (format ${trouble.version}): open it there.`;
       case 'damaged':
-        return words.trouble.damaged(trouble.line, trouble.byte);
+        return `The recording is damaged in line ${trouble.line}, at byte ${trouble.byte} of its text. Nothing of it was opened.`;
       case 'too-large':
-        return words.trouble['too-large'](trouble.limitBytes / 1024 / 1024);
+        return timeWords.recording.trouble['too-large'](trouble.limitBytes / 1024 / 1024);
       case 'failed':
-        return words.trouble.failed(trouble.message);
+        return `The browser could not do that: ${trouble.message}`;
     }
   });
 </script>
 
 <div role="alert">
   <p>{sentence}</p>
-  <button type="button" class="button" onclick={recordings.dismiss}>{words.dismiss}</button>
+  <button type="button" class="button" onclick={recordings.dismiss}>Dismiss</button>
 </div>
 
 <style>

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { nextMoment, previousMoment } from '../logic/moments.js';
   import { tapeOf } from '../logic/tape.js';
-  import { useCluster, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
+  import { useCluster, usePlayhead, useTimeRange } from '../../../state/context.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
   import { paintTape, tapeHeight } from './paint-tape.js';
   import { describeMoment } from './describe-moment.js';
+  import { timeWords } from '../words.js';
 
   /** The time bar: a slider with the events of the visible range. */
   const cluster = useCluster();
-  const i18n = useI18n();
   const playhead = usePlayhead();
   const range = useTimeRange();
   /** Width of one bar of the write rate, px. */
@@ -26,7 +26,6 @@
   const tape = $derived(tapeOf(cluster.history, { from, to }, parts));
   const at = $derived(playhead.isLive ? to : playhead.time);
   const { term, leader } = $derived(cluster.view.leadership);
-  const words = $derived(i18n.t.time);
   const draw = (pen: Pen) => paintTape(pen, tape);
   const place = (t: number) => `${(100 * (t - from)) / (to - from)}%`;
 
@@ -78,12 +77,12 @@
   class="tape"
   role="slider"
   tabindex="0"
-  aria-label={words.tape}
+  aria-label="Time shown"
   aria-describedby="tape-hint"
   aria-valuemin={0}
   aria-valuemax={Math.round((to - from) / 1_000)}
   aria-valuenow={Math.round((at - from) / 1_000)}
-  aria-valuetext={playhead.isLive ? words.live : words.moment(at, term, leader)}
+  aria-valuetext={playhead.isLive ? 'LIVE' : timeWords.moment(at, term, leader)}
   style:height="{tapeHeight}px"
   bind:this={slider}
   bind:clientWidth={width}
@@ -96,13 +95,16 @@
   <i class={['thumb', { live: playhead.isLive }]} style:left={place(at)}></i>
   {#if hovered !== null}
     <p class="tooltip" style:left={place(hovered)}>
-      {#each describeMoment(tape, hovered, (5 * (to - from)) / width, words) as line, at (at)}
+      {#each describeMoment(tape, hovered, (5 * (to - from)) / width) as line, at (at)}
         <span>{line}</span>
       {/each}
     </p>
   {/if}
 </div>
-<p id="tape-hint" class="hidden-text">{words.tapeHint}</p>
+<p id="tape-hint" class="hidden-text">
+  Arrow keys go to the previous or next event, with Shift by one second. Page Up and Page Down move
+  by a tenth of the range, Home and End to its ends.
+</p>
 
 <style>
   .tape {

@@ -1,11 +1,10 @@
 <script lang="ts">
   import { momentNear } from '../logic/moments.js';
-  import { clock } from '../../../i18n/notation.js';
-  import { useCluster, useI18n, usePlayhead } from '../../../state/context.js';
+  import { clock } from '../../../text/notation.js';
+  import { useCluster, usePlayhead } from '../../../state/context.js';
 
   /** Time of day of the playhead. It can be edited. */
   const cluster = useCluster();
-  const i18n = useI18n();
   const playhead = usePlayhead();
 
   const shown = $derived(clock(cluster.view.at));
@@ -31,9 +30,9 @@
   class="button mono"
   type="text"
   size="12"
-  aria-label={i18n.t.time.at}
+  aria-label="Time of day"
   aria-invalid={wrong}
-  title={wrong ? i18n.t.time.wrongTime : undefined}
+  title={wrong ? 'Enter a time like 14:03:09.120, within the recorded period.' : undefined}
   value={typed ?? shown}
   oninput={({ currentTarget }) => (typed = currentTarget.value)}
   onchange={go}
@@ -43,7 +42,7 @@
   }}
 />
 {#if wrong}
-  <span role="alert">{i18n.t.time.wrongTime}</span>
+  <span role="alert">Enter a time like 14:03:09.120, within the recorded period.</span>
 {/if}
 
 <style>

@@ -1,27 +1,27 @@
 <script lang="ts">
   import { termStyle } from '../../../ui/palette.js';
   import { type Election, isGranted, type Vote } from '../../../history/timeline/elections.js';
-  import { latency } from '../../../i18n/notation.js';
-  import { useI18n } from '../../../state/context.js';
+  import { latency } from '../../../text/notation.js';
   import TimeLink from '../../events/TimeLink.svelte';
+  import { timelineWords } from '../words.js';
+  import { eventWords } from '../../events/words.js';
 
   /** An election, and how often it was repeated. Opened, it shows every vote with its reason. */
   const { election, times }: { election: Election; times: number } = $props();
 
-  const i18n = useI18n();
-  const words = $derived(i18n.t.timeline.elections);
   let open = $state(false);
 
   const last = $derived(election.rounds.at(-1));
   const granted = $derived(last?.votes.filter(isGranted).length ?? 0);
   const cause = $derived(
-    new Map(Object.entries(words.causes)).get(election.cause ?? '') ?? words.causes.unknown,
+    new Map(Object.entries(timelineWords.elections.causes)).get(election.cause ?? '') ??
+      timelineWords.elections.causes.unknown,
   );
 
   function answerOf({ refusal, counted }: Vote): string {
     const answer =
-      refusal === null ? words.granted : words.refused(i18n.t.events.refusals[refusal] ?? refusal);
-    return counted ? answer : `${answer} (${words.uncounted})`;
+      refusal === null ? 'granted' : `refused: ${eventWords.refusals[refusal] ?? refusal}`;
+    return counted ? answer : `${answer} (too late, or never arrived)`;
   }
 </script>
 
@@ -32,7 +32,7 @@
         type="button"
         class="button"
         aria-expanded={open}
-        aria-label={words.more(election.candidate, election.term)}
+        aria-label="Votes for {election.candidate} in term {election.term}"
         onclick={() => (open = !open)}
       >
         {open ? '▾' : '▸'}
@@ -41,22 +41,22 @@
     </td>
     <td>
       <i style:background={last?.preVote ? null : termStyle(election.term)}></i>{last?.preVote
-        ? words.preVote(election.term)
+        ? `pre-vote for ${election.term}`
         : election.term}
     </td>
     <td class="mono">{election.candidate}</td>
     <td class={election.outcome}>
-      {words.outcomes[election.outcome]}{times > 1 ? ` ×${times}` : ''}
+      {timelineWords.elections.outcomes[election.outcome]}{times > 1 ? ` ×${times}` : ''}
     </td>
     <td class="cause">{cause(election.lastLeader)}</td>
-    <td>{last ? words.tally(last.preVote, granted, last.votesNeeded) : '–'}</td>
+    <td>{last ? timelineWords.elections.tally(last.preVote, granted, last.votesNeeded) : '–'}</td>
     <td>{election.until === null ? '–' : latency(election.until - election.t)}</td>
   </tr>
   {#if open}
     <tr>
       <td colspan="7">
         {#each election.rounds as round, at (at)}
-          <h3>{words.round(round.preVote, round.term)}</h3>
+          <h3>{timelineWords.elections.round(round.preVote, round.term)}</h3>
           <ul>
             {#each round.votes as vote (vote.voter)}
               <li class={{ granted: isGranted(vote) }}>
@@ -65,7 +65,7 @@
                 <span class="mono">+{(vote.t - round.t).toFixed(1)} ms</span>
               </li>
             {:else}
-              <li>{words.noVotes}</li>
+              <li>No answers.</li>
             {/each}
           </ul>
         {/each}

@@ -1,30 +1,31 @@
 <script lang="ts">
   import type { Election } from '../../../history/timeline/elections.js';
-  import { useI18n } from '../../../state/context.js';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
   import { withoutRepeats } from '../logic/repeats.js';
   import ElectionRow from './ElectionRow.svelte';
+  import { timelineWords } from '../words.js';
+  import { integer } from '../../../text/notation.js';
 
   /** All elections: candidate, trigger, votes and result. */
   const { elections }: { elections: readonly Election[] } = $props();
 
-  const i18n = useI18n();
-  const words = $derived(i18n.t.timeline.elections);
   const columns = ['when', 'term', 'candidate', 'outcome', 'cause', 'votes', 'took'] as const;
   const most = 30;
   const rows = $derived(withoutRepeats(elections).reverse());
 </script>
 
 <section class="card" aria-labelledby="elections-title">
-  <h2 id="elections-title">{words.title}</h2>
+  <h2 id="elections-title">Elections</h2>
   {#if elections.length === 0}
-    <p class="eyebrow">{words.none}</p>
+    <p class="eyebrow">No elections in this period.</p>
   {:else}
-    <ScrollArea name={words.title}>
+    <ScrollArea name="Elections">
       <table>
         <thead>
           <tr>
-            {#each columns as column (column)}<th scope="col">{words[column]}</th>{/each}
+            {#each columns as column (column)}<th scope="col">
+                {timelineWords.elections[column]}
+              </th>{/each}
           </tr>
         </thead>
         {#each rows.slice(0, most) as { election, times } (election.key)}
@@ -33,7 +34,9 @@
       </table>
     </ScrollArea>
     {#if rows.length > most}
-      <p class="eyebrow">{words.older(rows.length - most)}</p>
+      <p class="eyebrow">
+        {integer(rows.length - most)} older elections are not shown. Choose a shorter period to see them.
+      </p>
     {/if}
   {/if}
 </section>

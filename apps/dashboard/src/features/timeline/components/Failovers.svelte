@@ -2,18 +2,17 @@
   import { quantile } from '../../../history/quantile.js';
   import type { Span } from '../../../history/recording/kept-record.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
-  import { latency } from '../../../i18n/notation.js';
-  import { useCluster, useI18n } from '../../../state/context.js';
+  import { integer, latency } from '../../../text/notation.js';
+  import { useCluster } from '../../../state/context.js';
   import TimeLink from '../../events/TimeLink.svelte';
   import LeaderChange from '../../why/LeaderChange.svelte';
   import { failoversOf } from '../logic/failovers.js';
+  import { timelineWords } from '../words.js';
 
   /** The latest changes of leader: why each happened, and how long its phases took. */
   const { timeline, span }: { timeline: Timeline; span: Span } = $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.timeline.failovers);
   const most = 8;
   const phases = ['detection', 'election', 'commit', 'total'] as const;
 
@@ -28,10 +27,11 @@
 </script>
 
 <section class="card" aria-labelledby="failovers-title">
-  <h2 id="failovers-title">{words.title}</h2>
+  <h2 id="failovers-title">Changes of leader</h2>
   {#if totals.length > 1}
     <p class="eyebrow">
-      {words.summary(totals.length, quantile(totals, 0.5) ?? 0, Math.max(...totals))}
+      {integer(totals.length)} unplanned changes: median {latency(quantile(totals, 0.5) ?? 0)},
+      longest {latency(Math.max(...totals))}.
     </p>
   {/if}
   <ol>
@@ -44,7 +44,7 @@
             {@const ms = failover[`${phase}Ms`]}
             {#if ms !== null}
               <div>
-                <dt>{words[phase]}</dt>
+                <dt>{timelineWords.failovers[phase]}</dt>
                 <dd>{latency(ms)}</dd>
               </div>
             {/if}
@@ -52,7 +52,7 @@
         </dl>
       </li>
     {:else}
-      <li class="eyebrow">{words.none}</li>
+      <li class="eyebrow">No leader changes in this period.</li>
     {/each}
   </ol>
 </section>

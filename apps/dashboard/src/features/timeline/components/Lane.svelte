@@ -2,9 +2,10 @@
   import { termStyle } from '../../../ui/palette.js';
   import { downSpans } from '../../../history/timeline/process-events.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
-  import { useI18n } from '../../../state/context.js';
   import { withoutRepeats } from '../logic/repeats.js';
   import type { Scale } from './scale.js';
+  import { timeWords } from '../../playback/words.js';
+  import { duration } from '../../../text/notation.js';
 
   interface Props {
     node: string;
@@ -14,8 +15,6 @@
   /** One node's terms as leader, its campaigns, and the times when it was down. */
   const { node, timeline, scale }: Props = $props();
 
-  const i18n = useI18n();
-  const words = $derived(i18n.t.timeline);
   const { span } = $derived(scale);
   const elections = $derived(
     timeline.elections.filter(
@@ -29,12 +28,12 @@
     <span
       class="fault"
       style={scale.bar(fault)}
-      title={i18n.t.time.fault(fault.node, fault.peer, fault.owner)}
+      title={timeWords.fault(fault.node, fault.peer, fault.owner)}
     ></span>
   {/each}
   {#each timeline.tenures.filter((one) => one.node === node && scale.shows(one)) as tenure (tenure.key)}
     {@const { term, from, to } = tenure}
-    {@const name = words.leads(node, term, (to ?? span.to) - from)}
+    {@const name = `${node} leads term ${term} for ${duration((to ?? span.to) - from)}`}
     <span
       class="tenure"
       style="{scale.bar(tenure)}; --term: {termStyle(term)}"
@@ -50,8 +49,8 @@
       class="down"
       style={scale.bar(down)}
       role="img"
-      aria-label={words.down(node)}
-      title={words.down(node)}
+      aria-label="{node} is down"
+      title="{node} is down"
     >
       ✕
     </span>
@@ -61,8 +60,8 @@
       class={['election', outcome]}
       style:left="{scale.at(t)}%"
       title={outcome === 'won'
-        ? i18n.t.time.marks.won(node, term)
-        : i18n.t.time.marks.election(node, term)}
+        ? `${node} elected, term ${term}`
+        : `${node} not elected, term ${term}`}
     >
       ▲
     </i>

@@ -2,8 +2,8 @@
   import type { Span } from '../../../history/recording/kept-record.js';
   import { axisTimes } from '../axis.js';
   import type { Timeline } from '../../../history/timeline/timeline.js';
-  import { clock } from '../../../i18n/notation.js';
-  import { useCluster, useI18n, usePlayhead, useTimeRange } from '../../../state/context.js';
+  import { clock } from '../../../text/notation.js';
+  import { useCluster, usePlayhead, useTimeRange } from '../../../state/context.js';
   import Lane from './Lane.svelte';
   import { Scale } from './scale.js';
 
@@ -16,10 +16,8 @@
     $props();
 
   const cluster = useCluster();
-  const i18n = useI18n();
   const playhead = usePlayhead();
   const range = useTimeRange();
-  const words = $derived(i18n.t.timeline);
 
   let width = $state(600);
   let lanes: HTMLElement;
@@ -77,11 +75,13 @@
 
 <section class="card" aria-labelledby="lanes-title">
   <header>
-    <h2 id="lanes-title">{words.lanes}</h2>
-    <p class="eyebrow">{words.lanesHint}</p>
+    <h2 id="lanes-title">Leaders by node</h2>
+    <p class="eyebrow">
+      Drag to zoom in. Bars: terms as leader. ▲ election, ✕ down, amber: a network fault.
+    </p>
     {#if range.fixed}
       <button type="button" class="button" onclick={() => range.look(cluster.bounds)}>
-        {words.whole}
+        Show all
       </button>
     {/if}
   </header>

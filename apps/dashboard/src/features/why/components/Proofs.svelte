@@ -1,8 +1,8 @@
 <script lang="ts">
   import TimeLink from '../../events/TimeLink.svelte';
   import type { Proof } from '../logic/answer.js';
-  import { say } from '../../../i18n/phrases.js';
-  import { useI18n } from '../../../state/context.js';
+  import { say } from '../../../text/phrases.js';
+  import { explanationWords } from '../explanation-words.js';
 
   interface Props {
     proofs: readonly Proof[];
@@ -10,9 +10,6 @@
     subject: string;
   }
   const { proofs, subject }: Props = $props();
-
-  const i18n = useI18n();
-  const words = $derived(i18n.t.explanations);
 
   /** Lines visible without a click. */
   const shown = 8;
@@ -24,18 +21,18 @@
       <li>
         <TimeLink t={proof.t} params={{ why: subject }} />
         <span class="mono node">{proof.node}</span>
-        <span class="said">{say(words.proofs, proof)}</span>
+        <span class="said">{say(explanationWords.proofs, proof)}</span>
       </li>
     {/each}
   </ul>
 {/snippet}
 
 <div>
-  <h4>{words.evidence}</h4>
+  <h4>Evidence</h4>
   {@render lines(proofs.slice(0, shown))}
   {#if proofs.length > shown}
     <details>
-      <summary>{words.more(proofs.length - shown)}</summary>
+      <summary>{proofs.length - shown} more</summary>
       {@render lines(proofs.slice(shown))}
     </details>
   {/if}

@@ -1,10 +1,11 @@
 <script lang="ts">
   import type { Explanation } from '../logic/answer.js';
-  import { say } from '../../../i18n/phrases.js';
-  import { useActions, useI18n } from '../../../state/context.js';
+  import { say } from '../../../text/phrases.js';
+  import { useActions } from '../../../state/context.js';
   import ActionList from '../../../ui/ActionList.svelte';
   import Proofs from './Proofs.svelte';
   import WhyLink from '../WhyLink.svelte';
+  import { explanationWords } from '../explanation-words.js';
 
   interface Props {
     answer: Explanation;
@@ -16,8 +17,6 @@
   const { answer, main, subject }: Props = $props();
 
   const actions = useActions();
-  const i18n = useI18n();
-  const words = $derived(i18n.t.explanations);
   /** Each button names its node, because buttons of several nodes are side by side. */
   const remedies = $derived(
     answer.remedies
@@ -27,9 +26,9 @@
 </script>
 
 <li class={{ main }} data-cause={answer.cause.kind}>
-  <p class="sentence">{say(words.causes, answer.cause)}</p>
+  <p class="sentence">{say(explanationWords.causes, answer.cause)}</p>
   {#if remedies.length > 0}
-    <ActionList actions={remedies} problem={null} name={words.remedies} />
+    <ActionList actions={remedies} problem={null} name="Suggested actions" />
   {/if}
   {#if answer.next}
     <p>→ <WhyLink question={answer.next} /></p>

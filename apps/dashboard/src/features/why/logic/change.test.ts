@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { killed, leading, process, status } from '../../../../test/fixtures.js';
 import { sample } from '../../../../test/heard.js';
 import { Story } from '../../../../test/story.js';
-import { say } from '../../../i18n/phrases.js';
+import { say } from '../../../text/phrases.js';
 import { causes } from '../causes-words.js';
 import type { Explanation } from './answer.js';
 import { explainWhy } from './explain.js';

@@ -1,4 +1,4 @@
-import type { Problem } from '../../api/failure.js';
+import type { Problem } from '../api/failure.js';
 
 /** Texts that replace the server's message, by error code. */
 const messages: Readonly<Record<string, string>> = {
@@ -10,7 +10,7 @@ const messages: Readonly<Record<string, string>> = {
 };
 
 /** Failed requests to nodes and to the supervisor. */
-export const failure = {
+export const failureWords = {
   /** What went wrong, whether it may have happened, and what to do. */
   explain({ asked, code, message, outcome, retryable, leader }: Problem): string {
     const advice: string[] = [];

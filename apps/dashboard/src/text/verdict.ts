@@ -1,11 +1,11 @@
 import { sizeText } from '@quorate/contract';
-import type { Outage } from '../../history/cluster/availability.js';
-import type { Majority } from '../../history/cluster/quorum.js';
-import type { Reason } from '../../history/cluster/reasons.js';
-import type { Headline, Health } from '../../history/cluster/verdict.js';
-import type { Liveness, Refusal } from '../../history/cluster/observation.js';
+import type { Outage } from '../history/cluster/availability.js';
+import type { Majority } from '../history/cluster/quorum.js';
+import type { Reason } from '../history/cluster/reasons.js';
+import type { Headline, Health } from '../history/cluster/verdict.js';
+import type { Liveness, Refusal } from '../history/cluster/observation.js';
 import { waysInWords } from './faults-in-words.js';
-import { count, groupList, list, say, type Sentences, verb } from '../phrases.js';
+import { count, groupList, list, say, type Sentences, verb } from './phrases.js';
 
 const liveness: Record<Liveness, string> = {
   live: 'is up',
@@ -153,10 +153,9 @@ const some = ({ working, voters }: Majority, noun = 'voter') =>
   `${working.length} of ${count(voters.length, noun)}`;
 
 /** What the cluster can do, and why. */
-export const verdict = {
+export const verdictWords = {
   health,
   headlines,
   reasons,
-  canLose: 'Tolerates',
   voters: (tolerance: number) => (tolerance > 0 ? count(tolerance, 'failure') : 'no failures'),
 };

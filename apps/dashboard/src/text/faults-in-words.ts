@@ -1,6 +1,6 @@
 import type { FaultEffect } from '@quorate/contract';
-import { paired, type Way } from '../../history/faults/ways.js';
-import { list } from '../phrases.js';
+import { paired, type Way } from '../history/faults/ways.js';
+import { list } from './phrases.js';
 
 /** `n1 ↔ n2 and n1 → n3` */
 export function waysInWords(ways: readonly Way[]): string {

@@ -1,9 +1,9 @@
-import type { Announcement } from '../../history/cluster/announcements.js';
-import type { NodeState } from '../../history/cluster/node-state.js';
-import type { Liveness } from '../../history/cluster/observation.js';
-import { duration } from '../notation.js';
-import { count, say, type Sentences } from '../phrases.js';
-import { verdict } from './verdict.js';
+import type { Announcement } from '../history/cluster/announcements.js';
+import type { NodeState } from '../history/cluster/node-state.js';
+import type { Liveness } from '../history/cluster/observation.js';
+import { duration } from './notation.js';
+import { count, say, type Sentences } from './phrases.js';
+import { verdictWords } from './verdict.js';
 
 const states: Record<NodeState['word'], string> = {
   leader: 'Leader',
@@ -34,9 +34,9 @@ const liveness: Record<Liveness, string> = {
 
 const announcements: Sentences<Announcement> = {
   liveness: ({ node, liveness, how }) =>
-    say(verdict.reasons, { kind: 'away', node, liveness, how }),
+    say(verdictWords.reasons, { kind: 'away', node, liveness, how }),
   leader: ({ leader, term }) => `${leader} leads term ${term}.`,
-  verdict: ({ headline }) => say(verdict.headlines, headline),
+  verdict: ({ headline }) => say(verdictWords.headlines, headline),
   faults: ({ count: number }) =>
     number === 0 ? 'All faults are healed.' : `${count(number, 'fault')} in force.`,
 };
@@ -47,7 +47,7 @@ function ago(ms: number): string {
 }
 
 /** Words for nodes and the cluster that several pages use. */
-export const cluster = {
+export const clusterWords = {
   states,
   liveness,
   membership: { voter: 'voter', learner: 'learner' },

@@ -1,5 +1,3 @@
-/** Notations that are the same in every language. */
-
 const narrowSpace = '\u202f';
 
 /** `12 345`: digits in groups of three. */
